@@ -26,6 +26,7 @@ import type { Process, Thread } from './kernel/tasks.js';
 import { BOOT_NS } from './kernel/time.js';
 import { INIT_ID, LIMITS } from './limits.js';
 import { callOf, framesAtFailure, placeInWords, waitsOf } from './stacks.js';
+import { TapedTracer } from './taped-tracer.js';
 import type { Software, Tracer } from './tracer.js';
 
 /** A program on the real machine, and the means to run it. */
@@ -97,6 +98,8 @@ class NativeGuest implements Guest {
     this.context = context;
     this.program = program;
     this.clockOffsetNs = clockOffsetNs;
+    const tape = context.host.nextTape?.();
+    const tracer = tape ? new TapedTracer(program.tracer(), tape) : program.tracer();
     this.kernel = new Kernel({
       ...{
         hostName: name,
@@ -108,7 +111,7 @@ class NativeGuest implements Guest {
         survived,
         segments,
       },
-      ...{ storage: machine.storage, software: program.software, tracer: program.tracer(), handlerOf },
+      ...{ storage: machine.storage, software: program.software, tracer, handlerOf },
       continues: () => this.continues(),
       isPreempted: () => context.host.hasPendingFault?.() === true,
       onLoad: (path) => context.host.loadsCode?.(path),

@@ -100,7 +100,7 @@ export interface TracedThread {
   repeatCall(): void;
   /** Returns null if the memory is not readable. The result is valid until the next access to any thread. */
   read(address: number, length: number): Uint8Array | null;
-  /** Like `read` for a few bytes, but allocates nothing. The view is longer than asked for. */
+  /** Like `read` for a few bytes, but allocates nothing. The view may be longer than asked for. */
   view(address: number, length: number): DataView | null;
   /** Returns false if the memory is not writable. */
   write(address: number, bytes: Uint8Array): boolean;
@@ -140,6 +140,8 @@ export interface MemoryFiles {
   resize(file: number, size: number): void;
   read(file: number, offset: number, into: Uint8Array): void;
   write(file: number, offset: number, bytes: Uint8Array): void;
+  /** Returns false only if no program has changed the file since the previous call. */
+  mayHaveStores(file: number, size: number): boolean;
   /** Returns the first range at or after `offset` that has ever been accessed, or null. */
   nextExtent(file: number, offset: number): readonly [start: number, end: number] | null;
   close(file: number): void;

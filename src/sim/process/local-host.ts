@@ -19,6 +19,7 @@ import type { Program } from './programs.js';
 import { optionsOf } from './release.js';
 import type { OperationReporter } from './reported-operations.js';
 import { RESTART_DELAY_US } from './service-manager.js';
+import type { Tape } from './tape.js';
 
 /**
  * The interface between one incarnation of a node and the engine. The host can be used only while one of the node's
@@ -292,6 +293,10 @@ export class LocalHost implements Host, CopyWatcher {
 
   loadsCode(path: string): void {
     this.simulation.programs.loadedCode.add(path);
+  }
+
+  nextTape(): Tape | null {
+    return this.simulation.programs.nextTape?.(this.machine.id) ?? null;
   }
 
   finishesProgram(): void {

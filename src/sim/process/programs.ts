@@ -1,4 +1,5 @@
 import type { NodeId } from '../message.js';
+import type { Tape } from './tape.js';
 
 /** A shell script, or a program and its arguments. */
 export type OperatorCommand = string | readonly string[];
@@ -70,6 +71,8 @@ export interface Program {
 
 /** What the programs of a run have reported. Reports do not affect the run. */
 export class ProgramLog {
+  /** If set, this function is called at each start of a node's native program. */
+  nextTape: ((node: NodeId) => Tape | null) | null = null;
   /** The nodes in which the main function or the script of an async program has ended, even if it started a server. */
   readonly finishedMains = new Set<NodeId>();
   /** The nodes in which a program has exited by itself with code 0. */

@@ -45,6 +45,7 @@ export class Activity {
   /** When the last successful read began. */
   lastReadUs = 0;
   hasExited = false;
+  hasNativeWriter = false;
   private simulation!: Simulation;
   private readonly onOperation: (node: NodeId, index: number) => void;
   private readonly restartedUs = new Map<NodeId, Microseconds>();
@@ -120,6 +121,7 @@ export class Activity {
     if (record.op === 'start' || !simulation.isRunning(node)) return;
     const storage = storageOf(simulation, node)!;
     const error = this.errorOf(node, record, storage);
+    this.hasNativeWriter ||= simulation.isPreemptible(node);
     this.paths.add(record.path);
     if (simulation.isStartingUp) {
       this.earlyWriters.add(simulation.nameOf(node));

@@ -1,23 +1,31 @@
 import type { Job } from '../../../jobs/job.js';
 import type { RunResult } from '../../../runner/result.js';
+import type { Document } from '../../../scenario/index.js';
 import type { Microseconds } from '../../../sim/message.js';
 import { RESTART_DELAY_US } from '../../../sim/process/service-manager.js';
 import { FileNames } from './file-names.js';
-import { isDecided, observedRun, type PointRun } from './observed-run.js';
+import { isDecided, observedRun, type PointRun, playedRun } from './observed-run.js';
+import { tapesOf } from './origins.js';
 import type { Attempt } from './plan.js';
 import { DOWNTIME_US } from './point-faults.js';
 import { DISCARDING, pointsOf } from './points.js';
 import { PointScenarios } from './scenarios.js';
 import type { Recording, Setup } from './survey-job.js';
+import type { Playback } from './tapes.js';
 
 /** A recovery from a fault may take this many times as long as the measured one. */
 const SLOWER_RECOVERY = 8;
 
 export interface AttemptInput extends Setup {
+  readonly search: string;
   readonly attempt: Attempt;
   /** Whether the program exited after the last such disk error, so that it will probably need time for a restart. */
   readonly expectsExit: boolean;
   readonly strict: boolean;
+}
+
+interface Trial extends AttemptInput {
+  readonly playback: Playback | null;
 }
 
 export interface AttemptRun extends PointRun {
@@ -32,11 +40,13 @@ export interface AttemptRun extends PointRun {
 
 /** Injects a fault at a point, and lets clients write again. A long attempt then restarts the node once more. */
 export const attemptJob: Job<AttemptInput, never, AttemptRun> = function* (subject, input) {
-  const { point, faults, lastRestart, isCreation } = input.attempt;
-  const scenarios = new PointScenarios(subject, { watchesMappings: input.watchesMappings, isCreation });
-  let run = yield* untilUpdated(scenarios, input);
+  const { point, faults, lastRestart, isCreation, origin, leaves } = input.attempt;
+  const scenarios = PointScenarios.of(subject, { watchesMappings: input.watchesMappings, isCreation });
+  const tapes = input.playsTapes ? yield* tapesOf(subject, input.search, origin) : null;
+  const trial = { ...input, playback: tapes?.playbackUntil(point.node, point.timeUs, leaves === null) ?? null };
+  let run = yield* untilUpdated(scenarios, trial);
   if (input.expectsExit && lastRestart === 'soon' && !run.activity.hasExited && isClean(run.result))
-    run = yield* untilUpdated(scenarios, { ...input, expectsExit: false });
+    run = yield* untilUpdated(scenarios, { ...trial, expectsExit: false });
   const { activity, updatedUs = run.restartUs } = run;
   const points = isClean(run.result) ? pointsOf(point.node, activity, new FileNames(input.randomNames)) : [];
   const following = points.filter(({ timeUs }) => timeUs > point.timeUs && timeUs < run.restartUs);
@@ -45,7 +55,7 @@ export const attemptJob: Job<AttemptInput, never, AttemptRun> = function* (subje
   // An update that follows a partial record may be unreadable, until a compaction rewrites it from memory.
   const mayBeRepaired = following.some(({ call, timeUs }) => DISCARDING.includes(call) && timeUs > updatedUs);
   if (point.call === 'write' && mayBeRepaired && lastRestart === 'soon')
-    run = yield* restartingAt(updatedUs + 1, scenarios, input);
+    run = yield* restartingAt(updatedUs + 1, scenarios, trial);
   const { document, result, restartUs } = run;
   const entry = `faults[${scenarios.ownFaults + faults.length - 1}]`;
   const isReached = result.faults.some((each) => each.entry === entry && each.startUs <= restartUs);
@@ -54,7 +64,7 @@ export const attemptJob: Job<AttemptInput, never, AttemptRun> = function* (subje
 };
 
 /** Delays the last restart until an update has succeeded before it. */
-function* untilUpdated(scenarios: PointScenarios, input: AttemptInput) {
+function* untilUpdated(scenarios: PointScenarios, input: Trial) {
   const [firstUs, ...later] = restartTimesOf(input);
   let run = yield* restartingAt(firstUs!, scenarios, input);
   for (const restartUs of later) {
@@ -65,18 +75,25 @@ function* untilUpdated(scenarios: PointScenarios, input: AttemptInput) {
 }
 
 /** Runs an attempt. `updatedUs` is the first acknowledgement of an update between the fault and `restartUs`. */
-function* restartingAt(restartUs: Microseconds, scenarios: PointScenarios, { attempt, pace, strict }: AttemptInput) {
+function* restartingAt(restartUs: Microseconds, scenarios: PointScenarios, { attempt, pace, strict, playback }: Trial) {
   const { point, faults, lastRestart } = attempt;
   const added = lastRestart === 'none' ? faults : [...faults, scenarios.restart(point.node, restartUs)];
   const untilUs = restartUs + DOWNTIME_US;
-  const runWith = (graceUs: Microseconds) =>
-    observedRun(scenarios, scenarios.with(added, untilUs, inWholeMs(graceUs)), strict);
+  const whole = (graceUs: Microseconds) => scenarios.with(added, untilUs, inWholeMs(graceUs));
+  const play = (document: Document) => playedRun(scenarios, document, strict, playback);
+  const execute = (document: Document) => observedRun(scenarios, document, strict);
+  // A program that has exited after a disk error stays down for longer than a restart takes.
+  const upUs = attempt.leaves === null ? Math.max(untilUs, point.timeUs + RESTART_DELAY_US) : untilUs;
   const isBrief = pace.settleUs !== null && lastRestart !== 'late';
-  const brief = isBrief ? scenarios.briefly(added, untilUs, pace.settleUs, inWholeMs(pace.recoveryUs)) : null;
-  let run = brief && (yield* observedRun(scenarios, brief, strict));
-  // Only a run with the user's own settle phase can fail.
-  if (run === null || !isDecided(run, point.timeUs, pace.partialChecks)) run = yield* runWith(pace.recoveryUs);
-  if (mayNeedTime(run.result)) run = yield* runWith(SLOWER_RECOVERY * pace.recoveryUs);
+  const brief = isBrief ? scenarios.briefly(added, upUs, pace.settleUs, inWholeMs(pace.recoveryUs)) : null;
+  let run = brief && ((yield* play(brief)) ?? (yield* execute(brief)));
+  if (run === null || !isDecided(run, point.timeUs, pace.partialChecks)) {
+    const document = whole(pace.recoveryUs);
+    run = run?.result.verdict === 'fail' ? null : yield* play(document);
+    // Only a run with the user's own settle phase and without a tape can fail, so `run` reproduces every finding.
+    if (run?.result.verdict !== 'pass') run = yield* execute(document);
+  }
+  if (mayNeedTime(run.result)) run = yield* execute(whole(SLOWER_RECOVERY * pace.recoveryUs));
   const updatedUs = run.activity.answersSince(point.timeUs).find((timeUs) => timeUs < restartUs);
   return { ...run, restartUs, updatedUs };
 }

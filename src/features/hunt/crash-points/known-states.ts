@@ -1,5 +1,5 @@
 import { entryOf } from '../../../runner/sweep/tally.js';
-import type { Document } from '../../../scenario/index.js';
+import type { Origin } from './origins.js';
 import type { Attempt } from './plan.js';
 import type { StatesInput } from './states-job.js';
 
@@ -10,8 +10,8 @@ const BATCH = 1000;
 export class KnownStates {
   private readonly keys = new Map<Attempt, string | null>();
   /** Keys can be compared only within the run that showed their points. */
-  private readonly tried = new Map<Document, Set<string>>();
-  private readonly keysOf: (input: Omit<StatesInput, 'scratch'>) => Promise<readonly (string | null)[]>;
+  private readonly tried = new Map<Origin, Set<string>>();
+  private readonly keysOf: (input: Omit<StatesInput, 'scratch' | 'search'>) => Promise<readonly (string | null)[]>;
 
   constructor(keysOf: KnownStates['keysOf']) {
     this.keysOf = keysOf;
@@ -37,11 +37,11 @@ export class KnownStates {
     return isCovered;
   }
 
-  private async learn(document: Document, attempts: readonly Attempt[]): Promise<void> {
-    const isOpen = (each: Attempt) => each.origin === document && each.leaves !== null && !this.keys.has(each);
+  private async learn(origin: Origin, attempts: readonly Attempt[]): Promise<void> {
+    const isOpen = (each: Attempt) => each.origin === origin && each.leaves !== null && !this.keys.has(each);
     const batch = attempts.filter(isOpen).slice(-BATCH);
     const keys = await this.keysOf({
-      document,
+      origin,
       questions: batch.map(({ point, leaves }) => ({ point, leaves: leaves! })),
     });
     for (const [index, attempt] of batch.entries()) this.keys.set(attempt, keys[index] ?? null);

@@ -10,6 +10,7 @@ import type { Simulation } from '../../../sim/simulation.js';
 import type { World } from '../../../sim/world.js';
 import { Activity } from './activity.js';
 import type { PointScenarios } from './scenarios.js';
+import type { Playback } from './tapes.js';
 
 /** A derived scenario and its result. */
 export interface PointRun {
@@ -25,15 +26,35 @@ export function* observedRun(
   scenarios: PointScenarios,
   document: Document,
   strict: boolean,
-  seed = scenarios.seed,
+  { seed = scenarios.seed, playback }: { readonly seed?: number; readonly playback?: Playback } = {},
 ): Interruptible<ObservedRun> {
   yield 'events';
   const scenario = scenarios.load(document);
   const activity = new Activity();
-  const observer = (world: World) => activity.listener(world as Simulation, scenario.run.forUs);
+  const observer = (world: World) => {
+    playback?.play(world as Simulation);
+    return activity.listener(world as Simulation, scenario.run.forUs);
+  };
   const { result } = yield* runSeedInterruptibly(scenario, seed, { strict, hashPayloads: strict, observer });
   const violations = result.violations.map((violation) => ({ ...violation, status: {} }));
   return { document, result: { ...result, violations }, activity };
+}
+
+/** Returns null if the playback does not fit the run, which then needs real processes throughout. */
+export function* playedRun(
+  scenarios: PointScenarios,
+  document: Document,
+  strict: boolean,
+  playback: Playback | null,
+): Interruptible<ObservedRun | null> {
+  if (playback === null || playback.hasDiverged) return null;
+  try {
+    const run = yield* observedRun(scenarios, document, strict, { playback });
+    return playback.hasDiverged ? null : run;
+  } catch (error) {
+    if (playback.hasDiverged) return null;
+    throw error;
+  }
 }
 
 /** Names the checks that have left something out. */

@@ -3,13 +3,13 @@ import { entryOf } from '../../../runner/sweep/tally.js';
 import type { Document } from '../../../scenario/index.js';
 import type { CrashPointKind } from '../generate/result.js';
 import { FileNames } from './file-names.js';
+import type { Origin } from './origins.js';
 import { entryFor, type LastRestart, lastRestartOf, POINT_FAULTS, type PointFault } from './point-faults.js';
 import { type CrashPoint, DISCARDING } from './points.js';
 import type { Recording } from './survey-job.js';
 
 interface Source {
-  /** The scenario that showed a point. */
-  readonly origin: Document;
+  readonly origin: Origin;
   /** Whether the first fault comes before the programs are first ready. */
   readonly isCreation: boolean;
 }
@@ -43,6 +43,10 @@ export interface PlanSettings {
 /** Calls that give up data come first. */
 const CALLS: readonly CrashPoint['call'][] = [...DISCARDING, 'sync', 'write', 'create', 'link', 'mkdir', 'fail'];
 
+function originOf({ document, points }: Recording): Origin {
+  return { document, untilUs: points.reduce((latest, { timeUs }) => Math.max(latest, timeUs), 0) };
+}
+
 /** Orders the attempts so that every kind of point gets each fault before any kind gets one twice. */
 export class CrashPlan {
   /** The number of attempts, including those that have been taken. It grows when a recovery shows new operations. */
@@ -63,11 +67,15 @@ export class CrashPlan {
     this.settings = settings;
     const { index, of } = settings.shard ?? { index: 1, of: 1 };
     const earlyLast = main.points.toSorted((a, b) => Number(a.isEarly) - Number(b.isEarly));
+    const origins = { main: originOf(main), creation: creation && originOf(creation) };
     for (const [position, point] of [...earlyLast, ...(creation?.points ?? [])].entries()) {
       const isCreation = position >= earlyLast.length;
       if (!point.isEarly && !isCreation) this.usualKinds.add(this.kindOf(point, false));
       // Each shard counts all points, so that a point gets the same faults however the hunt is divided.
-      const attempts = this.attemptsAt(point, [], { origin: (isCreation ? creation! : main).document, isCreation });
+      const attempts = this.attemptsAt(point, [], {
+        origin: isCreation ? origins.creation! : origins.main,
+        isCreation,
+      });
       if (position % of === index - 1) this.add(point, this.kindOf(point, false), attempts);
     }
     this.sort();
@@ -86,13 +94,10 @@ export class CrashPlan {
   complete({ point, faults, isCreation }: Attempt, recovery: Recording | null): void {
     this.points.get(point)!.complete += 1;
     if (recovery === null) return;
-    const { size } = this;
-    const source = { origin: recovery.document, isCreation };
-    for (const each of recovery.points) {
-      const kind = this.kindOf(each, true);
-      if (this.isNewAfter(point, each, kind)) this.add(each, kind, this.attemptsAt(each, faults, source));
-    }
-    if (this.size > size) this.sort();
+    const points = recovery.points.filter((each) => this.isNewAfter(point, each, this.kindOf(each, true)));
+    const source = { origin: originOf({ ...recovery, points }), isCreation };
+    for (const each of points) this.add(each, this.kindOf(each, true), this.attemptsAt(each, faults, source));
+    if (points.length > 0) this.sort();
   }
 
   /** Drops the attempts that would probably repeat a failure: those with its type of fault at its kind of point. */

@@ -13,7 +13,7 @@ import { PointScenarios } from './scenarios.js';
  * each simpler run. The rest of the scenario stays as the user wrote it, so this takes only a few runs.
  */
 export const reduceJob: Job<PointRun & { readonly strict: boolean }, PointRun, void> = function* (subject, input) {
-  const scenarios = new PointScenarios(subject);
+  const scenarios = PointScenarios.of(subject);
   const wanted = violationOf(input.result)!;
   let faults = faultsOf(input.document);
   // A store may refuse to work after a disk error until it restarts, which is not the original failure.

@@ -5,6 +5,7 @@ import { kill } from '../../../faults/verbs/terminate.js';
 import { asDuration } from '../../../jobs/shrink/times.js';
 import type { Subject } from '../../../jobs/subject.js';
 import { isOptional } from '../../../runner/checks/examined.js';
+import { entryOf } from '../../../runner/sweep/tally.js';
 import type { Document } from '../../../scenario/index.js';
 import { survives } from '../../../scenario/model-boundary.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -25,13 +26,22 @@ export interface Variation {
   readonly isCreation?: boolean;
 }
 
+const instances = new WeakMap<Subject, Map<string, PointScenarios>>();
+
 /** Derives scenarios that behave like the first seed of the user's scenario until an added fault fires. */
 export class PointScenarios {
   readonly original: Scenario;
   readonly seed: number;
   private readonly base: BaseScenario;
+  /** A document is usually validated before it is run. */
+  private readonly loaded = new WeakMap<Document, ReturnType<BaseScenario['load']>>();
 
-  constructor({ scenario, document, source, registry }: Subject, { watchesMappings, isCreation }: Variation = {}) {
+  static of(subject: Subject, variation: Variation = {}): PointScenarios {
+    if (!instances.has(subject)) instances.set(subject, new Map());
+    return entryOf(instances.get(subject)!, JSON.stringify(variation), () => new PointScenarios(subject, variation));
+  }
+
+  private constructor({ scenario, document, source, registry }: Subject, { watchesMappings, isCreation }: Variation) {
     // The faults of a nemesis depend on the length of the run, which varies.
     const { nemesis: _nemesis, ...rest } = document;
     const varied = {
@@ -114,13 +124,18 @@ export class PointScenarios {
   }
 
   isValid(document: Document): boolean {
-    return this.base.load(document).scenarios.length > 0;
+    return this.loadOnce(document).scenarios.length > 0;
   }
 
   load(document: Document): Scenario {
-    const { scenarios, problems } = this.base.load(document);
+    const { scenarios, problems } = this.loadOnce(document);
     if (scenarios[0] === undefined) throw new Error(`a derived scenario is invalid: ${problems[0]?.message}`);
     return scenarios[0];
+  }
+
+  private loadOnce(document: Document) {
+    if (!this.loaded.has(document)) this.loaded.set(document, this.base.load(document));
+    return this.loaded.get(document)!;
   }
 
   private get hasSchedule(): boolean {

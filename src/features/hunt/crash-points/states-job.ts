@@ -1,43 +1,32 @@
 // Works out what many kills and power failures would leave behind, from one run in which none of them fires.
 import type { Job } from '../../../jobs/job.js';
 import { Fingerprints, type ScratchFiles } from '../../../os/fs/fingerprint.js';
-import { Run } from '../../../runner/run.js';
-import type { Document } from '../../../scenario/index.js';
 import type { CrashState } from '../../../sim/disk/disk-health.js';
 import type { Listener } from '../../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../../sim/message.js';
 import type { Simulation } from '../../../sim/simulation.js';
-import type { World } from '../../../sim/world.js';
 import { groupBy } from '../../../workloads/history-recorder.js';
 import { Activity, storageOf } from './activity.js';
+import { type Origin, recordOrigin } from './origins.js';
 import type { CrashPoint } from './points.js';
-import { PointScenarios } from './scenarios.js';
 
 export interface StateQuestion {
-  readonly point: Pick<CrashPoint, 'node' | 'index' | 'timeUs'>;
+  readonly point: Pick<CrashPoint, 'node' | 'index'>;
   readonly leaves: CrashState | 'killed';
 }
 
 export interface StatesInput {
-  /** The scenario that showed the points. */
-  readonly document: Document;
+  readonly search: string;
+  readonly origin: Origin;
   readonly questions: readonly StateQuestion[];
   readonly scratch: ScratchFiles;
 }
 
 /** Returns a key for each question, or null if it is unknown. Equal keys mean equal files and equal acknowledgements. */
 export const statesJob: Job<StatesInput, never, readonly (string | null)[]> = function* (subject, input) {
-  const { document, questions } = input;
-  const scenarios = new PointScenarios(subject);
-  const scenario = scenarios.load(document);
+  const { search, origin, questions } = input;
   const watch = new StateWatch(input);
-  const observer = (world: World) => watch.listener(world as Simulation, scenario.run.forUs);
-  const run = new Run(scenario, scenarios.seed, { withoutMetrics: true, observer });
-  try {
-    yield* run.executeUntil(Math.max(...questions.map(({ point }) => point.timeUs)) + 1);
-  } finally {
-    run.simulation.stop();
-  }
+  yield* recordOrigin(subject, search, origin, (simulation, forUs) => watch.listener(simulation, forUs));
   return questions.map((question) => watch.keys.get(question) ?? null);
 };
 

@@ -28,6 +28,8 @@ export interface Setup {
   readonly watchesMappings: boolean;
   readonly randomNames: readonly RandomName[];
   readonly scratch: ScratchFiles;
+  /** Whether attempts play the programs from tapes up to their faults. */
+  readonly playsTapes: boolean;
 }
 
 /** Some points, and the scenario that showed them. */
@@ -53,18 +55,18 @@ export interface Survey extends PointRun, Recording {
 export const surveyJob: Job<{ readonly strict: boolean }, never, Survey> = function* (subject, { strict }) {
   const { scenario } = subject;
   const { activity, watchesMappings, ...run } = yield* firstRun(subject, strict);
-  const scenarios = new PointScenarios(subject, { watchesMappings });
+  const scenarios = PointScenarios.of(subject, { watchesMappings });
   const writers = [...new Set([...activity.operations.keys(), ...activity.earlyWriters])];
   const servers = writers.filter((node) => !isLoad(node, scenario));
   // If only a test or a client changes files after the start-up, its store is embedded.
   const nodes = servers.some((node) => activity.operations.has(node)) ? servers : writers;
   requireFewPoints(nodes.flatMap((node) => activity.operations.get(node) ?? []).length);
   const passes = run.result.verdict === 'pass';
-  const other = passes ? yield* observedRun(scenarios, run.document, false, otherSeed(scenarios)) : null;
+  const other = passes ? yield* observedRun(scenarios, run.document, false, { seed: otherSeed(scenarios) }) : null;
   const randomNames = randomNamesIn([...activity.paths], [...(other?.activity.paths ?? [])]);
   const pointsIn = (each: Activity) => nodes.flatMap((node) => pointsOf(node, each, new FileNames(randomNames)));
   const points = pointsIn(activity);
-  const fromStart = () => new PointScenarios(subject, { watchesMappings, isCreation: true });
+  const fromStart = () => PointScenarios.of(subject, { watchesMappings, isCreation: true });
   const hasCreation = passes && activity.earlyWriters.size > 0;
   const creation = hasCreation ? yield* surveyCreation(fromStart(), activity.startUpUs, pointsIn) : null;
   const measured = points.length > 0 ? points : (creation?.points ?? []);
@@ -82,7 +84,13 @@ export const surveyJob: Job<{ readonly strict: boolean }, never, Survey> = funct
       : repeatsValues(scenario, restart?.activity.updates ?? [])
         ? 'repeated-values'
         : null,
-    setup: restart && { pace: restart.pace, watchesMappings, randomNames, scratch: scratchFilesIn(restart.activity) },
+    setup: restart && {
+      pace: restart.pace,
+      watchesMappings,
+      randomNames,
+      scratch: scratchFilesIn(restart.activity),
+      playsTapes: activity.hasNativeWriter,
+    },
   };
 };
 
@@ -90,7 +98,7 @@ export const surveyJob: Job<{ readonly strict: boolean }, never, Survey> = funct
 function* firstRun(subject: Subject, strict: boolean) {
   const { scenario, document } = subject;
   function* runWith(watchesMappings: boolean) {
-    const scenarios = new PointScenarios(subject, { watchesMappings });
+    const scenarios = PointScenarios.of(subject, { watchesMappings });
     return { ...(yield* observedRun(scenarios, scenarios.with([], scenario.run.forUs, 0), strict)), watchesMappings };
   }
   const plain = yield* runWith(scenario.disk.watchMappings === true);

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { kill } from '../../../faults/verbs/terminate.js';
 import { atLeastOne } from '../../../jobs/seeds/seeds.js';
 import type { Subject } from '../../../jobs/subject.js';
@@ -119,6 +120,7 @@ class PointSearch {
   private done = 0;
   /** Whether the program exited after the latest disk error of each type on each file. */
   private readonly exits = new Map<string, boolean>();
+  private readonly id = randomUUID();
   private readonly facts: Fact[] = [];
   private readonly subject: Subject;
   private readonly plan: HuntPlan;
@@ -189,7 +191,9 @@ class PointSearch {
   /** Counts the results in the order of the plan, whichever worker finishes first. */
   private async attemptAll(points: CrashPlan, measured: Setup): Promise<void> {
     const { isExhaustive = false } = this.options;
-    let setup = isExhaustive ? { ...measured, pace: { ...measured.pace, settleUs: null } } : measured;
+    let setup = isExhaustive
+      ? { ...measured, playsTapes: false, pace: { ...measured.pace, settleUs: null } }
+      : measured;
     let states = this.knownStatesFor(setup);
     const queue: { readonly attempt: Attempt; ending: ReturnType<PointSearch['start']> | null }[] = [];
     while (!this.isAtLimit) {
@@ -222,7 +226,7 @@ class PointSearch {
       const end = await this.plan.pool.run(
         'crash-states',
         this.subject,
-        { ...input, scratch },
+        { ...input, scratch, search: this.id },
         { signal: this.stop.signal },
       );
       return end.kind === 'done' ? end.result : [];
@@ -238,7 +242,13 @@ class PointSearch {
 
   private start(attempt: Attempt, setup: Setup) {
     const { pool, strict } = this.plan;
-    const input = { ...setup, attempt, strict, expectsExit: this.exits.get(errorSiteOf(attempt)) ?? false };
+    const input = {
+      ...setup,
+      search: this.id,
+      attempt,
+      strict,
+      expectsExit: this.exits.get(errorSiteOf(attempt)) ?? false,
+    };
     const ending = pool.run('attempt-point', this.subject, input, { signal: this.stop.signal });
     // A rejection is thrown when the attempt's turn comes.
     ending.catch(() => {});

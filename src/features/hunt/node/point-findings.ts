@@ -40,7 +40,7 @@ export async function pointFindingsOf(
 
 /** All runs have the same seed, so the trace hash names the artifact. */
 export function savePointRun({ document, result }: PointRun, plan: SavingPlan): Promise<string | null> {
-  const subject = derivedSubject(new PointScenarios(plan.subject).load(document), document, plan);
+  const subject = derivedSubject(PointScenarios.of(plan.subject).load(document), document, plan);
   return saveRun(subject, result, result.hash, plan);
 }
 
@@ -73,7 +73,7 @@ async function draftOf(failure: PointFailure, plan: SavingPlan): Promise<Draft> 
 }
 
 async function describeArtifact({ document, result }: PointRun, artifact: string, plan: SavingPlan): Promise<string> {
-  const scenario = { ...new PointScenarios(plan.subject).load(document), artifact };
+  const scenario = { ...PointScenarios.of(plan.subject).load(document), artifact };
   const sweep = new Sweep(scenario, { seedsArePartial: true });
   sweep.add(result);
   const stop = new Stop(plan.signal);

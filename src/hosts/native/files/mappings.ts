@@ -63,6 +63,7 @@ class Mirror implements Mapping {
     if (!this.isWritable || this.isCollecting) return;
     const { file, handle } = this;
     const { tracer, storage } = this.kernel.parts;
+    if (!tracer.memoryFiles.mayHaveStores(handle, this.size)) return;
     this.isCollecting = true;
     try {
       const { allocations } = storage.space;

@@ -23,6 +23,8 @@ export interface SharedRange {
   readonly offset: number;
 }
 
+type RangeChange = (ranges: SharedRanges) => void;
+
 export function wholePages(length: number): number {
   return Math.ceil(length / PAGE_BYTES) * PAGE_BYTES;
 }
@@ -50,6 +52,8 @@ function outside(ranges: readonly SharedRange[], start: number, length: number):
 /** The shared mappings of one address space. They never overlap. Lengths are rounded up to whole pages. */
 export class SharedRanges {
   all: readonly SharedRange[];
+  /** If set, this list collects what the tracer does, so that a tape can repeat it. */
+  changes: RangeChange[] | null = null;
   /** The number of processes that have this address space. It is more than 1 after vfork. */
   private users = 0;
 
@@ -89,12 +93,20 @@ export class SharedRanges {
     this.replace([...outside(this.all, start, length), { start, end: start + wholePages(length), memory, offset }]);
   }
 
+  /** Follows an mprotect that allows stores. */
+  allowStores(start: number, length: number): void {
+    this.changes?.push((ranges) => ranges.allowStores(start, length));
+    for (const { memory } of this.within(start, length)) memory.onWritable?.();
+  }
+
   remove(start: number, length: number): void {
+    this.changes?.push((ranges) => ranges.remove(start, length));
     this.replace(outside(this.all, start, length));
   }
 
   /** Follows a successful mremap. An old length of 0 keeps the old mapping. */
   move(from: number, oldLength: number, to: number, length: number): void {
+    this.changes?.push((ranges) => ranges.move(from, oldLength, to, length));
     const range = this.at(from);
     const others = outside(outside(this.all, from, oldLength), to, length);
     if (range === undefined) this.replace(others);

@@ -75,7 +75,7 @@ export class MemoryCalls {
   }
 
   private mprotect(address: number, length: number, protection: number): number {
-    if (protection & C.PROT_WRITE) for (const { memory } of this.shared.within(address, length)) memory.onWritable?.();
+    if (protection & C.PROT_WRITE) this.shared.allowStores(address, length);
     const result = this.inject(SYS.mprotect, [address, length, protection]);
     // ENOMEM is also the error for a range that the program has not mapped.
     if (result === E.ENOMEM && this.isMapped(address, length)) requireRealMemory(result, length);
