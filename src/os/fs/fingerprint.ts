@@ -8,7 +8,7 @@ const ZERO_PAGE = new Uint8Array(PAGE_BYTES);
 /** The files that a program truncates before it reads them, such as SQLite's `-shm`, with the sizes that it keeps. */
 export type ScratchFiles = Readonly<Record<string, number>>;
 
-/** Tells the states of a node's files within one run apart by their names, modes and contents. Times are ignored. */
+/** Tells the states of a node's files apart by their names, modes and contents. Times are ignored. */
 export class Fingerprints {
   /** A page never changes once its file has shared it. */
   private readonly pages = new WeakMap<Uint8Array, string>();

@@ -1,9 +1,11 @@
 import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
 import { sized } from '../../size.js';
 import { library, written } from '../built.js';
+import { compiled, isSupported } from '../native/scenarios.js';
 
 const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());
@@ -62,6 +64,7 @@ const hunt = (file: string, options = {}) => library.hunt(file, { crashPoints: t
 it('passes a correct store at every point, including those of its recovery', async () => {
   const { verdict, text, crashPoints, evidence } = await hunt(store());
   expect(text).toMatch(/NOTHING FOUND {2}store {2}(\d+) of \1 points, \d+ kinds/);
+  expect(text).toContain('sequences of several faults');
   expect(verdict).toBe('pass');
   expect(Object.keys(crashPoints!)).toContainEqual(expect.stringMatching(/^rename .*new.*after a restart$/));
   expect(Object.keys(evidence!.faults).sort()).toEqual(['crash', 'disk', 'kill']);
@@ -104,17 +107,35 @@ const generatedStores = fc.record({
   seed: fc.integer({ min: 1, max: 1000 }),
 });
 
+async function expectSameCauses(file: string) {
+  const usual = await hunt(file);
+  const exhaustive = await hunt(file, { isExhaustive: true });
+  const causesOf = ({ failures, causes }: typeof usual) => Object.keys({ ...failures, ...causes }).sort();
+  expect([usual.verdict, causesOf(usual)]).toEqual([exhaustive.verdict, causesOf(exhaustive)]);
+  expect(usual.seeds.run).toBeLessThan(exhaustive.seeds.run);
+}
+
 it.each(fc.sample(generatedStores, { seed: 1, numRuns: sized(3, 24) }))(
   'finds the same causes as an exhaustive search in %j',
   async ({ mistakes, bytes, period, seed, ...model }) => {
     const protocol = { main: './store.mjs', options: { mistake: mistakes.join(' ') }, ...model };
     const program = STORE.replace('1500', String(bytes)).replace('% 3', `% ${period}`);
     const file = store('', { protocol, run: { for: '100ms', settle: '200ms', seed } }, program);
-    const usual = await hunt(file);
-    const exhaustive = await hunt(file, { isExhaustive: true });
-    const causesOf = ({ failures, causes }: typeof usual) => Object.keys({ ...failures, ...causes }).sort();
-    expect([usual.verdict, causesOf(usual)]).toEqual([exhaustive.verdict, causesOf(exhaustive)]);
-    expect(usual.seeds.run).toBeLessThan(exhaustive.seeds.run);
+    await expectSameCauses(file);
+  },
+);
+
+it.runIf(isSupported).each(fc.sample(generatedStores, { seed: 2, numRuns: sized(2, 24) }))(
+  'finds the same causes as an exhaustive search in the native store %j',
+  async ({ mistakes, bytes, period, seed, ...protocol }) => {
+    const source = readFileSync(new URL('store.c', import.meta.url), 'utf8');
+    const fields = {
+      protocol,
+      clients: { from: 'node', workload: 'g-set' },
+      disk: { sync: '1ms' },
+      run: { for: '200ms', settle: '500ms', seed },
+    };
+    await expectSameCauses(compiled(source, fields, ['./program', mistakes.join(), `${bytes}`, `${period}`]));
   },
 );
 

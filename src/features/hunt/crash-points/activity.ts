@@ -46,14 +46,10 @@ export class Activity {
   lastReadUs = 0;
   hasExited = false;
   hasNativeWriter = false;
+  onOperation: (node: NodeId, index: number) => void = () => {};
   private simulation!: Simulation;
-  private readonly onOperation: (node: NodeId, index: number) => void;
   private readonly restartedUs = new Map<NodeId, Microseconds>();
   private readonly counters = new Map<NodeId, { readonly allocations: number; readonly flushes: number }>();
-
-  constructor(onOperation: Activity['onOperation'] = () => {}) {
-    this.onOperation = onOperation;
-  }
 
   listener(simulation: Simulation, untilUs: Microseconds): Listener {
     this.simulation = simulation;

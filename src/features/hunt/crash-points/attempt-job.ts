@@ -3,6 +3,7 @@ import type { RunResult } from '../../../runner/result.js';
 import type { Document } from '../../../scenario/index.js';
 import type { Microseconds } from '../../../sim/message.js';
 import { RESTART_DELAY_US } from '../../../sim/process/service-manager.js';
+import { ExitWatch } from './exit-watch.js';
 import { FileNames } from './file-names.js';
 import { isDecided, observedRun, type PointRun, playedRun } from './observed-run.js';
 import { tapesOf } from './origins.js';
@@ -26,12 +27,15 @@ export interface AttemptInput extends Setup {
 
 interface Trial extends AttemptInput {
   readonly playback: Playback | null;
+  readonly exit: ExitWatch | null;
 }
 
 export interface AttemptRun extends PointRun {
   /** False if the fault did not fire, because the run differed from the one that showed the point. */
   readonly isReached: boolean;
   readonly hasExited: boolean;
+  /** See `ExitWatch`. */
+  readonly exitKey: string | null;
   /** Whether a recovery has read a file that the search took for a scratch file. */
   readonly readsScratch: boolean;
   /** The node's operations between its first and its last restart. Empty for a point that is itself in a recovery. */
@@ -43,7 +47,11 @@ export const attemptJob: Job<AttemptInput, never, AttemptRun> = function* (subje
   const { point, faults, lastRestart, isCreation, origin, leaves } = input.attempt;
   const scenarios = PointScenarios.of(subject, { watchesMappings: input.watchesMappings, isCreation });
   const tapes = input.playsTapes ? yield* tapesOf(subject, input.search, origin) : null;
-  const trial = { ...input, playback: tapes?.playbackUntil(point.node, point.timeUs, leaves === null) ?? null };
+  const isError = leaves === null;
+  const playback = tapes?.playbackUntil(point.node, point.timeUs, isError) ?? null;
+  const exit =
+    isError && lastRestart === 'soon' ? new ExitWatch(input.attempt, input.scratch, scenarios.restartLeaves) : null;
+  const trial = { ...input, playback, exit };
   let run = yield* untilUpdated(scenarios, trial);
   if (input.expectsExit && lastRestart === 'soon' && !run.activity.hasExited && isClean(run.result))
     run = yield* untilUpdated(scenarios, { ...trial, expectsExit: false });
@@ -60,7 +68,15 @@ export const attemptJob: Job<AttemptInput, never, AttemptRun> = function* (subje
   const entry = `faults[${scenarios.ownFaults + faults.length - 1}]`;
   const isReached = result.faults.some((each) => each.entry === entry && each.startUs <= restartUs);
   const readsScratch = Object.entries(input.scratch).some(([path, bytes]) => activity.inheritedBytesOf(path) > bytes);
-  return { document, result, isReached, readsScratch, hasExited: activity.hasExited, recovery };
+  return {
+    document,
+    result,
+    isReached,
+    readsScratch,
+    hasExited: activity.hasExited,
+    exitKey: exit?.key ?? null,
+    recovery,
+  };
 };
 
 /** Delays the last restart until an update has succeeded before it. */
@@ -75,13 +91,17 @@ function* untilUpdated(scenarios: PointScenarios, input: Trial) {
 }
 
 /** Runs an attempt. `updatedUs` is the first acknowledgement of an update between the fault and `restartUs`. */
-function* restartingAt(restartUs: Microseconds, scenarios: PointScenarios, { attempt, pace, strict, playback }: Trial) {
+function* restartingAt(
+  restartUs: Microseconds,
+  scenarios: PointScenarios,
+  { attempt, pace, strict, playback, exit }: Trial,
+) {
   const { point, faults, lastRestart } = attempt;
   const added = lastRestart === 'none' ? faults : [...faults, scenarios.restart(point.node, restartUs)];
   const untilUs = restartUs + DOWNTIME_US;
   const whole = (graceUs: Microseconds) => scenarios.with(added, untilUs, inWholeMs(graceUs));
-  const play = (document: Document) => playedRun(scenarios, document, strict, playback);
-  const execute = (document: Document) => observedRun(scenarios, document, strict);
+  const play = (document: Document) => playedRun(scenarios, document, strict, { playback, exit });
+  const execute = (document: Document) => observedRun(scenarios, document, strict, { exit });
   // A program that has exited after a disk error stays down for longer than a restart takes.
   const upUs = attempt.leaves === null ? Math.max(untilUs, point.timeUs + RESTART_DELAY_US) : untilUs;
   const isBrief = pace.settleUs !== null && lastRestart !== 'late';

@@ -18,6 +18,16 @@ const BLINDNESS = {
   },
 } as const;
 
+const SAMPLED_SEQUENCES = 'sequences of several faults were tried at only some points of each kind';
+
+/** Says what a search has left out on purpose. */
+export function* shortcutsOf(droppedAttempts: number): Generator<Fact> {
+  yield { kind: 'not-covered', message: SAMPLED_SEQUENCES };
+  if (droppedAttempts === 0) return;
+  const message = `the search skipped ${plural(droppedAttempts, 'attempt')} with the same fault and kind of point as a failure`;
+  yield { kind: 'not-covered', message, remedy: "Fix the failures or list them in 'expect.known', and hunt again" };
+}
+
 /** Says what a search that has ended early left out. */
 export function omissionsOf(coverage: Coverage): readonly Fact[] {
   const kinds = Object.entries(coverage);

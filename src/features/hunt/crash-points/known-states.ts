@@ -1,16 +1,25 @@
-import { entryOf } from '../../../runner/sweep/tally.js';
+import { disk } from '../../../faults/verbs/disk.js';
 import type { Origin } from './origins.js';
 import type { Attempt } from './plan.js';
+import type { CrashPoint } from './points.js';
 import type { StatesInput } from './states-job.js';
 
 /** One run answers this many questions. A search that ends early then has not paid for all its states. */
 const BATCH = 1000;
 
+/** After a failed sync, pages differ from the disk although they count as synced. */
+function isSynced({ point, faults }: Attempt): boolean {
+  return point.unsynced === 0 && !faults.some((fault) => disk.verb in fault);
+}
+
 /** Recognises the attempts whose fault leaves a state on which the program has already been started. */
 export class KnownStates {
   private readonly keys = new Map<Attempt, string | null>();
-  /** Keys can be compared only within the run that showed their points. */
-  private readonly tried = new Map<Origin, Set<string>>();
+  /** What a restart directly after the disk error at a point would leave. */
+  private readonly exitKeys = new Map<CrashPoint, string>();
+  private readonly tried = new Set<string>();
+  /** The states whose recovery has also been searched for further points. */
+  private readonly explored = new Set<string>();
   private readonly keysOf: (input: Omit<StatesInput, 'scratch' | 'search'>) => Promise<readonly (string | null)[]>;
 
   constructor(keysOf: KnownStates['keysOf']) {
@@ -23,18 +32,23 @@ export class KnownStates {
    * @param waiting returns the later attempts, of which the next is the last
    */
   async covers(attempt: Attempt, waiting: () => readonly Attempt[]): Promise<boolean> {
-    const { leaves, lastRestart, origin } = attempt;
-    if (leaves === null) return false;
-    if (!this.keys.has(attempt)) await this.learn(origin, [...waiting(), attempt]);
-    const key = this.keys.get(attempt) ?? null;
-    if (key === null) return false;
-    const tried = entryOf(this.tried, origin, () => new Set<string>());
+    const { point, faults, leaves, lastRestart, origin } = attempt;
+    if (leaves !== null && !this.keys.has(attempt)) await this.learn(origin, [...waiting(), attempt]);
+    const key = lastRestart === 'at-once' ? this.exitKeys.get(point) : this.keys.get(attempt);
+    if (key == null) return false;
+    const recoversOnce = lastRestart === 'none' || lastRestart === 'at-once';
     // What a kill leaves unsynced matters only if the power fails afterwards.
-    const unsynced = leaves === 'killed' ? attempt.point.index : 'none';
-    const own = lastRestart === 'none' ? key : `${key} ${lastRestart} ${unsynced}`;
-    const isCovered = tried.has(own);
-    tried.add(key).add(own);
+    const unsynced = leaves === 'killed' && !isSynced(attempt) ? `${origin.number} ${point.index}` : 'none';
+    const own = recoversOnce ? key : `${key} ${lastRestart} ${unsynced}`;
+    const explores = faults.length === 1 && leaves !== null;
+    const isCovered = (explores ? this.explored : this.tried).has(own);
+    this.tried.add(key).add(own);
+    if (explores) this.explored.add(key).add(own);
     return isCovered;
+  }
+
+  noteExit(point: CrashPoint, key: string): void {
+    this.exitKeys.set(point, key);
   }
 
   private async learn(origin: Origin, attempts: readonly Attempt[]): Promise<void> {

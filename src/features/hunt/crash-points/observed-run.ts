@@ -9,6 +9,7 @@ import type { Microseconds } from '../../../sim/message.js';
 import type { Simulation } from '../../../sim/simulation.js';
 import type { World } from '../../../sim/world.js';
 import { Activity } from './activity.js';
+import type { ExitWatch } from './exit-watch.js';
 import type { PointScenarios } from './scenarios.js';
 import type { Playback } from './tapes.js';
 
@@ -22,18 +23,25 @@ export interface ObservedRun extends PointRun {
   readonly activity: Activity;
 }
 
+interface RunExtras {
+  readonly seed?: number;
+  readonly playback?: Playback | null;
+  readonly exit?: ExitWatch | null;
+}
+
 export function* observedRun(
   scenarios: PointScenarios,
   document: Document,
   strict: boolean,
-  { seed = scenarios.seed, playback }: { readonly seed?: number; readonly playback?: Playback } = {},
+  { seed = scenarios.seed, playback, exit }: RunExtras = {},
 ): Interruptible<ObservedRun> {
   yield 'events';
   const scenario = scenarios.load(document);
   const activity = new Activity();
   const observer = (world: World) => {
-    playback?.play(world as Simulation);
-    return activity.listener(world as Simulation, scenario.run.forUs);
+    const simulation = world as Simulation;
+    playback?.play(simulation);
+    return [activity.listener(simulation, scenario.run.forUs), ...(exit?.listeners(simulation, activity) ?? [])];
   };
   const { result } = yield* runSeedInterruptibly(scenario, seed, { strict, hashPayloads: strict, observer });
   const violations = result.violations.map((violation) => ({ ...violation, status: {} }));
@@ -45,11 +53,12 @@ export function* playedRun(
   scenarios: PointScenarios,
   document: Document,
   strict: boolean,
-  playback: Playback | null,
+  extras: RunExtras,
 ): Interruptible<ObservedRun | null> {
-  if (playback === null || playback.hasDiverged) return null;
+  const { playback } = extras;
+  if (!playback || playback.hasDiverged) return null;
   try {
-    const run = yield* observedRun(scenarios, document, strict, { playback });
+    const run = yield* observedRun(scenarios, document, strict, extras);
     return playback.hasDiverged ? null : run;
   } catch (error) {
     if (playback.hasDiverged) return null;

@@ -14,17 +14,21 @@ const MOST_KEPT_BYTES = 2 * MOST_TAPE_BYTES;
 
 /** The run that showed some points. */
 export interface Origin {
+  /** Differs between the origins of a search. */
+  readonly number: number;
   readonly document: Document;
+  /** For the points of a recovery: the point whose fault has led to it, with the number of that point's origin. */
+  readonly firstFault: { readonly origin: number; readonly node: string; readonly index: number } | null;
   /** The time of its last point. */
   readonly untilUs: Microseconds;
 }
 
 /** The least recently used tapes come first. */
-let kept = { search: '', tapes: new Map<string, RunTapes>() };
+let kept = { search: '', tapes: new Map<number, RunTapes>() };
 
 /** @param search identifies the search, because the programs may change between two searches of one scenario */
 export function* tapesOf(subject: Subject, search: string, origin: Origin): Interruptible<RunTapes> {
-  const known = kept.search === search ? kept.tapes.get(JSON.stringify(origin)) : undefined;
+  const known = kept.search === search ? kept.tapes.get(origin.number) : undefined;
   return known === undefined ? yield* recordOrigin(subject, search, origin) : keep(search, origin, known);
 }
 
@@ -32,11 +36,11 @@ export function* recordOrigin(
   subject: Subject,
   search: string,
   origin: Origin,
-  listenerOf: (simulation: Simulation, forUs: Microseconds) => Listener = () => ({}),
+  listenersOf: (simulation: Simulation, forUs: Microseconds) => readonly Listener[] = () => [],
 ): Interruptible<RunTapes> {
   const scenarios = PointScenarios.of(subject);
   const scenario = scenarios.load(origin.document);
-  const observer = (world: World) => listenerOf(world as Simulation, scenario.run.forUs);
+  const observer = (world: World) => listenersOf(world as Simulation, scenario.run.forUs);
   const run = new Run(scenario, scenarios.seed, { withoutMetrics: true, observer });
   const tapes = new RunTapes();
   tapes.record(run.simulation);
@@ -51,9 +55,8 @@ export function* recordOrigin(
 function keep(search: string, origin: Origin, latest: RunTapes): RunTapes {
   if (kept.search !== search) kept = { search, tapes: new Map() };
   const { tapes } = kept;
-  const key = JSON.stringify(origin);
-  tapes.delete(key);
-  tapes.set(key, latest);
+  tapes.delete(origin.number);
+  tapes.set(origin.number, latest);
   while ([...tapes.values()].reduce((sum, { bytes }) => sum + bytes, 0) > MOST_KEPT_BYTES)
     tapes.delete(tapes.keys().next().value!);
   return latest;

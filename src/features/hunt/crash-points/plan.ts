@@ -43,14 +43,12 @@ export interface PlanSettings {
 /** Calls that give up data come first. */
 const CALLS: readonly CrashPoint['call'][] = [...DISCARDING, 'sync', 'write', 'create', 'link', 'mkdir', 'fail'];
 
-function originOf({ document, points }: Recording): Origin {
-  return { document, untilUs: points.reduce((latest, { timeUs }) => Math.max(latest, timeUs), 0) };
-}
-
 /** Orders the attempts so that every kind of point gets each fault before any kind gets one twice. */
 export class CrashPlan {
   /** The number of attempts, including those that have been taken. It grows when a recovery shows new operations. */
   size = 0;
+  /** The number of attempts that failures have made needless. */
+  dropped = 0;
   private readonly settings: PlanSettings;
   private readonly names = new FileNames();
   private readonly counts = new Map<string, number>();
@@ -67,7 +65,7 @@ export class CrashPlan {
     this.settings = settings;
     const { index, of } = settings.shard ?? { index: 1, of: 1 };
     const earlyLast = main.points.toSorted((a, b) => Number(a.isEarly) - Number(b.isEarly));
-    const origins = { main: originOf(main), creation: creation && originOf(creation) };
+    const origins = { main: this.originOf(main, null), creation: creation && this.originOf(creation, null) };
     for (const [position, point] of [...earlyLast, ...(creation?.points ?? [])].entries()) {
       const isCreation = position >= earlyLast.length;
       if (!point.isEarly && !isCreation) this.usualKinds.add(this.kindOf(point, false));
@@ -81,8 +79,18 @@ export class CrashPlan {
     this.sort();
   }
 
-  take(): Attempt | null {
-    return this.waiting.pop()?.attempt ?? null;
+  take(isReady: (attempt: Attempt) => boolean = () => true): Attempt | null {
+    const index = this.waiting.findLastIndex(({ attempt }) => isReady(attempt));
+    return index < 0 ? null : this.waiting.splice(index, 1)[0]!.attempt;
+  }
+
+  /** Puts complete attempts back, ahead of all others. */
+  reopen(attempts: readonly Attempt[]): void {
+    for (const [position, attempt] of attempts.entries()) {
+      this.points.get(attempt.point)!.complete -= 1;
+      this.waiting.push({ attempt, order: [-1, position] });
+    }
+    this.sort();
   }
 
   /** The attempts that have not been taken. The next one is the last. */
@@ -91,11 +99,12 @@ export class CrashPlan {
   }
 
   /** Records that an attempt has passed or failed, and plans the operations of its recovery that are worth trying. */
-  complete({ point, faults, isCreation }: Attempt, recovery: Recording | null): void {
+  complete({ point, faults, origin, isCreation }: Attempt, recovery: Recording | null): void {
     this.points.get(point)!.complete += 1;
     if (recovery === null) return;
     const points = recovery.points.filter((each) => this.isNewAfter(point, each, this.kindOf(each, true)));
-    const source = { origin: originOf({ ...recovery, points }), isCreation };
+    const firstFault = { origin: origin.number, node: point.node, index: point.index };
+    const source = { origin: this.originOf({ ...recovery, points }, firstFault), isCreation };
     for (const each of points) this.add(each, this.kindOf(each, true), this.attemptsAt(each, faults, source));
     if (points.length > 0) this.sort();
   }
@@ -107,6 +116,7 @@ export class CrashPlan {
     this.waiting = this.waiting.filter(
       ({ attempt }) => attempt.name !== failed.name || kindOf(attempt) !== kindOf(failed),
     );
+    this.dropped += length - this.waiting.length;
     this.size -= length - this.waiting.length;
   }
 
@@ -122,6 +132,11 @@ export class CrashPlan {
       else if (complete > 0) totals.partlyTried += 1;
     }
     return Object.fromEntries(kinds);
+  }
+
+  private originOf({ document, points }: Recording, firstFault: Origin['firstFault']): Origin {
+    const untilUs = points.reduce((latest, { timeUs }) => Math.max(latest, timeUs), 0);
+    return { number: this.count('origins'), document, firstFault, untilUs };
   }
 
   private isNewAfter(interrupted: CrashPoint, point: CrashPoint, kind: string): boolean {
@@ -148,12 +163,11 @@ export class CrashPlan {
       if (!this.settings.verbs.includes(fault.verb) || !fault.appliesTo(point)) return [];
       const { name, rank } = fault;
       const repeats = this.count(`fault ${index} at ${kind}`);
-      const isNewOperation = this.count(`fault ${index} at ${this.operationOf(point)} after ${earlier.length}`) === 0;
-      const novelty = isNewOperation ? 'operation' : repeats === 0 ? 'kind' : 'none';
-      const lastRestart = lastRestartOf(fault, novelty, this.settings.isExhaustive);
-      if (lastRestart === null) return [];
       // Among new kinds, prefer a new call or file to new neighbours.
       const similar = repeats === 0 ? this.count(`fault ${index} at ${this.operationOf(point)}`) : 0;
+      const novelty = repeats > 0 ? 'none' : similar > 0 ? 'kind' : 'operation';
+      const lastRestart = lastRestartOf(fault, novelty, this.settings.isExhaustive);
+      if (lastRestart === null) return [];
       const number = this.count('attempts') + 1;
       const faults = [...earlier, entryFor(fault, point, number)];
       const attempt = { ...source, point, faults, name, leaves: fault.leaves(number), lastRestart };

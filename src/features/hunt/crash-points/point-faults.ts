@@ -7,7 +7,7 @@ import { asDuration } from '../../../jobs/shrink/times.js';
 import type { Document } from '../../../scenario/index.js';
 import type { CrashState } from '../../../sim/disk/disk-health.js';
 import type { CrashPoint } from './points.js';
-import type { StateQuestion } from './states-job.js';
+import type { Remains } from './state-keys.js';
 
 export const DOWNTIME_US = 20_000;
 
@@ -23,7 +23,7 @@ export interface PointFault {
   /** `number` differs between all runs of a hunt. */
   modifiers(number: number): Document;
   /** What remains of the files, or null for a disk error. */
-  leaves(number: number): StateQuestion['leaves'] | null;
+  leaves(number: number): Remains | null;
   /** At the first point of each call and file. See `lastRestartOf` for the others. */
   readonly lastRestart: LastRestart;
   /** Faults with a lower rank are tried earlier. */

@@ -60,9 +60,14 @@ export class PointScenarios {
     return this.base.fixedFaults.length;
   }
 
-  /** Returns a fault that restarts a node, and loses all that the programs may lose. */
+  /** A restart loses all that the programs may lose. */
+  get restartLeaves(): 'lost' | 'killed' {
+    return survives(this.original, crash.verb) ? 'lost' : 'killed';
+  }
+
+  /** Returns a fault that restarts a node. */
   restart(node: string, atUs: Microseconds): Document {
-    const fault = survives(this.original, crash.verb) ? { crash: node, unsynced: 'lost' } : { kill: node };
+    const fault = this.restartLeaves === 'lost' ? { crash: node, unsynced: 'lost' } : { kill: node };
     return { at: asDuration(atUs), ...fault, for: asDuration(DOWNTIME_US) };
   }
 

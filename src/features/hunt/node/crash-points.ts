@@ -13,7 +13,7 @@ import type { RunFact } from '../../../runner/run-result.js';
 import { diagnosticOf, type Fact } from '../../../runner/verdict/facts.js';
 import { commandVerdict, findingOf, scenarioVerdict } from '../../../runner/verdict/verdicts.js';
 import type { AttemptRun } from '../crash-points/attempt-job.js';
-import { limitsOfSurvey, omissionsOf } from '../crash-points/coverage.js';
+import { limitsOfSurvey, omissionsOf, shortcutsOf } from '../crash-points/coverage.js';
 import { KnownStates } from '../crash-points/known-states.js';
 import type { PointRun } from '../crash-points/observed-run.js';
 import { type Attempt, CrashPlan } from '../crash-points/plan.js';
@@ -186,6 +186,7 @@ class PointSearch {
     this.coverage = points.coverage;
     const isCutShort = survey.setup !== null && this.done < points.size;
     if (isCutShort && this.failures.length === 0) this.facts.push(...omissionsOf(this.coverage));
+    if (!isCutShort && this.done > 0) this.facts.push(...shortcutsOf(points.dropped));
   }
 
   /** Counts the results in the order of the plan, whichever worker finishes first. */
@@ -196,10 +197,14 @@ class PointSearch {
       : measured;
     let states = this.knownStatesFor(setup);
     const queue: { readonly attempt: Attempt; ending: ReturnType<PointSearch['start']> | null }[] = [];
+    const covered: Attempt[] = [];
+    // The first run with a disk error may show that the restart directly after that error needs no run.
+    const isReady = ({ lastRestart, point }: Attempt) =>
+      lastRestart !== 'at-once' || !queue.some(({ attempt }) => attempt.point === point && attempt.leaves === null);
     while (!this.isAtLimit) {
       this.showProgress(points.size);
       while (queue.length < Math.min(LOOKAHEAD.most, LOOKAHEAD.least + this.done * LOOKAHEAD.perFinishedRun)) {
-        const attempt = points.take();
+        const attempt = points.take(isReady);
         if (attempt === null) break;
         const isCovered = !isExhaustive && (await states.covers(attempt, () => points.remaining));
         queue.push({ attempt, ending: isCovered ? null : this.start(attempt, setup) });
@@ -209,13 +214,19 @@ class PointSearch {
       const end = await ending;
       if (end?.kind === 'stopped') return;
       this.done += 1;
-      if (end === null) points.complete(attempt, null);
-      else if (end.kind === 'lost') this.noteLost(`with the faults ${JSON.stringify(attempt.faults)}`, end.reason);
+      if (end === null) {
+        points.complete(attempt, null);
+        covered.push(attempt);
+      } else if (end.kind === 'lost') this.noteLost(`with the faults ${JSON.stringify(attempt.faults)}`, end.reason);
       else this.finish(attempt, end.result, points);
-      if (end?.kind === 'done' && end.result.readsScratch && Object.keys(setup.scratch).length > 0) {
+      if (end?.kind !== 'done') continue;
+      if (end.result.exitKey !== null) states.noteExit(attempt.point, end.result.exitKey);
+      if (end.result.readsScratch && Object.keys(setup.scratch).length > 0) {
         // The states that seemed equal may differ after all.
         setup = { ...setup, scratch: {} };
         states = this.knownStatesFor(setup);
+        this.done -= covered.length;
+        points.reopen(covered);
         for (const each of queue) each.ending ??= this.start(each.attempt, setup);
       }
     }

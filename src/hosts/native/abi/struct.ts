@@ -70,8 +70,9 @@ export class Struct<Of extends Fields = Fields> {
     for (const name in values) {
       const field = this.fields[name]!;
       const value = values[name] as number | Uint8Array | undefined;
+      if (!value) continue;
       if (typeof value === 'number') writeInteger(bytes, field, value);
-      else if (value) bytes.set(value.length > field.size ? value.slice(0, field.size) : value, field.offset);
+      else bytes.set(value.length > field.size ? value.slice(0, field.size) : value, field.offset);
     }
     return bytes;
   }

@@ -26,6 +26,11 @@ export function* chunksOf(files: MemoryFiles, handle: number): Generator<readonl
   }
 }
 
+function isZero(bytes: Uint8Array): boolean {
+  for (let at = 0; at < bytes.length; at += 1) if (bytes[at] !== 0) return false;
+  return true;
+}
+
 class Mirror implements Mapping {
   readonly handle: number;
   isWritable = false;
@@ -55,7 +60,7 @@ class Mirror implements Mapping {
     for (let at = from; at < end; at += CHUNK) {
       const bytes = buffer.subarray(0, file.read(at, buffer.subarray(0, end - at)));
       // The mirror of a sparse file must stay sparse.
-      if (at < previous || bytes.some(Boolean)) memoryFiles.write(handle, at, bytes);
+      if (at < previous || !isZero(bytes)) memoryFiles.write(handle, at, bytes);
     }
   }
 

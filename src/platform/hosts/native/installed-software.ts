@@ -33,6 +33,9 @@ const [DIRECTORY, LINK, EXECUTABLE] = [0o40555, 0o120777, 0o100555];
 /** The type of the program header that names the dynamic linker, and how much of a file is searched for that name. */
 const [PT_INTERP, HEADER_BYTES] = [3, 2 ** 16];
 
+/** Every start of an interpreter reads megabytes, and new buffers for them would cause full garbage collections. */
+const READ_BUFFER = Buffer.allocUnsafe(2 ** 18);
+
 const isWithin = (path: string, root: string) => path === root || path.startsWith(`${root}/`);
 const isFile = (entry: InstalledEntry | null): entry is InstalledEntry => ((entry?.mode ?? 0) & 0o170000) === 0o100000;
 /** Converts between Node's strings and those of programs, which have one character per byte. */
@@ -208,7 +211,7 @@ export class InstalledSoftware implements Software {
   }
 
   read(path: string, offset: number, length: number): Uint8Array {
-    const bytes = Buffer.allocUnsafe(length);
+    const bytes = length <= READ_BUFFER.length ? READ_BUFFER : Buffer.allocUnsafe(length);
     const fd = openSync(wide(this.realPathOf(path)), 'r');
     try {
       return new Uint8Array(bytes.buffer, bytes.byteOffset, readSync(fd, bytes, 0, length, offset));
