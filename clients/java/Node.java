@@ -68,6 +68,9 @@ final class Node {
     /** Reports an applied log entry; null is a no-op. Nodes must agree on the command at each index. */
     void applied(long index, Object command) { tell(with(Map.of("apply", index), "command", command)); }
 
+    /** Reports an observation, such as a vote or a decision. See docs/reference/events.md. */
+    void report(Map<String, Object> record) { tell(record); }
+
     /** Reports the configuration that was committed at a log index, which completes a "reconfigure" request. */
     void members(long index, List<String> names) { tell(Map.of("members", names, "index", index)); }
 

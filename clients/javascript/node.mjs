@@ -57,6 +57,8 @@ export const node = {
   mark: (name) => tell({ mark: name }),
   /** Reports an applied log entry; null is a no-op. Nodes must agree on the command at each index. */
   applied: (index, command) => tell({ apply: index, command }),
+  /** Reports an observation, such as a vote or a decision. See docs/reference/events.md. */
+  report: (record) => tell(record),
   /** Reports the configuration that was committed at a log index, which completes a 'reconfigure' request. */
   members: (index, names) => tell({ members: names, index }),
   run,

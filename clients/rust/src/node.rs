@@ -51,6 +51,11 @@ impl Node {
         self.tell(json!({"role": role, "epoch": epoch}));
     }
 
+    /// Reports an observation, such as a vote or a decision. See docs/reference/events.md.
+    pub fn report(&self, record: Value) {
+        self.tell(record);
+    }
+
     /// Reports an applied log entry; null is a no-op. Nodes must agree on the command at each index.
     pub fn applied(&self, index: u64, command: &Value) {
         self.tell(json!({"apply": index, "command": command}));

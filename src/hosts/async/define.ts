@@ -4,6 +4,7 @@ import { ProtocolSourceError } from '../../protocols/kit/check-source.js';
 import { crashRecovery } from '../../protocols/kit/crash-recovery.js';
 import { defineProtocol } from '../../protocols/kit/define.js';
 import type { AsyncPrograms, ProtocolDefinition, ProtocolSource } from '../../protocols/kit/definition.js';
+import { checksOfReports } from '../shared/observations/library-programs.js';
 import { AsyncHost } from './async-host.js';
 import type { Launch, Port, Project, TimerName } from './port.js';
 
@@ -63,6 +64,7 @@ export function defineAsync(source: AsyncSource): ProtocolDefinition {
     survives: [...new Set([...NEMESIS_FAULTS, ...crashRecovery])],
     ...(rest.survives === undefined && { nemesisFaults: NEMESIS_FAULTS }),
     ...(roles[0] && { roles: byRole(() => 1), countedRole: roles[0][0] }),
+    ...(rest.observes !== undefined && checksOfReports),
     ...rest,
     node: typeof main === 'string' ? classOf(main) : byRole(classOf),
     receives: {},
@@ -107,7 +109,6 @@ export function sourceWithoutFile({ main, replace }: AsyncPrograms): AsyncSource
     heldRoles: ['node', 'follower', 'candidate', 'leader'],
     leaderRole: 'leader',
     singleLeader: true,
-    properties: ['election-safety', 'state-machine-safety'],
-    checkedIfReported: ['state-machine-safety'],
+    observes: checksOfReports.observes,
   };
 }

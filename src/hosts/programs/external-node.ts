@@ -7,6 +7,7 @@ import type { Message, Microseconds, NodeId } from '../../sim/message.js';
 import { type Host, Node } from '../../sim/node.js';
 import type { Status } from '../../sim/world.js';
 import { ProgramError } from '../shared/errors.js';
+import { ObservationReporter } from '../shared/observations/reporter.js';
 import { Addresses } from './addresses.js';
 import type { Child, Launch, Time } from './child.js';
 import type { Conventions } from './conventions.js';
@@ -50,6 +51,7 @@ export abstract class ExternalNode extends Node<Passed | Message, ProgramOptions
   private readonly requests = new Requests(this.options.model, this.options);
   private readonly addresses = new Addresses(this.host);
   private readonly name = this.addresses.nameOf(this.id);
+  private readonly reporter = new ObservationReporter(this.host, (each) => this.host.observeWhenDurable!(each));
   private readonly handshake = new Handshake(
     this.name,
     this.initialMembers.map((node) => this.addresses.nameOf(node)),
@@ -188,6 +190,7 @@ export abstract class ExternalNode extends Node<Passed | Message, ProgramOptions
     for (const text of lines) {
       const line = this.read(text);
       if ('dest' in line) this.forward(line);
+      else if ('observe' in line) this.reportObservation(line, text);
       else if ('store' in line) this.store(line['store'], text);
       else if ('role' in line) this.setRole(String(line['role']), Number(line['epoch'] ?? 0));
       else if ('mark' in line) this.mark(String(line['mark']));
@@ -206,6 +209,12 @@ export abstract class ExternalNode extends Node<Passed | Message, ProgramOptions
     const refuse = (why: string) => this.refuse(text, why);
     const observation = 'apply' in line ? appliedEntry(line, refuse) : configuration(line, this.addresses, refuse);
     this.host.observeWhenDurable!(observation);
+  }
+
+  private reportObservation(line: Readonly<Record<string, unknown>>, text: string): void {
+    const problem = this.reporter.report(line as Readonly<Record<string, Json>>);
+    if (problem !== null) this.refuse(text, `that is not a valid observation: ${problem}`);
+    if (line['observe'] === 'role') this.held = this.reporter.held ?? this.held;
   }
 
   private setRole(role: string, epoch: number): void {

@@ -3,6 +3,7 @@ import { crashRecovery } from '../../protocols/kit/crash-recovery.js';
 import { defineProtocol } from '../../protocols/kit/define.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { Reconfigure } from '../../sim/membership.js';
+import { checksOfReports } from '../shared/observations/library-programs.js';
 import type { Launch } from './child.js';
 import { conventionOptions } from './conventions.js';
 import { ExternalNode } from './external-node.js';
@@ -48,8 +49,7 @@ export function programs(launch: Launch): ProtocolDefinition {
     // Few programs support membership changes, so these changes happen only if a scenario asks for them.
     survivesToo: () => ['reconfigure'],
     cooperates: ['reconfigure'],
-    properties: ['election-safety', 'state-machine-safety'],
-    checkedIfReported: ['state-machine-safety'],
+    ...checksOfReports,
     liveness: [progress],
     workloads: [
       'lin-kv',

@@ -1,5 +1,6 @@
 import { findLiveness } from '../../checkers/liveness/registry.js';
 import { hostOf } from '../../protocols/kit/host.js';
+import { isOptional } from '../../runner/checks/examined.js';
 import type { RunResult, TraceRow } from '../../runner/result.js';
 import { runSeedInterruptibly } from '../../runner/run.js';
 import { type Interruptible, withoutPause } from '../../runner/turns.js';
@@ -106,7 +107,7 @@ export class ShrinkSearch {
     // This scenario is the result if nothing smaller is found in time, so it must specify its seed.
     this.before = { document: withSeed(document, seed), seed, result: original.result, violation };
     this.after = this.before;
-    yield* this.attempt(withExplicitFields(this.before.document, scenario, violation), 0);
+    yield* this.attempt(withExplicitFields(this.before, scenario), 0);
     const trace = original.record?.trace ?? [];
     if (isCostly(scenario, original.result)) return yield* this.shrinkCostly(original.result, trace);
     const scripted = yield* this.attempt(pinned(this.after.document, original.result, trace, scenario), 0);
@@ -195,15 +196,16 @@ function withSeed(document: Document, seed: number): Document {
  * Removes all properties except the violated one. Also writes out default values, because only explicit fields can be
  * shrunk.
  */
-function withExplicitFields(
-  document: Document,
-  scenario: Scenario,
-  { property, kind, atUs }: Failing['violation'],
-): Document {
+function withExplicitFields({ document, violation, result }: Failing, scenario: Scenario): Document {
+  const { property, kind, atUs } = violation;
   const { expect, run, nodes, clients } = scenario;
   // A violation after the end of the run needs the liveness property for which the run was continued.
   const isInContinuation = atUs > run.forUs + run.settleUs;
-  const windows = expect.eventually.filter((window) =>
+  // Listing a property whose observations the programs never report would make the scenario inconclusive.
+  const applicable = expect.eventually.filter(
+    (each, index) => !isOptional(each.property, scenario.protocol) || result.eventually[index]?.length,
+  );
+  const windows = applicable.filter((window) =>
     kind === 'liveness' ? window.property === property : isInContinuation,
   );
   const eventually = windows.map(({ property: name, withinUs, after }) => ({

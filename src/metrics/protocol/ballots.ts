@@ -14,27 +14,34 @@ export const QUORUM_TO_DECISION = 'quorum-to-decision-time';
 export const decidesOnce = ({ ballots, replicatedLog }: MeasuredProtocol) =>
   ballots !== undefined && replicatedLog === null;
 
+const appliesTo = (protocol: MeasuredProtocol) =>
+  decidesOnce(protocol) || protocol.observes?.includes('paxos:learn') === true;
+
+function countFor(world: World, protocol: MeasuredProtocol): BallotCount {
+  return protocol.ballots === undefined ? new ReportedBallots(world) : new BallotCount(world, protocol.ballots);
+}
+
 export const ballots = defineMetrics(
   {
     'ballots-to-decide': {
       unit: 'count',
       about: 'The number of ballots that were started in a run before any node learned the decision.',
       words: ['ballots'],
-      appliesTo: decidesOnce,
+      appliesTo,
     },
     'decision-time': {
       unit: 'ms',
       about:
         'Per run: time from the first ballot until any node learns the decision. Superseded by quorum-to-decision-time.',
       supersededBy: QUORUM_TO_DECISION,
-      appliesTo: decidesOnce,
+      appliesTo,
     },
     'duel-time': {
       unit: 'ms',
       about: "Per contended run: time from a second proposer's first ballot until the decision.",
       words: ['duel'],
       isDetail: true,
-      appliesTo: decidesOnce,
+      appliesTo,
     },
     'messages-per-decision': {
       unit: 'count',
@@ -43,7 +50,7 @@ export const ballots = defineMetrics(
       appliesTo: (protocol) => protocol.ballots !== undefined,
     },
   },
-  ({ world, protocol }) => new BallotCount(world, protocol.ballots!),
+  ({ world, protocol }) => countFor(world, protocol),
 );
 
 export const deciding = defineMetrics(
@@ -53,17 +60,20 @@ export const deciding = defineMetrics(
       about:
         'Per run: time from the first ballot until any node learns the decision, without the time in which faults keep every proposer from a majority.',
       words: ['decision'],
-      appliesTo: decidesOnce,
+      appliesTo,
     },
   },
   ({ protocol, shared }) => {
-    const count = shared('ballots before the decision', (world) => new BallotCount(world, protocol.ballots!));
+    const count = shared('ballots before the decision', (world) => countFor(world, protocol));
     return { samples: (run) => ({ [QUORUM_TO_DECISION]: timeToDecide(count, run) }) };
   },
 );
 
-function timeToDecide({ firstBallotUs, decidedUs, proposers }: BallotCount, { episodes, endUs }: MeasuredRun) {
-  if (firstBallotUs === null) return [];
+function timeToDecide(
+  { firstBallotUs, decidedUs, proposers, isMeasurable }: BallotCount,
+  { episodes, endUs }: MeasuredRun,
+) {
+  if (firstBallotUs === null || !isMeasurable) return [];
   const timeUs = timeWithQuorum([...proposers], episodes, firstBallotUs, decidedUs ?? endUs);
   return [observedFor({ value: decidedUs === null ? null : timeUs, fault: null }, timeUs)];
 }
@@ -82,7 +92,9 @@ export class BallotCount implements Listener, Meter {
   decidedUs: Microseconds | null = null;
   /** The nodes that started a ballot before the first decision. */
   readonly proposers = new Set<NodeId>();
-  private readonly world: World;
+  /** @internal False if a run does not show whether anything was decided. */
+  isMeasurable = true;
+  protected readonly world: World;
   private readonly definition: BallotsDefinition;
 
   constructor(world: World, definition: BallotsDefinition) {
@@ -109,14 +121,55 @@ export class BallotCount implements Listener, Meter {
   }
 
   samples() {
-    const { decidedUs, decisions } = this;
+    const { decidedUs, decisions, isMeasurable } = this;
     const until = (fromUs: Microseconds | null) =>
-      fromUs === null ? [] : [decidedUs === null ? null : decidedUs - fromUs];
+      fromUs === null || !isMeasurable ? [] : [decidedUs === null ? null : decidedUs - fromUs];
     return {
-      'ballots-to-decide': [decidedUs === null ? null : this.ballots],
+      'ballots-to-decide': isMeasurable ? [decidedUs === null ? null : this.ballots] : [],
       'decision-time': until(this.firstBallotUs),
       'duel-time': until(this.duelSinceUs),
       'messages-per-decision': ifAny(decisions === 0 ? null : this.messages / decisions),
     };
+  }
+}
+
+interface OfBallot {
+  readonly ballot?: { readonly node: NodeId; readonly name?: string };
+}
+
+/** A program does not report that it starts a ballot, so a ballot counts from its first promise or vote. */
+class ReportedBallots extends BallotCount {
+  override isMeasurable = false;
+  /** The acceptors that have voted in each ballot. */
+  private readonly voters = new Map<string, Set<NodeId>>();
+  private readonly owners = new Set<NodeId>();
+
+  constructor(world: World) {
+    super(world, { role: '', messages: [] });
+  }
+
+  onPaxosPromise(node: NodeId, { ballot }: OfBallot): void {
+    if (ballot?.name === undefined || this.decidedUs !== null) return;
+    if (this.firstBallotUs === null) this.isMeasurable = true;
+    this.firstBallotUs ??= this.world.now();
+    // A ballot need not name its proposer, so the acceptors that it has reached stand in for that node.
+    this.proposers.add(node);
+    if (!this.voters.has(ballot.name)) this.voters.set(ballot.name, new Set());
+    this.ballots = this.voters.size;
+    this.owners.add(ballot.node);
+    if (this.owners.size > 1) this.duelSinceUs ??= this.world.now();
+  }
+
+  onPaxosVote(node: NodeId, vote: OfBallot): void {
+    if (vote.ballot?.name === undefined || this.decidedUs !== null) return;
+    this.onPaxosPromise(node, vote);
+    const voters = this.voters.get(vote.ballot.name)!.add(node);
+    // The program may have decided without reporting it, which must not look like an endless wait.
+    if (2 * voters.size > this.world.peersOf!(node).length) this.isMeasurable = false;
+  }
+
+  onPaxosLearn(): void {
+    this.decidedUs ??= this.world.now();
+    this.isMeasurable = this.firstBallotUs !== null;
   }
 }

@@ -224,10 +224,10 @@ function notSeen(all: Case): Outcome {
 
 function howToGetSamples(metric: string, { protocol, clients }: Scenario): string {
   const usual = `'splitbrain explain ${metric}' says what gives a sample`;
-  if (hostOf(protocol).kind !== 'server') return usual;
+  if (protocol.observes === undefined) return usual;
   const lines = linesForMetric(metric);
   if (lines !== null) return `${usual}; ${lines}`;
-  return clients.count === 0
+  return clients.count === 0 && hostOf(protocol).kind === 'server'
     ? "Metrics of the service need clients: let a program report its operations with 'clients.from' (see docs/reference/events.md)"
     : usual;
 }

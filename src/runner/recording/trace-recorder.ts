@@ -1,6 +1,7 @@
 import type { Episode } from '../../faults/episode.js';
 import type { FaultWatcher } from '../../faults/injector.js';
 import { faultNamed, processOf } from '../../faults/traits.js';
+import { isKind } from '../../hosts/shared/observations/kinds.js';
 import type { DropReason, FaultEffect, LateResponse, Listener } from '../../sim/listening/listener.js';
 import type { Observation } from '../../sim/listening/observation.js';
 import type { Message, Microseconds, NodeId } from '../../sim/message.js';
@@ -165,7 +166,7 @@ export class TraceRecorder implements Listener, FaultWatcher {
     const fields = observation as unknown as Record<string, unknown>;
     const observed: Record<string, unknown> = {};
     for (const field of Object.keys(fields)) {
-      if (field === 'kind' || field === 'lacksEpoch') continue;
+      if (field === 'kind' || field === 'lacksEpoch' || (field === 'isReported' && isKind(kind))) continue;
       const isTaken = OWN_FIELDS.has(field);
       (isTaken ? observed : row)[field] = this.names.of(field, fields[field]);
       if (isTaken) row['observed'] = observed;

@@ -1,7 +1,7 @@
 /** Rewrites each `system` of a scenario as the roles of a protocol with `speaks: sockets`. */
 
 import { nothingLost } from '../../checkers/nothing-lost.js';
-import { areMet } from '../../checkers/property.js';
+import { appliesByDefault } from '../../checkers/property.js';
 import { assertions } from '../../hosts/servers/events/assertions.js';
 import type { LogPattern } from '../../hosts/servers/log-patterns.js';
 import { commandFor } from '../../hosts/servers/options.js';
@@ -146,7 +146,7 @@ export function expandSystems(root: MapTree, { problems, registry }: Reading): E
 /** Whoever adds a log pattern for an observation wants its properties, besides the guarantees of the product. */
 function checkedByLogs({ protocol, options }: ProtocolChoice): readonly string[] {
   const kinds = (options.logs as readonly LogPattern[]).flatMap(({ observe }) => observe ?? []);
-  return protocol.properties.filter(({ needs }) => needs && areMet(needs, kinds)).map(({ name }) => name);
+  return protocol.properties.filter((each) => each.needs && appliesByDefault(each, kinds)).map(({ name }) => name);
 }
 
 /** Tells the nodes of each system how to change their settings, and tells their drivers whether a final check waits. */

@@ -5,15 +5,18 @@ import type { World } from '../../sim/world.js';
 
 /**
  * Finds the programs that are failure detectors: those of a role that reports suspicions or trust. In a cluster with a
- * leader there are none, because followers need not watch each other.
+ * leader, followers may watch only the leader, so they count only once a follower has reported on another follower.
  */
 export class ReportedDetectors implements Listener {
   reportsTrust = false;
   private readonly world: World;
   private readonly leaderRole: string | null;
-  private readonly reporters = new Set<NodeId>();
   private readonly reported = new Set<NodeId>();
-  private hasLeader = false;
+  /** The nodes that have been the leader, with the latest one last. */
+  private readonly leaders: NodeId[] = [];
+  /** Whether each observer trusts the peers on which it has reported. */
+  private readonly opinions = new Map<NodeId, Map<NodeId, boolean>>();
+  private watchesFollowers = false;
 
   constructor(world: World, leaderRole: string | null = null) {
     this.world = world;
@@ -21,7 +24,7 @@ export class ReportedDetectors implements Listener {
   }
 
   get observers(): readonly NodeId[] {
-    return this.withPeers(this.reporters);
+    return this.withPeers(this.opinions.keys());
   }
 
   /** The nodes that the observers watch. */
@@ -29,22 +32,33 @@ export class ReportedDetectors implements Listener {
     return this.withPeers(this.reported);
   }
 
-  onRole(_node: NodeId, { role }: Observations['role']): void {
-    this.hasLeader ||= role === this.leaderRole;
+  onRole(node: NodeId, { role }: Observations['role']): void {
+    if (role === this.leaderRole) this.leaders.push(node);
   }
 
   onSuspect(node: NodeId, { suspect }: Observations['suspect']): void {
-    this.reporters.add(node);
-    this.reported.add(suspect);
+    this.note(node, suspect, false);
   }
 
   onTrust(node: NodeId, { trusted }: Observations['trust']): void {
     this.reportsTrust = true;
-    this.reporters.add(node);
-    this.reported.add(trusted);
+    this.note(node, trusted, true);
   }
 
-  private withPeers(nodes: ReadonlySet<NodeId>): readonly NodeId[] {
-    return this.hasLeader ? [] : [...new Set([...nodes].flatMap((node) => this.world.peersOf!(node)))];
+  private note(observer: NodeId, subject: NodeId, isTrusted: boolean): void {
+    const opinions = this.opinions.get(observer) ?? new Map<NodeId, boolean>();
+    this.opinions.set(observer, opinions.set(subject, isTrusted));
+    this.reported.add(subject);
+    if (this.leaders.includes(observer) || this.leaders.includes(subject)) return;
+    // A follower that relies on no other node may be watching the one that it expects to lead next.
+    const leader = this.leaders.at(-1);
+    const followsLeader = leader !== undefined && opinions.get(leader) !== false;
+    const trustsAnother = [...opinions].some(([peer, trusts]) => trusts && peer !== subject);
+    this.watchesFollowers ||= followsLeader || trustsAnother;
+  }
+
+  private withPeers(nodes: Iterable<NodeId>): readonly NodeId[] {
+    if (this.leaders.length > 0 && !this.watchesFollowers) return [];
+    return [...new Set([...nodes].flatMap((node) => this.world.peersOf!(node)))];
   }
 }

@@ -25,6 +25,42 @@ async function reporting(steps: readonly Step[], fields: object = {}) {
   return simulate(await scenarioOf(directory, { protocol, nodes: 3, run, ...fields })).result;
 }
 
+/** Runs an async program that reports the same steps at the same times. */
+async function reportingFromMain(steps: readonly Step[], fields: object = {}) {
+  const main = `export default (node) => ${JSON.stringify(steps)}.forEach(([name, observe, rest], index) => {
+    node.handle('Ping', () => {});
+    if (name === node.name) setTimeout(() => node.report({ observe, ...rest }), 1000 * (index + 1));
+  });`;
+  const run = { for: `${steps.length + 1}s`, settle: '1s' };
+  const document = { protocol: { main: './main.mjs' }, nodes: 3, run, ...fields };
+  return simulate(await scenarioOf(project({ 'main.mjs': main }), document)).result;
+}
+
+/** Runs an external program that reports the same steps at the same times. */
+async function reportingOnStdout(steps: readonly Step[], fields: object = {}) {
+  const cases = steps.map(
+    ([node, observe, rest], index) => `${node}:${index + 1}000000) echo '${JSON.stringify({ observe, ...rest })}';;`,
+  );
+  const script = `echo '{"idle":null}'; while read -r line; do
+    now=\${line#*:}; now=\${now%%[!0-9]*}
+    case $line in *node_id*)
+      name=\${line#*'"node_id":"'}; name=\${name%%'"'*}
+      echo '{"src":"'$name'","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}';;
+    esac
+    case $name:$now in ${cases.join(' ')} esac
+    echo '{"idle":'$((now / 1000000 * 1000000 + 1000000))'}'
+  done`;
+  const run = { for: `${steps.length + 1}s`, settle: '1s' };
+  const document = {
+    protocol: { speaks: 'maelstrom', run: ['sh', 'node.sh'] },
+    nodes: 3,
+    clients: { count: 0 },
+    run,
+    ...fields,
+  };
+  return simulate(await scenarioOf(project({ 'node.sh': script }), document)).result;
+}
+
 const violated = ({ violations }: RunResult) => violations.map(({ property }) => property).sort();
 const seconds = ({ metrics }: RunResult, name: string) =>
   metrics[name]?.map(({ value }) => value && Math.round(value / 1e6));
@@ -51,7 +87,15 @@ const suspects = (node: string, suspect: string): Step => [node, 'suspect', { su
 const trusts = (node: string, trusted: string): Step => [node, 'trust', { trusted }];
 const N3_DIES = { faults: [{ at: '1ms', crash: 'n3', for: 'forever' }] };
 
-describe.runIf(isSupported)("a program's observations", () => {
+const ABORTS = { expect: { always: ['ac3-abort-validity'], eventually: [] } };
+const allAgree = [begins, says('n2', 'yes'), says('n3', 'yes')];
+const promisedBy = (node: string, ballot: unknown): Step => [node, 'paxos:promise', { ballot }];
+
+describe.runIf(isSupported).each([
+  ['a server', reporting],
+  ['an async program', reportingFromMain],
+  ['an external program', reportingOnStdout],
+])('the observations of %s', (_host, reporting) => {
   it.each<[string, readonly Step[], object?]>([
     ['election-safety', [leads('n1', 1), leads('n2', 1)]],
     ['election-safety', [leads('n1', 1, 'a'), leads('n2', 1, 'a')]],
@@ -62,6 +106,12 @@ describe.runIf(isSupported)("a program's observations", () => {
     ['agreement', [accepts('n1', 1, 'x'), accepts('n2', 1, 'x'), accepts('n2', 2, 'y'), accepts('n3', 2, 'y')]],
     ['validity', [proposes, accepts('n1', 1, 'y'), accepts('n2', 1, 'y')]],
     ['one-value-per-ballot', [accepts('n1', '1.n1', 'x'), accepts('n2', [1, 'n1'], 'y')]],
+    ['one-vote', [accepts('n1', 1, 'x'), accepts('n1', 1, 'y')], { expect: { always: ['one-vote'] } }],
+    ['proposal-is-safe', [accepts('n1', 1, 'x'), promisedBy('n1', 2), promisedBy('n2', 2), accepts('n2', 2, 'y')]],
+    ['proposal-is-safe', [accepts('n1', 1, 'x'), promisedBy('n2', 2), accepts('n2', 2, 'y')]],
+    ['ac3-abort-validity', [...allAgree, decides('n1', 'abort')], ABORTS],
+    ['strong-completeness', [leads('n2', 1), suspects('n1', 'n3')], N3_DIES],
+    ['eventual-strong-accuracy', [trusts('n1', 'n2'), trusts('n1', 'n3'), leads('n2', 1), suspects('n1', 'n2')]],
     ['promise-kept', [promises([2, 'n2']), accepts('n1', [2, 'n1'], 'x', 5)]],
     ['learn-only-chosen', [learns('n2', 'x'), accepts('n1', 1, 'x')]],
     ['ac1-agreement', [decides('n1', 'commit'), says('n2', 'no')]],
@@ -91,7 +141,33 @@ describe.runIf(isSupported)("a program's observations", () => {
     ['a chosen no-op', [proposes, accepts('n1', 1, null), accepts('n2', 1, null)]],
     ['learned values without votes', [learns('n1', 'x'), learns('n2', 'x')]],
     ['decisions without votes', [begins, decides('n1', 'commit'), decides('n2', 'commit')]],
-    ['followers that suspect only their leader', [leads('n2', 1), suspects('n1', 'n3')], N3_DIES],
+    [
+      'followers that watch only their leader',
+      [leads('n3', 1), suspects('n1', 'n3'), leads('n2', 2), trusts('n1', 'n2')],
+    ],
+    [
+      'followers that also watch the next leader',
+      [leads('n2', 1), suspects('n1', 'n2'), suspects('n1', 'n3')],
+      N3_DIES,
+    ],
+    ['a leader that watches its followers', [leads('n1', 1), suspects('n1', 'n3')], N3_DIES],
+    ['a first ballot without phase 1', [accepts('n1', 0, 'x'), promises(2)]],
+    ['a vote that no promiser has cast', [accepts('n1', 1, 'x'), promisedBy('n3', 2), accepts('n2', 2, 'y')]],
+    [
+      'a stored vote for y in ballot 2 that n2 never reported',
+      [accepts('n1', 1, 'x'), promisedBy('n2', 2), promisedBy('n3', 2), promisedBy('n1', 3), accepts('n2', 3, 'y')],
+    ],
+    ['an abort without a cause', [...allAgree, ...['n1', 'n2', 'n3'].map((node) => decides(node, 'abort'))]],
+    [
+      'an abort with a cause',
+      [...allAgree, ['n1', 'transaction:decided', { transaction: 7, outcome: 'abort', cause: 'timeout' }]],
+      ABORTS,
+    ],
+    [
+      'an abort after a crash',
+      [...allAgree, decides('n1', 'abort')],
+      { ...ABORTS, faults: [{ at: '3500ms', crash: 'n3', for: 'forever' }] },
+    ],
   ])('allow for %s', async (_, steps, fields) => {
     expect(await reporting(steps, fields)).toMatchObject({ verdict: 'pass', violations: [] });
   });
@@ -128,6 +204,16 @@ describe.runIf(isSupported)("a program's observations", () => {
     expect(seconds(result, 'mistake-duration')).toEqual([2]);
   });
 
+  it('give the times of Paxos, unless a chosen value is never reported', async () => {
+    const steps = [promises('1.n1'), promises('2.n2'), accepts('n1', '2.n2', 'x'), accepts('n2', '2.n2', 'x')];
+    const result = await reporting([...steps, learns('n3', 'x')]);
+    expect([seconds(result, 'quorum-to-decision-time'), seconds(result, 'duel-time')]).toEqual([[4], [3]]);
+    expect(result.metrics['ballots-to-decide']).toMatchObject([{ value: 2 }]);
+    expect(result.metrics['messages-per-decision']).toBeUndefined();
+    expect(seconds(await reporting(steps), 'quorum-to-decision-time')).toBeUndefined();
+    expect(seconds(await reporting(steps.slice(0, 3)), 'quorum-to-decision-time')).toEqual([null]);
+  });
+
   it('give the time in doubt and the time to catch up', async () => {
     const committed = await reporting([says('n2', 'yes'), decides('n1', 'commit'), decides('n2', 'commit')]);
     expect(seconds(committed, 'in-doubt-time')).toEqual([2]);
@@ -148,6 +234,29 @@ describe.runIf(isSupported)("a program's observations", () => {
     const result = await reporting([leads('n1'), stands, leads('n2')], { faults });
     expect([seconds(result, 'detection-time'), seconds(result, 'failover-time')]).toEqual([[1], [2]]);
     expect(seconds(await reporting([leads('n1')], { faults }), 'detection-time')).toBeUndefined();
+  });
+});
+
+describe('an async program that never calls node.report', () => {
+  it.each([
+    ["node.name === 'n3' || node.applied(1, 'a')", []],
+    ["node.observe({ kind: 'paxos:learn', slot: 1, value: node.name })", []],
+    ["node.becomes('leader')", ['election-safety']],
+  ])('gets no further checks from %s', async (call, expected) => {
+    const directory = project({ 'main.mjs': `export default (node) => { node.handle('Ping', () => {}); ${call}; };` });
+    const fields = { protocol: { main: './main.mjs' }, nodes: 3, run: { for: '1s', settle: '1s' } };
+    expect(violated(simulate(await scenarioOf(directory, fields)).result)).toEqual(expected);
+  });
+});
+
+describe.runIf(isSupported)("a server's observations", () => {
+  it.each([
+    [apply('n2', 1, 'd'), true],
+    [apply('n2', 2, 'c'), true],
+    [apply('n2', 2, 'd'), false],
+  ])('get a hint if %j may come from a counter that ignores snapshots', async (step, hasHint) => {
+    const { violations } = await reporting([apply('n1', 1, 'a'), apply('n1', 2, 'b'), apply('n1', 3, 'c'), step]);
+    expect(violations[0]!.message.includes('snapshot')).toBe(hasHint);
   });
 
   const server = (script: string, fields: object) => ({
@@ -221,8 +330,12 @@ function stepsOf(row: TraceRow): readonly Step[] {
   const message = row.message as Readonly<Record<string, unknown>> | undefined;
   if (kind === 'send' && message?.type === 'Vote')
     return [[node!, 'transaction:voted', { transaction: message.transaction, vote: message.vote }]];
-  if (!isKind(kind) || ['mark', 'suspect', 'transaction:begun'].includes(kind)) return [];
-  const all: Readonly<Record<string, unknown>> = { ...row, command: `${row.session}/${row.sequence}` };
+  if (!isKind(kind) || ['mark', 'suspect'].includes(kind)) return [];
+  const all: Readonly<Record<string, unknown>> = {
+    ...row,
+    participants: [],
+    command: `${row.session}/${row.sequence}`,
+  };
   return [[node!, kind, Object.fromEntries([...fieldsOf(kind).keys()].map((name) => [name, all[name]]))]];
 }
 
@@ -235,9 +348,11 @@ describe.runIf(isSupported)("a built-in protocol's observations in the events fi
   it.each([
     ['raft', 'quorum-too-small', 'state-machine-safety', { clients, nemesis: [partitions] }],
     ['paxos', 'own-value-always', 'agreement', { network: { latency: '1..80ms', loss: '20%' } }],
+    ['paxos', 'own-value-always', 'proposal-is-safe', { network: { latency: '1..80ms', loss: '20%' } }],
     ['paxos', 'accept-unchecked', 'promise-kept', { network: { latency: '1..80ms' }, nemesis: [restarts] }],
+    ['two-phase-commit', 'aborts-on-reordered-votes', 'ac3-abort-validity', { clients }],
     ['two-phase-commit', 'aborts-alone-after-yes', 'ac1-agreement', { clients, network: { loss: '20%' } }],
-  ])('give the verdicts of %s, with and without %s', async (use, bug, property, fields) => {
+  ])('give the verdicts of %s, with and without %s, on %s', async (use, bug, property, fields) => {
     const only = { always: [property], eventually: [] };
     const usual = { protocol: { use }, nodes: 3, disk: { sync: '0s' }, run: { for: '2s', settle: '500ms' }, ...fields };
     const faulty = await scenarioOf(project({}), { ...usual, bug, expect: only });
@@ -251,7 +366,9 @@ describe.runIf(isSupported)("a built-in protocol's observations in the events fi
     expect(violated(again), again.violations[0]?.message).toEqual([property]);
 
     const correct = simulate(await scenarioOf(project({}), { ...usual, expect: only }), seed);
-    const all = { always: reportedSafety.map(({ name }) => name), eventually: [] };
+    const common = reportedSafety.filter(({ name }) => faulty.protocol.properties.some((own) => own.name === name));
+    const usable = common.filter(({ name, isOnlyIfListed }) => !isOnlyIfListed || name === property);
+    const all = { always: usable.map(({ name }) => name), eventually: [] };
     const passed = await reporting(stepsIn(correct.trace), { nodes, expect: all });
     expect([violated(correct.result), violated(passed)]).toEqual([[], []]);
     expect(passed.examined![property]!.events).toBeGreaterThan(0);

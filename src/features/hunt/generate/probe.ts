@@ -1,4 +1,5 @@
 import { currentLeader } from '../../../faults/targets.js';
+import { isReported } from '../../../hosts/shared/observations/kinds.js';
 import type { Job } from '../../../jobs/job.js';
 import type { PersistentFault } from '../../../protocols/kit/definition.js';
 import { hostOf } from '../../../protocols/kit/host.js';
@@ -60,16 +61,17 @@ export function* probe(base: BaseScenario): Interruptible<Profile> {
     expect: { always: [], eventually: [] },
   }).scenarios;
   if (scenario === undefined) return DEFAULT_PROFILE;
-  const { isDeclared, hasTests } = hostOf(protocol);
+  const { isDeclared, hasTests, usesDrivers } = hostOf(protocol);
   const { run } = base.scenario;
   const watch = base.generator.fitsPrograms && !isDeclared ? new ProgramWatch({ nodes: scenario.nodes, run }) : null;
   const observed = new Probe(scenario, watch, watch !== null && hasTests ? run.forUs + run.settleUs : null);
   if (base.generator.usesObservations) observed.observable = protocol.observes?.filter((kind) => kind !== 'mark') ?? [];
   try {
     const profile = yield* observed.profile();
-    if (watch === null || (!hasTests && watch.seen.writers.length === 0)) return profile;
-    const { eventsPerSecond, reported } = observed;
-    const programs = { ...watch.seen, eventsPerSecond, ...(reported.size > 0 && { observed: [...reported] }) };
+    const { eventsPerSecond, reported, usesReports } = observed;
+    const hasSteps = reported.size > 0 && (usesDrivers || usesReports);
+    if (watch === null || (!hasTests && !hasSteps && watch.seen.writers.length === 0)) return profile;
+    const programs = { ...watch.seen, eventsPerSecond, ...(hasSteps && { observed: [...reported] }) };
     return { ...profile, ...observed.names, programs };
   } finally {
     observed.simulation.stop();
@@ -86,6 +88,8 @@ interface Reactions {
 class Probe {
   readonly simulation: Simulation;
   eventsPerSecond = 0;
+  /** Whether a program has reported more than `node.becomes` and `node.applied` do. */
+  usesReports = false;
   /** The kinds of observation to look for, and those of them that have occurred. */
   observable: readonly string[] = [];
   readonly reported = new Set<string>();
@@ -371,7 +375,9 @@ class Probe {
         note(this.messages, type);
         this.recent.push({ from, to, type });
       },
-      onObservation: (_node, { kind }) => {
+      onObservation: (_node, observation) => {
+        const { kind } = observation;
+        this.usesReports ||= isReported(observation);
         if (this.observable.includes(kind)) this.reported.add(kind);
       },
       onCell: onWrite,

@@ -1,3 +1,4 @@
+import { canonicalText } from '../../../models/json.js';
 import { copyToKernel, copyToProgram } from '../../../os/data.js';
 import type { Envelope, Port, Write } from '../port.js';
 import type { AsyncNode, AsyncResult, CallOptions } from './api.js';
@@ -116,7 +117,8 @@ export function createNode(port: Port, http: AsyncNode['http']): NodeEndpoint {
     applied(index: number, command: unknown = null) {
       if (!Number.isSafeInteger(index) || index < 0)
         throw new TypeError(`node.applied takes a log index and a command, but the index is ${inspect(index, 1)}.`);
-      report({ observe: 'apply', index, command });
+      const text = canonicalText(JSON.parse(JSON.stringify(copyToKernel(command))));
+      port.observe({ kind: 'apply', index, session: -1, sequence: 0, duplicate: false, command: text });
     },
     report,
     mark: (name) => port.observe({ kind: 'mark', name }),

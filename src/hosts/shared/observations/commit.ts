@@ -1,17 +1,19 @@
 // The properties of atomic commit take their facts from the built-in protocols' logs and messages. Here, programs supply them.
+
 import { areInTouch } from '../../../checkers/liveness/in-touch.js';
 import type { Window, WindowOutcome } from '../../../checkers/liveness/monitor.js';
 import type { PropertyDefinition } from '../../../checkers/property.js';
 import type { Vote } from '../../../protocols/commit/shared/messages.js';
 import type { Decided, OfTransaction } from '../../../protocols/commit/shared/observations.js';
+import { AbortValidity, abortValidity } from '../../../protocols/commit/shared/properties/abort-validity.js';
 import { agreement } from '../../../protocols/commit/shared/properties/agreement.js';
 import { commitValidity } from '../../../protocols/commit/shared/properties/commit-validity.js';
 import { Ledger } from '../../../protocols/commit/shared/properties/ledger.js';
 import { stability } from '../../../protocols/commit/shared/properties/stability.js';
 import { type Doubt, Termination } from '../../../protocols/commit/shared/properties/termination.js';
 import type { NodeId } from '../../../sim/message.js';
-import type { Needs } from './kinds.js';
-import { whenReported } from './per-group.js';
+import { isReported, type Needs } from './kinds.js';
+import { type Adaptation, whenReported } from './per-group.js';
 
 type Begun = OfTransaction & { readonly participants?: readonly NodeId[] };
 type Voted = Pick<Vote, 'transaction' | 'vote'>;
@@ -40,16 +42,37 @@ class ReportedLedger extends Ledger {
   }
 }
 
-function ofLedger(property: PropertyDefinition, needs: Needs): PropertyDefinition {
-  return whenReported(property, needs, (context) => {
-    context.shared('commit ledger', (world) => new ReportedLedger(world));
-    return property.create(context);
+/** A program's timeouts and rollbacks are invisible, so it names them as the `cause` of an abort. */
+class ReportedAborts extends AbortValidity {
+  override onTransactionDecided(node: NodeId, decided: Decided): void {
+    if ('cause' in decided) this.excuse(decided.transaction);
+    else super.onTransactionDecided(node, decided);
+  }
+}
+
+function ofLedger(
+  property: PropertyDefinition,
+  needs: Needs,
+  { create = property.create, sees = isReported }: Partial<Adaptation> = {},
+): PropertyDefinition {
+  return whenReported(property, needs, {
+    sees,
+    create(context) {
+      context.shared('commit ledger', (world) => new ReportedLedger(world));
+      return create(context);
+    },
   });
 }
+
+const reportedAborts = ofLedger(abortValidity, ['transaction:begun', 'transaction:voted', 'transaction:decided'], {
+  create: (context) => new ReportedAborts(context),
+  sees: (observation) => isReported(observation) || ['crash', 'pause', 'resume'].includes(observation.kind),
+});
 
 export const commitProperties: readonly PropertyDefinition[] = [
   ofLedger(agreement, ['transaction:decided']),
   ofLedger(commitValidity, ['transaction:voted', 'transaction:decided']),
+  { ...reportedAborts, isOnlyIfListed: true },
   ofLedger(stability, ['transaction:decided']),
 ];
 

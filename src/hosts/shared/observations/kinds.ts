@@ -59,7 +59,7 @@ export const KINDS = {
   'transaction:decided': {
     when: 'has stored its own `commit` or `abort`, or receives one',
     required: { transaction, outcome: [['commit', 'abort'], 'commit'] },
-    optional: {},
+    optional: { cause: 'name' },
   },
   suspect: { when: 'considers a peer failed', required: { suspect: ['node', 'n2'] }, optional: {} },
   trust: { when: 'considers a peer alive', required: { trusted: ['node', 'n2'] }, optional: {} },
@@ -83,6 +83,11 @@ export function isKind(name: unknown): name is Kind {
   return KIND_NAMES.includes(name as Kind);
 }
 
+/** Whether this table has validated an observation. With `node.observe`, a program may give any kind a meaning of its own. */
+export function isReported(observation: object): boolean {
+  return 'isReported' in observation;
+}
+
 export function fieldsOf(kind: Kind): ReadonlyMap<string, FieldType> {
   const { required, optional }: KindDefinition = KINDS[kind];
   const types = Object.entries(required).map(([name, [type]]) => [name, type] as const);
@@ -101,7 +106,7 @@ export function exampleOf(kind: Kind): string {
 export function howToReport(needs: Needs): string {
   const kinds = needs.map((need) => [need].flat()[0]!);
   const lines = `${kinds.length === 1 ? 'a line' : 'lines'} such as ${kinds.map(exampleOf).join(' and ')}`;
-  return `it needs ${lines} in the events file, or the same from 'logs' or a driver (see docs/reference/events.md)`;
+  return `it needs ${lines} in the events file, or the same from 'logs' or node.report (see docs/reference/events.md)`;
 }
 
 /** Returns what is wrong with the names of a record's fields, or null. */
@@ -117,6 +122,7 @@ export function problemWithFields(kind: Kind, given: readonly string[]): string 
 const METRIC_NEEDS: readonly (readonly [RegExp, Needs])[] = [
   [/^(failover|leader)/, ['role']],
   [/detection|^mistake|^query-accuracy/, ['suspect']],
+  [/decision-time$|^duel-time|^ballots-to-decide/, ['paxos:promise', 'paxos:learn']],
   [/^catch-up/, ['apply']],
   [/^in-doubt/, ['transaction:voted', 'transaction:decided']],
 ];

@@ -1,10 +1,13 @@
 // The invariants of Paxos take their facts from the built-in protocols' disks and messages. Here, programs supply them.
+
 import type { PropertyContext, PropertyDefinition } from '../../../checkers/property.js';
-import type { Ballot } from '../../../protocols/consensus/shared/ballot.js';
+import { type Ballot, compareBallots } from '../../../protocols/consensus/shared/ballot.js';
 import { agreement } from '../../../protocols/consensus/shared/properties/agreement.js';
 import { learnOnlyChosen } from '../../../protocols/consensus/shared/properties/learn-only-chosen.js';
 import { oneValuePerBallot } from '../../../protocols/consensus/shared/properties/one-value-per-ballot.js';
+import { oneVote } from '../../../protocols/consensus/shared/properties/one-vote.js';
 import { PromiseKept, promiseKept } from '../../../protocols/consensus/shared/properties/promise-kept.js';
+import { ProposalIsSafe, proposalIsSafe } from '../../../protocols/consensus/shared/properties/proposal-is-safe.js';
 import { Validity, validity } from '../../../protocols/consensus/shared/properties/validity.js';
 import { type CastVote, VotesCast } from '../../../protocols/consensus/shared/properties/votes-cast.js';
 import type { Vote } from '../../../protocols/consensus/shared/vote.js';
@@ -13,6 +16,7 @@ import type { NodeId } from '../../../sim/message.js';
 import type { Needs } from './kinds.js';
 import { whenReported } from './per-group.js';
 
+type ReportedPromise = { readonly ballot: Ballot; readonly slot?: number };
 type ReportedVote = Vote & { readonly slot: number; readonly quorum?: number };
 
 /** Values are canonical JSON. */
@@ -41,7 +45,7 @@ class ReportedPromises {
     votesIn(context).watchVotes(this);
   }
 
-  onPaxosPromise(node: NodeId, { ballot, slot }: { readonly ballot: Ballot; readonly slot?: number }): void {
+  onPaxosPromise(node: NodeId, { ballot, slot }: ReportedPromise): void {
     this.promisesFor(slot).promise(node, ballot);
   }
 
@@ -56,15 +60,58 @@ class ReportedPromises {
   }
 }
 
+/**
+ * A program may skip phase 1 in its first ballot, and may be killed between storing a vote and reporting it. So a
+ * proposal is checked only if a lower ballot has chosen another value or still can, which no Paxos allows.
+ */
+class ReportedProposals extends ProposalIsSafe {
+  /** Each acceptor's highest ballot, by slot. The key of the promises that cover all slots is undefined. */
+  private readonly promised = new Map<number | undefined, Map<NodeId, Ballot>>();
+
+  onPaxosPromise(node: NodeId, { ballot, slot }: ReportedPromise): void {
+    const highest = this.promised.get(slot) ?? new Map<NodeId, Ballot>();
+    if (compareBallots(ballot, highest.get(node) ?? ballot) >= 0) highest.set(node, ballot);
+    this.promised.set(slot, highest);
+  }
+
+  override voteCast(vote: CastVote, before: readonly CastVote[]): void {
+    // A vote implies a promise.
+    this.onPaxosPromise(vote.acceptor, vote);
+    // The smallest set of acceptors that intersects every quorum of phase 2.
+    this.quorum = this.votes.acceptors - this.votes.quorum + 1;
+    const isRival = ({ ballot, value }: CastVote) => compareBallots(ballot, vote.ballot) < 0 && value !== vote.value;
+    const rivals = this.votes.ballotsIn(vote.slot).filter((votes) => votes.some(isRival));
+    if (rivals.some((votes) => this.canChoose(votes))) super.voteCast(vote, before);
+  }
+
+  protected override promisersOf({ slot, ballot }: CastVote): readonly NodeId[] {
+    return this.promisersWith(slot, (highest) => compareBallots(highest, ballot) >= 0);
+  }
+
+  private canChoose(votes: readonly CastVote[]): boolean {
+    const { slot, ballot } = votes[0]!;
+    const movedOn = this.promisersWith(slot, (highest) => compareBallots(highest, ballot) > 0);
+    const abstainers = movedOn.filter((node) => votes.every(({ acceptor }) => acceptor !== node));
+    return abstainers.length < this.quorum;
+  }
+
+  private promisersWith(slot: number, matches: (highest: Ballot) => boolean): readonly NodeId[] {
+    const promises = [undefined, slot].flatMap((each) => [...(this.promised.get(each) ?? [])]);
+    return [...new Set(promises.flatMap(([node, highest]) => (matches(highest) ? node : [])))];
+  }
+}
+
 /** Creates the shared listener before a property can create the built-in one. */
 function votesIn(context: PropertyContext): VotesCast {
   return context.shared('votes cast', (world) => new ReportedVotes(world, {}));
 }
 
 function ofVotes(property: PropertyDefinition, needs: Needs, create = property.create): PropertyDefinition {
-  return whenReported(property, needs, (context) => {
-    votesIn(context);
-    return create(context);
+  return whenReported(property, needs, {
+    create(context) {
+      votesIn(context);
+      return create(context);
+    },
   });
 }
 
@@ -72,10 +119,12 @@ export const paxosProperties: readonly PropertyDefinition[] = [
   ofVotes(agreement, [['paxos:learn', 'paxos:vote']]),
   ofVotes(validity, ['paxos:propose', 'paxos:vote'], (context) => new Validity(context, [NO_OP])),
   ofVotes(oneValuePerBallot, ['paxos:vote']),
-  whenReported(
+  ofVotes(oneVote, ['paxos:vote']),
+  ofVotes(
     promiseKept({ promisesOwn: false }),
     ['paxos:promise', 'paxos:vote'],
     (context) => new ReportedPromises(context),
   ),
+  ofVotes(proposalIsSafe, ['paxos:promise', 'paxos:vote'], (context) => new ReportedProposals(context)),
   ofVotes(learnOnlyChosen, ['paxos:vote', 'paxos:learn']),
 ];

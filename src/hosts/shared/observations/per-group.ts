@@ -3,17 +3,27 @@ import { areMet } from '../../../checkers/property.js';
 import { type Listener, listenerMethod } from '../../../sim/listening/listener.js';
 import type { Observation } from '../../../sim/listening/observation.js';
 import type { NodeId } from '../../../sim/message.js';
-import { GROUP_ROLE, howToReport, isKind, type Kind, type Needs, problemWithFields } from './kinds.js';
+import { GROUP_ROLE, howToReport, isReported, type Kind, type Needs } from './kinds.js';
 
 type Callbacks = Readonly<Record<string, ((node: NodeId, observation: Observation) => void) | undefined>>;
+
+export interface Adaptation {
+  /** Replaces the property's own `create`, if that takes its facts from disks and messages. */
+  readonly create: PropertyDefinition['create'];
+  /** Selects the observations that the property sees. */
+  readonly sees: (observation: Observation) => boolean;
+}
 
 /**
  * Applies a property of node classes to programs. It sees only their observations, and each group separately.
  *
  * @param needs the kinds without which the property cannot be checked
- * @param create replaces the property's own `create`, if that takes its facts from disks and messages
  */
-export function whenReported(property: PropertyDefinition, needs: Needs, create = property.create): PropertyDefinition {
+export function whenReported(
+  property: PropertyDefinition,
+  needs: Needs,
+  { create = property.create, sees = isReported }: Partial<Adaptation> = {},
+): PropertyDefinition {
   return {
     ...property,
     needs,
@@ -23,35 +33,26 @@ export function whenReported(property: PropertyDefinition, needs: Needs, create 
       count: ([groups]) => (groups as PerGroup).examined,
     },
     create(context) {
-      context.shared(`${property.name} by group`, () => new PerGroup(context, needs, create));
+      context.shared(`${property.name} by group`, () => new PerGroup(context, needs, { create, sees }));
       return {};
     },
   };
 }
 
-/** With `node.observe`, a program may use a kind such as `paxos:vote` for fields of its own. */
-function isUsersOwn(kind: Kind, observation: Observation): boolean {
-  if (!kind.includes(':')) return false;
-  const { ballot, value = '' } = observation as { ballot?: { round?: unknown } | null; value?: unknown };
-  const isConverted = typeof value === 'string' && (ballot === undefined || ballot?.round !== undefined);
-  const fields = Object.keys(observation).filter((name) => name !== 'kind');
-  return !isConverted || problemWithFields(kind, fields) !== null;
-}
-
 class PerGroup implements Listener {
   private readonly context: PropertyContext;
   private readonly needs: Needs;
-  private readonly create: PropertyDefinition['create'];
-  private readonly seen = new Set<Kind>();
+  private readonly adaptation: Adaptation;
+  private readonly seen = new Set<string>();
   private readonly groups = new Map<string | undefined, readonly object[]>();
   private count = 0;
   /** A violation waits until every needed kind has occurred. A program that reports no votes has not skipped the vote. */
   private violation: Parameters<PropertyContext['violate']> | null = null;
 
-  constructor(context: PropertyContext, needs: Needs, create: PropertyDefinition['create']) {
+  constructor(context: PropertyContext, needs: Needs, adaptation: Adaptation) {
     this.context = context;
     this.needs = needs;
-    this.create = create;
+    this.adaptation = adaptation;
   }
 
   get examined(): number {
@@ -59,17 +60,20 @@ class PerGroup implements Listener {
   }
 
   onObservation(node: NodeId, observation: Observation): void {
+    if (!this.adaptation.sees(observation)) return;
     const kind = observation.kind === GROUP_ROLE ? 'role' : observation.kind;
-    if (!isKind(kind) || isUsersOwn(kind, observation)) return;
-    const { group, role, lacksEpoch } = observation as { group?: string; role?: string; lacksEpoch?: true };
-    if (kind === 'role' && (lacksEpoch || role !== this.context.leaderRole)) return;
-    if (this.needs.flat().includes(kind)) this.count += 1;
+    const { group } = observation as { group?: string };
+    if (this.needs.flat().includes(kind as Kind)) this.count += 1;
     this.seen.add(kind);
     const method = listenerMethod(kind);
     for (const listener of this.listenersOf(group)) (listener as Callbacks)[method]?.(node, observation);
     if (this.violation === null || this.examined === 0) return;
     this.context.violate(...this.violation);
     this.violation = null;
+  }
+
+  onDrop(...dropped: Parameters<NonNullable<Listener['onDrop']>>): void {
+    for (const listener of this.groups.get(undefined) ?? []) (listener as Listener).onDrop?.(...dropped);
   }
 
   private listenersOf(group: string | undefined): readonly object[] {
@@ -87,7 +91,9 @@ class PerGroup implements Listener {
       this.violation ??= [nodes, prefix + message, atUs, () => moments, ...rest];
     };
     // A copy of the context would call its getters, which record that the property reads the history.
-    const own = this.create(Object.create(this.context, { shared: { value: shared }, violate: { value: violate } }));
+    const own = this.adaptation.create(
+      Object.create(this.context, { shared: { value: shared }, violate: { value: violate } }),
+    );
     const listeners = [...common.values(), own];
     this.groups.set(group, listeners);
     return listeners;

@@ -1,4 +1,5 @@
 // The built-in properties that apply to programs, each with the observations that it needs.
+
 import { electionSafety } from '../../../checkers/election-safety.js';
 import { AppliedEverywhere } from '../../../checkers/liveness/applied-everywhere.js';
 import { converged } from '../../../checkers/liveness/converged.js';
@@ -7,18 +8,32 @@ import type { LivenessProperty } from '../../../checkers/liveness/property.js';
 import { amongDetectors } from '../../../checkers/liveness/reported-suspicions.js';
 import { strongCompleteness } from '../../../checkers/liveness/strong-completeness.js';
 import { oneVotePerTerm } from '../../../checkers/one-vote-per-term.js';
-import { builtIn } from '../../../checkers/property.js';
+import { builtIn, type PropertyDefinition } from '../../../checkers/property.js';
 import { stateMachineSafety } from '../../../checkers/state-machine-safety.js';
 import { blockingTermination } from '../../../protocols/commit/shared/properties/termination.js';
+import type { Observations } from '../../../sim/listening/observation.js';
 import { commitProperties, ReportedTermination } from './commit.js';
-import { howToReport, type Needs } from './kinds.js';
+import { GROUP_ROLE, howToReport, type Needs } from './kinds.js';
 import { paxosProperties } from './paxos.js';
 import { whenReported } from './per-group.js';
 
+type Role = Observations['role'];
+
+/** Applies `election-safety` to the leaders whose epochs can be compared. */
+export function electionSafetyOf(hasEpoch: (role: Role) => boolean): PropertyDefinition {
+  return whenReported(electionSafety, ['role'], {
+    sees(observation) {
+      if (observation.kind !== 'role' && observation.kind !== GROUP_ROLE) return observation.kind === 'vote';
+      const role = observation as Role;
+      return role.role === 'leader' && hasEpoch(role);
+    },
+  });
+}
+
 export const reportedSafety = builtIn([
-  whenReported(electionSafety, ['role']),
+  electionSafetyOf(({ lacksEpoch }) => !lacksEpoch),
   whenReported(oneVotePerTerm, ['vote']),
-  whenReported(stateMachineSafety, ['apply']),
+  whenReported(stateMachineSafety, ['apply'], { sees: ({ kind }) => kind === 'apply' }),
   ...paxosProperties,
   ...commitProperties,
 ]);
@@ -42,13 +57,16 @@ export const reportedLiveness = builtIn<LivenessProperty>([
     'a participant that is able to decide',
     ({ world }) => new ReportedTermination(world, { mayBlock: true }),
   ),
-  eventually(strongCompleteness, ['suspect'], 'a node that stays down, in a cluster without a leader', (context) =>
-    amongDetectors(strongCompleteness, context),
+  eventually(
+    strongCompleteness,
+    ['suspect'],
+    'a node that stays down, in a cluster whose members all watch each other',
+    (context) => amongDetectors(strongCompleteness, context),
   ),
   eventually(
     eventualStrongAccuracy,
     ['suspect', 'trust'],
-    'a network that stops losing messages, in a cluster without a leader',
+    'a network that stops losing messages, in a cluster whose members all watch each other',
     (context) => amongDetectors(eventualStrongAccuracy, context, { needsTrust: true }),
   ),
 ]);

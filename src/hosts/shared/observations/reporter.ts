@@ -45,7 +45,7 @@ export class ObservationReporter {
       if (values[name] === undefined) return `expected '${name}' to be ${expected}`;
     }
     if (kind === 'role') this.reportRole(values);
-    else if (this.isNews(kind, values)) this.observe({ kind, ...values } as Observation);
+    else if (this.isNews(kind, values)) this.observe({ kind, ...values, isReported: true } as Observation);
     return null;
   }
 

@@ -6,8 +6,10 @@ import type { TransactionId } from '../messages.js';
 import type { Begun, Decided } from '../observations.js';
 import { DECIDED, Ledger } from './ledger.js';
 
-/** Tracks the time of the latest crash, pause, message loss or timeout in order to detect unjustified aborts. */
-class AbortValidity implements Listener, Hears<'transaction:begun', Begun>, Hears<'transaction:decided', Decided> {
+/** @internal Tracks the time of the latest crash, pause, message loss or timeout in order to detect unjustified aborts. */
+export class AbortValidity
+  implements Listener, Hears<'transaction:begun', Begun>, Hears<'transaction:decided', Decided>
+{
   private readonly context: PropertyContext;
   private readonly ledger: Ledger;
   private readonly begun = new Map<TransactionId, { readonly by: NodeId; readonly atUs: Microseconds }>();
@@ -45,6 +47,10 @@ class AbortValidity implements Listener, Hears<'transaction:begun', Begun>, Hear
 
   onTransactionBegun(by: NodeId, { transaction }: Begun): void {
     this.begun.set(transaction, { by, atUs: this.context.world.now() });
+  }
+
+  protected excuse(transaction: TransactionId): void {
+    this.begun.delete(transaction);
   }
 
   onTransactionDecided(node: NodeId, { transaction, outcome }: Decided): void {

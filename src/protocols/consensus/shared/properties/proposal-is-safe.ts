@@ -14,11 +14,13 @@ import { describeVote, momentOf } from './wording.js';
  * Checks the first vote in each ballot against the earlier votes of the acceptors that promised the ballot. Those
  * acceptors can no longer vote in lower ballots, so their earlier votes cannot have changed since they made the
  * promise.
+ *
+ * @internal
  */
-class ProposalIsSafe implements Listener, VoteWatcher {
+export class ProposalIsSafe implements Listener, VoteWatcher {
   private readonly context: PropertyContext;
-  private readonly votes: VotesCast;
-  private readonly quorum: number;
+  protected readonly votes: VotesCast;
+  protected quorum: number;
   /** The acceptors whose promises have reached the proposer, keyed by encoded ballot. */
   private readonly promisers = new Map<number, NodeId[]>();
 
@@ -44,9 +46,13 @@ class ProposalIsSafe implements Listener, VoteWatcher {
     else if (!known.includes(acceptor)) known.push(acceptor);
   }
 
+  protected promisersOf({ ballot }: CastVote): readonly NodeId[] {
+    return this.promisers.get(epochOf(ballot)) ?? [];
+  }
+
   voteCast(vote: CastVote, before: readonly CastVote[]): void {
     if (before.length > 0) return;
-    const promisers = this.promisers.get(epochOf(vote.ballot)) ?? [];
+    const promisers = this.promisersOf(vote);
     if (promisers.length < this.quorum) this.violate(vote, promisers, null);
     else if (this.votes.hasOtherBallots(vote)) this.checkValue(vote, promisers);
   }
@@ -72,7 +78,7 @@ class ProposalIsSafe implements Listener, VoteWatcher {
     const { world } = this.context;
     const why =
       ignored === null
-        ? `only ${promisers.length} of ${acceptorsOf(world).length} acceptors had promised that ballot to its proposer`
+        ? `only ${promisers.length} of ${this.votes.acceptors} acceptors had promised that ballot to its proposer`
         : `among the acceptors that promised that ballot, ${describeVote(world, ignored)}`;
     reportViolation(
       this.context,

@@ -50,7 +50,8 @@ interface Written {
  */
 export class VotesCast implements Listener {
   acceptors: number;
-  protected quorum: number;
+  /** @internal */
+  quorum: number;
   protected readonly world: World;
   private readonly voteWatchers: VoteWatcher[] = [];
   private readonly choiceWatchers: ChoiceWatcher[] = [];
@@ -94,20 +95,27 @@ export class VotesCast implements Listener {
     return this.chosen[slot];
   }
 
+  /** @internal Returns the votes in an instance, grouped by ballot. */
+  ballotsIn(slot: number): readonly (readonly CastVote[])[] {
+    return this.slots[slot] ?? [];
+  }
+
   /** Returns the votes for a value in an instance, across all ballots. */
   votesFor(slot: number, value: Value): readonly CastVote[] {
-    return (this.slots[slot] ?? []).flat().filter((vote) => isSameValue(vote.value, value));
+    return this.ballotsIn(slot)
+      .flat()
+      .filter((vote) => isSameValue(vote.value, value));
   }
 
   /** Returns true if the same instance has votes in any other ballot. */
   hasOtherBallots({ slot, ballot }: CastVote): boolean {
-    return (this.slots[slot] ?? []).some((votes) => votes.length > 0 && !isSameBallot(votes[0]!.ballot, ballot));
+    return this.ballotsIn(slot).some((votes) => votes.length > 0 && !isSameBallot(votes[0]!.ballot, ballot));
   }
 
   /** Returns the acceptor's highest-ballot vote below the given ballot in the same instance. */
   latestBefore({ slot, ballot }: CastVote, acceptor: NodeId): CastVote | null {
     const earlier: CastVote[] = [];
-    for (const votes of this.slots[slot] ?? []) {
+    for (const votes of this.ballotsIn(slot)) {
       for (const vote of votes) {
         if (vote.acceptor === acceptor && compareBallots(vote.ballot, ballot) < 0) earlier.push(vote);
       }
@@ -126,7 +134,7 @@ export class VotesCast implements Listener {
 
   /** Returns the largest number of votes that the value received in a single ballot. */
   mostVotesFor(slot: number, value: Value): number {
-    return Math.max(0, ...(this.slots[slot] ?? []).map((votes) => countFor(votes, value)));
+    return Math.max(0, ...this.ballotsIn(slot).map((votes) => countFor(votes, value)));
   }
 
   onRole(_: NodeId, { role, epoch }: Observations['role']): void {
