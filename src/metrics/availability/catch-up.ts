@@ -3,7 +3,7 @@ import { countBelow } from '../../collections/sorted.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import { AppliedIndexes } from '../../workloads/reported/applied-indexes.js';
 import type { MeasuredEpisode } from '../measured-episode.js';
-import { defineMetrics, type MeasuredRun, type Meter, mayReportAnything, observedFor, type Sample } from '../metric.js';
+import { defineMetrics, type MeasuredRun, type Meter, observedFor, type Sample } from '../metric.js';
 import { timeWithQuorum } from '../quorum-time.js';
 
 export const CATCH_UP_TIME = 'catch-up-time';
@@ -15,7 +15,7 @@ export const catchUp = defineMetrics(
       about:
         'Per temporary disruptive fault: time from its end until every replica has stored (a program: applied) what was committed by then. Time in which other faults keep the last replica from a majority does not count.',
       words: ['catch', 'catchup', 'redundancy', 'replication'],
-      appliesTo: (protocol) => protocol.replicatedLog !== null || mayReportAnything(protocol),
+      appliesTo: (protocol) => protocol.replicatedLog !== null || protocol.observes !== undefined,
       afterFault: { about: () => 'after the fault ends' },
     },
   },

@@ -7,7 +7,6 @@ import {
   type MeasuredProtocol,
   type MeasuredRun,
   type Meter,
-  mayReportAnything,
   observedFor,
   type Sample,
 } from '../metric.js';
@@ -19,7 +18,8 @@ const LONGEST_DOUBT = 'in-doubt-time.longest';
 /** A wait at the end of a run is an ordinary commit in progress, unless it is this many times the longest other wait. */
 const UNUSUAL_FACTOR = 2;
 
-const appliesTo = (protocol: MeasuredProtocol) => protocol.transactions !== undefined || mayReportAnything(protocol);
+const appliesTo = (protocol: MeasuredProtocol) =>
+  protocol.transactions !== undefined || protocol.observes !== undefined;
 
 export const inDoubt = defineMetrics(
   {

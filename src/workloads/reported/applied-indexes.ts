@@ -1,5 +1,5 @@
 import type { Listener } from '../../sim/listening/listener.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
+import type { NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 
 type Group = string | undefined;
@@ -18,7 +18,6 @@ export interface Lag {
 
 interface Position {
   readonly index: number;
-  readonly atUs: Microseconds;
   /** True after a crash. The replica may or may not have kept its state, so it sets no goal for the others. */
   isStale: boolean;
 }
@@ -53,7 +52,7 @@ export class AppliedIndexes implements Listener {
   }
 
   protected move(node: NodeId, group: Group, index: number): void {
-    this.groups.get(group)?.positions.set(node, { index, atUs: this.world.now(), isStale: false });
+    this.groups.get(group)?.positions.set(node, { index, isStale: false });
   }
 
   positionOf(node: NodeId, group: Group): Position | undefined {

@@ -38,9 +38,9 @@ describe('the entries that programs apply', () => {
   });
 
   it.each([
-    [undefined, 'not-judged'],
-    ['all', 'not-judged'],
-    [['all'], 'not-judged'],
+    [undefined, undefined],
+    ['all', undefined],
+    [['all'], undefined],
     [['all', 'state-machine-safety'], 'inconclusive'],
     [['state-machine-safety'], 'inconclusive'],
   ])('are required only if the scenario names the property: always: %j', (always, withoutReports) => {

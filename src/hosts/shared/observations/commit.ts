@@ -2,7 +2,7 @@
 
 import { areInTouch } from '../../../checkers/liveness/in-touch.js';
 import type { Window, WindowOutcome } from '../../../checkers/liveness/monitor.js';
-import type { PropertyDefinition } from '../../../checkers/property.js';
+import type { PropertyContext, PropertyDefinition } from '../../../checkers/property.js';
 import type { Vote } from '../../../protocols/commit/shared/messages.js';
 import type { Decided, OfTransaction } from '../../../protocols/commit/shared/observations.js';
 import { AbortValidity, abortValidity } from '../../../protocols/commit/shared/properties/abort-validity.js';
@@ -12,8 +12,8 @@ import { Ledger } from '../../../protocols/commit/shared/properties/ledger.js';
 import { stability } from '../../../protocols/commit/shared/properties/stability.js';
 import { type Doubt, Termination } from '../../../protocols/commit/shared/properties/termination.js';
 import type { NodeId } from '../../../sim/message.js';
-import { isReported, type Needs } from './kinds.js';
-import { type Adaptation, whenReported } from './per-group.js';
+import { isReported } from './kinds.js';
+import { whenReported } from './per-group.js';
 
 type Begun = OfTransaction & { readonly participants?: readonly NodeId[] };
 type Voted = Pick<Vote, 'transaction' | 'vote'>;
@@ -50,30 +50,19 @@ class ReportedAborts extends AbortValidity {
   }
 }
 
-function ofLedger(
-  property: PropertyDefinition,
-  needs: Needs,
-  { create = property.create, sees = isReported }: Partial<Adaptation> = {},
-): PropertyDefinition {
-  return whenReported(property, needs, {
-    sees,
-    create(context) {
-      context.shared('commit ledger', (world) => new ReportedLedger(world));
-      return create(context);
-    },
-  });
-}
+const facts = (context: PropertyContext) => context.shared('commit ledger', (world) => new ReportedLedger(world));
 
-const reportedAborts = ofLedger(abortValidity, ['transaction:begun', 'transaction:voted', 'transaction:decided'], {
+const reportedAborts = whenReported(abortValidity, ['transaction:begun', 'transaction:voted', 'transaction:decided'], {
+  facts,
   create: (context) => new ReportedAborts(context),
   sees: (observation) => isReported(observation) || ['crash', 'pause', 'resume'].includes(observation.kind),
 });
 
 export const commitProperties: readonly PropertyDefinition[] = [
-  ofLedger(agreement, ['transaction:decided']),
-  ofLedger(commitValidity, ['transaction:voted', 'transaction:decided']),
+  whenReported(agreement, ['transaction:decided'], { facts }),
+  whenReported(commitValidity, ['transaction:voted', 'transaction:decided'], { facts }),
   { ...reportedAborts, isOnlyIfListed: true },
-  ofLedger(stability, ['transaction:decided']),
+  whenReported(stability, ['transaction:decided'], { facts }),
 ];
 
 /** A participant is in doubt from its first yes until it reports a decision, whatever its disk holds. */

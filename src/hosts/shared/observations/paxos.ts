@@ -101,18 +101,12 @@ class ReportedProposals extends ProposalIsSafe {
   }
 }
 
-/** Creates the shared listener before a property can create the built-in one. */
 function votesIn(context: PropertyContext): VotesCast {
   return context.shared('votes cast', (world) => new ReportedVotes(world, {}));
 }
 
 function ofVotes(property: PropertyDefinition, needs: Needs, create = property.create): PropertyDefinition {
-  return whenReported(property, needs, {
-    create(context) {
-      votesIn(context);
-      return create(context);
-    },
-  });
+  return whenReported(property, needs, { facts: votesIn, create });
 }
 
 export const paxosProperties: readonly PropertyDefinition[] = [

@@ -7,11 +7,13 @@ import { GROUP_ROLE, howToReport, isReported, type Kind, type Needs } from './ki
 
 type Callbacks = Readonly<Record<string, ((node: NodeId, observation: Observation) => void) | undefined>>;
 
-export interface Adaptation {
+interface Adaptation {
+  /** Creates a shared listener that reads reports, before the property can create the one that reads disks. */
+  readonly facts?: (context: PropertyContext) => unknown;
   /** Replaces the property's own `create`, if that takes its facts from disks and messages. */
-  readonly create: PropertyDefinition['create'];
+  readonly create?: PropertyDefinition['create'];
   /** Selects the observations that the property sees. */
-  readonly sees: (observation: Observation) => boolean;
+  readonly sees?: (observation: Observation) => boolean;
 }
 
 /**
@@ -22,8 +24,9 @@ export interface Adaptation {
 export function whenReported(
   property: PropertyDefinition,
   needs: Needs,
-  { create = property.create, sees = isReported }: Partial<Adaptation> = {},
+  adaptation: Adaptation = {},
 ): PropertyDefinition {
+  const adapted = { facts: () => {}, create: property.create, sees: isReported, ...adaptation };
   return {
     ...property,
     needs,
@@ -33,7 +36,7 @@ export function whenReported(
       count: ([groups]) => (groups as PerGroup).examined,
     },
     create(context) {
-      context.shared(`${property.name} by group`, () => new PerGroup(context, needs, { create, sees }));
+      context.shared(`${property.name} by group`, () => new PerGroup(context, needs, adapted));
       return {};
     },
   };
@@ -42,14 +45,14 @@ export function whenReported(
 class PerGroup implements Listener {
   private readonly context: PropertyContext;
   private readonly needs: Needs;
-  private readonly adaptation: Adaptation;
+  private readonly adaptation: Required<Adaptation>;
   private readonly seen = new Set<string>();
   private readonly groups = new Map<string | undefined, readonly object[]>();
   private count = 0;
   /** A violation waits until every needed kind has occurred. A program that reports no votes has not skipped the vote. */
   private violation: Parameters<PropertyContext['violate']> | null = null;
 
-  constructor(context: PropertyContext, needs: Needs, adaptation: Adaptation) {
+  constructor(context: PropertyContext, needs: Needs, adaptation: Required<Adaptation>) {
     this.context = context;
     this.needs = needs;
     this.adaptation = adaptation;
@@ -91,9 +94,9 @@ class PerGroup implements Listener {
       this.violation ??= [nodes, prefix + message, atUs, () => moments, ...rest];
     };
     // A copy of the context would call its getters, which record that the property reads the history.
-    const own = this.adaptation.create(
-      Object.create(this.context, { shared: { value: shared }, violate: { value: violate } }),
-    );
+    const context = Object.create(this.context, { shared: { value: shared }, violate: { value: violate } });
+    this.adaptation.facts(context);
+    const own = this.adaptation.create(context);
     const listeners = [...common.values(), own];
     this.groups.set(group, listeners);
     return listeners;
