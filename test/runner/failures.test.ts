@@ -199,4 +199,16 @@ describe('a run that stops at its first violation', () => {
     expect(early.virtualTimeUs).toBe(early.violations[0]!.atUs);
     expect(whole.virtualTimeUs).toBe(3_000_000);
   });
+
+  it('goes on after a known finding', () => {
+    const objecting = (name: string, callback: string): PropertyDefinition => ({
+      ...property({}),
+      name,
+      create: (context) => ({ [callback]: () => context.violate([], 'an objection') }),
+    });
+    const protocol = beatingWith(Beating, [objecting('early', 'onDeliver'), objecting('late', 'onEnd')]);
+    const scenario = scenarioOf(`${SHORT}\nexpect: { known: [early] }`, protocol);
+    const { result } = runSeed(scenario, 1, { stopAtViolation: true });
+    expect(result.violations.at(-1)).toMatchObject({ property: 'late', atUs: 3_000_000 });
+  });
 });
