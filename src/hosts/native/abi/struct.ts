@@ -41,10 +41,11 @@ export function readInteger(bytes: Uint8Array, { kind, offset, size }: Field, ba
 }
 
 export function writeInteger(bytes: Uint8Array, { kind, offset, size }: Field, value: number, base = 0): void {
-  let rest = value;
+  const low = value | 0;
+  const high = Math.floor(value / 2 ** 32) | 0;
   for (let rank = 0; rank < size; rank += 1) {
-    bytes[base + offset + (kind === 'network' ? size - 1 - rank : rank)] = rest;
-    rest = Math.floor(rest / 256);
+    const half = rank < 4 ? low : high;
+    bytes[base + offset + (kind === 'network' ? size - 1 - rank : rank)] = half >> (8 * (rank & 3));
   }
 }
 

@@ -1,15 +1,13 @@
 /** The read-only view of the real machine that native programs have. */
+
 import {
   accessSync,
-  closeSync,
   constants,
   existsSync,
   lstatSync,
-  openSync,
   readdirSync,
   readFileSync,
   readlinkSync,
-  readSync,
   realpathSync,
 } from 'node:fs';
 import { cpus, homedir } from 'node:os';
@@ -17,6 +15,7 @@ import { basename, delimiter, dirname, isAbsolute, join } from 'node:path';
 import type { InstalledEntry, Software } from '../../../hosts/native/tracer.js';
 import { stampOf } from '../../files/cache.js';
 import { digestOf } from '../wasm/go-build.js';
+import { readRange, SystemFiles } from './system-files.js';
 
 /** Programs see the project here, so that a run does not depend on where the project is checked out. */
 const PROJECT = '/project';
@@ -33,10 +32,8 @@ const [DIRECTORY, LINK, EXECUTABLE] = [0o40555, 0o120777, 0o100555];
 /** The type of the program header that names the dynamic linker, and how much of a file is searched for that name. */
 const [PT_INTERP, HEADER_BYTES] = [3, 2 ** 16];
 
-/** Every start of an interpreter reads megabytes, and new buffers for them would cause full garbage collections. */
-const READ_BUFFER = Buffer.allocUnsafe(2 ** 18);
-
 const isWithin = (path: string, root: string) => path === root || path.startsWith(`${root}/`);
+const isOfSystem = (path: string) => SYSTEM.some((root) => isWithin(path, root));
 const isFile = (entry: InstalledEntry | null): entry is InstalledEntry => ((entry?.mode ?? 0) & 0o170000) === 0o100000;
 /** Converts between Node's strings and those of programs, which have one character per byte. */
 const narrow = (text: string) => Buffer.from(text).toString('latin1');
@@ -96,6 +93,7 @@ export class InstalledSoftware implements Software {
   private readonly entries = new Map<string, InstalledEntry | null>();
   /** The real path of each executable under `BUILT`. */
   private readonly built = new Map<string, string>();
+  private readonly system = new SystemFiles();
   private readonly digests = new Map<string, string>();
   private readonly recordings = new Set<Record<Exclude<Question, 'linker'>, Set<string>>>();
 
@@ -201,7 +199,7 @@ export class InstalledSoftware implements Software {
     for (const asked of this.recordings) asked.list.add(path);
     try {
       const names = [
-        ...readdirSync(wide(this.realPathOf(path)), 'latin1'),
+        ...(isOfSystem(path) ? this.system.list(wide(path)) : readdirSync(wide(this.realPathOf(path)), 'latin1')),
         ...(path === '/' ? [PROJECT.slice(1)] : []),
       ];
       return names.filter((name) => this.entry(`${path === '/' ? '' : path}/${name}`) !== null).sort();
@@ -211,13 +209,10 @@ export class InstalledSoftware implements Software {
   }
 
   read(path: string, offset: number, length: number): Uint8Array {
-    const bytes = length <= READ_BUFFER.length ? READ_BUFFER : Buffer.allocUnsafe(length);
-    const fd = openSync(wide(this.realPathOf(path)), 'r');
-    try {
-      return new Uint8Array(bytes.buffer, bytes.byteOffset, readSync(fd, bytes, 0, length, offset));
-    } finally {
-      closeSync(fd);
-    }
+    const realPath = wide(this.realPathOf(path));
+    const size = this.entries.get(path)?.size;
+    const kept = size !== undefined && isOfSystem(path) ? this.system.contentsOf(realPath, size) : undefined;
+    return kept?.subarray(offset, offset + length) ?? readRange(realPath, offset, length);
   }
 
   /** Every machine has its own settings and state, so programs cannot depend on those. */
