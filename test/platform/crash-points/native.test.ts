@@ -75,6 +75,37 @@ for number in range(12):
     expect(findings[0]!.cause).toContain('rare value');
   });
 
+  it('does not end a run before every key has been read', async () => {
+    const program = `
+events = open(os.environ["SPLITBRAIN_EVENTS"], "a", 1)
+def report(f, key, given, returned):
+    for kind, value in ("invoke", given), ("ok", returned):
+        events.write('{"process":0,"type":"%s","f":"%s","key":"%s","value":%s}\\n' % (kind, f, key, value))
+if not os.path.exists("old"):
+    open("old", "w").close()
+    report("write", "rare", 1, 1)
+    for name in "x1", "x2", "x3", "x4":
+        os.mkdir(name)
+        os.rmdir(name)
+for count in range(1000):
+    report("write", "usual", 1, 1)
+    report("read", "usual", "null", 1)
+    if count == 90 and os.path.exists("x4"):
+        report("read", "rare", "null", "null")
+    time.sleep(0.01)`;
+    const fields = { clients: { from: 'node', workload: 'kv' }, run: { for: '200ms', settle: '1s', seed: 1 } };
+    const { findings } = await hunt(scenario(program, { survives: ['kill'] }, fields));
+    expect(findings[0]!.property).toBe('linearizable');
+  });
+
+  it('knows the reads of every workload', async () => {
+    const program = `open("file", "w")
+for kind in "invoke", "ok":
+    open(os.environ["SPLITBRAIN_EVENTS"], "a").write('{"process":0,"type":"%s","f":"get","key":"k","value":null}\\n' % kind)`;
+    const { text } = await hunt(scenario(program, {}, { clients: { from: 'node', workload: 'kv' } }), { seeds: 1 });
+    expect(text).toContain('the clients only read');
+  });
+
   it('lets an overwritten store survive a power failure, or says that it cannot', async () => {
     const faults = [{ at: '100ms', crash: 'n1', torn: true, for: '20ms' }];
     const watched = scenario(MAPPED, {}, { faults, disk: { watchMappings: true } });

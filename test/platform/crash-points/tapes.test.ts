@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { FileNames } from '../../../src/features/hunt/crash-points/file-names.js';
-import { observedRun, playedRun } from '../../../src/features/hunt/crash-points/observed-run.js';
+import { observedRun, type PointRun, playedRun } from '../../../src/features/hunt/crash-points/observed-run.js';
 import { recordOrigin } from '../../../src/features/hunt/crash-points/origins.js';
 import { pointsOf } from '../../../src/features/hunt/crash-points/points.js';
 import { PointScenarios } from '../../../src/features/hunt/crash-points/scenarios.js';
@@ -48,6 +48,10 @@ int main() {
   fsync(copy);
 }`;
 
+function summaryOf(run: PointRun | null) {
+  return run === null ? undefined : { ...run.result, metrics: null, outages: null };
+}
+
 async function recorded({ extra = '', watchesMappings = true } = {}) {
   const file = compiled(programWith(extra), { run: { for: '100ms', settle: '100ms', seed: 1 } });
   const subject = (
@@ -56,17 +60,17 @@ async function recorded({ extra = '', watchesMappings = true } = {}) {
   const scenarios = PointScenarios.of(subject, { watchesMappings });
   const document = scenarios.with([], FOR_US, 0);
   const points = pointsOf('n1', withoutPause(observedRun(scenarios, document, true)).activity, new FileNames());
-  const tapes = withoutPause(recordOrigin(subject, file, { number: 0, document, firstFault: null, untilUs: FOR_US }));
+  const tapes = withoutPause(recordOrigin(subject, 1, { number: 0, document, firstFault: null, untilUs: FOR_US }));
   const launch = vi.spyOn(Supervisor.prototype, 'launch');
   const faults = [{ kill: 'n1' }, { crash: 'n1', unsynced: 'lost' }];
   return (seed = 1) =>
     points.flatMap(({ after, timeUs }) =>
       faults.map((fault) => {
         const attempt = scenarios.with([{ ...after, ...fault, for: '20ms' }], FOR_US, 0);
-        const real = withoutPause(observedRun(scenarios, attempt, true, { seed })).result;
+        const real = summaryOf(withoutPause(observedRun(scenarios, attempt, true, { seed })));
         const playback = tapes.playbackUntil('n1', timeUs, false);
         launch.mockClear();
-        const played = withoutPause(playedRun(scenarios, attempt, true, { seed, playback }))?.result;
+        const played = summaryOf(withoutPause(playedRun(scenarios, attempt, true, { seed, playback })));
         return { real, played, launches: launch.mock.calls.length };
       }),
     );

@@ -4,6 +4,7 @@ import { FILES, type FileRecord } from '../../../os/fs/file-record.js';
 import type { RegularFile } from '../../../os/fs/inodes.js';
 import type { Storage } from '../../../os/fs/storage.js';
 import { entryOf } from '../../../runner/sweep/tally.js';
+import type { Scenario } from '../../../scenario/scenario.js';
 import type { NodeDisk } from '../../../sim/disk/node-disk.js';
 import type { Listener } from '../../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../../sim/message.js';
@@ -25,6 +26,13 @@ export interface FileOperation {
   readonly restartedUs: Microseconds | null;
 }
 
+interface Invocation {
+  readonly invokedUs: Microseconds;
+  readonly f: string;
+  readonly key: unknown;
+  readonly value: unknown;
+}
+
 export function storageOf(simulation: Simulation, node: NodeId): Storage | null {
   return (simulation.diskOf(node) as NodeDisk).fileStore as Storage | null;
 }
@@ -34,33 +42,30 @@ export class Activity {
   /** The operations of the fault phase, by the node's name. */
   readonly operations = new Map<string, FileOperation[]>();
   /** The successful client operations other than reads, in the order of their responses. */
-  readonly updates: { readonly invokedUs: Microseconds; readonly answeredUs: Microseconds; readonly value: unknown }[] =
-    [];
+  readonly updates: (Invocation & { readonly answeredUs: Microseconds })[] = [];
   /** The nodes that changed files before time 0, where no fault can fire. */
   readonly earlyWriters = new Set<string>();
   /** The paths of all changed files, including those of the start-up. */
   readonly paths = new Set<string>();
   /** When the last node first became ready. */
   readyUs = 0;
-  /** When the last successful read began. */
-  lastReadUs = 0;
   hasExited = false;
   hasNativeWriter = false;
   onOperation: (node: NodeId, index: number) => void = () => {};
   private simulation!: Simulation;
+  /** When the last successful read of each key began. */
+  private readonly lastReadUs = new Map<unknown, Microseconds>();
   private readonly restartedUs = new Map<NodeId, Microseconds>();
   private readonly counters = new Map<NodeId, { readonly allocations: number; readonly flushes: number }>();
 
-  listener(simulation: Simulation, untilUs: Microseconds): Listener {
+  listener(simulation: Simulation, { run, clients }: Scenario): Listener {
+    const isRead = (f: string) => clients.workload?.model.operations[f]?.readOnly ?? f === 'read';
     this.simulation = simulation;
-    const inFlight = new Map<
-      number,
-      { readonly invokedUs: Microseconds; readonly f: string; readonly value: unknown }
-    >();
+    const inFlight = new Map<number, Invocation>();
     const ready = new Set<NodeId>();
     return {
       onAppend: (node, name, _index, record) => {
-        const isOver = !simulation.isStartingUp && simulation.now() >= untilUs;
+        const isOver = !simulation.isStartingUp && simulation.now() >= run.forUs;
         if (name === FILES && simulation.hasFileSystem(node) && !isOver)
           this.add(simulation, node, record as FileRecord);
       },
@@ -75,13 +80,14 @@ export class Activity {
         ready.add(node);
         this.readyUs = simulation.now();
       },
-      onInvoke: (_, { process, f, value }) => {
-        inFlight.set(process, { invokedUs: simulation.now(), f, value });
+      onInvoke: (_, { process, f, key, value }) => {
+        inFlight.set(process, { invokedUs: simulation.now(), f, key, value });
       },
       onOk: (_, { process }) => {
         const operation = inFlight.get(process);
-        if (operation?.f === 'read') this.lastReadUs = Math.max(this.lastReadUs, operation.invokedUs);
-        else if (operation !== undefined) this.updates.push({ ...operation, answeredUs: simulation.now() });
+        if (operation === undefined) return;
+        if (isRead(operation.f)) this.lastReadUs.set(operation.key, operation.invokedUs);
+        else this.updates.push({ ...operation, answeredUs: simulation.now() });
       },
     };
   }
@@ -111,6 +117,11 @@ export class Activity {
   /** The times at which the updates that began after a moment were acknowledged. */
   answersSince(timeUs: Microseconds): readonly Microseconds[] {
     return this.updates.filter(({ invokedUs }) => invokedUs > timeUs).map(({ answeredUs }) => answeredUs);
+  }
+
+  /** Whether every key that has ever been updated was read after a moment. */
+  hasReadAllSince(timeUs: Microseconds): boolean {
+    return this.updates.every(({ key }) => (this.lastReadUs.get(key) ?? -1) >= timeUs);
   }
 
   private add(simulation: Simulation, node: NodeId, record: FileRecord): void {

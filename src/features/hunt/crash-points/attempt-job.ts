@@ -18,7 +18,7 @@ import type { Playback } from './tapes.js';
 const SLOWER_RECOVERY = 8;
 
 export interface AttemptInput extends Setup {
-  readonly search: string;
+  readonly search: number;
   readonly attempt: Attempt;
   /** Whether the program exited after the last such disk error, so that it will probably need time for a restart. */
   readonly expectsExit: boolean;

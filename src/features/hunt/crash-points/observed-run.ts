@@ -41,9 +41,11 @@ export function* observedRun(
   const observer = (world: World) => {
     const simulation = world as Simulation;
     playback?.play(simulation);
-    return [activity.listener(simulation, scenario.run.forUs), ...(exit?.listeners(simulation, activity) ?? [])];
+    return [activity.listener(simulation, scenario), ...(exit?.listeners(simulation, activity) ?? [])];
   };
-  const { result } = yield* runSeedInterruptibly(scenario, seed, { strict, hashPayloads: strict, observer });
+  // No report shows a run that has played a tape.
+  const options = { strict, hashPayloads: strict, withoutMetrics: playback != null, observer };
+  const { result } = yield* runSeedInterruptibly(scenario, seed, options);
   const violations = result.violations.map((violation) => ({ ...violation, status: {} }));
   return { document, result: { ...result, violations }, activity };
 }
@@ -72,7 +74,7 @@ export function partialChecksOf({ facts = [] }: RunResult): readonly string[] {
 }
 
 /**
- * Whether a run has passed without a warning, and has shown an update and then a read since its last restart.
+ * Whether a run has passed without a warning, and has shown an update and then a read of every key since its last restart.
  *
  * @param partialChecks the checks that leave something out even with the whole settle phase
  */
@@ -86,5 +88,5 @@ export function isDecided(
   if (endsAtKnownFinding(result)) return true;
   if (partialChecksOf(result).some((name) => !partialChecks.includes(name))) return false;
   const [updatedUs] = activity.answersSince(Math.max(faultUs, activity.lastRestartUs));
-  return updatedUs !== undefined && activity.lastReadUs >= updatedUs;
+  return updatedUs !== undefined && activity.hasReadAllSince(updatedUs);
 }

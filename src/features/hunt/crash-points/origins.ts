@@ -1,8 +1,10 @@
 // Repeats the runs that showed the points, and keeps their tapes in the worker. No result depends on what is kept.
+
 import type { Subject } from '../../../jobs/subject.js';
 import { Run } from '../../../runner/run.js';
 import type { Interruptible } from '../../../runner/turns.js';
 import type { Document } from '../../../scenario/index.js';
+import type { Scenario } from '../../../scenario/scenario.js';
 import type { Listener } from '../../../sim/listening/listener.js';
 import type { Microseconds } from '../../../sim/message.js';
 import type { Simulation } from '../../../sim/simulation.js';
@@ -24,23 +26,29 @@ export interface Origin {
 }
 
 /** The least recently used tapes come first. */
-let kept = { search: '', tapes: new Map<number, RunTapes>() };
+const kept = new WeakMap<Subject, { readonly search: number; readonly tapes: Map<number, RunTapes> }>();
+
+function keptFor(subject: Subject, search: number): Map<number, RunTapes> {
+  if (kept.get(subject)?.search !== search) kept.set(subject, { search, tapes: new Map() });
+  return kept.get(subject)!.tapes;
+}
 
 /** @param search identifies the search, because the programs may change between two searches of one scenario */
-export function* tapesOf(subject: Subject, search: string, origin: Origin): Interruptible<RunTapes> {
-  const known = kept.search === search ? kept.tapes.get(origin.number) : undefined;
-  return known === undefined ? yield* recordOrigin(subject, search, origin) : keep(search, origin, known);
+export function* tapesOf(subject: Subject, search: number, origin: Origin): Interruptible<RunTapes> {
+  const tapes = keptFor(subject, search);
+  const known = tapes.get(origin.number);
+  return known === undefined ? yield* recordOrigin(subject, search, origin) : keep(tapes, origin, known);
 }
 
 export function* recordOrigin(
   subject: Subject,
-  search: string,
+  search: number,
   origin: Origin,
-  listenersOf: (simulation: Simulation, forUs: Microseconds) => readonly Listener[] = () => [],
+  listenersOf: (simulation: Simulation, scenario: Scenario) => readonly Listener[] = () => [],
 ): Interruptible<RunTapes> {
   const scenarios = PointScenarios.of(subject);
   const scenario = scenarios.load(origin.document);
-  const observer = (world: World) => listenersOf(world as Simulation, scenario.run.forUs);
+  const observer = (world: World) => listenersOf(world as Simulation, scenario);
   const run = new Run(scenario, scenarios.seed, { withoutMetrics: true, observer });
   const tapes = new RunTapes();
   tapes.record(run.simulation);
@@ -49,12 +57,10 @@ export function* recordOrigin(
   } finally {
     run.simulation.stop();
   }
-  return keep(search, origin, tapes);
+  return keep(keptFor(subject, search), origin, tapes);
 }
 
-function keep(search: string, origin: Origin, latest: RunTapes): RunTapes {
-  if (kept.search !== search) kept = { search, tapes: new Map() };
-  const { tapes } = kept;
+function keep(tapes: Map<number, RunTapes>, origin: Origin, latest: RunTapes): RunTapes {
   tapes.delete(origin.number);
   tapes.set(origin.number, latest);
   while ([...tapes.values()].reduce((sum, { bytes }) => sum + bytes, 0) > MOST_KEPT_BYTES)

@@ -2,8 +2,8 @@
 
 import type { Job } from '../../../jobs/job.js';
 import type { ScratchFiles } from '../../../os/fs/fingerprint.js';
+import type { Scenario } from '../../../scenario/scenario.js';
 import type { Listener } from '../../../sim/listening/listener.js';
-import type { Microseconds } from '../../../sim/message.js';
 import type { Simulation } from '../../../sim/simulation.js';
 import { groupBy } from '../../../workloads/history-recorder.js';
 import { Activity, storageOf } from './activity.js';
@@ -17,7 +17,7 @@ export interface StateQuestion {
 }
 
 export interface StatesInput {
-  readonly search: string;
+  readonly search: number;
   readonly origin: Origin;
   readonly questions: readonly StateQuestion[];
   readonly scratch: ScratchFiles;
@@ -27,7 +27,7 @@ export interface StatesInput {
 export const statesJob: Job<StatesInput, never, readonly (string | null)[]> = function* (subject, input) {
   const { search, origin, questions } = input;
   const watch = new StateWatch(input);
-  yield* recordOrigin(subject, search, origin, (simulation, forUs) => watch.listeners(simulation, forUs));
+  yield* recordOrigin(subject, search, origin, (simulation, scenario) => watch.listeners(simulation, scenario));
   return questions.map((question) => watch.keys.get(question) ?? null);
 };
 
@@ -43,7 +43,7 @@ class StateWatch {
     this.byOperation = groupBy(input.questions, ({ point }) => `${point.node} ${point.index}`);
   }
 
-  listeners(simulation: Simulation, untilUs: Microseconds): readonly Listener[] {
+  listeners(simulation: Simulation, scenario: Scenario): readonly Listener[] {
     const states = new StateKeys(simulation, this.input.origin, this.input.scratch);
     const activity = new Activity();
     activity.onOperation = (node, index) => {
@@ -59,7 +59,7 @@ class StateWatch {
       // A message can leave some time after the call that sent it, so its order among these operations is unknown.
       if (this.recent.event === simulation.events) for (const each of this.recent.questions) this.keys.delete(each);
     };
-    return [activity.listener(simulation, untilUs), states.listener(), { onSend }];
+    return [activity.listener(simulation, scenario), states.listener(), { onSend }];
   }
 
   private answer(question: StateQuestion, key: string, event: number): void {

@@ -1,4 +1,3 @@
-import { randomUUID } from 'node:crypto';
 import { kill } from '../../../faults/verbs/terminate.js';
 import { atLeastOne } from '../../../jobs/seeds/seeds.js';
 import type { Subject } from '../../../jobs/subject.js';
@@ -38,6 +37,9 @@ import { type PointFailure, pointFindingsOf, savePointRun } from './point-findin
  * workers, because results add attempts, and the order would then depend on it too.
  */
 const LOOKAHEAD = { least: 8, most: 256, perFinishedRun: 0.25 } as const;
+
+/** Numbers the searches of each pool, because its workers keep the tapes of one search. */
+const searchCounts = new WeakMap<HuntPlan['pool'], number>();
 
 /** Injects faults at each file operation of a scenario in turn, and saves the failures. */
 export async function huntCrashPoints(subject: Subject, plan: HuntPlan, options: HuntOptions): Promise<HuntOutcome> {
@@ -120,7 +122,7 @@ class PointSearch {
   private done = 0;
   /** Whether the program exited after the latest disk error of each type on each file. */
   private readonly exits = new Map<string, boolean>();
-  private readonly id = randomUUID();
+  private readonly id: number;
   private readonly facts: Fact[] = [];
   private readonly subject: Subject;
   private readonly plan: HuntPlan;
@@ -139,6 +141,8 @@ class PointSearch {
     const eventually = scenario.expect.eventually.filter(({ after }) => after.kind !== 'settle');
     this.tally = new HuntTally({ ...scenario, nemesis: null, expect: { ...scenario.expect, eventually } }, document);
     this.tally.whichRuns = (count) => plural(count.seeds, 'run');
+    this.id = (searchCounts.get(plan.pool) ?? 0) + 1;
+    searchCounts.set(plan.pool, this.id);
     this.subject = subject;
     this.plan = plan;
     this.options = options;
