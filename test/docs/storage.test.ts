@@ -50,9 +50,10 @@ describe.runIf(isSupported)('the guide to testing a storage engine', () => {
 
   it('finds nothing in SQLite', async () => {
     const file = join(copy('store.yaml', 'journal', 'on_sqlite'), 'store.yaml');
-    const runs = sized(8, 200);
-    const { seeds } = await library.hunt(file, { crashPoints: true, seeds: runs, jobs: 1 });
-    expect(seeds.passed).toBe(runs);
+    const { seeds, text } = await library.hunt(file, { crashPoints: true, jobs: 1, ...sized({ seeds: 8 }, {}) });
+    expect(seeds.passed).toBe(sized(8, seeds.run));
+    const quoted = guide.match(/[✔◌].*/g)!;
+    for (const line of sized([], [...quoted])) expect(withoutNumbers(text)).toContain(withoutNumbers(line));
   });
 
   it.runIf(process.env.CI || find('beanstalkd'))(
