@@ -1,0 +1,37 @@
+// Async and external programs report through a `node` library, whose `becomes` and `applied` promise less than `report`.
+import { electionSafety } from '../../../checkers/election-safety.js';
+import type { Window } from '../../../checkers/liveness/monitor.js';
+import type { LivenessProperty } from '../../../checkers/liveness/property.js';
+import { builtIn } from '../../../checkers/property.js';
+import { isReported, KIND_NAMES } from './kinds.js';
+import { electionSafetyOf, reportedLiveness, reportedSafety } from './properties.js';
+
+/** A program that calls only `node.applied` does not report its snapshots, so its replicas would seem stuck. */
+function afterFirstReport(property: LivenessProperty): LivenessProperty {
+  return {
+    ...property,
+    create(context) {
+      const monitor = property.create(context);
+      const end = monitor.end.bind(monitor);
+      let hasReported = false;
+      monitor.onObservation = (_node, observation) => {
+        hasReported ||= isReported(observation);
+      };
+      monitor.end = (window: Window) => (hasReported ? end(window) : { kind: 'idle' });
+      return monitor;
+    },
+  };
+}
+
+/** In `node.becomes`, the epoch is 0 by default. */
+const elections = electionSafetyOf(({ lacksEpoch, epoch }) => !lacksEpoch || epoch === 0);
+const optional = reportedSafety.filter(({ name }) => name !== electionSafety.name);
+const liveness = builtIn(reportedLiveness.map(afterFirstReport));
+
+/** The fields of a protocol definition that check whatever its programs report. */
+export const checksOfReports = {
+  observes: KIND_NAMES,
+  properties: builtIn([elections, ...optional]),
+  checkedIfReported: optional.map(({ name }) => name),
+  monitors: Object.fromEntries(liveness.map((property) => [property.name, property])),
+};
