@@ -12,6 +12,7 @@ import { countSeeds } from '../../scenario/sections/seeds.js';
 import type { ExpectationResult, Statistics } from '../result.js';
 import type { Counts } from '../run-result.js';
 import type { Evidence } from '../sweep/evidence.js';
+import { seedCount } from '../sweep/wording.js';
 import { type Fact, IN_REASON, type RemarkKind, textOf, unmetVerdict } from '../verdict/facts.js';
 import { isPart } from '../verdict/scope.js';
 import type { Scope } from '../verdict/table.js';
@@ -320,10 +321,6 @@ function inTooFew({ scenario, evidence, scope }: Case): string {
   const remedy =
     isPart(scope) || scope === 'out-of-time' || own <= evidence.runs ? '' : `; the scenario specifies ${own} seeds`;
   return `${inNoneOf(evidence.runs)}${remedy}`;
-}
-
-function seedCount(seeds: number): string {
-  return seeds === 1 ? '1 seed' : `${seeds} seeds`;
 }
 
 function inMilliseconds(timeUs: number): string {

@@ -1,5 +1,3 @@
-export { entryOf } from '../../collections/maps.js';
-
 /** Counts the seeds in which a given event occurred. */
 export class SeedTally {
   seeds = 0;

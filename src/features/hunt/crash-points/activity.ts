@@ -1,9 +1,9 @@
+import { entryOf } from '../../../collections/maps.js';
 import { READY } from '../../../hosts/servers/options.js';
 import type { ByteRange } from '../../../os/fs/file-crash.js';
 import { FILES, type FileRecord } from '../../../os/fs/file-record.js';
 import type { RegularFile } from '../../../os/fs/inodes.js';
 import type { Storage } from '../../../os/fs/storage.js';
-import { entryOf } from '../../../runner/sweep/tally.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { NodeDisk } from '../../../sim/disk/node-disk.js';
 import type { Listener } from '../../../sim/listening/listener.js';

@@ -1,5 +1,5 @@
+import { entryOf } from '../../../collections/maps.js';
 import type { Shard } from '../../../jobs/seeds/seeds.js';
-import { entryOf } from '../../../runner/sweep/tally.js';
 import type { Document } from '../../../scenario/index.js';
 import type { CrashPointKind } from '../generate/result.js';
 import { FileNames } from './file-names.js';

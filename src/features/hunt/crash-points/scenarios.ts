@@ -1,11 +1,11 @@
 import { findLiveness } from '../../../checkers/liveness/registry.js';
+import { entryOf } from '../../../collections/maps.js';
 import { crash } from '../../../faults/verbs/crash.js';
 import { disk } from '../../../faults/verbs/disk.js';
 import { kill } from '../../../faults/verbs/terminate.js';
 import { asDuration } from '../../../jobs/shrink/times.js';
 import type { Subject } from '../../../jobs/subject.js';
 import { isOptional } from '../../../runner/checks/examined.js';
-import { entryOf } from '../../../runner/sweep/tally.js';
 import type { Document } from '../../../scenario/index.js';
 import { survives } from '../../../scenario/model-boundary.js';
 import type { Scenario } from '../../../scenario/scenario.js';
