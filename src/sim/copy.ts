@@ -9,7 +9,7 @@ export interface CopyWatcher {
 export const SILENT: CopyWatcher = { cannotCopy: () => {} };
 
 /** Marks the engine's objects that a node can reach. Copying one of them would copy the whole simulation. */
-export const OF_KERNEL = Symbol('of the kernel');
+export const OF_ENGINE = Symbol('of the engine');
 
 /** Data that is nested more deeply may be circular, so it takes the slow path, which tracks the objects it has seen. */
 const PLAIN_DEPTH = 32;
@@ -32,7 +32,7 @@ function copyAny(value: unknown, copies: Map<object, object>, watcher: CopyWatch
   if (typeof value !== 'object' || value === null) return value;
   const known = copies.get(value);
   if (known !== undefined) return known;
-  if (OF_KERNEL in value) {
+  if (OF_ENGINE in value) {
     watcher.cannotCopy("a node's host or disk");
     return value;
   }

@@ -26,7 +26,7 @@ interface Case {
 }
 
 /** What the runs show about one expectation: that it holds, or the fact that keeps it from passing. */
-type Outcome = (Fact | { readonly kind: 'holds'; readonly message: string }) & {
+type ExpectationOutcome = (Fact | { readonly kind: 'holds'; readonly message: string }) & {
   readonly seed?: number | null;
   readonly isAboutOneSeed?: boolean;
   readonly isCensored?: boolean;
@@ -40,7 +40,7 @@ export function checkExpectations(all: Case): readonly ExpectationResult[] {
     kind: ExpectationResult['kind'],
     name: string,
     at: Position | null,
-    outcome: Outcome,
+    outcome: ExpectationOutcome,
     examined?: Counts,
   ) => {
     return { kind, name, line: at?.line ?? null, ...(examined && { examined }), ...resultOf(outcome, scope) };
@@ -71,7 +71,7 @@ function isUnreported(
   return (kind === 'always' || kind === 'eventually') && isOptional(name, scenario.protocol);
 }
 
-function resultOf(outcome: Outcome, scope: Scope): Omit<ExpectationResult, 'kind' | 'name' | 'line'> {
+function resultOf(outcome: ExpectationOutcome, scope: Scope): Omit<ExpectationResult, 'kind' | 'name' | 'line'> {
   const { seed, isAboutOneSeed, isCensored } = outcome;
   const facts = {
     firstSeed: seed ?? null,
@@ -100,10 +100,14 @@ function whyInconclusive(fact: Fact, scope: Scope): Pick<ExpectationResult, 'det
   return { detail: fact.kind === 'idle-check' ? `nothing to check: ${textOf(fact)}` : textOf(fact) };
 }
 
-const KNOWN: Outcome = { kind: 'known-finding', message: 'known to fail' };
+const KNOWN: ExpectationOutcome = { kind: 'known-finding', message: 'known to fail' };
 
 /** A run that reached a limit of the simulator ended early, so it cannot show that an event never occurs. */
-const ENDED_EARLY: Outcome = { kind: 'undecided', message: 'not decided: a run ended early', remedy: IN_REASON };
+const ENDED_EARLY: ExpectationOutcome = {
+  kind: 'undecided',
+  message: 'not decided: a run ended early',
+  remedy: IN_REASON,
+};
 
 function hasEndedEarly({ evidence }: Case): boolean {
   return evidence.undecided.has(NOT_SIMULATED);
@@ -112,7 +116,7 @@ function hasEndedEarly({ evidence }: Case): boolean {
 function checkAlways(
   { scenario, evidence }: Case,
   { property: name, isJudged, position }: Scenario['expect']['always'][number],
-): Outcome {
+): ExpectationOutcome {
   if (!isJudged) {
     const message = `cannot be checked for ${scenario.protocol.name} in this scenario`;
     return { kind: 'undecided', message, remedy: "Remove it from 'expect.always'" };
@@ -137,7 +141,7 @@ function firstOf({ seeds, first }: { readonly seeds: number; readonly first: num
   return { seed: first, isAboutOneSeed: seeds === 1 };
 }
 
-function undecidedIn(evidence: Evidence, name: string): Outcome {
+function undecidedIn(evidence: Evidence, name: string): ExpectationOutcome {
   const { seeds, why, first } = evidence.undecided.get(name)!;
   return {
     kind: 'undecided',
@@ -150,11 +154,15 @@ function undecidedIn(evidence: Evidence, name: string): Outcome {
 /** The remedy for a check that the scenario lists, and that examined nothing. */
 export const EXERCISE_IT = "Make the scenario exercise it, or remove it from 'expect'";
 
-function nothingToCheck(message: string, position: Position | null): Outcome {
+function nothingToCheck(message: string, position: Position | null): ExpectationOutcome {
   return { kind: position === null ? 'not-covered' : 'idle-check', message, remedy: EXERCISE_IT };
 }
 
-function checkEventually({ scenario, evidence }: Case, expectation: EventuallyExpectation, index: number): Outcome {
+function checkEventually(
+  { scenario, evidence }: Case,
+  expectation: EventuallyExpectation,
+  index: number,
+): ExpectationOutcome {
   const { property, after, withinUs, position } = expectation;
   const windows = evidence.windows[index];
   if (windows !== undefined && windows.late.seeds > 0) {
@@ -194,13 +202,13 @@ function checkEventually({ scenario, evidence }: Case, expectation: EventuallyEx
   return { kind: 'idle-check', message: 'no time window had an operation', remedy };
 }
 
-function checkSometimes(all: Case, name: string): Outcome {
+function checkSometimes(all: Case, name: string): ExpectationOutcome {
   const reached = all.evidence.marks.get(name);
   if (reached === undefined) return notSeen(all);
   return { kind: 'holds', message: `in ${reached.seeds} of ${seedCount(all.evidence.runs)}`, seed: reached.first };
 }
 
-function checkNever(all: Case, name: string): Outcome {
+function checkNever(all: Case, name: string): ExpectationOutcome {
   const { marks, runs } = all.evidence;
   const reached = marks.get(name);
   if (reached === undefined) return hasEndedEarly(all) ? ENDED_EARLY : { kind: 'holds', message: inNoneOf(runs) };
@@ -212,14 +220,14 @@ function checkNever(all: Case, name: string): Outcome {
   };
 }
 
-function checkViolated(all: Case, name: string): Outcome {
+function checkViolated(all: Case, name: string): ExpectationOutcome {
   const violated = all.evidence.violated.get(name);
   if (violated === undefined) return notSeen(all);
   const message = `in ${violated.seeds} of ${seedCount(all.evidence.runs)}, first in seed ${violated.first}`;
   return { kind: 'holds', message, seed: violated.first };
 }
 
-function notSeen(all: Case): Outcome {
+function notSeen(all: Case): ExpectationOutcome {
   return hasEndedEarly(all) ? ENDED_EARLY : { kind: 'not-seen', message: inTooFew(all) };
 }
 
@@ -233,7 +241,7 @@ function howToGetSamples(metric: string, { protocol, clients }: Scenario): strin
     : usual;
 }
 
-function checkMetric(all: Case, expectation: MetricExpectation, index: number): Outcome {
+function checkMetric(all: Case, expectation: MetricExpectation, index: number): ExpectationOutcome {
   const { evidence, metrics, scenario } = all;
   const { metric, stat } = expectation;
   const statistics = metrics[metric];

@@ -1,4 +1,4 @@
-import { type CopyWatcher, copyOf, OF_KERNEL } from '../copy.js';
+import { type CopyWatcher, copyOf, OF_ENGINE } from '../copy.js';
 import type { Cell, Disk, DiskMap, Log } from './disk-types.js';
 
 /**
@@ -14,7 +14,7 @@ export class CopyingDisk implements Disk {
     this.watcher = watcher;
   }
 
-  get [OF_KERNEL](): true {
+  get [OF_ENGINE](): true {
     return true;
   }
 
@@ -40,7 +40,7 @@ abstract class CopyingFile<File> {
     this.watcher = watcher;
   }
 
-  get [OF_KERNEL](): true {
+  get [OF_ENGINE](): true {
     return true;
   }
 

@@ -1,4 +1,4 @@
-import { type CopyWatcher, copyOf, OF_KERNEL } from '../copy.js';
+import { type CopyWatcher, copyOf, OF_ENGINE } from '../copy.js';
 import type { Core } from '../core.js';
 import { CopyingDisk } from '../disk/copying-disk.js';
 import type { Disk } from '../disk/disk-types.js';
@@ -65,7 +65,7 @@ export class LocalHost implements Host, CopyWatcher {
     return this.copies ? copyOf(value, this) : value;
   }
 
-  get [OF_KERNEL](): true {
+  get [OF_ENGINE](): true {
     return true;
   }
 

@@ -31,9 +31,9 @@ export interface PointFault {
   appliesTo(point: CrashPoint): boolean;
 }
 
-type Outcome = Omit<PointFault, 'rank' | 'lastRestart'>;
+type UnrankedFault = Omit<PointFault, 'rank' | 'lastRestart'>;
 
-const killed: Outcome = {
+const killed: UnrankedFault = {
   verb: kill.verb,
   name: kill.verb,
   modifiers: () => ({}),
@@ -41,11 +41,11 @@ const killed: Outcome = {
   appliesTo: () => true,
 };
 
-function powerFailure(unsynced: CrashState, appliesTo: Outcome['appliesTo']): Outcome {
+function powerFailure(unsynced: CrashState, appliesTo: UnrankedFault['appliesTo']): UnrankedFault {
   return { verb: crash.verb, name: crash.verb, modifiers: () => ({ unsynced }), leaves: () => unsynced, appliesTo };
 }
 
-function failedCall(error: 'EIO' | 'ENOSPC'): Outcome {
+function failedCall(error: 'EIO' | 'ENOSPC'): UnrankedFault {
   return {
     verb: disk.verb,
     name: error,
@@ -59,7 +59,7 @@ const allLost = powerFailure('lost', () => true);
 const allKept = powerFailure('kept', ({ unsynced }) => unsynced > 0);
 const latestKept = powerFailure('latest', ({ unsynced, call }) => unsynced > 1 && call !== 'sync');
 const partlyWritten = powerFailure('partial', ({ canTear }) => canTear);
-const subsetKept: Outcome = { ...allKept, modifiers: (subset) => ({ subset }), leaves: (subset) => subset };
+const subsetKept: UnrankedFault = { ...allKept, modifiers: (subset) => ({ subset }), leaves: (subset) => subset };
 
 export const POINT_FAULTS: readonly PointFault[] = [
   { ...killed, lastRestart: 'soon', rank: 0 },
