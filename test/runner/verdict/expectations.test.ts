@@ -247,7 +247,8 @@ describe('a bound', () => {
     [metric, true, 0, /need clients/],
     ['failover-time', true, 1, /gives a sample; .*role/],
   ])('on %s without samples (programs: %s, clients: %i) says %s', (name, runsPrograms, count, remedy) => {
-    const setting = { protocol: { runsPrograms, goBuild: 'sockets' }, clients: { count } };
+    const observes = runsPrograms ? [] : undefined;
+    const setting = { protocol: { runsPrograms, observes, goBuild: 'sockets' }, clients: { count } };
     expect(textOf(bound({ metric: name, atMost: 1 }), [{}], setting)).toMatch(remedy);
   });
 });
