@@ -49,7 +49,7 @@ function recoveryOf({ episodes, service }: MeasuredRun, answers: readonly Micros
   const firstFaultUs = Math.min(...episodes.map(({ startUs }) => startUs));
   const overUs = Math.max(...episodes.map(({ endUs }) => endUs ?? Number.POSITIVE_INFINITY));
   const before = answers.findIndex((answerUs) => answerUs >= firstFaultUs);
-  if (episodes.length === 0 || before < HEALTHY.answers) return [];
+  if (before < HEALTHY.answers) return [];
   const usualUs = ((answers[before - 1]! - answers[0]!) / (before - 1)) * HEALTHY.answers;
   const askedUntilUs = service.askedUntil;
   if (askedUntilUs - overUs < usualUs) return [];

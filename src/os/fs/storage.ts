@@ -262,8 +262,7 @@ export class Storage implements FileStore {
       const before = directory.get(name);
       directory.set(name, after);
       this.touch(directory);
-      if (before?.type === 'file' && before !== after && op === 'remove' && before.nameCount === 0)
-        this.lastWrites.delete(before);
+      if (before?.type === 'file' && op === 'remove' && before.nameCount === 0) this.lastWrites.delete(before);
       return { directory, name, ...(before && { before }) };
     });
     for (const { before } of entries) if (before?.type === 'file') this.space.update(before);

@@ -164,8 +164,8 @@ function checkEventually(
   index: number,
 ): ExpectationOutcome {
   const { property, after, withinUs, position } = expectation;
-  const windows = evidence.windows[index];
-  if (windows !== undefined && windows.late.seeds > 0) {
+  const windows = evidence.windows[index]!;
+  if (windows.late.seeds > 0) {
     if (evidence.findings.known.has(property)) return KNOWN;
     return { kind: 'late', message: `not in ${seedCount(windows.late.seeds)}`, ...firstOf(windows.late) };
   }
@@ -179,12 +179,12 @@ function checkEventually(
       return { kind: 'idle-check', message: 'a run in real time is not continued', remedy: "Give 'within' a duration" };
     if (hasFact('same-in-control')) return { kind: 'same-in-control', message: 'it also stops without the faults' };
     const { needs, whyIdle } = findLiveness(property, scenario.protocol)!;
-    if (needs !== undefined && !windows?.count) return nothingToCheck(whyIdle!, position);
+    if (needs !== undefined && windows.count === 0) return nothingToCheck(whyIdle!, position);
     if (hasFact('may-stop') && scenario.expect.mayStop === undefined)
       return { kind: 'may-stop', message: 'the lasting faults exceed what the protocol tolerates' };
     return { kind: 'holds', message: '' };
   }
-  if (windows !== undefined && windows.slowest !== null) {
+  if (windows.slowest !== null) {
     const { tookUs, seed } = windows.slowest;
     return { kind: 'holds', message: `slowest ${inMilliseconds(tookUs)}, seed ${seed}` };
   }
