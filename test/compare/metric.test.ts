@@ -56,6 +56,13 @@ describe('the comparison of a metric', () => {
     expect(change.high).toBeCloseTo((10 + 1 / Math.tan((Math.PI * 0.005) / tests)) / 100);
   });
 
+  it('does not pair different seeds', () => {
+    expect(compared(series([10, 50], [], { after: bySeed([11, 51], 3) }))).toMatchObject({
+      isPaired: false,
+      outcome: 'unchanged',
+    });
+  });
+
   it('pairs values by seed, whatever their order', () => {
     const after = new Map([...bySeed([11, 51])].reverse());
     expect(compared(series([10, 50], [], { after }))).toMatchObject({ isPaired: true, outcome: 'worse' });

@@ -72,7 +72,7 @@ it.each([{}, { per: 'cluster', moreIsBetter: true }])(
 );
 
 describe('latency', () => {
-  const run = () => runOf('0-10, 90-101, 100-120, 150-200, 199-400, 200-210', [fault(100, 200)]);
+  const run = () => runOf('0-10, 90-101, 100-120, 130-140 fail, 150-200, 199-400, 200-210', [fault(100, 200)]);
 
   it.each([
     [100, 200, true, [11 + 20 + 50 + 201, 4]],
@@ -95,14 +95,14 @@ describe('before the settle phase', () => {
   const faults = [fault(0, 10), fault(0, 800)];
 
   it.each([
-    ['operation-latency', [10, 50, 51, 200]],
-    ['availability', [5 / 6]],
-    ['throughput', [perSecond(4, 800)]],
-    ['goodput', [perSecond(1, 800)]],
-    ['abort-rate', [1 / 5]],
+    ['operation-latency', [10, 10, 50, 51, 200]],
+    ['availability', [6 / 7]],
+    ['throughput', [perSecond(5, 800)]],
+    ['goodput', [perSecond(2, 800)]],
+    ['abort-rate', [1 / 6]],
     ['available-time', [0.75]],
   ])('%s is %j', (metric, expected) => {
-    const run = runOf('0-10 fail, 10-20 info, 20-70, 100-151, 200-400, 790-800, 800-810, 850-', faults);
+    const run = runOf('0-10 fail, 10-20 info, 20-70, 80-90, 100-151, 200-400, 790-800, 800-810, 850-', faults);
     expect(measure(metric, run)).toEqual(expected);
   });
 
@@ -136,6 +136,7 @@ describe('goodput', () => {
     ['an immediate recovery', 400, steady(1000, 301), [0]],
     ['too short a rest', 400, steady(1000, 300), []],
     ['a tolerable gap', 400, steady(1076, 400), [0]],
+    ['an answer at the very end of the fault', 400, [...steady(1000, 1), ...steady(1078, 400)], [78]],
     ['a longer gap', 400, steady(1077, 400), [77]],
     ['a silence of the usual length', 400, unanswered(1300), [0]],
     ['a longer silence', 400, unanswered(1350), [{ value: null, fault: null, observedUs: 50 }]],

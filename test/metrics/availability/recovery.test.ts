@@ -52,6 +52,7 @@ it.each([
   ['only a fault within the deadline', [fault(100, 900), fault(500, 900)], [0, 100]],
   ['a later fault too', [fault(100, 900), fault(501, 900)], [200, 99]],
   ['a fault at its very start', [fault(400, 900, harmless), fault(450, 900)], [200, 150]],
+  ['a short fault at its very start', [fault(400, 401), fault(450, 900)], [200, 150]],
   ['no fault after its end', [fault(600, 900, harmless)], []],
   ['a harmless fault that has just ended', [fault(100, 300, harmless)], [200]],
   ['no fault that ended earlier', [fault(100, 299, harmless)], []],
@@ -104,6 +105,7 @@ it('each fault has the samples that the run could observe', () => {
     ],
   });
   expect(samplesOf(outages, runOf(''))).toEqual({});
+  expect(impactsOf(runOf('', faults))).toEqual([]);
 });
 
 describe('the outages', () => {
@@ -119,6 +121,8 @@ describe('the outages', () => {
     ['200-250 info, 400-450 info', ['200-450']],
     ['200-250 info, 400-500', ['200-350']],
     ['200-250 info, 400-501', ['200-501']],
+    ['200-600, 250-260 info, 260-270 read', ['200-600']],
+    ['200-400, 290-300 fail c2', ['200-400']],
     ['200-250 info, 960-', []],
   ])('of %s are %j', (operations, expected) => {
     expect(runOf(operations).outages.periods.map(({ fromUs, untilUs }) => `${fromUs}-${untilUs}`)).toEqual(expected);
@@ -148,7 +152,7 @@ describe('the outages', () => {
     ['800-901 read', [{ client: 1, operation: 'read', fromUs: 800, lengthUs: 101, goesOn: false }]],
     ['800- read', [{ client: 1, operation: 'read', fromUs: 800, lengthUs: 200, goesOn: true }]],
   ])('name a client that waits for %s while another is served', (wait, expected) => {
-    const run = runOf(`10-20, ${wait}, 840-850 c2, 910-920 c2, 990-1000 c2`);
+    const run = runOf(`10-20, 780-790, ${wait}, 840-850 c2, 910-920 c2, 990-1000 c2`);
     expect(run.outages.reported).toEqual(expected);
   });
 
@@ -159,6 +163,14 @@ describe('the outages', () => {
   ])('list a short stall until 250 after a fault at %i (of the leader: %s)', (startUs, disablesLeader, count) => {
     const faults = [fault(startUs, 300, { disablesLeader }), fault(900, 950)];
     expect(runOf('200-250', faults).outages.listed).toHaveLength(count);
+  });
+
+  it("that explain a missed bound are the service's, or also the clients'", () => {
+    const shownFor = (name: string) => [null, 'c1'].map((client) => outages.metrics[name]!.outages!({ client }));
+    expect([shownFor('longest-outage'), shownFor('client-outage')]).toEqual([
+      [true, false],
+      [true, true],
+    ]);
   });
 
   it('keep the fields that earlier releases gave to custom metrics', () => {
@@ -193,6 +205,10 @@ describe('the deprecated methods of a service', () => {
       expect([service.longestGapTouching(fault(from, until)), service.meanGap([fault(from, until)])]).toEqual(expected);
     },
   );
+
+  it('leave the gaps of every fault out of the mean', () => {
+    expect(runOf('0-100, 0-110, 0-130').service.meanGap([fault(120, 125), fault(500, 600)])).toBe(10);
+  });
 
   it('count ten mean gaps as available', () => {
     expect(runOf('0-100, 0-110').service.availableShare([])).toBeCloseTo(0.11);

@@ -62,7 +62,7 @@ describe('the catch-up time after a fault that ends at 200', () => {
 
 it.each([
   [{ replicatedLog: 'log' }, [true, true]],
-  [{ replicatedLog: null, checkedIfReported: [] }, [true, false]],
+  [{ replicatedLog: null, observes: [] }, [true, false]],
   [{ replicatedLog: null }, [false, false]],
 ])('catch-up and redundancy apply to %j: %j', (protocol, expected) => {
   const metrics = [catchUp.metrics['catch-up-time']!, recovery.metrics['redundancy-time']!];

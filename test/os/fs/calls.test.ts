@@ -159,6 +159,17 @@ describe('an open file', () => {
     expect(codeOf(() => call(file))).toBe(code);
   });
 
+  it('appends with O_APPEND, whatever the offset', () => {
+    const shell = new Shell();
+    shell.open('f', { write: true, append: true }).write(bytes(), 0);
+    expect(shell.listing).toBe('f=oldxyz');
+  });
+
+  it('keeps its earlier pages when a sparse tail is truncated', () => {
+    expect(shellAfter('write f x 4096; write f y 90000; truncate f 8192').listing).toBe('f=old_*4093x_*4095');
+    expect(shellAfter('write f x 4096; truncate f 8200; truncate f 8193').listing).toBe('f=old_*4093x_*4096');
+  });
+
   it('reads zeros from a hole', () => {
     const into = bytes();
     shellAfter('truncate f 9000').open('f').read(into, 4095);

@@ -117,6 +117,7 @@ it.each([
   ['write f x', null, 'EIO', 1],
   ['write f x', 'd', null, 0],
   ['write a x', null, null, 1],
+  ['write a x; truncate f 1; write f x; msync f 0; complete', 'f', null, 1],
   ['truncate f 1', 'f', null, 0],
   ['truncate f 1; write f x', 'f', 'EIO', 1],
   ['write f x; fsync f', null, null, 2],
@@ -147,4 +148,18 @@ it.each([
   const damage = shell.storage.corrupt(how, () => draw);
   expect(shell.listing).toBe(expected);
   expect(damage?.truncated).toBe(how === 'truncate' ? true : undefined);
+});
+
+it.each([
+  ['exit', true],
+  ['crash kept', false],
+])('after "%s", a huge tmpfs file stops writes: %s', (script, isStopped) => {
+  const shell = shellAfter('');
+  shell.storage.space.noteChange({ nameCount: 1, isVolatile: true, dataBytes: 2 ** 31 } as RegularFile);
+  const file = shell.open('f').inode as RegularFile;
+  // The stores to a mapping cannot fail.
+  file.mappings.add({ follow() {}, collect: () => shell.storage.store(file, 0, Uint8Array.of(1)) });
+  shell.run(script);
+  if (isStopped) expect(() => shell.run('write a x')).toThrow('in files');
+  else expect(shell.run('write a x').contents.a).toBe('x');
 });

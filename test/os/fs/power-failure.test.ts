@@ -1,7 +1,7 @@
 // The expected values follow from the rules for files in docs/reference/machine.md.
 import { describe, expect, it } from 'vitest';
 import { tearingPointOf } from '../../../src/os/fs/file-crash.js';
-import { shellAfter } from './shell.js';
+import { type Shell, shellAfter } from './shell.js';
 
 it.each([
   ['write a x; fsync a', 'a=x', ''],
@@ -25,6 +25,21 @@ it.each([
   ['mkdir e; write e/a x; fsync e', 'e/a=', 'e/a='],
   ['write a x; mkdir e; fsync e', 'a=', 'a='],
   ['write d/a x; write b x; fsync /', 'b= d/a=', 'b='],
+  ['write a x; msync / 0', 'a=', 'a='],
+  ['write f x*5000; sync; truncate f 0; write f y; msync f 0', 'f=y', 'f=y'],
+  ['write f x*5000; msync f 4096; truncate f 1; msync f 8192', 'f=o', 'f=o'],
+  ['write f x 5000; write f y; msync f 0; write f z; msync f 0', 'f=zld', 'f=zld'],
+  ['write f x 5000; write f y 9000; msync f 0', '', ''],
+  // Moves of directories stay in order, unlike other changes in different directories.
+  ['mkdir e; mkdir d/g; sync; open a create; mv e h; mv d/g d/i; fsync d', 'a=', 'a='],
+  ['mkdir e; open d/g create; sync; open a create; mv e h; mv d/g d/i; fsync d', 'a= d/i=', 'd/i='],
+  ['mkdir d/g; sync; mv f a; mkdir e; mv d/g d/i; fsync d', 'a=old', ''],
+  ['mkdir e; mkdir d/g; sync; open a create; kill; mv e h; exit; mv d/g d/i; fsync d', 'a=', ''],
+  ['mkdir e; mkdir d/g; sync; open a create; mv e h; kill; rm f; exit; mv d/g d/i; fsync d', 'a=', 'a='],
+  ['ln f d/a; sync; open b create; rm f; rm d/a; fsync d', 'b=', ''],
+  ['open a create; kill; mkdir d/e; exit; fsync d', '', ''],
+  ['open d/a create; open b create; fsync d; fsync /', 'b= d/a=', 'b= d/a='],
+  ['truncate f 0; write f ; write f x; mkdir e; fsync /', 'f=', ''],
   ['write a x; sleep 4.9', '', ''],
   ['write a x; sleep 5', 'a=', ''],
   ['write a x; sleep 1; write a y; sleep 34', 'a=x', 'a=x'],
@@ -65,6 +80,9 @@ it.each([
   ['latest', 'posix', 'write f x; truncate f 2', 'f=ol'],
   ['latest', 'posix', 'open a create; mkdir d/e; open b create; mkdir d/g; fsync d', 'a= b='],
   ['partial', 'ext4', 'write f x*1024 3', 'f=oldx*509'],
+  ['latest', 'ext4', 'truncate f 4097; sync; write f x; write f yz 4096', 'f=xld_*4093yz'],
+  ['latest', 'ext4', 'open a create; write f x; write f y 1', 'f=xyd'],
+  ['kept', 'ext4', 'write f x*1024', 'f=x*1024'],
   ['partial', 'ext4', 'write f x*512', 'f=x*512'],
   ['partial', 'ext4', 'write f x*1024; mkdir e', 'f=x*1024'],
   ['partial', 'ext4', 'write f x*8192; msync f 4096', 'f=x*8192'],
@@ -125,6 +143,10 @@ describe('if syncs take time', () => {
     ['write f x; msync f 0; write f y; truncate f 1; complete', 'f=xld'],
     ['write f x; sync; write a y; complete', 'f=xld'],
     ['write f x; fsync f blocking; fsync d', 'f=xld'],
+    ['open a create; fsync /; open b create; complete', 'a='],
+    ['open a create; write f xyz 1; fault EIO; fsync f', 'a= f=old_'],
+    ['open a create; write f x; fault EIO; fsync f', 'a='],
+    ['write f x; fsync f; fault EIO a; fsync d', ''],
     ['write f x; fsync f blocking', 'f=xld'],
     ['write f x; lie; fsync f blocking', ''],
     ['write f x; kill; fsync f blocking; exit', ''],
@@ -159,6 +181,8 @@ it.each([
   ['kill; write f x; exit; write f y; exit', 'f=yld', 1],
   ['write a x; truncate a 2; exit', 'a=x_', 3],
   ['write f x; write f y 4096; msync f 0', 'f=xld_*4093y', 1],
+  ['mkdir e; mkdir g', '', 2],
+  ['write f x 4096; msync f 4096', 'f=old_*4093x', 0],
   ['write f x; msync f 0', 'f=xld', 0],
 ])('a process that runs "%s" leaves "%s", with %i unsynced changes', (script, ...expected) => {
   const { listing, storage } = shellAfter(script);
@@ -186,6 +210,7 @@ describe('after a failed sync', () => {
     [`write f xyz; truncate f 1; truncate f 3; ${FAIL}`, 'f=o__'],
     [`write f x; ${FAIL}; write f y 1; sync`, 'f=xyd'],
     [`write f x; ${FAIL}; write f y 1`, ''],
+    [`write f x; ${FAIL}; write f y 3; sync`, 'f=xldy'],
     [`write f x; ${FAIL}; truncate f 2; sync`, 'f=xl'],
     [`write f x; ${FAIL}; truncate f 4; sync`, 'f=old_'],
     [`write f x*12288; ${FAIL}; write f y*4096 4096; sync`, 'f=old_*4093y*4096_*4096'],
@@ -199,4 +224,17 @@ describe('after a failed sync', () => {
     expect([shell.listing, shell.storage.isUsed]).toEqual([listing, true]);
     expect(shell.crash('lost').listing).toBe(expected);
   });
+});
+
+it.each(['lost', 'kept', 'latest', 'partial', 1] as const)('a preview of the state %s changes nothing', (state) => {
+  const script = 'reserve f 0 20000; open a create; mv a d/b; write f x*9000; msync f 4096';
+  const [previewed, untouched] = [shellAfter(script), shellAfter(script)];
+  previewed.storage.preview(state, () => {});
+  const futureOf = (shell: Shell) => [shell.listing, shell.file('f').allocatedBytes, shell.run('crash lost').listing];
+  expect(futureOf(previewed)).toEqual(futureOf(untouched));
+});
+
+it('a numbered subset depends on its number', () => {
+  const listings = Array.from({ length: 20 }, (_, subset) => shellAfter('write f x').crash(subset).listing);
+  expect(new Set(listings)).toEqual(new Set(['', 'f=xld']));
 });

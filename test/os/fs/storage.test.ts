@@ -32,6 +32,17 @@ it.each([
   expect(strict).toHaveBeenLastCalledWith({ ...record, inode });
 });
 
+it.each([
+  ['write f x; fault EIO; fsync f', { op: 'fail', code: 'EIO', path: '/f' }],
+  ['write f xy 4095', full],
+])('on a disk without a free page, the last record of "%s" is %j', (script, record) => {
+  const shell = shellAfter('', { sizeBytes: 4095 });
+  const strict = vi.fn();
+  shell.disk.journal.strict = strict;
+  shell.run(script);
+  expect(strict).toHaveBeenLastCalledWith({ ...record, inode });
+});
+
 describe('a sync', () => {
   it.each([
     ['', 'f', true, { before: false, after: true, endsAtUs: 1 }],
@@ -42,7 +53,7 @@ describe('a sync', () => {
     const shell = shellAfter(`sync; complete; ${script}`, { syncsTakeTime: true });
     const sync = shell.storage.sync(shell.file(path), { blocks });
     const before = sync.isDone;
-    shell.run('exit; sync; complete');
+    shell.run(script === 'kill' ? 'exit; sync; complete' : 'complete');
     expect({ before, after: sync.isDone, endsAtUs: sync.endsAtUs }).toEqual(expected);
   });
 
@@ -75,6 +86,18 @@ it('a sink receives the writes instead of its file', () => {
 });
 
 describe('a mapping', () => {
+  it.each(['fsync d', 'rm f'])('is not collected by "%s", and outlives its descriptor', (script) => {
+    const shell = shellAfter('');
+    const open = shell.open('f');
+    const collect = vi.fn();
+    shell.file('f').mappings.add({ follow() {}, collect });
+    shell.run(script);
+    expect(collect).not.toHaveBeenCalled();
+    open.close();
+    shell.run('sync');
+    expect(collect).toHaveBeenCalledOnce();
+  });
+
   const bytesOf = (text: string) => new TextEncoder().encode(text);
 
   it.each<[string, (shell: Shell) => unknown, number[][]]>([
@@ -141,6 +164,7 @@ describe('a mapping', () => {
 
 it.each([
   ['write f x', []],
+  ['write f x; exit; mv f a; exit; mv a f', [['/f', Infinity]]],
   ['write f x; exit', [['/f', Infinity]]],
   ['write f x; exit; truncate f 2; truncate f 9', [['/f', 2]]],
 ])("a read after '%s' sees %j of an earlier process's data", (script, expected) => {

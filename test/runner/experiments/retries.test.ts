@@ -49,6 +49,8 @@ describe('the open groups', () => {
     ['8 c1 write x info, 8 c1 read x info, 9 c1 cas x ok', ["'read' operations", "'write' operations"]],
     ['8 c2 write x pending, 9 c1 write x ok', ['the operations of c2']],
     ['8 c2 write x pending, 9 c1 write x ok', [], without('clients', 'c2')],
+    ['8 c2 write y info, 9 c1 write x ok', ['the operations of c2', "'write' operations on y"]],
+    ['8 c2 read x info, 9 c1 write x ok', ["'read' operations", 'the operations of c2']],
     ['9 c1 write x fail', ["'write' operations"]],
     ['8 c1 write x ok, 9 c1 read x fail', []],
     ['8 c1 read x ok, 9 c1 read x fail', ["'read' operations"]],
@@ -93,6 +95,37 @@ describe('operations that stop', () => {
     ['without a retry', 'undeclared-stop at 30', { ...all, answer: () => null }],
     ['with one in flight', 'stopped-working at 30', { history: '9 c1 write x pending', answer: () => null }],
     ['without ever working', 'always-rejected at 30', { ...all, history: '9 c1 write x info', controls: null }],
+    ['before the settle phase', 'stopped-working at 30', { ...all, history: '5 c1 write x info' }],
+    ['at the last instant', 'stopped-working at 30', { ...all, history: '10 c1 write x ok, 10 c1 write x info' }],
+    [
+      'with only early retries',
+      'stopped-working at 30',
+      { ...all, answer: ({ seconds }) => (seconds < 15 ? 'info' : null) },
+    ],
+    [
+      'last on a declared key',
+      'stopped-working at 30',
+      { ...all, history: '8 c1 write x ok, 9 c1 write y info', expect: mayStop({ keys: ['y'] }) },
+    ],
+    [
+      'in two ways',
+      'always-rejected, stopped-working at 90',
+      {
+        ...progress(FOREVER),
+        history: '8 c1 read x info, 9 c1 write x fail',
+        answer: ({ f }) => (f === 'read' ? 'info' : 'fail'),
+      },
+    ],
+    [
+      'also in the retries of a control',
+      'same-in-control at 12',
+      { ...all, ...progress(FOREVER), controls: [{ answer: all.answer }] },
+    ],
+    [
+      'and are all reads and one client',
+      'stopped-working, undeclared-stop at 30',
+      { ...stopping(/read|c2/), ...listedWithLastingFault },
+    ],
     ['before an exception', 'nothing at 15', { ...all, throwsAt: 15 }],
     ['after a violation', 'nothing at 10', { ...all, violated: ['safe'] }],
     [
@@ -122,6 +155,16 @@ describe('operations that stop', () => {
     expect(experimented(script).outcome).toBe(outcome);
   });
 
+  it.each<[Script, number[]]>([
+    [{ throwsAt: 11 }, []],
+    [{ controls: [all] }, [1]],
+  ])('need no further control once the result is known (%#)', (script, seeds) => {
+    expect(experimented({ ...all, ...progress(FOREVER), ...script }).controlSeeds).toEqual(seeds);
+  });
+
+  const from = (seconds: number, operation: string) => ({
+    onTime: (run: ScriptedRun) => run.seconds >= seconds && run.perform(operation),
+  });
   const pending = { history: '9 c1 write x pending', ...progress(FOREVER) };
   const tryingUntil = (until: number, outcome = 'info') => ({
     history: '7 c1 write x ok',
@@ -132,6 +175,13 @@ describe('operations that stop', () => {
     ['nothing at 10', { history: '5 c1 write x info' }],
     ['nothing at 12', { history: '7 c1 write x info' }],
     ['undeclared-stop at 30', { history: '8 c1 write x info' }],
+    ['nothing at 11', { history: '9 c1 write x info', ...from(11, 'c1 write x ok') }],
+    ['nothing at 20', { history: '9 c1 write x info', ...from(20, 'c1 write x ok'), throwsAt: 20 }],
+    ['undeclared-stop at 30', { history: '8 c1 read x info, 9 c1 write x info', ...from(20, 'c1 write x ok') }],
+    [
+      'undeclared-stop at 30',
+      { history: '8 c1 write x info', ...from(11, 'c1 write y info'), expect: mayStop({ keys: ['y'] }) },
+    ],
     ['undeclared-stop at 30', tryingUntil(19)],
     ['stopped-working at 30', tryingUntil(21)],
     ['always-rejected at 30', tryingUntil(21, 'fail')],
@@ -195,6 +245,7 @@ describe('operations that stop', () => {
     [stopping(/nothing/), 0, []],
     [stopping(/./, 'info', 11), 1, []],
     [stopping(/./, 'info', 13), 1, ['own', 'nothing-lost']],
+    [{ ...own, history: '7 c1 write x info' }, 1, ['own', 'nothing-lost']],
     [all, 0, []],
   ])('are checked once they work, and a note names the checks that cannot be repeated (%#)', (script, count, names) => {
     const listener = { onEnd() {} };
@@ -211,6 +262,17 @@ describe('operations that stop', () => {
 });
 
 describe('a retry', () => {
+  it("of one client's operations goes to that client", () => {
+    const { requests } = experimented({ history: '8 c2 write x info, 9 c1 write x ok', answer: () => 'info' });
+    expect(new Set(requests.map(({ client }) => client))).toEqual(new Set(['c2']));
+  });
+
+  it('gets more time for as long as it reaches untried keys', () => {
+    const history = '8 c1 write y info, 9 c1 write x ok';
+    const answer = ({ seconds }: Request) => (seconds < 11 ? null : 'info');
+    expect(experimented({ history, answer, tolerance: 'exceeded' }).outcome).toBe('may-stop at 13');
+  });
+
   it('goes to one client at a time, and to the untried keys first', () => {
     const history = `${[...'abcdef'].map((key) => `8 c1 write ${key} info`).join(', ')}, 9 c1 write x ok`;
     const { requests } = experimented({ history, answer: () => 'info', tolerance: 'exceeded' });
@@ -269,3 +331,16 @@ it.each<[Script, string, number]>([
   expect([run.outcome, run.controlSeeds.length]).toEqual(expected);
   for (const { message } of run.facts) expect(message).toContain('the run was continued until');
 });
+
+it.each([
+  [32, 'ok', []],
+  [34, 'ok', ['It left out 2']],
+  [34, 'info', ['stopped working']],
+])(
+  '%i keys that nobody has tried since the faults, and whose retries end with %s, give %j',
+  (length, outcome, words) => {
+    const history = [...Array.from({ length }, (_, key) => `3 c1 write k${key} ok`), '9 c1 write x ok'].join(', ');
+    const { facts } = experimented({ history, answer: () => outcome });
+    expect(facts.map(({ message }) => message)).toEqual(words.map((each) => expect.stringContaining(each)));
+  },
+);

@@ -57,6 +57,7 @@ export interface Script extends Partial<Record<'expect' | 'clients' | 'protocol'
   readonly finishesAt?: Readonly<Record<string, number>>;
   readonly hasTimersUntil?: number;
   readonly conditionHoldsAt?: number;
+  readonly neverHolds?: string;
   readonly finalChecksHoldAt?: number;
   readonly throwsAt?: number;
   readonly violated?: readonly string[];
@@ -156,8 +157,8 @@ export class ScriptedRun {
 
   asEndedRun(): EndedRun {
     const { scenario, simulation, history, judge, contacts, script } = this;
-    const window = () => ({
-      kind: this.hasReached(script.conditionHoldsAt) ? 'met' : 'late',
+    const window = (name: string) => ({
+      kind: name !== script.neverHolds && this.hasReached(script.conditionHoldsAt) ? 'met' : 'late',
       nodes: ['n1', 'n2'].map(idOf),
       message: 'Late.',
     });

@@ -52,6 +52,14 @@ expect: { eventually: [], metrics: { recovery-time: { atMost: 9s }, throughput: 
     expect(facts).toBeUndefined();
   });
 
+  it('spans any bounded time, and ignores triggered faults and missed deadlines', () => {
+    const scenario = scenarioOf(`run: { for: 1s, settle: 100ms }
+faults: [{ at: 400ms, crash: all }, { when: { observe: leader }, pause: n1, for: 1ms }]
+expect: { eventually: [{ leader: one, within: 1ms, after: settle }], metrics: { unavailability: { atMost: 9s } } }`);
+    const { shifted, facts } = rerun(scenario, 0, { metrics: { unavailability: [{ value: 80_000, fault: 0 }] } });
+    expect([shifted?.spanUs, facts]).toEqual([80_000, undefined]);
+  });
+
   it.each<[Partial<RunResult>, boolean]>([
     [{ verdict: 'fail' }, false],
     [{ metrics: {} }, false],

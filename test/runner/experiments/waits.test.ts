@@ -161,6 +161,8 @@ describe('a late repair', () => {
     [{}, 'slow-convergence at 164', 0],
     [{ conditionHoldsAt: 165 }, 'nothing at 164', 1],
     [{ finalChecksHoldAt: 165 }, 'nothing at 164', 1],
+    [{ violated: ['converged', 'reads-converge'], neverHolds: 'converged' }, 'nothing at 164', 2],
+    [{ violated: [], throwsAt: 10 }, 'nothing at 10', 0],
     [{ throwsAt: 164 }, 'nothing at 164', 1],
     [{ violated: ['converged', 'leader'] }, 'nothing at 10', 2],
     [{ expect: { violated: [{ property: 'converged' }] } }, 'nothing at 10', 1],
@@ -187,6 +189,7 @@ it.each<[number, Script, string]>([
   [10, {}, 'nothing at 10'],
   [15, {}, 'needed-more-time at 17'],
   [15, { expect: { metrics: [{ atMost: 1 }] } }, 'bound-in-doubt at 17'],
+  [15, { throwsAt: 15 }, 'nothing at 15'],
   [15, { throwsAt: 16 }, 'nothing at 17'],
   [15, { violated: ['safe'] }, 'nothing at 10'],
   [161, {}, 'undecided at 160'],
@@ -249,6 +252,11 @@ describe('an unfinished test', () => {
     const { outcome, controlSeeds, rechecks, seconds } = new ScriptedRun(script).experiment([{ ...test, ...fields }]);
     expect([outcome, controlSeeds.length]).toEqual(expected);
     expect(rechecks).toHaveLength(seconds > 10 ? 1 : 0);
+  });
+
+  it('is not reported as finished because another has finished', () => {
+    const run = new ScriptedRun({ finishesAt: { n1: 15 }, controls: null });
+    expect(run.experiment([{ ...test, node: 'n1' }, test]).outcome).toBe('nothing at 30');
   });
 
   it.each([

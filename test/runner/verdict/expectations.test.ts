@@ -194,6 +194,7 @@ describe('a bound', () => {
     [{ atLeast: 11 }, finished, 'fail: 10 ms', 'fail'],
     [{ atLeast: 5, atMost: 59 }, finished, 'fail: 60 ms', 'fail'],
     [{ stat: 'p50', atMost: 20 }, finished, 'pass: 20 ms', 'pass'],
+    [{ stat: 'p20', atMost: 10 }, finished, 'pass: 10 ms', 'pass'],
     [{ stat: 'mean', atMost: 29 }, finished, 'fail: 30 ms', 'not-judged'],
     [{ stat: 'min', atMost: 9 }, finished, 'fail: 10 ms', 'not-judged'],
     [{ stat: 'max', atLeast: 61 }, finished, 'fail: 60 ms', 'not-judged'],

@@ -149,3 +149,8 @@ it.each<[Partial<Stop>, string]>([
   expect(kindOfStop(stop)).toBe(kind);
   expect(isExcused(stop)).toBe(kind === 'may-stop' || kind === 'same-in-control');
 });
+
+it('warnings and notes pass', () => {
+  const severities = ['fail', 'inconclusive', 'warning', 'note'] as const;
+  expect(severities.map(verdicts.verdictOfSeverity)).toEqual(['fail', 'inconclusive', 'pass', 'pass']);
+});

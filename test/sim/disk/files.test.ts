@@ -124,6 +124,14 @@ describe('a log', () => {
     expect(log.durableLength).toBe(4);
   });
 
+  it('has its earlier hash after a crash has undone a compaction', () => {
+    const { disk, log } = filled();
+    const hash = log.prefixHash(3);
+    log.compact(3);
+    disk.crash();
+    expect(log.prefixHash(3)).toBe(hash);
+  });
+
   it('has a hash for each prefix that it holds or has just compacted', () => {
     const { log } = filled();
     const hashes = () => [1, 2, 3, 4].map((length) => log.prefixHash(length));
@@ -235,4 +243,10 @@ it('overlapping faults of a disk combine, and end separately', () => {
   endErrors(health, 1);
   endErrors(health, 1);
   expect(health).toMatchObject({ slowness: 6, isBroken: false, errors: [{ id: 2 }] });
+});
+
+it('a copying disk reports the values that it cannot copy', () => {
+  const cannotCopy = vi.fn();
+  new CopyingDisk(new NodeDisk(true), { cannotCopy }).log('log').append(() => {});
+  expect(cannotCopy.mock.calls).toEqual([['a function']]);
 });
