@@ -88,7 +88,7 @@ describe('one leader', () => {
     const role = (time: number, node: number, name: string) => {
       world.time = time;
       world.roles.set(id(node), { role: name, epoch: time });
-      monitor.onRole();
+      monitor.onRole(id(node), { role: name, epoch: time });
     };
     return { world, monitor, role };
   }

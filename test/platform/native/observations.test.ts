@@ -265,6 +265,11 @@ describe.runIf(isSupported)("a server's observations", () => {
     run: { for: '1s', tests: [] },
   });
 
+  it('name leaders without invented epochs', async () => {
+    const { violations } = await reporting([leads('n1'), leads('n2')], { expect: { eventually: ['leader'] } });
+    expect(violations[0]!.message).toContain('n1 and n2 are leader at once');
+  });
+
   it('come from log patterns, without invented epochs', async () => {
     const logs = [
       { match: 'is (?<role>\\w+)( (?<epoch>\\d+))?' },
