@@ -35,3 +35,20 @@ describe.runIf(isSupported && find('python3'))('the example', () => {
     expect(stdout).toMatch(/failure noticed +\d.*new leader elected +\d.*service up and stable +\d/s);
   });
 });
+
+it.runIf(isSupported && find('go'))(
+  'seaweedfs/raft loses committed entries only after late responses',
+  { timeout: 600_000 },
+  () => {
+    const directory = temporaryDirectory();
+    cpSync(join(root, 'examples/seaweedfs-raft'), directory, { recursive: true });
+    const env = { ...process.env, CGO_ENABLED: '0' };
+    execFileSync('go', ['build', '-gcflags=all=-dwarf=false', '-o', 'server', '.'], {
+      cwd: directory,
+      env,
+      stdio: 'pipe',
+    });
+    const { stdout, code } = splitbrain(['run', 'log-offsets.yaml', '--jobs', '1'], { directory });
+    expect(code, stdout).toBe(0);
+  },
+);

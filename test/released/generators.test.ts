@@ -63,7 +63,7 @@ it.runIf(process.platform === 'linux' && process.arch === 'x64')('keeps them for
       "c094f815f6faeedb",
       "7323aa8a3cc70327",
       "c88d9975557144b6",
-      "57d75d3887dd6d37",
+      "a4ad637701780c15",
     ]
   `);
 });

@@ -65,8 +65,15 @@ describe.runIf(isSupported)('a hunt of servers that report observations', () => 
       programs: { writers: [], files: [], links: [], eventsPerSecond: 1, observed },
     };
     const generator = new ScenarioGenerator(BaseScenario.of(subjects[0]!, 4), { name: 'test', profile });
-    const kinds = [1, 3, 5, 7, 9].map((seed) => generator.of(seed).kind);
-    expect(kinds).toEqual(['deposed-writer', 'repaired-logs', 'contested-votes', 'snapshots', 'reported-steps']);
+    const kinds = [1, 3, 5, 7, 9, 11].map((seed) => generator.of(seed).kind);
+    expect(kinds).toEqual([
+      'deposed-writer',
+      'repaired-logs',
+      'contested-votes',
+      'resent-entries',
+      'snapshots',
+      'reported-steps',
+    ]);
   });
 
   it('finds a replica that is stuck', async () => {

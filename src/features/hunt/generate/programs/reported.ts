@@ -37,6 +37,35 @@ const finalRestart: Pattern = (context) => [
   { at: context.time.exactly(context.until * 0.95), ...quickRestart(context, 'all') },
 ];
 
+/** The fraction of the fault phase after which the followers restart. The rest suffices for an election. */
+const RESTART_AT = 0.8;
+
+/** Slow round trips keep entries in flight, so most batches end in uncommitted entries. */
+const slowCommits: Pattern = ({ time, from }) => [
+  { at: time.exactly(from), link: { from: 'all', to: 'all' }, delay: time.random(0.04, 0.1) },
+];
+
+/** The responses of one replica after another arrive too late, so the leader resends entries that they have stored. */
+const lateAcknowledgements: Pattern = ({ draws, time, replicas, leader, from, until }) => {
+  const start = from + (until - from) / 20;
+  const turn = ((until - start) * RESTART_AT) / replicas.length;
+  return replicas.map((replica, index) => ({
+    at: time.exactly(start + index * turn),
+    link: { from: replica, to: leader },
+    delay: time.random(0.6, 1.5),
+    for: time.exactly(turn * draws.between(0.5, 0.8)),
+  }));
+};
+
+/** The followers must continue from their own disks, because the leader's copy would hide any damage. */
+const restartWithoutLeader: Pattern = (context) => {
+  const at = context.time.exactly(context.from + (context.until - context.from) * RESTART_AT);
+  return [
+    { at, isolate: context.leader },
+    { at, ...quickRestart(context, 'all') },
+  ];
+};
+
 function after({ draws, time }: PatternContext, observe: string, [low, high]: readonly [number, number]): Document {
   // A server also reports while it recovers. If it always failed then, it would never take part again.
   const when = { observe, uptime: time.exactly(0.2), delay: time.random(0.001, 0.05) };
@@ -93,6 +122,19 @@ const repairedLogs: Strategy = {
   liveness: 'healed',
 };
 
+const resentEntries: Strategy = {
+  name: 'resent-entries',
+  faults: [
+    [slowCommits, 1],
+    [lateAcknowledgements, 1],
+    [restartWithoutLeader, 1],
+  ],
+  clients: [[impatientClients, 1]],
+  sizes: [3],
+  length: [20, 30],
+  liveness: 'healed',
+};
+
 const contestedVotes: Strategy = {
   name: 'contested-votes',
   faults: [
@@ -139,7 +181,7 @@ export function reportedStrategies(profile: Profile, { scenario }: BaseScenario)
   // The probe may be too short to see a snapshot.
   const mayRestore = observed.includes('apply') && scenario.protocol.observes?.includes(SNAPSHOT);
   return [
-    ...(profile.hasLeader ? [deposedWriter, repairedLogs, contestedVotes] : []),
+    ...(profile.hasLeader ? [deposedWriter, repairedLogs, contestedVotes, resentEntries] : []),
     ...(mayRestore ? [snapshots] : []),
     ...(stepsOf(profile).length > 0 ? [reportedSteps] : []),
   ];
