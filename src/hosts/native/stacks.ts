@@ -26,6 +26,8 @@ const PYTHON = /^(lib)?python\d/;
 /** The files of runtimes, whose native frames do not show the program that they run. */
 const RUNTIME = /^((lib)?python\d|lib(jvm|java|jli|nio|node|uv)\.|(java|node|nodejs)$)/;
 const GO_EXIT = /^(runtime\.exit|(os|syscall)\.Exit|log\.Fatal)/;
+/** A static executable contains the functions with which the C library starts and ends it. */
+const C_START_OR_EXIT = /^(_start|_?exit|_Exit|__run_exit_handlers|__libc_start_\w+)$/;
 const C_LIBRARY = /^(libc|libpthread|libstdc\+\+|libgcc_s|ld-linux-x86-64)[.-]/;
 
 /** @param threads the threads of one process */
@@ -82,7 +84,7 @@ function isOfRuntime({ file, name }: NativeFrame): boolean {
 }
 
 function isOwn({ name, file }: NativeFrame): boolean {
-  return name !== '_start' && !C_LIBRARY.test(file ?? '');
+  return !C_START_OR_EXIT.test(name ?? '') && !C_LIBRARY.test(file ?? '');
 }
 
 function frameInWords({ name, file, offset, isSignal }: NativeFrame): string {

@@ -3,19 +3,25 @@ import type { FaultEffect, Listener } from '../../sim/listening/listener.js';
 import type { Observations } from '../../sim/listening/observation.js';
 import type { NodeId } from '../../sim/message.js';
 import type { Simulation } from '../../sim/simulation.js';
+import { isRead } from '../../workloads/workload.js';
 
 export function excusesExits({ faults, nemesis }: Scenario): boolean {
   return [...faults, ...(nemesis?.entries ?? [])].some(({ modifiers }) => modifiers['may-exit'] === true);
 }
 
-/** Ends the excuse of `may-exit` once a program has completed an operation that began after the disk error. */
+/**
+ * Ends the excuse of `may-exit` once a program has completed an update that began after the disk error. Reads do not
+ * count, because other threads may serve them while a program shuts down.
+ */
 export class ExitExcuses implements Listener {
   private readonly simulation: () => Simulation;
-  /** The processes that have invoked an operation since the last disk error. */
+  private readonly workload: Scenario['clients']['workload'];
+  /** The processes that have invoked an update since the last disk error. */
   private readonly invoked = new Set<number>();
   private sender: NodeId | null = null;
 
-  constructor(simulation: () => Simulation) {
+  constructor({ clients }: Scenario, simulation: () => Simulation) {
+    this.workload = clients.workload;
     this.simulation = simulation;
   }
 
@@ -27,8 +33,9 @@ export class ExitExcuses implements Listener {
     this.sender = from;
   }
 
-  onInvoke(_client: NodeId, { process }: Observations['invoke']): void {
-    this.invoked.add(process);
+  onInvoke(_client: NodeId, { process, f }: Observations['invoke']): void {
+    if (isRead(this.workload, f)) this.invoked.delete(process);
+    else this.invoked.add(process);
   }
 
   onOk(client: NodeId, { process }: Observations['ok']): void {

@@ -156,6 +156,18 @@ it('goes on after a frequent failure, and passes if every cause is known', async
   expect((await knowing('frequent', 'rare')).verdict).toBe('pass');
 });
 
+it('names every place of one symptom, even if it is known', async () => {
+  const program = `import fs from 'node:fs';
+    const names = ['users', 'orders'];
+    for (const name of names) if (fs.existsSync(name)) throw new Error('left over');
+    for (const name of names) { fs.mkdirSync(name); fs.rmdirSync(name); }`;
+  const protocol = { main: './store.mjs', survives: ['kill'] };
+  for (const known of [[], ['left over']]) {
+    const { text } = await hunt(store('none', { protocol, clients: undefined, expect: { known } }, program));
+    expect(text.replace(/\s+/g, ' ')).toMatch(/mkdir \S*orders \(kill\), mkdir \S*users \(kill\)/);
+  }
+});
+
 it('asks for kills, and warns of a flag without effect', async () => {
   await expect(hunt(store('none', { protocol: { main: './store.mjs', survives: ['disk'] } }))).rejects.toThrow(
     'neither kill nor crash',

@@ -29,10 +29,14 @@ describe.runIf(isSupported)('may-exit', () => {
     expect(facts).toMatchObject([{ kind: 'excused-exit', message: expect.stringContaining('giving up') }]);
   });
 
+  it('excuses an exit after a later read', async () => {
+    expect((await afterError(`${call('read', '1')}; exit 1`)).verdict).toBe('pass');
+  });
+
   it.each([
     ['a signal', 'kill -SEGV $$'],
     ['a signal that a shell passes on', "sh -c 'kill -SEGV $$'; exit $?"],
-    ['an exit after a later operation', `${call('write', '2')}; exit 1`],
+    ['an exit after a later update', `${call('write', '2')}; exit 1`],
   ])('does not excuse %s', async (_, ending) => {
     expect((await afterError(ending)).violations).toMatchObject([{ property: 'exception' }]);
   });

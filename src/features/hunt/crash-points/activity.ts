@@ -9,6 +9,7 @@ import type { NodeDisk } from '../../../sim/disk/node-disk.js';
 import type { Listener } from '../../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../../sim/message.js';
 import type { Simulation } from '../../../sim/simulation.js';
+import { isRead } from '../../../workloads/workload.js';
 
 /** A change to a file, or a sync, that a trigger can match. */
 export interface FileOperation {
@@ -59,7 +60,6 @@ export class Activity {
   private readonly counters = new Map<NodeId, { readonly allocations: number; readonly flushes: number }>();
 
   listener(simulation: Simulation, { run, clients }: Scenario): Listener {
-    const isRead = (f: string) => clients.workload?.model.operations[f]?.readOnly ?? f === 'read';
     this.simulation = simulation;
     const inFlight = new Map<number, Invocation>();
     const ready = new Set<NodeId>();
@@ -86,7 +86,7 @@ export class Activity {
       onOk: (_, { process }) => {
         const operation = inFlight.get(process);
         if (operation === undefined) return;
-        if (isRead(operation.f)) this.lastReadUs.set(operation.key, operation.invokedUs);
+        if (isRead(clients.workload, operation.f)) this.lastReadUs.set(operation.key, operation.invokedUs);
         else this.updates.push({ ...operation, answeredUs: simulation.now() });
       },
     };

@@ -25,7 +25,7 @@ export function* shortcutsOf(droppedAttempts: number): Generator<Fact> {
   yield { kind: 'not-covered', message: SAMPLED_SEQUENCES };
   if (droppedAttempts === 0) return;
   const message = `the search skipped ${plural(droppedAttempts, 'attempt')} with the same fault and kind of point as a failure`;
-  yield { kind: 'not-covered', message, remedy: "Fix the failures or list them in 'expect.known', and hunt again" };
+  yield { kind: 'not-covered', message, remedy: 'Fix the failures, and hunt again' };
 }
 
 /** Says what a search that has ended early left out. */

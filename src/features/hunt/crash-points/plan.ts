@@ -113,8 +113,10 @@ export class CrashPlan {
   dropRepeatsOf(failed: Attempt): void {
     const kindOf = ({ point }: Attempt) => this.points.get(point)!.kind;
     const { length } = this.waiting;
+    // The further restart may have caused the failure, and hidden what the fault does alone.
+    const isShorter = ({ lastRestart }: Attempt) => lastRestart === 'none' && failed.lastRestart !== 'none';
     this.waiting = this.waiting.filter(
-      ({ attempt }) => attempt.name !== failed.name || kindOf(attempt) !== kindOf(failed),
+      ({ attempt }) => attempt.name !== failed.name || kindOf(attempt) !== kindOf(failed) || isShorter(attempt),
     );
     this.dropped += length - this.waiting.length;
     this.size -= length - this.waiting.length;

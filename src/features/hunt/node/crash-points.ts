@@ -13,6 +13,7 @@ import { diagnosticOf, type Fact } from '../../../runner/verdict/facts.js';
 import { commandVerdict, findingOf, scenarioVerdict } from '../../../runner/verdict/verdicts.js';
 import type { AttemptRun } from '../crash-points/attempt-job.js';
 import { limitsOfSurvey, omissionsOf, shortcutsOf } from '../crash-points/coverage.js';
+import { FailingPoints } from '../crash-points/failing-points.js';
 import { KnownStates } from '../crash-points/known-states.js';
 import type { PointRun } from '../crash-points/observed-run.js';
 import { type Attempt, CrashPlan } from '../crash-points/plan.js';
@@ -123,6 +124,7 @@ class PointSearch {
   /** Whether the program exited after the latest disk error of each type on each file. */
   private readonly exits = new Map<string, boolean>();
   private readonly id: number;
+  private readonly failingPoints = new FailingPoints();
   private readonly facts: Fact[] = [];
   private readonly subject: Subject;
   private readonly plan: HuntPlan;
@@ -191,6 +193,8 @@ class PointSearch {
     const isCutShort = survey.setup !== null && this.done < points.size;
     if (isCutShort && this.failures.length === 0) this.facts.push(...omissionsOf(this.coverage));
     if (!isCutShort && this.done > 0) this.facts.push(...shortcutsOf(points.dropped));
+    // The report of a single failure names its point.
+    if (!isCutShort || this.failures.length !== 1) this.facts.push(...this.failingPoints.facts);
   }
 
   /** Counts the results in the order of the plan, whichever worker finishes first. */
@@ -272,17 +276,19 @@ class PointSearch {
 
   private finish(attempt: Attempt, run: AttemptRun, points: CrashPlan): void {
     const { verdict } = run.result;
-    this.count(run, attempt.name);
+    this.count(run, attempt);
+    this.failingPoints.add(attempt, run.result);
     if (attempt.leaves === null && attempt.lastRestart === 'soon') this.exits.set(errorSiteOf(attempt), run.hasExited);
     if (run.isReached && verdict !== 'inconclusive') points.complete(attempt, run.recovery);
     else if (verdict !== 'fail') this.noteUnchecked(attempt, run);
     if (verdict === 'fail' && !this.options.isExhaustive) points.dropRepeatsOf(attempt);
   }
 
-  private count({ document, result }: PointRun, fault: string | null): void {
+  private count({ document, result }: PointRun, attempt: Attempt | null): void {
     const { tally, failures } = this;
     tally.add({ ...result, facts: (result.facts ?? []).map(inOneLine) });
-    if (tally.failures.length > failures.length) failures.push({ ...tally.failures.at(-1)!, document, result, fault });
+    if (tally.failures.length > failures.length)
+      failures.push({ ...tally.failures.at(-1)!, document, result, attempt });
     if (result.verdict === 'inconclusive') this.undecided ??= { document, result };
   }
 

@@ -9,6 +9,7 @@ import { SHRUNK_SUFFIX } from '../../../runner/verdict/scope.js';
 import { findingOf } from '../../../runner/verdict/verdicts.js';
 import { writeDocument } from '../../../scenario/text/document.js';
 import type { PointRun } from '../crash-points/observed-run.js';
+import type { Attempt } from '../crash-points/plan.js';
 import { PointScenarios } from '../crash-points/scenarios.js';
 import type { Failure } from '../generate/tally.js';
 import {
@@ -22,18 +23,31 @@ import {
 } from './findings.js';
 
 export interface PointFailure extends Failure, PointRun {
-  /** The type of fault at the point, or its error. Null if no fault was added. */
-  readonly fault: string | null;
+  /** Null if no fault was added. */
+  readonly attempt: Attempt | null;
 }
 
-/** Reduces the first failure of each property and type of fault, and saves those that still differ. */
+/** A failure without a further restart shows a mistake at its own point. Any other may be due to that restart. */
+function isDirect({ attempt }: PointFailure): boolean {
+  return attempt?.lastRestart === 'none';
+}
+
+function kindOf(failure: PointFailure): string {
+  const { attempt } = failure;
+  return [findingOf(failure), attempt?.name, isDirect(failure) && attempt?.point.file].join();
+}
+
+/** Reduces the first failure of each kind, and saves those that still differ. */
 export async function pointFindingsOf(
   failures: readonly PointFailure[],
   plan: SavingPlan,
   onStart: (count: number) => void,
 ): Promise<SavedFindings> {
-  const kinds = failures.map((each) => `${findingOf(each)} ${each.fault}`);
-  const chosen = worthShrinking(failures.filter((_, index) => kinds.indexOf(kinds[index]!) === index));
+  const kinds = failures.map(kindOf);
+  const firsts = failures.filter((_, index) => kinds.indexOf(kinds[index]!) === index);
+  // A kill is the mildest fault, so failures that need a power failure must not displace it.
+  const isMild = (each: PointFailure) => isDirect(each) && each.attempt?.leaves === 'killed';
+  const chosen = worthShrinking(firsts.toSorted((a, b) => Number(isMild(b)) - Number(isMild(a))));
   if (chosen.length > 0) onStart(chosen.length);
   return saveDrafts(await Promise.all(chosen.map((failure) => draftOf(failure, plan))), plan);
 }
@@ -46,7 +60,7 @@ export function savePointRun({ document, result }: PointRun, plan: SavingPlan): 
 
 async function draftOf(failure: PointFailure, plan: SavingPlan): Promise<Draft> {
   const { subject, pool, strict, signal, corpus } = plan;
-  const { document: given, result: failed, ...rest } = failure;
+  const { document: given, result: failed, attempt: _attempt, ...rest } = failure;
   let simplest: PointRun = { document: given, result: failed };
   const onUpdate = (run: PointRun) => {
     simplest = run;

@@ -1,0 +1,30 @@
+import { entryOf } from '../../../collections/maps.js';
+import type { RunResult } from '../../../runner/result.js';
+import type { Fact } from '../../../runner/verdict/facts.js';
+import { findingOf } from '../../../runner/verdict/verdicts.js';
+import type { Attempt } from './plan.js';
+
+const PLACES_NAMED = 12;
+
+/** Lists where each finding occurred, because several mistakes can have one symptom, such as a lost write. */
+export class FailingPoints {
+  /** The types of fault, by finding and then by operation. */
+  private readonly faults = new Map<string, Map<string, Set<string>>>();
+
+  /** Known findings count too, so that one of them cannot hide a new place. */
+  add({ name, point }: Attempt, { violations }: RunResult): void {
+    const place = `${point.isStore ? 'store' : point.call} ${point.file}`;
+    for (const violation of violations) {
+      const places = entryOf(this.faults, findingOf(violation), () => new Map());
+      entryOf(places, place, () => new Set()).add(name);
+    }
+  }
+
+  get facts(): readonly Fact[] {
+    return [...this.faults].map(([finding, places]) => {
+      const named = [...places].slice(0, PLACES_NAMED).map(([place, names]) => `${place} (${[...names].join(', ')})`);
+      const more = places.size > PLACES_NAMED ? `, and ${places.size - PLACES_NAMED} more` : '';
+      return { kind: 'remark', message: `faults at ${named.join(', ')}${more} led to ${finding}` };
+    });
+  }
+}
