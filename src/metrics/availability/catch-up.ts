@@ -51,6 +51,8 @@ function ofStoredLogs(run: MeasuredRun) {
 interface Reports {
   readonly times: Microseconds[];
   readonly indexes: number[];
+  /** The time of the first crash after a report, by the position of that report. */
+  readonly crashes: Microseconds[];
 }
 
 /** Follows replicas whose logs the simulator cannot read, by the indexes that they report. */
@@ -64,9 +66,17 @@ class ReportedCatchUp extends AppliedIndexes implements Meter {
     indexes.push(index);
   }
 
+  override onCrash(node: NodeId): void {
+    super.onCrash(node);
+    for (const group of this.reports.keys()) {
+      const { times, crashes } = this.reportsOf(node, group);
+      if (times.length > 0) crashes[times.length - 1] ??= this.world.now();
+    }
+  }
+
   private reportsOf(node: NodeId, group: string | undefined): Reports {
     const replicas = entryOf(this.reports, group, () => new Map<NodeId, Reports>());
-    if (!replicas.has(node)) replicas.set(node, { times: [], indexes: [] });
+    if (!replicas.has(node)) replicas.set(node, { times: [], indexes: [], crashes: [] });
     return replicas.get(node)!;
   }
 
@@ -84,13 +94,17 @@ class ReportedCatchUp extends AppliedIndexes implements Meter {
 
   private arrivalsAfter(fromUs: Microseconds, group: string | undefined): readonly Arrival[] {
     const replicas = this.replicasOf(group).map((node) => {
-      const { times, indexes } = this.reportsOf(node, group);
-      return { node, times, indexes, latest: countBelow(times, fromUs) - 1 };
+      const { times, indexes, crashes } = this.reportsOf(node, group);
+      const latest = countBelow(times, fromUs) - 1;
+      // A replica that repeats an index after a crash has lost its state, and must reach the goal again.
+      const hasCrashed = (crashes[latest] ?? Number.POSITIVE_INFINITY) <= fromUs;
+      const startsAgain = hasCrashed && latest + 1 < indexes.length && indexes[latest + 1]! <= indexes[latest]!;
+      return { node, times, indexes, latest, first: startsAgain ? latest + 1 : latest };
     });
     const goal = Math.max(...replicas.map(({ indexes, latest }) => indexes[latest] ?? -1));
     if (goal < 0) return [];
-    return replicas.map(({ node, times, indexes, latest }) => {
-      const position = indexes.findIndex((index, at) => at >= latest && index >= goal);
+    return replicas.map(({ node, times, indexes, first }) => {
+      const position = indexes.findIndex((index, at) => at >= first && index >= goal);
       return { node, timeUs: times[position] ?? Number.POSITIVE_INFINITY };
     });
   }

@@ -1,5 +1,7 @@
 /** Reads the fields of `protocol` for `speaks: sockets`. */
+
 import { electionSafety } from '../../checkers/election-safety.js';
+import { areMet } from '../../checkers/property.js';
 import { assertions, SETUP_COMPLETE } from '../../hosts/servers/events/assertions.js';
 import { logsAssertions } from '../../hosts/servers/events/events-file.js';
 import { type Command, commandFor, isAsyncProgram, type ServerOptions } from '../../hosts/servers/options.js';
@@ -86,6 +88,8 @@ export function readServers(
   const logs = roles.flatMap((role) => role.options.logs);
   // A scenario that captures the epochs of roles asks for `election-safety`.
   const hasEpochs = logs.some(({ match, observe = 'role' }) => observe === 'role' && groupsOf(match).includes('epoch'));
+  // A pattern asks for the properties of its observation, so the report must say if it never matches.
+  const logged = logs.flatMap(({ observe = 'role' }) => (observe === 'role' ? [] : observe));
   const hasAssertions = roles.some(({ options }) => options.events || logsAssertions(options));
   const observes = [...new Set(roles.flatMap(({ options, program }) => observableKinds(options, program)))];
   const protocol = {
@@ -96,6 +100,7 @@ export function readServers(
     heldRoles: [...new Set([...base.heldRoles, ...logs.flatMap(({ role }) => role ?? [])])],
     properties: base.properties.filter(({ name }) => name !== assertions.name || hasAssertions),
     checkedIfReported: base.properties
+      .filter(({ needs }) => needs === undefined || !areMet(needs, logged))
       .map(({ name }) => name)
       .filter((name) => name !== electionSafety.name || !hasEpochs),
     observes,

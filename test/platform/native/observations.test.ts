@@ -237,6 +237,17 @@ describe.runIf(isSupported).each([
   });
 });
 
+it('counts the time that a restarted replica takes to apply its log again', async () => {
+  const faults = [{ at: '3500ms', crash: 'n3', for: '100ms' }];
+  const steps = [apply('n1', 1, 'a'), apply('n3', 1, 'a'), apply('n2', 1, 'a')];
+  expect(seconds(await reportingFromMain(steps, { faults, run: { for: '7s' } }), 'catch-up-time')).toEqual([2]);
+});
+
+it('warns of leaders that cannot be checked', async () => {
+  const { warnings } = await reportingFromMain([['n1', 'role', { role: 'StateLeader', epoch: 1 }], leads('n2')]);
+  expect(warnings!.join()).toMatch(/'StateLeader' does not count.*no 'epoch'/);
+});
+
 describe('an async program that never calls node.report', () => {
   it.each([
     ["node.name === 'n3' || node.applied(1, 'a')", []],
@@ -285,6 +296,12 @@ describe.runIf(isSupported)("a server's observations", () => {
     const logs = [{ match: 'for (?<candidate>.+) at term (?<epoch>.+)', observe: 'vote' }];
     const loaded = await scenarioOf(project({}), { protocol: { system: 'etcd', logs }, nodes: 3 });
     expect(loaded.expect.always.map(({ property }) => property)).toContain('one-vote-per-term');
+  });
+
+  it('show as unchecked if their pattern matches no line', async () => {
+    const logs = [{ match: '(?<index>.) (?<command>.)', observe: 'apply' }];
+    const file = scenario(['sleep', '1000'], { protocol: { logs }, run: { for: '1s', seeds: 1, tests: [] } });
+    expect((await library.run(file, { jobs: 1 })).text).toContain('state-machine-safety');
   });
 
   it('need every field in a log pattern', async () => {

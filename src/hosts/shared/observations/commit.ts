@@ -60,7 +60,7 @@ const reportedAborts = whenReported(abortValidity, ['transaction:begun', 'transa
 
 export const commitProperties: readonly PropertyDefinition[] = [
   whenReported(agreement, ['transaction:decided'], { facts }),
-  whenReported(commitValidity, ['transaction:voted', 'transaction:decided'], { facts }),
+  whenReported(commitValidity, ['transaction:begun', 'transaction:voted', 'transaction:decided'], { facts }),
   { ...reportedAborts, isOnlyIfListed: true },
   whenReported(stability, ['transaction:decided'], { facts }),
 ];

@@ -6,7 +6,7 @@ import { exampleOf, fieldsOf, GROUP_ROLE, isKind, KIND_NAMES, type Kind, problem
 import { readerOf } from './values.js';
 
 type Values = Readonly<Record<string, unknown>>;
-type ReportingHost = Pick<Host, 'id' | 'nodes' | 'nodeName' | 'now' | 'becomes' | 'observe'>;
+type ReportingHost = Pick<Host, 'id' | 'nodes' | 'nodeName' | 'now' | 'becomes' | 'observe' | 'warn'>;
 
 /** The fields that an observation has, although a program need not report them. */
 const IMPLIED: Partial<Record<Kind, Values>> = {
@@ -57,6 +57,10 @@ export class ObservationReporter {
 
   private reportRole({ role: name, epoch, group }: Values): void {
     const role = (name as string).toLowerCase();
+    if (role !== 'leader' && role.endsWith('leader'))
+      this.host.warn?.(`the role '${name}' does not count as a leader. Report it as 'leader'`);
+    if (role === 'leader' && epoch === undefined)
+      this.host.warn?.("election-safety does not check a leader that reports no 'epoch'");
     if (group === undefined) this.becomes(role, epoch as number | undefined);
     else this.observe({ kind: GROUP_ROLE, role, group, ...(epoch === undefined ? { lacksEpoch: true } : { epoch }) });
   }
