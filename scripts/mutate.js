@@ -2,6 +2,7 @@
 //   node scripts/mutate.js [FILE …] [--seed N] [--sample N] [--tests FILE] [--budget SECONDS]
 // Files may be globs, and `--tests` may be repeated. mutation/targets.ts has the defaults. `--budget` limits the CPU
 // time of the tests that are chosen for one mutant. After an interruption, the same command continues.
+// Modules are loaded only once, so a mutant in a callback that runs only during loading always survives.
 import { parseArgs } from 'node:util';
 import { root, withLibrary } from './library.js';
 import { wholeNumber } from './run-report.js';

@@ -39,7 +39,7 @@ function isCaught(outcome: Outcome): boolean {
   return outcome === 'caught' || outcome === 'hung or crashed';
 }
 
-function printSurvivor({ file, line, original, replacement }: Mutant, outcome: Outcome): void {
+function printMutant({ file, line, original, replacement }: Mutant, outcome: Outcome): void {
   const oneLine = (code: string) => code.replace(/\s+/g, ' ');
   console.log(`${file}:${line} ${outcome}\n  - ${oneLine(original)}\n  + ${oneLine(replacement)}`);
 }
@@ -70,7 +70,8 @@ export async function testMutants(root: string, options: Options): Promise<void>
       console.error(`Mutant ${outcomes.length + 1} of ${mutants.length}: ${mutant.file}:${mutant.line}`);
       const outcome = await workspace.once(mutant.id, () => tryMutant(vitest, mutant, baselines, options.budget));
       outcomes.push(outcome);
-      if (!isCaught(outcome)) printSurvivor(mutant, outcome);
+      // A hang is shown too, because no assertion confirms it.
+      if (outcome !== 'caught') printMutant(mutant, outcome);
     }
   } finally {
     vitest.stop();
