@@ -163,3 +163,9 @@ it.each([
   if (isStopped) expect(() => shell.run('write a x')).toThrow('in files');
   else expect(shell.run('write a x').contents.a).toBe('x');
 });
+
+it('data whose sync was falsely acknowledged can still fail', () => {
+  const shell = shellAfter('write f x; lie; fsync f; complete; fault EIO', { syncsTakeTime: true });
+  shell.disk.journal.changeLies(-1);
+  expect(shell.open('f').sync().error).toBe('EIO');
+});

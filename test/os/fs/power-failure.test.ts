@@ -238,3 +238,8 @@ it('a numbered subset depends on its number', () => {
   const listings = Array.from({ length: 20 }, (_, subset) => shellAfter('write f x').crash(subset).listing);
   expect(new Set(listings)).toEqual(new Set(['', 'f=xld']));
 });
+
+it('a synced change between two unsynced ones is not counted', () => {
+  const { storage } = shellAfter('mkdir a; mkdir d/b; mkdir c; fsync d', { durability: 'posix' });
+  expect(storage.unsyncedChanges).toBe(2);
+});
