@@ -5,6 +5,7 @@ import { keyChangeOf } from './disk-changes.js';
 import { fileRecordInWords, pathInWords } from './file-records.js';
 import { alterationOf, contentOf, typeOf } from './message-fields.js';
 import type { Notation } from './notation.js';
+import { reportedStepInWords } from './reported-steps.js';
 import { fieldsInWords, valueInWords } from './states.js';
 import type { Tone } from './timeline.js';
 
@@ -38,7 +39,7 @@ type Narrator = (row: TraceRow, words: Words) => Sentence;
  */
 export function narrate(row: TraceRow, words: Words): Sentence {
   const { notation } = words;
-  const own = row.kind.includes(':') ? notation?.observation?.(row) : undefined;
+  const own = row.kind.includes(':') ? (notation?.observation?.(row) ?? reportedStepInWords(row)) : undefined;
   if (own !== undefined) return say('•', 'plain', printable(own));
   const fields = notation && Object.entries(row).map(([name, value]) => [name, notation.value(value)]);
   const sentence = (narrators[row.kind] ?? custom)(fields ? Object.fromEntries(fields) : row, words);
@@ -200,13 +201,7 @@ const narrators: Readonly<Record<string, Narrator>> = {
 /** Describes a custom observation, such as `lock:granted`, with its fields. */
 function custom(row: TraceRow): Sentence {
   const { timeUs: _time, kind, node: _node, observed, ...fields } = row;
-  // A program's ballot is shown as the program wrote it.
-  const ballot = kind.startsWith('paxos:') && isRecord(fields.ballot) ? fields.ballot.name : undefined;
-  const content = fieldsInWords({
-    ...(observed as object | undefined),
-    ...fields,
-    ...(ballot !== undefined && { ballot }),
-  });
+  const content = fieldsInWords({ ...(observed as object | undefined), ...fields });
   return say('•', 'plain', word(kind.replaceAll(':', ' ')), content === '' ? null : content);
 }
 
