@@ -1,6 +1,7 @@
 import { SuspicionWatch } from '../../checkers/liveness/suspicions.js';
 import type { PropertyDefinition } from '../../checkers/property.js';
 import { genericProperties } from '../../checkers/registry.js';
+import { stateMachineSafety } from '../../checkers/state-machine-safety.js';
 import { EffectWatch, expectedEffects } from '../../faults/effects.js';
 import type { FaultEntry } from '../../faults/fault.js';
 import type { FaultWatcher } from '../../faults/injector.js';
@@ -32,6 +33,7 @@ import { DecisionWatch } from './decision-watch.js';
 import { DefinitionWatch } from './definition-watch.js';
 import { GapWatch } from './gaps.js';
 import { ignoringByzantine } from './ignoring-byzantine.js';
+import { UnreportedEntries } from './unreported-entries.js';
 import { PropertyChecker } from './violations.js';
 
 /** All observers of a run. */
@@ -153,6 +155,8 @@ export function observersOf(
   if (needsEffects) listeners.push(effects);
   const recoveries = protocol.observes?.length ? new RecoveryCounts(world, protocol.leaderRole!) : null;
   if (recoveries !== null) listeners.push(recoveries);
+  const checksEntries = hasPrograms && judge.properties.some(({ name }) => name === stateMachineSafety.name);
+  if (checksEntries) listeners.push(new UnreportedEntries(world, judge));
   const gaps = new GapWatch();
   if (hostOf(protocol).hasTests) listeners.push(gaps);
   if (redundancy !== null) listeners.push(honest(redundancy));

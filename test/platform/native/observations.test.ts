@@ -126,6 +126,7 @@ describe.runIf(isSupported).each([
 
   it.each<[string, readonly Step[], object?]>([
     ['several groups', [leads('n1', 1, 'a'), leads('n2', 1, 'b'), apply('n1', 1, 'x', 'a'), apply('n2', 1, 'y', 'b')]],
+    ['a number and its digits', [learns('n1', '5'), ['n2', 'paxos:learn', { value: 5 }]]],
     ['a repeated vote', [votes('n1', 'n2'), votes('n1', '10.0.0.2:8000')]],
     [
       'repeats, gaps and a snapshot that ends in an internal entry',
@@ -170,6 +171,29 @@ describe.runIf(isSupported).each([
     ],
   ])('allow for %s', async (_, steps, fields) => {
     expect(await reporting(steps, fields)).toMatchObject({ verdict: 'pass', violations: [] });
+  });
+
+  it.each<[readonly Step[], readonly string[]]>([
+    [
+      [apply('n1', 1, 'a'), apply('n1', 3, 'c'), apply('n2', 2, 'b')],
+      ['n1 went from index 1 to 3, but n2 applied index 2'],
+    ],
+    [
+      [['n1', 'restore', { index: 1 }], apply('n1', 3, 'c'), apply('n1', 2, 'b')],
+      ['n1 went from index 1 to 3, but n1 applied index 2'],
+    ],
+    [[apply('n1', 1, 'a'), ['n1', 'restore', { index: 2 }], apply('n1', 4, 'd'), apply('n2', 2, 'b')], []],
+    [[apply('n1', 1, 'a'), apply('n1', 3, 'c'), apply('n2', 2, 'b', 'other')], []],
+  ])('give a warning only if a replica skips an applied entry (case %#)', async (steps, expected) => {
+    const { facts = [] } = await reporting(steps, { expect: { eventually: [] } });
+    const warnings = facts.filter(({ kind }) => kind === 'probable-mistake');
+    expect(warnings.map(({ message }) => message.split('.')[0])).toEqual(expected);
+  });
+
+  it('give a note if a replica is silent after its restart', async () => {
+    const steps = ['n1', 'n2', 'n3'].map((node) => apply(node, 1, 'a'));
+    const { facts } = await reporting(steps, { faults: [{ at: '3500ms', crash: 'n3', for: '100ms' }] });
+    expect(facts).toMatchObject([{ kind: 'not-covered', message: expect.stringContaining('n3 reported no index') }]);
   });
 
   it('accept the example of every kind', async () => {

@@ -16,7 +16,7 @@ interface ValueReader {
 const READERS: Readonly<Record<Extract<FieldType, string>, ValueReader>> = {
   count: { expected: 'a whole number', read: countIn },
   name: { expected: 'a name or a number', read: nameIn },
-  value: { expected: 'JSON data', read: (value) => canonicalText(value) },
+  value: { expected: 'JSON data', read: valueIn },
   node: { expected: "a node's name or address", read: nodeIn },
   nodes: { expected: "a list of nodes' names or addresses", read: nodesIn },
   // Votes are only compared with each other, so a library's own IDs will do.
@@ -41,6 +41,12 @@ function nameIn(value: Json): string | undefined {
   if (typeof value === 'string') return value === '' ? undefined : value;
   const text = stringifyExact(value);
   return /^-?\d+$/.test(text) ? text : undefined;
+}
+
+/** A log pattern gives the digits of a number that the events file gives as a number. */
+function valueIn(value: Json): string {
+  const name = nameIn(value);
+  return name !== undefined && /^-?\d+$/.test(name) ? name : canonicalText(value);
 }
 
 /** A number is no node, because libraries differ in whether they count from 0 or from 1. */

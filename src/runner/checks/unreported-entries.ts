@@ -1,0 +1,93 @@
+import { converged } from '../../checkers/liveness/converged.js';
+import { stateMachineSafety } from '../../checkers/state-machine-safety.js';
+import { entryOf } from '../../collections/maps.js';
+import { isReported, SNAPSHOT } from '../../hosts/shared/observations/kinds.js';
+import type { Listener } from '../../sim/listening/listener.js';
+import type { NodeId } from '../../sim/message.js';
+import type { World } from '../../sim/world.js';
+import type { AtIndex } from '../../workloads/reported/applied-indexes.js';
+import type { PropertyChecker } from './violations.js';
+
+/** Two indexes that one process has reported in a row. */
+interface Jump {
+  readonly node: NodeId;
+  readonly from: number;
+  readonly to: number;
+}
+
+interface GroupReports {
+  /** The latest index of each replica, or null if it has reported none since its crash. */
+  readonly latest: Map<NodeId, number | null>;
+  /** The node that first applied each index. */
+  readonly appliers: Map<number, NodeId>;
+  readonly jumps: Jump[];
+}
+
+/**
+ * Finds the entries that a program's replica has not accounted for. That is no violation, because the replica may have
+ * got them from a snapshot or from stored state without saying so.
+ */
+export class UnreportedEntries implements Listener {
+  private readonly world: World;
+  private readonly judge: PropertyChecker;
+  private readonly groups = new Map<string | undefined, GroupReports>();
+
+  constructor(world: World, judge: PropertyChecker) {
+    this.world = world;
+    this.judge = judge;
+  }
+
+  onApply(node: NodeId, applied: AtIndex): void {
+    if (!isReported(applied)) return;
+    const { index: to, group } = applied;
+    const { latest, appliers, jumps } = this.reportsOf(group);
+    const from = latest.get(node) ?? to;
+    if (to > from + 1) jumps.push({ node, from, to });
+    if (!appliers.has(to)) appliers.set(to, node);
+    latest.set(node, to);
+  }
+
+  onRestore(node: NodeId, restored: AtIndex): void {
+    if (isReported(restored)) this.reportsOf(restored.group).latest.set(node, restored.index);
+  }
+
+  onCrash(node: NodeId): void {
+    for (const { latest } of this.groups.values()) if (latest.has(node)) latest.set(node, null);
+  }
+
+  onEnd(): void {
+    for (const [group, reports] of this.groups) {
+      const place = group === undefined ? '' : ` in group ${group}`;
+      this.reportOmission(reports, place);
+      this.reportSilence(reports, place);
+    }
+  }
+
+  private reportsOf(group: string | undefined): GroupReports {
+    return entryOf(this.groups, group, () => ({ latest: new Map(), appliers: new Map(), jumps: [] }));
+  }
+
+  /** Every replica skips an internal entry, so only an index that some replica has applied counts. */
+  private reportOmission({ appliers, jumps }: GroupReports, place: string): void {
+    const { world } = this;
+    const indexes = [...appliers.keys()].sort((a, b) => a - b);
+    const previous = new Map(indexes.slice(1).map((index, position) => [index, indexes[position]!]));
+    const jump = jumps.find(({ from, to }) => (previous.get(to) ?? from) > from);
+    if (jump === undefined) return;
+    const omitted = previous.get(jump.to)!;
+    const message =
+      `${world.nameOf(jump.node)} went from index ${jump.from} to ${jump.to}${place}, but ` +
+      `${world.nameOf(appliers.get(omitted)!)} applied index ${omitted}. ` +
+      `Either an entry was omitted or reordered, or a snapshot was not reported as '${SNAPSHOT}'`;
+    this.judge.report({ kind: 'probable-mistake', property: stateMachineSafety.name, message });
+  }
+
+  private reportSilence({ latest }: GroupReports, place: string): void {
+    const [node] = [...latest].find(([each, index]) => index === null && this.world.isUp(each)) ?? [];
+    if (node === undefined) return;
+    const message =
+      `${this.world.nameOf(node)} reported no index${place} after its restart, so it is unknown whether it kept its ` +
+      `state. Report '${SNAPSHOT}' at every start`;
+    this.judge.report({ kind: 'not-covered', property: converged.name, message });
+  }
+}
