@@ -267,3 +267,19 @@ it.each([
   const text = `scenario: a\nprotocol: raft\nfaults: [{ at: 1s, crash: n1, ${modifiers} }]`;
   await expect(library.run({ file: 'a.yaml', text })).rejects.toThrow(message);
 });
+
+it('gives each file that a kill can damage its own finding', async () => {
+  const program = `import fs from 'node:fs';
+    const files = ['users', 'orders'];
+    const load = (file) => (fs.existsSync(file) ? JSON.parse(fs.readFileSync(file, 'utf8')) : []);
+    export default (node) => node.serve(({ f, value }) => {
+      if (f === 'read') return { outcome: 'ok', value: files.flatMap(load) };
+      const file = files[files.flatMap(load).length % 2];
+      fs.writeFileSync('new', JSON.stringify([...load(file), value]));
+      fs.rmSync(file, { force: true });
+      fs.renameSync('new', file);
+      return { outcome: 'ok', value: null };
+    });`;
+  const { findings } = await hunt(store('none', { protocol: { main: './store.mjs', survives: ['kill'] } }, program));
+  expect(findings.map(({ text }) => /remove: \S*\/(\w+)/.exec(text)?.[1]).sort()).toEqual(['orders', 'users']);
+});

@@ -1,5 +1,6 @@
 // Turns the failures of `hunt --crash-points` into findings.
 
+import { kill } from '../../../faults/verbs/terminate.js';
 import { describeRerun } from '../../../platform/corpus/rerun.js';
 import { signatureOf } from '../../../platform/corpus/signature.js';
 import { movedTo } from '../../../platform/operations/shrink.js';
@@ -27,9 +28,9 @@ export interface PointFailure extends Failure, PointRun {
   readonly attempt: Attempt | null;
 }
 
-/** A failure without a further restart shows a mistake at its own point. Any other may be due to that restart. */
-function isDirect({ attempt }: PointFailure): boolean {
-  return attempt?.lastRestart === 'none';
+/** Whether a failure shows a mistake at its own point. A further power failure could expose one anywhere. */
+function isDirect({ attempt, result }: PointFailure): boolean {
+  return attempt?.lastRestart === 'none' || result.faults.every(({ verb }) => verb === kill.verb);
 }
 
 function kindOf(failure: PointFailure): string {
