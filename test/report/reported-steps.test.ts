@@ -11,8 +11,9 @@ it.each([
   ],
   [{ kind: 'transaction:begun', transaction: '7', participants: ['n2', 'n3'] }, 'begins transaction 7 with n2, n3'],
   [{ kind: 'transaction:decided', transaction: '7', outcome: 'abort' }, 'decides to abort transaction 7'],
-  [{ kind: 'paxos:learn', value: { own: 1 } }, 'paxos learn'],
-  [{ kind: 'paxos:learn', value: 'a', own: 1 }, 'paxos learn'],
+  [{ kind: 'paxos:learn', value: 'a', isReported: false }, 'paxos learn'],
 ])('describes %j', (fields, text) => {
-  expect(narrate({ timeUs: 0, node: 'n1', ...fields }, { epoch: 'ballot', leaderRole: null }).text).toBe(text);
+  expect(
+    narrate({ timeUs: 0, node: 'n1', isReported: true, ...fields }, { epoch: 'ballot', leaderRole: null }).text,
+  ).toBe(text);
 });

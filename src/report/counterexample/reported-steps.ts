@@ -13,15 +13,15 @@ const STEPS: Partial<Record<Kind, (fields: Readonly<Record<string, unknown>>) =>
 };
 
 const DETAILS = ['slot', 'group', 'cause', 'quorum'];
-const FIELDS = ['ballot', 'value', 'transaction', 'participants', 'vote', 'outcome', ...DETAILS];
 
-/** Describes a step of Paxos or atomic commit that a program has reported. Returns undefined for any other row. */
-export function reportedStepInWords({ timeUs: _time, node: _node, kind, ...fields }: TraceRow): string | undefined {
-  if (Object.keys(fields).some((name) => !FIELDS.includes(name))) return undefined;
-  const ballot = (fields.ballot as { readonly name?: unknown } | null | undefined)?.name;
-  // A node class may use these kinds with any data, but a program's reports have been turned into text.
-  const subject = 'ballot' in fields ? ballot : (fields.transaction ?? fields.value);
-  const step = typeof subject === 'string' ? STEPS[kind as Kind]?.({ ...fields, ballot }) : undefined;
-  const details = DETAILS.filter((name) => name in fields).map((name) => `${name} ${fields[name]}`);
-  return step && [step, ...details].join(', ');
+/**
+ * Describes a step of Paxos or atomic commit that a program has reported. Returns undefined for the rows of node
+ * classes, which may hold any data, and whose wording lessons rely on.
+ */
+export function reportedStepInWords(row: TraceRow): string | undefined {
+  const describe = STEPS[row.kind as Kind];
+  if (describe === undefined || row.isReported !== true) return undefined;
+  const ballot = (row.ballot as { readonly name: string } | undefined)?.name;
+  const details = DETAILS.filter((name) => name in row).map((name) => `${name} ${row[name]}`);
+  return [describe({ ...row, ballot }), ...details].join(', ');
 }

@@ -166,7 +166,9 @@ export class TraceRecorder implements Listener, FaultWatcher {
     const fields = observation as unknown as Record<string, unknown>;
     const observed: Record<string, unknown> = {};
     for (const field of Object.keys(fields)) {
-      if (field === 'kind' || field === 'lacksEpoch' || (field === 'isReported' && isKind(kind))) continue;
+      if (field === 'kind' || field === 'lacksEpoch') continue;
+      // Only the steps of Paxos and atomic commit are described differently for programs.
+      if (field === 'isReported' && isKind(kind) && !kind.includes(':')) continue;
       const isTaken = OWN_FIELDS.has(field);
       (isTaken ? observed : row)[field] = this.names.of(field, fields[field]);
       if (isTaken) row['observed'] = observed;
