@@ -5,6 +5,7 @@ export const SOURCES = [
   'src/runner/checks/expectations.ts',
   'src/features/compare/*.ts',
   'src/metrics/availability/*.ts',
+  'src/metrics/leadership/*.ts',
   'src/sim/disk/*.ts',
   'src/os/fs/*.ts',
 ];
