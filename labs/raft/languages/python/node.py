@@ -60,6 +60,10 @@ class Node:
         """Reports an applied log entry; None is a no-op. Nodes must agree on the command at each index."""
         self._tell({'apply': index, 'command': copy.deepcopy(command)})
 
+    def report(self, record):
+        """Reports an observation, such as a vote or a decision. See docs/reference/events.md."""
+        self._tell(copy.deepcopy(record))
+
     def members(self, index, names):
         """Reports the configuration that was committed at a log index, which completes a 'reconfigure' request."""
         self._tell({'members': list(names), 'index': index})

@@ -63,6 +63,9 @@ func Store(key string, value any) { Disk[key] = value; report(Body{"store": []an
 func Becomes(role string, epoch int) { report(Body{"role": role, "epoch": epoch}) }
 func Mark(name string)               { report(Body{"mark": name}) } // records a coverage point
 
+// Report reports an observation, such as a vote or a decision. See docs/reference/events.md.
+func Report(record Body) { report(record) }
+
 // Applied reports that this node applied a log entry; nil is a no-op. Nodes must agree on the command at each index.
 func Applied(index uint64, command any) { report(Body{"apply": index, "command": command}) }
 
