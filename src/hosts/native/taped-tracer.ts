@@ -47,7 +47,7 @@ export class TapedTracer implements Tracer {
 class TapedMemoryFiles implements MemoryFiles {
   /** The files that really exist, of which there are none while the tape is played. */
   readonly created = new Set<number>();
-  /** The files that no program can have stored to since the last question. A kill asks again, but the tape does not. */
+  /** The files that are unchanged since `mayHaveStores` checked them. A kill repeats that check, which no tape has. */
   readonly examined = new Set<number>();
   private readonly real: MemoryFiles;
   private readonly tape: Tape;

@@ -47,7 +47,7 @@ export class StateKeys {
     const fingerprint = () => this.fingerprints.of(storage.root, remains === 'killed');
     const files = remains === 'killed' ? fingerprint() : storage.preview(remains, fingerprint);
     const outputs = this.outputsOf(node);
-    // Until a recovery has told anyone anything, the acknowledgements are those of the run that its fault interrupted.
+    // Until the recovering node produces output, the acknowledgements are those of the interrupted run.
     const run = outputs === this.outputsAtFirstFault ? firstFault!.origin : number;
     return [run, node, outputs, files].join();
   }
