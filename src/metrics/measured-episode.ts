@@ -46,6 +46,8 @@ export interface MeasuredEpisode {
    * the leader, this field holds the fault's start time.
    */
   hitUs: Microseconds;
+  /** When it became certain that the leader was disabled. This is after `hitUs` if its links were only slow or lossy. */
+  confirmedUs?: Microseconds;
   /** The time at which another fault disabled the same leader after it had recovered, or null if no fault did. */
   hitAgainUs: Microseconds | null;
 }

@@ -2,14 +2,18 @@ import { describe, expect, it } from 'vitest';
 import type { Episode } from '../../src/faults/episode.js';
 import { LeadershipLog } from '../../src/metrics/leadership/leadership-log.js';
 import { type LeadershipLoss, LeadershipWatch } from '../../src/metrics/leadership/leadership-watch.js';
+import type { MeasuredProtocol } from '../../src/metrics/metric.js';
 import { PermanentFailures } from '../../src/runner/liveness/permanent-failures.js';
 import { EpisodeLog } from '../../src/runner/recording/episode-log.js';
 import { FakeWorld, id } from '../checkers/fake-world.js';
 
 function setting(servers = 5, standing = false) {
   const world = new FakeWorld({ servers });
-  const leadership = new LeadershipLog(world, 'leader', standing);
-  const watch = new LeadershipWatch(world, leadership, true);
+  const leadership = new LeadershipLog(world, {
+    leaderRole: 'leader',
+    retractsSuspicions: standing,
+  } as MeasuredProtocol);
+  const watch = new LeadershipWatch(world, leadership);
   const takes = (node: number, role: string, epoch: number) => {
     world.roles.set(id(node), { role, epoch });
     for (const listener of [leadership, watch]) listener.onRole(id(node), { role, epoch });
@@ -57,7 +61,12 @@ describe('the leader', () => {
   it('needs no majority if it is appointed', () => {
     const world = new FakeWorld({ servers: 4 });
     world.roles.set(id(3), { role: 'view-service', epoch: 0 });
-    const leadership = new LeadershipLog(world, 'primary', true, 'view-service');
+    const leadership = new LeadershipLog(world, {
+      leaderRole: 'primary',
+      retractsSuspicions: true,
+      singleLeader: true,
+      appointingRole: 'view-service',
+    } as MeasuredProtocol);
     world.down.add(id(1)).add(id(2));
     expect(leadership.isDisabled(id(0))).toBe(false);
     world.down.add(id(3));

@@ -55,6 +55,25 @@ it('a leader that restarts and wins again has no infinite detection time', () =>
   expect(control.metrics['detection-time']).toMatchObject({ count: 3, censored: 0 });
 });
 
+it.each([true, false])('with preVote %s, clients recover soon after message loss replaces the leader', (preVote) => {
+  const [scenario] = scenariosOf(`
+scenario: lossy
+protocol: { use: raft, preVote: ${preVote} }
+clients: { count: 2, rate: 20/s }
+run: { for: 20s }
+faults: [{ at: 1s, link: { from: leader, to: all }, loss: 55%, for: 18s }]`);
+  const lagsUs = Array.from({ length: 16 }, (_, index) => runSeed(scenario!, index + 1).result.metrics)
+    .filter((metrics) => metrics['failover-time']?.length === 1)
+    .map((metrics) => ({
+      recovery: metrics['recovery-time']![0]!.value! - metrics['failover-time']![0]!.value!,
+      unexplained: metrics['failover-time']![0]!.value! - metrics['longest-outage']![0]!.value!,
+    }));
+  expect(lagsUs.length).toBeGreaterThan(5);
+  expect(lagsUs.filter(({ recovery }) => recovery < 0)).toEqual([]);
+  // The old leader serves clients only while its followers wait for their election timeouts.
+  expect(lagsUs.filter(({ unexplained }) => unexplained > 600_000)).toEqual([]);
+});
+
 describe('a primary', () => {
   const failovers = (nodes: string, faults: string) =>
     swept(`\nprotocol: { use: primary-backup, mode: asynchronous }\nnodes: ${nodes}\n${quiet}\nfaults: [${faults}]`)

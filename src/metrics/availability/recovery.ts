@@ -28,11 +28,12 @@ export function impactsOf({ episodes, service, outages, boundUs, unsafe }: Measu
   const owners = outages.periods.map((outage) => ownersOf(outage, faults, service.rule.deadlineUs));
   return faults.flatMap((fault) => {
     const { episode, onsetUs } = fault;
-    const { hitUs, endUs, disrupts } = episode;
+    const { endUs, disrupts } = episode;
     const own = outages.periods.filter((_, index) => owners[index]!.has(fault));
     const beginsInFault = ({ fromUs }: Period) => onsetUs <= fromUs && fromUs <= (endUs ?? fromUs);
     const failed = episode.mayDisrupt ? firstFailureAfter(episode, episodes, service) : undefined;
     if (!disrupts && failed === undefined && own.length === 0 && !outages.periods.some(beginsInFault)) return [];
+    const hitUs = interruptedAt(episode, service);
     const answer = firstAnswerAfter(Math.max(hitUs, failed?.invokedUs ?? hitUs), service);
     const ends = [...answer, ...own.map(({ resumedUs }) => resumedUs)];
     const firstStallUs = service.longestWait(onsetUs, answer[0] ?? service.endUs);
@@ -48,6 +49,13 @@ export function impactsOf({ episodes, service, outages, boundUs, unsafe }: Measu
       isTolerated: !unsafe && !isUnfinished && Math.max(stalledUs, downUs) <= boundUs,
     };
   });
+}
+
+/** A leader behind lossy links may answer clients until it is deposed. Those answers do not show a recovery. */
+function interruptedAt({ hitUs, confirmedUs = hitUs }: MeasuredEpisode, service: MeasuredRun['service']): Microseconds {
+  if (confirmedUs === hitUs) return hitUs;
+  const [answeredUs] = firstAnswerAfter(hitUs, service);
+  return answeredUs != null && answeredUs < confirmedUs ? confirmedUs : hitUs;
 }
 
 /** The first operation that is in flight within the deadline after a fault, and ends unanswered before the next fault. */

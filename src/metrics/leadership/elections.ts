@@ -146,9 +146,9 @@ class ElectionLog implements Listener, Meter {
         ...this.splitVote(0, null),
         ...hits.flatMap(({ id, holderEpoch }) => this.splitVote(holderEpoch, id)),
       ],
-      'terms-per-failover': hits.map(({ id, hitUs, holderEpoch }): Sample => {
-        const entry = this.leadership.firstEntryAbove(holderEpoch, hitUs);
-        return { value: entry === undefined ? null : entry.epoch - holderEpoch, fault: id };
+      'terms-per-failover': hits.map((episode): Sample => {
+        const entry = leadership.electionAfter(episode);
+        return { value: entry === undefined ? null : entry.epoch - episode.holderEpoch, fault: episode.id };
       }),
       'spurious-elections': [this.spurious],
     };
@@ -158,8 +158,9 @@ class ElectionLog implements Listener, Meter {
    * The new leader knows the election result immediately. The other members learn the result from the leader's first
    * message.
    */
-  private electionTime({ id, hitUs, nodes, members, holderEpoch }: MeasuredEpisode): Sample {
-    const entry = this.leadership.firstEntryAbove(holderEpoch, hitUs);
+  private electionTime(episode: MeasuredEpisode): Sample {
+    const { id, hitUs, nodes, members } = episode;
+    const entry = this.leadership.electionAfter(episode);
     if (entry === undefined) return { value: null, fault: id };
     let last = entry.timeUs;
     for (const member of members) {

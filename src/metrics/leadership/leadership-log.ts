@@ -2,13 +2,17 @@ import type { Listener } from '../../sim/listening/listener.js';
 import type { Observations } from '../../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
+import type { MeasuredEpisode } from '../measured-episode.js';
 import type { MeasuredProtocol, MetricsContext } from '../metric.js';
 
-/** A node that became the leader. */
-export interface Entry {
-  readonly timeUs: Microseconds;
+export interface Holder {
   readonly node: NodeId;
   readonly epoch: number;
+}
+
+/** A node that became the leader. */
+export interface Entry extends Holder {
+  readonly timeUs: Microseconds;
 }
 
 interface Suspicion {
@@ -32,25 +36,7 @@ const CANDIDATE = /^(pre[-_]?)?candidate$/;
 
 /** The run's shared leadership log. */
 export function leadershipLogOf({ protocol, shared }: MetricsContext): LeadershipLog {
-  const {
-    leaderRole = null,
-    isDetector = false,
-    retractsSuspicions = false,
-    singleLeader = false,
-    singleRoles,
-  } = protocol;
-  const appointer = singleLeader ? (protocol.appointingRole ?? singleRoles?.[0] ?? null) : null;
-  return shared(
-    'leadership-log',
-    (world) =>
-      new LeadershipLog(
-        world,
-        leaderRole,
-        isDetector || retractsSuspicions,
-        appointer,
-        protocol.observes !== undefined,
-      ),
-  );
+  return shared('leadership-log', (world) => new LeadershipLog(world, protocol));
 }
 
 /**
@@ -67,6 +53,7 @@ export class LeadershipLog implements Listener {
   readonly suspicions: Suspicion[] = [];
   /** The highest epoch that has had a leader. */
   latestEpoch = 0;
+  readonly isContested: boolean;
   private readonly world: World;
   private readonly leaderRole: string | null;
   /** Whether suspicions persist until they are retracted. */
@@ -78,20 +65,14 @@ export class LeadershipLog implements Listener {
   /** False as long as programs have reported neither a suspicion nor a candidate. */
   showsDetection: boolean;
 
-  /** @param standing whether observers report when they retract a suspicion */
-  constructor(
-    world: World,
-    leaderRole: string | null,
-    standing = false,
-    appointer: string | null = null,
-    isOfPrograms = false,
-  ) {
-    this.isOfPrograms = isOfPrograms;
-    this.showsDetection = !isOfPrograms;
+  constructor(world: World, protocol: MeasuredProtocol) {
     this.world = world;
-    this.leaderRole = leaderRole;
-    this.standing = standing;
-    this.appointer = appointer;
+    this.leaderRole = protocol.leaderRole ?? null;
+    this.isContested = isContested(protocol);
+    this.standing = protocol.isDetector === true || protocol.retractsSuspicions === true;
+    this.appointer = protocol.singleLeader ? (protocol.appointingRole ?? protocol.singleRoles?.[0] ?? null) : null;
+    this.isOfPrograms = protocol.observes !== undefined;
+    this.showsDetection = !this.isOfPrograms;
   }
 
   onRole(node: NodeId, { role, epoch }: Observations['role']): void {
@@ -167,9 +148,16 @@ export class LeadershipLog implements Listener {
     return this.suspicions.find(({ timeUs, suspect }) => timeUs >= fromUs && suspect === node)?.timeUs ?? null;
   }
 
-  /** Returns the first leader of a higher epoch that was elected at or after `fromUs`. */
-  firstEntryAbove(epoch: number, fromUs: Microseconds): Entry | undefined {
-    return this.entries.find((entry) => entry.timeUs >= fromUs && entry.epoch > epoch);
+  /** Whether a new leader ends the term of an earlier one. In a protocol without epochs, all leaders have the same. */
+  replaces(next: Holder, earlier: Holder): boolean {
+    if (next.epoch !== earlier.epoch) return next.epoch > earlier.epoch;
+    return this.isContested && next.node !== earlier.node;
+  }
+
+  /** Returns the first election that replaced the leader that a fault disabled. */
+  electionAfter({ holder, holderEpoch, hitUs }: MeasuredEpisode): Entry | undefined {
+    const disabled = { node: holder!, epoch: holderEpoch };
+    return this.entries.find((entry) => entry.timeUs >= hitUs && this.replaces(entry, disabled));
   }
 
   /** The nodes in the leader role that are not down, including paused and deposed leaders. */

@@ -3,12 +3,7 @@ import type { Observations } from '../../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 import type { MetricsContext } from '../metric.js';
-import { isContested, type LeadershipLog, leadershipLogOf } from './leadership-log.js';
-
-interface Holder {
-  readonly node: NodeId;
-  readonly epoch: number;
-}
+import { type Holder, type LeadershipLog, leadershipLogOf } from './leadership-log.js';
 
 /** Records that a leader became disabled. */
 export interface LeadershipLoss extends Holder {
@@ -41,7 +36,7 @@ export function leadershipWatchOf(context: MetricsContext): LeadershipWatch | nu
   const { protocol, shared } = context;
   if (protocol.leaderRole === null) return null;
   const leadership = leadershipLogOf(context);
-  return shared('leadership-watch', (world) => new LeadershipWatch(world, leadership, isContested(protocol)));
+  return shared('leadership-watch', (world) => new LeadershipWatch(world, leadership));
 }
 
 /**
@@ -52,8 +47,6 @@ export class LeadershipWatch implements Listener {
   watcher: LeadershipWatcher | null = null;
   private readonly world: World;
   private readonly leadership: LeadershipLog;
-  /** Whether a new leader supersedes the previous one. */
-  private readonly isContested: boolean;
   private acting: Holder | null = null;
   /** The active leader, or the most recent one. */
   private last: Holder | null = null;
@@ -75,10 +68,9 @@ export class LeadershipWatch implements Listener {
   private vacantSinceUs: Microseconds | null = 0;
   private vacantUs: Microseconds = 0;
 
-  constructor(world: World, leadership: LeadershipLog, isContested: boolean) {
+  constructor(world: World, leadership: LeadershipLog) {
     this.world = world;
     this.leadership = leadership;
-    this.isContested = isContested;
   }
 
   onRole(node: NodeId, { epoch }: Observations['role']): void {
@@ -91,6 +83,7 @@ export class LeadershipWatch implements Listener {
     }
     this.noticeLeaving(node, epoch);
     this.noticeDeposed(node, epoch);
+    this.reviewDoubt(node);
     this.look();
   }
 
@@ -128,7 +121,8 @@ export class LeadershipWatch implements Listener {
    */
   private noticeDeposed(successor: NodeId, epoch: number): void {
     const { acting, doubts } = this;
-    if (acting === null || epoch <= acting.epoch || !this.leadership.holders().includes(successor)) return;
+    if (acting === null || !this.leadership.replaces({ node: successor, epoch }, acting)) return;
+    if (!this.leadership.holders().includes(successor)) return;
     // The node that noticed the failure need not be the successor: it may be a view service.
     for (const observer of [successor, ...doubts.keys()]) {
       const sinceUs = doubts.get(observer);
@@ -187,8 +181,19 @@ export class LeadershipWatch implements Listener {
     if (hold?.node === suspect && !isOwnFault) this.notice(hold);
     const unheardSince = this.unheardSince.get(observer);
     if (this.acting?.node !== suspect) return;
+    for (const earlier of this.doubts.keys()) this.reviewDoubt(earlier);
     if (unheardSince === undefined) this.doubts.delete(observer);
     else this.doubts.set(observer, unheardSince);
+  }
+
+  /**
+   * Forgets the suspicion of a node that has heard from the leader again, and has not left its epoch. The message alone
+   * does not end the suspicion, because a view service may already have appointed a successor.
+   */
+  private reviewDoubt(node: NodeId): void {
+    const sinceUs = this.doubts.get(node);
+    if (sinceUs === undefined || sinceUs === this.unheardSince.get(node)) return;
+    if (this.world.epochOf(node) <= this.acting!.epoch) this.doubts.delete(node);
   }
 
   /**
@@ -238,7 +243,7 @@ export class LeadershipWatch implements Listener {
   /** Returns the leaders that would be active if there were no faults. */
   private candidates(): readonly Holder[] {
     const { world, leadership } = this;
-    const from = this.isContested ? leadership.latestEpoch : Number.NEGATIVE_INFINITY;
+    const from = leadership.isContested ? leadership.latestEpoch : Number.NEGATIVE_INFINITY;
     const holders = leadership.holders().map((node): Holder => ({ node, epoch: world.epochOf(node) }));
     return holders.filter(({ epoch }) => epoch >= from);
   }

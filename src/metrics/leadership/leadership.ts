@@ -213,9 +213,15 @@ export function lostTerms(
   watch: LeadershipWatch,
 ): readonly MeasuredEpisode[] {
   const hits = episodes.filter((episode) => episode.disablesLeader && !leaderSurvived(episode, episodes, log, watch));
-  const firstOfTerm = ({ holder, holderEpoch }: MeasuredEpisode) =>
-    hits.filter((hit) => hit.holder === holder && hit.holderEpoch === holderEpoch).sort((a, b) => a.hitUs - b.hitUs)[0];
-  return hits.filter((hit) => firstOfTerm(hit) === hit);
+  const inOrder = hits.toSorted((a, b) => a.hitUs - b.hitUs);
+  return hits.filter((hit) => inOrder.find((first) => isSameTerm(first, hit, log)) === hit);
+}
+
+/** In a protocol without epochs, a node starts a new term when it leads again after it was replaced. */
+function isSameTerm(first: MeasuredEpisode, later: MeasuredEpisode, log: LeadershipLog): boolean {
+  if (first.holder !== later.holder || first.holderEpoch !== later.holderEpoch) return false;
+  const replacedUs = log.electionAfter(first)?.timeUs ?? Number.POSITIVE_INFINITY;
+  return !log.entries.some(({ node, timeUs }) => node === later.holder && timeUs > replacedUs && timeUs <= later.hitUs);
 }
 
 /** A leader that is elected again has not failed over. */
@@ -259,7 +265,7 @@ export function detectedAt(episode: MeasuredEpisode, leadership: LeadershipLog):
 
 /** The first leader of a later term. */
 export function successorOf(episode: MeasuredEpisode, leadership: LeadershipLog): Entry | undefined {
-  const entry = leadership.firstEntryAbove(episode.holderEpoch, episode.hitUs);
+  const entry = leadership.electionAfter(episode);
   return beforeNextHit(episode, entry?.timeUs ?? null) === null ? undefined : entry;
 }
 

@@ -191,6 +191,7 @@ export class EpisodeLog implements FaultWatcher, LeadershipWatcher {
     Object.assign(episode, DISABLES_LEADER);
     // The loss of leadership may appear to predate the fault if an earlier message was dropped for an unrelated reason.
     episode.hitUs = Math.max(timeUs, episode.startUs);
+    episode.confirmedUs = this.world.now();
     episode.disrupts = true;
     episode.wasSuspected = this.isSuspected(node, timeUs);
     episode.holder = node;

@@ -32,6 +32,13 @@ describe('after the leader pauses at 100', () => {
     ['', [hit(100)], [], [], COMMIT],
     ['200 a resumes', [hit(100, 200), transfer(300, { wasSuspected: true })], [], []],
     ['150 c leader 0, 500 b leader 2', [hit(100)], [], [took(400)]],
+    ['500 b leader 1', [hit(100)], [], [took(400)]],
+    [
+      '200 b leader 1, 300 a resumes, a follower 1, 400 a leader 1, 600 a pauses, 900 c leader 1',
+      [hit(100, 300, { hitAgainUs: 600 }), hit(600)],
+      [],
+      [took(100), took(300, 1)],
+    ],
     ['200 a resumes, a leader 1', [hit(100, 200)], [], []],
     ['400 b suspects a', [hit(100)], [took(300)], [censored(900)]],
     ['100 b suspects a, b leader 2', [hit(100)], [took(0)], [took(0)]],
