@@ -32,6 +32,7 @@ const OPERATORS: Readonly<Record<string, readonly string[]>> = {
   '%': ['*'],
   '+=': ['-='],
   '-=': ['+='],
+  '??=': ['='],
 };
 
 const METHODS = new Map([
@@ -69,6 +70,19 @@ function constantsFor(node: Node, parent: Node): string[] {
   return [parent.operator === '&&' ? 'true' : 'false'];
 }
 
+/** The names of a module's numeric constants. They are mutated where they are used. */
+function thresholdsOf(text: string): ReadonlySet<string> {
+  const declarations = text.matchAll(/^(?:export )?const ([A-Z_]+)(?:: \w+)? = [\dA-Z_.e */+-]+;$/gm);
+  return new Set([...declarations].map(([, name]) => name!));
+}
+
+/** Doubles a numeric constant, or a number other than 0 and 1. */
+function doublingsFor(node: Node, thresholds: ReadonlySet<string>): string[] {
+  if (node.type === 'Identifier') return thresholds.has(node.name) ? [`2 * ${node.name}`] : [];
+  if (node.type !== 'Literal' || typeof node.value !== 'number') return [];
+  return node.value === 0 || node.value === 1 ? [] : [String(2 * node.value)];
+}
+
 function replacementsFor(node: Node, text: string): string[] {
   const textOf = ({ start, end }: Node) => text.slice(start, end);
   switch (node.type) {
@@ -93,11 +107,14 @@ function replacementsFor(node: Node, text: string): string[] {
 
 export function mutantsOf(file: string, text: string): Mutant[] {
   const mutants: Mutant[] = [];
+  const thresholds = thresholdsOf(text);
   const visit = (parent: Node, isDeferred: boolean): void => {
     for (const node of childrenOf(parent)) {
       if (node.type === 'TSLiteralType') continue;
       const { start, end } = node;
-      const replacements = isDeferred ? [...constantsFor(node, parent), ...replacementsFor(node, text)] : [];
+      const replacements = isDeferred
+        ? [...constantsFor(node, parent), ...replacementsFor(node, text), ...doublingsFor(node, thresholds)]
+        : [];
       for (const replacement of replacements) {
         const id = `${file}#${mutants.length}`;
         const line = text.slice(0, start).split('\n').length;
