@@ -3,16 +3,16 @@ import { ending, type Fields, faultsOf, fieldsOf } from './passes.js';
 import { asDuration, durationOf } from './times.js';
 import type { Failing } from './trial.js';
 
-/** The number of shorter lengths that are tried for each uneventful period. */
-const ATTEMPTS = 40;
 /** A period is worth shortening if it is at least this fraction of the fault phase, and at least this long. */
 const UNEVENTFUL = { fraction: 0.2, leastUs: 200_000 } as const;
 
 /**
  * Shortens the periods in which no fault starts, by moving all later faults earlier by the same amount. A moved fault
  * affects different messages, so each attempt is a new chance to reproduce the failure, as another seed would be.
+ *
+ * @param attempts the number of shorter lengths that are tried for each period
  */
-export function* earlierFaults({ document, result }: Failing): Generator<Document> {
+export function* earlierFaults({ document, result }: Failing, attempts: number): Generator<Document> {
   const run = fieldsOf(document.run);
   const [length, settle] = [durationOf(run.for), durationOf(run.settle)];
   if (length === null || settle === null) return;
@@ -20,8 +20,8 @@ export function* earlierFaults({ document, result }: Failing): Generator<Documen
   for (const [index, startUs] of starts.entries()) {
     const gap = startUs - (starts[index - 1] ?? 0);
     if (gap < Math.max(UNEVENTFUL.leastUs, length * UNEVENTFUL.fraction)) continue;
-    for (let attempt = 1; attempt <= ATTEMPTS; attempt += 1) {
-      const kept = (0.75 * attempt) / ATTEMPTS;
+    for (let attempt = 1; attempt <= attempts; attempt += 1) {
+      const kept = (0.75 * attempt) / attempts;
       const shift = Math.floor((gap * (1 - kept)) / 1000) * 1000;
       const faults = faultsOf(document).map((fault, at) => {
         const episode = result.faults.find(({ entry }) => entry === `faults[${at}]`);

@@ -55,6 +55,11 @@ const OTHER_SEEDS = 8;
  * single faults can be removed only from a fixed schedule.
  */
 const PINNING_SEEDS = 40;
+/** How many shorter lengths are tried for a period without faults. */
+const OTHER_TIMINGS = 40;
+/** With fewer runs than this, the final passes retry each reduction less often, but at least `FEWEST_RETRIES` times. */
+const AMPLE_RUNS = 1000;
+const FEWEST_RETRIES = 3;
 
 /** A run of real servers with this many events takes about a second. */
 const COSTLY_EVENTS = 5000;
@@ -119,10 +124,16 @@ export class ShrinkSearch {
       last = this.after;
       // The candidates of `earlierFaults` already vary the timing, so they are not tried with other seeds. Another seed
       // would probably elect a different leader.
-      yield* this.repeat(earlierFaults, 0);
-      for (const pass of passes) yield* this.repeat(pass, OTHER_SEEDS);
+      yield* this.repeat((failing) => earlierFaults(failing, this.affordable(OTHER_TIMINGS)), 0);
+      for (const pass of passes) yield* this.repeat(pass, this.affordable(OTHER_SEEDS));
     }
     this.end = trial.isOver ? 'run-limit' : 'minimal';
+  }
+
+  /** Scales a number of retries to the budget, which would otherwise be spent on confirming that a scenario is minimal. */
+  private affordable(retries: number): number {
+    const { maxRuns = AMPLE_RUNS } = this.plan;
+    return Math.max(FEWEST_RETRIES, Math.ceil(retries * Math.min(1, maxRuns / AMPLE_RUNS)));
   }
 
   /**

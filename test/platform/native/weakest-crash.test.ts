@@ -33,3 +33,12 @@ it.runIf(isSupported && find('gcc'))('shrinks a costly run to its one crash in a
   expect(shrunk!.end).toBe('minimal');
   expect(shrunk!.text).not.toContain('pause:');
 });
+
+it.runIf(isSupported && find('gcc'))('does not spend a small budget on confirming that a run is minimal', async () => {
+  const source = 'int main() { if (access("old", 0) == 0) return 1; sleep(1); mkdir("old", 0700); sync(); pause(); }';
+  const faults = [{ at: '8s', crash: 'n1', for: '10ms' }];
+  const file = compiled(source, { faults, run: { for: '9s', settle: '1s', tests: [] } });
+  const { shrunk } = await library.shrink(file, { seed: 1, maxRuns: 80 });
+  expect(shrunk!.end).toBe('minimal');
+  expect(shrunk!.after.violation.atUs).toBeLessThan(2_000_000);
+});
