@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { languages } from '../../src/platform/hosts/programs/languages.js';
@@ -10,20 +11,33 @@ const formatters: Readonly<Record<string, string>> = {
   rust: 'rustfmt --check --edition 2021 src/main.rs',
 };
 
+/** A call of `report` in each language, which follows the starter's call of `becomes` (`$&`). */
+const reports: Readonly<Record<string, string>> = {
+  python: "$&; node.report({'observe': 'vote', 'epoch': 7, 'candidate': 'n2'})",
+  javascript: "{ $&; node.report({ observe: 'vote', epoch: 7, candidate: 'n2' }); }",
+  go: '$&; node.Report(node.Body{"observe": "vote", "epoch": 7, "candidate": "n2"})',
+  rust: '{ $&; node.report(json!({"observe": "vote", "epoch": 7, "candidate": "n2"})) }',
+  java: '{ $&; node.report(Map.of("observe", "vote", "epoch", 7, "candidate", "n2")); }',
+};
+
 describe.each(Object.keys(languages))('the library for %s', (language) => {
-  it('runs the output of `new` deterministically', { timeout: 600_000 }, () => {
+  it('runs the output of `new` deterministically, and reports observations', { timeout: 600_000 }, () => {
     const directory = temporaryDirectory();
     const { code, stderr } = splitbrain(['new', 'store', '--language', language], { directory });
     expect([code, stderr]).toEqual([0, expect.stringContaining('npx splitbrain run store.yaml')]);
     const place = { directory: join(directory, 'store') };
-    const { compile } = languages[language]!;
+    const { compile, files } = languages[language]!;
     const formatter = formatters[language];
     if (formatter !== undefined)
       expect(spawnSync(formatter, { shell: true, cwd: place.directory, encoding: 'utf8' }).stdout).toBe('');
+    const main = join(place.directory, files.find((file) => /main\./i.test(file))!);
+    writeFileSync(main, readFileSync(main, 'utf8').replace(/node\.becomes\(.*?\);?/i, reports[language]!));
     if (compile !== null) expect(spawnSync(compile, { shell: true, cwd: place.directory }).status).toBe(0);
     // The first seed is rerun twice for comparison.
     // `hunt` duplicates messages, so the starter must tolerate duplicates.
-    const overrides = ['run.for=3s', 'network.duplicate=50%', 'clients.keys=1'].flatMap((each) => ['--set', each]);
+    const settings = ['run.for=3s', 'network.duplicate=50%', 'clients.keys=1'];
+    // Without the reported vote, this property would make the run inconclusive.
+    const overrides = [...settings, 'expect.always=[all, one-vote-per-term]'].flatMap((each) => ['--set', each]);
     const run = splitbrain(['run', 'store.yaml', '--quiet', '--seed', '1', ...overrides], place);
     expect(run).toMatchObject({ code: 0, stdout: '✔ PASS  store  1 of 1 seed\n' });
   });
