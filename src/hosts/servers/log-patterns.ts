@@ -40,57 +40,107 @@ export function readableLine(line: string): string {
   }
 }
 
+// biome-ignore lint/suspicious/noControlCharactersInRegex: a colour code begins with the escape character.
+const COLOUR_CODE = /\x1b\[[\d;]*m/g;
+/** The decoder puts this in place of any byte that is not UTF-8, so different values may look equal. */
+const REPLACEMENT_CHARACTER = '\uFFFD';
+/** A group such as `\S+` may also capture the punctuation that follows a number. */
+const EPOCH = /^\s*\d+\W*$/;
+
+type LoggingHost = Pick<Host, 'mark' | 'id' | 'nodeName' | 'warn'>;
+
 /** Turns the log of one process into observations. */
 export class LogReader {
   private readonly patterns: readonly (LogPattern & { readonly expression: RegExp })[];
+  private readonly host: LoggingHost;
+  private readonly reporter: ObservationReporter;
   private readonly decoder = new TextDecoder();
   private text = '';
 
-  constructor(patterns: readonly LogPattern[]) {
-    this.patterns = patterns.map((pattern) => ({ ...pattern, expression: new RegExp(pattern.match) }));
+  constructor(patterns: readonly LogPattern[], host: LoggingHost, reporter: ObservationReporter) {
+    // Without the flag `s`, a value that `.*` captures would end at a carriage return.
+    this.patterns = patterns.map((each) => ({ ...each, expression: new RegExp(each.match, each.observe ? 's' : '') }));
+    this.host = host;
+    this.reporter = reporter;
   }
 
   add(bytes: Uint8Array): void {
     if (this.patterns.length > 0) this.text += this.decoder.decode(bytes, { stream: true });
   }
 
+  /** Accepts a last line that has no line break. */
+  onExit(): void {
+    if (this.text !== '' && !this.text.endsWith('\n')) this.text += '\n';
+  }
+
   /** Matches each new, complete log line against the patterns, and reports the resulting observations. */
-  report(host: Pick<Host, 'mark' | 'id' | 'nodeName'>, reporter: ObservationReporter): void {
+  report(): void {
     if (this.text === '') return;
     const lines = this.text.split(/\r?\n/).map((line) => line.slice(0, LONGEST_LINE));
     this.text = lines.pop()!;
-    for (const line of lines) {
-      for (const pattern of this.patterns) {
-        const found = pattern.expression.exec(line);
-        if (found === null) continue;
-        if (pattern.mark !== undefined) host.mark(pattern.mark);
-        if (pattern.observe === undefined) reportRole(pattern, found, reporter);
-        else reportObservation(pattern, found, reporter, host.nodeName!(host.id));
-      }
+    for (const line of lines) this.read(line);
+  }
+
+  describeUnreadLine(): string | null {
+    const { text, patterns } = this;
+    if (text === '' || !patterns.some(({ observe, expression }) => observe && expression.test(text))) return null;
+    return `the last log line of ${this.node} was not read, because it has no newline. End each line with a newline, and flush it.\n  ${excerptOf(text)}`;
+  }
+
+  private get node(): string {
+    return this.host.nodeName!(this.host.id);
+  }
+
+  private read(line: string): void {
+    const visible = line.replace(COLOUR_CODE, '').replaceAll('\u00A0', ' ').trimEnd();
+    for (const pattern of this.patterns) {
+      const found = pattern.expression.exec(line);
+      if (found !== null) this.reportMatch(pattern, found);
+      else if (visible !== line && pattern.expression.test(visible))
+        this.warn(
+          pattern,
+          'misses a line because of its colour codes or invisible spaces. Match them, or do not log them',
+        );
     }
+  }
+
+  private reportMatch(pattern: LogPattern, found: RegExpExecArray): void {
+    if (pattern.mark !== undefined) this.host.mark(pattern.mark);
+    if (pattern.observe === undefined) this.reportRole(pattern, found);
+    else this.reportObservation(pattern, found);
+  }
+
+  private reportRole(pattern: LogPattern, { groups }: RegExpExecArray): void {
+    const role = pattern.role ?? groups?.['role']?.toLowerCase();
+    if (role === undefined) return;
+    this.reporter.checkSpelling(role);
+    const digits = groups?.['epoch'] ?? '';
+    if (digits !== '' && !EPOCH.test(digits))
+      this.warn(pattern, "captures an 'epoch' that is not a decimal number, so election-safety is unreliable");
+    const epoch = Number.parseInt(digits, 10);
+    this.reporter.becomes(role, Number.isSafeInteger(epoch) ? epoch : undefined);
+  }
+
+  private reportObservation(pattern: LogPattern, found: RegExpExecArray): void {
+    const captured = Object.entries(found.groups ?? {}).filter(([, text]) => text !== undefined);
+    const record = { ...pattern.with, ...Object.fromEntries(captured), observe: pattern.observe! };
+    const problem = whyInexact(found) ?? this.reporter.report(record);
+    if (problem === null) return;
+    throw new ProgramError(
+      `Cannot read a log line of ${this.node} with the pattern '${pattern.match}': ${problem}.\n  ${excerptOf(found.input)}`,
+      'a malformed observation in the log',
+    );
+  }
+
+  private warn({ match }: LogPattern, problem: string): void {
+    this.host.warn?.(`the log pattern '${match}' ${problem}`);
   }
 }
 
-function reportRole(pattern: LogPattern, { groups }: RegExpExecArray, reporter: ObservationReporter): void {
-  const role = pattern.role ?? groups?.['role']?.toLowerCase();
-  const epoch = Number.parseInt(groups?.['epoch'] ?? '', 10);
-  if (role !== undefined) reporter.becomes(role, Number.isSafeInteger(epoch) ? epoch : undefined);
-}
-
-function reportObservation(
-  pattern: LogPattern,
-  found: RegExpExecArray,
-  reporter: ObservationReporter,
-  node: string,
-): void {
-  const captured = Object.entries(found.groups ?? {}).filter(([, text]) => text !== undefined);
-  const isCutOff = found.index + found[0].length === LONGEST_LINE;
-  const problem = isCutOff
-    ? `the line is longer than ${LONGEST_LINE} characters; log a hash instead of the value`
-    : reporter.report({ ...pattern.with, ...Object.fromEntries(captured), observe: pattern.observe! });
-  if (problem === null) return;
-  throw new ProgramError(
-    `Cannot read a log line of ${node} with the pattern '${pattern.match}': ${problem}.\n  ${excerptOf(found.input)}`,
-    'a malformed observation in the log',
-  );
+/** Returns why the captured text may differ from what the program wrote, or null. */
+function whyInexact(found: RegExpExecArray): string | null {
+  if (found.index + found[0].length === LONGEST_LINE)
+    return `the line is longer than ${LONGEST_LINE} characters; log a hash instead of the value`;
+  const isBinary = Object.values(found.groups ?? {}).some((text) => text?.includes(REPLACEMENT_CHARACTER));
+  return isBinary ? 'a field is not UTF-8; log binary data as hex or Base64' : null;
 }

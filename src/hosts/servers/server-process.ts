@@ -32,6 +32,7 @@ export class ServerProcess {
   private readonly guest: Guest;
   private readonly reporter: ObservationReporter;
   private readonly events: EventsReader;
+  private readonly logReader: LogReader;
   private readonly commands = new OperatorCommands();
   private wakesAt: Microseconds | null = null;
   /** With clock drift, the clock may read one microsecond less than the time for which a timer was set. */
@@ -44,7 +45,7 @@ export class ServerProcess {
   constructor(program: ServerProgram, plan: ProcessPlan) {
     const { host, machine, options, random } = plan;
     const reporter = new ObservationReporter(host);
-    const reader = new LogReader(options.logs);
+    const reader = new LogReader(options.logs, host, reporter);
     const events = new EventsReader(host, options, machine.storage, reporter);
     const net = machine.net.attach({
       timerName: 'Socket',
@@ -63,6 +64,7 @@ export class ServerProcess {
     const sockets = new Sockets(net);
     this.reporter = reporter;
     this.events = events;
+    this.logReader = reader;
     this.context = {
       ...plan,
       sockets,
@@ -73,7 +75,7 @@ export class ServerProcess {
       }),
       flush() {
         events.report();
-        reader.report(host, reporter);
+        reader.report();
         sockets.flush();
       },
       onSdk: () => events.onSdk(),
@@ -92,7 +94,7 @@ export class ServerProcess {
       lastLines: () => this.context.log.excerpt(readableLine),
       runningCommands: () => this.commands.running,
       hasSilentSdk: () => !this.hasEnded && events.hasSilentSdk,
-      unreadLine: () => (this.hasEnded ? null : events.describeUnreadLine()),
+      unreadLine: () => (this.hasEnded ? null : (events.describeUnreadLine() ?? reader.describeUnreadLine())),
       waits: () => (this.hasEnded ? [] : (this.guest.waits?.() ?? [])),
       currentCall: () => this.guest.currentCall?.() ?? null,
       cores: () => (this.hasEnded ? [] : (this.guest.cores?.() ?? [])),
@@ -204,7 +206,10 @@ export class ServerProcess {
 
   private onExit(exit: GuestExit): void {
     const { host, machine, options } = this.context;
-    if (exit.code === 0) this.events.onExit();
+    if (exit.code === 0) {
+      this.events.onExit();
+      this.logReader.onExit();
+    }
     this.events.report();
     this.commands.check();
     const restarts =

@@ -147,6 +147,11 @@ function readPattern(tree: Tree, problems: Problems): LogPattern | null {
       problems.error(map.span, 'this pattern reports nothing', {
         expected: "'observe', 'role', 'mark' or a group (?<role>…)",
       });
+    const unused = groupsOf(match).find((name) => !['role', 'epoch'].includes(name) && !match.includes(`\\k<${name}>`));
+    if (unused !== undefined)
+      problems.warning(map.span, `the group '${unused}' has no effect`, {
+        expected: "only the groups 'role' and 'epoch', unless the pattern has 'observe'",
+      });
   } catch (error) {
     problems.error(valueAt(map, 'match')!.span, (error as Error).message, { expected: "JavaScript's syntax" });
   }

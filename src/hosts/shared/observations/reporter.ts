@@ -15,6 +15,9 @@ const IMPLIED: Partial<Record<Kind, Values>> = {
   'paxos:learn': { slot: 1 },
 };
 
+/** Allows a prefix, as in `StateLeader`, and any punctuation or colour code that a log pattern has captured. */
+const LIKE_LEADER = /leader(\W|\d+m)*$/i;
+
 /** Turns the records of one process into the observations that node classes make. */
 export class ObservationReporter {
   /** The role that the process has last reported, if any. */
@@ -32,7 +35,8 @@ export class ObservationReporter {
   report({ observe: kind, ...given }: Fields): string | null {
     if (!isKind(kind)) {
       const meant = nearest(String(kind), KIND_NAMES);
-      return `expected 'observe' to be ${meant ?? `one of ${KIND_NAMES.join(', ')}`}`;
+      const hint = meant ? `did you mean '${meant}'?` : `expected one of ${KIND_NAMES.join(', ')}`;
+      return `unknown observation ${JSON.stringify(kind)} (${hint})`;
     }
     const problem = problemWithFields(kind, Object.keys(given));
     if (problem !== null) return `${problem}, as in ${exampleOf(kind)}`;
@@ -55,10 +59,15 @@ export class ObservationReporter {
     this.host.becomes(role, epoch ?? Math.floor(this.host.now() / 1000), epoch === undefined);
   }
 
+  /** Warns of a role that is probably meant to be the leader. */
+  checkSpelling(role: string, written = role): void {
+    if (role !== 'leader' && LIKE_LEADER.test(role))
+      this.host.warn?.(`the role '${written}' does not count as a leader. Report it as 'leader'`);
+  }
+
   private reportRole({ role: name, epoch, group }: Values): void {
     const role = (name as string).toLowerCase();
-    if (role !== 'leader' && role.endsWith('leader'))
-      this.host.warn?.(`the role '${name}' does not count as a leader. Report it as 'leader'`);
+    this.checkSpelling(role, name as string);
     if (role === 'leader' && epoch === undefined)
       this.host.warn?.("election-safety does not check a leader that reports no 'epoch'");
     if (group === undefined) this.becomes(role, epoch as number | undefined);
