@@ -1,3 +1,4 @@
+import { groupBy } from '../collections/maps.js';
 import type { Core, Export } from '../jobs/inspect/exports.js';
 import type { Inspection, NodeStacks } from '../jobs/inspect/inspect.js';
 import type { Wait } from '../sim/process/programs.js';
@@ -16,11 +17,13 @@ export function formatStacks({ atUs, stacks }: Inspection): string {
   return [`Stacks at ${moment(atUs)}`, ...stacks.flatMap((node) => nodeLines(node, EVERYTHING))].join('\n');
 }
 
-/** The short form for the report of a stall. */
+/** The short form for the report of a stall. Nodes with equal stacks are listed together. */
 export function stallStackLines(stacks: NodeStacks = []): readonly string[] {
   const nodes = stacks.filter(({ waits }) => waits?.length);
   if (nodes.length === 0) return [];
-  const lines = nodes.slice(0, IN_A_STALL.nodes).flatMap((node) => nodeLines(node, IN_A_STALL));
+  const alike = [...groupBy(nodes, ({ waits }) => JSON.stringify(waits)).values()];
+  const merged = alike.map((same) => ({ ...same[0]!, name: same.map(({ name }) => name).join(', ') }));
+  const lines = merged.slice(0, IN_A_STALL.nodes).flatMap((node) => nodeLines(node, IN_A_STALL));
   return ['where the programs wait (replay --stacks shows every frame)', ...lines.map((line) => `  ${line}`)];
 }
 

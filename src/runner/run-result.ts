@@ -20,6 +20,8 @@ export interface ProgramEnd {
   readonly isFinished: boolean;
   /** For an unfinished program: whether it was past its start-up. */
   readonly isLoaded?: boolean;
+  /** @internal For an unfinished program: true if it has reported a step of a protocol, as servers do. */
+  readonly hasReported?: true;
   /** For an unfinished program: where it waited, such as `at client.js:5:8`. */
   readonly where?: string;
   /** For an unfinished test that was no longer running: whether a fault ended it, or it exited with a code other than 0. */

@@ -47,7 +47,8 @@ export class AppliedEverywhere extends AppliedIndexes implements LivenessMonitor
     if (window === undefined || available.length < 2) return { kind: 'idle' };
     const late = window.lags.filter(({ node }) => available.includes(node));
     if (late.length === 0) return { kind: 'met', tookUs: window.lastUs - fromUs };
-    return { kind: 'late', nodes: [...new Set(late.map(({ node }) => node))], message: this.describe(late[0]!) };
+    const nodes = [...new Set(late.map(({ node }) => node))];
+    return { kind: 'late', nodes, message: this.describe(late[0]!), topics: { indexes: [late[0]!.goal] } };
   }
 
   private describe({ node, group, goal }: Lag): string {

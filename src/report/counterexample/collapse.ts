@@ -52,8 +52,10 @@ function sumUpWork(work: readonly DescribedRow[], reached: Map<string | null, nu
   const before = [...reached.values()].reduce((most, index) => Math.max(most, index), 0);
   const spans = [...spansOf(work, reached)].toSorted(([a], [b]) => (String(a) < String(b) ? -1 : 1));
   const furthest = Math.max(...spans.map(([, span]) => span.last));
+  // A program may be stuck one entry behind, so its timeline accounts for every replica.
+  const isReported = last.row.isReported === true;
   // Omit nodes that merely caught up to an index that was already shown, unless they had been far behind.
-  if (furthest <= before && spans.every(([, span]) => span.last - span.first < farBehind)) return [];
+  if (!isReported && furthest <= before && spans.every(([, span]) => span.last - span.first < farBehind)) return [];
   const ahead = spans.filter(([, span]) => span.last === furthest);
   const range =
     last.row.kind === 'commit'
@@ -62,7 +64,7 @@ function sumUpWork(work: readonly DescribedRow[], reached: Map<string | null, nu
   const { one, many } = done[last.row.kind]!;
   if (spans.length === 1) return [{ ...last, text: `${one} ${range}`, note: null }];
   const behind = spans.filter(([, span]) => furthest - span.last >= farBehind);
-  const note = behind.map(([node, span]) => `${node} up to ${span.last}`).join(', ');
+  const note = (isReported ? spans : behind).map(([node, span]) => `${node} up to ${span.last}`).join(', ');
   return [{ ...last, node: null, text: `${many} ${range}`, note: note === '' ? null : note }];
 }
 

@@ -116,7 +116,8 @@ const narrators: Readonly<Record<string, Narrator>> = {
   },
   'group:role': (row, words) => narrators.role!(row, words),
   suspect: (row) => say('?', 'warn', `suspects ${word(row.suspect)}`),
-  trust: (row) => say('!', 'plain', `trusts ${word(row.trusted)} again`),
+  // A program also reports trust in a peer that it has never suspected.
+  trust: (row) => say('!', 'plain', `trusts ${word(row.trusted)}${row.isReported === true ? '' : ' again'}`),
   vote: (row, words) => {
     const candidate = row.candidate === row.node ? 'itself' : word(row.candidate);
     return say('✓', 'plain', `votes for ${candidate} in ${epochInWords(row.epoch, words)}`);

@@ -80,7 +80,7 @@ export function analyzeStall(
   );
   const losses = lossesAmong(steps, senders, clients, sinceUs, new Set(cycle.flatMap((action) => action.rows)));
   const shown = [
-    ...[...lastSuccess, ...losses].map((step) => ({ step, distance: 0 })),
+    ...[...lastSuccess, ...losses, ...lastEntries(steps, violation)].map((step) => ({ step, distance: 0 })),
     ...[...events.slice(0, FIRST_EVENTS), ...changes.slice(-LAST_EVENTS)].map((step) => ({ step, distance: 1 })),
   ];
   const stall = {
@@ -97,6 +97,15 @@ export function analyzeStall(
   const isSymptom = (step: Step) =>
     clients.has(step.node) ? waiting.length > 0 : step.timeUs >= fromUs && !changes.includes(step) && cycle.length > 0;
   return { stall, shown, isSymptom };
+}
+
+/** If a stall concerns an index, returns the last step in which each replica of a program advanced towards it. */
+function lastEntries(steps: readonly Step[], { topics }: RunViolation): readonly Step[] {
+  const [goal] = topics?.indexes ?? [];
+  if (goal === undefined) return [];
+  const advances = ({ row }: DescribedRow) => row.isReported === true && Number(row.index) <= goal;
+  const byNode = new Map(steps.filter(({ rows }) => rows.some(advances)).map((step) => [step.node, step]));
+  return [...byNode.values()];
 }
 
 function isByServers({ isByClient, rows }: Repeated): boolean {

@@ -117,11 +117,16 @@ export function isSuperseded({ supersededBy }: Metric, metrics: Metrics): boolea
   return supersededBy !== undefined && supersededBy in metrics;
 }
 
+const OF_LEADERS: readonly string[] = ['leaderless-time', 'split-brain-time'];
+
 /** Returns the measured metrics that are not already shown in the service summary or the recovery tables. */
 export function otherMetricsOf({ metrics, evidence }: ScenarioResult, verbose: boolean): readonly Metric[] {
   const inRateTables = new Set(
     evidence.metrics.flatMap(({ name, duringFault }) => (duringFault ? [name, duringFault.baseline] : [])),
   );
+  // Any program could report a leader. If none does in any seed, the protocol probably has none.
+  const lacksLeader = evidence.metrics.some(({ name }) => name === 'leader-changes' && !metrics[name]?.count);
+  const showsDetail = (name: string) => verbose && !(lacksLeader && OF_LEADERS.includes(name));
   return evidence.metrics
     .filter(
       ({ name, afterFault }) =>
@@ -131,7 +136,10 @@ export function otherMetricsOf({ metrics, evidence }: ScenarioResult, verbose: b
         afterFault === undefined,
     )
     .filter((metric) => verbose || !isSuperseded(metric, metrics))
-    .filter(({ isDetail = false }) => verbose || !(typeof isDetail === 'function' ? isDetail(metrics) : isDetail));
+    .filter(
+      ({ name, isDetail = false }) =>
+        showsDetail(name) || !(typeof isDetail === 'function' ? isDetail(metrics) : isDetail),
+    );
 }
 
 /** Formats the table of the metrics that `otherMetricsOf` returns. */

@@ -33,6 +33,7 @@ import { DecisionWatch } from './decision-watch.js';
 import { DefinitionWatch } from './definition-watch.js';
 import { GapWatch } from './gaps.js';
 import { ignoringByzantine } from './ignoring-byzantine.js';
+import { ReportingNodes } from './tests.js';
 import { UnreportedEntries } from './unreported-entries.js';
 import { PropertyChecker } from './violations.js';
 
@@ -44,6 +45,8 @@ export interface Observers {
   /** The cluster without the nodes that permanent faults have removed. */
   readonly remaining: World;
   readonly gaps: GapWatch;
+  readonly reporting: ReportingNodes;
+  readonly unreported: UnreportedEntries | null;
   readonly liveness: LivenessWatch;
   readonly measurement: Measurement;
   /** This field is null if the protocol has no leader role. */
@@ -156,9 +159,11 @@ export function observersOf(
   const recoveries = protocol.observes?.length ? new RecoveryCounts(world, protocol.leaderRole!) : null;
   if (recoveries !== null) listeners.push(recoveries);
   const checksEntries = hasPrograms && judge.properties.some(({ name }) => name === stateMachineSafety.name);
-  if (checksEntries) listeners.push(new UnreportedEntries(world, judge));
+  const unreported = checksEntries ? new UnreportedEntries(world, judge) : null;
+  if (unreported !== null) listeners.push(unreported);
+  const reporting = new ReportingNodes();
   const gaps = new GapWatch();
-  if (hostOf(protocol).hasTests) listeners.push(gaps);
+  if (hostOf(protocol).hasTests) listeners.push(gaps, reporting);
   if (redundancy !== null) listeners.push(honest(redundancy));
   if (suspicions !== null) listeners.push(honest(suspicions));
   if (asksFor(scenario, 'extra-request-handled')) listeners.push(new FloodWatch(worldMarks.names));
@@ -181,6 +186,8 @@ export function observersOf(
     digest,
     remaining,
     gaps,
+    reporting,
+    unreported,
     liveness,
     measurement,
     watch,

@@ -4,8 +4,11 @@ import type { Episode } from '../../faults/episode.js';
 import type { FaultWatcher } from '../../faults/injector.js';
 import { faultOf } from '../../faults/traits.js';
 import { assertions } from '../../hosts/servers/events/assertions.js';
+import { GROUP_ROLE, isReported } from '../../hosts/shared/observations/kinds.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import type { Listener } from '../../sim/listening/listener.js';
+import type { Observation } from '../../sim/listening/observation.js';
 import type { NodeId } from '../../sim/message.js';
 import type { Program } from '../../sim/process/programs.js';
 import type { Simulation } from '../../sim/simulation.js';
@@ -15,8 +18,22 @@ import type { FaultEpisode, ProgramEnd } from '../run-result.js';
 export const TESTS = 'tests';
 const MOST_FRAMES = 4;
 
+/** Collects the nodes that report steps of a protocol. A mark is no such step, because tests reach marks too. */
+export class ReportingNodes implements Listener {
+  readonly nodes = new Set<NodeId>();
+
+  onObservation(node: NodeId, observation: Observation): void {
+    const { kind } = observation;
+    if (kind === 'role' || kind === GROUP_ROLE || (isReported(observation) && kind !== 'mark')) this.nodes.add(node);
+  }
+}
+
 /** Returns how each program ended the run. Servers that have not finished are left out. */
-export function programEnds({ nodes, run, expect }: Scenario, simulation: Simulation): readonly ProgramEnd[] {
+export function programEnds(
+  { nodes, run, expect }: Scenario,
+  simulation: Simulation,
+  reporting: ReportingNodes,
+): readonly ProgramEnd[] {
   const { programs, servers } = simulation;
   return servers.flatMap((id: NodeId): readonly ProgramEnd[] => {
     const names = { node: nodes[id]!.name, role: nodes[id]!.role ?? 'node' };
@@ -35,7 +52,9 @@ export function programEnds({ nodes, run, expect }: Scenario, simulation: Simula
     const excuse = programs.servers.has(id) ? 'server' : expect.isUnchecked ? 'unknown' : null;
     const kind = declared ?? (guess === 'test' && !isFinished ? (excuse ?? guess) : guess);
     if (isFinished) return [{ ...names, kind, isFinished }];
-    return kind === 'server' ? [] : [{ ...names, kind, isFinished, isLoaded, where: placeOf(program) }];
+    if (kind === 'server') return [];
+    const end = { ...names, kind, isFinished, isLoaded, where: placeOf(program) };
+    return [reporting.nodes.has(id) ? { ...end, hasReported: true } : end];
   });
 }
 

@@ -6,7 +6,7 @@ import type { Listener } from '../../sim/listening/listener.js';
 import type { NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 import type { AtIndex } from '../../workloads/reported/applied-indexes.js';
-import type { PropertyChecker } from './violations.js';
+import type { PropertyChecker, SeedFact } from './violations.js';
 
 /** Two indexes that one process has reported in a row. */
 interface Jump {
@@ -56,11 +56,20 @@ export class UnreportedEntries implements Listener {
   }
 
   onEnd(): void {
+    this.check();
+  }
+
+  /** Reports what is missing so far. After a continuation, a second call adds what the first could not see. */
+  check(): void {
     for (const [group, reports] of this.groups) {
       const place = group === undefined ? '' : ` in group ${group}`;
       this.reportOmission(reports, place);
       this.reportSilence(reports, place);
     }
+  }
+
+  private reportOnce(fact: SeedFact): void {
+    if (!this.judge.facts.some(({ message }) => message === fact.message)) this.judge.report(fact);
   }
 
   private reportsOf(group: string | undefined): GroupReports {
@@ -79,15 +88,15 @@ export class UnreportedEntries implements Listener {
       `${world.nameOf(jump.node)} went from index ${jump.from} to ${jump.to}${place}, but ` +
       `${world.nameOf(appliers.get(omitted)!)} applied index ${omitted}. ` +
       `Either an entry was omitted or reordered, or a snapshot was not reported as '${SNAPSHOT}'`;
-    this.judge.report({ kind: 'probable-mistake', property: stateMachineSafety.name, message });
+    this.reportOnce({ kind: 'probable-mistake', property: stateMachineSafety.name, message });
   }
 
   private reportSilence({ latest }: GroupReports, place: string): void {
     const [node] = [...latest].find(([each, index]) => index === null && this.world.isUp(each)) ?? [];
     if (node === undefined) return;
     const message =
-      `${this.world.nameOf(node)} reported no index${place} after its restart, so it is unknown whether it kept its ` +
-      `state. Report '${SNAPSHOT}' at every start`;
-    this.judge.report({ kind: 'not-covered', property: converged.name, message });
+      `${this.world.nameOf(node)} reported no index${place} between its restart and the end of the run, so it is ` +
+      `unknown whether it kept its state. Report '${SNAPSHOT}' at every start`;
+    this.reportOnce({ kind: 'not-covered', property: converged.name, message });
   }
 }

@@ -22,16 +22,19 @@ export function* awaitCondition(
   const { needs, awaitsNoMessage } = findLiveness(property, run.scenario.protocol)!;
   // A program's own reports show that it is stuck, whatever the control does. A detector is made for lasting faults.
   const isReported = needs !== undefined;
+  const isDetector = isReported && awaitsNoMessage === true;
   const stop = {
     isDeclared: outcome.nodes.every((node) => run.excuses.coversNode('servers', node)),
-    tolerance: isReported && awaitsNoMessage ? 'tolerated' : run.tolerance,
+    tolerance: isDetector ? 'tolerated' : run.tolerance,
     hasDeadline: isReported,
     worksWithoutFaults: yield* holdsWithoutFaults(run, property, controls),
     isDemanded: isListed || !isReported,
   };
   if (!isExcused(stop)) outcome = yield* outcomeAfter(run, property, retriesUs + extraUs - deadlineUs);
   if (outcome.kind !== 'late' || !run.canContinue) return;
-  const explanation = explanationOf(run, stop, [{ servers: outcome.nodes.map((node) => run.simulation.nameOf(node)) }]);
+  // A detector that is wrong has not stopped, so `mayStop` is no remedy.
+  const excuses = isDetector ? [] : [{ servers: outcome.nodes.map((node) => run.simulation.nameOf(node)) }];
+  const explanation = explanationOf(run, stop, excuses);
   const message = `${outcome.message} The run was continued until ${seconds(run.simulation.now())}. ${explanation}`;
   run.observers.judge.report({
     kind: kindOfStop(stop),
@@ -39,6 +42,7 @@ export function* awaitCondition(
     message,
     nodes: outcome.nodes,
     topics: outcome.topics ?? {},
+    ...(awaitsNoMessage && { awaitsNoMessage }),
   });
 }
 

@@ -1,7 +1,6 @@
 import type { Episode } from '../../faults/episode.js';
 import type { FaultWatcher } from '../../faults/injector.js';
 import { faultNamed, processOf } from '../../faults/traits.js';
-import { isKind } from '../../hosts/shared/observations/kinds.js';
 import type { DropReason, FaultEffect, LateResponse, Listener } from '../../sim/listening/listener.js';
 import type { Observation } from '../../sim/listening/observation.js';
 import type { Message, Microseconds, NodeId } from '../../sim/message.js';
@@ -167,8 +166,6 @@ export class TraceRecorder implements Listener, FaultWatcher {
     const observed: Record<string, unknown> = {};
     for (const field of Object.keys(fields)) {
       if (field === 'kind' || field === 'lacksEpoch') continue;
-      // Only the steps of Paxos and atomic commit are described differently for programs.
-      if (field === 'isReported' && isKind(kind) && !kind.includes(':')) continue;
       const isTaken = OWN_FIELDS.has(field);
       (isTaken ? observed : row)[field] = this.names.of(field, fields[field]);
       if (isTaken) row['observed'] = observed;

@@ -70,15 +70,16 @@ function historyGaps({ scenario, examined }: Checked): readonly Fact[] {
 
 function overallGaps({ scenario, examined, hasVerdict }: Checked): readonly Fact[] {
   if (scenario.expect.isUnchecked) return [];
-  const { hasFinishedTest, unknown, unfinished } = examined.tests;
+  const { hasFinishedTest, unknown, unfinished, reportingRoles: servers } = examined.tests;
   const hasEvidence = hasVerdict || hasFinishedTest || total(examined.mainFunctions) > 0;
+  const doubtful = hasVerdict ? unknown.filter(({ role }) => !servers.has(role)) : unknown;
   // Such a program may run for ever on purpose, so it decides the verdict only if no property was checked.
-  const gaps = unknown.map(({ node, role, where, isLoaded }): Fact => {
+  const gaps = doubtful.map(({ node, role, where, isLoaded }): Fact => {
     const message =
       `${role} did not finish in any seed: ${node} was still waiting ${where}. splitbrain cannot tell whether it is ` +
       'a test or is meant to run for ever';
     const kind = hasVerdict ? 'not-covered' : isLoaded ? 'maybe-server' : 'maybe-test';
-    return { kind, message, remedy: "List the roles that must finish in 'run.tests'" };
+    return { kind, message, remedy: "List the roles that must finish in 'run.tests', or set it to [] if none must" };
   });
   if (!hasEvidence)
     return [

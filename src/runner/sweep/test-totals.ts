@@ -20,6 +20,8 @@ export interface WaitingSeeds {
 export class TestTotals {
   /** Whether a test has finished in any seed. */
   hasFinishedTest = false;
+  /** @internal The roles in which a program that was still running had reported a step of a protocol. */
+  readonly reportingRoles = new Set<string>();
   private readonly finished = new Set<string>();
   private readonly groups = new Map<string, WaitingSeeds>();
 
@@ -29,6 +31,7 @@ export class TestTotals {
       this.hasFinishedTest ||= kind === 'test';
     }
     const waiting = programs.filter(({ isFinished }) => !isFinished);
+    for (const { role, hasReported } of waiting) if (hasReported) this.reportingRoles.add(role);
     if (verdict !== 'pass' || waiting.length === 0) return;
     const key = waiting.map(({ node }) => node).join();
     entryOf(this.groups, key, () => ({ tally: new SeedTally(), waiting })).tally.add(seed);

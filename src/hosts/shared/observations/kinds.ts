@@ -7,7 +7,7 @@ export type FieldType = 'count' | 'name' | 'value' | 'node' | 'nodes' | 'candida
 export interface KindDefinition {
   /** Completes the sentence "Report it when the node …". */
   readonly when: string;
-  /** The type of each required field, and an example of its value. */
+  /** The type of each required field, and an example without spaces, at which a report would wrap the line. */
   readonly required: Readonly<Record<string, readonly [FieldType, Json]>>;
   readonly optional: Readonly<Record<string, FieldType>>;
 }
@@ -30,7 +30,7 @@ export const KINDS = {
   },
   apply: {
     when: 'applies a log entry',
-    required: { index: ['count', 7], command: ['value', 'put x 3'] },
+    required: { index: ['count', 7], command: ['value', 'x=3'] },
     optional: { group },
   },
   restore: {

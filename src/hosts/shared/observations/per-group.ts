@@ -20,11 +20,12 @@ interface Adaptation {
  * Applies a property of node classes to programs. It sees only their observations, and each group separately.
  *
  * @param needs the kinds without which the property cannot be checked
+ * @param lacking says what is missing, if `sees` ignores some observations of those kinds
  */
 export function whenReported(
   property: PropertyDefinition,
   needs: Needs,
-  adaptation: Adaptation = {},
+  { lacking, ...adaptation }: Adaptation & { readonly lacking?: string } = {},
 ): PropertyDefinition {
   const adapted = { facts: () => {}, create: property.create, sees: isReported, ...adaptation };
   return {
@@ -32,7 +33,7 @@ export function whenReported(
     needs,
     subject: {
       callback: 'onObservation',
-      whyIdle: howToReport(needs),
+      whyIdle: lacking === undefined ? howToReport(needs) : `${lacking}; ${howToReport(needs)}`,
       count: ([groups]) => (groups as PerGroup).examined,
     },
     create(context) {

@@ -22,6 +22,7 @@ type Role = Observations['role'];
 /** Applies `election-safety` to the leaders whose epochs can be compared. */
 export function electionSafetyOf(hasEpoch: (role: Role) => boolean): PropertyDefinition {
   return whenReported(electionSafety, ['role'], {
+    lacking: "no node reported the role 'leader' with an 'epoch'",
     sees(observation) {
       if (observation.kind !== 'role' && observation.kind !== GROUP_ROLE) return observation.kind === 'vote';
       const role = observation as Role;

@@ -1,5 +1,5 @@
 // Reads the fields of an observation. A log has only text, so every type also has a form as a string.
-import { stringifyExact } from '../../../models/exact-json.js';
+import { stringifyExact, withPlainIntegers } from '../../../models/exact-json.js';
 import { canonicalText, isRecord } from '../../../models/json.js';
 import type { Json } from '../../../models/model.js';
 import { addressOf } from '../../../os/net/names.js';
@@ -46,7 +46,7 @@ function nameIn(value: Json): string | undefined {
 /** A log pattern gives the digits of a number that the events file gives as a number. */
 function valueIn(value: Json): string {
   const name = nameIn(value);
-  return name !== undefined && /^-?\d+$/.test(name) ? name : canonicalText(value);
+  return name !== undefined && /^-?\d+$/.test(name) ? name : withPlainIntegers(canonicalText(value));
 }
 
 /** A number is no node, because libraries differ in whether they count from 0 or from 1. */
