@@ -1,29 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { exampleOf, fieldsOf, isKind, KIND_NAMES } from '../../../src/hosts/shared/observations/kinds.js';
-import { reportedSafety } from '../../../src/hosts/shared/observations/properties.js';
-import type { RunResult, TraceRow } from '../../../src/runner/result.js';
-import { runSeed } from '../../../src/runner/run.js';
+import { exampleOf, KIND_NAMES } from '../../../src/hosts/shared/observations/kinds.js';
+import type { RunResult } from '../../../src/runner/result.js';
 import { load, project, scenarioOf, simulate } from '../async/simulate.js';
 import { library } from '../built.js';
-import { find, isSupported, scenario, shell } from './scenarios.js';
-
-type Step = readonly [node: string, observe: string, fields: object];
-
-/** Runs shell scripts that write one step per second to the events file, starting at 1 s. */
-async function reporting(steps: readonly Step[], fields: object = {}) {
-  const scriptOf = (name: string) => {
-    const own = [...steps.entries()].filter(([, [node]]) => node === name);
-    const lines = own.map(([index, [, observe, rest]], position) => {
-      const line = JSON.stringify({ observe, ...rest });
-      return `sleep ${index - (own[position - 1]?.[0] ?? -1)}; echo '${line}' >> $SPLITBRAIN_EVENTS`;
-    });
-    return [...lines, 'exec sleep 10000'].join('\n');
-  };
-  const directory = project(Object.fromEntries(['n1', 'n2', 'n3', 'n4', 'n5'].map((name) => [name, scriptOf(name)])));
-  const protocol = { speaks: 'sockets', run: ['sh', '{name}'], events: true };
-  const run = { for: `${steps.length + 1}s`, settle: '1s', tests: [] };
-  return simulate(await scenarioOf(directory, { protocol, nodes: 3, run, ...fields })).result;
-}
+import { find, isSupported, scenario, shell } from '../native/scenarios.js';
+import { reporting, type Step, violated } from './scripted.js';
 
 /** Runs an async program that reports the same steps at the same times. */
 async function reportingFromMain(steps: readonly Step[], fields: object = {}) {
@@ -61,7 +42,6 @@ async function reportingOnStdout(steps: readonly Step[], fields: object = {}) {
   return simulate(await scenarioOf(project({ 'node.sh': script }), document)).result;
 }
 
-const violated = ({ violations }: RunResult) => violations.map(({ property }) => property).sort();
 const seconds = ({ metrics }: RunResult, name: string) =>
   metrics[name]?.map(({ value }) => value && Math.round(value / 1e6));
 
@@ -190,6 +170,16 @@ describe.runIf(isSupported).each([
     expect(warnings.map(({ message }) => message.split('.')[0])).toEqual(expected);
   });
 
+  it.each([
+    ['during the run', '8s'],
+    ['in the continuation', '5500ms'],
+  ])('give one warning if a replica skips an entry %s', async (_, length) => {
+    const log = [apply('n1', 1, 'a'), apply('n1', 2, 'b'), apply('n1', 3, 'c')];
+    const steps = [...log, apply('n2', 1, 'a'), apply('n3', 3, 'c'), apply('n2', 3, 'c')];
+    const { facts } = await reporting(steps, { run: { for: length, settle: '100ms' } });
+    expect(facts).toMatchObject([{ message: expect.stringContaining('n2 went from index 1 to 3') }]);
+  });
+
   it('give a note if a replica is silent after its restart', async () => {
     const steps = ['n1', 'n2', 'n3'].map((node) => apply(node, 1, 'a'));
     const { facts } = await reporting(steps, { faults: [{ at: '3500ms', crash: 'n3', for: '100ms' }] });
@@ -205,7 +195,7 @@ describe.runIf(isSupported).each([
   });
 
   it.each<[Step, string]>([
-    [['n1', 'aply', {}], "expected 'observe' to be apply"],
+    [['n1', 'aply', {}], "did you mean 'apply'?"],
     [['n1', 'vote', { term: 1 }], "'vote' has no field 'term'; its fields are epoch, candidate, group"],
     [['n1', 'apply', { index: 1 }], `needs the field 'command', as in {"observe":"apply"`],
     [apply('n1', -1, 'a'), "expected 'index' to be a whole number"],
@@ -367,56 +357,5 @@ describe.runIf(isSupported)("a server's observations", () => {
     expect(text).toContain('{"observe":"vote"');
     expect(text).toContain('{"observe":"apply"');
     expect(text).not.toContain('paxos');
-  });
-});
-
-/** Translates a row of a built-in protocol's trace to what a program would report. */
-function stepsOf(row: TraceRow): readonly Step[] {
-  const { kind, node } = row;
-  const message = row.message as Readonly<Record<string, unknown>> | undefined;
-  if (kind === 'send' && message?.type === 'Vote')
-    return [[node!, 'transaction:voted', { transaction: message.transaction, vote: message.vote }]];
-  if (!isKind(kind) || ['mark', 'suspect'].includes(kind)) return [];
-  const all: Readonly<Record<string, unknown>> = {
-    ...row,
-    participants: [],
-    command: `${row.session}/${row.sequence}`,
-  };
-  return [[node!, kind, Object.fromEntries([...fieldsOf(kind).keys()].map((name) => [name, all[name]]))]];
-}
-
-describe.runIf(isSupported)("a built-in protocol's observations in the events file", () => {
-  const MOST_SEEDS = 300;
-  const restarts = { crash: 'any', every: '100ms', for: '1..10ms' };
-  const partitions = { partition: 'random', every: '200ms', for: '300..600ms', max: 1 };
-  const clients = { count: 2, rate: '3/s' };
-
-  it.each([
-    ['raft', 'quorum-too-small', 'state-machine-safety', { clients, nemesis: [partitions] }],
-    ['paxos', 'own-value-always', 'agreement', { network: { latency: '1..80ms', loss: '20%' } }],
-    ['paxos', 'own-value-always', 'proposal-is-safe', { network: { latency: '1..80ms', loss: '20%' } }],
-    ['paxos', 'accept-unchecked', 'promise-kept', { network: { latency: '1..80ms' }, nemesis: [restarts] }],
-    ['two-phase-commit', 'aborts-on-reordered-votes', 'ac3-abort-validity', { clients }],
-    ['two-phase-commit', 'aborts-alone-after-yes', 'ac1-agreement', { clients, network: { loss: '20%' } }],
-  ])('give the verdicts of %s, with and without %s, on %s', async (use, bug, property, fields) => {
-    const only = { always: [property], eventually: [] };
-    const usual = { protocol: { use }, nodes: 3, disk: { sync: '0s' }, run: { for: '2s', settle: '500ms' }, ...fields };
-    const faulty = await scenarioOf(project({}), { ...usual, bug, expect: only });
-    const seeds = Array.from({ length: MOST_SEEDS }, (_, index) => index + 1);
-    const seed = seeds.find((each) => runSeed(faulty, each).result.verdict === 'fail');
-    const nodes = faulty.nodes.length;
-    const renamed = (name: string) => `n${faulty.nodes.findIndex((node) => node.name === name) + 1}`;
-    const stepsIn = (trace: readonly TraceRow[]) =>
-      trace.flatMap(stepsOf).map(([node, ...rest]): Step => [renamed(node), ...rest]);
-    const again = await reporting(stepsIn(simulate(faulty, seed).trace), { nodes, expect: only });
-    expect(violated(again), again.violations[0]?.message).toEqual([property]);
-
-    const correct = simulate(await scenarioOf(project({}), { ...usual, expect: only }), seed);
-    const common = reportedSafety.filter(({ name }) => faulty.protocol.properties.some((own) => own.name === name));
-    const usable = common.filter(({ name, isOnlyIfListed }) => !isOnlyIfListed || name === property);
-    const all = { always: usable.map(({ name }) => name), eventually: [] };
-    const passed = await reporting(stepsIn(correct.trace), { nodes, expect: all });
-    expect([violated(correct.result), violated(passed)]).toEqual([[], []]);
-    expect(passed.examined![property]!.events).toBeGreaterThan(0);
   });
 });
