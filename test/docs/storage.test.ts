@@ -39,7 +39,8 @@ describe.runIf(isSupported)('the guide to testing a storage engine', () => {
     for (const line of quoted) expect(flat(stdout)).toContain(flat(line));
     // The counts depend on the installed Python.
     expect(withoutNumbers(guide)).toContain(withoutNumbers(stdout.split('\n')[0]!));
-    expect(stdout).not.toContain('did not require');
+    expect(stdout).toContain('stores it');
+    expect(stdout).not.toMatch(/did not require|Wake timer/);
     expect(code).toBe(1);
   });
 

@@ -14,6 +14,7 @@ import type { NodeDisk } from '../../sim/disk/node-disk.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { NodeId } from '../../sim/message.js';
 import type { Wait } from '../../sim/process/programs.js';
+import type { Simulation } from '../../sim/simulation.js';
 import type { Job } from '../job.js';
 
 /** How long after a window a program may take to make its next file operation. */
@@ -43,27 +44,53 @@ export function* inspectWindows(
   return inspected;
 }
 
-/** Lets each suspected file in turn survive the window's power failure, until the run passes. */
+/** Returns a change of the one file that must survive the window's power failure for the run to pass. */
 function* decisiveLoss(
   scenario: Scenario,
   seed: number,
   window: FileWindow,
   suspects: readonly Suspect[],
 ): Interruptible<FileWindow['firstLost']> {
-  for (const { inode, ...change } of suspects) {
+  const [first, ...others] = yield* neededToPass(suspects, function* (spared) {
     const listener: Listener = {
       onAppend(node, name) {
         const { simulation } = run;
         if (name !== FILES || simulation.nameOf(node) !== window.node) return;
-        const storage = (simulation.diskOf(node) as NodeDisk).fileStore as Storage;
-        storage.sparedInode = () => (simulation.now() === window.timeUs ? inode : null);
+        storageOf(simulation, node)!.sparedParts = () => (simulation.now() === window.timeUs ? spared : []);
       },
     };
     const run: Run = new Run(scenario, seed, { withoutMetrics: true, observer: () => listener });
     yield* run.execute();
-    if (run.result().verdict === 'pass') return change;
+    return run.result().verdict === 'pass';
+  });
+  if (first === undefined || others.some(({ inode }) => inode !== first.inode)) return undefined;
+  return { index: first.index, text: first.text };
+}
+
+/**
+ * Returns a minimal set of losses that a failing run must be spared in order to pass, or none if it fails anyway. Earlier
+ * losses are preferred, because the latest ones belong to work in progress, which a program is allowed to lose.
+ */
+export function* neededToPass<Loss>(
+  losses: readonly Loss[],
+  passesWithout: (spared: readonly Loss[]) => Interruptible<boolean>,
+): Interruptible<readonly Loss[]> {
+  if (losses.length === 0 || !(yield* passesWithout(losses))) return [];
+  let needed = losses;
+  for (const loss of losses.toReversed()) {
+    const others = needed.filter((each) => each !== loss);
+    if (others.length > 0 && (yield* passesWithout(others))) needed = others;
   }
-  return undefined;
+  return needed;
+}
+
+export function storageOf(simulation: Simulation, node: NodeId): Storage | null {
+  return (simulation.diskOf(node) as NodeDisk).fileStore as Storage | null;
+}
+
+/** Returns the call that a node's program is making. */
+export function callOn(simulation: Simulation, node: NodeId): Wait | undefined {
+  return simulation.programsOf(node).flatMap((program) => program.currentCall?.() ?? [])[0];
 }
 
 /** No fault starts after the window's operation, so the program shows what it was about to do. */
@@ -75,22 +102,25 @@ function* inspectWindow(
 ): Interruptible<FileWindow> {
   let phase = 'before' as 'before' | 'inside' | 'after';
   let call: Wait | undefined;
-  let { firstLost } = window;
+  let { firstLost, operation: last } = window;
   let next: string | undefined;
   const isMeant = (node: NodeId) => run.simulation.nameOf(node) === window.node;
-  const callOn = (node: NodeId) =>
-    run.simulation.programsOf(node).flatMap((program) => program.currentCall?.() ?? [])[0];
   const listener: Listener = {
     onAppend(node, name, index, entry) {
       const operation = isMeant(node) ? fileOperationOf(name, entry) : null;
       if (operation === null) return;
-      if (index === firstLost?.index) firstLost = { ...firstLost, call: callOn(node) };
+      // The trace shows a store to a mapping as a write of its whole page.
+      const { isStoring } = storageOf(run.simulation, node)!;
+      const text = operationInWords(operation, isStoring);
+      if (index === firstLost?.index)
+        firstLost = { ...firstLost, ...(isStoring && { text }), call: callOn(run.simulation, node) };
       if (phase === 'inside') {
-        next = operationInWords(operation);
+        next = text;
         phase = 'after';
       } else if (phase === 'before' && index === window.operation.index) {
         phase = 'inside';
-        call = callOn(node);
+        call = callOn(run.simulation, node);
+        if (isStoring) last = { ...last, text };
         // The report of a failed call says what really followed it.
         if (!isFailedCall(window)) run.faults.suspend();
       }
@@ -109,5 +139,5 @@ function* inspectWindow(
   } finally {
     run.simulation.stop();
   }
-  return { ...window, next, call, firstLost };
+  return { ...window, operation: last, next, call, firstLost };
 }

@@ -49,6 +49,12 @@ export interface NameChange {
   readonly entries: readonly { readonly directory: Directory; readonly name: string; readonly before?: Inode }[];
 }
 
+/** The contents of a file, or its names. Each needs a sync of its own. */
+export interface FilePart {
+  readonly inode: number;
+  readonly part: 'contents' | 'names';
+}
+
 export class Unsynced {
   private readonly durability: Durability;
   private data = new Map<RegularFile, DataChange[]>();
@@ -154,6 +160,7 @@ export class Unsynced {
       if (change.sequence > sequence) break;
       const { first, end } = pagesOf(change);
       const [from, to] = [Math.max(first, wanted.first), Math.min(end, wanted.end)];
+      if (to - from < end - first) change.isOutsideSync = true;
       if (change.length !== null && from >= to) continue;
       change.syncedPages ??= new Set();
       for (let page = from; page < to; page += 1) change.syncedPages.add(page);
@@ -243,10 +250,10 @@ export class Unsynced {
     };
   }
 
-  /** Saves the contents and the names of one inode, so that they alone can be brought back after a crash. */
-  checkpointOf(number: number): Restore {
+  /** Saves a part of one file, so that it alone can be brought back after a crash. */
+  checkpointOf({ inode: number, part }: FilePart): Restore {
     const file = [...this.data.keys()].find((each) => each.number === number);
-    const restoreContents = file?.checkpoint();
+    if (part === 'contents') return file?.checkpoint() ?? (() => {});
     const pending = this.transactions.flatMap(({ names, isDurable }) => (isDurable ? [] : (names ?? [])));
     // A name is of no use without the directories that lead to it.
     const lineage = new Set<Inode>();
@@ -256,7 +263,6 @@ export class Unsynced {
       .flatMap((change) => (lineage.has(change.inode) ? change.entries : []))
       .map(({ directory, name }) => ({ directory, name, inode: directory.get(name) }));
     return () => {
-      restoreContents?.();
       for (const { directory, name, inode } of entries) directory.set(name, inode);
     };
   }
@@ -316,13 +322,12 @@ export class Unsynced {
       const isInvisible = file.nameCount === 0 && !this.touching.has(file) && lost.length === 0;
       const choices = { random, writesDataFirst: this.durability === 'ext4' };
       if (isInvisible) continue;
-      for (const { sequence, at, length } of undoDataChanges(file, changes, choices)) {
+      for (const { sequence, at, length, isOutsideSync } of undoDataChanges(file, changes, choices)) {
         const { path, number: inode } = file;
         const what = length === null ? ({ op: 'truncate' } as const) : ({ op: 'write', at, length } as const);
-        undone.push([
-          sequence,
-          { ...what, path, inode, missingSync: path, ...(file.isRangeFlushed && { isRangeFlushed: true }) },
-        ]);
+        const { isRangeFlushed } = file;
+        const remarks = { ...(isRangeFlushed && { isRangeFlushed }), ...(isOutsideSync && { isOutsideSync }) };
+        undone.push([sequence, { ...what, path, inode, missingSync: path, ...remarks }]);
       }
     }
     for (const { file, at, length } of this.failed.crash()) {

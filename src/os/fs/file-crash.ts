@@ -22,6 +22,8 @@ export interface DataChange extends Step {
   after?: Transaction | undefined;
   /** Set once the sync of a range has included the change. For a write, it has the numbers of the durable pages. */
   syncedPages?: Set<number>;
+  /** Set once the sync of a range has left out some of its pages. */
+  isOutsideSync?: true;
 }
 
 export interface ByteRange {

@@ -11,7 +11,7 @@ import { textOf } from '../data.js';
 import { ChangeLog, type StartedSync } from './change-log.js';
 import { corruptFile, type LastWrites } from './corruption.js';
 import { DiskSpace } from './disk-space.js';
-import { type Durability, type NameChange, type Step, Unsynced } from './durability.js';
+import { type Durability, type FilePart, type NameChange, type Step, Unsynced } from './durability.js';
 import type { ByteRange } from './file-crash.js';
 import { FileErrors } from './file-errors.js';
 import { FILES, type FileRecord } from './file-record.js';
@@ -82,8 +82,8 @@ export class Storage implements FileStore {
   readonly afterCall: (() => void)[] = [];
   /** How often programs have written to a file with a sink, such as the events file. */
   sinkWrites = 0;
-  /** For an experiment: returns the inode that keeps all its changes if the power fails now. */
-  sparedInode: () => number | null = () => null;
+  /** For an experiment: returns the parts that keep all their changes if the power fails now. */
+  sparedParts: () => readonly FilePart[] = () => [];
   readonly inheritedReads = new InheritedReads();
   readonly errors: FileErrors;
   private readonly device: DiskDevice;
@@ -392,13 +392,12 @@ export class Storage implements FileStore {
     // A chosen state keeps no value that a later store has overwritten.
     if (!this.watchesMappings && typeof crashState !== 'string')
       for (const file of this.storedFiles) if (file.nameCount > 0) this.unwatchedPaths.add(file.path);
-    const spared = this.sparedInode();
-    const restoreSpared = spared === null ? null : this.log.unsynced.checkpointOf(spared);
+    const restores = this.sparedParts().map((part) => this.log.unsynced.checkpointOf(part));
     const undone =
       crashState === null
         ? leaveRandomState(this.log, this.device, kept, isTorn)
         : leaveState(this.log, this.device, crashState);
-    restoreSpared?.();
+    for (const restore of restores) restore();
     this.space.recount({ hasCrashed: true });
     return undone;
   }

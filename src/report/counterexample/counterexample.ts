@@ -169,7 +169,8 @@ class TraceDescriber {
     const starts = before === undefined && row.timeUs === (this.startedUs.get(row.node) ?? 0);
     if (before === role || starts) return { weight: 'detail' };
     const trigger = this.context.triggerOf(row);
-    const why = trigger?.kind === 'timeout' ? `${timerInWords(valueInWords(trigger.timer))} expired` : null;
+    const isOwnTimer = trigger?.kind === 'timeout' && !this.words.notation?.hasHostTimers;
+    const why = isOwnTimer ? `${timerInWords(valueInWords(trigger.timer))} expired` : null;
     if (before === this.words.leaderRole) return { text: `steps down: ${text}`, tone: 'warn', note: why };
     return { tone, note: why };
   }

@@ -53,7 +53,7 @@ export function lossesIn(row: TraceRow): readonly string[] {
   return [...new Set(undoneIn(row).flatMap((change) => (change.isDeleted ? [] : undoneInWords(change))))];
 }
 
-const UNDONE = {
+export const UNDONE = {
   write: 'writes to',
   truncate: 'the truncation of',
   create: 'the creation of',
@@ -62,9 +62,12 @@ const UNDONE = {
 } as const;
 
 /** Describes a lost change, as in `the creation of /home/journal (/home was not synced)`. */
-export function undoneInWords({ op, path, missingSync, hasFailed, isRangeFlushed }: UndoneChange): string {
+export function undoneInWords(change: UndoneChange): string {
+  const { op, path, missingSync, hasFailed, isRangeFlushed, isOutsideSync } = change;
   if (hasFailed) return printable(`${UNDONE[op]} ${pathInWords(path)} (its sync failed)`);
   const unsynced = missingSync === path ? 'not synced' : `${pathInWords(missingSync)} was not synced`;
-  const remark = isRangeFlushed ? '; sync_file_range makes nothing durable' : '';
-  return printable(`${UNDONE[op]} ${pathInWords(path)} (${unsynced}${remark})`);
+  const reasons = [unsynced];
+  if (isRangeFlushed) reasons.push('sync_file_range makes nothing durable');
+  if (isOutsideSync) reasons.push('a later sync covered only other pages');
+  return printable(`${UNDONE[op]} ${pathInWords(path)} (${reasons.join('; ')})`);
 }

@@ -1,6 +1,8 @@
 // A window is the place among a program's file operations at which a fault stopped the program or made a call fail.
 
+import { entryOf, groupBy } from '../../collections/maps.js';
 import { faultNamed } from '../../faults/traits.js';
+import type { FilePart } from '../../os/fs/durability.js';
 import type { FileRecord } from '../../os/fs/file-record.js';
 import type { FaultEpisode, RunViolation, TraceRow } from '../../runner/result.js';
 import type { UndoneChange } from '../../sim/disk/file-store.js';
@@ -8,12 +10,13 @@ import type { Microseconds } from '../../sim/message.js';
 import type { Wait } from '../../sim/process/programs.js';
 import { figure, moment } from '../quantities.js';
 import { plural, printable, wrap } from '../terminal/text.js';
+import { DISK_WRITES } from './disk-changes.js';
 import { fileRecordOf, lossesIn, pathInWords, undoneIn } from './file-records.js';
 
 /** Each window costs one more run of the seed. */
 const MOST_WINDOWS = 3;
-/** Each suspected file costs one more run. */
-const MOST_SUSPECTS = 4;
+/** Each suspect costs one more run. */
+const MOST_SUSPECTS = 8;
 const MOST_FRAMES = 6;
 const MOST_LOSSES = 4;
 /** A program that has not touched a file for this long is probably between two tasks. */
@@ -21,8 +24,8 @@ const RECENT_US = 10_000;
 
 export type FileOperation = Exclude<FileRecord, { readonly op: 'start' }>;
 
-export interface Suspect {
-  readonly inode: number;
+/** A part of a file that has lost changes, with the operation that stands for them. */
+export interface Suspect extends FilePart {
   readonly index: number;
   readonly text: string;
 }
@@ -35,9 +38,9 @@ export interface FileWindow {
   readonly operation: { readonly index: number; readonly timeUs: Microseconds; readonly text: string };
   /** The changes that a power failure has undone. */
   readonly lost: readonly string[];
-  /** @internal The first lost change of some files. `inspectWindows` tests them, and removes this field. */
+  /** @internal The latest losses. `inspectWindows` tests them, and removes this field. */
   readonly suspects?: readonly Suspect[] | undefined;
-  /** The first lost change of a file, if the run passes when that file alone keeps its changes. */
+  /** A lost change of a file, if the run passes when that file alone keeps its changes. */
   readonly firstLost?: { readonly index: number; readonly text: string; readonly call?: Wait | undefined } | undefined;
   /** The operation that followed a failed call, or that would have followed if the process had not ended. */
   readonly next?: string | undefined;
@@ -81,6 +84,7 @@ export function fileWindowsIn(
 /** Yields each failed call and each abrupt end of a process that has used files, with the start of its fault. */
 function* allWindows(trace: readonly TraceRow[]): Generator<{ readonly fault: TraceRow; readonly window: FileWindow }> {
   const latest = new Map<string, FileWindow['operation']>();
+  const syncs = new SyncWatch();
   const faults: TraceRow[] = [];
   const faultOn = (node: string, isMeant: (fault: TraceRow) => boolean) =>
     faults.findLast((fault) => (fault.nodes as readonly string[]).includes(node) && isMeant(fault));
@@ -91,8 +95,10 @@ function* allWindows(trace: readonly TraceRow[]): Generator<{ readonly fault: Tr
     if (kind === 'restart') latest.delete(node);
     const record = fileOperationOf(row.name, row.entry);
     if (record !== null) latest.set(node, { index: Number(row.index), timeUs, text: operationInWords(record) });
+    const synced = syncs.follow(row, node);
     const operation = latest.get(node);
     if (operation === undefined) continue;
+    if (synced !== null) latest.set(node, { ...operation, timeUs, text: `syncing ${pathInWords(synced)}` });
     if (record?.op === 'fail' || (record?.op === 'write' && record.short)) {
       const [error, event] = record.op === 'fail' ? [record.code, record.code] : (['ENOSPC', 'short-write'] as const);
       // A disk with a size fills up without a fault.
@@ -103,18 +109,42 @@ function* allWindows(trace: readonly TraceRow[]): Generator<{ readonly fault: Tr
       const fault = faultOn(node, (each) => each.timeUs === timeUs && isAbrupt(each));
       const lost = lossesIn(row);
       const event = row.killed === true ? 'killed' : 'lost-power';
-      const suspects = suspectsIn(row, trace);
+      const suspects = suspectsIn(row, trace).slice(-MOST_SUSPECTS);
       if (fault !== undefined) yield { fault, window: { node, timeUs, event, operation, lost, suspects } };
     }
   }
 }
 
-/** A write whose sync has failed is left out, because the failed call has a window of its own. */
-function suspectsIn(crash: TraceRow, trace: readonly TraceRow[]): readonly Suspect[] {
+/** Recognises the end of a sync that is still its node's latest operation. */
+class SyncWatch {
+  private readonly pending = new Map<string, TraceRow[]>();
+
+  /** Returns the synced path if this row completes such a sync. */
+  follow(row: TraceRow, node: string): string | null {
+    const pending = entryOf(this.pending, node, () => []);
+    if (DISK_WRITES.has(row.kind)) pending.push(row);
+    if (row.kind === 'crash') this.pending.delete(node);
+    if (row.kind !== 'durable') return null;
+    const last = pending.splice(0, Number(row.writes)).at(-1);
+    const record = fileOperationOf(last?.name, last?.entry);
+    return record?.op === 'sync' && pending.length === 0 ? record.path : null;
+  }
+}
+
+export function partOf({ op, inode }: FileOperation | UndoneChange): FilePart {
+  return { inode, part: op === 'write' || op === 'truncate' ? 'contents' : 'names' };
+}
+
+/**
+ * Lists the parts that a crash has damaged, oldest first. The first lost change stands for a part, unless the file was
+ * renamed, because its directory then needs a sync after the rename. A write whose sync has failed is left out, because
+ * the failed call has a window of its own.
+ */
+export function suspectsIn(crash: TraceRow, trace: readonly TraceRow[]): readonly Suspect[] {
   const changes = undoneIn(crash).filter(({ hasFailed, isDeleted }) => !hasFailed && !isDeleted);
-  const latestFirst = [...new Set(changes.map(({ inode }) => inode).reverse())].slice(0, MOST_SUSPECTS);
-  const firstChanges = latestFirst.map((inode) => changes.find((change) => change.inode === inode)!);
-  return firstChanges.flatMap((change) => operationBehind(change, crash, trace) ?? []);
+  return [...groupBy(changes, (change) => JSON.stringify(partOf(change))).values()]
+    .map((ofPart) => ofPart.findLast(({ op }) => op === 'rename') ?? ofPart[0]!)
+    .flatMap((change) => operationBehind(change, crash, trace) ?? []);
 }
 
 function operationBehind(change: UndoneChange, crash: TraceRow, trace: readonly TraceRow[]): Suspect | undefined {
@@ -126,7 +156,7 @@ function operationBehind(change: UndoneChange, crash: TraceRow, trace: readonly 
     if ((record.op === 'mkdir' || record.op === 'link' ? 'create' : record.op) !== op) continue;
     if (record.op === 'write' && record.at + record.data.length !== at + length) continue;
     const tear = record.op === 'write' && record.at < at ? `, which was cut off at offset ${at}` : '';
-    return { inode, index: Number(index), text: operationInWords(record) + tear };
+    return { ...partOf(change), index: Number(index), text: operationInWords(record) + tear };
   }
   return undefined;
 }
@@ -137,10 +167,11 @@ function isAbrupt({ verb }: TraceRow): boolean {
 }
 
 /** Returns a phrase that can follow `before` or `after`, such as `removing /home/log`. */
-export function operationInWords(operation: FileOperation): string {
+export function operationInWords(operation: FileOperation, isStore = false): string {
   const path = pathInWords(operation.path);
   switch (operation.op) {
     case 'write':
+      if (isStore) return `storing to the mapped page at offset ${operation.at} of ${path}`;
       return `writing ${plural(operation.data.length, 'byte')} to ${path} at offset ${operation.at}`;
     case 'truncate':
       return `truncating ${path} to ${plural(operation.size, 'byte')}`;
@@ -187,10 +218,7 @@ export function windowLines(windows: readonly FileWindow[] | undefined, columns:
       ...block(windowInWords(window), showsCall ? call : undefined),
       ...(firstLost === undefined
         ? []
-        : block(
-            `The run passes if one file keeps its lost changes, which began with ${firstLost.text}.`,
-            firstLost.call,
-          )),
+        : block(`The run passes if one file keeps its lost changes, which include ${firstLost.text}.`, firstLost.call)),
     ];
   });
 }

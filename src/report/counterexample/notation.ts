@@ -1,9 +1,12 @@
+import { hostOf } from '../../protocols/kit/host.js';
 import type { PicturedEvent, PicturedMessage } from '../../protocols/kit/picture.js';
 import type { TraceSetting } from '../traces/trace-setting.js';
 
 /** A protocol's own way of writing epochs and values, from its `picture`. */
 export interface Notation {
   readonly epochName: string | undefined;
+  /** @internal True if the timers in the trace belong to the host of an executable, and not to the program. */
+  readonly hasHostTimers?: boolean;
   epoch(epoch: number): string | undefined;
   /** Replaces the objects that have their own notation, such as ballots, with strings, at any depth. */
   value(value: unknown): unknown;
@@ -13,7 +16,8 @@ export interface Notation {
   observation?(row: PicturedEvent): string | undefined;
 }
 
-export function notationOf({ protocol: { picture }, nodes, options = {} }: TraceSetting): Notation {
+export function notationOf({ protocol, nodes, options = {} }: TraceSetting): Notation {
+  const { picture } = protocol;
   const context = { servers: nodes.map(({ name }) => name), options };
   const value = (given: unknown): unknown => {
     if (picture?.formatValue === undefined || typeof given !== 'object' || given === null) return given;
@@ -26,6 +30,7 @@ export function notationOf({ protocol: { picture }, nodes, options = {} }: Trace
   };
   return {
     epochName: picture?.epochName,
+    hasHostTimers: hostOf(protocol).runsExecutables,
     epoch: (epoch) => attempt(() => picture?.formatEpoch?.(epoch, context)),
     value,
     observation: (row) => attempt(() => picture?.observation?.(row)),

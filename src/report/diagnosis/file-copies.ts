@@ -2,8 +2,8 @@ import type { FileRecord } from '../../os/fs/file-record.js';
 import type { TraceRow } from '../../runner/result.js';
 import type { UndoneChange } from '../../sim/disk/file-store.js';
 import { DISK_WRITES } from '../counterexample/disk-changes.js';
-import { fileRecordInWords, undoneIn, undoneInWords } from '../counterexample/file-records.js';
-import { type FileOperation, fileOperationOf } from '../counterexample/file-windows.js';
+import { fileRecordInWords, pathInWords, undoneIn, undoneInWords } from '../counterexample/file-records.js';
+import { type FileOperation, fileOperationOf, operationInWords } from '../counterexample/file-windows.js';
 import { holds, type Sought } from './holds.js';
 
 type Write = Extract<FileRecord, { readonly op: 'write' }>;
@@ -28,6 +28,8 @@ export class FileCopies {
   private copies: readonly Copy[] = [];
   /** The copies that have been destroyed since the last power failure, which may undo the change that did so. */
   private readonly destroyed = new Map<Copy, FileOperation>();
+  /** The latest operation, if it has destroyed a copy. */
+  private lastDestruction: FileOperation | null = null;
   /** The inode of each known path. A file with hard links has several paths. */
   private inodes = new Map<string, number>();
   private readonly lastWrites = new Map<number, Write>();
@@ -51,7 +53,7 @@ export class FileCopies {
   }
 
   follow(row: TraceRow, isWritten: boolean): readonly FileEvent[] {
-    if (row.kind === 'crash') return this.crash(row);
+    if (row.kind === 'crash') return [...this.interruption(row), ...this.crash(row)];
     if (row.kind === 'durable')
       for (const copy of this.unsynced.splice(0, Number(row.writes)).flat()) copy.isSynced = true;
     if (!DISK_WRITES.has(row.kind)) return [];
@@ -63,6 +65,7 @@ export class FileCopies {
     const hadCopy = this.hasCopy;
     for (const copy of this.copies)
       if (copy.inode === unlinked || destroys(record, copy)) this.destroyed.set(copy, record);
+    this.lastDestruction = this.copies.some((copy) => this.destroyed.has(copy)) ? record : null;
     this.copies = this.copies.filter((copy) => !this.destroyed.has(copy));
     if (record.op === 'write') this.write(record);
     // Only the first and the last copy matter. An atomic rename, for example, replaces one copy by another.
@@ -94,6 +97,17 @@ export class FileCopies {
       this.inodes = new Map([...this.inodes].map(([each, number]) => [moved(each), number])).set(lostPath, inode);
     }
     return [...this.inodes.values()].includes(unlinked!) ? undefined : unlinked;
+  }
+
+  /** A kill between two steps of a replacement leaves the value in a file that the recovery may not read. */
+  private interruption({ killed }: TraceRow): readonly FileEvent[] {
+    const record = this.lastDestruction;
+    this.lastDestruction = null;
+    if (killed !== true || (record?.op !== 'remove' && record?.op !== 'truncate')) return [];
+    const holders = [...this.inodes].filter(([, number]) => this.copies.some(({ inode }) => inode === number));
+    const paths = holders.map(([path]) => pathInWords(path)).join(', ');
+    const text = `is killed after ${operationInWords(record)}, so it remains only in ${paths}`;
+    return holders.length === 0 ? [] : [{ effect: 'loses', text }];
   }
 
   /** Returns one event for each change that the crash has undone together with a copy, unless a copy remains. */

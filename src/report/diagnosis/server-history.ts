@@ -171,7 +171,8 @@ export class ServerHistory {
 
   private causeOf(step: Step): string | null {
     const trigger = triggerOf(step);
-    if (trigger.kind === 'timeout') return `on its ${timerInWords(String(trigger.timer))}`;
+    if (trigger.kind === 'timeout' && !this.words.notation?.hasHostTimers)
+      return `on its ${timerInWords(String(trigger.timer))}`;
     if (trigger.kind === 'durable') return 'when a disk sync ends';
     if (trigger.kind !== 'deliver') return null;
     const sentUs = this.senders.sendOf(trigger)?.timeUs ?? step.timeUs;

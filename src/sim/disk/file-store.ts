@@ -14,6 +14,8 @@ export interface UndoneChange {
   readonly hasFailed?: true;
   /** Set if the program called `sync_file_range` instead of syncing the file. */
   readonly isRangeFlushed?: true;
+  /** Set if the program has since synced a range of the file that does not include the whole write. */
+  readonly isOutsideSync?: true;
   /** Set if the file has no name before or after the crash, so that `path` may now belong to another file. */
   readonly isDeleted?: true;
   /** The range of a write. At least a part of it was lost. */

@@ -196,7 +196,7 @@ it.each([
 ])('a crash that spares %s keeps only that file and its directories', (path, expected) => {
   const shell = shellAfter('write f x; mkdir e; write e/a y; open b create');
   const { number } = shell.file(path);
-  shell.storage.sparedInode = () => number;
+  shell.storage.sparedParts = () => (['contents', 'names'] as const).map((part) => ({ inode: number, part }));
   expect(shell.crash('lost').listing).toBe(expected);
 });
 

@@ -53,6 +53,21 @@ describe.runIf(isSupported)('crash points of native programs', () => {
     expect(text).toContain('two stores to the mapping of /home/counter');
   });
 
+  it('tells a store from a write, and says that msync has left out its page', () => {
+    const program = `fd = os.open("data", os.O_RDWR | os.O_CREAT)
+assert os.pread(fd, 1, 4096) != bytes(1)
+os.ftruncate(fd, 8192)
+os.fsync(fd)
+memory = mmap.mmap(fd, 8192)
+memory[4096] = 1
+memory.flush(0, 4096)
+time.sleep(0.15)`;
+    const faults = [{ at: '100ms', crash: 'n1', unsynced: 'lost', for: '20ms' }];
+    const text = splitbrain(['run', scenario(program, {}, { faults })]).stdout.replace(/\s+/g, ' ');
+    expect(text).toContain('not synced; a later sync covered only other pages');
+    expect(text).toContain('storing to the mapped page at offset 4096 of /home/data');
+  });
+
   it('tells the states of a mapped file apart if only some recoveries read it', async () => {
     const program = `
 fd = os.open("shared", os.O_RDWR | os.O_CREAT)

@@ -54,6 +54,27 @@ describe('the report of a fault among file operations', () => {
     expect(firstLost!.call!.frames[0]).toContain('main.ts:7:');
   });
 
+  it.each([
+    ['the rename if the directory', 'true', '', /^renaming \S+new to \S+data$/],
+    ['the write if the file', 'false', "fs.fsyncSync(fs.openSync('.', 'r'));", /^writing 1 byte to \S+new/],
+  ])('blames %s was not synced', async (_, flush, lastStep, blamed) => {
+    const body = `const fs = await import('node:fs');
+      if (fs.existsSync('started')) JSON.parse(fs.readFileSync('data', 'utf8'));
+      fs.mkdirSync('started', { recursive: true }); fs.fsyncSync(fs.openSync('.', 'r'));
+      fs.writeFileSync('new', '1', { flush: ${flush} });
+      fs.renameSync('new', 'data'); ${lastStep}
+      await sleep(600);`;
+    expect((await failureWith([crash], body)).windows[0]!.firstLost!.text).toMatch(blamed);
+  });
+
+  it.each([
+    [{ at: '50ms' }, /ms after syncing \S+data/],
+    [{ when: { change: 'data', nth: 3 } }, /power after starting to sync \S+data/],
+  ])('says whether the sync had finished before a crash %j', async (timing, expected) => {
+    const { text } = await failureWith([{ ...timing, crash: 'n1', unsynced: 'lost', for: '20ms' }]);
+    expect(text).toMatch(expected);
+  });
+
   it('blames no loss for an unrelated failure', async () => {
     const [window] = (await failureWith([crash])).windows;
     expect([window!.lost.length > 0, window!.firstLost]).toEqual([true, undefined]);

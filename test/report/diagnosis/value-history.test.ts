@@ -192,6 +192,16 @@ describe('a value in a file', () => {
       ],
       undefined,
     ],
+    [
+      'is stranded by a kill between a removal and a rename',
+      [
+        write,
+        record('write', { at: 0, data: 'x1 17', path: '/new', inode: 6 }),
+        record('remove'),
+        { ...crash, killed: true },
+      ],
+      'is killed after removing /wal, so it remains only in /new',
+    ],
     ['outlasts one of two names', [write, record('link', { path: '/other' }), record('remove', {})], undefined],
     [
       'outlasts the truncation of its second copy',

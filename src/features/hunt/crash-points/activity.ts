@@ -1,11 +1,11 @@
 import { entryOf } from '../../../collections/maps.js';
 import { READY } from '../../../hosts/servers/options.js';
+import { storageOf } from '../../../jobs/inspect/windows.js';
 import type { ByteRange } from '../../../os/fs/file-crash.js';
 import { FILES, type FileRecord } from '../../../os/fs/file-record.js';
 import type { RegularFile } from '../../../os/fs/inodes.js';
 import type { Storage } from '../../../os/fs/storage.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { NodeDisk } from '../../../sim/disk/node-disk.js';
 import type { Listener } from '../../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../../sim/message.js';
 import type { Simulation } from '../../../sim/simulation.js';
@@ -32,10 +32,6 @@ interface Invocation {
   readonly f: string;
   readonly key: unknown;
   readonly value: unknown;
-}
-
-export function storageOf(simulation: Simulation, node: NodeId): Storage | null {
-  return (simulation.diskOf(node) as NodeDisk).fileStore as Storage | null;
 }
 
 /** Records the file operations of a run, and the updates that clients complete. */

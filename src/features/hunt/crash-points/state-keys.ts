@@ -1,9 +1,9 @@
+import { storageOf } from '../../../jobs/inspect/windows.js';
 import { Fingerprints, type ScratchFiles } from '../../../os/fs/fingerprint.js';
 import type { CrashState } from '../../../sim/disk/disk-health.js';
 import type { Listener } from '../../../sim/listening/listener.js';
 import type { NodeId } from '../../../sim/message.js';
 import type { Simulation } from '../../../sim/simulation.js';
-import { storageOf } from './activity.js';
 import type { Origin } from './origins.js';
 
 /** What remains of a node's files after a power failure or a kill. */

@@ -1,12 +1,13 @@
 // Works out what many kills and power failures would leave behind, from one run in which none of them fires.
 
 import { groupBy } from '../../../collections/maps.js';
+import { storageOf } from '../../../jobs/inspect/windows.js';
 import type { Job } from '../../../jobs/job.js';
 import type { ScratchFiles } from '../../../os/fs/fingerprint.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Listener } from '../../../sim/listening/listener.js';
 import type { Simulation } from '../../../sim/simulation.js';
-import { Activity, storageOf } from './activity.js';
+import { Activity } from './activity.js';
 import { type Origin, recordOrigin } from './origins.js';
 import type { CrashPoint } from './points.js';
 import { type Remains, StateKeys } from './state-keys.js';
