@@ -153,6 +153,8 @@ export interface RunViolation {
   readonly known?: true;
   /** For an exception or an exit: its message without numbers, and its top frame. Reports group failures by it. */
   readonly cause?: string;
+  /** @internal As in `Finding`. */
+  readonly window?: string;
   readonly atUs: number;
   readonly nodes: readonly string[];
   readonly message: string;

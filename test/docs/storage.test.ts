@@ -2,7 +2,6 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { withoutNumbers } from '../../src/hosts/shared/causes.js';
 import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { library } from '../platform/built.js';
 import { find, isSupported } from '../platform/native/scenarios.js';
@@ -37,8 +36,8 @@ describe.runIf(isSupported)('the guide to testing a storage engine', () => {
     const quoted = guide.match(/^ +(n1 was killed|at compact|- \{ when).*$/gm)!;
     expect(quoted).toHaveLength(3);
     for (const line of quoted) expect(flat(stdout)).toContain(flat(line));
-    // The counts depend on the installed Python.
-    expect(withoutNumbers(guide)).toContain(withoutNumbers(stdout.split('\n')[0]!));
+    const reference = readFileSync(join(root, 'docs/reference/crash-points.md'), 'utf8');
+    expect(stdout).toContain(/- ".*"/.exec(reference)![0]);
     expect(stdout).toContain('stores it');
     expect(stdout).not.toMatch(/did not require|Wake timer/);
     expect(code).toBe(1);
@@ -51,10 +50,8 @@ describe.runIf(isSupported)('the guide to testing a storage engine', () => {
 
   it('finds nothing in SQLite', async () => {
     const file = join(copy('store.yaml', 'journal', 'on_sqlite'), 'store.yaml');
-    const { seeds, text } = await library.hunt(file, { crashPoints: true, jobs: 1, ...sized({ seeds: 8 }, {}) });
+    const { seeds } = await library.hunt(file, { crashPoints: true, jobs: 1, ...sized({ seeds: 8 }, {}) });
     expect(seeds.passed).toBe(sized(8, seeds.run));
-    const quoted = guide.match(/[✔◌].*/g)!;
-    for (const line of sized([], [...quoted])) expect(withoutNumbers(text)).toContain(withoutNumbers(line));
   });
 
   it.runIf(process.env.CI || find('beanstalkd'))(

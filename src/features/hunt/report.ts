@@ -111,6 +111,7 @@ function searchText(result: HuntResult, painter: Painter, columns: number): stri
     ...regressions.filter(({ verdict }) => verdict !== 'pass').map(({ text }) => text.split('\n')),
     ...findings.map(counterexampleLines),
     findingLines(result, columns),
+    windowLines(result),
     regressions
       .filter(({ verdict }) => verdict !== 'pass')
       .map(({ file, verdict, bug }) => `regression ${glyphOf(verdict, painter)} ${withNotes(file, false, bug)}`),
@@ -198,13 +199,26 @@ function findingLines({ findings, failures, causes, crashPoints }: HuntResult, c
     ...wrap(printable(cause ?? ''), columns - 2).map((line) => `  ${line}`),
     ...findings
       .filter((finding) => findingOf(finding) === name)
-      .flatMap(({ file, seed, needs, isKnown, bug, continueWith }) => [
+      .flatMap(({ file, seed, needs, window, isKnown, bug, continueWith }) => [
         `  ${withNotes(file ?? `seed ${seed}, not saved`, isKnown, bug)}`,
         // Shrinking may have run out of time, so not everything in the scenario is known to be necessary.
-        ...wrap(`reproduces with ${needs}`, columns - 4).map((line) => `    ${line}`),
+        ...wrap(window === undefined ? `reproduces with ${needs}` : printable(`after ${window}`), columns - 4).map(
+          (line) => `    ${line}`,
+        ),
         ...(continueWith === undefined ? [] : ['    Shrinking did not finish. To continue:', `    ${continueWith}`]),
       ]),
   ]);
+}
+
+/** The entries are not wrapped, so that they can be copied. */
+function windowLines({ windows }: HuntResult): readonly string[] {
+  if (windows === undefined) return [];
+  return [
+    "To accept a failure and still be told of others, add its line to 'expect.known':",
+    ...Object.entries(windows).map(
+      ([entry, runs]) => `  - ${printable(JSON.stringify(entry))}  # ${plural(runs, 'run')}`,
+    ),
+  ];
 }
 
 function withNotes(file: string, isKnown: boolean, bug: string | null): string {

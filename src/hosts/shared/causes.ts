@@ -22,11 +22,12 @@ export function withoutNumbers(text: string): string {
 
 function causeOf(ending: string, message: string, frame: string | undefined): string {
   const text = withoutNumbers(message.slice(0, 4 * MESSAGE_CHARACTERS)).slice(0, MESSAGE_CHARACTERS);
-  // Directories differ between machines, and a column adds nothing to its line.
-  const place = frame
-    ?.replace(/(?<=^|\()[^()]*\/(?=[^/()]*:\d+)/, '')
-    .replace(/(?:\?[^:]*)?(:\d+)(?::\d+)?(\)?)$/, '$1$2');
-  return `${[ending, text].filter(Boolean).join(': ')}${place === undefined ? '' : ` at ${place}`}`;
+  return `${[ending, text].filter(Boolean).join(': ')}${frame === undefined ? '' : ` at ${placeOf(frame)}`}`;
+}
+
+/** Shortens a frame. Directories differ between machines, and a column adds nothing to its line. */
+export function placeOf(frame: string): string {
+  return frame.replace(/(?<=^|\()[^()]*\/(?=[^/()]*:\d+)/, '').replace(/(?:\?[^:]*)?(:\d+)(?::\d+)?(\)?)$/, '$1$2');
 }
 
 /** Returns the innermost frame of the program's own code in a stack of JavaScript or Java. */

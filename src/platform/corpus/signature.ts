@@ -1,5 +1,4 @@
 import { isDeepStrictEqual } from 'node:util';
-import { kill } from '../../faults/verbs/terminate.js';
 import { PROGRAM_FIELDS } from '../../scenario/fields/programs.js';
 import type { Document } from '../../scenario/text/document.js';
 import { Problems } from '../../scenario/text/problem.js';
@@ -21,8 +20,6 @@ export interface Signature {
    */
   readonly needs: string;
   readonly faults: number;
-  /** The files at whose changes a process is killed. Unlike a power failure, a kill harms only the work in progress. */
-  readonly windows: string;
 }
 
 const NETWORK = { loss: 'message loss', duplicate: 'message duplication', corrupt: 'message corruption' };
@@ -49,13 +46,7 @@ export function signatureOf(text: string): Signature {
     kind: listed(verbs, options) || (document.nemesis ? 'random faults' : 'no fault'),
     needs: listed([...verbs, ...disturbancesOf(document)], options) || 'no fault',
     faults: faults.length,
-    windows: [...new Set(entries.flatMap(windowOf))].sort().join(),
   };
-}
-
-function windowOf(fault: Document): readonly string[] {
-  const [path] = Object.values(mapOf(fault.when));
-  return kill.verb in fault && typeof path === 'string' && path.startsWith('/') ? [path.replace(/\d+/g, '*')] : [];
 }
 
 /** Returns the fields of `protocol` that identify the protocol rather than set its options. */
@@ -83,7 +74,7 @@ function disturbancesOf({ network, nemesis, clocks }: Document): readonly string
 }
 
 export function isSameKind(a: Signature, b: Signature): boolean {
-  return a.protocol === b.protocol && a.bug === b.bug && a.kind === b.kind && a.windows === b.windows;
+  return a.protocol === b.protocol && a.bug === b.bug && a.kind === b.kind;
 }
 
 /**

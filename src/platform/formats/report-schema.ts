@@ -238,6 +238,7 @@ const comparison = v.pipe(
 const finding = v.object({
   property: text,
   cause: v.exactOptional(text),
+  window: v.exactOptional(text),
   message: text,
   seed: count,
   needs: text,
@@ -278,6 +279,7 @@ const search = v.object({
   ),
   failures: v.record(text, count),
   causes: v.exactOptional(counts),
+  windows: v.exactOptional(counts),
   findings: v.array(finding),
   regressions: v.array(v.object({ file: text, verdict, bug: v.nullable(text), text })),
   diagnostics: v.array(diagnostic),

@@ -20,6 +20,8 @@ const platform: JobPlatform = {
 
 /** Options for running a job, either in the calling thread or on a worker. */
 export interface JobOptions<Name extends JobName> {
+  /** @internal Puts the job ahead of those that are waiting. */
+  readonly isUrgent?: boolean;
   readonly signal?: AbortSignal | undefined;
   /** Called with each update, and with the worker's resident memory in bytes (0 if unknown). */
   readonly onUpdate?: (update: UpdateOf<Name>, bytes: number) => void;

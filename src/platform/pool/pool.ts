@@ -56,7 +56,7 @@ export class WorkerPool {
     job: Name,
     subject: SubjectOf<Name>,
     input: InputOf<Name>,
-    { signal, onUpdate, maxBytes, graceMs = GRACE_MS }: JobOptions<Name> = {},
+    { signal, onUpdate, maxBytes, isUrgent, graceMs = GRACE_MS }: JobOptions<Name> = {},
   ): Promise<JobEnd<ResultOf<Name>>> {
     if (this.isClosed || signal?.aborted) return Promise.resolve(stopped(false));
     const target: Subject | null = subject;
@@ -73,7 +73,8 @@ export class WorkerPool {
         },
       };
       signal?.addEventListener('abort', abort, { once: true });
-      this.queue.push(task);
+      if (isUrgent) this.queue.unshift(task);
+      else this.queue.push(task);
       this.assign();
     });
     this.unfinished.add(ending);

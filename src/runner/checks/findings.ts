@@ -9,17 +9,29 @@ import { whichSeeds } from '../sweep/wording.js';
 import { diagnosticOf, type Fact } from '../verdict/facts.js';
 import { findingOf } from '../verdict/verdicts.js';
 
-type Failure = { readonly property: string; readonly cause?: string | undefined };
+type Failure = { readonly property: string; readonly cause?: string | undefined; readonly window?: string | undefined };
 
 /** Before 0.7.0, a cause could end with the frame in which a runtime exits, and scenarios have copied such causes. */
-const RUNTIME_EXIT = /(?<=^exited .*) at (runtime\.exit.*|.+ \((lib)?(python|jvm|java|jli|node)[^():]*\))$/;
+const RUNTIME_EXIT =
+  /(?<=^exited .*) at (runtime\.exit.*|_[eE]xit \(.*\)|.+ \((lib)?(python|jvm|java|jli|node)[^():]*\))$/;
+const LINE = /:\d+/g;
 
 export function isSameFinding(one: Failure, other: Failure): boolean {
   return one.property === other.property && one.cause === other.cause;
 }
 
-/** An entry of `expect.known` is the name of a property, or a part of a cause. The numbers in an exception are ignored. */
-function matches(text: string, { property, cause }: Failure): boolean {
+/** Returns the entry of `expect.known` that accepts this failure, and as few others as possible. */
+export function knownEntryOf(failure: Failure): string {
+  return failure.window === undefined ? findingOf(failure) : `${findingOf(failure)} after ${failure.window}`;
+}
+
+/**
+ * An entry of `expect.known` is the name of a property, a part of a cause, or a whole finding with its window. The numbers
+ * in an exception are ignored, and so are the line numbers in a window.
+ */
+function matches(text: string, failure: Failure): boolean {
+  const { property, cause, window } = failure;
+  if (window !== undefined && text.replace(LINE, '') === knownEntryOf(failure).replace(LINE, '')) return true;
   if (cause === undefined) return text === property;
   if (property !== 'exception') return text === property || cause.includes(text);
   return withoutNumbers(cause).includes(withoutNumbers(text.replace(RUNTIME_EXIT, '')));
@@ -71,9 +83,9 @@ export class Findings {
    * @internal
    * @param isPartial true if other seeds may still meet a known finding, or run to their end
    */
-  facts({ known = [] }: Expectations, isPartial: boolean): readonly Fact[] {
+  facts({ known = [] }: Expectations, isPartial: boolean, whichRuns = whichSeeds): readonly Fact[] {
     const note = (message: string, line?: number): Fact => ({ kind: 'known-finding', message, line });
-    const met = [...this.known].map(([name, tally]) => note(`known finding in ${whichSeeds(tally)}: ${name}`));
+    const met = [...this.known].map(([name, tally]) => note(`known finding in ${whichRuns(tally)}: ${name}`));
     if (isPartial || this.runs === 0) return met;
     const absent = known
       .filter(({ text }) => ![...this.known.values()].some((failure) => matches(text, failure)))
@@ -84,6 +96,7 @@ export class Findings {
   }
 }
 
-function count(tallies: Findings['known'], { property, cause }: RunViolation, seed: number): void {
-  entryOf(tallies, findingOf({ property, cause }), () => Object.assign(new SeedTally(), { property, cause })).add(seed);
+function count(tallies: Findings['known'], { property, cause, window }: RunViolation, seed: number): void {
+  const failure = { property, cause, ...(window !== undefined && { window }) };
+  entryOf(tallies, knownEntryOf(failure), () => Object.assign(new SeedTally(), failure)).add(seed);
 }

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
+import { parse } from 'yaml';
 import { sized } from '../../size.js';
 import { library, written } from '../built.js';
 import { compiled, isSupported } from '../native/scenarios.js';
@@ -60,6 +61,9 @@ function store(mistake = 'none', fields = {}, program = STORE) {
 }
 
 const hunt = (file: string, options = {}) => library.hunt(file, { crashPoints: true, pool, ...options });
+
+/** Returns the entries for `expect.known` that a report prints. */
+const entriesIn = (text: string): string[] => parse(text.split("'expect.known':\n")[1] ?? '[]');
 
 it('passes a correct store at every point, including those of its recovery', async () => {
   const { verdict, text, crashPoints, evidence } = await hunt(store());
@@ -162,10 +166,14 @@ it('names every place of one symptom, even if it is known', async () => {
     for (const name of names) if (fs.existsSync(name)) throw new Error('left over');
     for (const name of names) { fs.mkdirSync(name); fs.rmdirSync(name); }`;
   const protocol = { main: './store.mjs', survives: ['kill'] };
-  for (const known of [[], ['left over']]) {
-    const { text } = await hunt(store('none', { protocol, clients: undefined, expect: { known } }, program));
-    expect(text.replace(/\s+/g, ' ')).toMatch(/mkdir \S*orders \(kill\), mkdir \S*users \(kill\)/);
-  }
+  const knowing = (...known: string[]) =>
+    hunt(store('none', { protocol, clients: undefined, expect: { known } }, program));
+  const [orders, users] = entriesIn((await knowing()).text).sort();
+  expect(orders).toMatch(/left over.* after a kill at the creation of \S*orders/);
+  expect(entriesIn((await knowing(orders!)).text)).toEqual([users]);
+  expect((await knowing(orders!, users!)).verdict).toBe('pass');
+  const { text } = await knowing('left over');
+  expect(text.replace(/\s+/g, ' ')).toMatch(/mkdir \S*orders \(kill\), mkdir \S*users \(kill\)/);
 });
 
 it('asks for kills, and warns of a flag without effect', async () => {
@@ -268,18 +276,56 @@ it.each([
   await expect(library.run({ file: 'a.yaml', text })).rejects.toThrow(message);
 });
 
-it('gives each file that a kill can damage its own finding', async () => {
+/** Adds numbers to two files in turn. Each file is saved in the way that the option names. */
+const TWO_FILES = `import fs from 'node:fs';
+const files = ['users', 'orders'];
+const load = (file) => fs.readFileSync(file, 'utf8').match(/\\d+(?=;)/g)?.map(Number) ?? [];
+const syncDirectory = () => fs.fsyncSync(fs.openSync('.', 'r'));
+function save(file, text, mistake) {
+  fs.writeFileSync(file + '.new', text, { flush: mistake !== 'unsynced' });
+  if (mistake === 'removes') fs.rmSync(file);
+  fs.renameSync(file + '.new', file);
+  if (mistake !== 'unsynced-name') syncDirectory();
+}
+export default (node) => {
+  for (const file of files) fs.appendFileSync(file, '');
+  syncDirectory();
+  node.serve(({ f, value }) => {
+    if (f === 'read') return { outcome: 'ok', value: files.flatMap(load) };
+    const turn = files.flatMap(load).length % 2;
+    save(files[turn], [...load(files[turn]), value, ''].join(';'), node.options.mistake.split(' ')[turn]);
+    return { outcome: 'ok', value: null };
+  });
+};`;
+
+it.each([
+  ['unsynced unsynced', [/losing writes to \S*orders.new/, /losing writes to \S*users.new/]],
+  ['removes unsynced-name', [/a kill at the removal of \S*users/, /losing the rename to \S*orders/]],
+])('gives the mistakes "%s" one finding each, and lets a scenario accept either', async (mistake, windows) => {
+  const protocol = { main: './store.mjs', options: { mistake }, survives: ['crash'] };
+  const knowing = (known: string[], program = TWO_FILES) =>
+    store('', { protocol, expect: { always: ['nothing-lost'], known } }, program);
+  const budget = sized({ seeds: 12 }, {});
+  const file = knowing([]);
+  const { findings, text } = await hunt(file, { ...budget, corpus: join(dirname(file), 'kept') });
+  const entries = entriesIn(text).sort();
+  expect(entries).toEqual(windows.map((window) => expect.stringMatching(window)));
+  const names = findings.map((finding) => parse(readFileSync(finding.file!, 'utf8')).scenario);
+  expect([names.length, new Set(names).size]).toEqual([2, 2]);
+  for (const entry of entries) {
+    const rest = await hunt(knowing([entry]), { bail: true });
+    expect([rest.verdict, entriesIn(rest.text)]).toEqual(['fail', entries.filter((other) => other !== entry)]);
+  }
+  const moved = await hunt(knowing(entries, `\n${TWO_FILES}`), budget);
+  expect([moved.seeds.failed, moved.verdict]).toEqual([0, sized('inconclusive', 'pass')]);
+  expect(moved.text).toMatch(/known finding in \d+ runs?: nothing-lost after/);
+});
+
+it('gives one finding for a leftover file, whichever fault leaves it', async () => {
   const program = `import fs from 'node:fs';
-    const files = ['users', 'orders'];
-    const load = (file) => (fs.existsSync(file) ? JSON.parse(fs.readFileSync(file, 'utf8')) : []);
-    export default (node) => node.serve(({ f, value }) => {
-      if (f === 'read') return { outcome: 'ok', value: files.flatMap(load) };
-      const file = files[files.flatMap(load).length % 2];
-      fs.writeFileSync('new', JSON.stringify([...load(file), value]));
-      fs.rmSync(file, { force: true });
-      fs.renameSync('new', file);
-      return { outcome: 'ok', value: null };
-    });`;
-  const { findings } = await hunt(store('none', { protocol: { main: './store.mjs', survives: ['kill'] } }, program));
-  expect(findings.map(({ text }) => /remove: \S*\/(\w+)/.exec(text)?.[1]).sort()).toEqual(['orders', 'users']);
+    fs.writeFileSync('new', 'a', { flag: 'wx', flush: true });
+    fs.renameSync('new', 'data');`;
+  const { findings, seeds } = await hunt(store('none', { clients: undefined, expect: undefined }, program));
+  expect(seeds.failed).toBeGreaterThan(3);
+  expect(findings.map(({ window }) => window)).toEqual([expect.stringMatching(/^a kill at the creation of \S*new/)]);
 });

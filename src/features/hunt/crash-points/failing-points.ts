@@ -6,15 +6,14 @@ import type { Attempt } from './plan.js';
 
 const PLACES_NAMED = 12;
 
-/** Lists where each finding occurred, because several mistakes can have one symptom, such as a lost write. */
+/** Lists the points of each finding that is known in every window, because several mistakes can have one symptom, such as a lost write. */
 export class FailingPoints {
   /** The types of fault, by finding and then by operation. */
   private readonly faults = new Map<string, Map<string, Set<string>>>();
 
-  /** Known findings count too, so that one of them cannot hide a new place. */
   add({ name, point }: Attempt, { violations }: RunResult): void {
     const place = `${point.isStore ? 'store' : point.call} ${point.file}`;
-    for (const violation of violations) {
+    for (const violation of violations.filter(({ known, window }) => known && window === undefined)) {
       const places = entryOf(this.faults, findingOf(violation), () => new Map());
       entryOf(places, place, () => new Set()).add(name);
     }
@@ -24,7 +23,9 @@ export class FailingPoints {
     return [...this.faults].map(([finding, places]) => {
       const named = [...places].slice(0, PLACES_NAMED).map(([place, names]) => `${place} (${[...names].join(', ')})`);
       const more = places.size > PLACES_NAMED ? `, and ${places.size - PLACES_NAMED} more` : '';
-      return { kind: 'remark', message: `faults at ${named.join(', ')}${more} led to ${finding}` };
+      const remedy =
+        "To accept only some of them, remove it from 'expect.known', and copy entries from the next report";
+      return { kind: 'remark', message: `faults at ${named.join(', ')}${more} led to ${finding}`, remedy };
     });
   }
 }

@@ -1,6 +1,6 @@
 import { NOT_SIMULATED } from '../../../hosts/shared/errors.js';
 import { endsAtKnownFinding } from '../../../runner/checks/findings.js';
-import type { RunResult } from '../../../runner/result.js';
+import type { RunResult, TraceRow } from '../../../runner/result.js';
 import { runSeedInterruptibly } from '../../../runner/run.js';
 import type { Interruptible } from '../../../runner/turns.js';
 import { severityOf } from '../../../runner/verdict/table.js';
@@ -10,6 +10,7 @@ import type { Simulation } from '../../../sim/simulation.js';
 import type { World } from '../../../sim/world.js';
 import { Activity } from './activity.js';
 import type { ExitWatch } from './exit-watch.js';
+import type { FileTrial } from './file-trial.js';
 import type { PointScenarios } from './scenarios.js';
 import type { Playback } from './tapes.js';
 
@@ -21,19 +22,22 @@ export interface PointRun {
 
 export interface ObservedRun extends PointRun {
   readonly activity: Activity;
+  /** Empty unless the run is a trial. */
+  readonly trace: readonly TraceRow[];
 }
 
 interface RunExtras {
   readonly seed?: number;
   readonly playback?: Playback | null;
   readonly exit?: ExitWatch | null;
+  readonly trial?: FileTrial;
 }
 
 export function* observedRun(
   scenarios: PointScenarios,
   document: Document,
   strict: boolean,
-  { seed = scenarios.seed, playback, exit }: RunExtras = {},
+  { seed = scenarios.seed, playback, exit, trial }: RunExtras = {},
 ): Interruptible<ObservedRun> {
   yield 'events';
   const scenario = scenarios.load(document);
@@ -41,13 +45,20 @@ export function* observedRun(
   const observer = (world: World) => {
     const simulation = world as Simulation;
     playback?.play(simulation);
-    return [activity.listener(simulation, scenario), ...(exit?.listeners(simulation, activity) ?? [])];
+    const extras = [exit?.listeners(simulation, activity) ?? [], trial?.listener(simulation) ?? []];
+    return [activity.listener(simulation, scenario), ...extras.flat()];
   };
   // No report shows a run that has played a tape.
-  const options = { strict, hashPayloads: strict, withoutMetrics: playback != null, observer };
-  const { result } = yield* runSeedInterruptibly(scenario, seed, options);
+  const options = {
+    strict,
+    hashPayloads: strict,
+    withoutMetrics: playback != null,
+    record: trial !== undefined,
+    observer,
+  };
+  const { result, record } = yield* runSeedInterruptibly(scenario, seed, options);
   const violations = result.violations.map((violation) => ({ ...violation, status: {} }));
-  return { document, result: { ...result, violations }, activity };
+  return { document, result: { ...result, violations }, activity, trace: record?.trace ?? [] };
 }
 
 /** Returns null if the playback does not fit the run, which then needs real processes throughout. */

@@ -1,44 +1,75 @@
-import { crash } from '../../../faults/verbs/crash.js';
-import { disk } from '../../../faults/verbs/disk.js';
 import type { Job } from '../../../jobs/job.js';
-import { faultsOf } from '../../../jobs/shrink/passes.js';
-import type { RunResult } from '../../../runner/result.js';
+import { isKnown, isSameFinding } from '../../../runner/checks/findings.js';
+import type { RunResult, RunViolation } from '../../../runner/result.js';
+import type { Interruptible } from '../../../runner/turns.js';
 import { findingOf } from '../../../runner/verdict/verdicts.js';
 import type { Document } from '../../../scenario/index.js';
+import { FileNames, type RandomName } from './file-names.js';
+import { FileTrial } from './file-trial.js';
 import { observedRun, type PointRun } from './observed-run.js';
+import type { Attempt } from './plan.js';
+import { Reduction, violationOf } from './reduction.js';
 import { PointScenarios } from './scenarios.js';
+import { windowOf } from './window-names.js';
 
-/**
- * Removes each fault that a failure does not need, and replaces power failures by kills where that is enough. Yields
- * each simpler run. The rest of the scenario stays as the user wrote it, so this takes only a few runs.
- */
-export const reduceJob: Job<PointRun & { readonly strict: boolean }, PointRun, void> = function* (subject, input) {
+export interface ReduceInput extends PointRun {
+  /** Null if no fault was added. */
+  readonly attempt: Attempt | null;
+  readonly randomNames: readonly RandomName[];
+  readonly strict: boolean;
+}
+
+/** A run whose violations have their windows. It passes if `expect.known` lists them all. */
+export interface ReducedRun extends PointRun {
+  /** The same failure with the fewest faults. */
+  readonly simplest?: PointRun | undefined;
+}
+
+/** Reduces a failure and names its window. If that window is known, the job looks for another failure in the same run. */
+export const reduceJob: Job<ReduceInput, never, ReducedRun> = function* (subject, input) {
   const scenarios = PointScenarios.of(subject);
-  const wanted = violationOf(input.result)!;
-  let faults = faultsOf(input.document);
-  // A store may refuse to work after a disk error until it restarts, which is not the original failure.
-  const needsRestart = wanted.kind === 'liveness' && faults.some((fault) => disk.verb in fault);
-  const restart = faults.at(-1);
-  for (const [index, fault] of [...faults.entries()].reverse()) {
-    const removed = needsRestart && fault === restart ? [] : [faults.toSpliced(index, 1)];
-    const milder = crash.verb in fault ? [faults.with(index, asKill(fault))] : [];
-    for (const candidate of [...removed, ...milder]) {
-      const document = { ...input.document, faults: candidate };
-      if (!scenarios.isValid(document)) continue;
-      const { result } = yield* observedRun(scenarios, document, input.strict);
-      const violation = violationOf(result);
-      if (violation === undefined || findingOf(violation) !== findingOf(wanted)) continue;
-      faults = candidate;
-      yield { document, result };
-      break;
-    }
+  const names = new FileNames(input.randomNames);
+  const faultless = scenarios.with([], subject.scenario.run.forUs, 0);
+  const spared: string[] = [];
+  const known: RunViolation[] = [];
+  const run = (document: Document, trial = new FileTrial(names, spared)) =>
+    observedRun(scenarios, document, input.strict, { trial });
+  function* runIfValid(document: Document) {
+    return scenarios.isValid(document) ? yield* run(document) : null;
+  }
+  /** A saved scenario cannot spare a file, so its result must come from an ordinary run. */
+  function* asSaved({ document, result: tried }: PointRun): Interruptible<PointRun> {
+    if (spared.length === 0) return { document, result: tried };
+    const { result } = yield* observedRun(scenarios, document, input.strict);
+    return result.verdict === 'fail' ? { document, result } : { document: input.document, result: input.result };
+  }
+  for (let { document } = input; ; ) {
+    const current = yield* run(document);
+    const found = violationOf(current.result);
+    // A failure that does not repeat still counts.
+    if (found === undefined)
+      return { document, result: known.length > 0 ? withWindows(current.result, known) : input.result };
+    const simplest = yield* new Reduction(current, runIfValid, input.randomNames).run(input.attempt);
+    const window = input.attempt && (yield* windowOf(simplest, { names, spared, faultless, run }));
+    const violation = { ...found, ...(window && { window: window.name }) };
+    if (!isKnown(violation, subject.scenario.expect))
+      return {
+        document,
+        result: withWindows(current.result, [...known, violation]),
+        simplest: yield* asSaved(simplest),
+      };
+    known.push({ ...violation, known: true, expected: true });
+    if (window?.loss === undefined) document = accepting(found, document);
+    else spared.push(window.loss);
   }
 };
 
-function violationOf({ violations }: RunResult) {
-  return violations.find(({ expected }) => !expected);
+function withWindows(result: RunResult, named: readonly RunViolation[]): RunResult {
+  const others = result.violations.filter((each) => !named.some((other) => isSameFinding(each, other)));
+  return { ...result, violations: [...named, ...others] };
 }
 
-function asKill({ at, when, crash: target, for: lasts }: Document): Document {
-  return { ...(when === undefined ? { at } : { when }), kill: target, ...(lasts !== undefined && { for: lasts }) };
+function accepting(violation: RunViolation, document: Document): Document {
+  const expect = document.expect as Document;
+  return { ...document, expect: { ...expect, known: [expect.known, findingOf(violation)].flat() } };
 }

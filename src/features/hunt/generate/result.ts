@@ -18,6 +18,8 @@ export interface Finding {
   readonly property: string;
   /** For an exception or an exit: its message without numbers, and its top frame. */
   readonly cause?: string;
+  /** With `--crash-points`: the faults and file operations that lead to the failure. It tells mistakes with one symptom apart. */
+  readonly window?: string;
   readonly message: string;
   /** The seed with which the hunt found this failure. */
   readonly seed: number;
@@ -111,6 +113,8 @@ export interface HuntResult {
   readonly failures: Readonly<Record<string, number>>;
   /** The number of failing seeds for each `cause` in the findings. Omitted if no finding has one. */
   readonly causes?: Readonly<Record<string, number>>;
+  /** With `--crash-points`: the number of failing runs in each window, by the entry of `expect.known` that accepts it. */
+  readonly windows?: Readonly<Record<string, number>>;
   readonly findings: readonly Finding[];
   readonly regressions: readonly Regression[];
   readonly diagnostics: readonly Diagnostic[];

@@ -23,7 +23,7 @@ import { omittedFaults } from './programs/coverage.js';
 import type { Finding, HuntEvidence } from './result.js';
 
 /** A failing seed of a hunt. */
-export interface Failure extends Pick<Finding, 'property' | 'cause' | 'message' | 'seed'> {
+export interface Failure extends Pick<Finding, 'property' | 'cause' | 'window' | 'message' | 'seed'> {
   /**
    * The failing run, or null if the failure is not a property violation, for example if the worker died or a forbidden
    * coverage mark was reached. Such failures cannot be shrunk.
@@ -163,7 +163,7 @@ export class HuntTally {
   }
 
   private get facts(): readonly Fact[] {
-    const facts = [...this.withoutEvidence, ...this.findings.facts(this.scenario.expect, false)];
+    const facts = [...this.withoutEvidence, ...this.findings.facts(this.scenario.expect, false, this.whichRuns)];
     // Most notes describe the faults and the length of single generated scenarios, which the user did not choose.
     const isExcuse = ({ kind }: Fact) => EXCUSES.includes(kind) || kind === 'not-covered';
     facts.push(
@@ -247,8 +247,15 @@ export class HuntTally {
     const { seed } = run;
     const violation = run.violations.find(({ expected }) => !expected);
     if (violation !== undefined) {
-      const { property, cause, message } = violation;
-      return { property, ...(cause !== undefined && { cause }), message, seed, run };
+      const { property, cause, window, message } = violation;
+      return {
+        property,
+        ...(cause !== undefined && { cause }),
+        ...(window !== undefined && { window }),
+        message,
+        seed,
+        run,
+      };
     }
     const mark = this.scenario.expect.never.find((each) => run.marks.includes(each.mark))?.mark;
     if (mark === undefined) return null;

@@ -17,6 +17,7 @@ import { FailingPoints } from '../crash-points/failing-points.js';
 import { KnownStates } from '../crash-points/known-states.js';
 import type { PointRun } from '../crash-points/observed-run.js';
 import { type Attempt, CrashPlan } from '../crash-points/plan.js';
+import type { ReducedRun } from '../crash-points/reduce-job.js';
 import { verbsFor } from '../crash-points/scenarios.js';
 import type { Setup, Survey } from '../crash-points/survey-job.js';
 import type { HuntResult } from '../generate/result.js';
@@ -132,6 +133,8 @@ class PointSearch {
   private readonly mostRuns: number;
   private readonly mostFailures: number;
   private readonly stop: Stop;
+  /** Has no time budget, because only its window can show that a failure is known. */
+  private readonly reductions: Stop;
   private readonly untilMs: number;
 
   constructor(subject: Subject, plan: HuntPlan, options: HuntOptions) {
@@ -152,6 +155,7 @@ class PointSearch {
     this.mostFailures = maxFailuresOf(options);
     this.untilMs = performance.now() + (budgetMs ?? Number.POSITIVE_INFINITY);
     this.stop = new Stop(signal, budgetMs);
+    this.reductions = new Stop(signal);
   }
 
   get diagnostics(): readonly Diagnostic[] {
@@ -170,14 +174,16 @@ class PointSearch {
         this.facts.push({ kind: 'seeds-not-run', message: 'the search was stopped', remedy: 'Let it run for longer' });
     } finally {
       // This also cancels the attempts that are still queued.
-      stop.expire();
-      stop.release();
+      for (const each of [stop, this.reductions]) {
+        each.expire();
+        each.release();
+      }
     }
   }
 
   private async search(survey: Survey): Promise<void> {
     const { scenario } = this.subject;
-    this.count(survey, null);
+    this.count(await this.reduced(survey, null, survey.setup));
     this.facts.push(...limitsOfSurvey(survey, scenario));
     // The search may still find a program that fails, so it goes ahead.
     for (const { severity, message } of survey.setup === null ? [] : this.diagnostics)
@@ -193,8 +199,7 @@ class PointSearch {
     const isCutShort = survey.setup !== null && this.done < points.size;
     if (isCutShort && this.failures.length === 0) this.facts.push(...omissionsOf(this.coverage));
     if (!isCutShort && this.done > 0) this.facts.push(...shortcutsOf(points.dropped));
-    // The report of a single failure names its point.
-    if (!isCutShort || this.failures.length !== 1) this.facts.push(...this.failingPoints.facts);
+    this.facts.push(...this.failingPoints.facts);
   }
 
   /** Counts the results in the order of the plan, whichever worker finishes first. */
@@ -228,6 +233,7 @@ class PointSearch {
       } else if (end.kind === 'lost') this.noteLost(`with the faults ${JSON.stringify(attempt.faults)}`, end.reason);
       else this.finish(attempt, end.result, points);
       if (end?.kind !== 'done') continue;
+      if (this.stop.reason !== null && this.failures.length > 0) return;
       if (end.result.exitKey !== null) states.noteExit(attempt.point, end.result.exitKey);
       if (end.result.readsScratch && Object.keys(setup.scratch).length > 0) {
         // The states that seemed equal may differ after all.
@@ -255,7 +261,7 @@ class PointSearch {
   /** The default limit on failures counts causes, so that one frequent failure does not end the search. */
   private get isAtLimit(): boolean {
     const { failures, lost, options } = this;
-    const found = options.maxFailures === undefined ? new Set(failures.map(findingOf)).size : failures.length;
+    const found = options.maxFailures === undefined ? new Set(failures.map(findingOf)).size : this.tally.seeds.failed;
     return this.tally.seeds.run + lost >= this.mostRuns || found + lost >= this.mostFailures;
   }
 
@@ -268,15 +274,33 @@ class PointSearch {
       strict,
       expectsExit: this.exits.get(errorSiteOf(attempt)) ?? false,
     };
-    const ending = pool.run('attempt-point', this.subject, input, { signal: this.stop.signal });
+    const ending = pool
+      .run('attempt-point', this.subject, input, { signal: this.stop.signal })
+      .then(async (end) =>
+        end.kind === 'done' ? { ...end, result: await this.reduced(end.result, attempt, setup) } : end,
+      );
     // A rejection is thrown when the attempt's turn comes.
     ending.catch(() => {});
     return ending;
   }
 
-  private finish(attempt: Attempt, run: AttemptRun, points: CrashPlan): void {
+  private async reduced<Run extends PointRun>(
+    run: Run,
+    attempt: Attempt | null,
+    setup: Setup | null,
+  ): Promise<Run & ReducedRun> {
+    const { document, result } = run;
+    // An exhaustive search repeats each failure many times, and serves only to compare symptoms.
+    if (result.verdict !== 'fail' || this.options.isExhaustive) return run;
+    const { pool, strict } = this.plan;
+    const input = { document, result, attempt, randomNames: setup?.randomNames ?? [], strict };
+    const end = await pool.run('reduce-point', this.subject, input, { signal: this.reductions.signal, isUrgent: true });
+    return end.kind === 'done' ? { ...run, ...end.result } : run;
+  }
+
+  private finish(attempt: Attempt, run: AttemptRun & ReducedRun, points: CrashPlan): void {
     const { verdict } = run.result;
-    this.count(run, attempt);
+    this.count(run);
     this.failingPoints.add(attempt, run.result);
     if (attempt.leaves === null && attempt.lastRestart === 'soon') this.exits.set(errorSiteOf(attempt), run.hasExited);
     if (run.isReached && verdict !== 'inconclusive') points.complete(attempt, run.recovery);
@@ -284,11 +308,13 @@ class PointSearch {
     if (verdict === 'fail' && !this.options.isExhaustive) points.dropRepeatsOf(attempt);
   }
 
-  private count({ document, result }: PointRun, attempt: Attempt | null): void {
+  private count({ document, result, simplest }: ReducedRun): void {
     const { tally, failures } = this;
+    const counted = tally.failures.length;
     tally.add({ ...result, facts: (result.facts ?? []).map(inOneLine) });
-    if (tally.failures.length > failures.length)
-      failures.push({ ...tally.failures.at(-1)!, document, result, attempt });
+    // The reduced run shows only the first failure.
+    for (const failure of tally.failures.slice(counted))
+      failures.push({ ...failure, document, result, ...(failure.run && { simplest }) });
     if (result.verdict === 'inconclusive') this.undecided ??= { document, result };
   }
 

@@ -1,11 +1,13 @@
 import { isSameKind, signatureOf } from '../../../platform/corpus/signature.js';
-import { findingOf } from '../../../runner/verdict/verdicts.js';
+import { knownEntryOf } from '../../../runner/checks/findings.js';
 import type { Finding } from '../generate/result.js';
 
-type Comparable = Pick<Finding, 'property' | 'cause' | 'seed' | 'text' | 'isShrunk'> & { readonly isKnown?: boolean };
+type Comparable = Pick<Finding, 'property' | 'cause' | 'window' | 'seed' | 'text' | 'isShrunk'> & {
+  readonly isKnown?: boolean;
+};
 
 /**
- * Returns the smallest finding of each cause and kind, ordered by property. One that is not shrunk is kept only if its
+ * Returns the smallest finding of each cause and window or kind, ordered by property. One that is not shrunk is kept only if its
  * cause has no other. New findings take precedence, because shards that share a corpus report each other's as known.
  */
 export function distinctFindings<Each extends Comparable>(findings: readonly Each[]): readonly Each[] {
@@ -19,7 +21,7 @@ export function distinctFindings<Each extends Comparable>(findings: readonly Eac
       a.seed - b.seed,
   );
   const covers = (earlier: Each, later: Each) =>
-    findingOf(earlier) === findingOf(later) &&
-    (!later.isShrunk || isSameKind(signatures.get(earlier)!, signatures.get(later)!));
+    knownEntryOf(earlier) === knownEntryOf(later) &&
+    (!later.isShrunk || later.window !== undefined || isSameKind(signatures.get(earlier)!, signatures.get(later)!));
   return ranked.filter((later, index) => !ranked.slice(0, index).some((earlier) => covers(earlier, later)));
 }

@@ -43,6 +43,8 @@ export interface FindingsPlan extends SavingPlan {
 
 /** A finding that has not been saved yet. */
 export interface Draft extends Failure {
+  /** Replaces the scenario's name in the corpus, which compares only the files of one name. */
+  readonly name?: string;
   readonly text: string;
   readonly isShrunk: boolean;
   /** The number of runs after which shrinking was cut off, or null if it finished. */
@@ -183,11 +185,12 @@ export async function saveRun(
 }
 
 async function save(draft: Draft, explain: boolean, plan: SavingPlan): Promise<Finding> {
-  const { property, cause, message, seed, text, isShrunk, signature, artifact } = draft;
+  const { property, cause, window, message, seed, text, isShrunk, signature, artifact } = draft;
   const { corpus, subject, pool, strict } = plan;
   const finding = {
     property,
     ...(cause !== undefined && { cause }),
+    ...(window !== undefined && { window }),
     message,
     seed,
     needs: signature.needs,
@@ -204,10 +207,8 @@ async function save(draft: Draft, explain: boolean, plan: SavingPlan): Promise<F
   const unhurried: RerunPlan = { pool, strict, stop: new Stop(plan.signal) };
   try {
     const { scenario, document } = subject;
-    const added = await corpus.add(
-      { name: scenario.name, alias: subject.derivedFrom, document, property, cause, text },
-      again,
-    );
+    const names = draft.name === undefined ? { name: scenario.name, alias: subject.derivedFrom } : { name: draft.name };
+    const added = await corpus.add({ ...names, document, property, cause, text }, again);
     const isFinished = added.isKnown || draft.cutOffAfter === null;
     const saved = isFinished
       ? added

@@ -13,6 +13,7 @@ import { discardingStore } from '../../../platform/sweeps/run-spool.js';
 import { MAX_BATCH, type SeedSource } from '../../../platform/sweeps/seed-source.js';
 import { hostOf } from '../../../protocols/kit/host.js';
 import { quoted } from '../../../report/reproduce.js';
+import { knownEntryOf } from '../../../runner/checks/findings.js';
 import type { Diagnostic } from '../../../runner/result.js';
 import { commandVerdict, findingOf, scenarioVerdict } from '../../../runner/verdict/verdicts.js';
 import { DEFAULT_PROFILE } from '../generate/profile.js';
@@ -231,11 +232,13 @@ export function withReplay(diagnostics: readonly Diagnostic[], artifact: string 
   );
 }
 
-export function failureCountsOf(failures: readonly Failure[]): Pick<HuntResult, 'failures' | 'causes'> {
+export function failureCountsOf(failures: readonly Failure[]): Pick<HuntResult, 'failures' | 'causes' | 'windows'> {
   const causes = failures.flatMap(({ cause }) => cause ?? []);
+  const windows = failures.filter(({ window }) => window !== undefined).map(knownEntryOf);
   return {
     failures: counted(failures.map(({ property }) => property)),
     ...(causes.length > 0 && { causes: counted(causes) }),
+    ...(windows.length > 0 && { windows: counted(windows) }),
   };
 }
 

@@ -1,16 +1,17 @@
 // Turns the failures of `hunt --crash-points` into findings.
 
-import { kill } from '../../../faults/verbs/terminate.js';
+import { groupBy } from '../../../collections/maps.js';
 import { describeRerun } from '../../../platform/corpus/rerun.js';
 import { signatureOf } from '../../../platform/corpus/signature.js';
 import { movedTo } from '../../../platform/operations/shrink.js';
 import { Stop } from '../../../platform/pool/stop.js';
+import { knownEntryOf } from '../../../runner/checks/findings.js';
 import { Sweep } from '../../../runner/sweep/sweep.js';
 import { SHRUNK_SUFFIX } from '../../../runner/verdict/scope.js';
-import { findingOf } from '../../../runner/verdict/verdicts.js';
 import { writeDocument } from '../../../scenario/text/document.js';
+import { hashText } from '../../../sim/hash.js';
 import type { PointRun } from '../crash-points/observed-run.js';
-import type { Attempt } from '../crash-points/plan.js';
+import type { ReducedRun } from '../crash-points/reduce-job.js';
 import { PointScenarios } from '../crash-points/scenarios.js';
 import type { Failure } from '../generate/tally.js';
 import {
@@ -23,72 +24,68 @@ import {
   worthShrinking,
 } from './findings.js';
 
-export interface PointFailure extends Failure, PointRun {
-  /** Null if no fault was added. */
-  readonly attempt: Attempt | null;
-}
+const TAG_DIGITS = 6;
 
-/** Whether a failure shows a mistake at its own point. A further power failure could expose one anywhere. */
-function isDirect({ attempt, result }: PointFailure): boolean {
-  return attempt?.lastRestart === 'none' || result.faults.every(({ verb }) => verb === kill.verb);
-}
+export type PointFailure = Failure & ReducedRun;
 
-function kindOf(failure: PointFailure): string {
-  const { attempt } = failure;
-  return [findingOf(failure), attempt?.name, isDirect(failure) && attempt?.point.file].join();
-}
-
-/** Reduces the first failure of each kind, and saves those that still differ. */
+/** Saves the first failure in each window. */
 export async function pointFindingsOf(
   failures: readonly PointFailure[],
   plan: SavingPlan,
   onStart: (count: number) => void,
 ): Promise<SavedFindings> {
-  const kinds = failures.map(kindOf);
-  const firsts = failures.filter((_, index) => kinds.indexOf(kinds[index]!) === index);
-  // A kill is the mildest fault, so failures that need a power failure must not displace it.
-  const isMild = (each: PointFailure) => isDirect(each) && each.attempt?.leaves === 'killed';
-  const chosen = worthShrinking(firsts.toSorted((a, b) => Number(isMild(b)) - Number(isMild(a))));
+  const chosen = worthShrinking([...groupBy(failures, knownEntryOf).values()].map(([first]) => first!));
   if (chosen.length > 0) onStart(chosen.length);
   return saveDrafts(await Promise.all(chosen.map((failure) => draftOf(failure, plan))), plan);
 }
 
-/** All runs have the same seed, so the trace hash names the artifact. */
+/** All runs have the same seed, and some have the same trace hash, so the scenario's hash names the artifact. */
 export function savePointRun({ document, result }: PointRun, plan: SavingPlan): Promise<string | null> {
   const subject = derivedSubject(PointScenarios.of(plan.subject).load(document), document, plan);
-  return saveRun(subject, result, result.hash, plan);
+  return saveRun(subject, result, hashText(JSON.stringify(document)), plan);
+}
+
+/** Gives the scenarios of different windows different names, which stay the same from hunt to hunt. */
+function nameOf(failure: Failure, { subject }: SavingPlan): string {
+  const { name } = subject.scenario;
+  return failure.window === undefined ? name : `${name}-${hashText(knownEntryOf(failure)).slice(0, TAG_DIGITS)}`;
 }
 
 async function draftOf(failure: PointFailure, plan: SavingPlan): Promise<Draft> {
-  const { subject, pool, strict, signal, corpus } = plan;
-  const { document: given, result: failed, attempt: _attempt, ...rest } = failure;
-  let simplest: PointRun = { document: given, result: failed };
-  const onUpdate = (run: PointRun) => {
-    simplest = run;
-  };
-  const end = failure.run && (await pool.run('reduce-point', subject, { ...simplest, strict }, { signal, onUpdate }));
-  const { name } = subject.scenario;
+  const { subject, corpus } = plan;
+  const { document: _given, result: _failed, simplest = failure, ...rest } = failure;
+  const name = nameOf(failure, plan);
   const { message } = simplest.result.violations.find(({ expected }) => !expected) ?? failure;
   const { scenario: _name, ...fields } = simplest.document;
   const document = { scenario: name.endsWith(SHRUNK_SUFFIX) ? name : name + SHRUNK_SUFFIX, ...fields };
   const placed = corpus?.accepts(subject) ? movedTo(corpus.pathOf(`${name}.yaml`), document, subject) : document;
-  const text = writeDocument(placed, [`Found by ${plan.command}.`, `${failure.property}: ${message.split('\n')[0]}`]);
+  const where = failure.window === undefined ? '' : `, after ${failure.window}`;
+  const text = writeDocument(placed, [
+    `Found by ${plan.command}${where}.`,
+    `${failure.property}: ${message.split('\n')[0]}`,
+  ]);
   const artifact = await savePointRun(simplest, plan);
-  const describe = artifact === null ? {} : { describe: () => describeArtifact(simplest, artifact, plan) };
+  const describe = artifact === null ? {} : { describe: () => describeArtifact(simplest, name, artifact, plan) };
   return {
     ...rest,
     ...describe,
+    name,
     message,
     text,
     artifact,
     signature: signatureOf(text),
-    isShrunk: end?.kind === 'done',
+    isShrunk: failure.simplest !== undefined,
     cutOffAfter: null,
   };
 }
 
-async function describeArtifact({ document, result }: PointRun, artifact: string, plan: SavingPlan): Promise<string> {
-  const scenario = { ...PointScenarios.of(plan.subject).load(document), artifact };
+async function describeArtifact(
+  { document, result }: PointRun,
+  name: string,
+  artifact: string,
+  plan: SavingPlan,
+): Promise<string> {
+  const scenario = { ...PointScenarios.of(plan.subject).load(document), name, artifact };
   const sweep = new Sweep(scenario, { seedsArePartial: true });
   sweep.add(result);
   const stop = new Stop(plan.signal);

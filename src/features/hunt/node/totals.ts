@@ -5,6 +5,7 @@ import type { CrashPointKind, HuntEvidence, HuntResult } from '../generate/resul
 export function totalsOf(parts: readonly HuntResult[]) {
   const seeds = (key: keyof HuntResult['seeds']) => sum(parts.map((part) => part.seeds[key]));
   const causes = sumByName(parts.map((part) => part.causes ?? {}));
+  const windows = sumByName(parts.map((part) => part.windows ?? {}));
   return {
     verdict: worstVerdict(parts.map(({ verdict }) => verdict)),
     isUnreliable: parts.some(({ isUnreliable }) => isUnreliable),
@@ -21,6 +22,7 @@ export function totalsOf(parts: readonly HuntResult[]) {
     evidence: totalEvidence(parts.map(({ evidence }) => evidence)),
     failures: sumByName(parts.map(({ failures }) => failures)),
     ...(Object.keys(causes).length > 0 && { causes }),
+    ...(Object.keys(windows).length > 0 && { windows }),
   };
 }
 
