@@ -9,8 +9,8 @@ run: { for: 3s, settle: 2s, seeds: 1..60 }
 faults:
   - { at: 1s..1100ms, crash: primary, for: 1s }
 variants:
-  synchronous: { protocol.mode: synchronous, expect.metrics.lost-writes.atMost: 0 }
-  semi-synchronous: { protocol.mode: semi-synchronous, expect.metrics.lost-writes.atMost: 0 }
+  synchronous: { protocol.mode: synchronous, expect.metrics.lost-writes.max.atMost: 0 }
+  semi-synchronous: { protocol.mode: semi-synchronous, expect.metrics.lost-writes.max.atMost: 0 }
   # The primary waits for no backup, so the new primary silently lacks the latest updates. The old primary discovers the
   # loss when it restarts.
   asynchronous: { protocol.mode: asynchronous, expect.metrics.lost-writes.max.atLeast: 1, expect.violated: [linearizable] }

@@ -17,6 +17,8 @@ import { type SystemDefinition, settingsOf } from './systems/definition.js';
  * @param schema the location of the JSON Schema, as a relative path or a URL
  */
 export function starterScenario(name: string, protocol: ProtocolDefinition, use: string, schema: string): string {
+  // With message loss, a failure detector promises no accuracy.
+  const hasLoss = protocol.survives.includes(verbOfSection('network')) && !protocol.isDetector;
   const sections = [
     [
       `# yaml-language-server: $schema=${schema}`,
@@ -28,7 +30,7 @@ export function starterScenario(name: string, protocol: ProtocolDefinition, use:
     clientLines(protocol),
     [
       '# Links between all nodes and clients. The latency is sampled per message.',
-      `network: { latency: 1..5ms${protocol.survives.includes(verbOfSection('network')) ? ', loss: 0.1%' : ''} }`,
+      `network: { latency: 1..5ms${hasLoss ? ', loss: 0.1%' : ''} }`,
     ],
     [
       '# Faults are injected during `for`. Then they are healed, and the system must recover during `settle`.',
@@ -112,7 +114,7 @@ function faultLines(protocol: ProtocolDefinition): readonly string[] {
     'faults:',
     // The properties of a failure detector concern permanent failures, so its fault lasts forever. The fault's time is
     // a range, because the detection time depends on when the fault occurs between two heartbeats.
-    `  - { ${faultTiming(protocol, isDetector ? '2..3s' : '2s')}, ${first.verb}: ${leaderRole ?? 'any'}, for: ${isDetector ? 'forever' : '1s'} }`,
+    `  - { ${faultTiming(protocol, '2..3s')}, ${first.verb}: ${leaderRole ?? 'any'}, for: ${isDetector ? 'forever' : '1s'} }`,
   ];
 }
 

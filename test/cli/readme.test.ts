@@ -18,6 +18,14 @@ describe('the README', () => {
     expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(24);
   });
 
+  it('has a gate that passes Paxos, and stops each of its planted bugs', () => {
+    const gate = [.../`(run \S+ --hunt)`/.exec(text)![1]!.split(' '), '--bail', '--quiet'];
+    const directory = temporaryDirectory();
+    expect(splitbrain(gate, { directory }).code).toBe(0);
+    for (const { name } of protocols.find((each) => each.name === 'paxos')!.bugs)
+      expect(splitbrain([...gate, '--bug', name], { directory }).code, name).toBe(1);
+  });
+
   it('has a scenario that passes without warnings', () => {
     const directory = temporaryDirectory();
     writeFileSync(join(directory, 'scenario.yaml'), block('yaml'));

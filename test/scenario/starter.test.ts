@@ -39,3 +39,10 @@ describe.each(protocols.map((protocol) => [protocol.name, protocol] as const))('
     for (const { name } of protocol.properties) expect(text).toContain(displayName(name));
   });
 });
+
+it('the starter for heartbeat catches a timeout that is too short', () => {
+  const heartbeat = protocols.find(({ name }) => name === 'heartbeat')!;
+  const text = `${starterScenario('starter', heartbeat, heartbeat.name, 'schema.json')}bug: timeout-too-short\n`;
+  const [scenario] = loadScenarios({ file: 'starter.yaml', text, registry: defaultRegistry() }).scenarios;
+  expect(runSeed(scenario!, 1).result.violations.map(({ property }) => property)).toEqual(['eventual-strong-accuracy']);
+});
