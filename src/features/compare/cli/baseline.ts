@@ -25,11 +25,13 @@ export async function tolerancesOf(flags: BaselineFlags): Promise<readonly strin
   return [...((await projectOf(flags)).tolerance ?? []), flags.tolerance ?? []].flat();
 }
 
-/** The arguments that repeat a sweep with the same scenarios and seeds. */
-export function sweepCommand(args: readonly string[], flags: BaselineFlags & SweepOptions): readonly string[] {
-  // The project's baseline covers all of its scenarios, so the report of a selection must not replace it.
-  if (flags.baseline === undefined) return ['run', ...flagsNamed(['project', 'seeds', 'set'], flags)];
-  return ['run', ...args, ...flagsNamed(['project', 'seeds', 'set', 'grep', 'tag', 'variant', 'bug'], flags)];
+/** The arguments that repeat a sweep with the same scenarios and seeds, or null if no command can renew the baseline. */
+export function sweepCommand(args: readonly string[], flags: BaselineFlags & SweepOptions): readonly string[] | null {
+  if (flags.baseline !== undefined)
+    return ['run', ...args, ...flagsNamed(['project', 'seeds', 'set', 'grep', 'tag', 'variant', 'bug'], flags)];
+  // The project's baseline covers all of its scenarios, and a selection's settings may not suit the others.
+  if (flags.isSelection && flagsNamed(['set'], flags).length > 0) return null;
+  return ['run', ...flagsNamed(['project', 'seeds', 'set'], flags)];
 }
 
 function flagsNamed<Flags>(names: readonly (keyof Flags & string)[], flags: Flags): readonly string[] {
@@ -47,7 +49,7 @@ export async function baselineOf(
   flags: BaselineFlags & { readonly shard?: string | undefined; readonly seed?: unknown },
   scenarios: readonly Scenario[],
   reporters: readonly ReporterChoice[],
-  command: readonly string[],
+  command: readonly string[] | null,
 ): Promise<NonNullable<ReportingPlan['compare']> | null> {
   const { shard, seed } = flags;
   const usual = shard === undefined && seed === undefined ? (await projectOf(flags)).baseline : undefined;
@@ -72,6 +74,7 @@ export async function baselineOf(
     denyWarnings: flags.denyWarnings,
   });
   const { comparisonReport } = await import('../report/report.js');
+  if (command === null) return async (document) => comparisonReport(await compare(document));
   const accept = `npx splitbrain ${[...command, '--reporter', `json=${forwardSlashes(baseline)}`].map(quoted).join(' ')}`;
   return async (document) => comparisonReport(withAccept(await compare(document), accept));
 }
