@@ -38,14 +38,13 @@ function describeGroups(groups: Groups): string {
 
 /** In a partition, `all` selects the nodes that no other group has. */
 function describeGroup(group: readonly Target[]): string {
-  const members = group.map((target) => {
-    const words = describeTarget(target);
-    return target.kind === 'all' && target.of === null ? words.replace('all', 'the remaining') : words;
-  });
+  const members = group.map((target) =>
+    describeTarget(target, target.kind === 'all' && target.of === null ? 'the remaining' : 'all'),
+  );
   return members.join(group.every(({ kind }) => kind === 'node') ? ' ' : ' and ');
 }
 
-function describeTarget(target: Target): string {
+function describeTarget(target: Target, all = 'all'): string {
   switch (target.kind) {
     case 'node':
       return target.name;
@@ -62,10 +61,10 @@ function describeTarget(target: Target): string {
       return target.count === 1 ? `a random ${role}` : `${target.count} random ${role}s`;
     }
     case 'all':
-      if (target.among !== undefined) return `all ${target.among.role}s (not ${target.among.without.join(', ')})`;
-      return `all ${target.of ?? (target.isEveryServer ? 'server' : 'node')}s`;
+      if (target.among !== undefined) return `${all} ${target.among.role}s (not ${target.among.without.join(', ')})`;
+      return `${all} ${target.of ?? (target.isEveryServer ? 'server' : 'node')}s`;
     case 'list':
-      return target.targets.map(describeTarget).join(' and ');
+      return target.targets.map((each) => describeTarget(each)).join(' and ');
     default:
       return `a ${target.kind}`;
   }

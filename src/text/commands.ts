@@ -11,6 +11,9 @@ export interface ReplayTarget {
   readonly isStrict: boolean;
 }
 
+/** The start of a command that a report prints. */
+export const PROGRAM = 'npx splitbrain';
+
 export function replayCommand(
   { file, variant, bug, flags, isStrict }: ReplayTarget,
   seed: number,
@@ -24,7 +27,7 @@ export function replayCommand(
     const fields = given.flatMap(([name, value]) => (value === null ? [] : [`${name}: ${JSON.stringify(value)}`]));
     return visible(`await ${command}(scenario, { ${fields.join(', ')} })`);
   }
-  const parts = ['npx', 'splitbrain', command, quoted(file), '--seed', String(seed), ...extra];
+  const parts = [PROGRAM, command, quoted(file), '--seed', String(seed), ...extra];
   if (isStrict) parts.push('--strict');
   if (variant !== null) parts.push('--variant', quotedText(variant));
   if (bug !== null) parts.push('--bug', quotedText(bug));
@@ -34,7 +37,7 @@ export function replayCommand(
 
 /** Returns the shell command that replays a saved seed or schedule. */
 export function replayFileCommand(file: string): string {
-  return `npx splitbrain replay ${quoted(file)}`;
+  return `${PROGRAM} replay ${quoted(file)}`;
 }
 
 const system = (globalThis as { process?: { platform?: string; env?: Readonly<Record<string, unknown>> } }).process;

@@ -60,12 +60,12 @@ export function parseShard(text: string): Shard {
 const MOST_DERIVED = 10_000_000;
 
 /** Parses `--seeds`: `A..B` (inclusive), `N` for 1 to N, a list such as `1,5,10..20`, or `N@TEXT` for N seeds derived from a string. */
-function parseRanges(text: string): readonly SeedRange[] {
+export function parseRanges(text: string, option = '--seeds'): readonly SeedRange[] {
   const at = text.indexOf('@');
-  if (at >= 0) return derivedSeeds(text.slice(0, at), text.slice(at + 1));
+  if (at >= 0) return derivedSeeds(text.slice(0, at), text.slice(at + 1), option);
   if (/^\d{1,3}(,0\d\d)(,\d{3})*$/.test(text.trim())) {
     throw new UsageError(
-      `--seeds: a comma separates seeds, so '${text}' is not a count.`,
+      `${option}: a comma separates seeds, so '${text}' is not a count.`,
       `Did you mean ${text.replaceAll(',', '')}?`,
     );
   }
@@ -73,20 +73,23 @@ function parseRanges(text: string): readonly SeedRange[] {
   const ranges = items
     .map((parsed) => {
       if (parsed.ok) return parsed.value;
-      throw new UsageError(`--seeds: ${parsed.message}.`, parsed.suggestion ?? `Expected ${parsed.expected}.`);
+      throw new UsageError(`${option}: ${parsed.message}.`, parsed.suggestion ?? `Expected ${parsed.expected}.`);
     })
     .sort((a, b) => a.first - b.first);
   const repeated = ranges.find(({ first }, index) => index > 0 && first <= ranges[index - 1]!.last);
-  if (repeated !== undefined) throw new UsageError(`--seeds: seed ${repeated.first} is listed twice.`);
+  if (repeated !== undefined) throw new UsageError(`${option}: seed ${repeated.first} is listed twice.`);
   return ranges;
 }
 
 /** Derives distinct 32-bit seeds from a string, and returns them in ascending order. */
-function derivedSeeds(number: string, text: string): readonly SeedRange[] {
-  const count = parseInteger(number, '--seeds N@TEXT');
+function derivedSeeds(number: string, text: string, option: string): readonly SeedRange[] {
+  const count = parseInteger(number, `${option} N@TEXT`);
   if (count === 0 || count > MOST_DERIVED || text === '') {
     const what = text === '' ? 'a string after the @' : `a number of seeds from 1 to ${MOST_DERIVED}`;
-    throw new UsageError(`--seeds N@TEXT takes ${what}, not '${number}@${text}'.`, 'For example: --seeds 200@4f2a9c1');
+    throw new UsageError(
+      `${option} N@TEXT takes ${what}, not '${number}@${text}'.`,
+      'For example: --seeds 200@4f2a9c1',
+    );
   }
   const seeds = new Set<number>();
   for (let draw = 0; seeds.size < count; draw += 1)

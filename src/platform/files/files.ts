@@ -55,11 +55,11 @@ function expandScenarios(argument: string): readonly string[] | UsageError {
   if (!(own instanceof UsageError) && own.length > 0) return own;
   const bundled = bundledMatches(argument);
   if (bundled.length > 0) return bundled;
-  if (!(own instanceof UsageError) || !/^[\w-]+$/.test(argument) || own.hint?.startsWith('Did you mean')) return own;
+  if (!(own instanceof UsageError) || !/^[\w-]+$/.test(argument) || existsSync(argument)) return own;
   if (bundledPath(`scenarios/${argument}`) !== null)
-    return new UsageError(own.message, `To run the bundled scenarios of that directory: scenarios/${argument}`);
+    return noSuchFile(argument, `To run the bundled scenarios of that directory: scenarios/${argument}`);
   const meant = argument.includes('-') ? nearest(argument, bundledNames().keys()) : null;
-  return meant === null ? own : new UsageError(own.message, `Did you mean the bundled scenario ${meant}?`);
+  return meant === null ? own : noSuchFile(argument, `Did you mean the bundled scenario ${meant}?`);
 }
 
 /**

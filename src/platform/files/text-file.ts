@@ -28,7 +28,7 @@ export class EncodingProblem extends Error {
  * Reads a whole text file and removes any byte order mark.
  * @throws UsageError if the file is missing or is not text
  */
-export function readText(file: string): string {
+export function readText(file: string, hintIfMissing = hintFor(file)): string {
   try {
     const encoding = new Encoding();
     const text = textOf(Buffer.concat([encoding.recode(readFileSync(file)), encoding.end()]), 0);
@@ -36,7 +36,7 @@ export function readText(file: string): string {
     return text.includes('\n') ? text : text.replaceAll('\r', '\n');
   } catch (error) {
     if (error instanceof EncodingProblem) throw error.in(file);
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') throw noSuchFile(file, hintFor(file));
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') throw noSuchFile(file, hintIfMissing);
     throw new UsageError(`Cannot read ${file}: ${(error as Error).message}.`);
   }
 }

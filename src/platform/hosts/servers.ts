@@ -80,7 +80,7 @@ export class Servers implements ServerSupport {
     registerBinaries(
       protocol,
       () => this.digests,
-      (name) => this.packages.has(name.replace(/ for Linux$/, '')),
+      (name) => [...this.packages].some((each) => name === each || name === linuxBuildOf(each)),
       (loaded) => this.nativeRecord(loaded),
     );
     return protocol;
@@ -119,7 +119,7 @@ export class Servers implements ServerSupport {
   private add(program: string, target: GoTarget | undefined, server: Server): null {
     this.servers.set(`${target} ${program}`, server);
     const isBuilt = 'path' in server && this.packages.has(program);
-    this.digests[isBuilt ? `${program} for Linux` : program] = server.digest;
+    this.digests[isBuilt ? linuxBuildOf(program) : program] = server.digest;
     if ('path' in server) this.firstNative ??= program;
     return null;
   }
@@ -232,4 +232,9 @@ export class Servers implements ServerSupport {
     for (const server of this.servers.values())
       if ('path' in server) this.executables.set(server.path, serverAt(server.path, this.native.software));
   }
+}
+
+/** The name under which the digest of a Go package's native build is stored. */
+function linuxBuildOf(program: string): string {
+  return `${program} for Linux`;
 }

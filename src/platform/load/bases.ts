@@ -58,13 +58,10 @@ function identityOf(file: string): string | null {
 
 function readBase(file: string, place: string): string {
   try {
-    return readText(locateScenario(file));
+    return readText(locateScenario(file), 'A path in `extends` is relative to the file in which it is written.');
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    const hint = error.hint?.includes('list scenarios')
-      ? 'A path in `extends` is relative to the file in which it is written.'
-      : error.hint;
-    throw new UsageError(`${place}: cannot extend this file. ${error.message}`, hint);
+    throw new UsageError(`${place}: cannot extend this file. ${error.message}`, error.hint);
   }
 }
 

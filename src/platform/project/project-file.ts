@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
 import { TOLERANCE } from '../../features/compare/tolerance.js';
-import { atLeastOne, selectSeeds } from '../../jobs/seeds/seeds.js';
+import { atLeastOne, parseRanges } from '../../jobs/seeds/seeds.js';
 import { UsageError } from '../../options/usage-error.js';
 import { reporters } from '../../report/reporters/registry.js';
 import { readLeaf } from '../../scenario/fields/leaf.js';
@@ -18,11 +18,11 @@ import {
   valueAt,
 } from '../../scenario/text/tree.js';
 import { parseYaml } from '../../scenario/text/yaml.js';
+import { parseDuration } from '../duration.js';
 import { bundledFile } from '../files/bundled-paths.js';
 import { forwardSlashes } from '../files/files.js';
 import { readText } from '../files/text-file.js';
 import { InvalidScenarioError } from '../load/select.js';
-import { budgetMsOf } from '../operations/options.js';
 
 /**
  * The settings in `splitbrain.yaml`, in the same form as the corresponding flags. Paths are relative to the working
@@ -91,7 +91,7 @@ function readFields(map: MapTree, directory: string, problems: Problems): Projec
     isAbsolute(text) ? text : forwardSlashes(join(directory, text.replaceAll('\\', '/')));
   const scenario = ({ text }: ScalarTree) => (!existsSync(path(text)) && bundledFile(text)) || path(text);
   /** The value is validated by the parser of the corresponding flag. */
-  const flag = (field: string, parse: (text: string) => unknown, tree = given(field)) => {
+  const flag = (field: string, parse: (text: string, name: string) => unknown, tree = given(field)) => {
     if (tree === null) return undefined;
     const items = field === 'seeds' ? itemsOf(tree) : [tree];
     const text =
@@ -99,10 +99,10 @@ function readFields(map: MapTree, directory: string, problems: Problems): Projec
         .map((item) => item.text)
         .join(',') + (tree.kind === 'list' ? ',' : '');
     try {
-      if (items.every(({ kind }) => kind === 'scalar')) parse(text);
+      if (items.every(({ kind }) => kind === 'scalar')) parse(text, `'${field}'`);
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
-      problems.error(tree.span, error.message.replace(/^--[a-z-]+/, `'${field}'`).replace(/\.$/, ''), {
+      problems.error(tree.span, error.message.replace(/\.$/, ''), {
         suggestion: error.hint,
       });
     }
@@ -117,7 +117,7 @@ function readFields(map: MapTree, directory: string, problems: Problems): Projec
     const corpus = flag('hunt.corpus', String, given('corpus', section));
     return withoutEmpty({
       scenarios: hunted && scalars(itemsOf(hunted), problems).map(scenario),
-      seeds: flag('hunt.seeds', (text) => atLeastOne(text, '--seeds'), given('seeds', section)),
+      seeds: flag('hunt.seeds', atLeastOne, given('seeds', section)),
       corpus: corpus && path(corpus),
     });
   };
@@ -134,9 +134,9 @@ function readFields(map: MapTree, directory: string, problems: Problems): Projec
     scenarios: scenarios && scalars(itemsOf(scenarios), problems).map(scenario),
     reporter: outputs && itemsOf(outputs).flatMap((item) => readReporters(item, path, problems)),
     outputDir: outputDir && path(outputDir),
-    seeds: flag('seeds', (seeds) => selectSeeds([], { seeds })),
-    jobs: flag('jobs', (text) => atLeastOne(text, '--jobs')),
-    timeBudget: flag('timeBudget', budgetMsOf),
+    seeds: flag('seeds', parseRanges),
+    jobs: flag('jobs', atLeastOne),
+    timeBudget: flag('timeBudget', parseDuration),
     denyWarnings: deny && readLeaf(deny, { kind: 'flag', about: '', default: false }, problems),
   };
   return withoutEmpty(project);

@@ -51,7 +51,10 @@ const OPTIONS = [
 ] as const;
 
 /** The flags of `splitbrain run` in camel case. If `signal` fires, `check` rejects with its reason. */
-export interface CheckOptions extends Pick<SweepOptions & OutputOptions, (typeof OPTIONS)[number]> {}
+export interface CheckOptions extends Pick<SweepOptions & OutputOptions, (typeof OPTIONS)[number]> {
+  /** @internal */
+  readonly reproduce?: (seed: number) => string;
+}
 
 /** A scenario did not pass. The message is what `splitbrain run` prints, including the command that reproduces it. */
 export class ScenarioError extends Error {
@@ -94,7 +97,7 @@ export function pathOf(scenario: ScenarioInput): string {
   return typeof given === 'string' ? given : given.file;
 }
 
-async function runAndCheck(sweep: PreparedSweep, { signal, onWarning, outputDir }: CheckOptions) {
+async function runAndCheck(sweep: PreparedSweep, { signal, onWarning, outputDir, reproduce }: CheckOptions) {
   const { selection, strict, jobs, pool } = sweep;
   const skipped = skippedLines(selection.skipped ?? [], plainPainter, 80).join('\n');
   if (selection.subjects.length === 0) throw new NothingSelected(`All scenarios are skipped.\n${skipped}`);
@@ -115,12 +118,12 @@ async function runAndCheck(sweep: PreparedSweep, { signal, onWarning, outputDir 
   const plan = { ...selection, strict, jobs, stop, pool, artifactOf, onWarning };
   const failures = await explainFailures(results.filter(hasCounterexample), plan);
   const failureOf = (result: ScenarioResult) => failures.get(result) ?? null;
-  const report = defaultReport(results, { painter: plainPainter, columns: 80, quiet: true, failureOf });
+  const report = defaultReport(results, { painter: plainPainter, columns: 80, quiet: true, failureOf, reproduce });
   const message = [report, divergence, doubt].filter((text) => text !== null).join('\n');
   throw new ScenarioError(message, isUnreliable ? 70 : verdict === 'fail' ? 1 : 3);
 }
 
-function refuseUnknown(options: CheckOptions): void {
+function refuseUnknown({ reproduce: _, ...options }: CheckOptions): void {
   const known: readonly string[] = OPTIONS;
   const [unknown] = Object.entries(options).find(([name, value]) => value !== undefined && !known.includes(name)) ?? [];
   if (unknown === undefined) return;

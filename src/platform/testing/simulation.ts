@@ -60,17 +60,9 @@ export async function runSimulation(name: string, setup: SimulationSetup, file: 
     ...fields,
   };
   const source = { text: JSON.stringify(scenario, null, 2), file: `${relative('.', file)}.yaml` };
-  const results = await check(source, { ...(seed === undefined ? { seeds } : { seed }), jobs, signal }).catch(
-    (error) => {
-      if (!(error instanceof ScenarioError)) throw error;
-      // Replace the command that reproduces the failure, because the scenario has no file that a command could name.
-      const message = error.message.replace(
-        /^Reproduce: .* --seed (\d+).*$/gm,
-        "Reproduce: add 'seed: $1' to the test's setup",
-      );
-      throw new ScenarioError(message, error.exitCode);
-    },
-  );
+  // The scenario has no file that a command could name.
+  const reproduce = (failed: number) => `add 'seed: ${failed}' to the test's setup`;
+  const results = await check(source, { ...(seed === undefined ? { seeds } : { seed }), jobs, signal, reproduce });
   const warnings = results.flatMap(({ diagnostics }) => diagnostics).filter(({ severity }) => severity === 'warning');
   for (const { message } of warnings) console.warn(`${name}: warning: ${message}`);
 }

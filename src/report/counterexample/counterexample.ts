@@ -1,3 +1,4 @@
+import type * as Postgres from '../../hosts/async/postgres-options.js';
 import type { TraceRow } from '../../runner/result.js';
 import { figure } from '../quantities.js';
 import { DiskWatch } from './disk-watch.js';
@@ -22,7 +23,12 @@ export interface DescribedRow extends TimelineRow {
   readonly weight: Weight;
   /** If a segment carries several messages, one description for each of them. */
   readonly parts?: readonly Sentence[];
+  /** Set if the note lists the nodes that elected a leader. */
+  readonly listsVoters?: true;
 }
+
+/** Reports may import only types from a host. The type keeps this copy equal to the original. */
+const ROLLBACK_ON_CLOSE: typeof Postgres.ROLLBACK_ON_CLOSE = 'the connection has closed → ROLLBACK';
 
 const details: ReadonlySet<string> = new Set([
   ...['send', 'deliver', 'drop', 'timeout', 'cell', 'map', 'append', 'compact', 'durable', 'invoke'],
@@ -122,9 +128,7 @@ class TraceDescriber {
       case 'deliver':
         return this.exchange(row);
       case 'console:output':
-        return this.databases.has(row.node) && !String(row.text).startsWith('the connection ')
-          ? { weight: 'detail' }
-          : {};
+        return this.databases.has(row.node) && row.text !== ROLLBACK_ON_CLOSE ? { weight: 'detail' } : {};
       case 'ok':
       case 'fail':
       case 'info':
@@ -164,7 +168,7 @@ class TraceDescriber {
     const before = this.context.roleOf(row.node);
     if (role === this.words.leaderRole) {
       const voters = this.context.votersFor(row.node, row.epoch);
-      return voters.length === 0 ? {} : { note: `votes ${voters.join(' ')}` };
+      return voters.length === 0 ? {} : { note: `votes ${voters.join(' ')}`, listsVoters: true };
     }
     const starts = before === undefined && row.timeUs === (this.startedUs.get(row.node) ?? 0);
     if (before === role || starts) return { weight: 'detail' };

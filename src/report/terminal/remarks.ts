@@ -1,4 +1,5 @@
 import type { ScenarioResult } from '../../runner/result.js';
+import { PROGRAM } from '../../text/commands.js';
 import { entryAt, faultInWords } from '../faults-in-words.js';
 import type { Painter } from '../painter.js';
 import { figure } from '../quantities.js';
@@ -44,7 +45,7 @@ export function warningLines({ diagnostics }: ScenarioResult, painter: Painter, 
         const indent = message.startsWith(' ') ? '  ' : '';
         const text = index === 0 ? diagnosticText({ ...diagnostic, message }) : printable(message);
         // A wrapped command could not be pasted.
-        if (text.startsWith('npx ')) return [text];
+        if (text.startsWith(PROGRAM)) return [text];
         return wrap(text, columns - 2 - indent.length).map((line) => indent + line);
       });
       return hang(`${glyph} `, lines);

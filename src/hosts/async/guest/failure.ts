@@ -29,7 +29,7 @@ export function failureOf(error: unknown, program: ProgramInfo, prefix = ''): Fa
   const frames = framesOf(error, program);
   const used = frames[0] ? ` (used at ${frames[0].place})` : '';
   const newer = newerMemberIn(error);
-  const refusal = (text: string, module: string | null = null) => refusalOf(text, module, frames, program);
+  const refusal = (text: string) => refusalOf(text, { module: null, isOfNode: true }, frames, program);
   if (newer !== undefined) return refusal(`${newer} is not simulated, because Node 20 lacks it${used}.`);
   const gap = current.gaps.get(error as object) ?? current.gaps.get(Object(error).cause);
   if (gap !== undefined) return refusal(`${gap} is not simulated${used}.`);
@@ -38,11 +38,16 @@ export function failureOf(error: unknown, program: ProgramInfo, prefix = ''): Fa
     const head = `${prefix}${describe(error)}${cause === undefined ? '' : ` (cause: ${describe(cause)})`}`;
     return errorWith(head, frames);
   }
-  return refusal(`${error.message}${frames[0] ? ` (called at ${frames[0].place})` : ''}.`, error.module);
+  return refusalOf(`${error.message}${frames[0] ? ` (called at ${frames[0].place})` : ''}.`, error, frames, program);
 }
 
 /** Adds the import chain and the remedies to the description of a feature that is not simulated. */
-function refusalOf(text: string, module: string | null, frames: readonly Frame[], program: ProgramInfo): Failure {
+function refusalOf(
+  text: string,
+  { module, isOfNode }: Pick<UnsupportedError, 'module' | 'isOfNode'>,
+  frames: readonly Frame[],
+  program: ProgramInfo,
+): Failure {
   const chain = program.chains[module ?? ''] ?? program.chains[`node_modules/${packageOf(frames[0]?.place ?? '')}`];
   const sentences = [text, ...(chain === undefined ? [] : [`Import chain: ${chain}.`])];
   if (module !== null) {
@@ -51,8 +56,7 @@ function refusalOf(text: string, module: string | null, frames: readonly Frame[]
     );
     if (!module.startsWith('node:')) sentences.push('If the module is optional, replace it with false.');
   }
-  // The other refusals have remedies of their own.
-  if (text.includes(' not simulated') && !text.includes('On x86-64 Linux')) sentences.push(NATIVE_HOST);
+  if (isOfNode) sentences.push(NATIVE_HOST);
   return { kind: 'unsupported', text: sentences.join(' ') };
 }
 

@@ -19,9 +19,12 @@ export interface Fatal {
 export class UnsupportedError extends Error {
   /** The module that the user could replace, if there is one. */
   readonly module: string | null;
+  /** Whether the real Node.js has the feature. Otherwise, the message gives its own remedy. */
+  readonly isOfNode: boolean;
 
-  constructor(message: string, module: string | null) {
+  constructor(message: string, module: string | null, isOfNode: boolean) {
     super(message);
+    this.isOfNode = isOfNode;
     this.module = module;
   }
 }
@@ -126,7 +129,8 @@ export function fatal(message: string): never {
 }
 
 export function unsupported(feature: string, module: string | null = null): never {
-  return giveUp(`${feature} is not simulated`, module);
+  current.fatal ??= { error: new UnsupportedError(`${feature} is not simulated`, module, true) };
+  throw current.fatal.error;
 }
 
 /** Makes the run inconclusive if the program fails with this error. A program that handles the error continues. */
@@ -135,8 +139,8 @@ export function attributeToGap(error: Error, feature: string): void {
 }
 
 /** Ends the run as inconclusive. */
-export function giveUp(explanation: string, module: string | null = null): never {
-  current.fatal ??= { error: new UnsupportedError(explanation, module) };
+export function giveUp(explanation: string): never {
+  current.fatal ??= { error: new UnsupportedError(explanation, null, false) };
   throw current.fatal.error;
 }
 

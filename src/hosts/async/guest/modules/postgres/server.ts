@@ -1,6 +1,6 @@
 // A PostgreSQL server as a node. The engine has one session, which the connections use one transaction at a time.
 import type { Labeller } from '../../../../../os/net/tcp-interfaces.js';
-import type { PostgresOptions } from '../../../postgres-options.js';
+import { type PostgresOptions, ROLLBACK_ON_CLOSE } from '../../../postgres-options.js';
 import type { AsyncNode } from '../../api.js';
 import { Server } from '../net/server.js';
 import { Socket } from '../net/socket.js';
@@ -212,7 +212,7 @@ class Session {
         this.#engine.rollBack();
         this.#races?.stop();
         this.#races?.forgetWrites();
-        console.log('the connection has closed → ROLLBACK');
+        console.log(ROLLBACK_ON_CLOSE);
         [this.#owner, this.#isInBlock, this.#hasChanges] = [null, false, false];
       }
     }

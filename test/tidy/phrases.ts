@@ -1,0 +1,41 @@
+import { blank, type Finding, lineAt, type Source } from './source.js';
+
+/** The files that read source files, users' commands or the output of other programs. */
+const READERS: readonly string[] = [
+  'src/cli/commands/new.ts',
+  'src/features/explore/interactive/play-command.ts',
+  'src/features/labs/node/isolation.ts',
+  'src/hosts/async/guest/modules/postgres/races.ts',
+  'src/hosts/native/stacks.ts',
+  'src/hosts/shared/causes.ts',
+  'src/hosts/shared/log-capture.ts',
+  'src/hosts/shared/node-name.ts',
+  'src/hosts/shared/printed-stacks.ts',
+  'src/hosts/wasm/go-module.ts',
+  'src/hosts/wasm/instance.ts',
+  'src/os/net/http-labels.ts',
+  'src/platform/files/bundled-paths.ts',
+  'src/platform/hosts/async/bundle.ts',
+  'src/platform/hosts/native/installed-software.ts',
+  'src/platform/hosts/wasm/go-tool.ts',
+  'src/platform/testing/vitest-plugin.ts',
+];
+
+/** A word beside a space marks a phrase, as opposed to a name. */
+const WORD = '(?:[a-z]{2}:? | [a-z]{2})';
+const SEARCH = '(?:startsWith|endsWith|includes|indexOf|split|match|replace|replaceAll)';
+const PATTERNS = [
+  new RegExp(`\\.${SEARCH}\\(\\s*(?:'[^'\\n]*|/[^/\\n]*)${WORD}`, 'g'),
+  new RegExp(`/[^/\\s]*${WORD}[^/\\n]*/\\w*\\.(?:test|exec)\\(`, 'g'),
+];
+
+/** Reports searches for a phrase, which stop working silently when a message is reworded. */
+export function checkPhrases({ path, text }: Source): readonly Finding[] {
+  if (READERS.includes(path)) return [];
+  const code = blank(text, { strings: 'keep' });
+  return PATTERNS.flatMap((pattern) => [...code.matchAll(pattern)]).map(({ index }) => ({
+    path,
+    line: lineAt(text, index),
+    advice: 'pass a typed fact instead of reading a message; if another program wrote it, list this file in READERS',
+  }));
+}
