@@ -35,10 +35,11 @@ describe.each(Object.keys(languages))('the library for %s', (language) => {
     if (compile !== null) expect(spawnSync(compile, { shell: true, cwd: place.directory }).status).toBe(0);
     // The first seed is rerun twice for comparison.
     // `hunt` duplicates messages, so the starter must tolerate duplicates.
-    const settings = ['run.for=3s', 'network.duplicate=50%', 'clients.keys=1'];
-    // Without the reported vote, this property would make the run inconclusive.
-    const overrides = [...settings, 'expect.always=[all, one-vote-per-term]'].flatMap((each) => ['--set', each]);
+    const overrides = ['run.for=3s', 'network.duplicate=50%', 'clients.keys=1'].flatMap((each) => ['--set', each]);
     const run = splitbrain(['run', 'store.yaml', '--quiet', '--seed', '1', ...overrides], place);
     expect(run).toMatchObject({ code: 0, stdout: '✔ PASS  store  1 of 1 seed\n' });
+    const brief = ['run.for=100ms', 'run.settle=0s', 'faults=[]', 'expect={}'].flatMap((each) => ['--set', each]);
+    const { stdout } = splitbrain(['replay', 'store.yaml', '--seed', '1', ...brief], place);
+    expect(stdout).toContain('votes for n2 in epoch 7');
   });
 });
