@@ -101,7 +101,9 @@ it.each<[string, (number | null)[][], number]>([
   ['redundancy-time', [[80]], 0.25],
   ['redundancy-time', [[100, null, 300]], 0.5],
   ['redundancy-time', [[200], [], [400]], 0.375],
-  ['redundancy-time', [[200], [17]], 0],
+  ['redundancy-time', [[200], [17]], 0.25],
+  ['redundancy-time', [[100], [100], [100], [17]], 0.75],
+  ['redundancy-time', [[15], [17]], 0],
   ['redundancy-time', [[]], 0],
   ['throughput', [[200]], 0],
 ])('faults of 20 and 100 ms dictate, of a %s with the samples %j, the fraction %d', (metric, seeds, expected) => {

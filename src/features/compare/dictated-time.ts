@@ -11,8 +11,8 @@ const NEARLY_ALL = 0.9;
 export function dictatedFraction(metric: string, { runs }: ReportedScenario): number {
   if (!mayIncludeFault(metric)) return 0;
   const fractions = runs.flatMap((run) => fractionIn(metric, run) ?? []);
-  // A seed that finishes while its faults are active shows that the system need not wait for their end.
-  return fractions.length === 0 || fractions.includes(0) ? 0 : mean(fractions);
+  // A seed that finishes while its faults are active has the fraction 0, so only that seed keeps the full tolerance.
+  return fractions.length === 0 ? 0 : mean(fractions);
 }
 
 function fractionIn(metric: string, { samples, faultLengths }: ReportedRun): number | null {
