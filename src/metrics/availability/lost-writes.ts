@@ -1,13 +1,9 @@
-import { canonicalText } from '../../models/json.js';
-import type { Json } from '../../models/model.js';
 import { hostOf } from '../../protocols/kit/host.js';
-import type { Listener } from '../../sim/listening/listener.js';
-import type { Observations } from '../../sim/listening/observation.js';
 import type { NodeId } from '../../sim/message.js';
 import { AppliedCommands } from '../../workloads/applied-commands.js';
-import type { ClientOperation } from '../../workloads/history-recorder.js';
 import { leadershipLogOf } from '../leadership/leadership-log.js';
 import { defineMetrics, type MetricsContext } from '../metric.js';
+import { SetReads } from './set-reads.js';
 
 export const LOST_WRITES = 'lost-writes';
 
@@ -27,16 +23,16 @@ export const lostWrites = defineMetrics(
     const applied = AppliedCommands.sharedBy(context);
     const losses = protocol.losses && context.shared('losses', protocol.losses);
     const leadership = leadershipLogOf(context);
-    const lastRead = hostOf(protocol).usesDrivers ? context.shared('last read', () => new LastRead()) : null;
+    const reads = hostOf(protocol).usesDrivers ? context.shared('set reads', () => new SetReads()) : null;
     return {
       samples({ service, settleUs }) {
         // Without a workload, it is unknown which of a program's operations are writes.
-        if (!service.hasOperations || (lastRead !== null && model === null)) return {};
+        if (!service.hasOperations || (reads !== null && model === null)) return {};
         const writes = service.answered.filter(
           ({ outcome, f }) => outcome === 'ok' && !(model?.operations[f]?.readOnly ?? true),
         );
-        if (lastRead !== null && !applied.hasApplications && writes.length > 0)
-          return { 'lost-writes': lastRead.countMissing(service.answered, writes, settleUs) };
+        if (reads !== null && !applied.hasApplications && writes.length > 0)
+          return { 'lost-writes': reads.countLost(service, writes, settleUs) };
         if (losses !== undefined) return { 'lost-writes': [losses.countLost(writes)] };
         // If no server reports the commands that it applies, lost writes cannot be counted.
         if (!applied.hasApplications && writes.length > 0) return {};
@@ -47,27 +43,6 @@ export const lostWrites = defineMetrics(
     };
   },
 );
-
-/** Real servers do not report what they apply. If clients add to a set, the last read shows what is left of it. */
-class LastRead implements Listener {
-  private last: Observations['ok'] | null = null;
-
-  onOk(_client: NodeId, observation: Observations['ok']): void {
-    if (Array.isArray(observation.value)) this.last = observation;
-  }
-
-  /** Returns no sample unless the set was read in the settle phase. */
-  countMissing(answered: readonly ClientOperation[], writes: readonly ClientOperation[], settleUs: number): number[] {
-    const { last } = this;
-    const read = answered.findLast(({ process, sequence }) => process === last?.process && sequence === last.sequence);
-    if (read === undefined || read.invokedUs < settleUs || writes.some(({ f }) => f !== 'add')) return [];
-    const held = new Set((last!.value as readonly Json[]).map(canonicalText));
-    return [
-      writes.filter(({ value, endedUs }) => endedUs! <= read.invokedUs && !held.has(canonicalText(value as Json)))
-        .length,
-    ];
-  }
-}
 
 function* entriesOf({ world, protocol }: MetricsContext, node: NodeId, fromIndex: number): Iterable<unknown> {
   const disk = world.diskOf(node);
