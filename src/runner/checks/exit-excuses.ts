@@ -1,12 +1,18 @@
 import type { Scenario } from '../../scenario/scenario.js';
 import type { FaultEffect, Listener } from '../../sim/listening/listener.js';
 import type { Observations } from '../../sim/listening/observation.js';
-import type { NodeId } from '../../sim/message.js';
+import type { Message, NodeId } from '../../sim/message.js';
 import type { Simulation } from '../../sim/simulation.js';
 import { isRead } from '../../workloads/workload.js';
 
 export function excusesExits({ faults, nemesis }: Scenario): boolean {
   return [...faults, ...(nemesis?.entries ?? [])].some(({ modifiers }) => modifiers['may-exit'] === true);
+}
+
+interface Update {
+  readonly client: NodeId;
+  /** The nodes that have sent data to the client since the update began. */
+  readonly responders: Set<NodeId>;
 }
 
 /**
@@ -16,8 +22,8 @@ export function excusesExits({ faults, nemesis }: Scenario): boolean {
 export class ExitExcuses implements Listener {
   private readonly simulation: () => Simulation;
   private readonly workload: Scenario['clients']['workload'];
-  /** The processes that have invoked an update since the last disk error. */
-  private readonly invoked = new Set<number>();
+  /** The updates in flight that began after the last disk error, by process. */
+  private readonly updates = new Map<number, Update>();
   private sender: NodeId | null = null;
 
   constructor({ clients }: Scenario, simulation: () => Simulation) {
@@ -26,27 +32,46 @@ export class ExitExcuses implements Listener {
   }
 
   onFaultEffect(effect: FaultEffect): void {
-    if (effect === 'io-error') this.invoked.clear();
+    if (effect === 'io-error') this.updates.clear();
   }
 
-  onDeliver(from: NodeId): void {
+  onDeliver(from: NodeId, to: NodeId, message: Message): void {
     this.sender = from;
+    // A packet without data, such as a TCP acknowledgement, comes from the kernel.
+    if (!('data' in message)) return;
+    for (const { client, responders } of this.updates.values()) if (client === to) responders.add(from);
   }
 
-  onInvoke(_client: NodeId, { process, f }: Observations['invoke']): void {
-    if (isRead(this.workload, f)) this.invoked.delete(process);
-    else this.invoked.add(process);
+  onInvoke(client: NodeId, { process, f }: Observations['invoke']): void {
+    if (!isRead(this.workload, f)) this.updates.set(process, { client, responders: new Set() });
   }
 
   onOk(client: NodeId, { process }: Observations['ok']): void {
-    if (!this.invoked.has(process)) return;
-    for (const node of this.serversOf(client)) this.simulation().serviceManager.endExitExcuse(node);
+    const update = this.updates.get(process);
+    if (update === undefined) return;
+    this.updates.delete(process);
+    const { serviceManager } = this.simulation();
+    serviceManager.endExitExcuse(client);
+    const servers = this.possibleServers(update);
+    if (servers.length === 1) serviceManager.endExitExcuse(servers[0]!);
+    else for (const server of servers) serviceManager.doubtExitExcuse(server);
   }
 
-  /** A program that reports its own operations does not say which server has responded, unless there is only one. */
-  private serversOf(client: NodeId): readonly NodeId[] {
-    const { servers, programs } = this.simulation();
+  onFail(_client: NodeId, { process }: Observations['fail']): void {
+    this.updates.delete(process);
+  }
+
+  onInfo(_client: NodeId, { process }: Observations['info']): void {
+    this.updates.delete(process);
+  }
+
+  /** A program that reports its own operations does not say which server has responded, but its traffic may. */
+  private possibleServers({ client, responders }: Update): readonly NodeId[] {
+    const { servers, clients, programs } = this.simulation();
     if (!servers.includes(client)) return [this.sender!];
-    return programs.servers.size === 1 ? [client, ...programs.servers] : [client];
+    if (responders.size === 0) return [...programs.servers];
+    // Replicas that report their own operations exchange data for other reasons too.
+    const isPeer = (node: NodeId) => programs.servers.has(client) && clients.includes(node);
+    return [...responders].filter((node) => programs.servers.has(node) && !isPeer(node));
   }
 }

@@ -177,6 +177,12 @@ export class LocalHost implements Host, CopyWatcher {
     machine.ending = 'exited';
     simulation.serviceManager.restartAfterEnd(machine, RESTART_DELAY_US);
     this.reportExcuse('excused-exit', "'may-exit'", failure);
+    if (machine.disk.health.excusesExit === 'in doubt') {
+      const message =
+        `'may-exit' may have excused ${machine.name} wrongly: an update succeeded between its disk error and its ` +
+        'exit, but the traffic does not show which server completed it. Give each client one operation at a time';
+      this.reportFact({ kind: 'excused-exit', property: 'may-exit', message });
+    }
     return true;
   }
 

@@ -83,6 +83,11 @@ export class ServiceManager {
     this.core.machines[node]!.disk.health.excusesExit = false;
   }
 
+  /** Notes that a program may have survived its disk errors. */
+  doubtExitExcuse(node: NodeId): void {
+    this.core.machines[node]!.disk.health.excusesExit &&= 'in doubt';
+  }
+
   onSettle(): void {
     this.isSettling = true;
     this.startWaiting();
