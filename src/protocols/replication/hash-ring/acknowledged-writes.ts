@@ -1,4 +1,5 @@
 import type { Losses } from '../../../metrics/measured-protocol.js';
+import type { LateResponse } from '../../../sim/listening/listener.js';
 import type { Observations } from '../../../sim/listening/observation.js';
 import type { NodeId } from '../../../sim/message.js';
 import type { World } from '../../../sim/world.js';
@@ -22,12 +23,12 @@ export function layoutOf(world: World, node: NodeId): Layout {
 }
 
 /** Tracks the writes that were acknowledged to clients. */
-export class AcknowledgedWrites implements Losses {
+export class AcknowledgedWrites {
   protected readonly world: World;
   /** The latest operation of each session and the key that it writes (null for a read). */
   private readonly open = new Map<number, { readonly sequence: number; readonly key: string | null }>();
   /** The sequence numbers of acknowledged writes in order, keyed by key and session. */
-  private readonly done = new Map<string, Map<number, number[]>>();
+  protected readonly done = new Map<string, Map<number, number[]>>();
 
   constructor(world: World) {
     this.world = world;
@@ -39,6 +40,10 @@ export class AcknowledgedWrites implements Losses {
 
   onInvoke(_client: NodeId, { process, sequence, f, key }: Observations['invoke']): void {
     this.open.set(process, { sequence, key: f === 'read' || f === 'get' ? null : key });
+  }
+
+  onLate(client: NodeId, response: LateResponse): void {
+    if (response.outcome === 'ok') this.onOk(client, response);
   }
 
   onOk(_client: NodeId, { process, sequence }: Observations['ok']): void {
@@ -84,6 +89,12 @@ export class AcknowledgedWrites implements Losses {
       for (const [session, sequences] of sessions) yield [key, { session, sequence: sequences.at(-1)! }];
     }
   }
+}
+
+/** Counts the acknowledged writes for which no live node holds that write or a newer one. */
+export class LostWrites extends AcknowledgedWrites implements Losses {
+  /** Metrics ignore late responses. */
+  override onLate(): void {}
 
   countLost(): number {
     const live = this.world.servers.filter((node) => !this.world.isDown(node));

@@ -6,7 +6,7 @@ import { trustedAgain } from '../../detection/shared/suspicions.js';
 import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import { crashRecovery } from '../../kit/crash-recovery.js';
 import type { Surroundings } from '../../kit/definition.js';
-import { AcknowledgedWrites } from './acknowledged-writes.js';
+import { LostWrites } from './acknowledged-writes.js';
 import { hashRingBugs } from './bugs.js';
 import { Coordinator } from './coordinator.js';
 import type { RingMessage } from './messages.js';
@@ -86,7 +86,7 @@ export const hashRing = defineBuiltInProtocol<
   promises: ({ placement }) =>
     properties.map(({ name }) => name).filter((name) => placement !== 'modulo' || name !== monotone.name),
   liveness: [progress, fullyReplicated],
-  losses: (world) => new AcknowledgedWrites(world),
+  losses: (world) => new LostWrites(world),
   metrics: [moves],
   warnings: warningsFor,
   picture: hashRingPicture,

@@ -1,8 +1,9 @@
 import { entryOf } from '../../../collections/maps.js';
+import type { Losses } from '../../../metrics/measured-protocol.js';
 import { Column } from '../../../models/column.js';
 import { equalJson } from '../../../models/json.js';
 import type { Json } from '../../../models/model.js';
-import type { Listener } from '../../../sim/listening/listener.js';
+import type { LateResponse, Listener } from '../../../sim/listening/listener.js';
 import type { Observations } from '../../../sim/listening/observation.js';
 import type { NodeId } from '../../../sim/message.js';
 import type { World } from '../../../sim/world.js';
@@ -36,7 +37,7 @@ class Versions {
 export class AcknowledgedWrites implements Listener {
   /** The acknowledged versions of each register. */
   readonly versions = new Map<string, Versions>();
-  private readonly world: World;
+  protected readonly world: World;
   /** The key that each session is writing, or null if it is reading. */
   private readonly writing = new Map<number, string | null>();
 
@@ -48,6 +49,10 @@ export class AcknowledgedWrites implements Listener {
     this.writing.set(process, f === 'read' ? null : key);
   }
 
+  onLate(client: NodeId, response: LateResponse): void {
+    if (response.outcome === 'ok') this.onOk(client, response);
+  }
+
   onOk(_client: NodeId, { process, sequence }: Observations['ok']): void {
     const key = this.writing.get(process) ?? null;
     const version = key === null ? null : versionOf(this.world, process, sequence);
@@ -55,8 +60,13 @@ export class AcknowledgedWrites implements Listener {
     const known = entryOf(this.versions, key, () => new Versions());
     known.add(version);
   }
+}
 
-  /** Counts the acknowledged writes for which no live node holds that version or a newer one. */
+/** Counts the acknowledged writes for which no live node holds that write or a newer one. */
+export class LostWrites extends AcknowledgedWrites implements Losses {
+  /** Metrics ignore late responses. */
+  override onLate(): void {}
+
   countLost(): number {
     const live = this.world.members.filter((node) => !this.world.isDown(node));
     let lost = 0;

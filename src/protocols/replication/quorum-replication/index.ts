@@ -4,7 +4,7 @@ import type { Request } from '../../../models/client.js';
 import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import { crashRecovery } from '../../kit/crash-recovery.js';
 import type { Surroundings } from '../../kit/definition.js';
-import { AcknowledgedWrites } from './acknowledged-writes.js';
+import { LostWrites } from './acknowledged-writes.js';
 import { quorumBugs } from './bugs.js';
 import type { QuorumMessage } from './messages.js';
 import { type QuorumOptions, quorumOptions } from './options.js';
@@ -102,7 +102,7 @@ export const quorumReplication = defineBuiltInProtocol<QuorumMessage | Request, 
   promisesEventually: promisedInTime,
   warnings: warningsFor,
   ineffectiveOptions,
-  losses: (world) => new AcknowledgedWrites(world),
+  losses: (world) => new LostWrites(world),
   survives: crashRecovery,
   picture: quorumPicture,
   bugs: quorumBugs,

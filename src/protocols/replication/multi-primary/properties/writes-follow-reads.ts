@@ -52,6 +52,7 @@ class WritesFollowReads implements Pick<Listener, 'onInvoke' | 'onOk'>, Hears<'t
     );
   }
 
+  /** A late response needs no check, because its session has ended and writes nothing more. */
   onOk(_client: NodeId, { process, value }: Observations['ok']): void {
     const { f, key, value: asked } = this.open.get(process)!;
     // Stop checking the completed operation, because a node that received an earlier attempt may still apply it again.

@@ -36,8 +36,7 @@ class HeldByQuorum implements Listener {
     if (type !== 'Reply') return;
     const { session, sequence, result } = message as Reply;
     const operation = this.open.get(session);
-    // Check only successful replies to the pending operation. The client ignores replies to operations that it has
-    // abandoned.
+    // The last operation of a session stays pending when its client gives up, so late replies are checked too.
     if (operation?.sequence !== sequence || result.outcome !== 'ok') return;
     const { f, key } = operation;
     const { world } = this.context;

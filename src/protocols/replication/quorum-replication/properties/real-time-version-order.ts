@@ -1,7 +1,7 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
 import { canonicalText } from '../../../../models/json.js';
 import type { Json } from '../../../../models/model.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
+import type { LateResponse, Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { Message, NodeId } from '../../../../sim/message.js';
 import { AcknowledgedWrites, versionOf } from '../acknowledged-writes.js';
@@ -51,6 +51,10 @@ class RealTimeVersionOrder implements Listener {
     if (compareVersions(entry, this.written.get(name)) <= 0) return;
     if (this.written.size === REMEMBERED) this.written.delete(this.written.keys().next().value!);
     this.written.set(name, entry);
+  }
+
+  onLate(client: NodeId, response: LateResponse): void {
+    if (response.outcome === 'ok') this.onOk(client, response);
   }
 
   onOk(client: NodeId, { process, sequence, value }: Observations['ok']): void {
