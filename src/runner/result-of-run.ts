@@ -14,7 +14,7 @@ import type { Scenario } from '../scenario/scenario.js';
 import { hasDeadline } from '../scenario/sections/eventually.js';
 import type { Simulation } from '../sim/simulation.js';
 import type { Status } from '../sim/world.js';
-import { examinedIn, isOptional } from './checks/examined.js';
+import { examinedIn, ignoredResponses, isOptional } from './checks/examined.js';
 import { endsAtKnownFinding, isExpected, isKnown } from './checks/findings.js';
 import { asksFor, type Observers } from './checks/observers.js';
 import type { PropertyChecker } from './checks/violations.js';
@@ -104,7 +104,7 @@ export function resultOfRun(run: ObservedRun, sealed: SealedResult): RunResult {
   const undecided = endsAtKnownFinding({ violations }) ? [] : judge.inconclusive;
   const unchecked = simulation.facts.all.filter(({ kind }) => severityOf(kind) === 'inconclusive');
   const remarks = simulation.facts.all.filter((fact) => !unchecked.includes(fact)) as RunFact[];
-  const facts = [...remarks, ...judge.facts];
+  const facts = [...remarks, ...judge.facts, ...ignoredResponses(observers)];
   const inconclusive = [
     ...unchecked.map(({ property, message }) => ({ property, why: message })),
     ...undecided.filter(({ property }) => !(judge.isCutShort && isUnused(property))),
@@ -118,6 +118,7 @@ export function resultOfRun(run: ObservedRun, sealed: SealedResult): RunResult {
   ];
   const verdict = seedVerdict({ violations, inconclusive });
   const recoveries = observers.recoveries?.counts ?? {};
+  const { suggested } = liveness.excuses;
   const { loadedCode } = simulation.programs;
   return {
     ...sealed,
@@ -130,7 +131,12 @@ export function resultOfRun(run: ObservedRun, sealed: SealedResult): RunResult {
     ...(Object.keys(recoveries).length > 0 && { recoveries }),
     ...(warnings.length === 0 ? {} : { warnings }),
     ...(facts.length > 0 && { facts }),
+    ...(suggested !== null && !violations.some(isExpectedStop) && { mayStop: suggested }),
   };
+}
+
+function isExpectedStop({ kind, expected }: RunViolation): boolean {
+  return kind === 'liveness' && expected;
 }
 
 /** Makes the outcomes of the windows agree with the violations, which an experiment may have added or withdrawn. */

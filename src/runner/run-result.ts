@@ -1,5 +1,6 @@
 import type { ViolationTopics } from '../checkers/property.js';
 import type { Sample } from '../metrics/metric.js';
+import type { MayStop } from '../scenario/scenario.js';
 import type { Status } from '../sim/world.js';
 import type { HistoryEvent } from '../workloads/history.js';
 import type { RemarkKind } from './verdict/facts.js';
@@ -89,6 +90,8 @@ export interface RunResult {
   readonly warnings?: readonly string[];
   /** The warnings and notes about this seed. Absent if there are none. */
   readonly facts?: readonly RunFact[];
+  /** The value of `expect.mayStop` that would accept what has stopped in this seed. Absent if none is needed. */
+  readonly mayStop?: MayStop;
   /** @deprecated Never set. Look for `slow-convergence` in `facts`. */
   readonly slow?: { readonly property: string; readonly missedUs: number; readonly metUs: number };
 }
@@ -100,6 +103,8 @@ export interface RunFact {
   readonly kind: RemarkKind;
   readonly property: string;
   readonly message: string;
+  /** @internal How much of the service has stopped for good. */
+  readonly extent?: Extent;
 }
 
 /** A rerun of a seed in which every scripted fault starts later. */

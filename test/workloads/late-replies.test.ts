@@ -7,13 +7,13 @@ import type { NodeId } from '../../src/sim/message.js';
 import { Node } from '../../src/sim/node.js';
 import { Tally } from '../../src/sim/tally.js';
 import { AbandonedOperations } from '../../src/workloads/late-replies.js';
-import { scenarioOf } from '../runner/scenario-of.js';
+import { scenarioOf, scenariosOf } from '../runner/scenario-of.js';
 
 const OK: Result = { outcome: 'ok', value: null };
 const DELAY_US = 300_000;
 
 /** Runs a register that responds late to every write. */
-function run({ stores = true, result = OK as Result, clients = '', attempts = 1, monitor = {} }) {
+function run({ stores = true, result = OK as Result, clients = '', attempts = 1, monitor = {}, listener = {} }) {
   class Register extends Node<Reply> {
     private value: unknown = null;
     private readonly held: { readonly client: NodeId; readonly reply: Reply }[] = [];
@@ -40,7 +40,7 @@ function run({ stores = true, result = OK as Result, clients = '', attempts = 1,
     receives: { Request: true },
     timers: { Respond: true },
     workloads: ['register'],
-    properties: ['linearizable'],
+    properties: ['linearizable', { name: 'mine', about: 'Always holds.', source: 'None', create: () => listener }],
     liveness: [
       {
         name: 'own',
@@ -77,6 +77,13 @@ it("a user's liveness monitor keeps a method called onLate to itself", () => {
   expect(monitor.onLate).not.toHaveBeenCalled();
 });
 
+it("a note names a user's property that misses late acknowledgements", () => {
+  const onOk = () => {};
+  expect(run({ listener: { onOk } }).facts).toMatchObject([{ kind: 'not-covered', property: 'mine.onLate' }]);
+  expect(run({ listener: { onOk, onLate: onOk } }).facts).toBeUndefined();
+  expect(run({ listener: { onOk }, result: { outcome: 'unknown' } }).facts).toBeUndefined();
+});
+
 it('a late refusal counts only if the request was sent once', () => {
   expect(run({ result: { outcome: 'fail' } }).verdict).toBe('fail');
   expect(run({ result: { outcome: 'fail' }, attempts: 2 }).verdict).toBe('pass');
@@ -88,4 +95,27 @@ it('a late outcome needs as many matching replies as any other, and is reported 
   operations.add(reply, { process: 0, sequence: 1, hasOneCopy: false, quorum: { replies: new Tally(), size: 2 } });
   const outcomes = [0, 0, 1, 2].map((server) => operations.resolve(server as NodeId, reply)?.outcome);
   expect(outcomes).toEqual([undefined, undefined, 'ok', undefined]);
+});
+
+it.each([
+  ['never-behind', 'believes-the-first', 'quorum-replication', 4, 'faults: [{ at: 500ms, crash: n1, for: 1s }]', 4],
+  [
+    'orderly-hand-over',
+    'serves-before-the-data',
+    '{ use: hash-ring, placement: modulo, ranges: 16 }',
+    8,
+    'nodes: 7\nnemesis: [{ crash: any, every: 250ms, for: 100ms..600ms, max: 2 }]',
+    1,
+  ],
+])('%s catches %s even if every response is late', (property, bug, protocol, keys, faults, seed) => {
+  const [correct, broken] = scenariosOf(`scenario: late
+protocol: ${protocol}
+clients: { count: 3, rate: 20/s, keys: ${keys}, mix: { read: 1, write: 1 }, timeout: 1ms, retry: { attempts: 1 } }
+network: { latency: 1..40ms }
+${faults}
+run: { for: 3s, settle: 1s }
+expect: { always: [${property}], eventually: [] }
+variants: { correct: {}, broken: { bug: ${bug} } }`).map((scenario) => runSeed(scenario, seed).result);
+  expect(correct!.violations).toEqual([]);
+  expect(broken).toMatchObject({ violations: [{ property }], metrics: { 'lost-writes': [{ value: 0 }] } });
 });

@@ -103,6 +103,14 @@ const fact = v.object({
   message: text,
 });
 
+const mayStop = v.object({
+  classes: v.array(text),
+  operations: v.array(text),
+  keys: v.array(text),
+  clients: v.array(text),
+  servers: v.array(text),
+});
+
 const runFields = v.object({
   seed: count,
   verdict: verdict,
@@ -123,6 +131,7 @@ const runFields = v.object({
   metrics: v.record(text, v.array(sample)),
   omitted: v.optional(values),
   facts: v.optional(v.array(fact)),
+  mayStop: v.optional(mayStop),
   shifted: v.optional(shifted),
   latency: v.nullable(
     object({ minMs: time, maxMs: time, meanMs: v.optional(time) }, ({ minMs, maxMs, meanMs }) => ({

@@ -3,7 +3,7 @@ import { DECISION_TIME, QUORUM_TO_DECISION } from '../../metrics/protocol/ballot
 import { hostOf } from '../../protocols/kit/host.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Simulation } from '../../sim/simulation.js';
-import { type Counts, MAIN_FUNCTIONS, type RunResult } from '../run-result.js';
+import { type Counts, MAIN_FUNCTIONS, type RunFact, type RunResult } from '../run-result.js';
 import { ballotsUnder } from './decision-watch.js';
 import type { Observers } from './observers.js';
 import { entering } from './running-property.js';
@@ -12,7 +12,7 @@ import { entering } from './running-property.js';
 export function examinedIn(
   scenario: Scenario,
   simulation: Simulation,
-  { judge, history, decision, definition, listeners }: Observers,
+  { judge, history, decision, definition, listeners, liveness }: Observers,
   episodes: readonly Episode[],
 ): Pick<RunResult, 'examined' | 'invoked' | 'succeeded' | 'idle'> {
   const { invoked, succeeded } = history.countByType();
@@ -35,6 +35,7 @@ export function examinedIn(
     if (!history.latestOperations.some(({ client }) => (scenario.nodes[client]?.role ?? 'node') === role))
       idle.push({ property: operationsOf(role), why: `the role ${role} reported no operation` });
   }
+  if (scenario.expect.mayStop !== undefined) idle.push(...liveness.excuses.unmatchedBy(history.latestOperations));
   const [first] = episodes;
   const isMeasured = scenario.expect.metrics.some(({ metric }) => [DECISION_TIME, QUORUM_TO_DECISION].includes(metric));
   if (isMeasured && first !== undefined && decision.atUs < first.startUs)
@@ -42,6 +43,19 @@ export function examinedIn(
   for (const entry of scenario.faults.filter((each) => decision.precedes(each)))
     idle.push({ property: ballotsUnder(entry), why: 'started only after the nodes had learned the decision' });
   return { examined, invoked, succeeded, ...(idle.length > 0 && { idle }) };
+}
+
+/** A late response is not passed to a user's `onOk`, which may rely on the operation still being open. */
+export function ignoredResponses({ judge, history }: Observers): readonly RunFact[] {
+  if (!history.hasLateSuccess) return [];
+  return judge.properties
+    .filter(({ ignoresLateResponses }) => ignoresLateResponses)
+    .map(({ name }) => {
+      const message =
+        `${name} did not see the successful responses that arrived after their clients had given up. ` +
+        'To check them, add the callback onLate(client, { process, sequence, outcome, value })';
+      return { kind: 'not-covered', property: `${name}.onLate`, message };
+    });
 }
 
 /** Whether a property concerns a program only if that program makes the observations that the property needs. */

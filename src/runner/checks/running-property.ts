@@ -52,6 +52,11 @@ export class RunningProperty {
     return this.user.readsFinalState || this.callbacks.length === 0;
   }
 
+  /** True if a user's property follows the responses to clients, but not those that arrive after a timeout. */
+  get ignoresLateResponses(): boolean {
+    return this.user !== null && [this.listener, ...this.shared].some(({ onOk, onLate }) => onOk && !onLate);
+  }
+
   /** Explains why the property examined nothing. */
   get whyIdle(): string {
     if (this.subject?.callback === 'onRole' && this.leaderRole === null) return "the protocol has no 'leaderRole'";

@@ -224,11 +224,11 @@ export class PropertyChecker {
 
   /** Records a fact as its severity requires. */
   report({ kind, nodes = [], ...fact }: SeedFact): void {
-    const { property, message } = fact;
+    const { property, message, extent } = fact;
     const severity = severityOf(kind);
     if (severity === 'fail') this.record({ topics: {}, ...fact, kind: 'liveness', nodes, atUs: this.world.now() });
     else if (severity === 'inconclusive') this.inconclusive.push({ property, why: message });
-    else this.facts.push({ kind: kind as RunFact['kind'], property, message });
+    else this.facts.push({ kind: kind as RunFact['kind'], property, message, ...(extent && { extent }) });
   }
 
   /** Forgets everything that was reported about some checks. */

@@ -1,20 +1,19 @@
 import { progress } from '../../checkers/liveness/progress.js';
 import { readsConverge } from '../../checkers/liveness/reads-converge.js';
 import { hasDeadline } from '../../scenario/sections/eventually.js';
-import type { Microseconds } from '../../sim/message.js';
 import { isExpected } from '../checks/findings.js';
 import type { ProgramEnd } from '../run-result.js';
 import type { Interruptible } from '../turns.js';
 import { awaitCondition } from './conditions.js';
 import type { Continuation } from './continuation.js';
-import { awaitFinalReads, awaitRepairs, OF_FINAL_READS } from './convergence.js';
+import { awaitFinalReads, awaitRepairs } from './convergence.js';
 import { awaitDeployments } from './deployments.js';
-import { budgetOf } from './goal.js';
 import { judgeMissedDeadline, setAsideMissedDeadline } from './missed-deadline.js';
 import { MOST_UNTRIED, type OperationGroup, openGroups } from './operation-groups.js';
 import { type Question, questionAbout } from './question.js';
 import { Recovery } from './recovery.js';
 import { awaitRestarts } from './restarts.js';
+import { checkResults } from './retry-results.js';
 import { checkSilentServers } from './silent-servers.js';
 import { awaitTests, awaitTimers } from './unfinished-tests.js';
 
@@ -60,7 +59,7 @@ function* retryOperations(run: Continuation, question: Question): Interruptible<
   const works = yield* recovery.check(open);
   if (works && omitted.length > 0) reportOmitted(run, question, omitted);
   if (works && !isOnlyReads) yield* checkSilentServers(run, question);
-  if (run.simulation.now() > fromUs && run.canContinue) checkResults(run, fromUs);
+  if (run.simulation.now() > fromUs && run.canContinue) checkResults(run, open, fromUs);
   return recovery.unexcused;
 }
 
@@ -69,15 +68,4 @@ function reportOmitted(run: Continuation, { property }: Question, omitted: reado
     `${property} retries at most ${MOST_UNTRIED} groups of operations that no client has tried since the faults. ` +
     `It left out ${omitted.length}, such as ${omitted[0]!.name}. To check them, use fewer keys or increase 'run.settle'`;
   run.observers.judge.report({ kind: 'not-covered', property, message });
-}
-
-function checkResults(run: Continuation, fromUs: Microseconds): void {
-  const { simulation, observers, scenario } = run;
-  run.checkAgain(OF_FINAL_READS);
-  if (simulation.now() - fromUs < budgetOf(scenario).deadlineUs) return;
-  for (const { name, user, listener } of observers.judge.properties) {
-    if (listener.onEnd === undefined || (user === null && !OF_FINAL_READS.includes(name))) continue;
-    const message = `the final check of ${name} did not see the operations that were retried after the end of the run`;
-    observers.judge.report({ kind: 'not-covered', property: name, message });
-  }
 }

@@ -1,7 +1,7 @@
 import { linearizable } from '../../checkers/linearizable.js';
 import { groupBy } from '../../collections/maps.js';
 import type { MayStop } from '../../scenario/scenario.js';
-import type { NodeId } from '../../sim/message.js';
+import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
 import type { Extent } from '../run-result.js';
 import type { Continuation } from './continuation.js';
@@ -75,14 +75,18 @@ export function isSuccess(run: Continuation, group: OperationGroup, operation: C
   return run.observers.history.findLast((each) => each.outcome === 'ok' && includes(run, group, each)) === undefined;
 }
 
+/** A success from before this time does not show that anything works again. */
+export function endOfFaults({ episodes }: Continuation): Microseconds {
+  return episodes.reduce((last, { startUs, endUs }) => Math.max(last, endUs ?? startUs), 0);
+}
+
 /** Lists the groups that the run has not shown to work at its end, the widest first, and those beyond the limit. */
 export function openGroups(
   run: Continuation,
   isOnlyReads: boolean,
 ): Record<'open' | 'omitted', readonly OperationGroup[]> {
   const groups = groupsOf(run, isOnlyReads);
-  // A success from before the faults ended shows nothing.
-  const faultsEndUs = run.episodes.reduce((last, { startUs, endUs }) => Math.max(last, endUs ?? startUs), 0);
+  const faultsEndUs = endOfFaults(run);
   const isOutdated = ({ latest, key }: OperationGroup) =>
     latest.invokedUs < (key === undefined ? run.scenario.run.forUs : faultsEndUs);
   const untried = run.canRetry ? groups.filter(isOutdated) : [];

@@ -31,7 +31,8 @@ export function* checkSilentServers(run: Continuation, { property }: Question): 
       `${name} is running but does not respond to clients, although the run was continued until ` +
       `${seconds(simulation.now())}. ${explanationOf(run, stop, [{ servers: [name] }])}`;
     observers.judge.report({ kind: kindOfStop(stop), property, message });
-    if (!stop.isDeclared) return;
+    // An excuse that is not declared applies to the other servers too.
+    if (isExcused(stop) && !stop.isDeclared) return;
   }
 }
 

@@ -47,7 +47,7 @@ export function explanationOf(run: Continuation, stop: Stop, excuses: readonly P
   const control = stop.worksWithoutFaults ? 'The same seed works without the faults' : `No fault is the cause${loss}`;
   return kindOfStop(stop) === 'same-in-control' || excuses.length === 0
     ? control
-    : `${control}. ${run.excuses.remedyFor(excuses)}`;
+    : `${control}. ${run.excuses.suggest(excuses)}`;
 }
 
 /** Describes groups that have the same row in the verdict table. */

@@ -3,11 +3,14 @@ import { mayStopLine } from '../../scenario/sections/may-stop.js';
 import type { NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
+import type { RunResult } from '../run-result.js';
 
 const NOTHING: MayStop = { classes: [], operations: [], keys: [], clients: [], servers: [] };
 
 /** What a scenario's `expect.mayStop` excuses. */
 export class Excuses {
+  /** The declaration that would also cover the stops that were reported without an excuse. */
+  suggested: MayStop | null = null;
   private readonly scenario: Scenario;
   private readonly world: World;
   private readonly declared: MayStop;
@@ -30,17 +33,57 @@ export class Excuses {
     return coversType || keys.includes(key) || this.coversNode('clients', client);
   }
 
-  /** A node may be listed by its name or by its fixed role. */
   coversNode(list: 'clients' | 'servers', node: NodeId): boolean {
-    const names = [this.world.nameOf(node), this.scenario.nodes[node]?.role];
+    const names = this.namesOf(node);
     return this.coversAll || this.declared[list].some((name) => names.includes(name));
   }
 
-  /** Tells the user how to excuse these too. */
-  remedyFor(further: readonly Partial<MayStop>[]): string {
-    const own = Object.keys(this.scenario.clients.workload?.model.operations ?? {});
-    const all = further.filter(({ classes }) => classes?.includes('all'));
-    const parts = all.length > 0 ? all : [this.declared, ...further];
-    return `If that is intended, write this under 'expect': ${mayStopLine(parts, own)}`;
+  /** Records stops that have no excuse, and tells the user how to excuse all such stops of the run. */
+  suggest(further: readonly Partial<MayStop>[]): string {
+    this.suggested = unionOf([this.suggested ?? this.declared, ...further]);
+    return `If that is intended, write this under 'expect': ${lineFor(this.suggested, this.scenario)}`;
   }
+
+  /** Lists the declared names that match none of these operations. */
+  unmatchedBy(operations: readonly ClientOperation[]): NonNullable<RunResult['idle']> {
+    const used = {
+      operations: operations.map(({ f }) => f),
+      keys: operations.map(({ key }) => key),
+      clients: operations.flatMap(({ client }) => this.namesOf(client)),
+    };
+    return declaredNames(this.scenario)
+      .filter(({ list, name }) => !used[list].includes(name))
+      .map(({ list, name, property }) => {
+        return { property, why: `'expect.mayStop' lists '${name}', which is not among the ${list} in the history` };
+      });
+  }
+
+  /** A node may be listed by its name or by its fixed role. */
+  private namesOf(node: NodeId) {
+    return [this.world.nameOf(node), this.scenario.nodes[node]?.role];
+  }
+}
+
+/** The names in `mayStop` that only a run can check. A run lists an unmatched one as the idle check `property`. */
+export function declaredNames({ expect: { mayStop = NOTHING } }: Scenario) {
+  return (['operations', 'keys', 'clients'] as const).flatMap((list) =>
+    mayStop[list].map((name, index) => ({ list, name, property: `mayStop ${list}[${index}]` })),
+  );
+}
+
+/** Equal unions have equal lists, whatever the order of their parts. */
+export function unionOf(parts: readonly Partial<MayStop>[]): MayStop {
+  const merged = (list: keyof MayStop) => [...new Set(parts.flatMap((part) => part[list] ?? []))].sort();
+  if (merged('classes').includes('all')) return { ...NOTHING, classes: ['all'] };
+  return {
+    classes: merged('classes'),
+    operations: merged('operations'),
+    keys: merged('keys'),
+    clients: merged('clients'),
+    servers: merged('servers'),
+  };
+}
+
+export function lineFor(mayStop: MayStop, { clients }: Scenario): string {
+  return mayStopLine([mayStop], Object.keys(clients.workload?.model.operations ?? {}));
 }

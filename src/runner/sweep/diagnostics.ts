@@ -51,6 +51,7 @@ function factsOf(totals: Totals, { scope, fewerWillDo, swept }: RunConditions): 
     ...idleFaults(scenario, { fired: evidence.fired, neverFired, seeds, hasVerdict, swept }),
     ...undecided(totals),
     ...evidence.seedFacts.facts,
+    ...evidence.stops.facts(scenario, evidence.examined),
     ...evidence.findings.facts(scenario.expect, scope === 'part'),
     ...evidence.examined.tests.facts(scenario),
     ...withoutEvidence(totals, hasVerdict),

@@ -11,6 +11,7 @@ import { FaultFreeResponses } from './calm.js';
 import { ExaminedTotals } from './examined-totals.js';
 import { Samples } from './samples.js';
 import { SeedFacts } from './seed-facts.js';
+import { StopTotals } from './stop-totals.js';
 import { SeedTally } from './tally.js';
 
 /** How often and when a fault entry fired. */
@@ -85,6 +86,8 @@ export class Evidence {
   readonly blindSpots = new BlindSpots();
   /** @internal */
   readonly seedFacts = new SeedFacts();
+  /** @internal */
+  readonly stops = new StopTotals();
   readonly calm = new FaultFreeResponses();
   /** The number of completed operations in each equal time slice, summed over all runs. */
   readonly answers: number[] = [];
@@ -134,6 +137,7 @@ export class Evidence {
     this.samples.add(run);
     this.blindSpots.add(run);
     this.seedFacts.add(run);
+    this.stops.add(run);
     this.calm.add(run);
     for (const outage of run.outages ?? []) {
       const longest = this.outages.get(outage.client)?.outage.lengthUs ?? -1;

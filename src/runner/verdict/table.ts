@@ -107,7 +107,7 @@ const evidence = {
     code: 'nothing-checked',
   },
   'idle-own-check': {
-    when: 'A property that you wrote, but did not list, examines nothing. Or no operation succeeds, and no check needs one.',
+    when: 'A property that you wrote, but did not list, examines nothing. Or a name in `mayStop` matches no operation. Or no operation succeeds, and no check needs one.',
     severity: 'warning',
     except: NOTE_IN_PARTS,
     code: 'nothing-checked',
@@ -146,12 +146,12 @@ const evidence = {
     code: 'nothing-checked',
   },
   'never-served': {
-    when: 'No update succeeds in most seeds of a hunt.',
+    when: 'In most seeds of a hunt, no update succeeds, or all operations stop even without faults.',
     severity: 'inconclusive',
     code: 'nothing-checked',
   },
   'hardly-served': {
-    when: 'Fewer than 20% of the operations get a response in most seeds of a hunt.',
+    when: 'In most seeds of a hunt, fewer than 20% of the operations get a response, or some stop even without faults.',
     severity: 'warning',
     code: 'nothing-checked',
   },

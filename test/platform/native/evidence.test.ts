@@ -2,7 +2,7 @@ import { dirname } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { splitbrain } from '../../cli/binary.js';
 import { library } from '../built.js';
-import { isSupported, replayIn, scenario, shell } from './scenarios.js';
+import { compiled, find, isSupported, replayIn, scenario, shell } from './scenarios.js';
 
 const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());
@@ -42,6 +42,44 @@ describe.runIf(isSupported)('may-exit', () => {
   });
 });
 
+describe.runIf(isSupported && find('gcc') && find('bash'))('may-exit, with a client program and two servers', () => {
+  /** Responds to each byte of one connection, and exits soon after a failed write. */
+  const source = `
+    #include <arpa/inet.h>
+    #include <fcntl.h>
+    #include <stdlib.h>
+    #include <unistd.h>
+    int main(void) {
+      struct sockaddr_in address = {.sin_family = AF_INET, .sin_port = htons(7000)};
+      int listener = socket(AF_INET, SOCK_STREAM, 0), data = creat("data", 0600), left = -1;
+      bind(listener, (struct sockaddr *)&address, sizeof address);
+      listen(listener, 1);
+      int peer = accept(listener, 0, 0);
+      for (char byte, block[4096]; left-- != 0; usleep(50000)) {
+        if (write(data, block, sizeof block) < 0) left = 10;
+        if (recv(peer, &byte, 1, MSG_DONTWAIT) == 1 && byte == '?') write(peer, "\\n", 1);
+      }
+      return 1;
+    }`;
+  const ask = (server: number) => `printf '?' >&${server + 2}; read <&${server + 2}`;
+
+  it.each([
+    ['ends if the failing server responds', ask(1), ['exception']],
+    ['holds if only the other one responds', `printf . >&3; ${ask(2)}`, []],
+    ['is in doubt if both respond', `${ask(1)}; ${ask(2)}`, ['may-exit']],
+  ])('%s', async (_, requests, wanted) => {
+    const update = call('write', '1').replace('\n', () => `; ${requests}; `);
+    const connect = 'sleep 0.5; exec 3<>/dev/tcp/10.0.0.1/7000 4<>/dev/tcp/10.0.0.2/7000; sleep 0.6';
+    const roles = { server: ['./program'], load: ['bash', '-c', `${connect}; ${update}; sleep 1000`] };
+    const faults = [{ at: '1s', disk: 'server1', error: 'ENOSPC', once: true, 'may-exit': true, for: '1s' }];
+    const fields = { protocol: { survives: ['disk'] }, nodes: { server: 2, load: 1 }, clients: { from: 'load' } };
+    const { violations, facts = [] } = await replay(compiled(source, { ...fields, faults, run }, roles));
+    const doubts = facts.filter(({ property }) => property === 'may-exit');
+    expect([...violations, ...doubts].map(({ property }) => property)).toEqual(wanted);
+    expect(facts.some(({ kind }) => kind === 'excused-exit')).toBe(violations.length === 0);
+  });
+});
+
 describe.runIf(isSupported)('unfinished work', () => {
   it.each([
     ['sleep 0.7; exit 1', 'inconclusive'],
@@ -73,11 +111,26 @@ describe.runIf(isSupported)('nothing-lost, if the client never stops writing', (
   it.each([
     ['passes reads that are followed by an addition', `${read}; ${add}`, 0, 'pass'],
     ['passes stale reads', `${add}; ${read}`, 0, 'pass'],
+    ['tells a loss from stale reads', `${add}; ${read}`, 3, 'fail'],
     ['finds a loss', `${read}; ${add}`, 3, 'fail'],
   ])('%s', async (_, operations, lost, verdict) => {
     const loop = `while i=$((i + 1)); do ${operations}; [ $i = ${lost} ] || seen=$seen,$i; sleep 0.3; done`;
     const script = `i=0; ${add}; seen=0; ${loop}`;
     const file = scenario(shell(script), { clients: { from: 'node', workload: 'g-set' }, run });
+    const value = Number(lost > 0);
+    expect(await replay(file)).toMatchObject({ verdict, metrics: { 'lost-writes': [{ value }] } });
+  });
+});
+
+describe.runIf(isSupported)('a read that succeeds only in the continuation', () => {
+  it.each([
+    ['[1]', 'pass'],
+    ['[]', 'fail'],
+  ])('is a final read (%s)', async (value, verdict) => {
+    const slowRead = call('read', value).replace('\n', '; sleep 1.2; ');
+    const script = `${call('add', '1')}; ${call('read', '[1]')}; sleep 3; ${slowRead}; sleep 1000`;
+    const faults = [{ at: '1s', pause: 'n1', for: '10ms' }];
+    const file = scenario(shell(script), { clients: { from: 'node', workload: 'g-set' }, faults, run });
     expect((await replay(file)).verdict).toBe(verdict);
   });
 });

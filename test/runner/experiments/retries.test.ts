@@ -245,7 +245,9 @@ describe('operations that stop', () => {
     [stopping(/nothing/), 0, []],
     [stopping(/./, 'info', 11), 1, []],
     [stopping(/./, 'info', 13), 1, ['own', 'nothing-lost']],
-    [{ ...own, history: '7 c1 write x info' }, 1, ['own', 'nothing-lost']],
+    [{ ...own, history: '7 c1 write x info' }, 1, ['own']],
+    [{ history: '3 c1 write x ok, 9 c1 write x info' }, 1, ['own', 'nothing-lost']],
+    [{ history: '3 c1 read x ok, 9 c1 read x info' }, 1, ['own']],
     [all, 0, []],
   ])('are checked once they work, and a note names the checks that cannot be repeated (%#)', (script, count, names) => {
     const listener = { onEnd() {} };
@@ -309,7 +311,7 @@ describe('a retry', () => {
 });
 
 it.each<[Script, string, number]>([
-  [{}, 'undeclared-stop at 30', 1],
+  [{}, 'undeclared-stop, undeclared-stop at 50', 1],
   [{ respondsAt: { n1: 11 } }, 'nothing at 11', 0],
   [{ respondsAt: { n1: 20 } }, 'nothing at 20', 1],
   [{ throwsAt: 11 }, 'nothing at 11', 0],
@@ -319,7 +321,7 @@ it.each<[Script, string, number]>([
   [{ expect: mayStop({ servers: ['n1'] }) }, 'may-stop, undeclared-stop at 32', 1],
   [{ down: ['n1'], ...without('members', 'n2') }, 'nothing at 10', 0],
   [own, 'nothing at 10', 0],
-  [stopping(/./, 'info', 15), 'needed-more-time, undeclared-stop at 35', 1],
+  [stopping(/./, 'info', 15), 'needed-more-time, undeclared-stop, undeclared-stop at 55', 1],
   [{ ...stopping(/./), tolerance: 'exceeded' }, 'may-stop at 12', 0],
 ])('two silent servers with %j: %s, after %i controls', (script, ...expected) => {
   const run = experimented({

@@ -1,8 +1,12 @@
 import { expect, it } from 'vitest';
 import { HuntTally } from '../../../src/features/hunt/generate/tally.js';
+import type { Reply, Request } from '../../../src/models/client.js';
 import { runSeed } from '../../../src/runner/run.js';
 import { Sweep } from '../../../src/runner/sweep/sweep.js';
+import type { NodeId } from '../../../src/sim/message.js';
+import { Node } from '../../../src/sim/node.js';
 import { scenarioOf, scenariosOf } from '../scenario-of.js';
+import { shardsWith } from './shards.js';
 
 const FIELDS = 'clients: { count: 1 }\nrun: { for: 1s, settle: 1s, seed: 1 }\nexpect: { eventually: [] }';
 const DEAD = `${FIELDS}\nfaults: [{ at: 0s, crash: all, for: forever }]`;
@@ -27,4 +31,37 @@ it('a hunt needs most of its seeds to serve', () => {
   expect(severitiesOf(live, dead)).toEqual([]);
   expect(severitiesOf(live, dead, dead)).toEqual(['inconclusive']);
   expect(severitiesOf(live, slow, dead)).toEqual(['warning']);
+});
+
+it.each([
+  ['everything', 2, ['inconclusive']],
+  ['everything', 1, []],
+  ['key', 2, ['warning']],
+  [undefined, 2, []],
+] as const)(
+  'a stop of %s that needs no fault, in %i hunted seeds beside a live one, gives %j',
+  (extent, count, wanted) => {
+    const scenario = scenarioOf(FIELDS);
+    const live = runSeed(scenario, 1).result;
+    const fact = { kind: 'same-in-control', property: 'progress', message: '', ...(extent && { extent }) } as const;
+    const tally = new HuntTally(scenario);
+    for (const run of [live, ...Array(count).fill({ ...live, facts: [fact] })]) tally.add(run);
+    expect(tally.diagnostics.map(({ severity }) => severity).filter((each) => each !== 'note')).toEqual(wanted);
+  },
+);
+
+it('a hunt without deadlines or safety properties does not pass a system that stops by itself', () => {
+  class Exhausted extends Node<Reply> {
+    onRequest(client: NodeId, { session, sequence }: Request): void {
+      if (this.now() > 500_000) return;
+      this.send(client, { type: 'Reply', session, sequence, result: { outcome: 'ok', value: null } });
+    }
+  }
+  const fields = FIELDS.replace('eventually: []', 'always: [], eventually: [{ progress: true, within: forever }]');
+  const scenario = scenarioOf(fields, shardsWith({ node: Exhausted }));
+  const tally = new HuntTally(scenario);
+  tally.add(runSeed(scenario, 1).result);
+  expect(tally.diagnostics.filter(({ severity }) => severity === 'inconclusive')).toMatchObject([
+    { message: expect.stringContaining('operations stopped in 1 of 1 seed, even without the faults') },
+  ]);
 });

@@ -98,6 +98,37 @@ describe('a lost shard', () => {
   });
 });
 
+describe('a sweep', () => {
+  function diagnosticsOf(fields: Parameters<typeof load>[0]) {
+    const scenario = load(fields).scenarios[0]!;
+    const sweep = new Sweep(scenario, { seedsArePartial: false });
+    for (let seed = 1; seed <= 6; seed += 1) sweep.add(runSeed(scenario, seed).result);
+    const { diagnostics } = sweep.finish();
+    return {
+      lines: diagnostics.flatMap(({ message }) => /mayStop: .*/.exec(message) ?? []),
+      warnings: diagnostics.filter(({ severity }) => severity !== 'note').map(({ message }) => message),
+    };
+  }
+
+  it('prints a line that accepts all seeds, if they lose different shards', () => {
+    const faults = '{ at: 1s, crash: any, for: forever }';
+    const [ofFirstSeed, ofAll] = diagnosticsOf({ faults }).lines;
+    expect(diagnosticsOf({ faults, wanted: ofFirstSeed! }).warnings).toHaveLength(1);
+    expect(diagnosticsOf({ faults, wanted: ofAll! })).toEqual({ lines: [], warnings: [] });
+    expect(diagnosticsOf({}).lines).toHaveLength(1);
+  });
+
+  it.each([
+    ['{ keys: [x1, x7] }', ["'x7'"]],
+    ['{ keys: [user.1] }', ["'user.1'"]],
+    ['cas', ["'cas'"]],
+    ['write, { keys: [x6], clients: [c2], servers: [n1] }', []],
+  ])('warns of the names in %s that match no operation', (names, unmatched) => {
+    const { warnings } = diagnosticsOf({ faults: RESTART, wanted: `mayStop: [${names}]` });
+    expect(warnings).toEqual(unmatched.map((name) => expect.stringContaining(name)));
+  });
+});
+
 describe('updates that stop beside a lasting fault', () => {
   const fields = { nodes: 1, options: 'ignores: write', faults: `${RESTART}, { at: 1s, clock: n1, jump: 1s }` };
 

@@ -12,6 +12,7 @@ import { idleFaults, silentEntries } from '../../../runner/sweep/idle-faults.js'
 import { missingEvidence, needsHistory } from '../../../runner/sweep/missing-evidence.js';
 import { SeedFacts } from '../../../runner/sweep/seed-facts.js';
 import { ServiceTally } from '../../../runner/sweep/service-tally.js';
+import { StopTotals } from '../../../runner/sweep/stop-totals.js';
 import { whichSeeds } from '../../../runner/sweep/wording.js';
 import { diagnosticOf, type Fact, IN_REASON } from '../../../runner/verdict/facts.js';
 import { EXCUSES, severityOf } from '../../../runner/verdict/table.js';
@@ -66,6 +67,7 @@ export class HuntTally {
   /** Names the runs that have a fact. */
   whichRuns = whichSeeds;
   private readonly seedFacts = new SeedFacts();
+  private readonly stops = new StopTotals();
   private warnings: readonly string[] = [];
   private firstVacuous: RunResult | null = null;
   private readonly totals = { virtualTimeUs: 0, invoked: 0, succeeded: 0 };
@@ -116,6 +118,7 @@ export class HuntTally {
       this.recoveries.set(name, (this.recoveries.get(name) ?? 0) + count);
     this.findings.add(run);
     this.seedFacts.add(run);
+    this.stops.add(run);
     this.service.add(run);
     this.warnings = withWarnings(this.warnings, run.warnings);
     const failure = this.failureIn(run);
@@ -168,6 +171,7 @@ export class HuntTally {
     const isExcuse = ({ kind }: Fact) => EXCUSES.includes(kind) || kind === 'not-covered';
     facts.push(
       ...this.seedFacts.factsIn(this.whichRuns).filter((fact) => severityOf(fact.kind) !== 'note' || isExcuse(fact)),
+      ...this.stops.facts(this.scenario, this.examined),
     );
     // A failure ends the search early, so the remaining seeds might have fired the user's faults.
     if (this.counts.failed === 0) {
@@ -227,6 +231,7 @@ export class HuntTally {
         return { kind: 'idle-check', message: `${name} examined nothing: ${why}`, remedy: EXERCISE_IT };
       }),
       ...(needsHistory(scenario) && examined.withoutSuccess() === null ? this.service.facts : []),
+      ...this.service.stopsWithoutFaults,
       ...examined.tests.facts(scenario),
       ...missingEvidence({ scenario, examined, hasVerdict, idleDefaults }),
     ];
