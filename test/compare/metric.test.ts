@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { compareMetric, isTestable } from '../../src/features/compare/compare-metric.js';
 import { dictatedFraction } from '../../src/features/compare/dictated-time.js';
 import type { Series } from '../../src/features/compare/series.js';
-import { chanceOfOnlyNew } from '../../src/features/compare/slow-seeds.js';
+import { chanceOfOnlyNew, slowSeeds } from '../../src/features/compare/slow-seeds.js';
 import { parseTolerance } from '../../src/features/compare/tolerance.js';
 import { range, reported } from './reports.js';
 
@@ -116,6 +116,17 @@ it.each([3, 10, 200])('the chance of 3 of 4 new seeds and none of %i old ones is
     .map((n) => n / 1000)
     .map((p) => (1 - p) ** old * (4 * p ** 3 * (1 - p) + p ** 4));
   expect(chanceOfOnlyNew(3, old, 4) / Math.max(...chances)).toBeCloseTo(1);
+});
+
+// The chance is 0.25 ** 4 for one scenario, which is 0.4 %.
+it.each([
+  [1, 'regression'],
+  [2, undefined],
+])('four of four slow seeds in one of %i scenarios are judged as %s', (tests, outcome) => {
+  const metrics = [{ name: 'x', unit: 'ms', value: 9, worstBefore: 1, ratio: 9 }] as const;
+  const worse = range(4).map((seed) => ({ seed, metrics }));
+  const times = series([1, 1, 1, 1], [9, 9, 9, 9], { unit: 'ms' });
+  expect(slowSeeds(times, worse, { tests, tolerance: 0.1, replayOf: String })?.outcome).toBe(outcome);
 });
 
 describe('a tolerance', () => {

@@ -35,13 +35,17 @@ describe('the catch-up time after a fault that ends at 200', () => {
   const obstacle = { stopped: [], cut: [] };
   const hit = (node: NodeId, endUs: number | null) => fault(10, endUs, { disrupts: false, nodes: [node], obstacle });
 
-  // `a5@100` means that replica a applies index 5 at time 100.
+  // `a5@100` means that replica a applies index 5 at time 100, and `a!@100` that it crashes.
   it.each<[string, object[], MeasuredEpisode[]?, NodeId[]?]>([
     ['a5@100 b4@110 a6@210 b5@250 b6@300', took(50)],
     ['b4@100 a5@110 b7@250', took(50)],
     ['a0@100 b0@250', took(50)],
     ['a5@100 b5@110', took(0)],
     ['a5@100 b5@110 b1@150 b5@270', took(70)],
+    ['a5@50 b5@60 b!@100 b1@250 b5@270', took(70)],
+    ['a5@50 b5@60 b!@100 b!@220 b5@270', took(70)],
+    ['a5@50 b5@60 b!@100 b6@270', took(0)],
+    ['a5@50 b5@60 b!@220 b5@270', took(0)],
     ['a5@300 b5@310', []],
     ['a5@100 b4@110', censored],
     ['a5@100 b4@110', took(0), [hit(b, null)]],
@@ -52,9 +56,11 @@ describe('the catch-up time after a fault that ends at 200', () => {
     let nowUs = 0;
     const context = { world: { now: () => nowUs, members }, protocol: { replicatedLog: null } };
     const meter = catchUp.create(context as unknown as MetricsContext) as Meter & AppliedIndexes;
-    for (const [, node, index, timeUs] of reports.matchAll(/(\w)(\d)@(\d+)/g)) {
+    for (const [, node, index, timeUs] of reports.matchAll(/(\w)([\d!])@(\d+)/g)) {
       nowUs = Number(timeUs);
-      meter.onApply(node === 'a' ? a : b, { index: Number(index) });
+      const replica = node === 'a' ? a : b;
+      if (index === '!') meter.onCrash(replica);
+      else meter.onApply(replica, { index: Number(index) });
     }
     expect(meter.samples(runOf('', [fault(100, 200), ...others]))).toEqual({ 'catch-up-time': expected });
   });

@@ -237,3 +237,10 @@ it('corruption flips one bit of an existing file, at once and permanently', () =
   const bytes = [...Buffer.from(machine.restart().contents.a!, 'latin1')];
   expect(bytes.map((byte) => byte.toString(2)).join('')).toMatch(/^0*10*$/);
 });
+
+it('applies the umask to unnamed and special files', () => {
+  const { files, root } = new Machine(1);
+  expect(files.openUnnamed(root, { write: true }).inode.mode).toBe(0o644);
+  expect(files.openUnnamed(root, { write: true, permissions: 0o777 }).inode.mode).toBe(0o755);
+  expect(files.makeSpecial(root, 'pipe', 'fifo').mode).toBe(0o755);
+});

@@ -43,6 +43,15 @@ function legalStates(steps: readonly Step[]): Set<string> {
 }
 
 describe.each(['posix', 'ext4'] as const)('after syncs of ranges on %s', (durability) => {
+  it('a write survives if each of its pages was synced separately', () => {
+    const syncs = PAGES.map((page): Step => ({ verb: 'sync', at: page * PAGE, length: PAGE }));
+    const steps: Step[] = [{ verb: 'write', at: 0, length: 3 * PAGE }, ...syncs];
+    for (let seed = 0; seed < 20; seed += 1)
+      expect(machineAfter('-'.repeat(3 * PAGE), steps, durability, seed).restart().contents.a).toBe(
+        'A'.repeat(3 * PAGE),
+      );
+  });
+
   it('crashes leave every legal state of overwritten pages, and no other', () => {
     const step = fc.record<Step>({
       verb: fc.constantFrom('write', 'sync'),

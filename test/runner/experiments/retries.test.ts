@@ -346,3 +346,8 @@ it.each([
     expect(facts.map(({ message }) => message)).toEqual(words.map((each) => expect.stringContaining(each)));
   },
 );
+
+it('retries only 32 of the keys that nobody has tried since the faults', () => {
+  const history = [...Array.from({ length: 40 }, (_, key) => `3 c1 write k${key} ok`), '9 c1 write x ok'].join(', ');
+  expect(experimented({ history, answer: () => 'ok' }).requests).toHaveLength(32);
+});

@@ -219,6 +219,15 @@ describe('a bound', () => {
     expect(result!.isCensored).toBe(run === unfinished ? true : undefined);
   });
 
+  it.each([
+    [[metric, 'recovery-time'], 'fail'],
+    [['recovery-time', metric], 'not-judged'],
+  ])('on the first of %j that has samples is %s in a shard', (firstOf, verdict) => {
+    const protocol = { metrics: [{ metrics: { either: { unit: 'ms', about: '', firstOf } } }] };
+    const either = bound({ name: 'either', metric: 'either', atMost: 59 });
+    expect(resultsOf(either, [finished], { scope: 'part', protocol })).toMatchObject([{ verdict }]);
+  });
+
   it('shows equal samples as one figure', () => {
     expect(textOf(bound({}), [{ metrics: { [metric]: [sample(5)] } }])).toBe('not-judged: 5 ms');
   });
