@@ -75,7 +75,10 @@ const narrators: Readonly<Record<string, Narrator>> = {
   drop: (row) => {
     return say('↛', 'warn', `${messageInWords(row)} from ${word(row.from)} to ${word(row.to)} ${fateOf(row)}`);
   },
-  timeout: (row) => say('◷', 'dim', `${timerInWords(word(row.timer))} expires`),
+  timeout: (row, { notation }) => {
+    const isScheduling = notation?.hasHostTimers && (row.timer === 'Wake' || row.timer === 'Resume');
+    return say('◷', 'dim', isScheduling ? 'continues to run' : `${timerInWords(word(row.timer))} expires`);
+  },
   cell: (row) => say('·', 'dim', `writes ${word(row.name)} = ${word(row.value)}`),
   map: (row) => {
     const name = `${word(row.name)}[${word(row.key)}]`;

@@ -137,7 +137,7 @@ for kind in "invoke", "ok":
       const file = join(home, folder, readdirSync(join(home, folder))[0]!);
       const { stdout, stderr } = splitbrain(['replay', file], { directory });
       expect(stdout).toContain('AssertionError: unknown format');
-      expect(stdout + stderr).not.toMatch(/warning|the hash is/);
+      expect(stdout + stderr).not.toMatch(/warning|the hash is|Wake timer expires/);
     }
   });
 

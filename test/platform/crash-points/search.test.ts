@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
 import { parse } from 'yaml';
+import { temporaryDirectory } from '../../cli/binary.js';
 import { sized } from '../../size.js';
 import { library, written } from '../built.js';
 import { compiled, isSupported } from '../native/scenarios.js';
@@ -167,10 +168,12 @@ it('names every place of one symptom, even if it is known', async () => {
     for (const name of names) { fs.mkdirSync(name); fs.rmdirSync(name); }`;
   const protocol = { main: './store.mjs', survives: ['kill'] };
   const knowing = (...known: string[]) =>
-    hunt(store('none', { protocol, clients: undefined, expect: { known } }, program));
+    hunt(store('none', { protocol, clients: undefined, expect: { known } }, program), { corpus: temporaryDirectory() });
   const [orders, users] = entriesIn((await knowing()).text).sort();
   expect(orders).toMatch(/left over.* after a kill at the creation of \S*orders/);
-  expect(entriesIn((await knowing(orders!)).text)).toEqual([users]);
+  const rest = await knowing(orders!);
+  expect(entriesIn(rest.text)).toEqual([users]);
+  expect(rest.findings[0]!.counterexample).not.toContain('no seed met');
   expect((await knowing(orders!, users!)).verdict).toBe('pass');
   const { text } = await knowing('left over');
   expect(text.replace(/\s+/g, ' ')).toMatch(/mkdir \S*orders \(kill\), mkdir \S*users \(kill\)/);
@@ -299,7 +302,7 @@ export default (node) => {
 };`;
 
 it.each([
-  ['unsynced unsynced', [/losing writes to \S*orders.new/, /losing writes to \S*users.new/]],
+  ['unsynced unsynced', [/losing a write to \S*orders.new/, /losing a write to \S*users.new/]],
   ['removes unsynced-name', [/a kill at the removal of \S*users/, /losing the rename to \S*orders/]],
 ])('gives the mistakes "%s" one finding each, and lets a scenario accept either', async (mistake, windows) => {
   const protocol = { main: './store.mjs', options: { mistake }, survives: ['crash'] };

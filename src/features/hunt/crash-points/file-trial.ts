@@ -15,7 +15,14 @@ export interface Site {
   readonly index: number;
 }
 
-const NOUNS = { ...UNDONE, mkdir: UNDONE.create, link: UNDONE.create, sync: 'the sync of', fail: 'a failed call on' };
+const NOUNS = {
+  ...UNDONE,
+  write: 'a write to',
+  mkdir: UNDONE.create,
+  link: UNDONE.create,
+  sync: 'the sync of',
+  fail: 'a failed call on',
+};
 
 /** Names an operation in a way that holds for every run, as in `the removal of /home/log.*`. */
 export function labelOf(operation: FileOperation, names: FileNames): string {

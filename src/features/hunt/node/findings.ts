@@ -217,7 +217,10 @@ async function save(draft: Draft, explain: boolean, plan: SavingPlan): Promise<F
     const outcome = await rerun([saved.file], unhurried);
     const results = outcome.results.map((result) => ({
       ...result,
-      diagnostics: result.diagnostics.filter((each) => !isAboutGeneratedTimeout(each, subject.document)),
+      // The hunt's own report says which known findings it has met.
+      diagnostics: result.diagnostics.filter(
+        (each) => each.code !== 'known-finding' && !isAboutGeneratedTimeout(each, subject.document),
+      ),
     }));
     const [counterexample = null] =
       results[0]?.verdict === 'fail' ? await describeRerun({ ...outcome, results }, unhurried) : [];
