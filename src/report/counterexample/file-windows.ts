@@ -161,6 +161,13 @@ function operationBehind(change: UndoneChange, crash: TraceRow, trace: readonly 
   return undefined;
 }
 
+/** Whether a failed call was the last file operation of a program that then exited. */
+export function exitsAtError(trace: readonly TraceRow[], node: string): boolean {
+  const operationOf = ({ name, entry }: TraceRow) => fileOperationOf(name, entry);
+  const rows = trace.filter((row) => row.node === node && (row.kind === 'crash' || operationOf(row) !== null));
+  return rows.some((row, at) => operationOf(row)?.op === 'fail' && rows[at + 1]?.exited === true);
+}
+
 function isAbrupt({ verb }: TraceRow): boolean {
   const { disables = false, isGraceful = false, altersDisks = false } = faultNamed(String(verb)) ?? {};
   return disables && !isGraceful && !altersDisks;

@@ -3,9 +3,9 @@ import { disk } from '../../../faults/verbs/disk.js';
 import { kill } from '../../../faults/verbs/terminate.js';
 import { faultsOf } from '../../../jobs/shrink/passes.js';
 import { asDuration } from '../../../jobs/shrink/times.js';
-import { fileOperationOf } from '../../../report/counterexample/file-windows.js';
+import { exitsAtError } from '../../../report/counterexample/file-windows.js';
 import { isSameFinding } from '../../../runner/checks/findings.js';
-import type { RunResult, RunViolation, TraceRow } from '../../../runner/result.js';
+import type { RunResult, RunViolation } from '../../../runner/result.js';
 import type { Interruptible } from '../../../runner/turns.js';
 import type { Document } from '../../../scenario/index.js';
 import { FileNames, type RandomName } from './file-names.js';
@@ -116,12 +116,6 @@ export class Reduction {
 export function mainFaultOf(faults: readonly Document[]): number {
   const index = faults.findLastIndex((fault) => 'when' in fault || disk.verb in fault);
   return index < 0 ? faults.length - 1 : index;
-}
-
-function exitsAtError(trace: readonly TraceRow[], node: string): boolean {
-  const operationOf = ({ name, entry }: TraceRow) => fileOperationOf(name, entry);
-  const rows = trace.filter((row) => row.node === node && (row.kind === 'crash' || operationOf(row) !== null));
-  return rows.some((row, at) => operationOf(row)?.op === 'fail' && rows[at + 1]?.exited === true);
 }
 
 function killAt({ after, node }: CrashPoint): Document {
