@@ -26,6 +26,6 @@ export function judgeMissedDeadline(
   const hasLostOnlyKeys = stopped.length > 0 && stopped.every((group) => extentOf(group) === 'key');
   if (hasLostOnlyKeys && !isListed) return;
   judge.withdraw([progress.name]);
-  const remedy = () => run.excuses.suggest(stopped.map(({ excuse }) => excuse));
-  judge.violations.push(stopped.length === 0 ? missed : { ...missed, message: `${missed.message} ${remedy()}` });
+  const remedy = run.excuses.suggest(stopped.map(({ excuse }) => excuse));
+  judge.violations.push(remedy === null ? missed : { ...missed, message: `${missed.message} ${remedy}` });
 }

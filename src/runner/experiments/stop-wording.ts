@@ -45,9 +45,8 @@ export function explanationOf(run: Continuation, stop: Stop, excuses: readonly P
   if (stop.tolerance === 'exceeded') return 'The lasting faults exceed what the protocol tolerates';
   const loss = run.scenario.network.loss > 0 ? ", but 'network.loss' may be" : '';
   const control = stop.worksWithoutFaults ? 'The same seed works without the faults' : `No fault is the cause${loss}`;
-  return kindOfStop(stop) === 'same-in-control' || excuses.length === 0
-    ? control
-    : `${control}. ${run.excuses.suggest(excuses)}`;
+  const remedy = kindOfStop(stop) === 'same-in-control' ? null : run.excuses.suggest(excuses);
+  return remedy === null ? control : `${control}. ${remedy}`;
 }
 
 /** Describes groups that have the same row in the verdict table. */

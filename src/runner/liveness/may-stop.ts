@@ -38,8 +38,9 @@ export class Excuses {
     return this.coversAll || this.declared[list].some((name) => names.includes(name));
   }
 
-  /** Records stops that have no excuse, and tells the user how to excuse all such stops of the run. */
-  suggest(further: readonly Partial<MayStop>[]): string {
+  /** Records stops that have no excuse. Returns how to excuse all such stops of the run, or null if the user cannot. */
+  suggest(further: readonly Partial<MayStop>[]): string | null {
+    if (further.length === 0 || this.scenario.expect.areFixed) return null;
     this.suggested = unionOf([this.suggested ?? this.declared, ...further]);
     return `If that is intended, write this under 'expect': ${lineFor(this.suggested, this.scenario)}`;
   }

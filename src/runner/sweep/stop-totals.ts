@@ -21,7 +21,7 @@ export class StopTotals {
   facts(scenario: Scenario, examined: ExaminedTotals): readonly Fact[] {
     const unmatched = declaredNames(scenario)
       .flatMap(({ property }) => examined.whyIdle(property) ?? [])
-      .map((message): Fact => ({ kind: 'idle-own-check', message, remedy: 'Correct the name, or remove it' }));
+      .map((message): Fact => ({ kind: 'idle-excuse', message, remedy: 'Correct the name, or remove it' }));
     if (!this.hasSeveralLines) return unmatched;
     const line = lineFor(this.needed!, scenario);
     const message = `to accept every stop in the seeds that ran, write this under 'expect': ${line}`;

@@ -32,7 +32,7 @@ const safety = {
     except: { 'selected-seed': 'note', part: 'note', 'out-of-time': 'inconclusive' },
   },
   'violated-when-shifted': {
-    when: 'The scenario holds as written, but a rerun with later faults violates a safety property or throws.',
+    when: 'The scenario holds as written, but a [rerun with later faults](metrics.md#faults-at-a-fixed-time) violates a safety property or throws.',
     severity: 'warning',
     code: 'protocol',
   },
@@ -107,7 +107,13 @@ const evidence = {
     code: 'nothing-checked',
   },
   'idle-own-check': {
-    when: 'A property that you wrote, but did not list, examines nothing. Or a name in `mayStop` matches no operation. Or no operation succeeds, and no check needs one.',
+    when: 'A property that you wrote, but did not list, examines nothing. Or no operation succeeds, and no check needs one.',
+    severity: 'warning',
+    except: NOTE_IN_PARTS,
+    code: 'nothing-checked',
+  },
+  'idle-excuse': {
+    when: 'A name in `mayStop` matches no operation.',
     severity: 'warning',
     except: NOTE_IN_PARTS,
     code: 'nothing-checked',

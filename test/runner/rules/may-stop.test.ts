@@ -98,6 +98,12 @@ describe('a lost shard', () => {
   });
 });
 
+it('suggests no excuse to a reader who cannot change the expectations', () => {
+  const scenario = load({ faults: RESTART, options: 'ignores: x3' }).scenarios[0]!;
+  const { result } = runSeed({ ...scenario, expect: { ...scenario.expect, areFixed: true } }, 1);
+  expect(result.violations[0]!.message).toMatch(/works without the faults$/);
+});
+
 describe('a sweep', () => {
   function diagnosticsOf(fields: Parameters<typeof load>[0]) {
     const scenario = load(fields).scenarios[0]!;

@@ -57,8 +57,9 @@ export class Submission {
     return await Promise.all(subjects.map((subject) => this.trialOf(subject, protocol)));
   }
 
-  private async trialOf(ordinary: Subject, file: string | null): Promise<Trial> {
-    const { scenario } = ordinary;
+  private async trialOf(loaded: Subject, file: string | null): Promise<Trial> {
+    const scenario = { ...loaded.scenario, expect: { ...loaded.scenario.expect, areFixed: true } };
+    const ordinary = { ...loaded, scenario };
     // External and async programs already have their own memory.
     if (file === null || hostOf(scenario.protocol).kind === 'async')
       return { graded: ordinary, ordinary, changedVariables: () => [] };
