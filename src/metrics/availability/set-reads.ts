@@ -40,7 +40,7 @@ export class SetReads implements Listener {
   private missingFrom(read: ClientOperation, writes: readonly ClientOperation[]): readonly ClientOperation[] {
     const held = new Set(this.results.get(idOf(read))!.map(canonicalText));
     const isEarlier = (write: ClientOperation) =>
-      write.process === read.process ? write.sequence < read.sequence : write.endedUs! <= read.invokedUs;
+      write.endedUs! <= read.invokedUs && (write.process !== read.process || write.sequence < read.sequence);
     return writes.filter((write) => isEarlier(write) && !held.has(canonicalText(write.value as Json)));
   }
 }

@@ -96,7 +96,7 @@ describe('lost writes', () => {
     return {
       disk,
       respond: (sequence: number, value: unknown) =>
-        listeners.get('last read')!.onOk!(b, { process: 0, sequence, value }),
+        listeners.get('set reads')!.onOk!(b, { process: 0, sequence, value }),
       applyFirst: () =>
         listeners.get('applied commands')!.onApply!(a, { index: 1, session: 0, sequence: 1, duplicate: false }),
       count: (...operations: ClientOperation[]) => meter.samples(runOf(operations))['lost-writes'],
@@ -122,6 +122,23 @@ describe('lost writes', () => {
     respond(5, [1]);
     respond(6, null);
     expect(count(...operations)).toEqual(expected);
+  });
+
+  it.each([
+    [[], 850, 1],
+    [[], 851, 0],
+    [[1], 851, 1],
+  ])('after an earlier read of %j, and a missing addition at %i, are %i', (earlier, endedUs, expected) => {
+    const { respond, count } = cluster(server);
+    respond(2, earlier);
+    respond(4, [1]);
+    const operations = [
+      operation('ok', { f: 'add', sequence: 1, value: 1, endedUs: 700 }),
+      operation('ok', { f: 'read', sequence: 2, invokedUs: 810, endedUs: 820 }),
+      operation('ok', { f: 'add', sequence: 3, value: 2, endedUs }),
+      operation('ok', { f: 'read', sequence: 4, invokedUs: 950, endedUs: 960 }),
+    ];
+    expect(count(...operations)).toEqual([expected]);
   });
 
   it.each([
