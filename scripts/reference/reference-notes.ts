@@ -17,7 +17,7 @@ export const VALUE_NOTES: readonly string[] = [
     '- Counts are plain integers. Every quantity other than `0` requires a unit.',
     '- A range `LOW..HIGH` is inclusive. If the lower bound has no unit, it uses the unit of the upper bound: `150..300ms`. ' +
       'A new value is sampled each time the range is used. A range of percentages is equivalent to its midpoint.',
-    '- Seeds: `A..B` is a range, and `N` means `1..N`. In a list, a number is a single seed: `[7, 100..199]`. To run one seed, write `seed: 13`.',
+    '- Seeds: `A..B` is a range, and `N` means `1..N`. In a list, a number is a single seed: `[7, 100..199]`.',
     '- Files are limited to 1 MB and 50 levels of nesting. YAML anchors and aliases are supported. YAML warnings are treated as errors.',
   ].join('\n'),
   '## Dotted paths',
@@ -31,8 +31,7 @@ export const VALUE_NOTES: readonly string[] = [
 /** The reference sections on fault timing and targets. */
 export const TARGET_NOTES: readonly string[] = [
   'Faults that start at the same instant fire in file order, after any faults that end at that instant. If faults overlap, ' +
-    'a node restarts or a link heals only when the last fault that affects it has ended. Every active fault ' +
-    'ends when the settle phase begins, unless it lasts `forever`.',
+    'a node restarts or a link heals only when the last fault that affects it has ended.',
   '### Targets',
   [
     '- A node (`n2`). The network faults `partition`, `isolate`, `block` and `link` also accept a client (`c1`).',
@@ -45,9 +44,11 @@ export const TARGET_NOTES: readonly string[] = [
     '- For the endpoints of `block` and `link`, write `{ any: 1 }` for one random node and `all` or `all-servers` for the other end. A plain `any` causes a warning, because it means one ' +
       'node in these faults, but every node in `when` and `network.links`.',
     '- A list of targets. Random choices exclude nodes that are already listed, so `[leader, any]` selects two nodes. The same applies to the groups ' +
-      'of a partition, in which `all` and `all-servers` skip the nodes of other groups: `[[leader, any], [all]]`. A server that is in no group stays connected to every group.',
+      'of a partition, in which `all` and `all-servers` skip the nodes of other groups: `[[leader, any], [all]]`.',
   ].join('\n'),
-  'A target is resolved once, when the fault starts. Each protocol declares the faults that it ' +
+  'A target is resolved once, when the fault starts.',
+  '### Tolerated faults',
+  'Each protocol declares the faults that it ' +
     'tolerates. A scenario that injects other faults gets a warning and must set `always` or `violated` explicitly. `heal` is always allowed. `restart`, `kill` ' +
     'and a failed or full disk count as a crash. A slow node and a slow or blocked disk count as a pause.',
 ];
@@ -60,7 +61,7 @@ export const TRIGGER_NOTES: readonly string[] = [
     "- When a message is sent, the sender's earlier writes are durable.",
     '- `where` compares top-level fields with strings, numbers or booleans. `replay --verbose` shows the fields of each message. To match a node, use `from` or `to`.',
     '- All writes by one handler count as one event. A sync also counts as one event.',
-    "- A trigger on a program's files can instead count each change, so that its fault comes [before the next system call](machine.md#faults-between-system-calls).",
+    "- Triggers on a program's files have [their own rules](machine.md#faults-between-system-calls).",
     '- The fault can target the `sender` or `receiver`. For an event without a message, both names refer to the node on which the event occurred.',
     "- `observe` accepts the protocol's held roles and its custom observations, whose names contain a colon (`lock:granted`). It also accepts these standard observations: OBSERVED.",
   ].join('\n'),
@@ -93,9 +94,15 @@ export const EXPECTATION_NOTES: readonly string[] = [
 /** The reference section on variants and the matrix. */
 export const VARIANT_NOTES: readonly string[] = [
   '## Variants and matrix',
-  '`variants` and `matrix` both override fields by dotted path. Every combination runs as a separate scenario, such as `name[lossy,nodes=3,heartbeat=20ms]`, and the results are ' +
-    "reported in one table. It shows the metrics in `expect.metrics`, or else the protocol's main metrics. " +
-    'To also run the unmodified file, add a variant with `{}`. Setting a fault to `none` removes it without changing when the other faults ' +
-    'fire. Setting `faults` or `nemesis` to `none` removes all entries. `--variant lossy` or `--variant nodes=3` selects the combinations whose ' +
-    'label contains that text. It is an error if a later variant or matrix setting completely replaces an earlier one. `--set` takes precedence over variants and the matrix, and removes the matrix axis that it sets.',
+  'Every combination of a variant and matrix values runs as a separate scenario, such as `name[crash,nodes=3]`. ' +
+    "One table compares their metrics: those in `expect.metrics`, or else the protocol's main metrics.",
+  '    variants: { crash: {}, healthy: { faults.0: none } }\n    matrix: { nodes: [3, 5] }',
+  [
+    '- The variant `{}` runs the unmodified file.',
+    '- Setting a fault to `none` removes it without changing when the other faults fire.',
+    '- Setting `faults` or `nemesis` to `none` removes all entries.',
+    '- `--variant healthy` or `--variant nodes=3` selects the combinations whose label contains that text.',
+    '- It is an error if a later variant or matrix setting completely replaces an earlier one.',
+    '- `--set` takes precedence over variants and the matrix, and removes the matrix axis that it sets.',
+  ].join('\n'),
 ];

@@ -76,13 +76,13 @@ function referencePage(): string {
   const sections = Object.entries(entryPoints).map(([name, entry]) => {
     const all = exportsOf(entry).map((each) => ({ name: `\`${each.name}\``, ...describeExport(each) }));
     const rows = all
-      .filter(({ kind }) => kind !== 'type')
+      // The page of aliases lists the deprecated names.
+      .filter(({ kind, summary }) => kind !== 'type' && !summary.startsWith('Deprecated:'))
       .map((each) => `|${each.name}|${each.summary.replaceAll('|', '\\|')}|`);
     return [`## ${name}`, '', '|Name|Summary|', '|---|---|', ...rows].join('\n');
   });
   const intro =
-    'Generated from the doc comments by `npx vitest run test/docs/exports.test.ts -u`. The type declarations have the full\n' +
-    'signatures and describe each type, and [library.md](../ci/library.md) has examples.';
+    'The type declarations have the full signatures, and [The library](../ci/library.md) has examples.';
   return `${['# Library reference', intro, ...sections].join('\n\n')}\n`;
 }
 

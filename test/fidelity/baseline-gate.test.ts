@@ -29,7 +29,7 @@ async function tally(name: string, pairs: readonly (readonly [object, object])[]
   return failed;
 }
 
-// docs/reference/baselines.md publishes the figures of the full size.
+// docs/reference/baselines.md states these bounds.
 it('rarely fails an unchanged system, and catches a 30 % longer election timeout', { timeout: 3_600_000 }, async () => {
   const count = sized(1, 100);
   const usual = reports(2 * count);

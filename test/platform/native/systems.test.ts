@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
@@ -90,13 +91,15 @@ describe.runIf(isSupported && has('redis-server'))('the system redis', () => {
   });
 
   it('gives the comparison in the README', () => {
-    const [, text] = /```yaml\n(scenario: redis-.*?)```/s.exec(readFileSync(join(root, 'README.md'), 'utf8'))!;
-    const file = written({ 'a.yaml': text! });
-    // The figures depend on the installed version. Fewer than half of the seeds lose a write, so all ten are needed.
-    expect(start('run', file, '--jobs', '1')).toMatchObject({
-      code: 0,
-      text: expect.stringMatching(/everysec always verdict ✔ PASS .* lost-writes [1-9]\d* 0 /),
-    });
+    const readme = readFileSync(join(root, 'README.md'), 'utf8');
+    const [, source, version, table] = /```yaml\n(scenario: redis-.*?)```.*?Redis ([\d.]+).*?```text\n(.*?)```/s.exec(readme)!;
+    // Fewer than half of the seeds lose a write, so all ten are needed.
+    const { code, text } = start('run', written({ 'a.yaml': source! }), '--jobs', '1');
+    expect(code).toBe(0);
+    expect(text).toMatch(/everysec always verdict ✔ PASS .* lost-writes [1-9]\d* 0 /);
+    // Another version of Redis makes other system calls, and so gives other figures.
+    const installed = execFileSync('redis-server', ['--version'], { encoding: 'utf8' });
+    if (installed.includes(`v=${version} `)) expect(text).toContain(table!.replace(/\s+/g, ' '));
   });
 
   it('shows no epoch for a leader, because its log has none', () => {

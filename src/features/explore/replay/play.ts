@@ -35,7 +35,7 @@ import { dueUsOf, ScheduledQueue } from './scheduled-queue.js';
 export class ScheduleMismatch extends Error {}
 
 /** The names of the events that a `handle` step can take. */
-const KERNEL_EVENTS: ReadonlyMap<string, number> = new Map([
+const ENGINE_EVENTS: ReadonlyMap<string, number> = new Map([
   ['job', WORK],
   ['disconnect', DISCONNECT],
   ['reset', RESET],
@@ -347,7 +347,7 @@ export class SchedulePlayer {
       return events.filter((event) => event.kind === kind && event.node === node && this.isLive(event));
     };
     if ('sync' in step) return at(step.sync, SYNC);
-    if ('handle' in step) return at(step.on, KERNEL_EVENTS.get(step.handle));
+    if ('handle' in step) return at(step.on, ENGINE_EVENTS.get(step.handle));
     if ('timeout' in step) {
       return at(step.on, TIMEOUT).filter(({ timer }) => timer!.name === step.timeout && timer!.about === step.about);
     }
@@ -377,7 +377,7 @@ export class SchedulePlayer {
     const step =
       kind === DELIVERY
         ? { deliver: event.type!.name, from: this.machine(event.from as NodeId).name, to: on }
-        : { handle: [...KERNEL_EVENTS].find(([, each]) => each === kind)![0], on };
+        : { handle: [...ENGINE_EVENTS].find(([, each]) => each === kind)![0], on };
     const nth = this.matching(step).indexOf(event) + 1;
     return nth === 1 ? step : { ...step, nth };
   }
