@@ -43,7 +43,7 @@ export function scenarioReference(registry: Registry): string {
     ),
     '## Top-level fields',
     fieldTable(SCENARIO_FIELDS),
-    '[Program fields](programs.md) lists the fields of `protocol` for programs, systems and presets, such as `run`, `speaks` and `main`.',
+    '[Program fields](programs.md) lists the fields of `protocol` for programs, systems and presets.',
     ...sections(SCENARIO_FIELDS),
     '## Faults',
     'Each entry of `faults` has one timing (`at` or `when`) and one fault verb. Modifiers go at the same level as the verb. An instantaneous fault does not accept `for`.',
@@ -65,9 +65,9 @@ export function scenarioReference(registry: Registry): string {
     fieldTable(TRIGGER_FIELDS),
     ...TRIGGER_NOTES.map((note) => note.replace('OBSERVED', code(OBSERVATION_KINDS))),
     '## Nemesis',
-    'A nemesis injects random faults. Its value is `default`, `hostile`, a list of entries, or `{ swarm: true, network: { … }, faults: [ … ] }`. Entries are like those of `faults`, but use these timing fields:',
+    'A nemesis injects random faults. Its entries are like those of `faults`, but use these timing fields:',
     fieldTable(NEMESIS_FIELDS),
-    '`network` degrades all links until the settle phase begins, and can be used with or without `faults`. Each seed picks a level between ' +
+    '`nemesis.network` degrades all links until the settle phase begins, and can be used with or without `faults`. Each seed picks a level between ' +
       'zero and these limits:',
     fieldTable(NEMESIS_NETWORK_FIELDS),
     ...NEMESIS_NOTES,

@@ -18,8 +18,8 @@ function sentencesAbout(name: string, { support, whyUnused }: Argument): string[
   const reasons = [...keysByValue(Object.entries(ignored))];
   const sentences = reasons.map(([reason, names]) => `Ignores ${listed(names)}, because ${reason}.`);
   if (others === undefined) {
-    if (implemented.length > 0) sentences.unshift(`Implements ${listed([...implemented, ...modifiers])}.`);
-    sentences.push(`Any other value of \`${name}\` is a gap.`);
+    if (implemented.length > 0) sentences.unshift(`Implements only ${listed([...implemented, ...modifiers])}.`);
+    else sentences.push(`Any other value of \`${name}\` is a gap.`);
   } else if (missing.length > 0) sentences.push(`${listed(missing)} ${missing.length > 1 ? 'are gaps' : 'is a gap'}.`);
   return sentences;
 }
@@ -29,13 +29,27 @@ function differencesOf({ args, note }: Declaration): string {
   return [...sentences, note ?? ''].join(' ').trim();
 }
 
+/** A shorter text is easier to read again than to look up. */
+const LONGEST_REPEATED_TEXT = 100;
+
+/** Refers to another call if the text begins with all of that call's differences. */
+function withoutRepetition(text: string, groups: ReadonlyMap<string, readonly string[]>): string {
+  for (const [other, [call]] of groups) {
+    if (other.length > LONGEST_REPEATED_TEXT && text.startsWith(`${other} `))
+      return text.replace(other, `As for \`${call}\`.`);
+  }
+  return text;
+}
+
 export function systemCallReference(): string {
   const groups = keysByValue(
     Object.keys(CALLS)
       .sort()
       .map((name) => [name, differencesOf(CALLS[name]!)]),
   );
-  const rows = [...groups].filter(([text]) => text !== '').map(([text, names]) => `|${listed(names)}|${text}|`);
+  const rows = [...groups]
+    .filter(([text]) => text !== '')
+    .map(([text, names]) => `|${listed(names)}|${withoutRepetition(text, groups)}|`);
   return `# System calls
 
 <!-- Generated from src/hosts/native/calls. To regenerate: npx vitest run test/scenario/generated.test.ts -u -->
@@ -54,6 +68,8 @@ performs them. They take no virtual time.
 ${listed(groups.get('')!).replace(/(.{100,140}) /g, '$1\n')}.
 
 ## Calls with differences
+
+If a call implements only some values of an argument, any value that its row does not name is a gap.
 
 |Calls|Differences from Linux|
 |-|-|

@@ -29,7 +29,7 @@ describe('explain', () => {
 
   it.each([
     ['office', 'leader'],
-    ['control', 'negative control'],
+    ['controls', 'control'],
     ['surprises', 'deviation'],
     ['story', 'counterexample'],
     ['world', 'generated scenario'],

@@ -81,8 +81,7 @@ function referencePage(): string {
       .map((each) => `|${each.name}|${each.summary.replaceAll('|', '\\|')}|`);
     return [`## ${name}`, '', '|Name|Summary|', '|---|---|', ...rows].join('\n');
   });
-  const intro =
-    'The type declarations have the full signatures, and [The library](../ci/library.md) has examples.';
+  const intro = 'The type declarations have the full signatures, and [The library](../ci/library.md) has examples.';
   return `${['# Library reference', intro, ...sections].join('\n\n')}\n`;
 }
 

@@ -85,13 +85,14 @@ export function verdictBlocks(): Blocks {
 export function metricBlocks(protocols: readonly ProtocolDefinition[]): Blocks {
   const metrics = new Map(protocols.flatMap(metricsOf).map((metric) => [metric.name, metric]));
   const groups = new Map<string, string[][]>();
-  for (const { name, unit, about, appliesTo = () => true } of metrics.values()) {
+  for (const { name, unit, about, supersededBy, appliesTo = () => true } of metrics.values()) {
     // The section "Rates during faults" defines these parts for all metrics that have them.
     if (/\.(during-fault|without-faults)$/.test(name)) continue;
     const users = protocols.filter((each) => appliesTo(each) && metricsOf(each).some((metric) => metric.name === name));
     const scope =
       users.length > 5 ? 'Common metrics' : users.map((each) => each.name).join(', ') || 'Maelstrom programs';
-    groups.set(scope, [...(groups.get(scope) ?? []), [code(displayName(name)), unit, about]]);
+    const definition = supersededBy === undefined ? about : `Superseded by ${code(supersededBy)}.`;
+    groups.set(scope, [...(groups.get(scope) ?? []), [code(displayName(name)), unit, definition]]);
   }
   const tables = [...groups].map(([scope, rows]) => `### ${scope}\n\n${table(['Metric', 'Unit', 'Definition'], rows)}`);
   return { metrics: tables.join('\n\n') };
@@ -109,7 +110,10 @@ export function protocolBlocks(protocol: ProtocolDefinition): Blocks {
 }
 
 function describeOption(field: Field): string {
-  const values = field.kind === 'choice' ? [`Values: ${list(field.of)}.`] : [];
+  const values =
+    field.kind === 'choice' && !field.of.every((value) => field.about.includes(code(value)))
+      ? [`Values: ${list(field.of)}.`]
+      : [];
   const conditions = Object.entries(field.onlyWith ?? {}).map(
     ([option, allowed]) => `Requires ${allowed.map((value) => code(`${option}: ${value}`)).join(' or ')}.`,
   );
@@ -119,6 +123,9 @@ function describeOption(field: Field): string {
 /** The protocols that extend another one, whose page states the options and properties that they share. */
 const BASES: Readonly<Record<string, string>> = { 'multi-paxos': 'paxos', 'three-phase-commit': 'two-phase-commit' };
 
+/** Its page describes the options that several protocols with a leader have. */
+const raft = builtIn.find(({ name }) => name === 'raft')!;
+
 function optionsOf({ name: protocol, options }: ProtocolDefinition): string {
   const base = builtIn.find(({ name }) => name === BASES[protocol]);
   const shared = Object.keys(options).filter((name) => isDeepStrictEqual(options[name], base?.options[name]));
@@ -127,7 +134,9 @@ function optionsOf({ name: protocol, options }: ProtocolDefinition): string {
     .map(([name, field]) => [
       code(name),
       field.default === null ? 'unset' : code(String(field.default)),
-      describeOption(field),
+      protocol !== raft.name && field.about === raft.options[name]?.about
+        ? 'As in [`raft`](raft.md#options).'
+        : describeOption(field),
     ]);
   return [
     ...(rows.length === 0 ? [] : [table(['Option', 'Default', 'Description'], rows)]),
@@ -169,7 +178,12 @@ function bugsOf(protocol: ProtocolDefinition): string {
   const { name, bugs } = protocol;
   const propertyOf = (bug: BugDefinition) => code(displayName(bug.caughtBy));
   if (MAIN_PROTOCOLS.includes(name)) {
-    const rows = bugs.map((bug) => [linkTo(bug, protocol), sentence(bug.about), propertyOf(bug)]);
+    const base = builtIn.find((each) => each.name === BASES[name]);
+    const describe = (bug: BugDefinition) =>
+      base?.bugs.some((each) => each.name === bug.name)
+        ? `As in [${code(base.name)}](${base.name}.md#planted-bugs).`
+        : sentence(bug.about);
+    const rows = bugs.map((bug) => [linkTo(bug, protocol), describe(bug), propertyOf(bug)]);
     return table(['`--bug`', 'Description', 'Caught by'], rows);
   }
   const rows = bugs.map((bug) => [linkTo(bug, protocol), propertyOf(bug)]);

@@ -70,7 +70,7 @@ const liveness = {
     code: 'protocol',
   },
   'stopped-working': {
-    when: 'Operations stop or a test hangs, and no lasting fault explains it. Or `progress` is listed, and all reads or all updates stop.',
+    when: 'Operations stop or a test hangs, and no lasting fault explains it.',
     severity: 'fail',
   },
   'undeclared-stop': {
@@ -198,7 +198,7 @@ const evidence = {
     code: 'never-fired',
   },
   'control-variant': {
-    when: 'A fault is idle or 0 in one variant, the variants vary it, and it has an effect in another or not all were run.',
+    when: 'A variant turns a fault off, as with `loss: 0%`. Another variant must give the fault an effect, unless some did not run.',
     severity: 'warning',
     except: NOTE_IN_PARTS,
     code: 'no-effect',
@@ -221,7 +221,7 @@ const evidence = {
     code: 'no-effect',
   },
   'late-fault': {
-    when: 'In any other case, a fault starts after the tests have finished or after the only decision of a run (a restart then gets a note).',
+    when: 'Some fault starts after the tests have finished, or after the only decision of a run. A restart after the decision gets only a note.',
     severity: 'warning',
     except: NOTE_IN_PARTS,
     code: 'no-effect',
@@ -278,7 +278,7 @@ const bounds = {
     severity: 'inconclusive',
   },
   'bound-misleads': {
-    when: 'A bound holds only because of what its metric counts, pools or leaves out. Or the metric that supersedes it disagrees, or two shifted reruns miss a statistic.',
+    when: 'A bound holds, but related evidence disagrees: the events that its metric omits or pools, the metric that supersedes it, or two shifted reruns.',
     severity: 'warning',
   },
   'figure-misleads': {

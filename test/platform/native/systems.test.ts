@@ -92,7 +92,9 @@ describe.runIf(isSupported && has('redis-server'))('the system redis', () => {
 
   it('gives the comparison in the README', () => {
     const readme = readFileSync(join(root, 'README.md'), 'utf8');
-    const [, source, version, table] = /```yaml\n(scenario: redis-.*?)```.*?Redis ([\d.]+).*?```text\n(.*?)```/s.exec(readme)!;
+    const [, source, version, table] = /```yaml\n(scenario: redis-.*?)```.*?Redis ([\d.]+).*?```text\n(.*?)```/s.exec(
+      readme,
+    )!;
     // Fewer than half of the seeds lose a write, so all ten are needed.
     const { code, text } = start('run', written({ 'a.yaml': source! }), '--jobs', '1');
     expect(code).toBe(0);
