@@ -113,7 +113,7 @@ export class LogReader {
   private reportRole(pattern: LogPattern, { groups }: RegExpExecArray): void {
     const role = pattern.role ?? groups?.['role']?.toLowerCase();
     if (role === undefined) return;
-    this.reporter.checkSpelling(role);
+    if (pattern.role === undefined) this.reporter.checkSpelling(role);
     const digits = groups?.['epoch'] ?? '';
     if (digits !== '' && !EPOCH.test(digits))
       this.warn(pattern, "captures an 'epoch' that is not a decimal number, so election-safety is unreliable");

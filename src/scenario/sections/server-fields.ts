@@ -147,10 +147,10 @@ function readPattern(tree: Tree, problems: Problems): LogPattern | null {
       problems.error(map.span, 'this pattern reports nothing', {
         expected: "'observe', 'role', 'mark' or a group (?<role>…)",
       });
-    const unused = groupsOf(match).find((name) => !['role', 'epoch'].includes(name) && !match.includes(`\\k<${name}>`));
-    if (unused !== undefined)
-      problems.warning(map.span, `the group '${unused}' has no effect`, {
-        expected: "only the groups 'role' and 'epoch', unless the pattern has 'observe'",
+    const misnamed = misnamedEpoch(groupsOf(match), role !== undefined);
+    if (misnamed !== undefined)
+      problems.warning(map.span, `the group '${misnamed}' has no effect, so election-safety is not checked`, {
+        expected: "the name 'epoch'",
       });
   } catch (error) {
     problems.error(valueAt(map, 'match')!.span, (error as Error).message, { expected: "JavaScript's syntax" });
@@ -185,4 +185,12 @@ export function observableKinds({ events, driver, logs }: NodeSettings, program:
 /** @throws SyntaxError if the source is not a regular expression */
 export function groupsOf(source: string): readonly string[] {
   return Object.keys(new RegExp(`${new RegExp(source).source}|`).exec('')!.groups ?? {});
+}
+
+const LIKE_EPOCH = /^(epoch|term|view|ballot)$/i;
+
+/** Returns the group that was probably meant as a role's epoch. Other unused groups are harmless. */
+function misnamedEpoch(groups: readonly string[], hasFixedRole: boolean): string | undefined {
+  const needsEpoch = (hasFixedRole || groups.includes('role')) && !groups.includes('epoch');
+  return needsEpoch ? groups.find((name) => LIKE_EPOCH.test(name)) : undefined;
 }

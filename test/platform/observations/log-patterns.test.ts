@@ -50,11 +50,15 @@ describe.runIf(isSupported)('a log pattern', () => {
     expect((await logging(log)).verdict).toBe(verdict);
   });
 
-  it('gets a warning for a group that has no effect', async () => {
-    const logs = [{ match: 'is (?<role>\\w+) in (?<term>\\d+)' }];
+  it.each([
+    [{ match: 'is (?<role>.+) in (?<term>.+)' }, true],
+    [{ match: '(?<name>.+) is (?<role>.+)' }, false],
+    [{ match: 'votes in (?<term>.+)', mark: 'voted' }, false],
+  ])('such as %j gets a warning about its unused group: %s', async (pattern, isWarned) => {
+    const logs = [pattern];
     const file = scenario(['true'], { protocol: { logs }, run: { for: '1s', seeds: 1 } });
     const warnings: string[] = [];
     const { text } = await library.run(file, { jobs: 1, onWarning: (warning) => warnings.push(warning) });
-    expect([text, ...warnings].join()).toContain("the group 'term' has no effect");
+    expect([text, ...warnings].join().includes('has no effect')).toBe(isWarned);
   });
 });
