@@ -56,8 +56,9 @@ export class WorkerPool {
     job: Name,
     subject: SubjectOf<Name>,
     input: InputOf<Name>,
-    { signal, onUpdate, maxBytes, isUrgent, graceMs = GRACE_MS }: JobOptions<Name> = {},
+    options: JobOptions<Name> = {},
   ): Promise<JobEnd<ResultOf<Name>>> {
+    const { signal, onUpdate, maxBytes, isUrgent, graceMs = GRACE_MS } = options;
     if (this.isClosed || signal?.aborted) return Promise.resolve(stopped(false));
     const target: Subject | null = subject;
     const ending = new Promise<JobEnd<ResultOf<Name>>>((resolve, reject) => {
