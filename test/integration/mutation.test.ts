@@ -17,10 +17,15 @@ it('each switched mutant behaves like the same edit of the text', () => {
   };
   const mutants = mutantsOf('a.ts', text);
   const switched = withMutants(text, mutants);
-  expect(mutants).toHaveLength(20);
+  expect(mutants).toHaveLength(21);
   expect(resultsOf(switched)).toEqual(resultsOf(text));
   for (const { id, start, end, replacement } of mutants)
     expect(resultsOf(switched, id)).toEqual(resultsOf(text.slice(0, start) + replacement + text.slice(end)));
+});
+
+it('doubles a named threshold where it is used', () => {
+  const text = "const LEVEL = ALPHA / 2;\nconst NAME = 'a';\nconst f = () => [LEVEL, NAME, 0, 1];";
+  expect(mutantsOf('a.ts', text)).toMatchObject([{ line: 3, replacement: '2 * LEVEL' }]);
 });
 
 it('the script counts only real catches, ends an endless loop, and continues after an interruption', async () => {
@@ -31,9 +36,9 @@ it('the script counts only real catches, ends an endless loop, and continues aft
   await once(interrupted, 'exit');
 
   const { stdout, stderr } = spawnSync(process.execPath, command, { cwd: root, encoding: 'utf8' });
-  expect(stdout.match(/(?<=example\.ts:)\d+(?= survived)/g)).toEqual(['3', '7', '11']);
+  expect(stdout.match(/(?<=example\.ts:)\d+(?= survived)/g)).toEqual(['3', '7', '7', '11', '11']);
   expect(stdout).toContain('  - time > 10\n  + (time) >= (10)');
-  expect(stdout).toContain('caught 2 of 5 mutants');
+  expect(stdout).toContain('caught 3 of 8 mutants');
   expect(stdout).toContain('hung or crashed: 1');
   // Only the interrupted command has run the baseline.
   expect(stderr).not.toContain('Ignoring a test');

@@ -32,6 +32,12 @@ describe('after the leader pauses at 100', () => {
     ['', [hit(100)], [], [], COMMIT],
     ['200 a resumes', [hit(100, 200), transfer(300, { wasSuspected: true })], [], []],
     ['150 c leader 0, 500 b leader 2', [hit(100)], [], [took(400)]],
+    [
+      '200 b leader 1, 300 b pauses, 500 c leader 1',
+      [hit(100), hit(300, null, { holder: node('b') })],
+      [],
+      [took(100), took(200, 1)],
+    ],
     ['500 b leader 1', [hit(100)], [], [took(400)]],
     [
       '200 b leader 1, 300 a resumes, a follower 1, 400 a leader 1, 600 a pauses, 900 c leader 1',
