@@ -1,11 +1,12 @@
 // Builds dist/: one bundle shared by the library and the CLI, its bytecode cache, the HTML page, and the type
 // declarations.
-import { execFileSync, spawn } from 'node:child_process';
+import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, rmSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { join, normalize } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 import { rolldown } from 'rolldown';
 import { buildAsyncRuntime } from './build-async.js';
 import { browserPackages, buildPage } from './build-page.js';
@@ -154,15 +155,15 @@ async function precompile() {
   await loader.write({ file: 'dist/precompiled.cjs', format: 'cjs' });
   // The warm-up run must not send reports to a CI service.
   const env = { ...process.env, GITHUB_ACTIONS: '', NODE_OPTIONS: '' };
-  execFileSync(process.execPath, ['scripts/precompile.js'], { cwd: root, env, stdio: 'pipe', encoding: 'utf8' });
+  await promisify(execFile)(process.execPath, ['scripts/precompile.js'], { cwd: root, env });
 }
 
 async function declareTypes() {
   rmSync(`${root}dist/types`, { recursive: true, force: true });
   const compiler = fileURLToPath(new URL('../node_modules/typescript/bin/tsc', import.meta.url));
-  // Each further checker repeats much of the work, and the compiler's default settings collect garbage very often.
-  const child = spawn(process.execPath, [compiler, '-p', 'tsconfig.build.json', '--checkers', '1'], {
-    env: { GOGC: '300', ...process.env },
+  // The other steps occupy the other cores, and collecting garbage would take a third of the compiler's time.
+  const child = spawn(process.execPath, [compiler, '-p', 'tsconfig.build.json', '--singleThreaded'], {
+    env: { GOGC: 'off', GOMEMLIMIT: '1GiB', ...process.env },
     cwd: root,
     stdio: 'inherit',
   });
@@ -172,9 +173,7 @@ async function declareTypes() {
 
 async function buildCode() {
   await bundle();
-  await buildAsyncRuntime();
-  await precompile();
-  await buildPage();
+  await Promise.all([precompile(), buildAsyncRuntime(), buildPage()]);
 }
 
 await unlessBuilt(root, () => Promise.all([declareTypes(), buildCode()]));
