@@ -13,6 +13,7 @@ const SLOW = [
   'test/platform/wasm/host.programs.test.ts',
   'test/docs/maelstrom.programs.test.ts',
   'test/released/released.long.test.ts',
+  'test/conformance/planted-bugs.long.test.ts',
   'test/conformance/other.long.test.ts',
   'test/conformance/core.test.ts',
 ];

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { BugDefinition, ProtocolDefinition } from '../../src/protocols/kit/definition.js';
+import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import type { RunResult } from '../../src/runner/result.js';
 import { Run, runSeed } from '../../src/runner/run.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
@@ -54,13 +54,6 @@ export function conformanceTests(protocol: ProtocolDefinition): void {
     const stride = Math.max(1, Math.ceil(events / sized(60, 300)));
     for (let at = 1; at <= events; at += stride) expectSound(crashedAfter(short, at));
   });
-
-  it.each(protocol.bugs.map((bug) => [bug.name, bug] as const))(
-    '%s is first caught by its declared property',
-    (_, bug) => {
-      expect(firstCatch(protocol, bug)).toBe(bug.caughtBy);
-    },
-  );
 }
 
 function expectSound({ violations, seed }: RunResult): void {
@@ -91,22 +84,4 @@ function crashedAfter(scenario: Scenario, at: number): RunResult {
   // Stepping does not end a run, so the end-of-run checks must be triggered explicitly.
   simulation.end(simulation.now());
   return run.result();
-}
-
-/**
- * Returns the first property violated in the first seed that exposes the bug, using its own scenario or the bundled
- * ones. Liveness violations count only for liveness bugs, because they can have many causes. Expected violations are
- * ignored.
- */
-function firstCatch(protocol: ProtocolDefinition, bug: BugDefinition): string | null {
-  const scenarios = galleryOf(protocol.name, bug.name, bug.shownBy);
-  for (let seed = 1; seed <= 20; seed += 1) {
-    for (const scenario of scenarios) {
-      const { violations } = runSeed(scenario, seed, { withoutMetrics: true }).result;
-      const unexpected = violations.filter(({ expected }) => !expected);
-      const caught = unexpected.find(({ kind, property }) => kind === 'safety' || property === bug.caughtBy);
-      if (caught !== undefined) return caught.property;
-    }
-  }
-  return null;
 }
