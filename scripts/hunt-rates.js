@@ -57,6 +57,14 @@ function checked(scenario) {
   return { ...scenario, expect: { ...expect, always: only(expect.always), eventually: only(expect.eventually) } };
 }
 
+/** Returns the result of interruptible work, or null if the CPU time reaches `limit` first. */
+function resultBy(limit, work) {
+  for (let turn = work.next(); cpuSeconds() <= limit; turn = work.next()) {
+    if (turn.done) return turn.value.result;
+  }
+  return null;
+}
+
 /** Yields runs until the CPU time limit is reached. The time includes the probe. */
 function* runs(library, protocol, bug, name, cap) {
   const { BaseScenario, ScenarioGenerator, SEEDS_PER_SCENARIO, probe, runGenerated, withoutPause } = library;
@@ -66,7 +74,7 @@ function* runs(library, protocol, bug, name, cap) {
   const base = new BaseScenario(fixed, 'hunt.yaml', library.defaultRegistry(), version);
   const profile = base.generator.probes ? withoutPause(probe(base)) : null;
   const generator = new ScenarioGenerator(base, { name, profile });
-  for (let seed = 1, seconds = 0; seconds <= cap; seed += 1) {
+  for (let seed = 1; ; seed += 1) {
     const generated = generator.of(seed);
     const reduced = {
       screening: checked(generated.screening),
@@ -74,8 +82,10 @@ function* runs(library, protocol, bug, name, cap) {
         return checked(generated.scenario);
       },
     };
-    const { result } = withoutPause(runGenerated(reduced, seed, { strict: false }));
-    seconds = cpuSeconds() - start;
+    // A planted bug can cause a flood of messages, so that one seed would take much longer than the limit.
+    const result = resultBy(start + cap, runGenerated(reduced, seed, { strict: false }));
+    if (result === null) return;
+    const seconds = cpuSeconds() - start;
     if (library.isVacuous(result)) continue;
     yield { seconds, seed, result, generated };
     // As in a real hunt, an inconclusive seed ends its scenario.

@@ -79,7 +79,9 @@ export class Channels {
   }
 
   confirmed(to: NodeId, upTo: number): void {
-    this.unconfirmed[to] = this.unconfirmed[to]!.filter(({ number }) => number > upTo);
+    // The messages are in order. A stalled channel has thousands, and gets a confirmation for each retransmission.
+    const messages = this.unconfirmed[to]!;
+    while (messages.length > 0 && messages[0]!.number <= upTo) messages.shift();
   }
 
   get isConfirmed(): boolean {
