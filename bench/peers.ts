@@ -1,17 +1,21 @@
 /**
  * The same three workloads on splitbrain, madsim, turmoil and SIM.JS. Needs cargo, and downloads the other simulators
- * from their registries. Build first: it measures dist/.
+ * from their registries. It packs and installs splitbrain, because a checkout has cached bytecode that users lack.
  *
- *   npm run build && npm run bench -- peers
+ *   npm run bench -- peers
  */
 import { execFileSync } from 'node:child_process';
-import { cpSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
+import { version } from '../src/version.js';
 import { median } from './lib/measure.js';
 import { printTable } from './lib/table.js';
 
-const ROUNDS = 3;
+const ROUNDS = 5;
 const builds = resolve('.builds/peers');
+/** A project that depends on the packed splitbrain. */
+const project = join(builds, 'project');
+const WORKLOAD_FILES = ['lib/ping.yaml', 'lib/ping.js', 'lib/relay.yaml', 'lib/relay.js', 'peers/raft.yaml'];
 
 interface Sample {
   readonly events: number;
@@ -21,7 +25,16 @@ interface Sample {
 /** Returns the events per CPU second of one run. */
 type Rate = () => number;
 
-function install(): void {
+function installSplitbrain(): void {
+  rmSync(project, { recursive: true, force: true });
+  mkdirSync(project, { recursive: true });
+  writeFileSync(join(project, 'package.json'), JSON.stringify({ private: true, type: 'module' }));
+  execFileSync('npm', ['pack', '--silent', '--pack-destination', project]);
+  execFileSync('npm', ['install', '--silent', `./splitbrain-${version}.tgz`], { cwd: project, stdio: 'inherit' });
+  for (const file of WORKLOAD_FILES) cpSync(join('bench', file), join(project, basename(file)));
+}
+
+function installPeers(): void {
   for (const name of ['madsim', 'turmoil']) {
     const env = { ...process.env, CARGO_TARGET_DIR: builds, RUSTFLAGS: name === 'madsim' ? '--cfg madsim' : '' };
     execFileSync('cargo', ['build', '--release', '--quiet'], {
@@ -58,8 +71,9 @@ const rust = (name: string, ...args: readonly string[]) => peer(join(builds, 're
 const simjs = (workload: string) => peer(process.execPath, join(builds, 'js/simjs.js'), workload, '1000000');
 
 /** A command includes start-up and compilation. The warm rate is that of the additional seeds of a longer sweep. */
-function splitbrain(seeds: number, ...args: readonly string[]): Readonly<Record<string, Rate>> {
-  const run = [process.execPath, 'bin/splitbrain.js', 'run', ...args, '--jobs', '1', '--reporter', 'json'];
+function splitbrain(seeds: number, scenario: string, ...args: readonly string[]): Readonly<Record<string, Rate>> {
+  const binary = join(project, 'node_modules/splitbrain/bin/splitbrain.js');
+  const run = [process.execPath, binary, 'run', join(project, scenario), ...args, '--jobs', '1', '--reporter', 'json'];
   const sweep = (count: number) => sample(...run, '--seeds', String(count));
   let first: Sample;
   return {
@@ -76,25 +90,26 @@ function splitbrain(seeds: number, ...args: readonly string[]): Readonly<Record<
 
 const workloads: Readonly<Record<string, Readonly<Record<string, Rate>>>> = {
   ping: {
-    ...splitbrain(1, 'bench/lib/ping.yaml'),
+    ...splitbrain(1, 'ping.yaml'),
     madsim: rust('madsim', 'ping', '1000000', '1'),
     turmoil: rust('turmoil', 'ping', '1000000', '1'),
     'SIM.JS': simjs('ping'),
   },
   register: {
-    ...splitbrain(1, 'bench/lib/relay.yaml', '--set', 'run.for=640s'),
+    ...splitbrain(1, 'relay.yaml', '--set', 'run.for=640s'),
     madsim: rust('madsim', 'register', '1000000', '1'),
     turmoil: rust('turmoil', 'register', '250000', '1'),
     'SIM.JS': simjs('register'),
   },
   raft: {
-    ...splitbrain(50, 'bench/peers/raft.yaml'),
+    ...splitbrain(50, 'raft.yaml'),
     madsim: rust('madsim', 'raft', '10', '100'),
     turmoil: rust('turmoil', 'raft', '10', '30'),
   },
 };
 
-install();
+installSplitbrain();
+installPeers();
 for (const [workload, simulators] of Object.entries(workloads)) {
   // The simulators take turns, so that other load on the machine slows down all of them.
   const rounds = Array.from({ length: ROUNDS }, () => Object.values(simulators).map((rate) => rate()));
