@@ -117,7 +117,7 @@ export const omissions: readonly Omission[] = [
   {
     name: 'short-stalls',
     metrics: ['available-time'],
-    what: 'leaves out repeated stalls that are shorter than expect.deadline',
+    what: 'leaves out repeated stalls that are shorter than the outage threshold',
     coveredBy: 'unavailability',
     measure: withShortStalls,
   },
