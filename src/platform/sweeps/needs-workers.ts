@@ -11,14 +11,15 @@ export interface WorkDone {
  */
 const WARM_UP_EVENTS = 1_000_000;
 
-/** No machine needs this long to warm up a worker. The limit matters if checks take far longer than the events. */
-const LONGEST_WARM_UP_MS = 30_000;
+/** Even a slow and busy machine warms up a thread in this time. It matters if checks take far longer than the events. */
+const LONGEST_WARM_UP_MS = 15_000;
 
 /** Whether the remaining seeds of a sweep would finish sooner on workers than in the calling thread. */
 export function needsWorkers(done: WorkDone, seedsLeft: number, jobs: number): boolean {
   const seedsOfBusiestWorker = Math.ceil(seedsLeft / jobs);
   const savedSeeds = seedsLeft - seedsOfBusiestWorker;
   const savedEvents = (savedSeeds * done.events) / done.seeds;
-  const savedMs = (savedSeeds * done.elapsedMs) / done.seeds;
+  // The calling thread has had to warm up too, and that time says nothing about the remaining seeds.
+  const savedMs = (savedSeeds * (done.elapsedMs - LONGEST_WARM_UP_MS)) / done.seeds;
   return savedEvents > WARM_UP_EVENTS || savedMs > LONGEST_WARM_UP_MS;
 }
