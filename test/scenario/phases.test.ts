@@ -50,8 +50,12 @@ describe('default phases', () => {
 describe('a default deadline that lies after the end of the run', () => {
   const lostBackup = `${SLOW_BACKUPS}\nfaults: [{ at: 9s, crash: backup, for: forever }]`;
 
-  it('is met in the continuation', () => {
-    const { verdict, virtualTimeUs, facts = [] } = runSeed(scenarioOf(lostBackup), 1).result;
+  it.each([
+    ['is left out', ''],
+    ['is listed by its name', 'expect: { eventually: [progress] }'],
+    ['is listed without a deadline', 'expect: { eventually: [{ progress: true, after: settle }] }'],
+  ])('is met in the continuation if the property %s', (_case, expectations) => {
+    const { verdict, virtualTimeUs, facts = [] } = runSeed(scenarioOf(`${lostBackup}\n${expectations}`), 1).result;
     expect({ verdict, virtualTimeUs }).toEqual({ verdict: 'pass', virtualTimeUs: 13e6 });
     expect(facts.map(({ kind }) => kind)).toContain('needed-more-time');
   });
