@@ -8,12 +8,12 @@ import { isBuiltIn } from '../../checkers/property.js';
 import { seconds } from '../../checkers/wording.js';
 import type { Episode } from '../../faults/episode.js';
 import type { FaultWatcher } from '../../faults/injector.js';
+import { losesMessages } from '../../scenario/loses-messages.js';
 import type { EventuallyExpectation, Scenario } from '../../scenario/scenario.js';
 import { allLiveness, hasDeadline } from '../../scenario/sections/eventually.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import { withoutCallback } from '../../sim/listening/listener-index.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { LinkOptions } from '../../sim/network/link.js';
 import { ReplicatedLogs } from '../../sim/replicated-logs.js';
 import type { World } from '../../sim/world.js';
 import type { PropertyChecker } from '../checks/violations.js';
@@ -314,11 +314,4 @@ function propertyOf({ property: name }: EventuallyExpectation, { protocol }: Sce
   const property = findLiveness(name, protocol);
   if (property === null) throw new Error(`${protocol.name} has no liveness property called '${name}'`);
   return property;
-}
-
-/** Whether messages are lost until the end of the run, because of the network settings or a permanent fault. */
-function losesMessages({ network, faults }: Scenario): boolean {
-  const lasting = faults.filter(({ subject, lasts }) => subject.kind === 'link' && lasts === 'forever');
-  const losses = lasting.map(({ modifiers }) => modifiers as Pick<LinkOptions, 'loss' | 'corrupt'>);
-  return [network, ...network.links, ...losses].some(({ loss, corrupt }) => (loss ?? 0) + (corrupt ?? 0) > 0);
 }

@@ -12,6 +12,7 @@ import { isUndecided } from '../verdict/seed-facts.js';
 import type { Scope } from '../verdict/table.js';
 import { blindSpotsOf } from './blind-spots.js';
 import { isControl, type Swept } from './control-variants.js';
+import { deadlineRemarks } from './deadline-remarks.js';
 import type { FactTally } from './fact-totals.js';
 import { idleFaults } from './idle-faults.js';
 import { missingEvidence } from './missing-evidence.js';
@@ -60,7 +61,7 @@ function factsOf(totals: Totals, { scope, fewerWillDo, swept }: RunConditions): 
     ...turnedOff(totals),
     ...lostRoles(totals),
     ...weakerReads(totals),
-    ...defaultDeadlines(totals),
+    ...deadlineRemarks(scenario, evidence.firstFailure?.violation.property),
     // These facts compare the statistics of a whole sweep.
     ...(isPart(scope)
       ? []
@@ -82,17 +83,6 @@ function realTime({ scenario: { protocol, options } }: Totals): readonly Fact[] 
   const message =
     'the nodes run in real time, so running the same seed again may give a different result, and operations that are open at the end are not retried';
   return [{ kind: 'remark', code: 'real-time', message }];
-}
-
-/** A long settle phase suggests that the user expects a slow recovery, but it does not extend any deadline. */
-function defaultDeadlines({ scenario: { run, expect }, evidence }: Totals): readonly Fact[] {
-  const violation = evidence.firstFailure?.violation;
-  const missed = expect.eventually.find(({ property }) => property === violation?.property);
-  if (missed?.position !== null || run.hasDefaultSettle || expect.areFixed) return [];
-  if (run.settleUs < 2 * missed.withinUs) return [];
-  const entry = `{ ${missed.property}: true, within: ${run.settleUs / 1_000_000}s, after: settle }`;
-  const message = `${missed.property} has the default deadline, which 'run.settle' does not extend`;
-  return [{ kind: 'remark', message, remedy: `If a slower recovery is correct, add ${entry} to 'expect.eventually'` }];
 }
 
 function weakerReads({ scenario: { preset, clients } }: Totals): readonly Fact[] {

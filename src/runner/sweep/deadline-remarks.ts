@@ -1,0 +1,32 @@
+// A correct protocol can miss a deadline because of the scenario's settings. These remarks name such settings.
+import { progress } from '../../checkers/liveness/progress.js';
+import { losesMessages } from '../../scenario/loses-messages.js';
+import type { EventuallyExpectation, Scenario } from '../../scenario/scenario.js';
+import type { Fact } from '../verdict/facts.js';
+
+/** @param violated the property of the sweep's first failure, if there is one */
+export function deadlineRemarks(scenario: Scenario, violated: string | undefined): readonly Fact[] {
+  const missed = scenario.expect.eventually.find(({ property }) => property === violated);
+  if (missed === undefined || scenario.expect.areFixed) return [];
+  return [...unextendedDefault(scenario, missed), ...lateRetry(scenario, missed)];
+}
+
+/** A long settle phase suggests that the user expects a slow recovery, but it does not extend any deadline. */
+function unextendedDefault({ run }: Scenario, missed: EventuallyExpectation): readonly Fact[] {
+  if (missed.position !== null || run.hasDefaultSettle || run.settleUs < 2 * missed.withinUs) return [];
+  const entry = `{ ${missed.property}: true, within: ${run.settleUs / 1_000_000}s, after: settle }`;
+  const message = `${missed.property} has the default deadline, which 'run.settle' does not extend`;
+  return [{ kind: 'remark', message, remedy: `If a slower recovery is correct, add ${entry} to 'expect.eventually'` }];
+}
+
+/** A rare loss may never cause a failure, so this is no warning about the scenario file. */
+function lateRetry(scenario: Scenario, { property, withinUs }: EventuallyExpectation): readonly Fact[] {
+  const { count, isOpen, hedgeUs, timeoutUs, from } = scenario.clients;
+  const waitsForTimeout = count > 0 && from === undefined && !isOpen && hedgeUs == null;
+  if (property !== progress.name || !waitsForTimeout || timeoutUs < withinUs || !losesMessages(scenario)) return [];
+  const message =
+    `the network loses messages, and a client that gets no response waits for ${timeoutUs / 1_000_000} s. ` +
+    `One lost request or response can therefore miss the deadline of ${property}, even if the servers are correct`;
+  const remedy = `Shorten 'clients.timeout', or add { ${property}: true, within: forever } to 'expect.eventually'`;
+  return [{ kind: 'remark', message, remedy }];
+}

@@ -1,0 +1,33 @@
+import { describe, expect, it } from 'vitest';
+import { runSeed } from '../../src/runner/run.js';
+import { resultOfSeed } from '../../src/runner/sweep/sweep.js';
+import { scenarioOf } from '../presets/run.js';
+
+const REMARK = 'One lost request or response can therefore miss the deadline';
+
+function outcomeOf(timeout: string, rest: string) {
+  const text = `protocol: raft\nnodes: 3\nclients: { count: 3, rate: 5/s, timeout: ${timeout} }\nrun: { for: 1s }\n${rest}`;
+  const scenario = scenarioOf(text);
+  const { verdict, diagnostics } = resultOfSeed(scenario, runSeed(scenario, 1).result);
+  return { verdict, hasRemark: diagnostics.some(({ message }) => message.includes(REMARK)) };
+}
+
+describe('the timeout of the clients', () => {
+  const lossy = 'network: { loss: 10% }';
+
+  it('is named if correct servers miss the deadline of progress on a lossy network', () => {
+    expect(outcomeOf('5s', lossy)).toEqual({ verdict: 'fail', hasRemark: true });
+  });
+
+  it.each([
+    ['a shorter timeout', '200ms', lossy],
+    ['no deadline', '5s', `${lossy}\nexpect: { eventually: [{ progress: true, within: forever }] }`],
+  ])('is no problem with %s, as the remedy says', (_remedy, timeout, rest) => {
+    expect(outcomeOf(timeout, rest)).toEqual({ verdict: 'pass', hasRemark: false });
+  });
+
+  it('is not named if the network loses nothing', () => {
+    const rest = 'faults: [{ at: 500ms, crash: all, for: forever }]\nexpect: { eventually: [progress] }';
+    expect(outcomeOf('5s', rest)).toEqual({ verdict: 'fail', hasRemark: false });
+  });
+});
