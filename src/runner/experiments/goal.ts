@@ -1,5 +1,6 @@
 import { progress } from '../../checkers/liveness/progress.js';
 import { usualWithinUs } from '../../checkers/liveness/property.js';
+import { losesMessages } from '../../scenario/loses-messages.js';
 import { recoveryAllowanceUs } from '../../scenario/recovery-allowance.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { hasDeadline } from '../../scenario/sections/eventually.js';
@@ -32,10 +33,14 @@ export interface Budget {
   readonly retriesUs: Microseconds;
   /** The same for something that cannot be retried, such as a test or a background repair. */
   readonly waitUs: Microseconds;
+  /** The time after which an operation counts as not working in a control. */
+  readonly controlUs: Microseconds;
 }
 
 /** A correct system sometimes misses several deadlines in a row, for example after split votes. */
 const DEADLINES = 10;
+/** On a lossy network, a correct system sometimes leaves several requests in a row without a response. */
+const ATTEMPTS_UNDER_LOSS = 10;
 /** Repairs that run once a minute are common, and TCP waits for up to two minutes between retransmissions. */
 const LEAST_WAIT_US = 150_000_000;
 /** The goal is checked at growing intervals, because most goals need only one round trip. */
@@ -44,14 +49,16 @@ const STEPS_PER_DEADLINE = 8;
 
 export function budgetOf(scenario: Scenario): Budget {
   const written = scenario.expect.eventually.filter((each) => each.property === progress.name && hasDeadline(each));
+  const attemptUs = scenario.clients.count === 0 ? 0 : scenario.clients.timeoutUs;
   const deadlineUs = Math.max(
     usualWithinUs(progress),
     recoveryAllowanceUs(scenario),
-    scenario.clients.count === 0 ? 0 : scenario.clients.timeoutUs,
+    attemptUs,
     ...written.map(({ withinUs }) => withinUs),
   );
   const retriesUs = DEADLINES * deadlineUs;
-  return { deadlineUs, retriesUs, waitUs: Math.max(LEAST_WAIT_US, retriesUs) };
+  const controlUs = Math.max(deadlineUs, losesMessages(scenario) ? ATTEMPTS_UNDER_LOSS * attemptUs : 0);
+  return { deadlineUs, retriesUs, waitUs: Math.max(LEAST_WAIT_US, retriesUs), controlUs };
 }
 
 /** Continues a run until it reaches a goal, for at most `lengthUs`. Returns whether it did. */

@@ -106,7 +106,7 @@ export class Recovery {
       !history.inFlight.some((each) => includes(control, group, each)) &&
       (history.findLast((each) => includes(control, group, each))?.outcome ?? 'ok') === 'ok';
     const retries = new Retries(control, control.canRetry ? groups : groups.filter((group) => !endedWell(group)));
-    yield* retries.untilStuck(this.budget.deadlineUs, this.budget.waitUs);
+    yield* retries.untilStuck(this.budget.controlUs, this.budget.waitUs);
     return retries.open;
   }
 

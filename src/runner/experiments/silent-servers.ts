@@ -13,7 +13,7 @@ import { explanationOf } from './stop-wording.js';
 /** Sends requests to each running server that has not responded since a request to it timed out. */
 export function* checkSilentServers(run: Continuation, { property }: Question): Interruptible<void> {
   const { simulation, observers, scenario, contacts } = run;
-  const { deadlineUs, retriesUs } = budgetOf(scenario);
+  const { deadlineUs, retriesUs, controlUs } = budgetOf(scenario);
   for (const server of runningAmong(run, contacts.silent)) {
     if (yield* responds(run, server, deadlineUs)) continue;
     if (!run.canContinue) return;
@@ -23,7 +23,7 @@ export function* checkSilentServers(run: Continuation, { property }: Question): 
       tolerance: run.tolerance,
       // Some protocols ignore clients in some roles. Faults change roles, so every server must respond in the control.
       hasDeadline: false,
-      worksWithoutFaults: yield* allRespond(yield* run.control(), deadlineUs),
+      worksWithoutFaults: yield* allRespond(yield* run.control(), controlUs),
       isUnconfirmed: true,
     };
     if (!isExcused(stop) && ((yield* responds(run, server, retriesUs - deadlineUs)) || !run.canContinue)) continue;

@@ -2,8 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { runSeed } from '../../src/runner/run.js';
 import { resultOfSeed } from '../../src/runner/sweep/sweep.js';
 import { scenarioOf } from '../presets/run.js';
+import { sized } from '../size.js';
 
 const REMARK = 'One lost request or response can therefore miss the deadline';
+const SEEDS = Array.from({ length: 100 }, (_, index) => index + 1);
 
 function outcomeOf(timeout: string, rest: string) {
   const text = `protocol: raft\nnodes: 3\nclients: { count: 3, rate: 5/s, timeout: ${timeout} }\nrun: { for: 1s }\n${rest}`;
@@ -30,4 +32,17 @@ describe('the timeout of the clients', () => {
     const rest = 'faults: [{ at: 500ms, crash: all, for: forever }]\nexpect: { eventually: [progress] }';
     expect(outcomeOf('5s', rest)).toEqual({ verdict: 'fail', hasRemark: false });
   });
+});
+
+it('a lost request in the control does not count as a stop, even with a timeout of seconds', () => {
+  const scenario = scenarioOf(`protocol: primary-backup
+clients: { count: 2, rate: 5/s, timeout: 3s }
+network: { loss: 5% }
+faults: [{ at: 2s, crash: primary, for: forever }]
+expect: { eventually: [{ progress: true, within: forever }] }`);
+  // The control of seed 8 loses a retry, and that of seed 65 loses a request to the view service.
+  for (const seed of sized([8, 65], SEEDS)) {
+    const { verdict, facts = [] } = runSeed(scenario, seed).result;
+    expect([seed, verdict, facts.filter(({ kind }) => kind === 'same-in-control')]).toEqual([seed, 'pass', []]);
+  }
 });
