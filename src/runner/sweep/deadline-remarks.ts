@@ -20,13 +20,14 @@ function unextendedDefault({ run }: Scenario, missed: EventuallyExpectation): re
 }
 
 /** A rare loss may never cause a failure, so this is no warning about the scenario file. */
-function lateRetry(scenario: Scenario, { property, withinUs }: EventuallyExpectation): readonly Fact[] {
+function lateRetry(scenario: Scenario, { property, withinUs, position }: EventuallyExpectation): readonly Fact[] {
   const { count, isOpen, hedgeUs, timeoutUs, from } = scenario.clients;
   const waitsForTimeout = count > 0 && from === undefined && !isOpen && hedgeUs == null;
   if (property !== progress.name || !waitsForTimeout || timeoutUs < withinUs || !losesMessages(scenario)) return [];
   const message =
     `the network loses messages, and a client that gets no response waits for ${timeoutUs / 1_000_000} s. ` +
     `One lost request or response can therefore miss the deadline of ${property}, even if the servers are correct`;
-  const remedy = `Shorten 'clients.timeout', or add { ${property}: true, within: forever } to 'expect.eventually'`;
-  return [{ kind: 'remark', message, remedy }];
+  const entry = `{ ${property}: true, within: forever }`;
+  const change = position === null ? `add ${entry} to` : `write ${entry} instead of its entry in`;
+  return [{ kind: 'remark', message, remedy: `Shorten 'clients.timeout', or ${change} 'expect.eventually'` }];
 }
