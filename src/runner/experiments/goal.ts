@@ -7,6 +7,7 @@ import { hasDeadline } from '../../scenario/sections/eventually.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { Interruptible } from '../turns.js';
 import type { SeedFact } from '../verdict/seed-facts.js';
+import { isExcused, kindOfStop, type StopEvidence } from '../verdict/stops.js';
 import type { Continuation } from './continuation.js';
 
 /** Something that a continuation waits for. */
@@ -59,6 +60,13 @@ export function budgetOf(scenario: Scenario): Budget {
   const retriesUs = DEADLINES * deadlineUs;
   const controlUs = Math.max(deadlineUs, losesMessages(scenario) ? ATTEMPTS_UNDER_LOSS * attemptUs : 0);
   return { deadlineUs, retriesUs, waitUs: Math.max(LEAST_WAIT_US, retriesUs), controlUs };
+}
+
+/** How much longer to retry something that has not worked for one recovery period. */
+export function furtherRetriesUs(stop: StopEvidence, { deadlineUs, retriesUs, controlUs }: Budget): Microseconds {
+  if (!isExcused(stop)) return retriesUs - deadlineUs;
+  // A run without faults is its own control.
+  return kindOfStop(stop) === 'same-in-control' ? controlUs - deadlineUs : 0;
 }
 
 /** Continues a run until it reaches a goal, for at most `lengthUs`. Returns whether it did. */

@@ -7,7 +7,7 @@ import type { Interruptible } from '../turns.js';
 import { isExcused, kindOfStop } from '../verdict/stops.js';
 import { type FactKind, severityOf } from '../verdict/table.js';
 import type { Continuation } from './continuation.js';
-import { type Budget, budgetOf } from './goal.js';
+import { type Budget, budgetOf, furtherRetriesUs } from './goal.js';
 import { includes, isSuccess, type OperationGroup, typesOf, widestOf } from './operation-groups.js';
 import { extraTimeUs, type Question } from './question.js';
 import { Retries } from './retries.js';
@@ -46,7 +46,7 @@ export class Recovery {
 
   private *checkRequired(groups: readonly OperationGroup[]): Interruptible<boolean> {
     const { run, question } = this;
-    const { deadlineUs, retriesUs, waitUs } = this.budget;
+    const { deadlineUs, waitUs } = this.budget;
     const retries = new Retries(run, groups);
     yield* retries.untilStuck(deadlineUs, waitUs);
     retries.open = retries.open.filter((group) => this.isInDoubt(group, deadlineUs));
@@ -54,9 +54,9 @@ export class Recovery {
     if (slow.length === 0) return true;
 
     const fails = (each: StoppedGroup) => severityOf(kindOfStop({ ...each.stop, implied: null })) === 'fail';
-    let isDecided = true;
-    if (!(yield* this.stopsOf(retries)).every(({ stop }) => isExcused(stop)))
-      isDecided = yield* retries.untilStuck(retriesUs - deadlineUs, waitUs);
+    const early = yield* this.stopsOf(retries);
+    const furtherUs = Math.max(0, ...early.map(({ stop }) => furtherRetriesUs(stop, this.budget)));
+    let isDecided = furtherUs === 0 || (yield* retries.untilStuck(furtherUs, waitUs));
     const failing = (yield* this.stopsOf(retries)).filter(fails);
     const extraUs = Math.max(0, ...failing.map(({ stop }) => extraTimeUs(question, stop, run.scenario)));
     if (isDecided && extraUs > 0) isDecided = yield* retries.untilStuck(extraUs, waitUs);

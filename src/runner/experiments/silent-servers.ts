@@ -4,7 +4,7 @@ import type { NodeId } from '../../sim/message.js';
 import type { Interruptible } from '../turns.js';
 import { isExcused, kindOfStop } from '../verdict/stops.js';
 import type { Continuation } from './continuation.js';
-import { budgetOf, pursue } from './goal.js';
+import { budgetOf, furtherRetriesUs, pursue } from './goal.js';
 import { typesOf } from './operation-groups.js';
 import type { Question } from './question.js';
 import { retry } from './retries.js';
@@ -13,9 +13,9 @@ import { explanationOf } from './stop-wording.js';
 /** Sends requests to each running server that has not responded since a request to it timed out. */
 export function* checkSilentServers(run: Continuation, { property }: Question): Interruptible<void> {
   const { simulation, observers, scenario, contacts } = run;
-  const { deadlineUs, retriesUs, controlUs } = budgetOf(scenario);
+  const budget = budgetOf(scenario);
   for (const server of runningAmong(run, contacts.silent)) {
-    if (yield* responds(run, server, deadlineUs)) continue;
+    if (yield* responds(run, server, budget.deadlineUs)) continue;
     if (!run.canContinue) return;
     const name = simulation.nameOf(server);
     const stop = {
@@ -23,10 +23,10 @@ export function* checkSilentServers(run: Continuation, { property }: Question): 
       tolerance: run.tolerance,
       // Some protocols ignore clients in some roles. Faults change roles, so every server must respond in the control.
       hasDeadline: false,
-      worksWithoutFaults: yield* allRespond(yield* run.control(), controlUs),
+      worksWithoutFaults: yield* allRespond(yield* run.control(), budget.controlUs),
       isUnconfirmed: true,
     };
-    if (!isExcused(stop) && ((yield* responds(run, server, retriesUs - deadlineUs)) || !run.canContinue)) continue;
+    if ((yield* responds(run, server, furtherRetriesUs(stop, budget))) || !run.canContinue) continue;
     const { appointingRole, leaderRole } = scenario.protocol;
     const onlyRedirects = scenario.nodes[server]!.role === appointingRole;
     const duty = onlyRedirects ? `redirect clients to the ${leaderRole}` : 'respond to clients';
