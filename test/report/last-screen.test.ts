@@ -156,7 +156,7 @@ it.each([
   ],
   [
     'nothing was decided',
-    /PASS 2 of 2 seeds, but no node learned a decision in 2 of them/,
+    /PASS 2 of 2 seeds, but 2 of them ended before a decision/,
     { protocol: 'paxos', faults: [{ at: '0s', crash: ['n1', 'n2', 'n3'], for: 'forever' }] },
   ],
   [

@@ -46,3 +46,38 @@ expect: { eventually: [{ progress: true, within: forever }] }`);
     expect([seed, verdict, facts.filter(({ kind }) => kind === 'same-in-control')]).toEqual([seed, 'pass', []]);
   }
 });
+
+it('a run without faults retries for as long as a control does', () => {
+  const scenario = scenarioOf(`protocol: raft
+nodes: 3
+clients: { count: 2, rate: 5/s, timeout: 3s }
+network: { loss: 15% }
+expect: { eventually: [{ progress: true, within: forever }] }`);
+  for (const seed of SEEDS.slice(0, sized(8, 100))) {
+    const { facts = [] } = runSeed(scenario, seed).result;
+    expect([seed, facts.filter(({ kind }) => kind === 'same-in-control')]).toEqual([seed, []]);
+  }
+});
+
+it('a failure states a default deadline that ends after the run', () => {
+  const scenario = scenarioOf(`protocol: { use: primary-backup, pingInterval: 1s, deadAfter: 5s, minInSync: 3 }
+clients: { count: 1, rate: 2/s }
+faults: [{ at: 9s, crash: backup, for: forever }]`);
+  const { diagnostics } = resultOfSeed(scenario, runSeed(scenario, 1).result);
+  expect(diagnostics.map(({ message }) => message).join('\n')).toContain('the default deadline of progress is 15 s');
+});
+
+it.each([
+  ['locks that a lost decision has left', 'bug: does-not-resend', true],
+  ['no locks if the decision is resent', '', false],
+])('the cause of an outage on a lossy network names %s', (_case, bug, isInDoubt) => {
+  const scenario = scenarioOf(`protocol: two-phase-commit
+${bug}
+clients: { count: 4, rate: 50/s, timeout: 2s }
+network: { loss: 1% }
+run: { for: 4s }
+faults: [{ at: 1s, crash: coordinator, for: 1s }]
+expect: { eventually: [{ progress: true, within: forever }] }`);
+  const { obstacle = '' } = runSeed(scenario, 4).result.explanation ?? {};
+  expect(obstacle.includes('stayed in doubt')).toBe(isInDoubt);
+});

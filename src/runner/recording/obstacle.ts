@@ -32,6 +32,7 @@ const RULES: readonly ((moment: Moment) => string | null)[] = [
   lostLeader,
   awaitedBackup,
   slowRoundTrips,
+  lastingDoubt,
   degradation,
 ];
 
@@ -248,6 +249,20 @@ function slowRoundTrips({ scenario, episodes, state }: Moment): string | null {
   if (exceeded === undefined) return null;
   const [takes, allowed] = [roundTripUs, exceeded.timeUs].map((timeUs) => inUnit(timeUs / 1000, 'ms'));
   return `a round trip${extraUs > 0 ? ' on a delayed link' : ''} took about ${takes}, but ${exceeded.name} is only ${allowed}`;
+}
+
+/** Locks that are never released explain an outage better than a degradation does. */
+function lastingDoubt({
+  scenario: { protocol, expect, run },
+  state,
+  metrics,
+  timeUs,
+  isOutage,
+}: Moment): string | null {
+  if (protocol.transactions === undefined || !isOutage || state.stopped.size > 0 || state.unheard.size > 0) return null;
+  const leastUs = Math.max(expect.deadlineUs, run.forUs + run.settleUs - timeUs);
+  const isInDoubt = metrics[IN_DOUBT_TIME]?.some(({ observedUs = 0 }) => observedUs >= leastUs);
+  return isInDoubt ? 'a participant stayed in doubt until the end of the run, so it had to keep its locks' : null;
 }
 
 /** If nothing has stopped, what remains is whatever slows the servers or loses their messages. */

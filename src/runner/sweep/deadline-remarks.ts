@@ -8,7 +8,7 @@ import type { Fact } from '../verdict/facts.js';
 export function deadlineRemarks(scenario: Scenario, violated: string | undefined): readonly Fact[] {
   const missed = scenario.expect.eventually.find(({ property }) => property === violated);
   if (missed === undefined || scenario.expect.areFixed) return [];
-  return [...unextendedDefault(scenario, missed), ...lateRetry(scenario, missed)];
+  return [...unextendedDefault(scenario, missed), ...afterTheRun(missed), ...lateRetry(scenario, missed)];
 }
 
 /** A long settle phase suggests that the user expects a slow recovery, but it does not extend any deadline. */
@@ -19,11 +19,24 @@ function unextendedDefault({ run }: Scenario, missed: EventuallyExpectation): re
   return [{ kind: 'remark', message, remedy: `If a slower recovery is correct, add ${entry} to 'expect.eventually'` }];
 }
 
+/** The violation names only the part of the deadline that lies within the run. */
+function afterTheRun({ property, withinUs, graceUs }: EventuallyExpectation): readonly Fact[] {
+  if (graceUs === undefined) return [];
+  const message =
+    `the default deadline of ${property} is ${(withinUs + graceUs) / 1_000_000} s. The run covers the first ` +
+    `${withinUs / 1_000_000} s, and a seed that recovers in the continuation before that deadline passes`;
+  return [{ kind: 'remark', message }];
+}
+
 /** A rare loss may never cause a failure, so this is no warning about the scenario file. */
-function lateRetry(scenario: Scenario, { property, withinUs, position }: EventuallyExpectation): readonly Fact[] {
+function lateRetry(
+  scenario: Scenario,
+  { property, withinUs, graceUs = 0, position }: EventuallyExpectation,
+): readonly Fact[] {
   const { count, isOpen, hedgeUs, timeoutUs, from } = scenario.clients;
   const waitsForTimeout = count > 0 && from === undefined && !isOpen && hedgeUs == null;
-  if (property !== progress.name || !waitsForTimeout || timeoutUs < withinUs || !losesMessages(scenario)) return [];
+  const outlastsDeadline = timeoutUs >= withinUs + graceUs;
+  if (property !== progress.name || !waitsForTimeout || !outlastsDeadline || !losesMessages(scenario)) return [];
   const message =
     `the network loses messages, and a client that gets no response waits for ${timeoutUs / 1_000_000} s. ` +
     `One lost request or response can therefore miss the deadline of ${property}, even if the servers are correct`;
