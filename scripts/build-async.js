@@ -9,7 +9,7 @@ import { licencesOf } from './build-page.js';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const output = join(root, 'dist/async');
-const guest = 'src/hosts/async/guest';
+const guest = 'src/programs/async/guest';
 const common = { absWorkingDir: root, outdir: output, target: 'es2022', logLevel: 'warning', metafile: true };
 
 const fileOf = (specifier) => `packages/${specifier.replace(/\.js$/, '').replace(/[@/]+/g, '-').replace(/^-/, '')}`;
@@ -92,9 +92,9 @@ function buildPackages(names) {
 }
 
 export async function buildAsyncRuntime() {
-  for (const folder of ['hosts', 'os', 'packages']) rmSync(join(output, folder), { recursive: true, force: true });
+  for (const folder of ['programs', 'packages']) rmSync(join(output, folder), { recursive: true, force: true });
   const builds = [await buildRuntime(), await buildPackages(await buildModules())];
   const files = builds.flatMap(({ metafile }) => Object.keys(metafile.inputs).map((file) => join(root, file)));
   writeFileSync(join(output, 'LICENSES.txt'), `${licencesOf(files).join('\n\n---\n\n')}\n`);
-  copyFileSync(join(root, 'src/hosts/async/node-api/modules.json'), join(output, 'node-modules.json'));
+  copyFileSync(join(root, 'src/programs/async/node-api/modules.json'), join(output, 'node-modules.json'));
 }

@@ -77,7 +77,7 @@ else {
   const modules = Object.fromEntries(ids.map((id) => [id, compact(api.modules[id], newest.modules[id])]));
   const save = (name, data) =>
     writeFileSync(
-      new URL(`../src/hosts/async/node-api/${name}`, import.meta.url),
+      new URL(`../src/programs/async/node-api/${name}`, import.meta.url),
       `${JSON.stringify(data, null, 2)}\n`,
     );
   save('globals.json', compact(api.globals, newest.globals));

@@ -7,7 +7,7 @@ export const SOURCES = [
   'src/metrics/availability/*.ts',
   'src/metrics/leadership/*.ts',
   'src/sim/disk/*.ts',
-  'src/os/fs/*.ts',
+  'src/programs/os/fs/*.ts',
 ];
 
 /** The tests of that code. A test that starts the binary cannot catch a mutant, because dist/ is not mutated. */

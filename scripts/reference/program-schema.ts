@@ -1,5 +1,5 @@
-import { startsNone } from '../../src/hosts/programs/child.js';
-import { programs } from '../../src/hosts/programs/index.js';
+import { startsNone } from '../../src/programs/external/child.js';
+import { programs } from '../../src/programs/external/index.js';
 import {
   ASYNC_FIELDS,
   MAELSTROM_PROGRAM_FIELDS,

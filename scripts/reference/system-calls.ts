@@ -1,7 +1,7 @@
 /** Generates docs/reference/system-calls.md from the declarations of the native host. */
-import type { Argument, Declaration } from '../../src/hosts/native/calls/declaration.js';
-import { CALLS } from '../../src/hosts/native/calls/table.js';
-import { OPTION_GROUPS } from '../../src/hosts/native/descriptions/socket-options.js';
+import type { Argument, Declaration } from '../../src/programs/native/calls/declaration.js';
+import { CALLS } from '../../src/programs/native/calls/table.js';
+import { OPTION_GROUPS } from '../../src/programs/native/descriptions/socket-options.js';
 
 const listed = (names: readonly string[]) => names.map((name) => `\`${name}\``).join(', ');
 
@@ -52,7 +52,7 @@ export function systemCallReference(): string {
     .map(([text, names]) => `|${listed(names)}|${withoutRepetition(text, groups)}|`);
   return `# System calls
 
-<!-- Generated from src/hosts/native/calls. To regenerate: npx vitest run test/scenario/generated.quick.test.ts -u -->
+<!-- Generated from src/programs/native/calls. To regenerate: npx vitest run test/scenario/generated.quick.test.ts -u -->
 
 This page lists what a [native program](native.md) can ask of its node, which imitates Linux 6.1. A *gap* is a request that
 splitbrain [records as not simulated](native.md#what-is-not-simulated). A call that is not on this page fails with ENOSYS. It

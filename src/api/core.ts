@@ -4,8 +4,6 @@ export type { LivenessMonitor, Window, WindowOutcome } from '../checkers/livenes
 export type { LivenessContext, LivenessProperty, LivenessSubject } from '../checkers/liveness/property.js';
 export type { Moment, PropertyContext, PropertyDefinition, Violation, ViolationTopics } from '../checkers/property.js';
 export { TransactionLog } from '../checkers/transactions/index.js';
-export { type AsyncSource, defineAsync } from '../hosts/async/define.js';
-export type { AsyncNode, AsyncResult, CallOptions } from '../hosts/async/guest/api.js';
 export type { Outages } from '../metrics/availability/outages.js';
 export type { Service } from '../metrics/availability/service.js';
 export type { MeasuredEpisode } from '../metrics/measured-episode.js';
@@ -30,6 +28,8 @@ export type { Operation, Reply, Request, Result } from '../models/client.js';
 export type { Effect, FirstInFirstOut, Growth, Json, Model, OperationDefinition } from '../models/model.js';
 export { models } from '../models/registry.js';
 export type { Field, Fields, ValuesOf } from '../options/fields.js';
+export { type AsyncSource, defineAsync } from '../programs/async/define.js';
+export type { AsyncNode, AsyncResult, CallOptions } from '../programs/async/guest/api.js';
 export { AccrualDetector, type AccrualOptions } from '../protocols/detection/shared/accrual-detector.js';
 export { Suspicions } from '../protocols/detection/shared/suspicions.js';
 export { ProtocolSourceError } from '../protocols/kit/check-source.js';

@@ -1,9 +1,9 @@
+import { supportFrom } from '../programs/systems/support.js';
 import { hostOf } from '../protocols/kit/host.js';
 import type { Override } from '../scenario/load.js';
 import type { Registry } from '../scenario/registry.js';
 import { registryWith } from '../scenario/registry-with.js';
 import type { Scenario } from '../scenario/scenario.js';
-import { supportFrom } from '../scenario/systems/support.js';
 import { type Document, documentOf } from '../scenario/text/document.js';
 
 /** The text of a scenario file. Runs use this text even if the file changes later. */

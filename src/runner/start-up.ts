@@ -1,6 +1,6 @@
 // The start-up precedes time 0. It lasts until every node that starts first has reached the mark `ready`.
 
-import { READY } from '../hosts/servers/options.js';
+import { READY } from '../programs/servers/options.js';
 import { hostOf } from '../protocols/kit/host.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { ServerPlan } from '../scenario/sections/cast.js';

@@ -1,5 +1,5 @@
-import { startsNone } from '../hosts/programs/child.js';
-import { programs } from '../hosts/programs/index.js';
+import { startsNone } from '../programs/external/child.js';
+import { programs } from '../programs/external/index.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 import { protocols } from '../protocols/registry.js';
 import type { Programs, Registry } from './registry.js';

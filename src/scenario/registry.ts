@@ -1,9 +1,9 @@
 import type { FaultDefinition } from '../faults/definition.js';
-import type { GoTarget, ServerOptions } from '../hosts/servers/options.js';
 import type { Metric } from '../metrics/metric.js';
+import type { GoTarget, ServerOptions } from '../programs/servers/options.js';
+import type { SystemSupport } from '../programs/systems/support.js';
 import type { GoBuild, ProtocolDefinition } from '../protocols/kit/definition.js';
 import type { WorkloadDefinition } from '../workloads/workload.js';
-import type { SystemSupport } from './systems/support.js';
 
 /** Information about the file from which a protocol was loaded. */
 export interface CustomFile {

@@ -3,9 +3,9 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterAll, describe, expect, it } from 'vitest';
-import { openProgramGroup } from '../../src/platform/hosts/programs/launcher.js';
-import { ProgramProcess } from '../../src/platform/hosts/programs/program-process.js';
-import { Watchdog } from '../../src/platform/hosts/programs/watchdog.js';
+import { openProgramGroup } from '../../src/programs/external/node/launcher.js';
+import { ProgramProcess } from '../../src/programs/external/node/program-process.js';
+import { Watchdog } from '../../src/programs/external/node/watchdog.js';
 import { binary, root, splitbrain, temporaryDirectory } from './binary.js';
 
 const hasPipes = process.platform !== 'win32';

@@ -4,7 +4,7 @@ import { chmodSync, existsSync, mkdirSync, readFileSync, renameSync, symlinkSync
 import { delimiter, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { isInPath } from '../../src/platform/hosts/programs/programs.js';
+import { isInPath } from '../../src/programs/external/node/programs.js';
 import { binary, directoryWith, passing, root, temporaryDirectory } from '../cli/binary.js';
 import { calmScenario, store } from '../cli/gate/store.js';
 

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { HttpLabeller } from '../../src/os/net/http-labels.js';
-import { LingeringConnections } from '../../src/os/net/lingering.js';
-import { addressOf, ipOf, resolveHost } from '../../src/os/net/names.js';
-import { orphansMessage, type Segment } from '../../src/os/net/segment.js';
-import { NetStack } from '../../src/os/net/stack.js';
-import type { Connection } from '../../src/os/net/tcp.js';
-import { RECEIVE_BUFFER_BYTES } from '../../src/os/net/tcp-settings.js';
+import { HttpLabeller } from '../../src/programs/os/net/http-labels.js';
+import { LingeringConnections } from '../../src/programs/os/net/lingering.js';
+import { addressOf, ipOf, resolveHost } from '../../src/programs/os/net/names.js';
+import { orphansMessage, type Segment } from '../../src/programs/os/net/segment.js';
+import { NetStack } from '../../src/programs/os/net/stack.js';
+import type { Connection } from '../../src/programs/os/net/tcp.js';
+import { RECEIVE_BUFFER_BYTES } from '../../src/programs/os/net/tcp-settings.js';
 import { randomStream } from '../../src/sim/random/random.js';
 import { sized } from '../size.js';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { causeOfEnding, causeOfException, withoutNumbers } from '../../src/hosts/shared/causes.js';
+import { causeOfEnding, causeOfException, withoutNumbers } from '../../src/programs/shared/causes.js';
 import { drawIndex, randomStream } from '../../src/sim/random/random.js';
 
 const exit = (log: string) => causeOfEnding({ text: 'exited with code 1', isExit: true }, log.split('\n'));

@@ -8,7 +8,7 @@ import { probe } from '../../src/features/hunt/generate/probe.js';
 import { SEEDS_PER_SCENARIO } from '../../src/features/hunt/generate/result.js';
 import { type GeneratedScenario, ScenarioGenerator } from '../../src/features/hunt/generate/scenario-generator.js';
 import { HuntTally } from '../../src/features/hunt/generate/tally.js';
-import { defineAsync } from '../../src/hosts/async/define.js';
+import { defineAsync } from '../../src/programs/async/define.js';
 import { defineProtocol } from '../../src/protocols/kit/define.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { runSeed } from '../../src/runner/run.js';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { Conversation, Conversations } from '../../src/programs/wire/conversations.js';
 import { timelineRows } from '../../src/report/counterexample/format-timeline.js';
-import { Conversation, Conversations } from '../../src/runner/recording/wire/conversations.js';
 import type { NodeId } from '../../src/sim/message.js';
 import { Draws } from '../../src/sim/random/draws.js';
 import { randomStream } from '../../src/sim/random/random.js';

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { expand } from '../../src/hosts/servers/options.js';
+import { expand } from '../../src/programs/servers/options.js';
 import { parseCommandLine } from '../../src/scenario/text/command-line.js';
 import type { NodeId } from '../../src/sim/message.js';
 import { sized } from '../size.js';

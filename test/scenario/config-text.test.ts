@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isMap, isScalar, isSeq, parse, parseDocument } from 'yaml';
-import { flagsAsYaml } from '../../src/platform/hosts/systems/flags-as-yaml.js';
-import { configText } from '../../src/scenario/systems/config-text.js';
-import { FORMATS } from '../../src/scenario/systems/definition.js';
+import { configText } from '../../src/programs/systems/config-text.js';
+import { FORMATS } from '../../src/programs/systems/definition.js';
+import { flagsAsYaml } from '../../src/programs/systems/node/flags-as-yaml.js';
 
 describe.each(FORMATS)('a configuration file in the format %s', (format) => {
   const key = fc.constantFrom('a', 'ab', 'a-b', 'a_b', 'b1');

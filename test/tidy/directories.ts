@@ -1,6 +1,6 @@
 import { dirname, join } from 'node:path/posix';
 import { adviseFeature, adviseLayer } from './features.js';
-import { blank, directoryOf, type Finding, lineAt, type Source } from './source.js';
+import { blank, directoryOf, type Finding, layerOf, lineAt, type Source } from './source.js';
 
 /** The imports that a directory may use. Directories in `types` may be imported only with `import type`. */
 interface Permissions {
@@ -13,10 +13,9 @@ const everyDirectory = [
   'text',
   'options',
   'sim',
-  'os',
   'models',
   'protocols',
-  'hosts',
+  'programs',
   'faults',
   'workloads',
   'checkers',
@@ -32,15 +31,9 @@ export const table: Readonly<Record<string, Permissions>> = {
   text: { directories: [], types: [], packages: [] },
   options: { directories: [], types: ['sim'], packages: [] },
   sim: { directories: ['options'], types: [], packages: ['seedrandom'] },
-  os: { directories: ['sim'], types: [], packages: [] },
   models: { directories: [], types: [], packages: [] },
   protocols: { directories: ['options', 'sim', 'models', 'checkers'], types: ['metrics', 'workloads'], packages: [] },
-  hosts: {
-    directories: ['options', 'sim', 'os', 'models', 'checkers', 'protocols'],
-    types: ['workloads', 'faults'],
-    packages: ['buffer', '@jridgewell', '@noble', 'events', 'pako', 'web-streams-polyfill'],
-  },
-  faults: { directories: ['options', 'sim', 'os'], types: [], packages: [] },
+  faults: { directories: ['options', 'sim', 'programs'], types: [], packages: [] },
   workloads: { directories: ['options', 'sim', 'models'], types: [], packages: [] },
   checkers: { directories: ['options', 'text', 'models', 'workloads'], types: ['sim'], packages: [] },
   metrics: { directories: ['options', 'models', 'workloads'], types: ['sim'], packages: [] },
@@ -51,7 +44,7 @@ export const table: Readonly<Record<string, Permissions>> = {
       'sim',
       'models',
       'protocols',
-      'hosts',
+      'programs',
       'faults',
       'workloads',
       'checkers',
@@ -67,7 +60,7 @@ export const table: Readonly<Record<string, Permissions>> = {
       'sim',
       'models',
       'protocols',
-      'hosts',
+      'programs',
       'faults',
       'workloads',
       'checkers',
@@ -81,6 +74,14 @@ export const table: Readonly<Record<string, Permissions>> = {
     directories: ['text', 'faults', 'metrics'],
     types: everyDirectory,
     packages: ['cli-table3'],
+  },
+  programs: {
+    directories: [...everyDirectory, 'jobs', 'platform'],
+    types: [],
+    packages: [
+      ...['buffer', '@jridgewell', '@noble', 'events', 'pako', 'web-streams-polyfill'],
+      ...['yaml', 'es-module-lexer', 'picomatch', 'esbuild', 'acorn', 'acorn-walk', 'get-tsconfig'],
+    ],
   },
   picture: { directories: everyDirectory, types: [], packages: ['valibot'] },
   jobs: { directories: everyDirectory, types: [], packages: ['yaml'] },
@@ -181,19 +182,23 @@ function adviseDirectory(
     return typeOnly ? null : `import only types from ${target}/ (\`import type\`): ${directory}/ must not run it`;
   }
   // The version is a constant, so these directories may import it.
-  if (target === '' && ['runner', 'jobs', 'api', 'platform', 'cli', 'features'].includes(directory)) return null;
+  if (target === '' && ['runner', 'programs', 'jobs', 'api', 'platform', 'cli', 'features'].includes(directory)) return null;
   const allowed =
     [...permissions.directories, ...permissions.types.map((name) => `types of ${name}`)].join(', ') || 'nothing else';
   return `${directory}/ must not import ${target || 'the public entry'}; it may import ${allowed}: move what both need further down`;
 }
 
-/** The folders of `hosts/` on which each other folder builds, apart from `shared`. */
-const hostBases: Readonly<Record<string, readonly string[]>> = { wasm: ['programs', 'servers'], native: ['servers'] };
+const KINDS = ['async', 'external', 'native', 'wasm'];
 
+/** The kinds of program on which another kind builds. Go programs can speak the protocol of external programs. */
+const kindBases: Readonly<Record<string, readonly string[]>> = { wasm: ['external'] };
+
+/** The portable code of one kind of program does not know the other kinds. */
 function adviseHost(path: string, target: string): string | null {
-  const [from, to] = [path, target].map((each) => /^(?:src\/)?hosts\/(\w+)\//.exec(each)?.[1]);
-  if (from === undefined || to === undefined || [from, 'shared', ...(hostBases[from] ?? [])].includes(to)) return null;
-  return `hosts/${from} must not import hosts/${to}: move what both need to hosts/shared or os`;
+  const [from = '', to = ''] = [path, target].map((each) => /^src\/programs\/(\w+)\//.exec(each)?.[1]);
+  if (layerOf(path) !== 'portable' || !KINDS.includes(from) || !KINDS.includes(to)) return null;
+  if (from === to || kindBases[from]?.includes(to)) return null;
+  return `programs/${from} must not import programs/${to}: move what both need to programs/shared or programs/os`;
 }
 
 function advisePackage(directory: string, specifier: string, permissions: Permissions): string | null {

@@ -23,7 +23,7 @@ interface Exception {
 export function checkNames({ kind, names, home, exceptions }: Vocabulary): (source: Source) => readonly Finding[] {
   return ({ path, text }) => {
     // The guest implements Node's API, whose strings have nothing to do with our definitions.
-    if (path.startsWith(home) || path.startsWith('src/hosts/async/guest/')) return [];
+    if (path.startsWith(home) || path.startsWith('src/programs/async/guest/')) return [];
     // Match only whole string literals, so that names inside sentences are ignored.
     return [...blank(text, { strings: 'blank' }).matchAll(/(['"`]) +\1/g)].flatMap(({ 0: found, index }) => {
       const name = text.slice(index + 1, index + found.length - 1);

@@ -39,7 +39,7 @@ const liveness: Vocabulary = {
     { name: null, path: /^src\/protocols\//, after: /caughtBy: $/, because: 'a planted bug names what must catch it' },
     {
       name: 'leader',
-      path: /^src\/(hosts|protocols\/(consensus\/(raft|multi-paxos|zab)|kit\/check-rules))/,
+      path: /^src\/(programs|protocols\/(consensus\/(raft|multi-paxos|zab)|kit\/check-rules))/,
       because: 'it is a role as well',
     },
     { name: 'leader', path: /^src\/report\/terminal\/recovery/, because: 'it is the default name of the leader role' },

@@ -50,7 +50,7 @@ const homonyms: Readonly<Record<string, readonly string[]>> = {
  * treatment. Protocols are exempt, because they list the faults that they tolerate.
  */
 export function checkVerbs({ path, text }: Source): readonly Finding[] {
-  if (['faults', 'protocols', 'hosts'].includes(directoryOf(path)) || suggestions.includes(path)) return [];
+  if (['faults', 'protocols', 'programs'].includes(directoryOf(path)) || suggestions.includes(path)) return [];
   const code = blank(text, { strings: 'keep' });
   const lines = code.split('\n');
   return faults.flatMap(({ verb }) =>

@@ -1,10 +1,10 @@
-import { startsNone } from '../../hosts/programs/child.js';
-import { programs } from '../../hosts/programs/index.js';
 import { nearest } from '../../options/nearest.js';
 import { UsageError } from '../../options/usage-error.js';
-import { StdioNode } from '../../platform/hosts/programs/stdio-node.js';
 import { parseOverride } from '../../platform/load/changes.js';
 import { loadSource } from '../../platform/load/load.js';
+import { startsNone } from '../../programs/external/child.js';
+import { programs } from '../../programs/external/index.js';
+import { StdioNode } from '../../programs/external/node/stdio-node.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { workloads } from '../../workloads/registry.js';
 import type { WorkloadDefinition } from '../../workloads/workload.js';

@@ -1,6 +1,11 @@
 import { type Command, Option } from 'commander';
 import { UsageError } from '../../options/usage-error.js';
-import { logFlags, testFlags, unsupportedCommands, unsupportedFlags } from '../../platform/maelstrom/flags.js';
+import {
+  logFlags,
+  testFlags,
+  unsupportedCommands,
+  unsupportedFlags,
+} from '../../programs/external/node/maelstrom/flags.js';
 import type { Answer } from '../exit-code.js';
 import { collect, examples, options } from '../help.js';
 

@@ -1,5 +1,5 @@
-import { withoutNumbers } from '../../hosts/shared/causes.js';
 import { seedsInWords } from '../../jobs/seeds/seeds.js';
+import { withoutNumbers } from '../../programs/shared/causes.js';
 import { figure } from '../../report/quantities.js';
 import { replayCommand } from '../../report/reproduce.js';
 import type { Comparison, ScenarioComparison } from '../../report/results/comparison.js';

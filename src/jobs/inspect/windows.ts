@@ -1,5 +1,5 @@
-import { FILES } from '../../os/fs/file-record.js';
-import type { Storage } from '../../os/fs/storage.js';
+import { FILES } from '../../programs/os/fs/file-record.js';
+import type { Storage } from '../../programs/os/fs/storage.js';
 import {
   type FileWindow,
   fileOperationOf,

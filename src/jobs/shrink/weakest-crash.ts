@@ -2,7 +2,7 @@
 import { faultNamed } from '../../faults/traits.js';
 import { crash, restart } from '../../faults/verbs/crash.js';
 import { kill } from '../../faults/verbs/terminate.js';
-import { PROCESS_OPTION, type ProcessOptions } from '../../hosts/shared/process-options.js';
+import { PROCESS_OPTION, type ProcessOptions } from '../../programs/shared/process-options.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import { fileRecordOf } from '../../report/counterexample/file-records.js';
 import type { WeakestCrash } from '../../report/results/shrinking.js';

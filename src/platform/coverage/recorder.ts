@@ -6,10 +6,10 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { decodedMappings, encodedMap, presortedDecodedMap, TraceMap } from '@jridgewell/trace-mapping';
 import type { AnyNode } from 'acorn';
 import { convert, type Options } from 'ast-v8-to-istanbul';
-import { PROGRAM_SCRIPT } from '../../hosts/async/port.js';
+import type { Bundle } from '../../programs/async/node/bundle.js';
+import { loadParser } from '../../programs/async/node/tools.js';
+import { PROGRAM_SCRIPT } from '../../programs/async/port.js';
 import { packageRoot } from '../files/package-root.js';
-import type { Bundle } from '../hosts/async/bundle.js';
-import { loadParser } from '../hosts/async/tools.js';
 import { userCode } from '../load/load-settings.js';
 import type { Counted } from './counts.js';
 

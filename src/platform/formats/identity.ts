@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Subject } from '../../jobs/subject.js';
+import { binariesOf } from '../../programs/wasm/node/binaries.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isFile } from '../files/files.js';
 import { packageRoot } from '../files/package-root.js';
-import { binariesOf } from '../hosts/wasm/binaries.js';
 import { programHomeOf } from '../load/program-home.js';
 
 /** Hashes that identify a scenario and its protocol code. The hashes do not depend on the location of the files. */

@@ -1,4 +1,4 @@
-import type { Bundle } from '../hosts/async/bundle.js';
+import type { Bundle } from '../../programs/async/node/bundle.js';
 
 /** Process-wide settings for loading users' protocol files. */
 export const userCode: {

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { type Changes, type ScenarioSource, type Subject, subjectOf } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
+import type { Servers } from '../../programs/servers/node/servers.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { type Painter, plainPainter } from '../../report/painter.js';
 import {
@@ -19,7 +20,6 @@ import { formatProblem } from '../../scenario/text/frame.js';
 import type { Problem } from '../../scenario/text/problem.js';
 import { locateScenario } from '../files/bundled-paths.js';
 import { readText } from '../files/text-file.js';
-import type { Servers } from '../hosts/servers.js';
 import { PROJECT_FILES } from '../project/names.js';
 import { baseFilesOf, withBases } from './bases.js';
 import { withConfigOfFlag } from './config-files.js';
@@ -57,7 +57,10 @@ export async function loadSource(
   const customPath = customProtocolPath(text, changes.overrides);
   const customFile = customPath === null ? undefined : await aroundProtocol(file, customPath);
   const programs = namesExecutables(text, changes.overrides)
-    ? (await import('../hosts/programs/programs.js')).programsOf(programHomeOf(source, changes), changes.searchPath)
+    ? (await import('../../programs/external/node/programs.js')).programsOf(
+        programHomeOf(source, changes),
+        changes.searchPath,
+      )
     : undefined;
   const read = (protocols: readonly ProtocolDefinition[]) => {
     const registry = registryWith(protocols, custom ?? undefined, customFile, programs);
@@ -173,10 +176,11 @@ async function customProtocol(
   if (path === null && programs === null) return null;
   const loader = await import('./custom-protocol.js');
   try {
-    if (path === null) return await (await import('../hosts/async/load.js')).loadWithoutDefinition(programs!, file);
+    if (path === null)
+      return await (await import('../../programs/async/node/load.js')).loadWithoutDefinition(programs!, file);
     const definition = await loader.loadCustomProtocol(path, file);
     if (definition.asyncPrograms !== undefined) {
-      await (await import('../hosts/async/load.js')).linkPrograms(
+      await (await import('../../programs/async/node/load.js')).linkPrograms(
         definition.asyncPrograms,
         resolve(dirname(file), path),
       );

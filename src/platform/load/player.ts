@@ -28,13 +28,13 @@ export async function carriedProtocol(
   const path = customProtocolPath(text, overrides);
   if (path === null) {
     const programs = asyncProgramsOf(text, overrides);
-    return programs && (await import('../hosts/async/load.js')).carriedPrograms(programs, file, null);
+    return programs && (await import('../../programs/async/node/load.js')).carriedPrograms(programs, file, null);
   }
   const definition = resolve(dirname(file), path);
   const modules = await (await import('./page-modules.js')).carriedModules(definition);
   const { asyncPrograms } = await (await import('./custom-protocol.js')).loadCustomProtocol(path, file);
   if (asyncPrograms === undefined) return modules;
-  return (await import('../hosts/async/load.js')).carriedPrograms(asyncPrograms, definition, modules);
+  return (await import('../../programs/async/node/load.js')).carriedPrograms(asyncPrograms, definition, modules);
 }
 
 /** The data that an HTML report needs to replay its seeds. */

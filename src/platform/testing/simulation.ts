@@ -1,6 +1,6 @@
 import { basename, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { DEFAULT_WITHIN_MS, type SimulationSetup, TEST_ROLE } from '../../hosts/async/guest/modules/testing/api.js';
+import { DEFAULT_WITHIN_MS, type SimulationSetup, TEST_ROLE } from '../../programs/async/guest/modules/testing/api.js';
 import { check, ScenarioError } from './check.js';
 
 export const TIMEOUT_MS = 120_000;

@@ -1,6 +1,6 @@
 import { describe, it } from 'vitest';
-import type { SimulationBody, SimulationSetup } from '../../hosts/async/guest/modules/testing/api.js';
 import { NothingSelected, UsageError } from '../../options/usage-error.js';
+import type { SimulationBody, SimulationSetup } from '../../programs/async/guest/modules/testing/api.js';
 import { skipText } from '../../report/skipped.js';
 import { diagnosticText } from '../../report/terminal/verdict.js';
 import { parseChanges } from '../load/changes.js';
@@ -14,7 +14,7 @@ export type {
   Simulated,
   SimulationBody,
   SimulationSetup,
-} from '../../hosts/async/guest/modules/testing/api.js';
+} from '../../programs/async/guest/modules/testing/api.js';
 
 /** The options of `check`, and a time limit. */
 export interface ScenarioOptions extends Omit<CheckOptions, 'signal'> {

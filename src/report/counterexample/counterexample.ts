@@ -1,4 +1,4 @@
-import type * as Postgres from '../../hosts/async/postgres-options.js';
+import type * as Postgres from '../../programs/async/postgres-options.js';
 import type { TraceRow } from '../../runner/result.js';
 import { figure } from '../quantities.js';
 import { DiskWatch } from './disk-watch.js';

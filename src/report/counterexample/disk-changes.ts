@@ -1,4 +1,4 @@
-import type { Write } from '../../hosts/async/port.js';
+import type { Write } from '../../programs/async/port.js';
 import type { TraceRow } from '../../runner/result.js';
 
 /** The kinds of trace rows that record a disk write. */

@@ -1,4 +1,4 @@
-import type { FileRecord } from '../../os/fs/file-record.js';
+import type { FileRecord } from '../../programs/os/fs/file-record.js';
 import type { TraceRow } from '../../runner/result.js';
 import type { UndoneChange } from '../../sim/disk/file-store.js';
 import { plural, printable } from '../terminal/text.js';

@@ -1,4 +1,4 @@
-import type { Kind } from '../../hosts/shared/observations/kinds.js';
+import type { Kind } from '../../programs/shared/observations/kinds.js';
 import type { TraceRow } from '../../runner/result.js';
 
 const STEPS: Partial<Record<Kind, (fields: Readonly<Record<string, unknown>>) => string>> = {

@@ -1,12 +1,12 @@
 import { progress } from '../../checkers/liveness/progress.js';
 import { findLiveness } from '../../checkers/liveness/registry.js';
-import { NOT_SIMULATED } from '../../hosts/shared/errors.js';
-import { linesForMetric } from '../../hosts/shared/observations/kinds.js';
 import { estimatedMeanOf, metricNamed } from '../../metrics/metric.js';
 import { isOnlyShown } from '../../metrics/statistics/bounds.js';
 import { wilsonInterval } from '../../metrics/statistics/intervals.js';
 import type { SampleCounts } from '../../metrics/statistics/sample-counts.js';
 import { NOT_REACHED, percentileOf, percentOf } from '../../metrics/statistics/statistics.js';
+import { NOT_SIMULATED } from '../../programs/shared/errors.js';
+import { linesForMetric } from '../../programs/shared/observations/kinds.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import type { EventuallyExpectation, MetricExpectation, Position, Scenario } from '../../scenario/scenario.js';
 import { hasDeadline } from '../../scenario/sections/eventually.js';

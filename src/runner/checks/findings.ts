@@ -3,7 +3,7 @@
 import { livenessProperties } from '../../checkers/liveness/registry.js';
 import { genericProperties } from '../../checkers/registry.js';
 import { entryOf } from '../../collections/maps.js';
-import { withoutNumbers } from '../../hosts/shared/causes.js';
+import { withoutNumbers } from '../../programs/shared/causes.js';
 import type { Expectations } from '../../scenario/scenario.js';
 import type { Diagnostic, RunResult, RunViolation } from '../result.js';
 import { SeedTally } from '../sweep/tally.js';

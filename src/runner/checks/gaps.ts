@@ -2,7 +2,7 @@
 // that it could reach.
 
 import type { Violation } from '../../checkers/property.js';
-import { NOT_SIMULATED } from '../../hosts/shared/errors.js';
+import { NOT_SIMULATED } from '../../programs/shared/errors.js';
 import type { NodeDisk } from '../../sim/disk/node-disk.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { NodeId } from '../../sim/message.js';

@@ -3,8 +3,8 @@
 import type { Episode } from '../../faults/episode.js';
 import type { FaultWatcher } from '../../faults/injector.js';
 import { faultOf } from '../../faults/traits.js';
-import { assertions } from '../../hosts/servers/events/assertions.js';
-import { GROUP_ROLE, isReported } from '../../hosts/shared/observations/kinds.js';
+import { assertions } from '../../programs/servers/events/assertions.js';
+import { GROUP_ROLE, isReported } from '../../programs/shared/observations/kinds.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Listener } from '../../sim/listening/listener.js';

@@ -1,7 +1,7 @@
 import { converged } from '../../checkers/liveness/converged.js';
 import { stateMachineSafety } from '../../checkers/state-machine-safety.js';
 import { entryOf } from '../../collections/maps.js';
-import { isReported, SNAPSHOT } from '../../hosts/shared/observations/kinds.js';
+import { isReported, SNAPSHOT } from '../../programs/shared/observations/kinds.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';

@@ -1,6 +1,6 @@
 // The driver of the continuation. An experiment lets time pass and reports facts. The driver decides whether the next
 // one is needed, and repeats the final checks whenever time has passed, so that no experiment can leave them outdated.
-import { NOT_SIMULATED } from '../../hosts/shared/errors.js';
+import { NOT_SIMULATED } from '../../programs/shared/errors.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import { allLiveness, hasDeadline } from '../../scenario/sections/eventually.js';
 import type { ObservedRun } from '../result-of-run.js';

@@ -1,6 +1,7 @@
 import type { Episode } from '../../faults/episode.js';
 import type { FaultWatcher } from '../../faults/injector.js';
 import { faultNamed, processOf } from '../../faults/traits.js';
+import { Conversations } from '../../programs/wire/conversations.js';
 import type { DropReason, FaultEffect, LateResponse, Listener } from '../../sim/listening/listener.js';
 import type { Observation } from '../../sim/listening/observation.js';
 import type { Message, Microseconds, NodeId } from '../../sim/message.js';
@@ -9,7 +10,6 @@ import type { World } from '../../sim/world.js';
 import type { Intercepted, TraceRow } from '../result.js';
 import { MessageNumbers } from './message-numbers.js';
 import { NodeNames } from './node-names.js';
-import { Conversations } from './wire/conversations.js';
 
 /** The observation fields that hold a node ID. */
 const NODE_FIELDS = ['suspect', 'trusted', 'candidate', 'members', 'disconnected'];

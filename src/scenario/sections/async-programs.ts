@@ -1,5 +1,5 @@
 import { progress } from '../../checkers/liveness/progress.js';
-import { PROCESS_OPTION, type ProcessOptions } from '../../hosts/shared/process-options.js';
+import { PROCESS_OPTION, type ProcessOptions } from '../../programs/shared/process-options.js';
 import { withAliases } from '../../protocols/kit/aliases.js';
 import type { AsyncPrograms, ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { ASYNC_FIELDS } from '../fields/programs.js';

@@ -1,5 +1,5 @@
 /** The fields that all scenarios with external programs share. */
-import { EVENTS_VARIABLES } from '../../hosts/servers/events/events-file.js';
+import { EVENTS_VARIABLES } from '../../programs/servers/events/events-file.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { type Ambiguity, type CommandLine, parseCommandLine } from '../text/command-line.js';
 import type { Problems } from '../text/problem.js';

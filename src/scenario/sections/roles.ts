@@ -1,5 +1,5 @@
 /** Reads the fields that refer to the roles of programs: `after` and `clients.from`. */
-import { commandFor, isAsyncProgram, type ServerOptions } from '../../hosts/servers/options.js';
+import { commandFor, isAsyncProgram, type ServerOptions } from '../../programs/servers/options.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import type { Problems } from '../text/problem.js';
 import { unknownName } from '../text/section.js';

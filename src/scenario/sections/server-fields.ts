@@ -1,8 +1,8 @@
 /** Reads the fields that can be given for all nodes with `speaks: sockets`, and also for one role. */
 
-import type { LogPattern } from '../../hosts/servers/log-patterns.js';
-import { isAsyncProgram, READY, type ServerOptions } from '../../hosts/servers/options.js';
-import { isKind, KIND_NAMES, type Kind, problemWithFields } from '../../hosts/shared/observations/kinds.js';
+import type { LogPattern } from '../../programs/servers/log-patterns.js';
+import { isAsyncProgram, READY, type ServerOptions } from '../../programs/servers/options.js';
+import { isKind, KIND_NAMES, type Kind, problemWithFields } from '../../programs/shared/observations/kinds.js';
 import { defaultOf, readLeaf } from '../fields/leaf.js';
 import { LOG_PATTERN_FIELDS, NODE_FIELDS } from '../fields/programs.js';
 import type { ValuesOfShapes } from '../fields/shape.js';

@@ -2,9 +2,9 @@
 
 import { electionSafety } from '../../checkers/election-safety.js';
 import { areMet } from '../../checkers/property.js';
-import { assertions, SETUP_COMPLETE } from '../../hosts/servers/events/assertions.js';
-import { logsAssertions } from '../../hosts/servers/events/events-file.js';
-import { type Command, commandFor, isAsyncProgram, type ServerOptions } from '../../hosts/servers/options.js';
+import { assertions, SETUP_COMPLETE } from '../../programs/servers/events/assertions.js';
+import { logsAssertions } from '../../programs/servers/events/events-file.js';
+import { type Command, commandFor, isAsyncProgram, type ServerOptions } from '../../programs/servers/options.js';
 import { withAliases } from '../../protocols/kit/aliases.js';
 import { EXECUTABLE_FIELDS, ROLE_FIELDS, SERVER_FIELDS } from '../fields/programs.js';
 import { offering, removing } from '../fixes/fix.js';

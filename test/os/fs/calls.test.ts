@@ -1,8 +1,8 @@
 // The expected results are those of the same system calls on Linux.
 import { describe, expect, it } from 'vitest';
-import type { Directory } from '../../../src/os/fs/inodes.js';
-import { FILE_LIMITS } from '../../../src/os/fs/limits.js';
-import type { OpenFile } from '../../../src/os/fs/open-file.js';
+import type { Directory } from '../../../src/programs/os/fs/inodes.js';
+import { FILE_LIMITS } from '../../../src/programs/os/fs/limits.js';
+import type { OpenFile } from '../../../src/programs/os/fs/open-file.js';
 import { codeOf, Shell, shellAfter } from './shell.js';
 
 const CALLS = {

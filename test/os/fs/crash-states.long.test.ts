@@ -1,7 +1,7 @@
 /** Compares what crashes leave with an independent enumeration of the legal states. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { Durability } from '../../../src/os/fs/durability.js';
+import type { Durability } from '../../../src/programs/os/fs/durability.js';
 import type { CrashState } from '../../../src/sim/disk/disk-health.js';
 import { sized } from '../../size.js';
 import { directoryOf, legalStates, letterOf, type Operation, show } from './legal-states.js';

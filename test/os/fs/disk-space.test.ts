@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { directoryImage, PAGE_BYTES } from '../../../src/os/fs/image.js';
-import { FILE_LIMITS } from '../../../src/os/fs/limits.js';
+import { directoryImage, PAGE_BYTES } from '../../../src/programs/os/fs/image.js';
+import { FILE_LIMITS } from '../../../src/programs/os/fs/limits.js';
 import { Machine } from './machine.js';
 
 it('the limit on data names the largest file, and no longer counts it once it is gone', () => {

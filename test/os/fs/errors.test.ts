@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { DiskSpace } from '../../../src/os/fs/disk-space.js';
-import { PAGE_BYTES } from '../../../src/os/fs/image.js';
-import type { RegularFile } from '../../../src/os/fs/inodes.js';
-import { FILE_LIMITS } from '../../../src/os/fs/limits.js';
+import { DiskSpace } from '../../../src/programs/os/fs/disk-space.js';
+import { PAGE_BYTES } from '../../../src/programs/os/fs/image.js';
+import type { RegularFile } from '../../../src/programs/os/fs/inodes.js';
+import { FILE_LIMITS } from '../../../src/programs/os/fs/limits.js';
 import { codeOf, shellAfter } from './shell.js';
 
 describe('a disk of three pages', () => {

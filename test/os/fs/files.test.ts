@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { SystemError } from '../../../src/os/errno.js';
-import type { Durability } from '../../../src/os/fs/durability.js';
-import { baseImage, fileImage, withImage } from '../../../src/os/fs/image.js';
-import { RegularFile } from '../../../src/os/fs/inodes.js';
+import { SystemError } from '../../../src/programs/os/errno.js';
+import type { Durability } from '../../../src/programs/os/fs/durability.js';
+import { baseImage, fileImage, withImage } from '../../../src/programs/os/fs/image.js';
+import { RegularFile } from '../../../src/programs/os/fs/inodes.js';
 import { randomStream } from '../../../src/sim/random/random.js';
 import { Machine, textIn } from './machine.js';
 

@@ -1,8 +1,8 @@
-import type { Durability } from '../../../src/os/fs/durability.js';
-import { FileSystem } from '../../../src/os/fs/file-system.js';
-import { baseImage } from '../../../src/os/fs/image.js';
-import type { Directory, RegularFile } from '../../../src/os/fs/inodes.js';
-import { Storage } from '../../../src/os/fs/storage.js';
+import type { Durability } from '../../../src/programs/os/fs/durability.js';
+import { FileSystem } from '../../../src/programs/os/fs/file-system.js';
+import { baseImage } from '../../../src/programs/os/fs/image.js';
+import type { Directory, RegularFile } from '../../../src/programs/os/fs/inodes.js';
+import { Storage } from '../../../src/programs/os/fs/storage.js';
 import { NodeDisk } from '../../../src/sim/disk/node-disk.js';
 import { randomStream } from '../../../src/sim/random/random.js';
 

@@ -1,6 +1,6 @@
 // The expected values follow from the rules for files in docs/reference/machine.md.
 import { describe, expect, it } from 'vitest';
-import { tearingPointOf } from '../../../src/os/fs/file-crash.js';
+import { tearingPointOf } from '../../../src/programs/os/fs/file-crash.js';
 import { type Shell, shellAfter } from './shell.js';
 
 it.each([

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { Durability } from '../../../src/os/fs/durability.js';
-import { Fingerprints } from '../../../src/os/fs/fingerprint.js';
-import type { RegularFile } from '../../../src/os/fs/inodes.js';
+import type { Durability } from '../../../src/programs/os/fs/durability.js';
+import { Fingerprints } from '../../../src/programs/os/fs/fingerprint.js';
+import type { RegularFile } from '../../../src/programs/os/fs/inodes.js';
 import type { CrashState } from '../../../src/sim/disk/disk-health.js';
 import { sized } from '../../size.js';
 import { Machine } from './machine.js';

@@ -1,7 +1,7 @@
 /** msync(2) and a write with O_DSYNC make only their own pages durable, and the size that is needed to read them. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Durability } from '../../../src/os/fs/durability.js';
+import type { Durability } from '../../../src/programs/os/fs/durability.js';
 import { sized } from '../../size.js';
 import { Machine } from './machine.js';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
-import { Fingerprints } from '../../../src/os/fs/fingerprint.js';
-import { directoryImage, fileImage, withImage } from '../../../src/os/fs/image.js';
+import { Fingerprints } from '../../../src/programs/os/fs/fingerprint.js';
+import { directoryImage, fileImage, withImage } from '../../../src/programs/os/fs/image.js';
 import type { DiskWatcher } from '../../../src/sim/disk/journal.js';
 import { Machine, textIn } from './machine.js';
 import { codeOf, type Shell, shellAfter } from './shell.js';

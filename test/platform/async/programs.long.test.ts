@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { defineAsync } from '../../../src/hosts/async/define.js';
-import { copyToKernel, copyToProgram } from '../../../src/os/data.js';
+import { defineAsync } from '../../../src/programs/async/define.js';
+import { copyToKernel, copyToProgram } from '../../../src/programs/os/data.js';
 import { Sweep } from '../../../src/runner/sweep/sweep.js';
 import { load, program, project, scenarioOf, simulate, simulateBody } from './simulate.js';
 

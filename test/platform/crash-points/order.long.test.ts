@@ -4,8 +4,8 @@ import { FileNames, randomNamesIn } from '../../../src/features/hunt/crash-point
 import { CrashPlan } from '../../../src/features/hunt/crash-points/plan.js';
 import type { CrashPoint } from '../../../src/features/hunt/crash-points/points.js';
 import type { Shard } from '../../../src/jobs/seeds/seeds.js';
-import { textOf } from '../../../src/os/data.js';
-import { matchesPath } from '../../../src/os/fs/path-pattern.js';
+import { textOf } from '../../../src/programs/os/data.js';
+import { matchesPath } from '../../../src/programs/os/fs/path-pattern.js';
 
 function attemptsAt(calls: readonly CrashPoint['call'][], shard: Shard | null = null) {
   const points = calls.map((call, nth) => {

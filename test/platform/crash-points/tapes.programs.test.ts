@@ -5,8 +5,8 @@ import { observedRun, type PointRun, playedRun } from '../../../src/features/hun
 import { recordOrigin } from '../../../src/features/hunt/crash-points/origins.js';
 import { pointsOf } from '../../../src/features/hunt/crash-points/points.js';
 import { PointScenarios } from '../../../src/features/hunt/crash-points/scenarios.js';
-import { Supervisor } from '../../../src/platform/hosts/native/tracing/supervisor.js';
 import { loadSource } from '../../../src/platform/load/load.js';
+import { Supervisor } from '../../../src/programs/native/node/tracing/supervisor.js';
 import { withoutPause } from '../../../src/runner/turns.js';
 import { compiled, isSupported } from '../native/scenarios.js';
 

@@ -1,4 +1,4 @@
-// The headers that define the constants and structures of src/hosts/native/abi.
+// The headers that define the constants and structures of src/programs/native/abi.
 #define _GNU_SOURCE
 #include <dirent.h>
 #include <elf.h>

@@ -2,12 +2,12 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { CALL_NAMES } from '../../../src/hosts/native/abi/call-names.js';
-import * as constants from '../../../src/hosts/native/abi/constants.js';
-import { be16, i32, i64, Struct, u32 } from '../../../src/hosts/native/abi/struct.js';
-import * as structs from '../../../src/hosts/native/abi/structs.js';
-import { CALLS } from '../../../src/hosts/native/calls/table.js';
-import { E } from '../../../src/hosts/native/errno.js';
+import { CALL_NAMES } from '../../../src/programs/native/abi/call-names.js';
+import * as constants from '../../../src/programs/native/abi/constants.js';
+import { be16, i32, i64, Struct, u32 } from '../../../src/programs/native/abi/struct.js';
+import * as structs from '../../../src/programs/native/abi/structs.js';
+import { CALLS } from '../../../src/programs/native/calls/table.js';
+import { E } from '../../../src/programs/native/errno.js';
 import { find, isSupported } from './scenarios.js';
 
 const claim = (expression: string) => `_Static_assert(${expression}, "${expression}");`;

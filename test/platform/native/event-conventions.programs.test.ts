@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { problemWithPlatform } from '../../../src/platform/hosts/native/native-programs.js';
+import { problemWithPlatform } from '../../../src/programs/native/node/native-programs.js';
 import { directoryWith, splitbrain } from '../../cli/binary.js';
 
 const scenario = `scenario: a

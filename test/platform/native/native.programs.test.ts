@@ -394,7 +394,7 @@ describe.runIf(isSupported)('a native program', () => {
   });
 
   it.runIf(find('gcc'))('is started by a launcher that its source reproduces', ({ skip }) => {
-    const guest = join(root, 'src/platform/hosts/native/guest');
+    const guest = join(root, 'src/programs/native/node/guest');
     const [built, stored] = [
       execFileSync(join(guest, 'build.sh'), { encoding: 'utf8' }),
       readFileSync(join(guest, 'images.ts'), 'utf8'),

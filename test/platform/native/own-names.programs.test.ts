@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { problemWithPlatform } from '../../../src/platform/hosts/native/native-programs.js';
+import { problemWithPlatform } from '../../../src/programs/native/node/native-programs.js';
 import { directoryWith, splitbrain } from '../../cli/binary.js';
 
 const NAMES = ['after', 'bin', 'events', 'restart', 'restartDelay', 'find', 'mayStop', 'observe', 'repeatEvery'];

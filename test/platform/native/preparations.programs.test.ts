@@ -1,8 +1,8 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { directoryImage } from '../../../src/os/fs/image.js';
-import { InstalledSoftware } from '../../../src/platform/hosts/native/installed-software.js';
-import { cachedPreparation } from '../../../src/platform/hosts/native/preparations.js';
 import { userCode } from '../../../src/platform/load/load-settings.js';
+import { InstalledSoftware } from '../../../src/programs/native/node/installed-software.js';
+import { cachedPreparation } from '../../../src/programs/native/node/preparations.js';
+import { directoryImage } from '../../../src/programs/os/fs/image.js';
 import { temporaryDirectory } from '../../cli/binary.js';
 
 afterEach(() => {

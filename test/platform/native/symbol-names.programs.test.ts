@@ -1,6 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { readableName } from '../../../src/platform/hosts/native/inspection/symbol-names.js';
+import { readableName } from '../../../src/programs/native/node/inspection/symbol-names.js';
 
 it.each([
   ['_ZN5mongo4repl15OplogWriterImpl4_runEv', 'mongo::repl::OplogWriterImpl::_run'],

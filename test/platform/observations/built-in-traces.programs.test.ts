@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fieldsOf, isKind } from '../../../src/hosts/shared/observations/kinds.js';
-import { reportedSafety } from '../../../src/hosts/shared/observations/properties.js';
+import { fieldsOf, isKind } from '../../../src/programs/shared/observations/kinds.js';
+import { reportedSafety } from '../../../src/programs/shared/observations/properties.js';
 import type { RunResult, TraceRow } from '../../../src/runner/result.js';
 import { runSeed } from '../../../src/runner/run.js';
 import { project, scenarioOf, simulate } from '../async/simulate.js';

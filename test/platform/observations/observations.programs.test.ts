@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { exampleOf, KIND_NAMES } from '../../../src/hosts/shared/observations/kinds.js';
+import { exampleOf, KIND_NAMES } from '../../../src/programs/shared/observations/kinds.js';
 import type { RunResult } from '../../../src/runner/result.js';
 import { load, project, scenarioOf, simulate } from '../async/simulate.js';
 import { library } from '../built.js';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { exampleOf, KIND_NAMES } from '../../../src/hosts/shared/observations/kinds.js';
-import { readerOf } from '../../../src/hosts/shared/observations/values.js';
 import { parseExact } from '../../../src/models/exact-json.js';
 import type { Json } from '../../../src/models/model.js';
+import { exampleOf, KIND_NAMES } from '../../../src/programs/shared/observations/kinds.js';
+import { readerOf } from '../../../src/programs/shared/observations/values.js';
 import { splitbrain, temporaryDirectory } from '../../cli/binary.js';
 import { library } from '../built.js';
 import { isSupported } from '../native/scenarios.js';

@@ -4,7 +4,7 @@ import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { readArtifact } from '../../../src/platform/formats/read-artifact.js';
-import { isInPath } from '../../../src/platform/hosts/programs/programs.js';
+import { isInPath } from '../../../src/programs/external/node/programs.js';
 import type { RunResult } from '../../../src/runner/result.js';
 import { directoryWith, root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
 import { sized } from '../../size.js';

@@ -1,5 +1,5 @@
-import type { Child, Launch } from '../../../src/hosts/programs/child.js';
-import { programs } from '../../../src/hosts/programs/index.js';
+import type { Child, Launch } from '../../../src/programs/external/child.js';
+import { programs } from '../../../src/programs/external/index.js';
 import { loadScenarios } from '../../../src/scenario/load.js';
 import { registryWith } from '../../../src/scenario/registry-with.js';
 

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from '../../../src/checkers/check-history.js';
-import { LinKv } from '../../../src/hosts/programs/services/lin-kv.js';
-import { LinTso } from '../../../src/hosts/programs/services/lin-tso.js';
-import { LwwKv } from '../../../src/hosts/programs/services/lww-kv.js';
-import { SeqKv } from '../../../src/hosts/programs/services/seq-kv.js';
-import type { Service } from '../../../src/hosts/programs/services/service.js';
-import type { Body, Passed } from '../../../src/hosts/programs/words.js';
 import { register } from '../../../src/models/register.js';
+import { LinKv } from '../../../src/programs/external/services/lin-kv.js';
+import { LinTso } from '../../../src/programs/external/services/lin-tso.js';
+import { LwwKv } from '../../../src/programs/external/services/lww-kv.js';
+import { SeqKv } from '../../../src/programs/external/services/seq-kv.js';
+import type { Service } from '../../../src/programs/external/services/service.js';
+import type { Body, Passed } from '../../../src/programs/external/words.js';
 import type { NodeId } from '../../../src/sim/message.js';
 import type { Host } from '../../../src/sim/node.js';
 import type { HistoryEvent } from '../../../src/workloads/history.js';

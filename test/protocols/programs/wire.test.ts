@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { topologyOf } from '../../../src/hosts/programs/topologies.js';
 import { parseExact, stringifyExact } from '../../../src/models/exact-json.js';
+import { topologyOf } from '../../../src/programs/external/topologies.js';
 import { type FakeProgram, runWith } from './fake-program.js';
 
 const setup = (workload: string, nodes = 1, run = '1s') =>

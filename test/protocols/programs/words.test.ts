@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { startsNone } from '../../../src/hosts/programs/child.js';
-import { programs } from '../../../src/hosts/programs/index.js';
-import { Language } from '../../../src/hosts/programs/words.js';
+import { startsNone } from '../../../src/programs/external/child.js';
+import { programs } from '../../../src/programs/external/index.js';
+import { Language } from '../../../src/programs/external/words.js';
 import { workloads } from '../../../src/workloads/registry.js';
 
 const served = workloads.filter(({ name }) => programs(startsNone).workloads.includes(name));

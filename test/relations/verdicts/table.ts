@@ -5,7 +5,7 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { livenessProperties } from '../../../src/checkers/liveness/registry.js';
-import { reportedLiveness } from '../../../src/hosts/shared/observations/properties.js';
+import { reportedLiveness } from '../../../src/programs/shared/observations/properties.js';
 import { project } from '../../platform/async/simulate.js';
 
 export type NodeKind = 'class' | 'async' | 'native';

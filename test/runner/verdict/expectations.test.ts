@@ -1,6 +1,6 @@
 // Checks expectations against hand-made runs. The rules are in docs/reference/verdicts.md.
 import { describe, expect, it } from 'vitest';
-import { NOT_SIMULATED } from '../../../src/hosts/shared/errors.js';
+import { NOT_SIMULATED } from '../../../src/programs/shared/errors.js';
 import { checkExpectations, inUnit } from '../../../src/runner/checks/expectations.js';
 import type { RunResult } from '../../../src/runner/result.js';
 import { Evidence } from '../../../src/runner/sweep/evidence.js';

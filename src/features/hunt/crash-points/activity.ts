@@ -1,10 +1,10 @@
 import { entryOf } from '../../../collections/maps.js';
-import { READY } from '../../../hosts/servers/options.js';
 import { storageOf } from '../../../jobs/inspect/windows.js';
-import type { ByteRange } from '../../../os/fs/file-crash.js';
-import { FILES, type FileRecord } from '../../../os/fs/file-record.js';
-import type { RegularFile } from '../../../os/fs/inodes.js';
-import type { Storage } from '../../../os/fs/storage.js';
+import type { ByteRange } from '../../../programs/os/fs/file-crash.js';
+import { FILES, type FileRecord } from '../../../programs/os/fs/file-record.js';
+import type { RegularFile } from '../../../programs/os/fs/inodes.js';
+import type { Storage } from '../../../programs/os/fs/storage.js';
+import { READY } from '../../../programs/servers/options.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Listener } from '../../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../../sim/message.js';

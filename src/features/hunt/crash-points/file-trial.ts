@@ -1,6 +1,6 @@
 import { appendTo } from '../../../collections/maps.js';
 import { callOn, storageOf } from '../../../jobs/inspect/windows.js';
-import type { FilePart } from '../../../os/fs/durability.js';
+import type { FilePart } from '../../../programs/os/fs/durability.js';
 import { pathInWords, UNDONE } from '../../../report/counterexample/file-records.js';
 import { type FileOperation, fileOperationOf, partOf } from '../../../report/counterexample/file-windows.js';
 import type { Listener } from '../../../sim/listening/listener.js';

@@ -1,6 +1,6 @@
 import { entryOf } from '../../../collections/maps.js';
 import { eventOf, isChangeOf } from '../../../faults/trigger-watch.js';
-import { tearingPointOf } from '../../../os/fs/file-crash.js';
+import { tearingPointOf } from '../../../programs/os/fs/file-crash.js';
 import type { Document } from '../../../scenario/index.js';
 import type { Microseconds } from '../../../sim/message.js';
 import type { Activity, FileOperation } from './activity.js';

@@ -3,7 +3,7 @@
 import { groupBy } from '../../../collections/maps.js';
 import { storageOf } from '../../../jobs/inspect/windows.js';
 import type { Job } from '../../../jobs/job.js';
-import type { ScratchFiles } from '../../../os/fs/fingerprint.js';
+import type { ScratchFiles } from '../../../programs/os/fs/fingerprint.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Listener } from '../../../sim/listening/listener.js';
 import type { Simulation } from '../../../sim/simulation.js';

@@ -2,9 +2,9 @@
 
 import { crash } from '../../../faults/verbs/crash.js';
 import { disk } from '../../../faults/verbs/disk.js';
-import { placeOf } from '../../../hosts/shared/causes.js';
 import { neededToPass } from '../../../jobs/inspect/windows.js';
 import { faultsOf } from '../../../jobs/shrink/passes.js';
+import { placeOf } from '../../../programs/shared/causes.js';
 import { type FileOperation, fileOperationOf, suspectsIn } from '../../../report/counterexample/file-windows.js';
 import type { FaultEpisode, TraceRow } from '../../../runner/result.js';
 import type { Interruptible } from '../../../runner/turns.js';

@@ -1,7 +1,7 @@
 import { CONTENDING_ROLES } from '../../../checkers/liveness/one-leader.js';
 import { currentLeader } from '../../../faults/targets.js';
-import { isReported } from '../../../hosts/shared/observations/kinds.js';
 import type { Job } from '../../../jobs/job.js';
+import { isReported } from '../../../programs/shared/observations/kinds.js';
 import type { PersistentFault } from '../../../protocols/kit/definition.js';
 import { hostOf } from '../../../protocols/kit/host.js';
 import { replicasOf } from '../../../runner/replicas.js';

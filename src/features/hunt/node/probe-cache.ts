@@ -7,12 +7,8 @@ import { resolve } from 'node:path';
 import type { Subject } from '../../../jobs/subject.js';
 import { readCached, writeCached } from '../../../platform/files/cache.js';
 import { buildIdentity, identityOf } from '../../../platform/formats/identity.js';
-import { ProgramInputs, type ProjectAnswers } from '../../../platform/hosts/async/inputs.js';
-import {
-  type Observations,
-  processorModel,
-  softwareByNode,
-} from '../../../platform/hosts/native/installed-software.js';
+import { ProgramInputs, type ProjectAnswers } from '../../../programs/async/node/inputs.js';
+import { type Observations, processorModel, softwareByNode } from '../../../programs/native/node/installed-software.js';
 import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { ProbeCache } from '../generate/probe.js';
 import type { Profile } from '../generate/profile.js';

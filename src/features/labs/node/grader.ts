@@ -3,8 +3,8 @@
  * the user's code, not even its top-level statements.
  */
 import { UsageError } from '../../../options/usage-error.js';
-import { resetResponseTimeout } from '../../../platform/hosts/programs/launcher.js';
 import { InvalidScenarioError } from '../../../platform/load/select.js';
+import { resetResponseTimeout } from '../../../programs/external/node/launcher.js';
 import { startCpuMeter } from './cpu-meter.js';
 import type { GraderMessage, GraderRequest } from './messages.js';
 import { Submission, type Trial } from './submission.js';

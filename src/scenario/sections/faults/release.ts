@@ -1,6 +1,6 @@
 import type { Modifier, NamedParts } from '../../../faults/definition.js';
-import type { Command, ServerOptions } from '../../../hosts/servers/options.js';
 import { suggestName } from '../../../options/synonyms.js';
+import type { Command, ServerOptions } from '../../../programs/servers/options.js';
 import { hostOf } from '../../../protocols/kit/host.js';
 import { asMap, readGiven, unknownName } from '../../text/section.js';
 import { described, type Tree, textOf, valueAt } from '../../text/tree.js';

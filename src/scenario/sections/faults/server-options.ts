@@ -1,8 +1,8 @@
 /** Reads what `options` and `deploy` change for servers: their command, their variables and the settings of a system. */
-import { SETTING_PREFIX, VARIABLE_PREFIX } from '../../../hosts/servers/overrides.js';
+import { SETTING_PREFIX, VARIABLE_PREFIX } from '../../../programs/servers/overrides.js';
+import { NodeSettings } from '../../../programs/systems/node-settings.js';
+import { isDeclaredBy } from '../../../programs/systems/own-names.js';
 import { ROLE_FIELDS, SERVER_FIELDS, SYSTEM_FIELDS } from '../../fields/programs.js';
-import { NodeSettings } from '../../systems/node-settings.js';
-import { isDeclaredBy } from '../../systems/own-names.js';
 import { flattened } from '../../text/config-files.js';
 import { unknownField } from '../../text/section.js';
 import { described, type MapTree, type Tree, textOf, valueAt } from '../../text/tree.js';

@@ -1,4 +1,4 @@
-import { FILES, type FileRecord } from '../../../../os/fs/file-record.js';
+import { FILES, type FileRecord } from '../../../../programs/os/fs/file-record.js';
 import type { Scenario } from '../../../../scenario/scenario.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { NodeId } from '../../../../sim/message.js';

@@ -1,0 +1,124 @@
+import { EventEmitter } from 'node:events';
+import type { ServerOpts } from 'node:net';
+import { dotted } from '../../../../os/net/names.js';
+import type { Binding } from '../../../../os/net/ports.js';
+import type { Connection } from '../../../../os/net/tcp.js';
+import { type Callback, codedError, destroyOnAbort } from '../errors.js';
+import { popCallback, system } from '../support.js';
+import { bindError, boundIp } from './address.js';
+import { notFound, parseAddress, Socket } from './socket.js';
+
+const { net, bindContext } = system;
+
+export class Server extends EventEmitter {
+  maxConnections: number | undefined;
+  allowHalfOpen: boolean;
+  pauseOnConnect: boolean;
+  noDelay: boolean;
+  keepAlive: boolean;
+  /** In seconds, unlike the option. */
+  keepAliveInitialDelay: number;
+  highWaterMark: number;
+  #bound: Binding<unknown> | null = null;
+  #connections = 0;
+  #isClosing = false;
+
+  constructor(...args: unknown[]) {
+    super();
+    const listener = popCallback(args);
+    const options = (args[0] ?? {}) as ServerOpts;
+    system.refuseOptions('net.createServer', options);
+    this.allowHalfOpen = options.allowHalfOpen || false;
+    this.pauseOnConnect = Boolean(options.pauseOnConnect);
+    this.noDelay = Boolean(options.noDelay);
+    this.keepAlive = Boolean(options.keepAlive);
+    this.keepAliveInitialDelay = Math.trunc((options.keepAliveInitialDelay ?? 0) / 1000);
+    this.highWaterMark = options.highWaterMark ?? 16_384;
+    if (listener) this.on('connection', listener);
+  }
+
+  get listening(): boolean {
+    return this.#bound !== null;
+  }
+
+  listen(...args: unknown[]): this {
+    const [options, callback] = parseAddress(args);
+    system.refuseOptions('server.listen', options);
+    if (this.listening)
+      throw codedError('ERR_SERVER_ALREADY_LISTEN', 'Listen method has been called more than once without closing.');
+    const [ip, port] = [boundIp(options.host), Number(options.port ?? 0)];
+    if (callback) this.once('listening', callback);
+    const error = ip === null ? notFound(options.host!) : this.#bind(ip, port);
+    if (error !== null) {
+      process.nextTick(() => this.emit('error', error));
+      return this;
+    }
+    system.handles.add(this);
+    destroyOnAbort(this, options.signal, () => this.close());
+    process.nextTick(() => this.emit('listening'));
+    return this;
+  }
+
+  #bind(ip: number, port: number): Error | null {
+    const accept = bindContext((connection: Connection) => this.#accept(connection));
+    try {
+      this.#bound = net.bindTcp({ ip, port }, accept);
+      return null;
+    } catch (thrown) {
+      return bindError('listen', thrown, dotted(ip), port);
+    }
+  }
+
+  #accept(connection: Connection): void {
+    if (this.#connections >= (this.maxConnections ?? Number.POSITIVE_INFINITY)) {
+      connection.close();
+      this.emit('drop', { localPort: connection.localPort, remotePort: connection.remotePort });
+      return;
+    }
+    this.#connections += 1;
+    const { allowHalfOpen, pauseOnConnect, keepAlive, highWaterMark } = this;
+    const keepAliveInitialDelay = this.keepAliveInitialDelay * 1000;
+    const options = { allowHalfOpen, pauseOnConnect, keepAlive, keepAliveInitialDelay, highWaterMark };
+    const socket = Socket.accepted(connection, options).once('close', () => {
+      this.#connections -= 1;
+      this.#closeIfIdle();
+    });
+    this.emit('connection', Object.assign(socket, { server: this }));
+  }
+
+  close(callback?: Callback): this {
+    const error = this.listening ? undefined : codedError('ERR_SERVER_NOT_RUNNING', 'Server is not running.');
+    if (callback) this.once('close', () => callback(error));
+    if (this.#bound !== null) net.unbind(this.#bound);
+    this.#bound = null;
+    system.handles.delete(this);
+    this.#isClosing = true;
+    this.#closeIfIdle();
+    return this;
+  }
+
+  #closeIfIdle(): void {
+    if (!this.#isClosing || this.#connections > 0) return;
+    this.#isClosing = false;
+    process.nextTick(() => this.emit('close'));
+  }
+
+  address(): object | null {
+    return this.#bound && { address: dotted(this.#bound.ip), family: 'IPv4', port: this.#bound.port };
+  }
+
+  getConnections(callback: (error: null, count: number) => void): this {
+    process.nextTick(callback, null, this.#connections);
+    return this;
+  }
+
+  ref(): this {
+    system.unreferenced.delete(this);
+    return this;
+  }
+
+  unref(): this {
+    system.unreferenced.add(this);
+    return this;
+  }
+}

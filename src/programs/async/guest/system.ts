@@ -1,0 +1,75 @@
+import type { Endpoint } from '../../os/net/endpoint.js';
+import type { Port } from '../port.js';
+import type { AsyncNode } from './api.js';
+import type { callAsync } from './async-call.js';
+import type { bindContext, context } from './context.js';
+import type { listenersOf } from './events.js';
+import type { HttpParser } from './http/parser.js';
+import type { complete, missing, refuseChanges, refuseOptions } from './missing.js';
+import type { VirtualPromise } from './promise.js';
+import type { requireAmong } from './require.js';
+import type { ProcessState } from './state.js';
+
+/**
+ * The runtime's interface for the simulated modules that are bundled with the program. Those modules access this
+ * interface as `__system`.
+ */
+export interface System {
+  readonly port: Port;
+  readonly net: Endpoint;
+  readonly handles: ProcessState['handles'];
+  readonly unreferenced: ProcessState['unreferenced'];
+  readonly origins: ProcessState['origins'];
+  readonly buffer: object;
+  readonly webStreams: object;
+  readonly HttpParser: typeof HttpParser;
+  readonly callAsync: typeof callAsync;
+  readonly emptyAsyncGenerator: () => object;
+  readonly context: typeof context;
+  readonly bindContext: typeof bindContext;
+  readonly listenersOf: typeof listenersOf;
+  readonly requireAmong: typeof requireAmong;
+  readonly missing: typeof missing;
+  readonly complete: typeof complete;
+  readonly refuseOptions: typeof refuseOptions;
+  readonly refuseChanges: typeof refuseChanges;
+  /** Whether the entry point exports a main function. This is known once the entry point has been evaluated. */
+  hasMainFunction: boolean;
+  /**
+   * Replaces the entry point's default export. A test file sets this field to the main function of the host that this
+   * node runs.
+   */
+  main: ((node: AsyncNode) => unknown) | null;
+  /** While this is set, `process.exit(0)` fails the run with this message. */
+  earlyExitError: string | null;
+  /** Describes the requests without a response, and the async functions that are waiting. */
+  pendingWork(): readonly string[];
+  /** Makes the timers and promise chains that start from now on count as pending work. */
+  watchPendingWork(): void;
+  /** Reports that the program's modules have been evaluated. */
+  finishesLoading(): void;
+  /** Set by a module whose limitations may make other programs fail. See `Program.distortion`. */
+  distortion: (() => string | null) | null;
+  /** Returns the main function that a module exports, if it has one. */
+  mainIn(module: unknown): System['main'];
+  unsupported(feature: string, module?: string): never;
+  attributeToGap(error: Error, feature: string): void;
+  /** Ends the run as inconclusive, with this explanation. */
+  giveUp(explanation: string): never;
+  /** Loads a module that the bundler could not resolve. */
+  require(name: string): unknown;
+  /** Calls the function in a later event, once the condition holds. It is tested whenever the disk completes a sync. */
+  afterSync(isDone: () => boolean, callback: () => void): void;
+}
+
+/**
+ * A bundled program. Each call evaluates all of the program's modules again. The parameter names are defined by the
+ * bundler.
+ */
+export type ProgramCode = (
+  node: object,
+  system: System,
+  countIteration: () => void,
+  global: object,
+  require: (name: string) => unknown,
+) => VirtualPromise;

@@ -1,0 +1,233 @@
+import { readFileSync, realpathSync, statSync } from 'node:fs';
+import module from 'node:module';
+import { join, resolve } from 'node:path';
+import type * as Esbuild from 'esbuild';
+import { readCached, stampOf, writeCached } from '../../../platform/files/cache.js';
+import { CustomProtocolError } from '../../../platform/load/custom-protocol.js';
+import type { AsyncPrograms } from '../../../protocols/kit/definition.js';
+import { version } from '../../../version.js';
+import { type ProgramInfo, packageOf } from '../port.js';
+import { instrument, programStart } from './instrument.js';
+import { absentModule, moduleCodes, OWN_MODULES, runtimeDirectory } from './modules.js';
+import { pathInProject, projectRoot } from './project.js';
+import { declaresStrictMode } from './sloppy-mode.js';
+import { sourceFiles } from './source-files.js';
+import { loadEsbuild, withEsbuildRestart } from './tools.js';
+
+/** A program and its packages, as one function expression of the type `ProgramCode`. */
+export interface Bundle extends ProgramInfo {
+  readonly code: string;
+}
+
+const ENTRY = '<entry>';
+const VIRTUAL = 'virtual';
+/**
+ * `await` is compiled to generators that use the runtime's own promises, so that the simulation controls when promise
+ * jobs run. Optional chains are compiled too, because `super.method?.()` would otherwise be left inside a generator.
+ */
+const LOWERED = { 'async-await': false, 'async-generator': false, 'for-await': false, 'optional-chain': false };
+/**
+ * The fallback values of `import.meta`, `__filename` and `__dirname`, for files that are not plain JavaScript or
+ * TypeScript, such as JSX files.
+ */
+const META = { url: 'file:///app/main.js', filename: '/app/main.js', dirname: '/app' };
+/** Smaller bundles are built and compiled as quickly as they are read from the cache. */
+export const isLarge = ({ code }: Bundle): boolean => code.length >= 200_000;
+/** Files that decide how imports are resolved and compiled. */
+const SETTINGS_FILES = ['package.json', 'tsconfig.json', 'node_modules', 'node_modules/.package-lock.json'];
+
+interface Built {
+  readonly bundle: Bundle;
+  /** The files and directories that the bundle depends on. */
+  readonly files: readonly string[];
+}
+
+/**
+ * @param file the program, relative to `given`
+ * @throws CustomProtocolError if a file is missing or does not compile
+ */
+export async function bundleProgram(file: string, replace: AsyncPrograms['replace'], given: string): Promise<Bundle> {
+  for (const path of [file, ...Object.values(replace)]) {
+    if (typeof path === 'string' && !statSync(resolve(given, path), { throwIfNoEntry: false })?.isFile()) {
+      throw new CustomProtocolError(path, `the file ${path} does not exist in ${given}`);
+    }
+  }
+  // The bundler resolves symbolic links, and names its inputs relative to the working directory.
+  const directory = realpathSync(given);
+  const key = JSON.stringify([version, entryCode(file), replace, directory, runtimeDirectory()]);
+  const cached: (Built & { readonly stamp: string }) | null = JSON.parse(String(readCached(key)));
+  if (cached !== null && cached.stamp === stampOf(cached.files)) return cached.bundle;
+  try {
+    const { bundle, files } = await withEsbuildRestart(() => build(file, replace, directory));
+    if (isLarge(bundle)) writeCached(key, JSON.stringify({ bundle, files, stamp: stampOf(files) }));
+    return bundle;
+  } catch (error) {
+    const { errors } = error as Partial<Esbuild.BuildFailure>;
+    if (errors?.[0] === undefined) throw error;
+    throw new CustomProtocolError(file, describe(errors[0], file));
+  }
+}
+
+async function build(file: string, replace: AsyncPrograms['replace'], directory: string): Promise<Built> {
+  const [entry, root] = [realpathSync(resolve(directory, file)), projectRoot(directory)];
+  const { outputFiles, metafile } = await link(entry, directory, [
+    virtualModules(replace, directory),
+    sourceFiles(entry, root),
+  ]);
+  const lowered = await loadEsbuild().transform(outputFiles[0]!.text, {
+    sourcemap: true,
+    sourcesContent: false,
+    supported: LOWERED,
+    logLevel: 'silent',
+  });
+  const { chains, internal } = importsOf(metafile);
+  const inputs = Object.entries(metafile.inputs);
+  const absent = inputs.flatMap(([, { imports }]) =>
+    imports.filter(({ external }) => external).map(({ path }) => path),
+  );
+  const own = inputs.filter(([path]) => !internal.has(path));
+  const isSloppy = (path: string) =>
+    /\.c?js$/.test(path) && !declaresStrictMode(readFileSync(resolve(directory, path), 'utf8'));
+  const sloppy = own.filter(([path, { format }]) => format !== 'esm' && isSloppy(path)).map(([path]) => path);
+  const { code, moved } = instrument(lowered.code, new Set(sloppy));
+  const map = withoutSources(lowered.map, internal);
+  const files = own.map(([path]) => resolve(directory, path));
+  const settings = [directory, root].flatMap((each) => SETTINGS_FILES.map((name) => join(each, name)));
+  return {
+    bundle: { code: asExpression(code), map, moved, chains, absent, script: pathInProject(entry, root) },
+    files: [...files, ...settings, join(runtimeDirectory(), 'runtime.js')],
+  };
+}
+
+/** Combines the program's files. Packages may refer to optional packages that are not installed, as they can in Node. */
+async function link(entry: string, directory: string, plugins: Esbuild.Plugin[]) {
+  const attempt = (absent: string[]) =>
+    loadEsbuild().build({
+      stdin: { contents: entryCode(entry), resolveDir: directory, sourcefile: ENTRY },
+      absWorkingDir: directory,
+      bundle: true,
+      write: false,
+      metafile: true,
+      // ESM is the only output format that allows top-level await.
+      format: 'esm',
+      // A package's browser build differs from the code that a server would run.
+      platform: 'node',
+      target: 'es2022',
+      keepNames: true,
+      // An import with a computed name becomes a call of the runtime's `require`.
+      supported: { 'dynamic-import': false },
+      define: {
+        'import.meta': JSON.stringify(META),
+        __filename: JSON.stringify(META.filename),
+        __dirname: JSON.stringify(META.dirname),
+      },
+      banner: { js: "(async function (__node, __system, __loop, globalThis, require) { 'use strict';" },
+      footer: { js: '})' },
+      sourcemap: 'inline',
+      sourcesContent: false,
+      logLevel: 'silent',
+      external: absent,
+      plugins,
+    });
+  return attempt([]).catch((failure: Partial<Esbuild.BuildFailure>) => {
+    const absent = failure.errors?.flatMap(optionalPackageIn) ?? [];
+    if (absent.length === 0) throw failure;
+    return attempt(absent);
+  });
+}
+
+/** Returns the package that another package loads on demand, if the error is that it is not installed. */
+function optionalPackageIn({ text, location }: Esbuild.Message): readonly string[] {
+  const [, name] = /^Could not resolve "([^.].*)"/.exec(text) ?? [];
+  const isCall = /\(\s*(\/\*.*\*\/\s*)?$/.test(location?.lineText.slice(0, location.column) ?? '');
+  return name !== undefined && isCall && location!.file.includes('node_modules/') ? [name] : [];
+}
+
+function entryCode(entry: string): string {
+  return `import * as program from ${JSON.stringify(entry)};
+    const main = __system.main ?? __system.mainIn(program);
+    __system.hasMainFunction = main !== null;
+    __system.finishesLoading();
+    if (main !== null) await main(__node);`;
+}
+
+/**
+ * The compiler outputs helper declarations followed by the program's function. Both are wrapped here in a single
+ * expression, without changing line numbers.
+ */
+function asExpression(code: string): string {
+  const start = programStart(code);
+  return `(() => { ${code.slice(0, start)}return ${code.slice(start)}\n})()`;
+}
+
+function describe({ text, location }: Esbuild.Message, file: string): string {
+  const place = location === null ? file : `${location.file}:${location.line}:${location.column + 1}`;
+  const advice = /^Could not resolve "[^.]/.test(text) ? ". Install the package, or list it under 'replace'" : '';
+  return `${place}: ${text}${advice}`;
+}
+
+/** Redirects built-in modules, native addons and the modules in `replace`. */
+function virtualModules(replace: AsyncPrograms['replace'], directory: string): Esbuild.Plugin {
+  const idOf = (name: string) => (module.isBuiltin(name) && !name.startsWith('node:') ? `node:${name}` : name);
+  const replaced = new Map(Object.entries(replace).map(([name, file]) => [idOf(name), file]));
+  return {
+    name: VIRTUAL,
+    setup(build) {
+      // The filter lists the module names instead of matching every import, because each match costs a message from the
+      // bundler's process.
+      const names = [...module.builtinModules, ...Object.keys({ ...replace, ...OWN_MODULES }), 'process/', 'util/'];
+      const escaped = names.map((name) => name.replace(/[^\w/-]/g, '\\$&'));
+      const moduleCode = moduleCodes(directory);
+      build.onResolve({ filter: new RegExp(`^(node:.*|${escaped.join('|')})$|\\.node$`) }, ({ path, importer }) => {
+        // Polyfills import `process` and `util` with a trailing slash, which would bypass the simulated versions.
+        const id = idOf(path.replace(/^(process|util)\/$/, '$1'));
+        const file = replaced.get(id);
+        // A substitute may import the module that it wraps.
+        if (typeof file === 'string' && resolve(directory, file) !== importer)
+          return { path: resolve(directory, file) };
+        const isVirtual =
+          file === null ||
+          file === false ||
+          Object.hasOwn(OWN_MODULES, id) ||
+          module.isBuiltin(id) ||
+          id.endsWith('.node');
+        return isVirtual ? { path: id, namespace: VIRTUAL } : undefined;
+      });
+      build.onLoad({ filter: /./, namespace: VIRTUAL }, ({ path }) => ({
+        contents: replaced.get(path) === false ? absentModule(path) : moduleCode(path),
+        resolveDir: runtimeDirectory(),
+      }));
+    },
+  };
+}
+
+/** Finds the files that are not the program's own, such as polyfills, and the shortest import chain to each virtual module and package. */
+function importsOf({ inputs }: Esbuild.Metafile): Pick<Bundle, 'chains'> & { readonly internal: ReadonlySet<string> } {
+  const reached = new Map<string, readonly string[]>([[ENTRY, []]]);
+  const chains: Record<string, string> = {};
+  for (const [file, chain] of reached) {
+    for (const { path } of inputs[file]?.imports ?? []) {
+      const id = path.startsWith(`${VIRTUAL}:`) ? path.slice(VIRTUAL.length + 1) : null;
+      if (id !== null) chains[id] ??= [...chain, id].join(' → ');
+      else if (!reached.has(path)) {
+        reached.set(path, [...chain, withinPackage(path)]);
+        const name = packageOf(path);
+        if (name !== null) chains[`node_modules/${name}`] ??= reached.get(path)!.join(' → ');
+      }
+    }
+  }
+  reached.delete(ENTRY);
+  return { chains, internal: new Set(Object.keys(inputs).filter((file) => !reached.has(file))) };
+}
+
+function withinPackage(path: string): string {
+  return path.replace(/^.*node_modules\//, '');
+}
+
+/** Removes the names of these sources from a source map, which hides their stack frames. */
+function withoutSources(map: string, hidden: ReadonlySet<string>): string {
+  const parsed: { sources: string[] } = JSON.parse(map);
+  const sources = parsed.sources.map((source) => decodeURIComponent(source));
+  const shown = (source: string) => source.replace(/^.*(?=node_modules\/)/, '');
+  return JSON.stringify({ ...parsed, sources: sources.map((each) => (hidden.has(each) ? '' : shown(each))) });
+}

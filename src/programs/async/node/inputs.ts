@@ -1,0 +1,62 @@
+// What the runs of async programs depend on, so that a cached result is used only while it is valid.
+import { createHash } from 'node:crypto';
+import type { AsyncPrograms } from '../../../protocols/kit/definition.js';
+import type { LinkedPrograms } from '../define.js';
+import type { Project } from '../port.js';
+
+type Question = 'read' | 'kindOf';
+/** What programs have learnt about the project's files. */
+export type ProjectAnswers = readonly (readonly [Question, path: string, digest: string])[];
+
+/** The bundled code of linked programs. Programs that use PostgreSQL are missing, because it is not in the bundle. */
+export const bundledCode = new WeakMap<AsyncPrograms, readonly string[]>();
+
+export class ProgramInputs {
+  readonly codeDigest: string;
+  private readonly programs: LinkedPrograms;
+  private readonly project: Project;
+
+  private constructor(programs: LinkedPrograms, code: readonly string[]) {
+    this.codeDigest = digestOf(code);
+    this.programs = programs;
+    this.project = programs.project!;
+  }
+
+  /** Returns null if the inputs are not all known. */
+  static of(programs: AsyncPrograms): ProgramInputs | null {
+    const code = bundledCode.get(programs);
+    return code === undefined ? null : new ProgramInputs(programs as LinkedPrograms, code);
+  }
+
+  /** Returns a function that ends the recording. */
+  startObserving(): () => ProjectAnswers {
+    const { programs, project } = this;
+    const asked = { read: new Set<string>(), kindOf: new Set<string>() };
+    programs.project = {
+      ...project,
+      read(path) {
+        const contents = project.read(path);
+        asked.read.add(path);
+        return contents;
+      },
+      kindOf(path) {
+        asked.kindOf.add(path);
+        return project.kindOf(path);
+      },
+    };
+    return () => {
+      programs.project = project;
+      return (['kindOf', 'read'] as const).flatMap((question) =>
+        [...asked[question]].map((path) => [question, path, digestOf(project[question](path))] as const),
+      );
+    };
+  }
+
+  isUnchanged(answers: ProjectAnswers): boolean {
+    return answers.every(([question, path, digest]) => digestOf(this.project[question](path)) === digest);
+  }
+}
+
+function digestOf(value: unknown): string {
+  return createHash('sha256').update(JSON.stringify(value)).digest('hex');
+}

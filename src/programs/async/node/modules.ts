@@ -1,0 +1,90 @@
+import { readFileSync } from 'node:fs';
+import module from 'node:module';
+import { join } from 'node:path';
+import { packageRoot } from '../../../platform/files/package-root.js';
+import type { Shape } from '../guest/missing.js';
+
+/** The directory of the compiled runtime and modules. */
+export const runtimeDirectory = (): string => join(packageRoot(), 'dist', 'async');
+
+export const POSTGRES = 'splitbrain/postgres';
+
+const compiled = (file: string) => `require('./programs/async/guest/modules/${file}.js')`;
+const IMPLEMENTED =
+  'assert async_hooks crypto diagnostics_channel events os path querystring readline stream string_decoder url util ' +
+  'zlib fs/fs http/http http/https net/dgram net/dns net/net net/tls';
+
+/** The built-in modules that programs can use, each as a CommonJS expression that is resolved from dist/async/. */
+const simulated: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(IMPLEMENTED.split(' ').map((file) => [file.replace(/.*\//, ''), `${compiled(file)}.default`])),
+  'assert/strict': "require('assert').strict",
+  buffer: 'Object.assign({ atob, btoa, Blob }, __system.buffer)',
+  'dns/promises': "require('dns').promises",
+  'fs/promises': "require('fs').promises",
+  module: `{ createRequire: () => __system.require, isBuiltin: (id) => /^node:/.test(id) || module.exports.builtinModules.includes(id) }`,
+  'path/posix': "require('path')",
+  perf_hooks: '{ performance }',
+  'stream/consumers': `${compiled('stream-consumers')}.default`,
+  'stream/promises': "require('stream').promises",
+  'stream/web': '{ ...__system.webStreams, TextEncoderStream, TextDecoderStream }',
+  timers: '{ setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate }',
+  'timers/promises': `${compiled('timers-promises')}.default`,
+  tty: '{ isatty: () => false }',
+  'util/types': "require('util').types",
+  worker_threads: '{ markAsUncloneable() {}, BroadcastChannel }',
+};
+
+/** Each of these modules exports the global object that has the same name. */
+const GLOBALS = ['process', 'console'];
+
+const TESTING = './programs/async/guest/modules/testing';
+const RUNNER = `export * from '${TESTING}/runner.js';`;
+
+/** The modules of splitbrain and of test runners that have a version for simulated processes. */
+export const OWN_MODULES: Readonly<Record<string, string>> = {
+  [POSTGRES]: "export * from './programs/async/guest/modules/postgres/server.js';",
+  ...Object.fromEntries(
+    ['vitest', 'node-test', 'check'].map((name) => [`splitbrain/${name}`, `export * from '${TESTING}/simulation.js';`]),
+  ),
+  'node:test': `${RUNNER} export { default } from '${TESTING}/runner.js';`,
+  vitest: RUNNER,
+};
+
+/** Assembles `expect` from the packages of the project's own Vitest, on first use. */
+function vitestAssertions(directory: string): string {
+  const beside = (file: string, name: string) => module.createRequire(file).resolve(name);
+  const matchers = beside(beside(join(directory, 'test.js'), 'vitest/package.json'), '@vitest/expect');
+  return `let loaded;
+    function load() {
+      const [chai, vitest] = [require(${JSON.stringify(beside(matchers, 'chai'))}), require(${JSON.stringify(matchers)})];
+      for (const plugin of [vitest.JestExtend, vitest.JestChaiExpect, vitest.JestAsymmetricMatchers]) chai.use(plugin);
+      globalThis[vitest.GLOBAL_EXPECT] = chai.expect;
+      vitest.setState({ assertionCalls: 0 }, chai.expect);
+      return chai;
+    }
+    const lazy = (name) => new Proxy(() => {}, {
+      apply: (_, __, args) => (loaded ??= load())[name](...args),
+      get: (_, key) => (loaded ??= load())[name][key] ?? (typeof key === 'string' ? __system.missing(name + '.' + key, null) : undefined),
+    });
+    export const expect = lazy('expect'), assert = lazy('assert');`;
+}
+
+/** The code of a module that the scenario declares not to be installed. */
+export function absentModule(id: string): string {
+  const message = JSON.stringify(`Cannot find module '${id}'`);
+  return `module.exports = {}; throw Object.assign(new Error(${message}), { code: 'MODULE_NOT_FOUND' });`;
+}
+
+/** Returns a function that gives the code of a module that is built in, is a native addon, or is replaced by null. */
+export function moduleCodes(directory: string): (id: string) => string {
+  const shapes: Record<string, Shape> = JSON.parse(readFileSync(join(runtimeDirectory(), 'node-modules.json'), 'utf8'));
+  return (id) => {
+    const name = /^node:(.*)/.exec(id)?.[1] ?? '';
+    const quoted = JSON.stringify(id);
+    if (id === 'vitest') return RUNNER + vitestAssertions(directory);
+    if (Object.hasOwn(OWN_MODULES, id)) return OWN_MODULES[id]!;
+    if (GLOBALS.includes(name)) return `module.exports = ${name};`;
+    if (!Object.hasOwn(shapes, name)) return `module.exports = __system.missing(${quoted}, ${quoted});`;
+    return `module.exports = __system.complete(${simulated[name] ?? '{}'}, ${quoted}, ${JSON.stringify(shapes[name])}, ${quoted});`;
+  };
+}

@@ -1,0 +1,103 @@
+import { accessSync, constants, existsSync, statSync } from 'node:fs';
+import { delimiter, dirname, join, resolve } from 'node:path';
+import { headerOf, problemWithInterpreterLine } from '../../../platform/files/script-header.js';
+import type { GoBuild, ProtocolDefinition } from '../../../protocols/kit/definition.js';
+import type { Programs } from '../../../scenario/registry.js';
+import { Servers } from '../../servers/node/servers.js';
+import { ProgramError } from '../../shared/errors.js';
+import { wasmPrograms } from '../../wasm/index.js';
+import { registerBinaries } from '../../wasm/node/binaries.js';
+import { type LoadedModule, loadModule, runsAsWebAssembly } from '../../wasm/node/modules.js';
+import type { Launch } from '../child.js';
+import { programs } from '../index.js';
+import { launcher } from './launcher.js';
+
+type MaelstromBuild = Exclude<GoBuild, 'sockets'>;
+
+/** Returns the support for external programs, with paths relative to a scenario's directory. */
+export function programsOf(directory: string, searchPath?: string): Programs & { readonly servers: Servers } {
+  const launch = launcher(directory);
+  /** The WebAssembly programs that the scenario names. */
+  const modules: Record<MaelstromBuild, Map<string, LoadedModule>> = { maelstrom: new Map(), unmodified: new Map() };
+  const launchNative: Launch = (node, command, time) => {
+    if (!modules.maelstrom.has(command[0]!)) return launch(node, command, time);
+    throw new ProgramError(`${node} can run ${command[0]} only if protocol.run is a WebAssembly program too.`);
+  };
+  let hasNative = false;
+  const wasm = (goBuild: MaelstromBuild): ProtocolDefinition => {
+    const own = modules[goBuild];
+    const protocol = wasmPrograms((file) => own.get(file)?.pool() ?? null, launch);
+    registerBinaries(
+      protocol,
+      () => Object.fromEntries([...own].map(([file, { digest }]) => [file, digest])),
+      (file) => !file.endsWith('.wasm'),
+    );
+    return { ...protocol, goBuild, confinesPrograms: () => !hasNative };
+  };
+  const servers = new Servers(directory, searchPath);
+  return {
+    servers,
+    protocol: programs(launchNative),
+    protocolFor: ([file = ''], build) => (build !== 'sockets' && modules[build].has(file) ? wasm(build) : null),
+    problemWith: ([file = ''], build = 'maelstrom') => {
+      if (build === 'sockets') return servers.problemWithProgram(file);
+      const path = resolve(directory, file);
+      const isPath = file.includes('/') || !isInPath(file) || /^\.\.?$/.test(file);
+      if (!isPath || !runsAsWebAssembly(path)) {
+        hasNative = true;
+        return problemWithPlatform() ?? problemWith(file, directory);
+      }
+      const module = loadModule(path, build);
+      if (typeof module === 'string') return `${file === '.' ? 'this directory' : file} ${module}`;
+      modules[build].set(file, module);
+      return null;
+    },
+  };
+}
+
+/** Returns the reason why a file or directory that was named on the command line cannot run as a node, or null. */
+export function problemWithPath(path: string): string | null {
+  if (!runsAsWebAssembly(resolve(path))) return problemWithPlatform() ?? problemWithFile(path, resolve(path), false);
+  const module = loadModule(resolve(path), 'maelstrom');
+  return typeof module === 'string' ? `${path} ${module}` : null;
+}
+
+/** On Windows, `go` stands for `go.exe` or for a file with another extension in PATHEXT. */
+export function isInPath(program: string, { PATH = '', PATHEXT = '' } = process.env): boolean {
+  const names = [program, ...PATHEXT.split(';').map((extension) => program + extension.toLowerCase())];
+  return PATH.split(delimiter).some((each) => names.some((name) => existsSync(join(each, name))));
+}
+
+export function problemWithPlatform(): string | null {
+  if (process.platform !== 'win32') return null;
+  return 'external programs need POSIX named pipes, which Windows lacks: run splitbrain in WSL (https://learn.microsoft.com/windows/wsl)';
+}
+
+function problemWith(file: string, directory: string): string | null {
+  if (!file.includes('/')) {
+    const beside = existsSync(resolve(directory, file))
+      ? `, but there is one next to the scenario: write ./${file}`
+      : '';
+    return isInPath(file) ? null : `there is no program '${file}' in the PATH${beside}`;
+  }
+  const path = resolve(directory, file);
+  if (!existsSync(path)) return `there is no program ${file} next to the scenario. Has it been compiled?`;
+  return problemWithFile(file, path, true);
+}
+
+/** @param isInScenario whether the user can put an interpreter before the file */
+function problemWithFile(file: string, path: string, isInScenario: boolean): string | null {
+  const alternative = isInScenario ? `, or name its interpreter, as in [python3, ${file}]` : '';
+  if (statSync(path).isDirectory()) return `${file} is a directory, but not a Go package: it has no .go files`;
+  try {
+    accessSync(path, constants.X_OK);
+    const header = headerOf(path);
+    // A text file without `#!` would be run as a shell script.
+    const isNameless = !header.includes('\0') && !header.startsWith('#!');
+    const nameless = `${file} has no interpreter line: start it with a line such as #!/usr/bin/env python3${alternative}`;
+    return problemWithInterpreterLine(file, header) ?? (isNameless ? nameless : null);
+  } catch {
+    if (file.endsWith('.go')) return `${file} is a Go source file: name the directory of its package, ${dirname(file)}`;
+    return `${file} is not executable: run chmod +x ${file}${alternative}`;
+  }
+}

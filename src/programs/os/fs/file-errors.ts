@@ -1,0 +1,71 @@
+import { endErrors, type FileFault } from '../../../sim/disk/disk-health.js';
+import type { DiskDevice } from '../../../sim/disk/file-store.js';
+import { fail } from '../errno.js';
+import type { ChangeLog } from './change-log.js';
+import type { Inode, RegularFile } from './inodes.js';
+import { matchesPath } from './path-pattern.js';
+
+/** Makes the calls of programs fail while a `disk` fault with an `error` is active. */
+export class FileErrors {
+  private readonly device: DiskDevice;
+  private readonly log: ChangeLog;
+
+  constructor(device: DiskDevice, log: ChangeLog) {
+    this.device = device;
+    this.log = log;
+  }
+
+  private faultOn(code: FileFault['code'], file: Pick<Inode, 'path' | 'isVolatile'>): FileFault | undefined {
+    const applies = (fault: FileFault) => fault.code === code && matchesPath(fault.path ?? '/', file.path);
+    return file.isVolatile || this.log.firstUnreal !== null || this.device.isEnding()
+      ? undefined
+      : this.device.health.errors.find(applies);
+  }
+
+  private noteError(code: FileFault['code'], path: string): void {
+    const fault = this.faultOn(code, { path, isVolatile: false });
+    if (fault?.mayExit) this.device.health.excusesExit = true;
+    if (fault?.once) endErrors(this.device.health, fault.id);
+    this.device.onError?.();
+  }
+
+  deniesSpace(file: Pick<Inode, 'path' | 'isVolatile'>): boolean {
+    return this.device.health.errors.length > 0 && this.faultOn('ENOSPC', file) !== undefined;
+  }
+
+  /**
+   * A program may treat a short write as the error, or get ENOSPC when it writes the rest. Returns whether the record of
+   * the write is flagged as short.
+   */
+  noteShortWrite(file: RegularFile): boolean {
+    const { mayExit = false, once = false } = this.faultOn('ENOSPC', file) ?? {};
+    if (mayExit) this.device.health.excusesExit = true;
+    this.device.onError?.();
+    // The stored payload hashes of other faults do not include the flag.
+    return mayExit || once;
+  }
+
+  failForSpace(path: string, { number: inode }: Inode): never {
+    this.log.begin();
+    // The record may trigger a kill, after which no fault applies to the process.
+    this.noteError('ENOSPC', path);
+    this.log.record(() => ({ op: 'fail', code: 'ENOSPC', path, inode }));
+    fail('ENOSPC');
+  }
+
+  /** Fails to write the dirty pages that a sync covers and a fault affects. Returns false if there are none. */
+  failWrites(inode: Inode | null, sequence: number): boolean {
+    const failing = () => this.log.unsynced.dirtyFiles(inode).filter((file) => this.faultOn('EIO', file));
+    if (failing().length === 0) return false;
+    // The syncs in progress will report success, so their data must not fail.
+    if (!this.device.journal.isLying)
+      for (const sync of this.log.syncs) if (sync.record > this.device.journal.durable) this.log.settle(sync);
+    const files = failing();
+    for (const file of files) {
+      this.log.unsynced.failWrites(file, sequence);
+      file.failures.count += 1;
+      this.noteError('EIO', file.path);
+    }
+    return files.length > 0;
+  }
+}

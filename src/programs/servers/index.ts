@@ -1,0 +1,68 @@
+import { progress } from '../../checkers/liveness/progress.js';
+import { crashRecovery } from '../../protocols/kit/crash-recovery.js';
+import { defineProtocol } from '../../protocols/kit/define.js';
+import type { NodeClass, ProtocolDefinition } from '../../protocols/kit/definition.js';
+import { FILES } from '../os/fs/file-record.js';
+import { reportedLiveness, reportedSafety } from '../shared/observations/properties.js';
+import { assertions } from './events/assertions.js';
+import { isAsyncProgram, type ServerOptions } from './options.js';
+import { SettingsWriter } from './overrides.js';
+import type { Resources } from './resources.js';
+import { ServerNode } from './server-node.js';
+
+/** The faults that a named nemesis injects by default. */
+const NEMESIS_FAULTS = ['crash', 'restart', 'kill', 'stop', 'pause', 'partition', 'isolate', 'block'];
+
+/**
+ * Defines the protocol whose nodes are servers and async programs that share the simulated TCP and UDP. With one
+ * command per role, each role has one node by default, and clients contact the first role.
+ */
+export function defineServers(run: ServerOptions['run'], resources: Resources): ProtocolDefinition {
+  const roles = Array.isArray(run) ? [] : Object.entries(run as Readonly<Record<string, readonly string[]>>);
+  const first = roles[0]?.[0] ?? '';
+  const settingsWriter = new SettingsWriter();
+  const classOf = (role: string, [program = '']: readonly string[]): NodeClass =>
+    isAsyncProgram(program)
+      ? (resources.asyncProgram(program) as unknown as NodeClass)
+      : class extends ServerNode {
+          protected get resources() {
+            return resources;
+          }
+
+          protected get settingsWriter() {
+            return settingsWriter;
+          }
+
+          protected get fixedRole() {
+            return role;
+          }
+        };
+  const byRole = <Value>(valueFor: (role: string, command: readonly string[]) => Value) =>
+    Object.fromEntries(roles.map(([role, command]) => [role, valueFor(role, command)]));
+  return defineProtocol<never, 'Wake' | 'Resume' | 'Socket' | 'Timer' | 'Call' | 'Retransmit' | 'Signal'>({
+    name: 'server',
+    about: 'Nodes are programs that use sockets and files.',
+    nodes: 3,
+    node: (roles.length === 0 ? classOf(first, run as readonly string[]) : byRole(classOf)) as Record<
+      string,
+      NodeClass
+    >,
+    ...(roles.length > 0 && { roles: byRole(() => 1), countedRole: first, entryRole: first }),
+    heldRoles: ['node', 'follower', 'candidate', 'leader'],
+    leaderRole: 'leader',
+    singleLeader: true,
+    runsPrograms: true,
+    goBuild: 'sockets',
+    confinesPrograms: () => !resources.hasNative(),
+    blocksInSyncs: true,
+    receives: {},
+    timers: { Wake: true, Resume: true, Socket: true, Timer: true, Call: true, Retransmit: true, Signal: true },
+    disk: [FILES, 'store'],
+    survives: [...new Set([...NEMESIS_FAULTS, ...crashRecovery])],
+    nemesisFaults: NEMESIS_FAULTS,
+    nodeFields: ['participants'],
+    properties: [...reportedSafety, assertions],
+    monitors: Object.fromEntries(reportedLiveness.map((property) => [property.name, property])),
+    liveness: [progress],
+  });
+}

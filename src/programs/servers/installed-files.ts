@@ -1,0 +1,63 @@
+import type { Host } from '../../sim/node.js';
+import { textOf } from '../os/data.js';
+import { baseImage, type DirectoryImage, fileImage, type Image, withImage } from '../os/fs/image.js';
+import { addressOf, hostsFile } from '../os/net/names.js';
+import type { ServerProgram } from './guest.js';
+import { expand, type FileContent, type ServerOptions } from './options.js';
+import type { Resources } from './resources.js';
+
+const encoder = new TextEncoder();
+const bytesOf = (text: string): string => textOf(encoder.encode(text));
+
+/** Returns the contents of a file on a node, with one character per byte. They are empty for a directory. */
+export function installedBytes(
+  content: FileContent,
+  host: Host,
+  resources: Resources,
+  env: ServerOptions['env'],
+): string {
+  if (typeof content === 'string') return expand(bytesOf(content), host, env);
+  const bytes = resources.file(content.from) ?? '';
+  return content.isInput ? withoutByteOrderMark(bytes) : expand(bytes, host, env);
+}
+
+/** Converts text with a byte order mark to plain UTF-8. Other files are unchanged, because they may be binary. */
+function withoutByteOrderMark(bytes: string): string {
+  if (bytes.startsWith('\xef\xbb\xbf')) return bytes.slice(3);
+  const encoding = { '\xff\xfe': 'utf-16le', '\xfe\xff': 'utf-16be' }[bytes.slice(0, 2)];
+  if (encoding === undefined) return bytes;
+  return bytesOf(new TextDecoder(encoding).decode(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0))));
+}
+
+/** Returns the lines of /etc/hosts that let the name of a role stand for its first node. */
+function roleLines(host: Host, { run }: ServerOptions, { resolvesRoles }: ServerProgram): string {
+  const roles = Array.isArray(run) ? [] : Object.keys(run);
+  const lines = host.nodes.flatMap((node) => {
+    const stem = /^(.*[^\d-])1$/.exec(host.nodeName!(node))?.[1];
+    // The first node of some roles is not called ROLE1, such as those of `s3` and `order-service`.
+    const irregular = roles.filter((role) => role !== stem && host.nodesOf(role)[0] === node);
+    const aliases = resolvesRoles && stem !== undefined ? [stem, ...irregular] : irregular;
+    return aliases.map((alias) => `${addressOf(node)} ${alias}\n`);
+  });
+  return lines.join('');
+}
+
+/** Returns the files that a node has before the run. */
+export function rootImage(
+  host: Host,
+  options: ServerOptions,
+  resources: Resources,
+  program: ServerProgram,
+): DirectoryImage {
+  const names = host.nodes.map((node) => host.nodeName!(node));
+  const imageOf = (content: FileContent) =>
+    (typeof content === 'string' ? null : resources.directory(content.from)) ??
+    fileImage(installedBytes(content, host, resources, options.env));
+  const files: Record<string, Image> = {
+    ...(program.image && { '/': program.image }),
+    '/etc/hosts': fileImage(hostsFile(names) + roleLines(host, options, program)),
+    '/etc/nsswitch.conf': fileImage('hosts: files\n'),
+    ...Object.fromEntries(Object.entries(options.files).map(([path, content]) => [bytesOf(path), imageOf(content)])),
+  };
+  return Object.entries(files).reduce((root, [path, image]) => withImage(root, path, image), baseImage());
+}

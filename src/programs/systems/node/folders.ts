@@ -1,0 +1,38 @@
+/** Finds and reads the folders of systems. */
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { UsageError } from '../../../options/usage-error.js';
+import { packageRoot } from '../../../platform/files/package-root.js';
+import { readText } from '../../../platform/files/text-file.js';
+import { sentences } from '../../../scenario/text/frame.js';
+import { Problems } from '../../../scenario/text/problem.js';
+import { sourceOf } from '../../../scenario/text/tree.js';
+import { parseYaml } from '../../../scenario/text/yaml.js';
+import { readSystem, type SystemDefinition } from '../definition.js';
+
+export const SYSTEM_FILE = 'system.yaml';
+
+export function bundledFolder(name = ''): string {
+  return join(packageRoot(), 'systems', name);
+}
+
+export function bundledSystems(): readonly string[] {
+  const names = existsSync(bundledFolder()) ? readdirSync(bundledFolder()) : [];
+  return names.filter((name) => existsSync(join(bundledFolder(name), SYSTEM_FILE))).sort();
+}
+
+/**
+ * @param shown the folder as messages name it
+ * @throws UsageError if the file is missing or invalid
+ */
+export function readSystemFolder(folder: string, shown: string): SystemDefinition {
+  const file = join(folder, SYSTEM_FILE);
+  if (!existsSync(file))
+    throw new UsageError(`there is no ${SYSTEM_FILE} in ${shown}`, 'The path is relative to the scenario.');
+  const problems = new Problems();
+  const tree = parseYaml(sourceOf(`${shown.replace(/\/$/, '')}/${SYSTEM_FILE}`, readText(file), null), problems);
+  const definition = tree && readSystem(tree, problems);
+  if (definition !== null) return definition;
+  const errors = problems.errors.map((each) => `${each.file}:${each.line}:${each.column}: ${sentences(each)}`);
+  throw new UsageError(errors.join(' '));
+}

@@ -1,0 +1,114 @@
+import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
+import { basename } from 'node:path';
+import { userCode } from '../../../platform/load/load-settings.js';
+import { tuneWebAssembly } from '../../../platform/pool/engine.js';
+import type { GoBuild } from '../../../protocols/kit/definition.js';
+import { problemWithPlatform } from '../../native/node/native-programs.js';
+import type { GoTarget } from '../../servers/options.js';
+import { compileGo, isWebAssembly, UnsupportedModule } from '../go-module.js';
+import { InstancePool } from '../instance.js';
+import { buildGoPackage, digestOf } from './go-build.js';
+import { isGoPackage } from './go-sources.js';
+import { BuildError, CompileError, type GoPackage } from './go-tool.js';
+
+/** A compiled Go program. */
+export interface LoadedModule {
+  pool(): InstancePool;
+  readonly path: string;
+  /** A hash of the binary. */
+  readonly digest: string;
+}
+
+/** A Go program that has been built for Linux. */
+export interface LoadedExecutable {
+  readonly path: string;
+  readonly digest: string;
+}
+
+type Loaded = LoadedModule | LoadedExecutable;
+
+/** The latest result for each path, and what it was computed from. A string is the reason why the program cannot run. */
+const loaded = new Map<string, { readonly version: string; readonly result: Loaded | string }>();
+
+/** Whether a path names a WebAssembly file or a Go package, and not a native program. */
+export function runsAsWebAssembly(path: string): boolean {
+  if (isGoPackage(path)) return true;
+  try {
+    if (!statSync(path).isFile()) return false;
+    const file = openSync(path, 'r');
+    const beginning = new Uint8Array(4);
+    readSync(file, beginning);
+    closeSync(file);
+    return isWebAssembly(beginning) || /\.wasm$/i.test(path);
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Loads a WebAssembly file or a Go package. A package is built once until `reloadProtocols` is called, and workers use
+ * the binary that their parent built.
+ *
+ * @returns the module, or the rest of a sentence that explains why the path cannot be run
+ */
+export function loadModule(path: string, build: GoBuild): LoadedModule | string {
+  if (isGoPackage(path)) return loadPackage({ directory: path, name: '.' }, build);
+  const { mtimeMs, size } = statSync(path);
+  return loadOnce(path, `${mtimeMs} ${size}`, () => {
+    const binary = readFileSync(path);
+    const pool = new InstancePool(compileGo(binary));
+    return { pool: () => pool, path, digest: digestOf(binary) };
+  });
+}
+
+function loadPackage(source: GoPackage, build: GoBuild): LoadedModule | string {
+  const key = `${build} ${source.directory} ${source.name}`;
+  return loadOnce(key, `${userCode.revision}`, () => {
+    userCode.goBuilds[key] ??= buildGoPackage(source, build);
+    return moduleIn(userCode.goBuilds[key], build);
+  });
+}
+
+/** Loads a Go server. Without a target, it is built for Linux if it does not compile to WebAssembly. */
+export function loadServer(source: GoPackage, target: GoTarget | undefined): Loaded | string {
+  const key = `server ${target} ${source.directory} ${source.name}`;
+  return loadOnce(key, `${userCode.revision}`, (): Loaded => {
+    userCode.goBuilds[key] ??= buildServer(source, target);
+    const path = userCode.goBuilds[key];
+    return path.endsWith('.wasm') ? moduleIn(path, 'sockets') : { path, digest: basename(path, '.elf') };
+  });
+}
+
+function buildServer(source: GoPackage, target: GoTarget | undefined): string {
+  try {
+    if (target !== 'native') return buildGoPackage(source, 'sockets');
+  } catch (error) {
+    if (!(error instanceof CompileError) || target === 'wasm' || problemWithPlatform() !== null) throw error;
+  }
+  return buildGoPackage(source, 'native');
+}
+
+function moduleIn(file: string, build: GoBuild): LoadedModule {
+  // Compiling a large module takes a second, and a process that only starts workers does not need it.
+  let pool: InstancePool | null = null;
+  const compile = () => {
+    if (build === 'sockets') tuneWebAssembly();
+    return new InstancePool(compileGo(readFileSync(file)));
+  };
+  return { pool: () => (pool ??= compile()), path: file, digest: basename(file, '.wasm') };
+}
+
+function loadOnce<Result extends Loaded>(key: string, version: string, load: () => Result): Result | string {
+  if (loaded.get(key)?.version !== version) loaded.set(key, { version, result: resultOf(load) });
+  return loaded.get(key)!.result as Result | string;
+}
+
+function resultOf(load: () => Loaded): Loaded | string {
+  try {
+    return load();
+  } catch (error) {
+    if (error instanceof BuildError || error instanceof UnsupportedModule) return error.message;
+    if ((error as NodeJS.ErrnoException).syscall !== undefined) return `cannot be loaded: ${(error as Error).message}`;
+    throw error;
+  }
+}
