@@ -2,15 +2,15 @@ import { BaseSequencer, type Reporter, type TestSpecification } from 'vitest/nod
 
 /** Files that compile programs, install packages or run long sweeps. Update the list from the times that CI prints. */
 const SLOW = [
-  'test/platform/native/systems.programs.test.ts',
-  'test/platform/wasm/real-servers.programs.test.ts',
-  'test/platform/native/native.programs.test.ts',
-  'test/platform/wasm/servers.programs.test.ts',
+  'test/programs/native/systems.programs.test.ts',
+  'test/programs/wasm/real-servers.programs.test.ts',
+  'test/programs/native/native.programs.test.ts',
+  'test/programs/wasm/servers.programs.test.ts',
   'test/docs/async.programs.test.ts',
   'test/platform/labs/labs.isolated.long.test.ts',
   'test/platform/labs/grade.isolated.long.test.ts',
-  'test/platform/wasm/hashicorp-raft.programs.test.ts',
-  'test/platform/wasm/host.programs.test.ts',
+  'test/programs/wasm/hashicorp-raft.programs.test.ts',
+  'test/programs/wasm/host.programs.test.ts',
   'test/docs/maelstrom.programs.test.ts',
   'test/released/released.long.test.ts',
   'test/conformance/planted-bugs.long.test.ts',

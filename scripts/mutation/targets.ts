@@ -14,7 +14,7 @@ export const SOURCES = [
 export const TESTS = [
   'test/runner/**/!(hunt.long|shrink.long).test.ts',
   'test/metrics/**/!(*.isolated).test.ts',
-  'test/os/fs/*.test.ts',
+  'test/programs/os/fs/*.test.ts',
   'test/sim/**/*.test.ts',
   'test/report/!(*.isolated).test.ts',
   'test/faults/{aimed,backup,deploy,disk-sync-time,injector,torn}.test.ts',

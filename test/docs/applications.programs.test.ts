@@ -2,7 +2,7 @@ import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { find, isSupported } from '../platform/native/scenarios.js';
+import { find, isSupported } from '../programs/native/scenarios.js';
 import { sampled } from '../size.js';
 
 const read = (...path: readonly string[]) => readFileSync(join(root, ...path), 'utf8');

@@ -3,7 +3,7 @@ import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { find, isSupported } from '../platform/native/scenarios.js';
+import { find, isSupported } from '../programs/native/scenarios.js';
 
 const EXAMPLE = join(root, 'examples/pysyncobj');
 const guide = readFileSync(join(root, 'docs/real-software/raft.md'), 'utf8');

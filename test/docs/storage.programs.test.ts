@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { library } from '../platform/built.js';
-import { find, isSupported } from '../platform/native/scenarios.js';
+import { find, isSupported } from '../programs/native/scenarios.js';
 import { sized } from '../size.js';
 
 const examples = join(root, 'examples/storage');

@@ -86,7 +86,7 @@ describe('every pair of faults', () => {
     const modifiers = vocabulary
       .filter(({ verb }) => met.includes(verb))
       .flatMap((fault) => Object.keys(fault.modifiers).filter((name) => !fault.fileModifiers?.includes(name)))
-      // Only native programs have named processes, so test/platform/native covers this modifier.
+      // Only native programs have named processes, so test/programs/native covers this modifier.
       .filter((name) => name !== 'process');
     expect(modifiers.filter((name) => !faults.some((fault) => fault.includes(` ${name}: `)))).toEqual([]);
   });

@@ -83,7 +83,7 @@ clients: { count: 1, rate: 1/s }\nrun: { for: 200s, settle: 1s }\nfaults: [{ at:
   ],
 };
 
-// A failover that no log shows needs a program, so test/platform/native/events.programs.test.ts covers it.
+// A failover that no log shows needs a program, so test/programs/native/events.programs.test.ts covers it.
 const ofProtocols = omissions.filter(({ name }) => name !== 'unlogged-failover');
 
 describe.each(ofProtocols)('the omission $name', ({ name, what, coveredBy, cause }) => {

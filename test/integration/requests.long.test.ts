@@ -71,7 +71,7 @@ const DOWN = '{ at: 500ms, crash: all, for: 1s }';
 /** These faults change a disk, a clock or a configuration, which takes effect when the node restarts. */
 const AFFECT_DOWN_NODES = ['backup', 'restore', 'clock', 'deploy', 'reconfigure'];
 
-// `exec` needs a native program, so test/platform/native covers it.
+// `exec` needs a native program, so test/programs/native covers it.
 describe.each(faults.filter(({ verb }) => verb !== 'exec'))('the fault $verb', (fault) => {
   const { at: _, when, ...fields } = parse(fault.example);
   // A selector finds no node while every node is down, so the example names nodes instead.

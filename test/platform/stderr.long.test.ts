@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { formatTimeline } from '../../src/report/counterexample/format-timeline.js';
 import { plainPainter } from '../../src/report/painter.js';
 import { runSeed } from '../../src/runner/run.js';
-import { project, scenarioOf } from './async/simulate.js';
+import { project, scenarioOf } from '../programs/async/simulate.js';
 
 /** Answers `init`, runs `then`, and stays idle. */
 const script = (then: string) => `echo '{"idle":null}'

@@ -11,7 +11,7 @@ import { type Animation, valueAt } from '../../web/animation.js';
 import { record } from '../../web/simulation/record.js';
 import { playRecording, unpackRecording } from '../../web/simulation/recorded.js';
 import { timelineOf } from '../../web/simulation/timeline.js';
-import { project } from './async/simulate.js';
+import { project } from '../programs/async/simulate.js';
 
 const saved = (text: string, name = 'a.ndjson') => join(project({ [name]: text }), name);
 const row = '{"timeUs":5,"kind":"pause","node":"n1"}';

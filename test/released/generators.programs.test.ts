@@ -5,7 +5,7 @@ import { BaseScenario } from '../../src/features/hunt/generate/base-scenario.js'
 import { DEFAULT_PROFILE, type Profile } from '../../src/features/hunt/generate/profile.js';
 import { seedsPerScenario } from '../../src/features/hunt/generate/result.js';
 import { ScenarioGenerator } from '../../src/features/hunt/generate/scenario-generator.js';
-import { load, project } from '../platform/async/simulate.js';
+import { load, project } from '../programs/async/simulate.js';
 
 const SCENARIOS = 500;
 

@@ -182,7 +182,8 @@ function adviseDirectory(
     return typeOnly ? null : `import only types from ${target}/ (\`import type\`): ${directory}/ must not run it`;
   }
   // The version is a constant, so these directories may import it.
-  if (target === '' && ['runner', 'programs', 'jobs', 'api', 'platform', 'cli', 'features'].includes(directory)) return null;
+  if (target === '' && ['runner', 'programs', 'jobs', 'api', 'platform', 'cli', 'features'].includes(directory))
+    return null;
   const allowed =
     [...permissions.directories, ...permissions.types.map((name) => `types of ${name}`)].join(', ') || 'nothing else';
   return `${directory}/ must not import ${target || 'the public entry'}; it may import ${allowed}: move what both need further down`;

@@ -4,7 +4,7 @@ import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { splitbrain, temporaryDirectory } from '../../cli/binary.js';
-import { find, isSupported } from '../../platform/native/scenarios.js';
+import { find, isSupported } from '../../programs/native/scenarios.js';
 import { sampled } from '../../size.js';
 
 /** What the report must say about each mistake. A deadline may notice a failure before the continuation does. */

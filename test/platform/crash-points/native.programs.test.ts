@@ -2,8 +2,8 @@ import { readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { splitbrain, temporaryDirectory } from '../../cli/binary.js';
+import { isSupported } from '../../programs/native/scenarios.js';
 import { library, written } from '../built.js';
-import { isSupported } from '../native/scenarios.js';
 
 const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());

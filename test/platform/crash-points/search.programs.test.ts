@@ -5,9 +5,9 @@ import fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { temporaryDirectory } from '../../cli/binary.js';
+import { compiled, isSupported } from '../../programs/native/scenarios.js';
 import { sized } from '../../size.js';
 import { library, written } from '../built.js';
-import { compiled, isSupported } from '../native/scenarios.js';
 
 const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());

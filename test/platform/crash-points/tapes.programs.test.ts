@@ -8,7 +8,7 @@ import { PointScenarios } from '../../../src/features/hunt/crash-points/scenario
 import { loadSource } from '../../../src/platform/load/load.js';
 import { Supervisor } from '../../../src/programs/native/node/tracing/supervisor.js';
 import { withoutPause } from '../../../src/runner/turns.js';
-import { compiled, isSupported } from '../native/scenarios.js';
+import { compiled, isSupported } from '../../programs/native/scenarios.js';
 
 const FOR_US = 100_000;
 

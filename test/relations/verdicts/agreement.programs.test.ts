@@ -1,5 +1,5 @@
 import { describe } from 'vitest';
-import { find, isSupported } from '../../platform/native/scenarios.js';
+import { find, isSupported } from '../../programs/native/scenarios.js';
 import { sampled } from '../../size.js';
 import { testAgreement } from './agreement.js';
 import { cellsOf } from './table.js';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { livenessProperties } from '../../../src/checkers/liveness/registry.js';
 import { reportedLiveness } from '../../../src/programs/shared/observations/properties.js';
-import { project } from '../../platform/async/simulate.js';
+import { project } from '../../programs/async/simulate.js';
 
 export type NodeKind = 'class' | 'async' | 'native';
 

@@ -3,7 +3,7 @@ import { inspectWindows } from '../../../src/jobs/inspect/windows.js';
 import { fileWindowsIn, windowInWords } from '../../../src/report/counterexample/file-windows.js';
 import { diagnose } from '../../../src/report/index.js';
 import { withoutPause } from '../../../src/runner/turns.js';
-import { program, project, scenarioOf, simulate } from '../../platform/async/simulate.js';
+import { program, project, scenarioOf, simulate } from '../../programs/async/simulate.js';
 
 /** Replaces a file in two steps, and refuses to start between them. */
 const STORE = `const fs = await import('node:fs');

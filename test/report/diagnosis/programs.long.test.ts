@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { valueHistoryLines } from '../../../src/report/diagnosis/value-history.js';
 import { diagnose } from '../../../src/report/index.js';
 import { plainPainter } from '../../../src/report/painter.js';
-import { simulateBody } from '../../platform/async/simulate.js';
+import { simulateBody } from '../../programs/async/simulate.js';
 
 describe('the history of a value that every server has received', () => {
   /** n1 copies each write to its peers, which acknowledge it. Reads return nothing. */

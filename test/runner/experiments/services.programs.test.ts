@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { runSeed } from '../../../src/runner/run.js';
 import { Sweep } from '../../../src/runner/sweep/sweep.js';
-import { project, scenarioOf } from '../../platform/async/simulate.js';
-import { isSupported } from '../../platform/native/scenarios.js';
+import { project, scenarioOf } from '../../programs/async/simulate.js';
+import { isSupported } from '../../programs/native/scenarios.js';
 import { outcomeOf } from './outcome.js';
 
 function scenarioWith(run: object, nodes: object, faults: readonly object[] = []) {

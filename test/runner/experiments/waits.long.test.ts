@@ -1,6 +1,6 @@
 // The experiments that only wait, on small async programs. The rules are in docs/reference/verdicts.md.
 import { describe, expect, it } from 'vitest';
-import { project, scenarioOf } from '../../platform/async/simulate.js';
+import { project, scenarioOf } from '../../programs/async/simulate.js';
 import { outcomeOf } from './outcome.js';
 
 const SERVE = "node.http(() => new Response('ok'));";

@@ -1,0 +1,28 @@
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { root } from '../../cli/binary.js';
+import { scenarioOf, simulate } from './simulate.js';
+
+const directory = join(root, 'test/programs/async/parity');
+const resultsIn = (lines: readonly string[]) => new Map<string, object>(lines.map((line) => JSON.parse(line)));
+
+const inNode = execFileSync(process.execPath, ['--no-warnings', 'run.mjs'], { cwd: directory, encoding: 'utf8' });
+const expected = resultsIn(inNode.trim().split('\n'));
+const scenario = await scenarioOf(directory, { protocol: { main: './run.mjs' }, run: { for: '20m', settle: 0 } });
+const { result, output } = simulate(scenario, 1);
+// Node prints warnings to standard error, which the simulator does not keep apart.
+const actual = resultsIn(output.filter((line) => !line.startsWith('Warning: ')));
+
+describe('Node and the simulator give the same result', () => {
+  it('for at least 200 cases', () => {
+    expect([result.violations, result.inconclusive]).toEqual([[], []]);
+    expect(expected.size).toBeGreaterThanOrEqual(200);
+    // A case that breaks in the same way on both sides would compare nothing.
+    expect([...expected].filter(([, each]) => 'threw' in each || 'unfinished' in each)).toEqual([]);
+  });
+
+  it.each([...expected.keys()])('%s', (name) => {
+    expect(actual.get(name)).toEqual(expected.get(name));
+  });
+});
