@@ -1,9 +1,12 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { isDeepStrictEqual } from 'node:util';
 import { onTestFinished } from 'vitest';
+import { sized } from '../size.js';
+import { type Answer, WarmProcess } from './warm-process.js';
 
 export const root = fileURLToPath(new URL('../../', import.meta.url));
 export const binary = join(root, 'bin', 'splitbrain.js');
@@ -11,37 +14,70 @@ export const binary = join(root, 'bin', 'splitbrain.js');
 if (!existsSync(join(root, 'dist', 'cli.js')))
   throw new Error('These tests start the built binary: npm run build first.');
 
-export interface Answer {
-  readonly code: number | null;
-  readonly stdout: string;
-  readonly stderr: string;
-}
+export type { Answer };
 
 interface RunConditions {
   readonly directory?: string;
   readonly environment?: Readonly<Record<string, string>>;
 }
 
-/** Starts the built command line as a user would, without a terminal. */
-export function splitbrain(
+/** The commands that neither wait for input nor exist to run a user's code. */
+const WARM_COMMANDS = /^(run|replay|view|shrink|validate|hunt|explore|check|merge|compare|list|explain|help)$/;
+/** A standard stream or a device. The warm process writes to files instead of pipes, and has no input. */
+const STREAM = /(^|=)(-$|\/dev\/|\/proc\/)/;
+/** Loading such a file would end the warm process, and the next command would have to warm up another. */
+const SOURCE_FILE = /\.([cm]?[jt]s|go|py)$/;
+
+let warm: WarmProcess | null = null;
+let canStartWarm = process.platform !== 'win32' && sized(true, false);
+
+/**
+ * Runs the built command line as a user would, without a terminal. At the small size, a command with built-in protocols
+ * runs in a process that earlier commands have warmed up. Any other command gets a process of its own.
+ */
+export function splitbrain(args: readonly string[], conditions: RunConditions = {}): Answer {
+  const shared = mayShareProcess(args, conditions) ? warmProcess() : null;
+  return shared?.run(args, resolve(conditions.directory ?? root)) ?? coldSplitbrain(args, conditions);
+}
+
+/** Always starts a new process. Use it to test start-up, memory, or that two processes give the same result. */
+export function coldSplitbrain(
   args: readonly string[],
   { directory = root, environment = {} }: RunConditions = {},
 ): Answer {
-  // Terminal and CI environment variables must not affect test results.
-  const {
-    NO_COLOR: _noColour,
-    FORCE_COLOR: _forceColour,
-    CI: _ci,
-    GITHUB_ACTIONS: _github,
-    ...inherited
-  } = process.env;
   const { status, stdout, stderr } = spawnSync(process.execPath, [binary, ...args], {
     cwd: directory,
-    env: { ...inherited, ...environment },
+    env: { ...neutralEnvironment(), ...environment },
     encoding: 'utf8',
     maxBuffer: 64 * 1024 * 1024,
   });
   return { code: status, stdout, stderr };
+}
+
+/** Terminal and CI environment variables must not affect test results. */
+export function neutralEnvironment(): NodeJS.ProcessEnv {
+  const { NO_COLOR: _noColour, FORCE_COLOR: _forceColour, CI: _ci, GITHUB_ACTIONS: _github, ...others } = process.env;
+  return others;
+}
+
+function mayShareProcess(args: readonly string[], { directory = root, environment }: RunConditions): boolean {
+  if (environment !== undefined || !WARM_COMMANDS.test(args[0] ?? '')) return false;
+  if (args.some((arg) => STREAM.test(arg) || SOURCE_FILE.test(arg))) return false;
+  return directory === root || !readdirSync(directory).some((name) => SOURCE_FILE.test(name));
+}
+
+function warmProcess(): WarmProcess | null {
+  if (!canStartWarm) return null;
+  const environment = neutralEnvironment();
+  if (warm?.isOpen && isDeepStrictEqual(warm.environment, environment)) return warm;
+  warm?.close();
+  try {
+    warm = new WarmProcess(environment);
+  } catch {
+    warm = null;
+    canStartWarm = false;
+  }
+  return warm;
 }
 
 /** An empty directory for one test. */

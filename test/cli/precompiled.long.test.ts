@@ -3,7 +3,7 @@ import { appendFileSync, cpSync, readdirSync, readFileSync, symlinkSync, writeFi
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { passing, root, splitbrain, temporaryDirectory } from './binary.js';
+import { coldSplitbrain, passing, root, temporaryDirectory } from './binary.js';
 
 const WITHOUT = { NODE_DISABLE_COMPILE_CACHE: '1' };
 /** V8 rejects the bytecode under different flags. */
@@ -47,7 +47,7 @@ describe('the cached bytecode', () => {
     const directory = temporaryDirectory();
     writeFileSync(join(directory, 'small.yaml'), passing);
     const [usual, ...others] = [{}, WITHOUT, REFUSED].map(
-      (environment) => splitbrain(['run', 'small.yaml'], { directory, environment }).stdout,
+      (environment) => coldSplitbrain(['run', 'small.yaml'], { directory, environment }).stdout,
     );
     expect(usual).toContain('✔ PASS');
     expect(others).toEqual([usual, usual]);
@@ -56,7 +56,7 @@ describe('the cached bytecode', () => {
   it("does not change the stack trace of a protocol file's exception", () => {
     const directory = directoryWithProtocol('splitbrain', 'this.send(0, null);');
     const [usual, without] = [{}, WITHOUT].map(
-      (environment) => splitbrain(['run', 'own.yaml'], { directory, environment }).stdout,
+      (environment) => coldSplitbrain(['run', 'own.yaml'], { directory, environment }).stdout,
     );
     expect(usual).toContain('LocalHost.send');
     const lines = (text = '') => text.match(/dist\/[\w/-]+\.js:\d+/g);
@@ -74,6 +74,6 @@ describe('the cached bytecode', () => {
 
   it('runs a protocol file that imports its own copy of the library by path', () => {
     const directory = directoryWithProtocol(pathToFileURL(join(root, 'dist', 'index.js')).href, 'this.random();');
-    expect(splitbrain(['run', 'own.yaml'], { directory }).code).toBe(0);
+    expect(coldSplitbrain(['run', 'own.yaml'], { directory }).code).toBe(0);
   });
 });

@@ -2,18 +2,18 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { version } from '../../src/version.js';
-import { passing, splitbrain, temporaryDirectory } from './binary.js';
+import { coldSplitbrain, passing, temporaryDirectory } from './binary.js';
 
 /** Runs a command in a new directory that contains `small.yaml`. */
 function inProject(scenario: string, ...args: string[]) {
   const directory = temporaryDirectory();
   writeFileSync(join(directory, 'small.yaml'), scenario);
-  return splitbrain(args, { directory });
+  return coldSplitbrain(args, { directory });
 }
 
 describe('the built binary', () => {
   it('prints its version', () => {
-    expect(splitbrain(['--version'])).toMatchObject({ code: 0, stdout: `${version}\n` });
+    expect(coldSplitbrain(['--version'])).toMatchObject({ code: 0, stdout: `${version}\n` });
   });
 
   it('exits with 0 for a correct protocol', () => {
