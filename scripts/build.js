@@ -46,7 +46,7 @@ const requireBuiltins = {
 const together = {
   scenario: [
     ...['version', 'scenario/load', 'scenario/registry-with', 'scenario/text/frame'],
-    ...['report/terminal/text', 'report/painter', 'report/label', 'report/reproduce', 'runner/verdict/verdicts'],
+    ...['report/terminal/text', 'report/painter', 'report/label', 'report/reproduce', 'verdicts/verdicts'],
     // Code shared by the protocols. Each protocol has a separate chunk, which is loaded when a scenario uses that
     // protocol.
     ...[

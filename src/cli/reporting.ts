@@ -16,8 +16,8 @@ import {
 import type { CommandReport } from '../report/reporters/command-report.js';
 import { type Provenance, reportDocument } from '../report/reporters/json-report.js';
 import type { RunResult, ScenarioResult } from '../runner/result.js';
-import { hasCounterexample } from '../runner/verdict/verdicts.js';
 import type { Scenario } from '../scenario/scenario.js';
+import { hasCounterexample } from '../verdicts/verdicts.js';
 import { version } from '../version.js';
 import { attempt, sinkFor } from './outputs.js';
 import type { ReporterChoice } from './reporters.js';

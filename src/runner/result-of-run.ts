@@ -9,6 +9,7 @@ import { hostOf } from '../protocols/kit/host.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Simulation } from '../sim/simulation.js';
 import type { Status } from '../sim/world.js';
+import { seedVerdict } from '../verdicts/verdicts.js';
 import { examinedIn, ignoredResponses, isOptional } from './checks/examined.js';
 import { endsAtKnownFinding, isExpected, isKnown } from './checks/findings.js';
 import { asksFor, type Observers } from './checks/observers.js';
@@ -19,7 +20,6 @@ import { NodeNames } from './recording/node-names.js';
 import { outageRuleOf } from './recording/outage-rule.js';
 import type { FaultEpisode, RunResult, RunViolation } from './result.js';
 import { codeWarning, isUndecided, published, type SeedFact } from './verdict/seed-facts.js';
-import { seedVerdict } from './verdict/verdicts.js';
 
 /** The number of time slices in which completed operations are counted. */
 const SLICES = 60;

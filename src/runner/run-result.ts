@@ -2,9 +2,9 @@ import type { ViolationTopics } from '../checkers/property.js';
 import type { Sample } from '../metrics/metric.js';
 import type { MayStop } from '../scenario/scenario.js';
 import type { Status } from '../sim/world.js';
+import type { FactKind, FormerKind } from '../verdicts/table.js';
 import type { HistoryEvent } from '../workloads/history.js';
 import type { RemarkKind } from './verdict/facts.js';
-import type { FactKind, FormerKind } from './verdict/table.js';
 
 /** `inconclusive` means that a requested check could not be completed. */
 export type Verdict = 'pass' | 'fail' | 'inconclusive';

@@ -7,8 +7,8 @@ import type { Field } from '../../src/options/fields.js';
 import { KINDS } from '../../src/programs/shared/observations/kinds.js';
 import { reportedLiveness, reportedSafety } from '../../src/programs/shared/observations/properties.js';
 import type { BugDefinition, ProtocolDefinition } from '../../src/protocols/kit/definition.js';
-import { type Row, rules, type Scope } from '../../src/runner/verdict/table.js';
 import { displayName, withKind } from '../../src/text/names.js';
+import { type Row, rules, type Scope } from '../../src/verdicts/table.js';
 import { VERDICT_GROUPS } from './verdict-groups.js';
 
 /** Generated Markdown, keyed by the name of the marker that it belongs to. */

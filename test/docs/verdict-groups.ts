@@ -1,4 +1,4 @@
-import type { rules, Severity } from '../../src/runner/verdict/table.js';
+import type { rules, Severity } from '../../src/verdicts/table.js';
 
 type Group = readonly [meaning: string, action: string];
 

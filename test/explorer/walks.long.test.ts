@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Exploration } from '../../src/features/explore/exploration.js';
 import { sampleSchedules, WalkTally, withWalks } from '../../src/features/explore/sampling.js';
-import { explorationVerdict } from '../../src/runner/verdict/verdicts.js';
+import { explorationVerdict } from '../../src/verdicts/verdicts.js';
 import { scenariosOf } from '../runner/scenario-of.js';
 import { sized } from '../size.js';
 import { randomWalk } from './random-walk.js';

@@ -16,7 +16,7 @@ const READERS: readonly string[] = [
   'src/programs/wasm/go-module.ts',
   'src/programs/wasm/instance.ts',
   'src/programs/os/net/http-labels.ts',
-  'src/programs/async/node/tools.ts',
+  'src/platform/load/build-tools.ts',
   'src/platform/files/bundled-paths.ts',
   'src/programs/async/node/bundle.ts',
   'src/programs/native/node/installed-software.ts',

@@ -1,6 +1,6 @@
 import { type ValidateOptions, validate } from '../../platform/operations/validate.js';
 import { validationReport } from '../../report/validation.js';
-import { worstVerdict } from '../../runner/verdict/verdicts.js';
+import { worstVerdict } from '../../verdicts/verdicts.js';
 import type { GlobalFlags } from '../common-options.js';
 import { type ExitCode, exitCodeOf } from '../exit-code.js';
 import { scenariosOf } from '../project.js';

@@ -9,7 +9,7 @@ import { Stop } from '../../platform/pool/stop.js';
 import { gateVerdict } from '../../report/reporters/gate.js';
 import type { Provenance } from '../../report/reporters/json-report.js';
 import type { ScenarioResult } from '../../runner/result.js';
-import { commandVerdict } from '../../runner/verdict/verdicts.js';
+import { commandVerdict } from '../../verdicts/verdicts.js';
 import type { CommandOutcome } from '../exit-code.js';
 import { Reporting, type ReportingPlan } from '../reporting.js';
 import { columnsOf, warn } from '../terminal/terminal.js';

@@ -6,9 +6,9 @@ import type { Comparison, ScenarioComparison } from '../../report/results/compar
 import type { ReportedCause, ReportedScenario } from '../../report/results/reported-scenario.js';
 import { plural } from '../../report/terminal/text.js';
 import { deniedWarnings } from '../../runner/verdict/facts.js';
-import { table } from '../../runner/verdict/table.js';
-import { verdictOfFact, verdictOfSeverity, worstVerdict } from '../../runner/verdict/verdicts.js';
 import { displayLabel } from '../../text/names.js';
+import { table } from '../../verdicts/table.js';
+import { verdictOfFact, verdictOfSeverity, worstVerdict } from '../../verdicts/verdicts.js';
 import { ALPHA, compareMetric, isTestable } from './compare-metric.js';
 import { LEAST_SEEDS, type Skipped, SLOW_SEEDS, seriesOf } from './series.js';
 import { slowSeeds } from './slow-seeds.js';

@@ -7,7 +7,7 @@ import { codeColumns, escaped, fenced, folded } from '../../report/reporters/mar
 import { quoted } from '../../report/reproduce.js';
 import { hang, left, plural, printable, stack, widest, withCommas, wrap } from '../../report/terminal/text.js';
 import { diagnosticText, glyphOf } from '../../report/terminal/verdict.js';
-import { findingOf, seedsVerdict } from '../../runner/verdict/verdicts.js';
+import { findingOf, seedsVerdict } from '../../verdicts/verdicts.js';
 import type { CrashPointKind, Finding, HuntEvidence, HuntResult, Regression } from './generate/result.js';
 
 const REGRESSION_OUTCOMES = {

@@ -4,8 +4,8 @@ import { diagnosticText } from '../../report/terminal/verdict.js';
 import type { ScenarioResult, Verdict } from '../../runner/result.js';
 import { runSeed } from '../../runner/run.js';
 import { Sweep } from '../../runner/sweep/sweep.js';
-import { commandVerdict, isVacuousPass } from '../../runner/verdict/verdicts.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
+import { commandVerdict, isVacuousPass } from '../../verdicts/verdicts.js';
 import { scenariosOf } from './witness.js';
 
 /** The combined result of running every seed and variant of an exercise or a playground scenario. */

@@ -1,4 +1,3 @@
-import { FILES } from '../../programs/os/fs/file-record.js';
 import type { Storage } from '../../programs/os/fs/storage.js';
 import {
   type FileWindow,
@@ -10,6 +9,7 @@ import {
 import { Run } from '../../runner/run.js';
 import type { Interruptible } from '../../runner/turns.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { FILES } from '../../sim/disk/file-record.js';
 import type { NodeDisk } from '../../sim/disk/node-disk.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { NodeId } from '../../sim/message.js';

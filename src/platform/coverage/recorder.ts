@@ -7,9 +7,9 @@ import { decodedMappings, encodedMap, presortedDecodedMap, TraceMap } from '@jri
 import type { AnyNode } from 'acorn';
 import { convert, type Options } from 'ast-v8-to-istanbul';
 import type { Bundle } from '../../programs/async/node/bundle.js';
-import { loadParser } from '../../programs/async/node/tools.js';
 import { PROGRAM_SCRIPT } from '../../programs/async/port.js';
 import { packageRoot } from '../files/package-root.js';
+import { loadParser } from '../load/build-tools.js';
 import { userCode } from '../load/load-settings.js';
 import type { Counted } from './counts.js';
 

@@ -1,6 +1,6 @@
 import type { RunResult, ScenarioResult } from '../../runner/result.js';
-import { findingOf } from '../../runner/verdict/verdicts.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { findingOf } from '../../verdicts/verdicts.js';
 import { OutputError } from '../files/write-all.js';
 import type { Selection } from '../load/select.js';
 import type { OnWarning } from '../operations/options.js';

@@ -4,7 +4,7 @@ import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import { metricsOf } from '../../metrics/registry.js';
 import { UsageError } from '../../options/usage-error.js';
 import type { ReportedRun, ReportedScenario } from '../../report/results/reported-scenario.js';
-import { findingOf } from '../../runner/verdict/verdicts.js';
+import { findingOf } from '../../verdicts/verdicts.js';
 import { protocolsNamedIn } from '../load/protocols.js';
 import { parseDocument, readJson } from './read-document.js';
 import { comparedReport, huntShardReport, shardReport } from './report-schema.js';

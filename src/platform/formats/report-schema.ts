@@ -4,7 +4,7 @@ import type { Comparison } from '../../report/results/comparison.js';
 import type { Diagnostic, RunResult } from '../../runner/result.js';
 import { SUBJECTS } from '../../runner/run-result.js';
 import type { RemarkKind } from '../../runner/verdict/facts.js';
-import { type FactKind, FORMER_KINDS, table } from '../../runner/verdict/table.js';
+import { type FactKind, FORMER_KINDS, table } from '../../verdicts/table.js';
 import { changesSchema, count, sourceSchema } from './read-document.js';
 
 // The fields of JSON reports, as `schema/report.json` describes them. A field that an earlier version did not write is

@@ -60,7 +60,7 @@ export async function importUserFile(path: string, file: string): Promise<{ read
 
 /** Finds a syntax error in a file or in its local imports, because Node reports none of their positions. */
 async function syntaxErrorIn(file: string, path: string): Promise<string | null> {
-  const { loadEsbuild } = await import('../../programs/async/node/tools.js');
+  const { loadEsbuild } = await import('./build-tools.js');
   const options = { bundle: true, write: false, packages: 'external', format: 'esm', logLevel: 'silent' } as const;
   try {
     await loadEsbuild().build({ ...options, entryPoints: [file], absWorkingDir: realpathSync(dirname(file)) });

@@ -1,8 +1,8 @@
 /** Finds the operations in a protocol's source whose results ECMAScript leaves to the processor and the engine. */
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { loadParser } from '../../programs/async/node/tools.js';
 import { isFile } from '../files/files.js';
+import { loadParser } from './build-tools.js';
 import { localModules } from './imports.js';
 
 const FUNCTION = '(?:a?(?:sin|cos|tan)h?|atan2|cbrt|exp|expm1|hypot|log|log1p|log2|log10|pow)';

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { init, parse } from 'es-module-lexer';
 import { UsageError } from '../../options/usage-error.js';
-import { loadEsbuild } from '../../programs/async/node/tools.js';
 import type { CarriedModules } from '../../report/page/opening.js';
+import { loadEsbuild } from './build-tools.js';
 import { sourceOf } from './imports.js';
 
 /** @throws UsageError if a file imports a package or a Node module, which a page cannot provide */

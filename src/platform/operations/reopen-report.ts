@@ -5,7 +5,7 @@ import { labelOf } from '../../report/label.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { Sweep } from '../../runner/sweep/sweep.js';
 import { deniedWarnings } from '../../runner/verdict/facts.js';
-import { scenarioVerdict, worstVerdict } from '../../runner/verdict/verdicts.js';
+import { scenarioVerdict, worstVerdict } from '../../verdicts/verdicts.js';
 import { identityOf, type Origin } from '../formats/identity.js';
 import { parseDocument } from '../formats/read-document.js';
 import { type StoredScenario, sweepReport } from '../formats/report-schema.js';

@@ -3,7 +3,7 @@ import { plainPainter } from '../../report/painter.js';
 import { usual } from '../../report/reporters/default-text.js';
 import { skippedDocument } from '../../report/reporters/json-report.js';
 import type { RunResult, ScenarioResult, Verdict } from '../../runner/result.js';
-import { comparedVerdict, hasCounterexample } from '../../runner/verdict/verdicts.js';
+import { comparedVerdict, hasCounterexample } from '../../verdicts/verdicts.js';
 import { version } from '../../version.js';
 import { nothingIn } from '../files/files.js';
 import type { ScenarioInput } from '../load/select.js';

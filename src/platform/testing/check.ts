@@ -6,7 +6,7 @@ import { skippedLines } from '../../report/skipped.js';
 import { defaultReport } from '../../report/terminal/default-report.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { MemoryStore } from '../../runner/sweep/sweep.js';
-import { commandVerdict, hasCounterexample } from '../../runner/verdict/verdicts.js';
+import { commandVerdict, hasCounterexample } from '../../verdicts/verdicts.js';
 import { version } from '../../version.js';
 import type { OutputOptions } from '../formats/artifact.js';
 import { ArtifactKeeper } from '../formats/artifact-keeper.js';

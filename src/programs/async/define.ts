@@ -3,7 +3,7 @@ import { ProtocolSourceError } from '../../protocols/kit/check-source.js';
 import { crashRecovery } from '../../protocols/kit/crash-recovery.js';
 import { defineProtocol } from '../../protocols/kit/define.js';
 import type { AsyncPrograms, ProtocolDefinition, ProtocolSource } from '../../protocols/kit/definition.js';
-import { FILES } from '../os/fs/file-record.js';
+import { FILES } from '../../sim/disk/file-record.js';
 import { checksOfReports } from '../shared/observations/library-programs.js';
 import { AsyncHost } from './async-host.js';
 import type { Launch, Port, Project, TimerName } from './port.js';

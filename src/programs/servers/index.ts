@@ -2,7 +2,7 @@ import { progress } from '../../checkers/liveness/progress.js';
 import { crashRecovery } from '../../protocols/kit/crash-recovery.js';
 import { defineProtocol } from '../../protocols/kit/define.js';
 import type { NodeClass, ProtocolDefinition } from '../../protocols/kit/definition.js';
-import { FILES } from '../os/fs/file-record.js';
+import { FILES } from '../../sim/disk/file-record.js';
 import { reportedLiveness, reportedSafety } from '../shared/observations/properties.js';
 import { assertions } from './events/assertions.js';
 import { isAsyncProgram, type ServerOptions } from './options.js';

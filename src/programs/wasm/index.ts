@@ -1,10 +1,10 @@
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
+import { FILES } from '../../sim/disk/file-record.js';
 import { randomStream } from '../../sim/random/random.js';
 import type { Launch } from '../external/child.js';
 import { ExternalNode } from '../external/external-node.js';
 import { programs } from '../external/index.js';
 import type { Durability } from '../os/fs/durability.js';
-import { FILES } from '../os/fs/file-record.js';
 import { baseImage, WORKING_DIRECTORY } from '../os/fs/image.js';
 import { EPOCH_US, GuestMachine, processIdOf } from '../os/machine.js';
 import { LogCapture } from '../shared/log-capture.js';

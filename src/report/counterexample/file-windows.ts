@@ -3,8 +3,8 @@
 import { entryOf, groupBy } from '../../collections/maps.js';
 import { faultNamed } from '../../faults/traits.js';
 import type { FilePart } from '../../programs/os/fs/durability.js';
-import type { FileRecord } from '../../programs/os/fs/file-record.js';
 import type { FaultEpisode, RunViolation, TraceRow } from '../../runner/result.js';
+import type { FileRecord } from '../../sim/disk/file-record.js';
 import type { UndoneChange } from '../../sim/disk/file-store.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { Wait } from '../../sim/process/programs.js';

@@ -1,5 +1,5 @@
-import type { FileRecord } from '../../programs/os/fs/file-record.js';
 import type { TraceRow } from '../../runner/result.js';
+import type { FileRecord } from '../../sim/disk/file-record.js';
 import type { UndoneChange } from '../../sim/disk/file-store.js';
 import { DISK_WRITES } from '../counterexample/disk-changes.js';
 import { fileRecordInWords, pathInWords, undoneIn, undoneInWords } from '../counterexample/file-records.js';

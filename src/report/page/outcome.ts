@@ -1,5 +1,5 @@
 import type { RunResult, ScenarioResult, Verdict } from '../../runner/result.js';
-import { shownVerdict } from '../../runner/verdict/verdicts.js';
+import { shownVerdict } from '../../verdicts/verdicts.js';
 import { reasonsOf } from '../terminal/expectations.js';
 
 /** The verdict that a page shows for one run, and its reasons in decreasing order of severity. */

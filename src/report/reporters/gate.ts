@@ -1,7 +1,7 @@
 // A sweep, its comparison with a baseline and its hunt form one gate, in which each scenario has one verdict.
 import type { ScenarioResult, Verdict } from '../../runner/result.js';
-import { comparedVerdict, worstVerdict } from '../../runner/verdict/verdicts.js';
 import { displayLabel } from '../../text/names.js';
+import { comparedVerdict, worstVerdict } from '../../verdicts/verdicts.js';
 import { labelOf } from '../label.js';
 import type { Painter } from '../painter.js';
 import { hang, left, printable, widest, widthOf, wrap } from '../terminal/text.js';

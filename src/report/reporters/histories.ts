@@ -1,5 +1,5 @@
 import type { Verdict } from '../../runner/result.js';
-import { worstVerdict } from '../../runner/verdict/verdicts.js';
+import { worstVerdict } from '../../verdicts/verdicts.js';
 import { plural } from '../terminal/text.js';
 import type { CheckContext, CheckReport } from './reporter.js';
 

@@ -1,6 +1,6 @@
 import type { Diagnostic, ExpectationResult, ScenarioResult } from '../../runner/result.js';
-import { scenarioVerdict } from '../../runner/verdict/verdicts.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { scenarioVerdict } from '../../verdicts/verdicts.js';
 import { isAssertionResult, labelOf } from '../label.js';
 import { reproduceCommand } from '../reproduce.js';
 import { skipText, unmatchedSuite } from '../skipped.js';

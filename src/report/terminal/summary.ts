@@ -1,6 +1,6 @@
 import type { ScenarioResult } from '../../runner/result.js';
-import { comparedVerdict } from '../../runner/verdict/verdicts.js';
 import { displayLabel } from '../../text/names.js';
+import { comparedVerdict } from '../../verdicts/verdicts.js';
 import { labelOf } from '../label.js';
 import type { Painter } from '../painter.js';
 import { figure, never } from '../quantities.js';

@@ -11,13 +11,13 @@ import { hostOf } from '../../protocols/kit/host.js';
 import type { EventuallyExpectation, MetricExpectation, Position, Scenario } from '../../scenario/scenario.js';
 import { hasDeadline } from '../../scenario/sections/eventually.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
+import type { Scope } from '../../verdicts/table.js';
 import type { ExpectationResult, Statistics } from '../result.js';
 import type { Counts } from '../run-result.js';
 import type { Evidence } from '../sweep/evidence.js';
 import { seedCount } from '../sweep/wording.js';
 import { type Fact, IN_REASON, type RemarkKind, textOf, unmetVerdict } from '../verdict/facts.js';
 import { isPart } from '../verdict/scope.js';
-import type { Scope } from '../verdict/table.js';
 import { isOptional, total } from './examined.js';
 
 interface Case {

@@ -5,11 +5,11 @@ import { genericProperties } from '../../checkers/registry.js';
 import { entryOf } from '../../collections/maps.js';
 import { withoutNumbers } from '../../programs/shared/causes.js';
 import type { Expectations } from '../../scenario/scenario.js';
+import { findingOf } from '../../verdicts/verdicts.js';
 import type { Diagnostic, RunResult, RunViolation } from '../result.js';
 import { SeedTally } from '../sweep/tally.js';
 import { whichSeeds } from '../sweep/wording.js';
 import { diagnosticOf, type Fact } from '../verdict/facts.js';
-import { findingOf } from '../verdict/verdicts.js';
 import { TESTS } from './tests.js';
 
 type Failure = { readonly property: string; readonly cause?: string | undefined; readonly window?: string | undefined };

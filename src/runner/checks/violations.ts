@@ -9,11 +9,11 @@ import { customCallbacks, type Listener } from '../../sim/listening/listener.js'
 import type { NodeId } from '../../sim/message.js';
 import { presentable } from '../../sim/plain-data.js';
 import type { Status, World } from '../../sim/world.js';
+import { type FactKind, severityOf } from '../../verdicts/table.js';
 import type { HistoryRecorder } from '../../workloads/history-recorder.js';
 import type { Extent, RunResult } from '../run-result.js';
 import { stackWithinRun } from '../stack.js';
 import { isUndecided, published, type SeedFact } from '../verdict/seed-facts.js';
-import { type FactKind, severityOf } from '../verdict/table.js';
 import { isSameFinding } from './findings.js';
 import { RunningProperty } from './running-property.js';
 import { checkListenerMethods, UserListener } from './user-listener.js';

@@ -2,10 +2,10 @@
 import { seconds } from '../../checkers/wording.js';
 import { groupBy } from '../../collections/maps.js';
 import type { Microseconds } from '../../sim/message.js';
+import { type FactKind, severityOf } from '../../verdicts/table.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
 import type { Interruptible } from '../turns.js';
 import { isExcused, kindOfStop } from '../verdict/stops.js';
-import { type FactKind, severityOf } from '../verdict/table.js';
 import type { Continuation } from './continuation.js';
 import { type Budget, budgetOf, furtherRetriesUs } from './goal.js';
 import { includes, isSuccess, type OperationGroup, typesOf, widestOf } from './operation-groups.js';

@@ -2,10 +2,10 @@
 import { findLiveness } from '../../checkers/liveness/registry.js';
 import { seconds } from '../../checkers/wording.js';
 import type { MayStop } from '../../scenario/scenario.js';
+import type { FormerKind } from '../../verdicts/table.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
 import type { ReportedFact } from '../checks/violations.js';
 import { kindOfStop, type StopEvidence } from '../verdict/stops.js';
-import type { FormerKind } from '../verdict/table.js';
 import type { Continuation } from './continuation.js';
 import { extentOf, includes, type OperationGroup } from './operation-groups.js';
 

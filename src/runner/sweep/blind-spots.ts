@@ -6,11 +6,11 @@ import { type Omission, omissionsFor } from '../../metrics/omissions.js';
 import { SampleCounts, together } from '../../metrics/statistics/sample-counts.js';
 import { NOT_REACHED } from '../../metrics/statistics/statistics.js';
 import type { MetricExpectation, Scenario } from '../../scenario/scenario.js';
+import type { FactKind } from '../../verdicts/table.js';
 import { inUnit, judged } from '../checks/expectations.js';
 import { isFixed, shiftedMetrics, startOf } from '../experiments/shift.js';
 import type { RunResult, ShiftedRun } from '../run-result.js';
 import type { Fact } from '../verdict/facts.js';
-import type { FactKind } from '../verdict/table.js';
 import type { Evidence } from './evidence.js';
 import { seedCount } from './wording.js';
 

@@ -1,9 +1,9 @@
 import { entryOf } from '../../collections/maps.js';
 import { withWarnings } from '../../sim/warnings.js';
+import { currentKind } from '../../verdicts/table.js';
 import type { RunFact, RunResult } from '../run-result.js';
 import type { Fact, RemarkKind } from '../verdict/facts.js';
 import { factsOf, isCodeWarning, isUndecided, type SeedFact } from '../verdict/seed-facts.js';
-import { currentKind } from '../verdict/table.js';
 import { SeedTally } from './tally.js';
 import { whichSeeds } from './wording.js';
 

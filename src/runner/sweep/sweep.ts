@@ -1,9 +1,9 @@
 import { withReconciledProtocol } from '../../protocols/kit/aliases.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { scenarioVerdict } from '../../verdicts/verdicts.js';
 import { checkExpectations } from '../checks/expectations.js';
 import type { Diagnostic, RunResult, ScenarioResult, Statistics } from '../result.js';
 import { scopeOf } from '../verdict/scope.js';
-import { scenarioVerdict } from '../verdict/verdicts.js';
 import type { Swept } from './control-variants.js';
 import { diagnosticsOf } from './diagnostics.js';
 import { Evidence } from './evidence.js';

@@ -1,8 +1,8 @@
 import type { Scenario } from '../../scenario/scenario.js';
+import { scenarioVerdict, worstVerdict } from '../../verdicts/verdicts.js';
 import type { ScenarioResult } from '../result.js';
 import { seedCount } from '../sweep/wording.js';
 import { deniedWarnings, diagnosticOf, type Fact } from '../verdict/facts.js';
-import { scenarioVerdict, worstVerdict } from '../verdict/verdicts.js';
 import { CUT_SHORT, isUnfinished, type Threshold } from './threshold.js';
 
 /** Adds the result of a search to the sweep of its answer. Its facts reach every kind of report. */

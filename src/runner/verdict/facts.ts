@@ -1,5 +1,13 @@
+import {
+  currentKind,
+  type FactKind,
+  type FormerKind,
+  type Row,
+  type Scope,
+  severityOf,
+  table,
+} from '../../verdicts/table.js';
 import type { Diagnostic, ExpectationResult } from '../result.js';
-import { currentKind, type FactKind, type FormerKind, type Row, type Scope, severityOf, table } from './table.js';
 
 type InconclusiveKind = {
   [Kind in FactKind]: (typeof table)[Kind]['severity'] extends 'inconclusive' ? Kind : never;

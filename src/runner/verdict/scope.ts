@@ -1,6 +1,6 @@
 import type { Scenario } from '../../scenario/scenario.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
-import type { Scope } from './table.js';
+import type { Scope } from '../../verdicts/table.js';
 
 /** Ends the name of every scenario that `shrink`, `hunt` or `--keep` has reduced. */
 export const SHRUNK_SUFFIX = '-shrunk';

@@ -1,9 +1,9 @@
 // Besides its violations, a seed has one list of facts. A result publishes that list in four fields, and this file
 // converts between the two forms.
 import { DECISION_TIME } from '../../metrics/protocol/ballots.js';
+import { currentKind, type FactKind, severityOf } from '../../verdicts/table.js';
+import { seedVerdict } from '../../verdicts/verdicts.js';
 import type { FactSubject, IdleCheck, RunFact, RunResult, UndecidedCheck } from '../run-result.js';
-import { currentKind, type FactKind, severityOf } from './table.js';
-import { seedVerdict } from './verdicts.js';
 
 /** Something that a seed has shown. `property` is the name of its subject. */
 export interface SeedFact extends Omit<RunFact, 'kind'> {

@@ -1,5 +1,5 @@
+import { type FactKind, severityOf } from '../../verdicts/table.js';
 import type { Tolerance } from '../liveness/lasting-faults.js';
-import { type FactKind, severityOf } from './table.js';
 
 /** What the experiments know about something that never works again. */
 export interface StopEvidence {

@@ -5,7 +5,7 @@ import { CrashPlan } from '../../../src/features/hunt/crash-points/plan.js';
 import type { CrashPoint } from '../../../src/features/hunt/crash-points/points.js';
 import type { Shard } from '../../../src/jobs/seeds/seeds.js';
 import { textOf } from '../../../src/programs/os/data.js';
-import { matchesPath } from '../../../src/programs/os/fs/path-pattern.js';
+import { matchesPath } from '../../../src/sim/disk/path-pattern.js';
 
 function attemptsAt(calls: readonly CrashPoint['call'][], shard: Shard | null = null) {
   const points = calls.map((call, nth) => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { runSeed } from '../../../src/runner/run.js';
-import { severityOf } from '../../../src/runner/verdict/table.js';
 import { Draws } from '../../../src/sim/random/draws.js';
 import { randomStream } from '../../../src/sim/random/random.js';
+import { severityOf } from '../../../src/verdicts/table.js';
 import { sized } from '../../size.js';
 import { scenariosOf } from '../scenario-of.js';
 import { type Failure, withFailure } from './permanent-failures.js';

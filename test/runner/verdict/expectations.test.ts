@@ -4,8 +4,8 @@ import { NOT_SIMULATED } from '../../../src/programs/shared/errors.js';
 import { checkExpectations, inUnit } from '../../../src/runner/checks/expectations.js';
 import type { RunResult } from '../../../src/runner/result.js';
 import { Evidence } from '../../../src/runner/sweep/evidence.js';
-import type { Scope } from '../../../src/runner/verdict/table.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
+import type { Scope } from '../../../src/verdicts/table.js';
 import { scenarioOf } from '../scenario-of.js';
 
 const base = scenarioOf('run: { for: 1s, settle: 2s, seeds: 1..2 }\nexpect: { always: [], eventually: [] }');

@@ -4,7 +4,7 @@ import type { Diagnostic, ExpectationResult, RunResult, Verdict } from '../../..
 import { deniedWarnings, diagnosticOf, unmetVerdict } from '../../../src/runner/verdict/facts.js';
 import { isPart, scopeOf } from '../../../src/runner/verdict/scope.js';
 import { isExcused, kindOfStop, type StopEvidence } from '../../../src/runner/verdict/stops.js';
-import * as verdicts from '../../../src/runner/verdict/verdicts.js';
+import * as verdicts from '../../../src/verdicts/verdicts.js';
 import { scenarioOf } from '../scenario-of.js';
 
 const diagnostic = (severity: Diagnostic['severity'], code = 'scenario') => ({ severity, code }) as Diagnostic;

@@ -11,7 +11,7 @@ import { plainPainter } from '../../../report/painter.js';
 import { historiesReport, worstOf } from '../../../report/reporters/histories.js';
 import type { CheckReport, HistoryVerdict } from '../../../report/reporters/reporter.js';
 import type { Verdict } from '../../../runner/result.js';
-import { worstVerdict } from '../../../runner/verdict/verdicts.js';
+import { worstVerdict } from '../../../verdicts/verdicts.js';
 import { version } from '../../../version.js';
 import type { CheckHistoryInput } from '../job.js';
 import { type AskedModel, checkOf, inferModel } from '../model.js';

@@ -20,7 +20,7 @@ import { Stop, type StopReason } from '../../../platform/pool/stop.js';
 import { hostOf } from '../../../protocols/kit/host.js';
 import { labelOf } from '../../../report/label.js';
 import { plainPainter } from '../../../report/painter.js';
-import { verdictOfFact } from '../../../runner/verdict/verdicts.js';
+import { verdictOfFact } from '../../../verdicts/verdicts.js';
 import { type Question, twoLeaders } from '../exploration.js';
 import { stateGoalOf } from '../goals/state-goal.js';
 import { verdictOfSearch } from '../goals/verdict.js';

@@ -1,11 +1,11 @@
 import { entryOf } from '../../../collections/maps.js';
 import { storageOf } from '../../../jobs/inspect/windows.js';
 import type { ByteRange } from '../../../programs/os/fs/file-crash.js';
-import { FILES, type FileRecord } from '../../../programs/os/fs/file-record.js';
 import type { RegularFile } from '../../../programs/os/fs/inodes.js';
 import type { Storage } from '../../../programs/os/fs/storage.js';
 import { READY } from '../../../programs/servers/options.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import { FILES, type FileRecord } from '../../../sim/disk/file-record.js';
 import type { Listener } from '../../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../../sim/message.js';
 import type { Simulation } from '../../../sim/simulation.js';

@@ -1,7 +1,7 @@
 import { entryOf } from '../../../collections/maps.js';
 import type { RunResult } from '../../../runner/result.js';
 import type { Fact } from '../../../runner/verdict/facts.js';
-import { findingOf } from '../../../runner/verdict/verdicts.js';
+import { findingOf } from '../../../verdicts/verdicts.js';
 import type { Attempt } from './plan.js';
 
 const PLACES_NAMED = 12;

@@ -12,9 +12,9 @@ import { missingEvidence, needsHistory } from '../../../runner/sweep/missing-evi
 import { ServiceTally } from '../../../runner/sweep/service-tally.js';
 import { whichSeeds } from '../../../runner/sweep/wording.js';
 import { deniedWarnings, diagnosticOf, type Fact, IN_REASON } from '../../../runner/verdict/facts.js';
-import { EXCUSES, STOP_WARNINGS, severityOf } from '../../../runner/verdict/table.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Document } from '../../../scenario/text/document.js';
+import { EXCUSES, STOP_WARNINGS, severityOf } from '../../../verdicts/table.js';
 import { huntedMarks } from './checks/exercised.js';
 import type { Profile } from './profile.js';
 import { omittedFaults } from './programs/coverage.js';

@@ -10,7 +10,7 @@ import { plural } from '../../../report/terminal/text.js';
 import type { Diagnostic } from '../../../runner/result.js';
 import type { RunFact } from '../../../runner/run-result.js';
 import { diagnosticOf, type Fact } from '../../../runner/verdict/facts.js';
-import { commandVerdict, findingOf, scenarioVerdict } from '../../../runner/verdict/verdicts.js';
+import { commandVerdict, findingOf, scenarioVerdict } from '../../../verdicts/verdicts.js';
 import type { AttemptRun } from '../crash-points/attempt-job.js';
 import { limitsOfSurvey, omissionsOf, shortcutsOf } from '../crash-points/coverage.js';
 import { FailingPoints } from '../crash-points/failing-points.js';

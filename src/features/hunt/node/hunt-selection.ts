@@ -6,7 +6,7 @@ import { budgetMsOf } from '../../../platform/operations/options.js';
 import type { WorkerPool } from '../../../platform/pool/pool.js';
 import { Stop } from '../../../platform/pool/stop.js';
 import { diagnosticOf } from '../../../runner/verdict/facts.js';
-import { commandVerdict, verdictOfFact, worstVerdict } from '../../../runner/verdict/verdicts.js';
+import { commandVerdict, verdictOfFact, worstVerdict } from '../../../verdicts/verdicts.js';
 import type { HuntResult } from '../generate/result.js';
 import { configurationsOf } from './configurations.js';
 import { type HuntOutcome, type HuntPlan, huntSubject } from './hunt-subject.js';

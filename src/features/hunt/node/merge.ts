@@ -6,7 +6,7 @@ import type { MergeOptions } from '../../../platform/operations/merge.js';
 import { plainPainter } from '../../../report/painter.js';
 import type { Diagnostic } from '../../../runner/result.js';
 import { diagnosticOf } from '../../../runner/verdict/facts.js';
-import { worstVerdict } from '../../../runner/verdict/verdicts.js';
+import { worstVerdict } from '../../../verdicts/verdicts.js';
 import type { Finding, HuntResult } from '../generate/result.js';
 import { huntText } from '../report.js';
 import { distinctFindings } from './distinct-findings.js';

@@ -1,4 +1,4 @@
-import { worstVerdict } from '../../../runner/verdict/verdicts.js';
+import { worstVerdict } from '../../../verdicts/verdicts.js';
 import type { CrashPointKind, HuntEvidence, HuntResult } from '../generate/result.js';
 
 /** Adds up the counts of several hunts, which may be shards or configurations. */

@@ -3,6 +3,7 @@ import module from 'node:module';
 import { join, resolve } from 'node:path';
 import type * as Esbuild from 'esbuild';
 import { readCached, stampOf, writeCached } from '../../../platform/files/cache.js';
+import { loadEsbuild, withEsbuildRestart } from '../../../platform/load/build-tools.js';
 import { CustomProtocolError } from '../../../platform/load/custom-protocol.js';
 import type { AsyncPrograms } from '../../../protocols/kit/definition.js';
 import { version } from '../../../version.js';
@@ -12,7 +13,6 @@ import { absentModule, moduleCodes, OWN_MODULES, runtimeDirectory } from './modu
 import { pathInProject, projectRoot } from './project.js';
 import { declaresStrictMode } from './sloppy-mode.js';
 import { sourceFiles } from './source-files.js';
-import { loadEsbuild, withEsbuildRestart } from './tools.js';
 
 /** A program and its packages, as one function expression of the type `ProgramCode`. */
 export interface Bundle extends ProgramInfo {

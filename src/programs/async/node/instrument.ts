@@ -1,4 +1,5 @@
 import type { CallExpression, FunctionExpression, Node, Statement } from 'acorn';
+import { loadParser, loadWalker } from '../../../platform/load/build-tools.js';
 import {
   ASYNC_HELPER,
   isAsyncCall,
@@ -9,7 +10,6 @@ import {
 } from './async-functions.js';
 import { type Edit, insertion } from './edits.js';
 import { withSloppyModules } from './sloppy-mode.js';
-import { loadParser, loadWalker } from './tools.js';
 
 /**
  * Makes every loop call `__loop`, which detects endless loops, and makes async functions run through the runtime's

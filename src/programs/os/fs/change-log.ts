@@ -1,10 +1,10 @@
+import { FILES, type FileRecord } from '../../../sim/disk/file-record.js';
 import type { DiskDevice } from '../../../sim/disk/file-store.js';
 import type { StoredHandle } from '../../../sim/disk/journal.js';
 import { drawIndex } from '../../../sim/random/random.js';
 import { LimitExceeded } from '../errno.js';
 import type { Step, Unsynced } from './durability.js';
 import type { ByteRange } from './file-crash.js';
-import { FILES, type FileRecord } from './file-record.js';
 import type { Inode, Restore } from './inodes.js';
 import { FILE_LIMITS } from './limits.js';
 

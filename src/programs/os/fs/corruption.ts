@@ -1,9 +1,9 @@
 import type { Corruption, DiskDamage } from '../../../sim/disk/disk-health.js';
+import { matchesPath } from '../../../sim/disk/path-pattern.js';
 import { drawIndex, type RandomStream } from '../../../sim/random/random.js';
 import type { ChangeLog } from './change-log.js';
 import type { ByteRange } from './file-crash.js';
 import type { RegularFile } from './inodes.js';
-import { matchesPath } from './path-pattern.js';
 
 /** The last write to each file, oldest first. */
 export type LastWrites = Map<RegularFile, ByteRange>;

@@ -1,9 +1,9 @@
 import { endErrors, type FileFault } from '../../../sim/disk/disk-health.js';
 import type { DiskDevice } from '../../../sim/disk/file-store.js';
+import { matchesPath } from '../../../sim/disk/path-pattern.js';
 import { fail } from '../errno.js';
 import type { ChangeLog } from './change-log.js';
 import type { Inode, RegularFile } from './inodes.js';
-import { matchesPath } from './path-pattern.js';
 
 /** Makes the calls of programs fail while a `disk` fault with an `error` is active. */
 export class FileErrors {

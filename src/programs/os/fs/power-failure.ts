@@ -1,10 +1,10 @@
 // Chooses what a power failure leaves of a node's unsynced changes.
 
 import type { CrashState } from '../../../sim/disk/disk-health.js';
+import { FILES } from '../../../sim/disk/file-record.js';
 import type { DiskDevice, UndoneChange } from '../../../sim/disk/file-store.js';
 import { drawIndex, randomStream } from '../../../sim/random/random.js';
 import type { ChangeLog } from './change-log.js';
-import { FILES } from './file-record.js';
 
 /** Leaves the state that the scenario has chosen. */
 export function leaveState(log: ChangeLog, { journal }: DiskDevice, state: CrashState): readonly UndoneChange[] {

@@ -4,6 +4,7 @@
  */
 
 import type { Corruption, CrashState, DiskDamage } from '../../../sim/disk/disk-health.js';
+import { FILES, type FileRecord } from '../../../sim/disk/file-record.js';
 import type { DiskDevice, FileStore, UndoneChange } from '../../../sim/disk/file-store.js';
 import type { RandomStream } from '../../../sim/random/random.js';
 import { assert } from '../assert.js';
@@ -14,7 +15,6 @@ import { DiskSpace } from './disk-space.js';
 import { type Durability, type FilePart, type NameChange, type Step, Unsynced } from './durability.js';
 import type { ByteRange } from './file-crash.js';
 import { FileErrors } from './file-errors.js';
-import { FILES, type FileRecord } from './file-record.js';
 import { type DirectoryImage, type FileImage, type Image, PAGE_BYTES } from './image.js';
 import { InheritedReads } from './inherited-reads.js';
 import { Directory, type Inode, imageOf, RegularFile, SpecialFile, SymbolicLink } from './inodes.js';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { RegularFile } from '../../../../src/programs/os/fs/inodes.js';
-import { matchesPath } from '../../../../src/programs/os/fs/path-pattern.js';
+import { matchesPath } from '../../../../src/sim/disk/path-pattern.js';
 import { randomStream } from '../../../../src/sim/random/random.js';
 import { sized } from '../../../size.js';
 import { Machine, textIn } from './machine.js';

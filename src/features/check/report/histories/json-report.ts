@@ -1,6 +1,6 @@
 import type { ConditionVerdict } from '../../../../checkers/check-history.js';
 import { headDocument, type JsonObject, type JsonValue } from '../../../../report/reporters/json-report.js';
-import { historyVerdict } from '../../../../runner/verdict/verdicts.js';
+import { historyVerdict } from '../../../../verdicts/verdicts.js';
 import type { CheckedHistory } from './checked-history.js';
 import type { Excerpt } from './excerpt.js';
 

@@ -1,5 +1,5 @@
-import { FILES, type FileRecord } from '../../../../programs/os/fs/file-record.js';
 import type { Scenario } from '../../../../scenario/scenario.js';
+import { FILES, type FileRecord } from '../../../../sim/disk/file-record.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { NodeId } from '../../../../sim/message.js';
 import { FileNames } from '../../crash-points/file-names.js';

@@ -4,8 +4,8 @@ import type * as Acorn from 'acorn';
 import type * as Walk from 'acorn-walk';
 import type * as Esbuild from 'esbuild';
 import type * as Tsconfig from 'get-tsconfig';
-import { UsageError } from '../../../options/usage-error.js';
-import { packageRoot } from '../../../platform/files/package-root.js';
+import { UsageError } from '../../options/usage-error.js';
+import { packageRoot } from '../files/package-root.js';
 
 // The build tools are loaded from node_modules only when a program is bundled. These packages are large, and esbuild
 // starts its own executable.

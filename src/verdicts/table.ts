@@ -1,5 +1,5 @@
 // The only place that chooses a severity. It also generates the tables of docs/reference/verdicts.md.
-import type { Diagnostic } from '../result.js';
+import type { Diagnostic } from '../runner/result.js';
 
 export type Severity = Diagnostic['severity'];
 

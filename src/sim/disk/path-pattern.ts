@@ -1,4 +1,4 @@
-import { textOf } from '../data.js';
+import { textOf } from '../../programs/os/data.js';
 
 const encoder = new TextEncoder();
 

@@ -1,4 +1,4 @@
-import type { Diagnostic, RunResult, ScenarioResult, Verdict } from '../result.js';
+import type { Diagnostic, RunResult, ScenarioResult, Verdict } from '../runner/result.js';
 import { type FactKind, type Severity, severityOf } from './table.js';
 
 // Combines the severities of facts into verdicts. Reports, pages, exit codes and test runners only present them.
