@@ -1,5 +1,6 @@
 /** The code in which a small mistake would give a wrong verdict. */
 export const SOURCES = [
+  'src/verdicts/*.ts',
   'src/runner/verdict/*.ts',
   'src/runner/experiments/*.ts',
   'src/runner/checks/expectations.ts',

@@ -3,11 +3,9 @@ import type { Sample } from '../metrics/metric.js';
 import type { MayStop } from '../scenario/scenario.js';
 import type { Status } from '../sim/world.js';
 import type { FactKind, FormerKind } from '../verdicts/table.js';
+import type { Verdict } from '../verdicts/verdicts.js';
 import type { HistoryEvent } from '../workloads/history.js';
 import type { RemarkKind } from './verdict/facts.js';
-
-/** `inconclusive` means that a requested check could not be completed. */
-export type Verdict = 'pass' | 'fail' | 'inconclusive';
 
 export type Counts = Readonly<Record<string, number>>;
 

@@ -1,7 +1,20 @@
 // The only place that chooses a severity. It also generates the tables of docs/reference/verdicts.md.
-import type { Diagnostic } from '../runner/result.js';
 
-export type Severity = Diagnostic['severity'];
+export type Severity = 'fail' | 'inconclusive' | 'warning' | 'note';
+
+export type DiagnosticCode =
+  | 'lost-seeds'
+  | 'nondeterminism'
+  | 'short-timeout'
+  | 'seeds-not-run'
+  | 'real-time'
+  | 'never-fired'
+  | 'no-effect'
+  | 'undecided'
+  | 'known-finding'
+  | 'nothing-checked'
+  | 'protocol'
+  | 'scenario';
 
 /** How much of a scenario a result covers. */
 export type Scope = 'whole' | 'only-seed' | 'selected-seed' | 'part' | 'regression' | 'out-of-time';
@@ -13,7 +26,7 @@ export interface Row {
   /** The scopes in which the severity differs. */
   readonly except?: Readonly<Partial<Record<Scope, Severity>>>;
   /** The code of the diagnostic in reports. The default is `scenario`. */
-  readonly code?: Diagnostic['code'];
+  readonly code?: DiagnosticCode;
 }
 
 /** Other seeds may supply the evidence, and a regression needs none once its bug is fixed. */

@@ -1,7 +1,29 @@
-import type { Diagnostic, RunResult, ScenarioResult, Verdict } from '../runner/result.js';
-import { type FactKind, type Severity, severityOf } from './table.js';
+import { type DiagnosticCode, type FactKind, type Severity, severityOf } from './table.js';
 
 // Combines the severities of facts into verdicts. Reports, pages, exit codes and test runners only present them.
+
+/** `inconclusive` means that a requested check could not be completed. */
+export type Verdict = 'pass' | 'fail' | 'inconclusive';
+
+interface JudgedSeed {
+  readonly violations: readonly { readonly expected: boolean }[];
+  readonly inconclusive: readonly unknown[];
+}
+
+interface SeedCounts {
+  readonly planned?: number;
+  readonly run: number;
+  readonly failed: number;
+  readonly inconclusive: number;
+}
+
+/** The parts of a scenario's result that verdicts depend on. */
+interface JudgedScenario {
+  readonly verdict: Verdict;
+  readonly seeds: SeedCounts;
+  readonly expectations: readonly { readonly verdict: Verdict | 'not-judged' }[];
+  readonly diagnostics: readonly { readonly code: DiagnosticCode; readonly severity: Severity }[];
+}
 
 /** The most severe verdict in a list. An empty list is inconclusive, because nothing was checked. */
 export function worstVerdict(verdicts: readonly Verdict[]): Verdict {
@@ -23,17 +45,13 @@ export function verdictOfFact(kind: FactKind | null): Verdict {
  * Returns the verdict for the properties of one seed. Expectations such as metric bounds are checked by
  * `scenarioVerdict`.
  */
-export function seedVerdict({ violations, inconclusive }: Pick<RunResult, 'violations' | 'inconclusive'>): Verdict {
+export function seedVerdict({ violations, inconclusive }: JudgedSeed): Verdict {
   if (violations.some(({ expected }) => !expected)) return 'fail';
   return inconclusive.length > 0 ? 'inconclusive' : 'pass';
 }
 
 /** The verdict on the seeds of a sweep or a hunt. */
-export function seedsVerdict({
-  run,
-  failed,
-  inconclusive,
-}: Pick<ScenarioResult['seeds'], 'run' | 'failed' | 'inconclusive'>): Verdict {
+export function seedsVerdict({ run, failed, inconclusive }: SeedCounts): Verdict {
   if (failed > 0) return 'fail';
   return run === 0 || inconclusive > 0 ? 'inconclusive' : 'pass';
 }
@@ -43,7 +61,7 @@ export function scenarioVerdict({
   seeds,
   expectations,
   diagnostics,
-}: Pick<ScenarioResult, 'seeds' | 'expectations' | 'diagnostics'>): Verdict {
+}: Pick<JudgedScenario, 'seeds' | 'expectations' | 'diagnostics'>): Verdict {
   const outcomes = [...expectations.map(({ verdict }) => verdict), ...diagnostics.map(({ severity }) => severity)];
   return worstVerdict([seedsVerdict(seeds), ...outcomes.filter((each) => each === 'fail' || each === 'inconclusive')]);
 }
@@ -52,12 +70,12 @@ export function scenarioVerdict({
  * Returns true if a scenario passes although none of its expectations was decided. The exit code is then still 0, but a
  * page must not claim that anything holds.
  */
-export function isVacuousPass({ verdict, expectations }: Pick<ScenarioResult, 'verdict' | 'expectations'>): boolean {
+export function isVacuousPass({ verdict, expectations }: Pick<JudgedScenario, 'verdict' | 'expectations'>): boolean {
   return verdict === 'pass' && !expectations.some((expectation) => expectation.verdict === 'pass');
 }
 
 /** The verdict that a page shows for one run. */
-export function shownVerdict(result: Pick<ScenarioResult, 'verdict' | 'expectations'>): Verdict {
+export function shownVerdict(result: Pick<JudgedScenario, 'verdict' | 'expectations'>): Verdict {
   return isVacuousPass(result) ? 'inconclusive' : result.verdict;
 }
 
@@ -104,7 +122,7 @@ function factOfExploration({ question, plan, coverage, found, unconfirmed }: Exp
  * Returns true if a seed or an expectation failed. A scenario that fails only because of `--deny-warnings` has no
  * counterexample.
  */
-export function hasCounterexample(result: Pick<ScenarioResult, 'seeds' | 'expectations'>): boolean {
+export function hasCounterexample(result: Pick<JudgedScenario, 'seeds' | 'expectations'>): boolean {
   return scenarioVerdict({ ...result, diagnostics: [] }) === 'fail';
 }
 
@@ -126,7 +144,7 @@ export interface CommandVerdict {
  * @param unmatched the arguments that match no scenario file, and so were not checked
  */
 export function comparedVerdict(
-  results: readonly Pick<ScenarioResult, 'verdict' | 'diagnostics'>[],
+  results: readonly Pick<JudgedScenario, 'verdict' | 'diagnostics'>[],
   comparison: { readonly verdict: Verdict } | undefined,
   unmatched: readonly string[] = [],
 ): Verdict {
@@ -135,7 +153,7 @@ export function comparedVerdict(
 }
 
 /** @param results all scenarios that the command ran, including saved regression cases */
-export function commandVerdict(results: readonly Pick<ScenarioResult, 'verdict' | 'diagnostics'>[]): CommandVerdict {
+export function commandVerdict(results: readonly Pick<JudgedScenario, 'verdict' | 'diagnostics'>[]): CommandVerdict {
   const verdicts = results.map(({ verdict }) => verdict);
   const diagnostics = results.flatMap((result) => result.diagnostics);
   const count = (wanted: Verdict) => verdicts.filter((verdict) => verdict === wanted).length;
@@ -150,7 +168,7 @@ export function commandVerdict(results: readonly Pick<ScenarioResult, 'verdict' 
 /**
  * Returns true for a diagnostic about lost seeds or nondeterminism. The results of the runs do not show these problems.
  */
-export function isUnreliable({ code }: Diagnostic): boolean {
+export function isUnreliable({ code }: { readonly code: DiagnosticCode }): boolean {
   return code === 'lost-seeds' || code === 'nondeterminism';
 }
 

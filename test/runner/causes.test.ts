@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { causeOfEnding, causeOfException, withoutNumbers } from '../../src/programs/shared/causes.js';
+import { causeOfEnding } from '../../src/programs/shared/causes.js';
 import { drawIndex, randomStream } from '../../src/sim/random/random.js';
+import { causeOfException, withoutNumbers } from '../../src/text/causes.js';
 
 const exit = (log: string) => causeOfEnding({ text: 'exited with code 1', isExit: true }, log.split('\n'));
 

@@ -12,6 +12,7 @@ interface Permissions {
 const everyDirectory = [
   'text',
   'options',
+  'verdicts',
   'sim',
   'models',
   'protocols',
@@ -29,11 +30,12 @@ const everyDirectory = [
 export const table: Readonly<Record<string, Permissions>> = {
   collections: { directories: [], types: [], packages: [] },
   text: { directories: [], types: [], packages: [] },
+  verdicts: { directories: [], types: [], packages: [] },
   options: { directories: [], types: ['sim'], packages: [] },
   sim: { directories: ['options'], types: [], packages: ['seedrandom'] },
   models: { directories: [], types: [], packages: [] },
   protocols: { directories: ['options', 'sim', 'models', 'checkers'], types: ['metrics', 'workloads'], packages: [] },
-  faults: { directories: ['options', 'sim', 'programs'], types: [], packages: [] },
+  faults: { directories: ['options', 'sim'], types: [], packages: [] },
   workloads: { directories: ['options', 'sim', 'models'], types: [], packages: [] },
   checkers: { directories: ['options', 'text', 'models', 'workloads'], types: ['sim'], packages: [] },
   metrics: { directories: ['options', 'models', 'workloads'], types: ['sim'], packages: [] },
@@ -66,12 +68,13 @@ export const table: Readonly<Record<string, Permissions>> = {
       'checkers',
       'metrics',
       'scenario',
+      'verdicts',
     ],
     types: [],
     packages: [],
   },
   report: {
-    directories: ['text', 'faults', 'metrics'],
+    directories: ['text', 'verdicts', 'faults', 'metrics'],
     types: everyDirectory,
     packages: ['cli-table3'],
   },
@@ -125,8 +128,6 @@ export function checkImports({ path, text }: Source): readonly Finding[] {
     return [{ path, line: 1, advice: `give the directory '${directory}' a row in test/tidy/directories.ts` }];
   const findings: Finding[] = [];
   for (const { specifier, typeOnly, line } of importsOf(text)) {
-    // Reports display verdicts, so they may call the functions that define them.
-    if (directory === 'report' && specifier.endsWith('/runner/verdict/verdicts.js')) continue;
     // The table of the hosts' capabilities imports only types.
     if (['metrics', 'report'].includes(directory) && specifier.endsWith('/protocols/kit/host.js')) continue;
     const advice = specifier.startsWith('.')

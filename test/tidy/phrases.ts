@@ -4,6 +4,7 @@ import { blank, type Finding, lineAt, type Source } from './source.js';
 const READERS: readonly string[] = [
   // Reads the names that earlier releases have stored.
   'src/runner/verdict/seed-facts.ts',
+  'src/text/causes.ts',
   'src/cli/commands/new.ts',
   'src/runner/steps/play-command.ts',
   'src/platform/isolation/isolation.ts',

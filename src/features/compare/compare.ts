@@ -1,11 +1,11 @@
 import { seedsInWords } from '../../jobs/seeds/seeds.js';
-import { withoutNumbers } from '../../programs/shared/causes.js';
 import { figure } from '../../report/quantities.js';
 import { replayCommand } from '../../report/reproduce.js';
 import type { Comparison, ScenarioComparison } from '../../report/results/comparison.js';
 import type { ReportedCause, ReportedScenario } from '../../report/results/reported-scenario.js';
 import { plural } from '../../report/terminal/text.js';
 import { deniedWarnings } from '../../runner/verdict/facts.js';
+import { withoutNumbers } from '../../text/causes.js';
 import { displayLabel } from '../../text/names.js';
 import { table } from '../../verdicts/table.js';
 import { verdictOfFact, verdictOfSeverity, worstVerdict } from '../../verdicts/verdicts.js';

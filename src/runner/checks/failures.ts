@@ -1,8 +1,8 @@
 import { ConvergesOnError } from '../../checkers/liveness/same-state.js';
 import type { Violation } from '../../checkers/property.js';
-import { causeOfException } from '../../programs/shared/causes.js';
 import { NOT_SIMULATED, NotSimulatedError, ProgramError } from '../../programs/shared/errors.js';
 import { describeCurrentEvent } from '../../sim/events/describe-event.js';
+import { causeOfException } from '../../text/causes.js';
 import type { ObservedRun } from '../result-of-run.js';
 import { stackWithinRun } from '../stack.js';
 import { ExampleError } from '../steps/example-error.js';

@@ -3,8 +3,8 @@
 import { livenessProperties } from '../../checkers/liveness/registry.js';
 import { genericProperties } from '../../checkers/registry.js';
 import { entryOf } from '../../collections/maps.js';
-import { withoutNumbers } from '../../programs/shared/causes.js';
 import type { Expectations } from '../../scenario/scenario.js';
+import { withoutNumbers } from '../../text/causes.js';
 import { findingOf } from '../../verdicts/verdicts.js';
 import type { Diagnostic, RunResult, RunViolation } from '../result.js';
 import { SeedTally } from '../sweep/tally.js';

@@ -1,5 +1,3 @@
-import { textOf } from '../../programs/os/data.js';
-
 const encoder = new TextEncoder();
 
 /**
@@ -11,7 +9,8 @@ const encoder = new TextEncoder();
  */
 export function matchesPath(pattern: string, path: string): boolean {
   const namesIn = (text: string) => text.split('/').filter((name) => name !== '' && name !== '.');
-  const wanted = [...(pattern.startsWith('/') ? [] : ['**']), ...namesIn(textOf(encoder.encode(pattern))), '**'];
+  const bytes = Array.from(encoder.encode(pattern), (byte) => String.fromCharCode(byte)).join('');
+  const wanted = [...(pattern.startsWith('/') ? [] : ['**']), ...namesIn(bytes), '**'];
   return matches(wanted, namesIn(path), '**', (part, name) => matches(part, name, '*', (a, b) => a === b));
 }
 

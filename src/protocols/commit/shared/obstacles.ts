@@ -1,0 +1,26 @@
+import type { BlockedCluster, Obstacles } from '../../kit/obstacles.js';
+
+/** What blocks a protocol for atomic commit. */
+export const commitObstacles: Obstacles = { missingNodes: blockedCommit, stuckState: lastingDoubt };
+
+function blockedCommit(cluster: BlockedCluster): string | null {
+  const { protocol, members, timesInDoubt, outageThresholdUs } = cluster;
+  const absent = members.filter((node) => cluster.troubleOf(node) !== null);
+  const coordinator = absent.find((node) => cluster.plays(node, protocol.leaderRole ?? ''));
+  const node = coordinator ?? absent[0];
+  if (node === undefined) return null;
+  const trouble = `${cluster.nameOf(node)} ${cluster.troubleOf(node)}`;
+  if (coordinator === undefined) return `${trouble}, and a transaction needs the vote of each of its participants`;
+  const areInDoubt = timesInDoubt.some(({ value }) => value === null || value > outageThresholdUs);
+  return areInDoubt
+    ? `${trouble} while participants were in doubt, so they had to keep their locks and wait for its decision`
+    : `${trouble}, so it could neither start nor decide a transaction`;
+}
+
+/** Locks that are never released explain an outage better than a degradation does. */
+function lastingDoubt(cluster: BlockedCluster): string | null {
+  if (!cluster.isOutage || !cluster.isIntact) return null;
+  const leastUs = Math.max(cluster.outageThresholdUs, cluster.remainingUs);
+  const isInDoubt = cluster.timesInDoubt.some(({ observedUs = 0 }) => observedUs >= leastUs);
+  return isInDoubt ? 'a participant stayed in doubt until the end of the run, so it had to keep its locks' : null;
+}

@@ -1,0 +1,56 @@
+import type { NodeId } from '../../../sim/message.js';
+import type { BlockedCluster, Obstacles } from '../../kit/obstacles.js';
+
+/** What blocks a protocol that needs a quorum for an election or a ballot. */
+export const consensusObstacles: Obstacles = {
+  missingNodes: (cluster) => noFlexibleQuorum(cluster) ?? noMajority(cluster) ?? proposersCutOff(cluster),
+};
+
+/** The options of Flexible Paxos. `noMajority` covers a phase that has none. */
+const QUORUM_OPTIONS = ['phase1Quorum', 'phase2Quorum'] as const;
+
+function hasFlexibleQuorums({ options }: BlockedCluster): boolean {
+  return QUORUM_OPTIONS.some((name) => options[name] != null);
+}
+
+function acceptorsIn(cluster: BlockedCluster): readonly NodeId[] {
+  return cluster.members.filter((node) => [null, 'acceptor'].includes(cluster.fixedRoleOf(node)));
+}
+
+function noFlexibleQuorum(cluster: BlockedCluster): string | null {
+  if (!hasFlexibleQuorums(cluster)) return null;
+  const { options, servers, leader } = cluster;
+  const acceptors = acceptorsIn(cluster);
+  const up = acceptors.filter((node) => cluster.isRunning(node));
+  const reachedBy = (node: NodeId) => up.filter((other) => cluster.areLinked(node, other)).length;
+  const reached = Math.max(0, ...servers.filter((node) => cluster.isRunning(node)).map(reachedBy));
+  // A leader that still works has completed phase 1.
+  const hasLeader = leader !== undefined && cluster.troubleOf(leader) === null;
+  const unmet = QUORUM_OPTIONS.slice(hasLeader ? 1 : 0).find((name) => Number(options[name]) > reached);
+  if (unmet === undefined) return null;
+  const areOthersDown = reached === up.length && cluster.suspendedAmong(acceptors) === null;
+  const available = `only ${reached} of ${acceptors.length} ${areOthersDown ? 'were up' : 'could be reached'}`;
+  return `${unmet} requires ${options[unmet]} acceptors, but ${available}`;
+}
+
+function noMajority(cluster: BlockedCluster): string | null {
+  const { replicas } = cluster;
+  if (replicas.some((node) => cluster.hasQuorum(node, replicas))) return null;
+  const up = replicas.filter((node) => cluster.isRunning(node)).length;
+  if (2 * up > replicas.length) return `no server could reach a majority of the ${replicas.length}`;
+  const suspended = cluster.suspendedAmong(replicas);
+  if (suspended !== null)
+    return `only ${up} of ${replicas.length} servers could work, which is no majority (${suspended})`;
+  return `only ${up} of ${replicas.length} servers ${up === 1 ? 'was' : 'were'} up, which is no majority`;
+}
+
+/** A connected majority decides nothing unless a proposer can reach it. */
+function proposersCutOff(cluster: BlockedCluster): string | null {
+  const role = cluster.protocol.ballots?.role;
+  if (role === undefined || hasFlexibleQuorums(cluster)) return null;
+  const proposers = cluster.servers.filter((node) => cluster.plays(node, role) && cluster.isRunning(node));
+  const acceptors = acceptorsIn(cluster);
+  if (proposers.length === 0 || proposers.some((node) => cluster.hasQuorum(node, acceptors))) return null;
+  const names = proposers.map((node) => cluster.nameOf(node)).join(', ');
+  return `every running ${role} (${names}) was cut off from a majority of the ${acceptors.length} acceptors`;
+}

@@ -1,0 +1,16 @@
+import { commitObstacles } from './commit/shared/obstacles.js';
+import { consensusObstacles } from './consensus/shared/obstacles.js';
+import type { BlockedCluster, Obstacles } from './kit/obstacles.js';
+import { viewObstacles } from './replication/primary-backup/obstacles.js';
+
+/**
+ * Returns the obstacles of each family to which a protocol belongs. The fields that a definition already declares decide
+ * this, so a user's protocol gets the same sentences as the built-in one that it extends or resembles.
+ */
+export function obstaclesOf({ protocol, appointers }: BlockedCluster): readonly Obstacles[] {
+  const families: Obstacles[] = [];
+  if (protocol.transactions !== undefined) families.push(commitObstacles);
+  if (protocol.elections !== undefined || protocol.ballots !== undefined) families.push(consensusObstacles);
+  if (appointers !== null) families.push(viewObstacles);
+  return families;
+}

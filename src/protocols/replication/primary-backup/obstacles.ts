@@ -1,0 +1,44 @@
+import type { BlockedCluster, Obstacles } from '../../kit/obstacles.js';
+
+/** What blocks a protocol in which a view service appoints the leader. */
+export const viewObstacles: Obstacles = {
+  missingNodes: (cluster) => noViewService(cluster) ?? tooFewInSync(cluster),
+  leaseUs: ({ options }) => Number(options.lease),
+  awaitedNode: awaitedBackup,
+};
+
+function noViewService(cluster: BlockedCluster): string | null {
+  const { protocol, members } = cluster;
+  const appointers = cluster.appointers!;
+  const working = appointers.filter((node) => cluster.troubleOf(node) === null);
+  const failed = members.filter((node) => !appointers.includes(node) && cluster.troubleOf(node) !== null);
+  if (appointers.length === 0 || 2 * working.length > appointers.length || failed.length === 0) return null;
+  const leader = failed.find((node) => node === cluster.leader);
+  const node = leader ?? failed[0]!;
+  const loss = `the ${leader === undefined ? 'replica' : protocol.leaderRole} ${cluster.nameOf(node)} ${cluster.troubleOf(node)}`;
+  return `${loss}, and the service that appoints the ${protocol.leaderRole} and its backups was unavailable too`;
+}
+
+/** The primary rejects requests while its view is smaller than `minInSync`. */
+function tooFewInSync(cluster: BlockedCluster): string | null {
+  const { minInSync, mode } = cluster.options;
+  if (typeof minInSync !== 'number' || mode === 'asynchronous') return null;
+  const replicas = cluster.replicas.filter((node) => !cluster.appointers!.includes(node));
+  const working = replicas.filter((node) => cluster.troubleOf(node) === null).length;
+  if (working === 0 || working >= minInSync) return null;
+  return `only ${working} of ${replicas.length} replicas could be in sync, but minInSync is ${minInSync}`;
+}
+
+/** The primary could work, but has not yet given up on a backup. */
+function awaitedBackup(cluster: BlockedCluster): string | null {
+  const { leader, protocol } = cluster;
+  if (leader === undefined) return null;
+  const role = protocol.leaderRole;
+  const trusted = cluster.replicas.filter((node) => !cluster.isSuspected(node));
+  const backup = trusted.find((node) => cluster.troubleOf(node) !== null);
+  if (backup !== undefined)
+    return `${cluster.nameOf(backup)} ${cluster.troubleOf(backup)}, and the ${role} waits for a backup until it is suspected`;
+  const unreachable = trusted.find((node) => !cluster.areLinked(leader, node));
+  if (unreachable === undefined) return null;
+  return `the ${role} could not reach ${cluster.nameOf(unreachable)}, which stayed its backup because it was not suspected`;
+}
