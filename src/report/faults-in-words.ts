@@ -3,7 +3,7 @@ import { type DescribedEntry, describeFault, faultNoun, onNodes } from '../fault
 import { faultNamed } from '../faults/traits.js';
 import type { FaultEpisode, Intercepted, ScenarioResult, TraceRow } from '../runner/result.js';
 import type { Scenario } from '../scenario/scenario.js';
-import { figure, moment } from './quantities.js';
+import { figure, moment } from '../text/quantities.js';
 import type { Decisive, WeakestCrash } from './results/shrinking.js';
 import { printable, wrap } from './terminal/text.js';
 

@@ -1,6 +1,6 @@
 import { groupBy } from '../collections/maps.js';
 import type { Wait } from '../sim/process/programs.js';
-import { moment } from './quantities.js';
+import { moment } from '../text/quantities.js';
 import { quoted } from './reproduce.js';
 import type { Core, Export, Inspection, NodeStacks } from './results/inspection.js';
 import { left, plural, printable, widest } from './terminal/text.js';

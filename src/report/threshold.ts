@@ -1,7 +1,7 @@
 import type { ScenarioResult, Verdict } from '../runner/result.js';
 import type { Threshold } from '../runner/threshold/threshold.js';
+import { figure, never } from '../text/quantities.js';
 import type { Painter } from './painter.js';
-import { figure, never } from './quantities.js';
 import { tableLines } from './terminal/table.js';
 import { plural, printable, wrap } from './terminal/text.js';
 import { glyphOf } from './terminal/verdict.js';

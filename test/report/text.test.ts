@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { duration, figure, moment, number, share, threeDigits, timeUnit } from '../../src/report/quantities.js';
 import {
   cut,
   cutAtWord,
@@ -17,6 +16,7 @@ import {
 import type { RunResult } from '../../src/runner/result.js';
 import { FaultFreeResponses } from '../../src/runner/sweep/calm.js';
 import { harmless, jsonText, visibleLines } from '../../src/text/display.js';
+import { duration, figure, moment, number, share, threeDigits, timeUnit } from '../../src/text/quantities.js';
 import { runOf } from './fixtures.js';
 
 function gapOf(runs: readonly RunResult[]): number | null {

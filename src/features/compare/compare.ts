@@ -1,5 +1,4 @@
 import { seedsInWords } from '../../jobs/seeds/seeds.js';
-import { figure } from '../../report/quantities.js';
 import { replayCommand } from '../../report/reproduce.js';
 import type { Comparison, ScenarioComparison } from '../../report/results/comparison.js';
 import type { ReportedCause, ReportedScenario } from '../../report/results/reported-scenario.js';
@@ -7,6 +6,7 @@ import { plural } from '../../report/terminal/text.js';
 import { deniedWarnings } from '../../runner/verdict/facts.js';
 import { withoutNumbers } from '../../text/causes.js';
 import { displayLabel } from '../../text/names.js';
+import { figure } from '../../text/quantities.js';
 import { table } from '../../verdicts/table.js';
 import { verdictOfFact, verdictOfSeverity, worstVerdict } from '../../verdicts/verdicts.js';
 import { ALPHA, compareMetric, isTestable } from './compare-metric.js';

@@ -1,12 +1,12 @@
 import { groupBy } from '../../collections/maps.js';
 import { type Painter, plainPainter } from '../../report/painter.js';
-import { duration } from '../../report/quantities.js';
 import type { CommandReport, GateRow, ReportCase, ReportSuite } from '../../report/reporters/command-report.js';
 import { byVerdict, gateLines } from '../../report/reporters/gate.js';
 import { codeColumns, escaped, fenced, folded } from '../../report/reporters/markdown.js';
 import { quoted } from '../../report/reproduce.js';
 import { hang, left, plural, printable, stack, widest, withCommas, wrap } from '../../report/terminal/text.js';
 import { diagnosticText, glyphOf } from '../../report/terminal/verdict.js';
+import { duration } from '../../text/quantities.js';
 import { findingOf, seedsVerdict } from '../../verdicts/verdicts.js';
 import type { CrashPointKind, Finding, HuntEvidence, HuntResult, Regression } from './generate/result.js';
 

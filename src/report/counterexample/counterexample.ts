@@ -1,6 +1,6 @@
 import type * as Postgres from '../../programs/async/postgres-options.js';
 import type { TraceRow } from '../../runner/result.js';
-import { figure } from '../quantities.js';
+import { figure } from '../../text/quantities.js';
 import { DiskWatch } from './disk-watch.js';
 import { hasField, typeOf } from './message-fields.js';
 import { narrate, operationInWords, type Sentence, timerInWords, type Words } from './narrate.js';

@@ -8,7 +8,7 @@ import type { FileRecord } from '../../sim/disk/file-record.js';
 import type { UndoneChange } from '../../sim/disk/file-store.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { Wait } from '../../sim/process/programs.js';
-import { figure, moment } from '../quantities.js';
+import { figure, moment } from '../../text/quantities.js';
 import { plural, printable, wrap } from '../terminal/text.js';
 import { DISK_WRITES } from './disk-changes.js';
 import { fileRecordOf, lossesIn, pathInWords, undoneIn } from './file-records.js';

@@ -1,7 +1,7 @@
 import { faultNamed, stopsNodes } from '../../faults/traits.js';
 import { backup } from '../../faults/verbs/backup.js';
 import type { TraceRow } from '../../runner/result.js';
-import { moment } from '../quantities.js';
+import { moment } from '../../text/quantities.js';
 import { printable } from '../terminal/text.js';
 
 /** Returns true for the row in which a fault stops nodes and gives them other disks. */

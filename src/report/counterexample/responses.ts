@@ -1,9 +1,9 @@
 import { ABORTS } from '../../metrics/availability/availability.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import type { FiredEntry } from '../../runner/sweep/evidence.js';
+import { duration, number } from '../../text/quantities.js';
 import { episodeInWords } from '../faults-in-words.js';
 import type { Painter } from '../painter.js';
-import { duration, number } from '../quantities.js';
 import { flow, hang, headingWidth, left, plural, widthOf } from '../terminal/text.js';
 
 const bars = ['▁', '▂', '▃', '▄', '▅', '▆', '▇', '█'] as const;

@@ -1,5 +1,6 @@
 import type { TraceRow } from '../../runner/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { duration } from '../../text/quantities.js';
 import { diagnose } from '../diagnosis/index.js';
 import { spaceTime } from '../diagnosis/space-time.js';
 import { stallLines } from '../diagnosis/stall-text.js';
@@ -7,7 +8,6 @@ import { valueHistoryLines } from '../diagnosis/value-history.js';
 import { decisiveSentence } from '../faults-in-words.js';
 import { labelOf } from '../label.js';
 import { plainPainter } from '../painter.js';
-import { duration } from '../quantities.js';
 import { quoted } from '../reproduce.js';
 import type { Failing, Shrunk } from '../results/shrinking.js';
 import { left, plural, printable, widest, withCommas, wrap } from '../terminal/text.js';

@@ -1,5 +1,5 @@
+import { moment } from '../../text/quantities.js';
 import type { Painter } from '../painter.js';
-import { moment } from '../quantities.js';
 import { hang, left, printable, right, widest, widthOf, wrap } from '../terminal/text.js';
 
 /** One formatted row of a timeline. */

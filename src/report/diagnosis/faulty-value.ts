@@ -1,8 +1,8 @@
 import type { RunViolation, TraceRow } from '../../runner/result.js';
+import { moment } from '../../text/quantities.js';
 import { changeOf } from '../counterexample/disk-changes.js';
 import { operationInWords } from '../counterexample/narrate.js';
 import { valueInWords } from '../counterexample/states.js';
-import { moment } from '../quantities.js';
 import { occurrencesIn, type Sought } from './holds.js';
 import type { Step } from './step.js';
 

@@ -1,3 +1,4 @@
+import { moment } from '../../text/quantities.js';
 import { changeOf } from '../counterexample/disk-changes.js';
 import { lossesIn } from '../counterexample/file-records.js';
 import { epochInWords, fateOf, timerInWords, type Words } from '../counterexample/narrate.js';
@@ -5,7 +6,6 @@ import { isTransport, summaryOf } from '../counterexample/segments.js';
 import { valueInWords } from '../counterexample/states.js';
 import type { TimelineRow, Tone } from '../counterexample/timeline.js';
 import { endingOf } from '../faults-in-words.js';
-import { moment } from '../quantities.js';
 import { cutAtWord, printable } from '../terminal/text.js';
 import { Copies } from './copies.js';
 import type { FaultyValue } from './faulty-value.js';

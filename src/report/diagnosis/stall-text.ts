@@ -1,9 +1,9 @@
 import type { TraceRow } from '../../runner/result.js';
+import { figure, moment } from '../../text/quantities.js';
 import { clientTypeOf, leavesOf } from '../counterexample/message-fields.js';
 import { fateOf, timerInWords } from '../counterexample/narrate.js';
 import { valueInWords } from '../counterexample/states.js';
 import type { Painter } from '../painter.js';
-import { figure, moment } from '../quantities.js';
 import { cutAtWord, flow, plural, printable, wrap } from '../terminal/text.js';
 import { pausesOf, type Repeated } from './cycle.js';
 import { messageTypeOf } from './step.js';

@@ -1,9 +1,9 @@
 import type { RunViolation, TraceRow } from '../../runner/result.js';
 import type { Status } from '../../sim/world.js';
+import { moment } from '../../text/quantities.js';
 import type { DescribedRow } from '../counterexample/counterexample.js';
 import { isLoopback, isTransport } from '../counterexample/segments.js';
 import { inFull, isShortened } from '../counterexample/states.js';
-import { moment } from '../quantities.js';
 import { plural, printable } from '../terminal/text.js';
 import { cycleOf, type Repeated } from './cycle.js';
 import type { Disturbance } from './disturbances.js';

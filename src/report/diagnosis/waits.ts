@@ -1,5 +1,5 @@
 import type { RunViolation } from '../../runner/result.js';
-import { moment } from '../quantities.js';
+import { moment } from '../../text/quantities.js';
 import { plural } from '../terminal/text.js';
 import { Links } from './links.js';
 import type { Step } from './step.js';

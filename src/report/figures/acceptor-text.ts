@@ -1,6 +1,6 @@
 import type { TraceRow } from '../../runner/result.js';
+import { moment } from '../../text/quantities.js';
 import { TracedDisks } from '../narration/traced-disks.js';
-import { moment } from '../quantities.js';
 import { printable } from '../terminal/text.js';
 import type { TracePart } from '../traces/trace-format.js';
 import type { TraceSetting } from '../traces/trace-setting.js';

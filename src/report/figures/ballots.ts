@@ -1,8 +1,8 @@
 import type { ClusterPicture, PicturedNode, PictureText } from '../../protocols/kit/picture.js';
 import type { TraceRow } from '../../runner/result.js';
+import { moment } from '../../text/quantities.js';
 import { attempt } from '../counterexample/attempt.js';
 import type { Caption } from '../narration/caption.js';
-import { moment } from '../quantities.js';
 import { narratorContextOf, type TraceSetting } from '../traces/trace-setting.js';
 import {
   colourOf,

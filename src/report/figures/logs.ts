@@ -1,5 +1,5 @@
+import { moment } from '../../text/quantities.js';
 import type { Caption } from '../narration/caption.js';
-import { moment } from '../quantities.js';
 import { COLOURS } from '../traces/svg-text.js';
 import { hiddenCount, type LogCell, type LogState, legendOf, UNKNOWN_LOG } from './log-state.js';
 import {

@@ -1,5 +1,5 @@
+import { moment } from '../../text/quantities.js';
 import { byName } from '../faults-in-words.js';
-import { moment } from '../quantities.js';
 import { ARROW, COLOURS } from '../traces/svg-text.js';
 import type { TraceSetting } from '../traces/trace-setting.js';
 import {

@@ -1,8 +1,8 @@
 import type { PictureColour } from '../../protocols/kit/picture.js';
 import { printable, widthOf } from '../../text/display.js';
+import { moment } from '../../text/quantities.js';
 import type { Tone } from '../counterexample/timeline.js';
 import type { Caption } from '../narration/caption.js';
-import { moment } from '../quantities.js';
 import { cut, wrap } from '../terminal/text.js';
 import { COLOURS, escaped, FONT } from '../traces/svg-text.js';
 

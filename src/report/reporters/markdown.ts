@@ -1,10 +1,10 @@
 import type { ExpectationResult, ScenarioResult } from '../../runner/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { displayLabel } from '../../text/names.js';
+import { figure } from '../../text/quantities.js';
 import { type FailureDetail, failureBlocks } from '../failure.js';
 import { labelOf } from '../label.js';
 import { plainPainter } from '../painter.js';
-import { figure } from '../quantities.js';
 import { skipText } from '../skipped.js';
 import { totalsWithUnmatched } from '../terminal/summary.js';
 import { plural, printable, stack } from '../terminal/text.js';

@@ -2,8 +2,8 @@
 import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
 import type { Metric } from '../../metrics/metric.js';
 import type { ScenarioResult } from '../../runner/result.js';
+import { figure, perInWords } from '../../text/quantities.js';
 import type { Painter } from '../painter.js';
-import { figure, perInWords } from '../quantities.js';
 import { type FaultGroup, onlyDegrades } from './fault-groups.js';
 import { tableLines } from './table.js';
 import { widest, wrap } from './text.js';

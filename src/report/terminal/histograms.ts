@@ -2,8 +2,8 @@ import { histogramOf } from '../../metrics/statistics/histogram.js';
 import { wilsonInterval } from '../../metrics/statistics/intervals.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { displayName } from '../../text/names.js';
+import { share, timeUnit } from '../../text/quantities.js';
 import type { Painter } from '../painter.js';
-import { share, timeUnit } from '../quantities.js';
 import { headingWidth, left, plural, right, section, widest, withCommas, wrap } from './text.js';
 
 /**

@@ -1,8 +1,8 @@
 import { processOf } from '../../faults/traits.js';
 import type { FaultEpisode, RunResult, ScenarioResult } from '../../runner/result.js';
+import { moment } from '../../text/quantities.js';
 import { entryAt, episodeInWords, hitInWords } from '../faults-in-words.js';
 import type { Painter } from '../painter.js';
-import { moment } from '../quantities.js';
 import { flow, hang, headingWidth, printable, section, widthOf } from './text.js';
 
 /** Lists the faults of each run with their targets and times, and the faults that never fired. */

@@ -2,7 +2,7 @@ import { CLIENT_OUTAGE } from '../../metrics/availability/outage-metrics.js';
 import type { Metric } from '../../metrics/metric.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { displayName } from '../../text/names.js';
-import { figure, perInWords } from '../quantities.js';
+import { figure, perInWords } from '../../text/quantities.js';
 import { otherMetricsOf } from './figures.js';
 
 /** A statistic of a metric that compares variants. */

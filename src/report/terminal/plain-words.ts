@@ -5,8 +5,8 @@ import { SPLIT_BRAIN_TIME } from '../../metrics/leadership/split-brain.js';
 import { BALLOTS_TO_DECIDE, DECISION_TIME, QUORUM_TO_DECISION } from '../../metrics/protocol/ballots.js';
 import { MISTAKE_DURATION, MISTAKES } from '../../metrics/protocol/detectors.js';
 import type { ScenarioResult } from '../../runner/result.js';
+import { figure } from '../../text/quantities.js';
 import type { Painter } from '../painter.js';
-import { figure } from '../quantities.js';
 import { headingWidth, plural, printable, section, wrap } from './text.js';
 
 /** Whether the first failure is a stall that no implementation of the protocol could avoid. */

@@ -1,8 +1,8 @@
 import type { ScenarioResult } from '../../runner/result.js';
 import { PROGRAM } from '../../text/commands.js';
+import { figure } from '../../text/quantities.js';
 import { entryAt, faultInWords } from '../faults-in-words.js';
 import type { Painter } from '../painter.js';
-import { figure } from '../quantities.js';
 import { flow, hang, headingWidth, plural, printable, section, withCommas, wrap } from './text.js';
 import { diagnosticText, glyphOf } from './verdict.js';
 

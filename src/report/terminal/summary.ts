@@ -1,9 +1,9 @@
 import type { ScenarioResult } from '../../runner/result.js';
 import { displayLabel } from '../../text/names.js';
+import { figure, never } from '../../text/quantities.js';
 import { comparedVerdict } from '../../verdicts/verdicts.js';
 import { labelOf } from '../label.js';
 import type { Painter } from '../painter.js';
-import { figure, never } from '../quantities.js';
 import { tableLines } from './table.js';
 import { cut, left, printable, widest, withCommas } from './text.js';
 import { badge, causeCell, seedsCell, seedsLegend, totalsOf, verdictLine } from './verdict.js';

@@ -1,5 +1,5 @@
 import type { Statistics } from '../../runner/result.js';
-import { figure } from '../quantities.js';
+import { figure } from '../../text/quantities.js';
 import { tableLines } from './table.js';
 import { plural, printable } from './text.js';
 

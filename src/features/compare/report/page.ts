@@ -1,6 +1,6 @@
 import type { ComparedRow, ComparisonPage } from '../../../report/page/comparison-page.js';
-import { figure } from '../../../report/quantities.js';
 import type { Comparison } from '../../../report/results/comparison.js';
+import { figure } from '../../../text/quantities.js';
 import {
   ACCEPT,
   cellsOf,

@@ -1,9 +1,9 @@
 import { LOST_WRITES } from '../../../metrics/availability/lost-writes.js';
 import { metricsOf } from '../../../metrics/registry.js';
-import { figure } from '../../../report/quantities.js';
 import type { Comparison, MetricComparison, ScenarioComparison } from '../../../report/results/comparison.js';
 import { plural, printable } from '../../../report/terminal/text.js';
 import { displayLabel } from '../../../text/names.js';
+import { figure } from '../../../text/quantities.js';
 
 // This module defines the wording that all comparison reports share.
 

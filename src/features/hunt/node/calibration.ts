@@ -1,8 +1,8 @@
 // Tells the user if the probe could not measure the timeout to which a hunt scales its faults.
 import { crash } from '../../../faults/verbs/crash.js';
 import type { Subject } from '../../../jobs/subject.js';
-import { duration } from '../../../report/quantities.js';
 import type { Fact } from '../../../runner/verdict/facts.js';
+import { duration } from '../../../text/quantities.js';
 import { BaseScenario } from '../generate/base-scenario.js';
 import { type Profile, probedNodes } from '../generate/profile.js';
 import type { HuntEvidence } from '../generate/result.js';

@@ -1,5 +1,5 @@
+import { printable, withCommas } from '../report/terminal/text.js';
 import type { Statistics } from '../runner/result.js';
-import { printable, withCommas } from './terminal/text.js';
 
 /** The placeholder for a statistic that has no samples. */
 export const missing = '–';
