@@ -5,9 +5,9 @@ import type { Json } from '../models/model.js';
 import type { LateResponse, Listener } from '../sim/listening/listener.js';
 import type { Observations } from '../sim/listening/observation.js';
 import type { Message, NodeId } from '../sim/message.js';
+import { instant } from '../text/quantities.js';
 import { type Moment, type PropertyContext, type PropertyDefinition, RESPONSES } from './property.js';
 import { boundsOfSum } from './sums.js';
-import { seconds } from './wording.js';
 
 /** A write that a client invoked. */
 interface Write {
@@ -140,7 +140,7 @@ class NothingLost implements Listener {
     if (hasFinalRead || latest.invokedUs < middleUs || !hasOldWrite) return false;
     this.checkRead(latest, dueUs);
     this.context.leavesOut?.(
-      `${nothingLost.name} did not require the writes after ${seconds(dueUs)}, because the clients kept writing`,
+      `${nothingLost.name} did not require the writes after ${instant(dueUs)}, because the clients kept writing`,
     );
     return true;
   }
@@ -164,7 +164,7 @@ class NothingLost implements Listener {
       const more = lost.length > named.length ? ` and ${lost.length - named.length} more` : '';
       const done = this.writes.filter(({ answeredUs }) => answeredUs !== null).length;
       const { client, answeredUs } = lost[0]!;
-      const told = `${this.context.world.nameOf(client)} received the acknowledgment for ${named[0]} at ${seconds(answeredUs!)}`;
+      const told = `${this.context.world.nameOf(client)} received the acknowledgment for ${named[0]} at ${instant(answeredUs!)}`;
       this.report(
         read,
         `is missing ${lost.length} of ${done} acknowledged writes: ${named.join(', ')}${more}. ${told}`,
@@ -206,7 +206,7 @@ class NothingLost implements Listener {
 
   private report(read: Read, what: string, lost: readonly Write[]): void {
     const { world, violate } = this.context;
-    const message = `The last read of ${world.nameOf(read.node)}, at ${seconds(read.atUs)}, ${what}.`;
+    const message = `The last read of ${world.nameOf(read.node)}, at ${instant(read.atUs)}, ${what}.`;
     const evidence = lost.slice(0, 1).map(({ client, answeredUs }) => ({ node: client, atUs: answeredUs! }));
     evidence.push({ node: read.client, atUs: read.atUs });
     violate([read.node], message, world.now(), () => evidence);

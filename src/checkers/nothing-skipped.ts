@@ -7,8 +7,8 @@ import type { Offsets } from '../models/streams.js';
 import type { LateResponse, Listener } from '../sim/listening/listener.js';
 import type { Observations } from '../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../sim/message.js';
+import { instant } from '../text/quantities.js';
 import { type Moment, type PropertyContext, type PropertyDefinition, RESPONSES } from './property.js';
-import { seconds } from './wording.js';
 
 type Entry = readonly [offset: number, message: Json];
 
@@ -131,7 +131,7 @@ class NothingSkipped implements Listener {
     const known = log.get(offset);
     if (known === undefined || (found.isPromised && !known.isPromised)) log.set(offset, found);
     if (known === undefined || canonicalText(known.message) === canonicalText(found.message)) return;
-    const before = `${this.context.world.nameOf(known.node)} saw ${say(known.message)} there at ${seconds(known.atUs)}`;
+    const before = `${this.context.world.nameOf(known.node)} saw ${say(known.message)} there at ${instant(known.atUs)}`;
     this.report([known, found], `saw ${say(found.message)} at offset ${offset} of ${key}, but ${before}`);
   }
 
@@ -175,7 +175,7 @@ class NothingSkipped implements Listener {
   private reportMissed({ poll, key, offset, given }: Missed): void {
     const { node, atUs, message, isPromised } = this.logs.get(key)!.get(offset)!;
     const isRead = this.polls.some(({ logs }) => logs[key]?.some(([each]) => each === offset));
-    const who = `${this.context.world.nameOf(node)} ${isPromised ? 'received an ack for' : 'read'} ${say(message)} at that offset at ${seconds(atUs)}`;
+    const who = `${this.context.world.nameOf(node)} ${isPromised ? 'received an ack for' : 'read'} ${say(message)} at that offset at ${instant(atUs)}`;
     const what = `${asking(poll, key)} and ${given}: offset ${offset} is ${isRead ? 'skipped' : 'lost'}`;
     this.report([{ node, atUs }, poll], `${what}, although ${who}`);
   }

@@ -2,11 +2,11 @@ import { valueText } from '../models/exact-json.js';
 import { equalJson } from '../models/json.js';
 import type { Json, Model } from '../models/model.js';
 import type { Listener } from '../sim/listening/listener.js';
+import { instant } from '../text/quantities.js';
 import { AppliedCommands } from '../workloads/applied-commands.js';
 import { SEQUENCES } from '../workloads/history.js';
 import { type ClientOperation, operationsOf } from './conditions/operations.js';
 import { type PropertyContext, type PropertyDefinition, reportViolation } from './property.js';
-import { seconds } from './wording.js';
 
 /**
  * The operations of a client session in program order, and the number of them that have been placed in the global
@@ -121,7 +121,7 @@ class OrderedSequentialConsistency implements Listener {
       this.context,
       [client],
       {
-        text: `${this.context.world.nameOf(client)}'s ${f}${object}${given}${result} (completed at ${seconds(answeredUs)}) ${what}.`,
+        text: `${this.context.world.nameOf(client)}'s ${f}${object}${given}${result} (completed at ${instant(answeredUs)}) ${what}.`,
         timesUs: [answeredUs],
       },
       answeredUs,

@@ -1,8 +1,8 @@
 import type { Listener } from '../sim/listening/listener.js';
 import type { Observations } from '../sim/listening/observation.js';
 import type { Message, NodeId } from '../sim/message.js';
+import { instant } from '../text/quantities.js';
 import { type PropertyContext, type PropertyDefinition, reportViolation } from './property.js';
-import { seconds } from './wording.js';
 
 /** A membership change that must be rejected. */
 interface Refusal {
@@ -63,7 +63,7 @@ class RefusedCommands implements Listener {
         this.context,
         [asked, node],
         {
-          text: `${who} ${done}, but should have refused the request at ${seconds(atUs)}: the members are ${among}.`,
+          text: `${who} ${done}, but should have refused the request at ${instant(atUs)}: the members are ${among}.`,
           timesUs: [atUs],
         },
         world.now(),

@@ -2,8 +2,8 @@ import { stringifyExact } from '../models/exact-json.js';
 import type { LateResponse, Listener } from '../sim/listening/listener.js';
 import type { Observations } from '../sim/listening/observation.js';
 import type { NodeId } from '../sim/message.js';
+import { instant } from '../text/quantities.js';
 import { type PropertyContext, type PropertyDefinition, RESPONSES } from './property.js';
-import { seconds } from './wording.js';
 
 class UniqueIds implements Listener {
   private readonly context: PropertyContext;
@@ -25,7 +25,7 @@ class UniqueIds implements Listener {
     if (first === undefined) this.given.set(id, { node: client, atUs });
     else {
       const [one, other] = [first.node, client].map((node) => world.nameOf(node));
-      const message = `${one} and ${other} both received the ID ${id}, first at ${seconds(first.atUs)}.`;
+      const message = `${one} and ${other} both received the ID ${id}, first at ${instant(first.atUs)}.`;
       violate([first.node, client], message, atUs, () => [first, { node: client, atUs }]);
     }
   }

@@ -3,6 +3,7 @@ import { MOST_RECORDED_ROWS } from '../report/page/recorded-run.js';
 import type { RunViolation } from '../runner/result.js';
 import { Run, type SeedRun } from '../runner/run.js';
 import { presentable } from '../sim/plain-data.js';
+import { instant } from '../text/quantities.js';
 import type { Job } from './job.js';
 
 export interface RecordInput {
@@ -25,8 +26,8 @@ export const recordJob: Job<RecordInput, never, SeedRun> = function* ({ scenario
   const isLimited = isForPage && !scenario.protocol.keepsRealTime?.(scenario.options);
   for (const turn of run.execute()) {
     if (isLimited && run.recordedRows > MOST_RECORDED_ROWS) {
-      const reached = (run.simulation.now() / 1e6).toFixed(1);
-      throw tooLongForPage(`The run reached that limit at ${reached} s. ${SHORTEN_RUN}`);
+      const reached = instant(run.simulation.now(), 1);
+      throw tooLongForPage(`The run reached that limit at ${reached}. ${SHORTEN_RUN}`);
     }
     yield turn;
   }

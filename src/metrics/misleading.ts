@@ -1,3 +1,4 @@
+import { figure, share } from '../text/quantities.js';
 import type { Statistics, Unit } from './statistics/statistics.js';
 
 /** The data from a sweep that is needed to detect misleading metrics. */
@@ -22,7 +23,7 @@ function hiddenOutage({ bounds, statistics }: MeasuredSweep): readonly string[] 
   const operations = statistics('availability', 'share').mean ?? 0;
   const time = statistics('available-time', 'share').mean ?? 1;
   if (operations < least || time >= least) return [];
-  const message = `availability counts operations and hides an outage: the service was up for only ${Math.floor(time * 1_000) / 10} % of the time. Set a bound on available-time`;
+  const message = `availability counts operations and hides an outage: the service was up for only ${figure(time, 'share', [{ atLeast: least }])} of the time. Set a bound on available-time`;
   return [message];
 }
 
@@ -35,6 +36,6 @@ function hiddenAborts({ bounds, statistics }: MeasuredSweep): readonly string[] 
   const aborted = statistics('abort-rate', 'share').mean ?? 0;
   if (answered < least || answered * (1 - aborted) >= least) return [];
   return [
-    `throughput meets its bound only because it counts aborts, which are ${Math.round(aborted * 100)} % of the responses. Set a bound on goodput`,
+    `throughput meets its bound only because it counts aborts, which are ${share(aborted)} of the responses. Set a bound on goodput`,
   ];
 }

@@ -3,7 +3,7 @@ import { type DescribedEntry, describeFault, faultNoun, onNodes } from '../fault
 import { faultNamed } from '../faults/traits.js';
 import type { FaultEpisode, Intercepted, ScenarioResult, TraceRow } from '../runner/result.js';
 import type { Scenario } from '../scenario/scenario.js';
-import { figure, moment } from '../text/quantities.js';
+import { instant, span } from '../text/quantities.js';
 import type { Decisive, WeakestCrash } from './results/shrinking.js';
 import { printable, wrap } from './terminal/text.js';
 
@@ -40,7 +40,7 @@ export function hitInWords(
 /** Formats a sentence such as `Without the crash of n2 at 3.100 s the run passes.` */
 export function decisiveSentence({ verb, nodes, cut, process, startUs, intercepted }: Decisive): string {
   const fault = intercepted === undefined ? hitInWords(verb, nodes, cut, process) : interceptedInWords(intercepted);
-  return `Without the ${fault} at ${moment(startUs)} the run passes.`;
+  return `Without the ${fault} at ${instant(startUs)} the run passes.`;
 }
 
 const WEAKEST_CRASHES: Readonly<Record<WeakestCrash['kind'], { readonly finding: string; readonly advice: string }>> = {
@@ -82,7 +82,7 @@ export function interceptedInWords({ action, delayUs, message, from, to }: Inter
     drop: 'drop',
     duplicate: 'duplication',
     hold: 'hold',
-    delay: `${figure(delayUs / 1_000, 'ms')} delay`,
+    delay: `${span(delayUs)} delay`,
   }[action];
   return printable(`${noun} of ${message.type} from ${from} to ${to}`);
 }
@@ -93,13 +93,13 @@ export function sampleSentence(
   { verb, nodes, cut, process, startUs }: FaultEpisode & Pick<Decisive, 'cut' | 'process'>,
   valueUs: number | null,
 ): string {
-  const took = valueUs === null ? 'not observed' : figure(valueUs / 1_000, 'ms');
-  return `seed ${seed}: ${took} after the ${hitInWords(verb, nodes, cut, process)} at ${moment(startUs)}`;
+  const took = valueUs === null ? 'not observed' : span(valueUs);
+  return `seed ${seed}: ${took} after the ${hitInWords(verb, nodes, cut, process)} at ${instant(startUs)}`;
 }
 
 /** Describes where a run reached a forbidden coverage mark, as in `seed 17: n2 reaches split-vote at 3.100 s`. */
 export function markSentence(seed: number, name: string, { node, timeUs }: Pick<TraceRow, 'node' | 'timeUs'>): string {
-  return `seed ${seed}: ${node === null ? '' : `${node} reaches `}${printable(name)} at ${moment(timeUs)}`;
+  return `seed ${seed}: ${node === null ? '' : `${node} reaches `}${printable(name)} at ${instant(timeUs)}`;
 }
 
 /**

@@ -1,6 +1,6 @@
 import { groupBy } from '../collections/maps.js';
 import type { Wait } from '../sim/process/programs.js';
-import { moment } from '../text/quantities.js';
+import { instant } from '../text/quantities.js';
 import { quoted } from './reproduce.js';
 import type { Core, Export, Inspection, NodeStacks } from './results/inspection.js';
 import { left, plural, printable, widest } from './terminal/text.js';
@@ -13,7 +13,7 @@ const LOCK = /mutex|semacquire|chan send|rwlock|flock|fcntl|lock_wait/i;
 
 /** Lists where the programs of each node wait. Equal waits are counted instead of repeated. */
 export function formatStacks({ atUs, stacks }: Inspection): string {
-  return [`Stacks at ${moment(atUs)}`, ...stacks.flatMap((node) => nodeLines(node, EVERYTHING))].join('\n');
+  return [`Stacks at ${instant(atUs)}`, ...stacks.flatMap((node) => nodeLines(node, EVERYTHING))].join('\n');
 }
 
 /** The short form for the report of a stall. Nodes with equal stacks are listed together. */
@@ -60,18 +60,18 @@ export function isLock({ reason, frames }: Wait): boolean {
 export function formatExport({ atUs, exported }: Inspection, directory: string): string {
   const paths = exported.map(({ path, kind }) => printable(`${within(directory, path)}${kind === 'log' ? '' : '/'}`));
   const lines = exported.map((each, at) => `  ${left(paths[at]!, widest(paths) + 2)}${exportInWords(each)}`);
-  return [`Files at ${moment(atUs)}`, ...lines].join('\n');
+  return [`Files at ${instant(atUs)}`, ...lines].join('\n');
 }
 
 function exportInWords({ kind, count, crashUs = 0 }: Export): string {
   if (kind === 'log') return `${plural(count, 'line')} of standard output and error`;
   const when = kind === 'before-crash' ? 'before' : 'after';
-  return `${plural(count, 'file')}${kind === 'files' ? '' : `, just ${when} the crash at ${moment(crashUs)}`}`;
+  return `${plural(count, 'file')}${kind === 'files' ? '' : `, just ${when} the crash at ${instant(crashUs)}`}`;
 }
 
 export function formatCores({ atUs, cores }: Inspection, directory: string): string {
-  if (cores.length === 0) return `No native process runs at ${moment(atUs)}, so no core file was written.`;
-  return [`Core files at ${moment(atUs)}`, ...cores.map((core) => `  ${gdbCommand(core, directory)}`)].join('\n');
+  if (cores.length === 0) return `No native process runs at ${instant(atUs)}, so no core file was written.`;
+  return [`Core files at ${instant(atUs)}`, ...cores.map((core) => `  ${gdbCommand(core, directory)}`)].join('\n');
 }
 
 function gdbCommand({ path, executable, libraries }: Core, directory: string): string {

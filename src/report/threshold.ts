@@ -1,5 +1,8 @@
+import { boundsOn } from '../metrics/statistics/bounds.js';
 import type { ScenarioResult, Verdict } from '../runner/result.js';
 import type { Threshold } from '../runner/threshold/threshold.js';
+import type { Scenario } from '../scenario/scenario.js';
+import { displayLabel } from '../text/names.js';
 import { figure, never } from '../text/quantities.js';
 import type { Painter } from './painter.js';
 import { tableLines } from './terminal/table.js';
@@ -25,14 +28,19 @@ export interface ThresholdPlot {
   }[];
 }
 
-export function thresholdPlot(threshold: Threshold): ThresholdPlot {
+type Format = (value: number | null) => string;
+
+export function thresholdPlot(threshold: Threshold, { expect }: Scenario): ThresholdPlot {
   const { goal, path, firstPassing, plotted, tried } = threshold;
+  const deciding = expect.metrics.find(({ name }) => displayLabel(name) === plotted.name);
+  const bounds = deciding === undefined ? [] : boundsOn(deciding.metric, expect.metrics);
+  const format: Format = (value) => figure(value, plotted.unit, bounds);
   const most = Math.max(...tried.map((each) => each.figure ?? 0));
   const longest = tried.some(({ isCensored }) => isCensored) ? BESIDE_INFINITE : 1;
   const lengthOf = (measured: number) => (measured > 0 ? (longest * measured) / most : 0);
   return {
     answer: `${goal} ${path} that passes: ${firstPassing ?? (threshold.decidedBy === null ? 'not known yet' : 'none found')}`,
-    reason: [reasonFor(threshold), ...whyInconclusive(threshold)].join(' '),
+    reason: [reasonFor(threshold, format), ...whyInconclusive(threshold)].join(' '),
     headings: [path, plotted.name],
     rows: tried.map(({ value, verdict, cause, figure: measured, isCensored }) => {
       const ownCause = verdict === 'inconclusive' ? verdict : '';
@@ -40,7 +48,7 @@ export function thresholdPlot(threshold: Threshold): ThresholdPlot {
       return {
         value,
         verdict,
-        figure: isCensored ? never : figure(measured, plotted.unit),
+        figure: isCensored ? never : format(measured),
         length: isCensored ? 1 : lengthOf(measured ?? 0),
         remark: value === firstPassing ? '← answer' : explanation,
       };
@@ -55,7 +63,7 @@ function whyInconclusive({ tried, lastFailing }: Threshold): readonly string[] {
   return example === undefined ? [] : [`At ${example.value}, ${example.reason}.`];
 }
 
-function whyNoAnswer(threshold: Threshold): string {
+function whyNoAnswer(threshold: Threshold, format: Format): string {
   const { goal, tried, plotted, decidedBy } = threshold;
   const easiestFirst = goal === 'largest' ? tried : tried.toReversed();
   if (decidedBy === null) {
@@ -66,15 +74,16 @@ function whyNoAnswer(threshold: Threshold): string {
   }
   const failure = easiestFirst.find(({ verdict }) => verdict === 'fail');
   if (failure === undefined) return `Every value is inconclusive (${decidedBy}).`;
-  return `The scenario fails even at ${failure.value}, where ${failureInWords(failure, plotted)}.`;
+  return `The scenario fails even at ${failure.value}, where ${failureInWords(failure, plotted, format)}.`;
 }
 
 function failureInWords(
   { cause, figure: measured }: Threshold['tried'][number],
   plotted: Threshold['plotted'],
+  format: Format,
 ): string {
   const hasFigure = cause === plotted.name && measured !== null;
-  return `${cause} ${hasFigure ? `is ${figure(measured, plotted.unit)}` : 'does not hold'}`;
+  return `${cause} ${hasFigure ? `is ${format(measured)}` : 'does not hold'}`;
 }
 
 function confirmationOf({ first, last }: NonNullable<Threshold['confirmedBy']>): string {
@@ -82,18 +91,23 @@ function confirmationOf({ first, last }: NonNullable<Threshold['confirmedBy']>):
   return `The answer held in ${seeds}; more seeds may show a rarer failure.`;
 }
 
-function reasonFor(threshold: Threshold): string {
+function reasonFor(threshold: Threshold, format: Format): string {
   const { firstPassing, lastFailing, decidedBy, path, tried, plotted } = threshold;
-  if (firstPassing === null) return whyNoAnswer(threshold);
+  if (firstPassing === null) return whyNoAnswer(threshold, format);
   if (lastFailing === null) return 'This is the end of the range, so the threshold may lie beyond it.';
   const failure = tried.find(({ value, verdict }) => value === lastFailing && verdict === 'fail');
-  if (failure !== undefined) return `The scenario fails at ${lastFailing}, where ${failureInWords(failure, plotted)}.`;
+  if (failure !== undefined)
+    return `The scenario fails at ${lastFailing}, where ${failureInWords(failure, plotted, format)}.`;
   return `${lastFailing} is inconclusive (${decidedBy}). To see that sweep, pass --set ${path}=${lastFailing}.`;
 }
 
-export function thresholdLines({ threshold }: ScenarioResult, painter: Painter, columns: number): readonly string[] {
+export function thresholdLines(
+  { threshold, scenario }: ScenarioResult,
+  painter: Painter,
+  columns: number,
+): readonly string[] {
   if (threshold === undefined || threshold.tried.length === 0) return [];
-  const { answer, reason, headings, rows } = thresholdPlot(threshold);
+  const { answer, reason, headings, rows } = thresholdPlot(threshold, scenario);
   const head = ['', ...headings.map((each) => painter.dim(printable(each))), '', ''];
   const outcomes = rows.map((row) => `${row.verdict} ${row.figure} ${row.remark}`);
   // Of several consecutive values with the same outcome, the first and the last are enough.

@@ -9,6 +9,7 @@ import type { Listener } from '../sim/listening/listener.js';
 import type { NodeId } from '../sim/message.js';
 import type { Simulation } from '../sim/simulation.js';
 import type { NodePlan } from '../sim/simulation-plan.js';
+import { virtualSeconds } from '../text/quantities.js';
 import { gapIn } from './checks/gaps.js';
 import type { RunawayGuard } from './checks/runaway-guard.js';
 import type { ObservedRun } from './result-of-run.js';
@@ -89,7 +90,7 @@ export class StartUp implements Listener {
         ? `No program on ${names[0]} called node.mark('${READY}').`
         : `No line in the log of ${names[0]} matched /${ready}/.`;
     return [
-      `${names.join(', ')} did not become ready within ${LONGEST_START_UP_US / 1e6} virtual seconds, so the run did not begin. ${cause} 'splitbrain replay' shows the whole start-up.`,
+      `${names.join(', ')} did not become ready within ${virtualSeconds(LONGEST_START_UP_US)}, so the run did not begin. ${cause} 'splitbrain replay' shows the whole start-up.`,
       simulation.serviceManager.describeStuck(),
       gapIn(simulation) ??
         (logged.length === 0 ? [] : [`From the log of ${names[0]}:`, ...logged.map((line) => `  ${line}`)]),

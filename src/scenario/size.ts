@@ -1,3 +1,4 @@
+import { millions } from '../text/quantities.js';
 import { answerOf } from './answers.js';
 import { offering } from './fixes/fix.js';
 import type { Scenario } from './scenario.js';
@@ -51,8 +52,8 @@ export function checkSize(root: MapTree, scenario: Omit<Scenario, 'expect'>, { p
   const seconds = Math.round((run.forUs + run.settleUs) / 1_000_000);
   const fits = Math.floor(((run.forUs + run.settleUs) * (MOST_EVENTS / events) - run.settleUs) / 1_000_000);
   const words = `Shorten 'run.for' to ${fits}s, use fewer nodes or clients, or lower the message rate.`;
-  problems.error(placeIn(root), `simulating ${who} for ${seconds}s would take at least ${inMillions(events)} events`, {
-    expected: `at most ${inMillions(MOST_EVENTS)}`,
+  problems.error(placeIn(root), `simulating ${who} for ${seconds}s would take at least ${millions(events)} events`, {
+    expected: `at most ${millions(MOST_EVENTS)}`,
     fixes: fits > 0 ? [offering(words, { kind: 'set', path: ['run', 'for'], text: `${fits}s` })] : [],
     suggestion: 'Shorten the run, use fewer nodes or clients, or lower the message rate.',
   });
@@ -63,8 +64,4 @@ function placeIn(root: MapTree): Span {
   const run = valueAt(root, 'run');
   const duration = run?.kind === 'map' ? valueAt(run, 'for') : null;
   return (duration ?? valueAt(root, 'nodes'))?.span ?? atStart(root);
-}
-
-function inMillions(events: number): string {
-  return `${Math.round(events / 1_000_000)} million`;
 }

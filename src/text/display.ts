@@ -96,8 +96,3 @@ export function sentence(text: string): string {
   const capital = `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`;
   return /[.…]$/.test(capital) ? capital : `${capital}.`;
 }
-
-/** Formats an integer with thousands separators, in any locale. */
-export function withCommas(count: number): string {
-  return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
-}

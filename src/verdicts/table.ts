@@ -179,7 +179,7 @@ const evidence = {
     code: 'nothing-checked',
   },
   'hardly-served': {
-    when: 'In most seeds of a hunt, fewer than 20% of the operations get a response, or some stop even without faults.',
+    when: 'In most seeds of a hunt, fewer than 20 % of the operations get a response, or some stop even without faults.',
     severity: 'warning',
     code: 'nothing-checked',
   },
@@ -284,6 +284,10 @@ const scope = {
     when: 'Two runs of the first seed differ in the [default check](#reruns) of any other code.',
     severity: 'warning',
     code: 'protocol',
+  },
+  'search-answer': {
+    when: 'A search with `find` has confirmed a value, or has found none that passes.',
+    severity: 'note',
   },
   remark: { when: 'Something else is worth knowing, such as that the nodes run in real time.', severity: 'note' },
 } as const;

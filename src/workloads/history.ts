@@ -1,4 +1,5 @@
 import type { Microseconds } from '../sim/message.js';
+import { instant } from '../text/quantities.js';
 
 /**
  * The multiplier that encodes a command as the single number `session * SEQUENCES + sequence`. Sequence numbers stay
@@ -40,5 +41,5 @@ export function placeOfEvent(history: History, index: number): string {
 /** Formats an event's time as `at 2.310 s`, or its place if the history has no timestamps. */
 export function momentOf(history: History, index: number): string {
   const { timeUs } = history.at(index)!;
-  return timeUs > 0 ? `at ${(timeUs / 1_000_000).toFixed(3)} s` : `(${placeOfEvent(history, index)})`;
+  return timeUs > 0 ? `at ${instant(timeUs)}` : `(${placeOfEvent(history, index)})`;
 }

@@ -3,6 +3,7 @@ import type { LateResponse } from '../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../sim/message.js';
 import type { Host } from '../sim/node.js';
 import type { Tally } from '../sim/tally.js';
+import { duration } from '../text/quantities.js';
 import { SEQUENCES } from './history.js';
 
 /** The number of late responses that triggers the warning. A few late responses are normal while a cluster starts. */
@@ -73,7 +74,7 @@ export class TimeoutWatch {
     this.late = isInTime || this.late === null ? null : this.late + 1;
     if (this.late !== MANY) return;
     const message =
-      `the first ${MANY} responses to a client all arrived after its timeout of ${timeoutUs / 1000} ms. ` +
+      `the first ${MANY} responses to a client all arrived after its timeout of ${duration(timeoutUs)}. ` +
       "Set 'clients.timeout' above the round-trip time";
     host.reportFact?.({ kind: 'short-timeout', property: 'clients', message });
   }

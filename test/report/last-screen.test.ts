@@ -126,7 +126,7 @@ it.each([
   ],
   [
     'a failover waited for a lease',
-    /once the old lease of 2000 ms had expired/,
+    /once the old lease of 2 s had expired/,
     {
       protocol: { use: 'primary-backup', lease: '2s' },
       clients,
@@ -187,7 +187,7 @@ it.each([
   ],
   [
     'a cut link excuses a lasting suspicion, with rates per second and the bound as written',
-    /exempts nodes whose link is cut.*at most 1 \/m \(0.0167 \/s\) [\d.]+ \/s/,
+    /exempts nodes whose link is cut.*at most 1 \/m [\d.]+ \/m/,
     {
       protocol: 'heartbeat',
       nodes: 3,
@@ -330,7 +330,7 @@ describe('a bound on a median', () => {
 
   it('is a column of the summary of several files', () => {
     const report = defaultReport([withBound('100ms'), withBound('200ms')], { painter: plainPainter, columns: 80 });
-    expect(report).toMatch(/seeds +transaction-time.p50\n.* ms\n/);
+    expect(report).toMatch(/seeds +transaction-time.p50 +recovery p99 +available time\n.*2\/2 +[\d.]+ ms /);
   });
 });
 

@@ -16,7 +16,6 @@ import {
 import type { RunResult } from '../../src/runner/result.js';
 import { FaultFreeResponses } from '../../src/runner/sweep/calm.js';
 import { harmless, jsonText, visibleLines } from '../../src/text/display.js';
-import { duration, figure, moment, number, share, threeDigits, timeUnit } from '../../src/text/quantities.js';
 import { runOf } from './fixtures.js';
 
 function gapOf(runs: readonly RunResult[]): number | null {
@@ -117,83 +116,6 @@ describe('the usual gap', () => {
     expect(gapOf([run, run])).toBe(5);
     expect(gapOf([{ ...run, faults: [{ ...fault, startUs: 0, endUs: null }] }])).toBe(null);
     expect(gapOf([runOf(1, { answers: [] })])).toBe(null);
-  });
-});
-
-describe('quantities', () => {
-  it.each([
-    [18_000_000, '18 s'],
-    [2_310_000, '2.31 s'],
-    [412_000, '412 ms'],
-    [1_500, '1.5 ms'],
-    [500, '500 µs'],
-    [0, '0 ms'],
-    [-500_000, '-500 ms'],
-  ])('formats %d µs as %s', (us, text) => {
-    expect(duration(us)).toBe(text);
-  });
-
-  it('formats times to the millisecond', () => {
-    expect(moment(2_103_400)).toBe('2.103 s');
-  });
-
-  it.each([
-    [0.612, 'ms', '612 µs'],
-    [6.123, 'ms', '6.12 ms'],
-    [61.23, 'ms', '61.2 ms'],
-    [611.7, 'ms', '612 ms'],
-    [1203, 'ms', '1.20 s'],
-    [75_300, 'ms', '75.3 s'],
-    [0, 'ms', '0 ms'],
-    [Number.POSITIVE_INFINITY, 'ms', '∞'],
-    [null, 'ms', '–'],
-    [0.978, 'share', '97.8 %'],
-    [5.91, 'count', '5.9'],
-    [3, 'count', '3'],
-    [1203, 'count', '1,203'],
-    [0.0123, '1/s', '0.012 /s'],
-  ] as const)('says %s %s as %s', (value, unit, text) => {
-    expect(figure(value, unit)).toBe(text);
-  });
-
-  it.each([
-    [1, '100 %'],
-    [0, '0 %'],
-    [0.95, '95 %'],
-    [0.07, '7 %'],
-    [0.99996, '99.996 %'],
-    [0.9999999, 'over 99.999 %'],
-    [0.0000001, 'under 0.001 %'],
-    [0.99999999999, 'over 99.999 %'],
-    [1.264, '126 %'],
-    [3.02, '302 %'],
-  ])('formats %d as %s', (value, text) => {
-    expect(share(value)).toBe(text);
-  });
-
-  it('never rounds a percentage to 0 or 100', () => {
-    fc.assert(
-      fc.property(fc.double({ min: 0, max: 1, minExcluded: true, maxExcluded: true, noNaN: true }), (value) => {
-        expect(share(value)).not.toMatch(/^(0|100)(\.0+)? %$/);
-      }),
-    );
-  });
-
-  it('uses one unit for figures that are compared', () => {
-    expect(timeUnit(214, 603).suffix).toBe('ms');
-    expect(timeUnit(4020, 4400).suffix).toBe('s');
-    expect(timeUnit(300, 12_000).suffix).toBe('s');
-    expect(timeUnit(0.2, 0.9).suffix).toBe('µs');
-    expect([threeDigits(4.018), threeDigits(61.23), threeDigits(611.7), threeDigits(1203.4)]).toEqual([
-      '4.02',
-      '61.2',
-      '612',
-      '1,203',
-    ]);
-  });
-
-  it('keeps two digits of small numbers', () => {
-    expect([number(0.0314159), number(123.4), number(5.96)]).toEqual(['0.031', '123', '6.0']);
   });
 });
 

@@ -26,7 +26,10 @@ const everyDirectory = [
   'report',
 ];
 
-/** The allowed dependencies between directories. A directory may always import from itself and from `collections`. */
+/** The directories that every other directory may import. */
+const SHARED = ['collections', 'text'];
+
+/** The allowed dependencies between directories. A directory may always import from itself and from `SHARED`. */
 export const table: Readonly<Record<string, Permissions>> = {
   collections: { directories: [], types: [], packages: [] },
   text: { directories: [], types: [], packages: [] },
@@ -178,7 +181,7 @@ function adviseDirectory(
   typeOnly: boolean,
   permissions: Permissions,
 ): string | null {
-  if (target === directory || target === 'collections' || permissions.directories.includes(target)) return null;
+  if (target === directory || SHARED.includes(target) || permissions.directories.includes(target)) return null;
   if (permissions.types.includes(target)) {
     return typeOnly ? null : `import only types from ${target}/ (\`import type\`): ${directory}/ must not run it`;
   }

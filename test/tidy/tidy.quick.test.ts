@@ -10,6 +10,7 @@ import { checkBans, checkLength, checkModuleState, checkNodeImports } from './ba
 import { checkImports, table } from './directories.js';
 import { checkNames, type Vocabulary } from './names.js';
 import { checkPhrases } from './phrases.js';
+import { checkQuantities } from './quantities.js';
 import { blank, directoryOf, type Finding, formatFindings, readSources, type Source } from './source.js';
 import { checkVerbs } from './verbs.js';
 
@@ -55,7 +56,7 @@ const metricNames: Vocabulary = {
   exceptions: [
     { name: null, path: /^src\/options\/synonyms\.ts$/, because: 'it maps other words to names' },
     { name: null, path: /\/figures\.ts$/, because: 'its sentences on service and cost are made of certain metrics' },
-    { name: null, path: /\/(summary|markdown)\.ts$/, because: 'their tables have columns for certain metrics' },
+    { name: null, path: /\/summary-figures\.ts$/, because: 'it selects the metrics that sum up a scenario' },
     { name: 'split-vote', path: /^src\/protocols\/consensus\/raft\//, because: 'it is a mark as well' },
     { name: null, path: /^src\/text\/names\.ts$/, because: 'it maps keys to display names' },
   ],
@@ -66,6 +67,7 @@ describe('the sources', () => {
     ['import only what stands below them', checkImports],
     ['use no banned name', checkBans],
     ['do not read their own messages', checkPhrases],
+    ['format quantities only in src/text', checkQuantities],
     ['know Node only where they may', checkNodeImports],
     ['keep no state in modules', checkModuleState],
     ['ask faults for their traits, and for no verb', checkVerbs],
@@ -140,6 +142,25 @@ describe('the import table', () => {
 
   it('reports the line at which the import ends', () => {
     expect(lines(checkImports, 'src/sim/a.ts', "\nimport {\n  one,\n} from '../runner/run.js';")).toEqual([4]);
+  });
+});
+
+describe('the rule for quantities', () => {
+  it.each([
+    'const text = `after ${timeUs / 1000} ms`;',
+    'const text = `within: ${(a + b) / 1_000_000}s`;',
+    'const text = (timeUs / 1e6).toFixed(3);',
+    "const text = figure(timeUs / 1_000, 'ms');",
+    'const text = `${Math.round(part * 100)} %`;',
+    "const noun = count === 1 ? 'seed' : 'seeds';",
+    "const text = count === 1 ? '1 seed' : `${count} seeds`;",
+  ])('rejects %s', (text) => {
+    expect(lines(checkQuantities, 'src/runner/a.ts', text)).toEqual([1]);
+    expect(lines(checkQuantities, 'src/text/a.ts', text)).toEqual([]);
+  });
+
+  it('allows a change of unit in a computation', () => {
+    expect(lines(checkQuantities, 'src/runner/a.ts', 'const milliseconds = timeUs / 1000;')).toEqual([]);
   });
 });
 

@@ -1,3 +1,4 @@
+import { asMilliseconds } from '../../src/text/written-durations.js';
 import { stepNear } from './pictures/lanes.js';
 import { faultNear, timeAt } from './pictures/overview.js';
 import { places } from './pictures/stage.js';
@@ -35,7 +36,7 @@ export function drop() {
   const asked = order.value!;
   const path = `${entry}.at`;
   const others = asked.overrides.filter((each) => each.path !== path);
-  const overrides = [...others, { path, value: `${held.atUs / 1e3}ms` }];
+  const overrides = [...others, { path, value: asMilliseconds(held.atUs) }];
   run({ ...asked, overrides }, Math.max(0, held.atUs - 4 * animation.value!.latencyUs));
 }
 

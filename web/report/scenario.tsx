@@ -33,6 +33,7 @@ export function Scenario({ scenario, sweep, isOnly }: Props) {
         <b>{glyphs[overall]}</b>
         <strong>{label}</strong>
         <span class="why">{scenario.regression ? `Against the baseline: ${scenario.regression.reason}` : about}</span>
+        <small>{scenario.summary.join(' · ')}</small>
         <span class="share" title={`${seeds.passed} of ${seeds.run} seeds passed the per-run checks`}>
           <meter min={0} max={Math.max(1, seeds.run)} value={seeds.passed} />
           {seeds.passed} of {seeds.run}

@@ -1,5 +1,6 @@
 import { valueText } from '../../models/exact-json.js';
 import type { Model } from '../../models/model.js';
+import { plural } from '../../text/quantities.js';
 import type { History } from '../../workloads/history.js';
 import { type Condition, type ConditionOptions, type ConditionResult, fails, passes, undecided } from './condition.js';
 import { type ClientOperation, operationsByKey } from './operations.js';
@@ -40,7 +41,7 @@ export function checkKeys(
     return fails(first.detail + others, first.events);
   }
   if (checked === 0) return undecided('no read could be checked');
-  return passes(`${checked} ${checked === 1 ? 'read' : 'reads'} on ${byKey.size} ${byKey.size === 1 ? 'key' : 'keys'}`);
+  return passes(`${plural(checked, 'read')} on ${plural(byKey.size, 'key')}`);
 }
 
 type KeyChecker = (history: History, operations: readonly ClientOperation[], model: Model) => KeyFinding;

@@ -1,6 +1,7 @@
 import { canonicalText } from '../../models/json.js';
 import type { Model } from '../../models/model.js';
 import { whoIs } from '../../text/process-names.js';
+import { plural } from '../../text/quantities.js';
 import { type History, momentOf } from '../../workloads/history.js';
 import { isKnownRead, type KnownRead, say } from './by-key.js';
 import { type Condition, type ConditionResult, fails, passes, undecided } from './condition.js';
@@ -34,9 +35,7 @@ export const eventualConvergence: Condition = {
     if (explained > 0)
       return undecided('the last reads differ, but a write that ended as info may have taken effect between them');
     if (compared === 0) return undecided('no key was read by two processes after its last write');
-    return passes(
-      `${compared} ${compared === 1 ? 'key' : 'keys'} returned the same value to every process after the last write`,
-    );
+    return passes(`${plural(compared, 'key')} returned the same value to every process after the last write`);
   },
 };
 

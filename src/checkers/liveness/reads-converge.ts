@@ -5,10 +5,10 @@ import type { LateResponse } from '../../sim/listening/listener.js';
 import type { Observations } from '../../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
+import { instant } from '../../text/quantities.js';
 import { ofKey } from '../conditions/operations.js';
 import type { Moment } from '../property.js';
 import { boundsOfSum } from '../sums.js';
-import { seconds } from '../wording.js';
 import type { LivenessMonitor, Window, WindowOutcome } from './monitor.js';
 import type { LivenessProperty } from './property.js';
 
@@ -114,7 +114,7 @@ class ReadsConverge implements LivenessMonitor {
   end({ fromUs, toUs }: Window): WindowOutcome {
     const middleUs = (fromUs + toUs) / 2;
     if (this.waitingSinceUs !== null && this.waitingSinceUs <= middleUs)
-      return late([], `no read has had a response since ${seconds(this.waitingSinceUs)}.`);
+      return late([], `no read has had a response since ${instant(this.waitingSinceUs)}.`);
     let settledUs: Microseconds | null = null;
     for (const [key, { updates, reads }] of this.keys) {
       const late = reads.filter(({ invokedUs }) => invokedUs >= middleUs);
@@ -137,7 +137,7 @@ class ReadsConverge implements LivenessMonitor {
 
   private refusal(key: string, reads: readonly Read[]): Late | null {
     if (reads.length < REFUSALS || reads.some(({ value }) => value !== undefined)) return null;
-    const since = seconds(reads[0]!.invokedUs);
+    const since = instant(reads[0]!.invokedUs);
     return late(
       reads,
       `all ${reads.length} reads${ofKey(key)} since ${since} were refused, although no client writes.`,
@@ -184,7 +184,7 @@ class ReadsConverge implements LivenessMonitor {
   private describe({ server, value, endedUs }: Read): string {
     const text = valueText(value);
     const shown = text.length > LONGEST_VALUE ? `${text.slice(0, LONGEST_VALUE)}…` : text;
-    return `${this.world.nameOf(server)} returned ${shown} at ${seconds(endedUs)}`;
+    return `${this.world.nameOf(server)} returned ${shown} at ${instant(endedUs)}`;
   }
 
   private isRead({ f }: Call): boolean {

@@ -1,7 +1,7 @@
 import { entryOf } from '../../collections/maps.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
-import { seconds } from '../wording.js';
+import { instant } from '../../text/quantities.js';
 import type { LivenessMonitor, Window, WindowOutcome } from './monitor.js';
 import type { LivenessProperty } from './property.js';
 
@@ -92,7 +92,7 @@ class SomeDecided implements LivenessMonitor {
     const waiting = this.waitingAt(fromUs);
     if (waiting.length === 0) return this.hasDecided ? { kind: 'met', tookUs: decidedUs - fromUs } : { kind: 'idle' };
     const [first, sinceUs] = waiting[0]!;
-    const message = `no node has reported a decision since ${this.world.nameOf(first)} proposed or voted at ${seconds(sinceUs)}.`;
+    const message = `no node has reported a decision since ${this.world.nameOf(first)} proposed or voted at ${instant(sinceUs)}.`;
     return { kind: 'late', nodes: [...new Set(waiting.map(([node]) => node))], message };
   }
 

@@ -1,6 +1,6 @@
 import { valueText } from '../../models/exact-json.js';
 import { whoIs } from '../../text/process-names.js';
-import { seconds } from '../wording.js';
+import { instant } from '../../text/quantities.js';
 import type { CycleEdge } from './cycles.js';
 import { PROCESS, REALTIME, RW, RW_IN_SESSION, RW_IN_TIME, WR, WW, WW_IN_SESSION, WW_UNSURE } from './digraph.js';
 import { DIVERGENT, INITIAL, UNKNOWN } from './list-orders.js';
@@ -229,6 +229,6 @@ export class AnomalyExplainer {
   }
 
   private moment(us: number, line: number): string {
-    return us > 0 ? `at ${seconds(us)}` : `(line ${line})`;
+    return us > 0 ? `at ${instant(us)}` : `(line ${line})`;
   }
 }

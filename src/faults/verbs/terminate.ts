@@ -1,4 +1,5 @@
 import { DEFAULT_GRACE_US } from '../../sim/process/termination.js';
+import { asSeconds } from '../../text/written-durations.js';
 import { defineFault } from '../definition.js';
 import { crash } from './crash.js';
 
@@ -46,7 +47,7 @@ export const stop = defineFault({
     grace: {
       kind: 'duration',
       about: 'the grace period, after which the process is killed if it has not exited',
-      default: `${DEFAULT_GRACE_US / 1_000_000}s`,
+      default: asSeconds(DEFAULT_GRACE_US),
     },
   },
   momentary: false,

@@ -4,6 +4,7 @@ import { canonicalText } from '../../models/json.js';
 import type { Json, Model } from '../../models/model.js';
 import { modelNamed } from '../../models/registry.js';
 import { quotedText } from '../../text/commands.js';
+import { plural } from '../../text/quantities.js';
 import type { HistoryEvent } from '../../workloads/history.js';
 import type { CheckOptions } from './options.js';
 
@@ -23,7 +24,7 @@ export function hintsOf(checked: Checked): readonly string[] {
   const hints = isRefuted ? [initialHint(checked), pairsHint(checked), orderHint(checked), eventualHint(checked)] : [];
   if (nils > 0 && options.nil === undefined)
     hints.push(
-      `${nils === 1 ? '1 read of nil was' : `${nils} reads of nil were`} ignored, because nil may mean unknown. Use --nil observed to treat it as a value.`,
+      `${plural(nils, 'read of nil was', 'reads of nil were')} ignored, because nil may mean unknown. Use --nil observed to treat it as a value.`,
     );
   return [...hints, ...judgements.map(({ linearizability }) => effortHint(linearizability))].filter(
     (hint) => hint !== null,

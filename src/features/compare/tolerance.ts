@@ -3,6 +3,7 @@ import { nearest } from '../../options/nearest.js';
 import { TOLERANCE } from '../../options/tolerance.js';
 import { UsageError } from '../../options/usage-error.js';
 import { displayName, keyFor } from '../../text/names.js';
+import type { Unit } from '../../text/quantities.js';
 import { FAILING_SEEDS, INTERRUPTED, KNOWN_SEEDS, NOT_REACHED, SLOW_SEEDS } from './series.js';
 
 /** Returns the allowed regression of a metric, as a fraction of its baseline value. */
@@ -47,4 +48,18 @@ export function parseTolerance(texts: readonly string[], metrics: readonly strin
     return byName.get(metric) ?? (dot < 0 ? (byName.get(undefined) ?? DEFAULT) : of(metric.slice(0, dot)));
   };
   return of;
+}
+
+/** Prevents a rounding error from pushing a change that equals the tolerance over the limit. */
+export const TOLERANCE_MARGIN = 1e-12;
+
+/** The tolerance of such a metric applies to its error rate. */
+export function isSuccessRate({
+  unit,
+  moreIsBetter,
+}: {
+  readonly unit: Unit;
+  readonly moreIsBetter: boolean;
+}): boolean {
+  return unit === 'share' && moreIsBetter;
 }

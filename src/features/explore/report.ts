@@ -10,7 +10,7 @@ import { verdictLine } from '../../report/terminal/verdict.js';
 import type { RunResult } from '../../runner/result.js';
 import type { Schedule } from '../../runner/steps/schedule.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { moment } from '../../text/quantities.js';
+import { instant } from '../../text/quantities.js';
 import type { ExplorationResult, FoundRun, PartCovered, Question } from './exploration.js';
 import { answerBlocks, answerSentence } from './goals/report.js';
 import { AN_OUTCOME } from './search/search-goal.js';
@@ -123,7 +123,7 @@ function foundBlocks(
     schedule.clocks === 'true'
       ? overtaken === null
         ? 'This run is possible with accurate clocks.'
-        : `This run needs a late timer: ${printable(overtaken.timer)} of ${printable(overtaken.node)} was due at ${moment(overtaken.dueUs)}, before a timer that fired.`
+        : `This run needs a late timer: ${printable(overtaken.timer)} of ${printable(overtaken.node)} was due at ${instant(overtaken.dueUs)}, before a timer that fired.`
       : "This run needs skewed clocks: a node's clock advances only when one of its timers fires.";
   return [
     ...counterexample,

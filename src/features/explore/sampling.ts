@@ -2,6 +2,7 @@ import type { Schedule } from '../../runner/steps/schedule.js';
 import type { Interruptible } from '../../runner/turns.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { randomStream } from '../../sim/random/random.js';
+import { plural } from '../../text/quantities.js';
 import { exploredScenario, requestedScenario, scheduledScenario } from './explored-scenario.js';
 import { type PlayedRun, playSchedule, ScheduleMismatch } from './replay/play.js';
 import { shortened } from './replay/shorten.js';
@@ -119,7 +120,7 @@ export function* findByWalks(scenario: Scenario, steps: number, tally: WalkTally
 export function withWalks(coverage: Coverage, { steps, unconfirmed, properties, hasGivenUp }: WalkTally): Coverage {
   const walked = { ...coverage, walked: steps };
   if (unconfirmed === 0) return walked;
-  const violations = `${unconfirmed} ${unconfirmed === 1 ? 'violation' : 'violations'} that a replay did not reproduce (${[...properties].join(', ')})`;
+  const violations = `${plural(unconfirmed, 'violation')} that a replay did not reproduce (${[...properties].join(', ')})`;
   const cause = 'A node or a property may depend on a module variable or on Math.random()';
   if (!hasGivenUp)
     return { ...walked, warnings: [...(coverage.warnings ?? []), `the random walks saw ${violations}. ${cause}`] };

@@ -1,6 +1,7 @@
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { checkedProperties } from '../../runner/checks/observers.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { instant } from '../../text/quantities.js';
 import { takenOverScenario } from '../explore/explored-scenario.js';
 import { type Block, type Claim, leavesIn, type Moment, momentsIn } from './blocks.js';
 import { checkPause } from './check-pause.js';
@@ -22,7 +23,6 @@ export function checkLesson(lesson: Lesson, file: string, custom?: ProtocolDefin
   return new Checker(lesson, file, custom).check();
 }
 
-const seconds = (us: number) => `${(us / 1e6).toFixed(3)} s`;
 const units: Readonly<Record<string, number>> = { µs: 1e-3, ms: 1, s: 1e3, '%': 0.01 };
 
 /** Small numbers may be written as words. */
@@ -130,12 +130,12 @@ class Checker {
 
   private moment(says: string, line: number, at: number | null, lines: readonly Line[], afterUs: number): void {
     if (at !== null) {
-      this.report(true, line, `${seconds(at)}  ${says}`);
+      this.report(true, line, `${instant(at)}  ${says}`);
       return;
     }
-    const all = [...new Set(lines.filter(({ text }) => saysSo(text, says)).map(({ timeUs }) => seconds(timeUs)))];
+    const all = [...new Set(lines.filter(({ text }) => saysSo(text, says)).map(({ timeUs }) => instant(timeUs)))];
     if (all.length > 0) {
-      this.report(false, line, `"${says}" happens at ${all.slice(0, 3).join(', ')}, not after ${seconds(afterUs)}`);
+      this.report(false, line, `"${says}" happens at ${all.slice(0, 3).join(', ')}, not after ${instant(afterUs)}`);
       return;
     }
     // The intended event often exists with slightly different wording, so look for a similar event to suggest.
@@ -143,8 +143,8 @@ class Checker {
     const near = lines
       .filter(({ timeUs, text, isCaption }) => !isCaption && timeUs >= afterUs && text.startsWith(`${subject} `))
       .slice(0, 4);
-    const instead = near.map(({ timeUs, text }) => `\n    ${seconds(timeUs)}  ${text.split('\n').at(-1)}`).join('');
-    this.report(false, line, `"${says}" never happens${instead && `. Events from ${seconds(afterUs)}:${instead}`}`);
+    const instead = near.map(({ timeUs, text }) => `\n    ${instant(timeUs)}  ${text.split('\n').at(-1)}`).join('');
+    this.report(false, line, `"${says}" never happens${instead && `. Events from ${instant(afterUs)}:${instead}`}`);
   }
 
   private claim(claim: Claim, summary: RunSummary, recent: readonly number[], untilUs: number): void {
@@ -167,7 +167,7 @@ class Checker {
       const found = summary.lines.find(({ timeUs, text: line, isCaption }) => {
         return !isCaption && timeUs > (recent.at(-1) ?? 0) && timeUs < untilUs && saysSo(line, claim.says);
       });
-      const instead = found === undefined ? '' : `, but it happens at ${seconds(found.timeUs)}`;
+      const instead = found === undefined ? '' : `, but it happens at ${instant(found.timeUs)}`;
       this.report(found === undefined, line, `${claim.says}  must not happen in this interval${instead}`);
     }
   }

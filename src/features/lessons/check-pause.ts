@@ -1,3 +1,4 @@
+import { instant } from '../../text/quantities.js';
 import { type Block, leavesIn, momentsIn } from './blocks.js';
 import type { LessonProblem } from './check-lesson.js';
 import type { PictureText } from './picture-text.js';
@@ -30,7 +31,7 @@ export function checkPause(
   // A moment that never happens has its own error.
   if (timeUs === null) return [];
   const { lines, unsynced } = pictureAt(timeUs);
-  const when = `at the pause (${(timeUs / 1e6).toFixed(3)} s)`;
+  const when = `at the pause (${instant(timeUs)})`;
   if (claims.length === 0) {
     if (unsynced.length === 0) return [];
     const advice = 'if the text relies on them, check it with (#shows "WORDS")';

@@ -1,7 +1,7 @@
-import { seconds } from '../../checkers/wording.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { Message, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
+import { instant } from '../../text/quantities.js';
 
 /**
  * An exchange counts as endless once one link carries this many messages of one type within a second of virtual time.
@@ -39,7 +39,7 @@ export class ChatterWatch implements Listener {
     this.hasWarned = true;
     this.warn(
       `${world.nameOf(from)} sent ${PER_SECOND} '${type}' messages to ${world.nameOf(to)} within one second ` +
-        `(at ${seconds(world.now())}). If the two nodes answer each other without a pause, this run will take very long`,
+        `(at ${instant(world.now())}). If the two nodes answer each other without a pause, this run will take very long`,
     );
   }
 

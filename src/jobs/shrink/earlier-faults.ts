@@ -1,7 +1,8 @@
 import type { Failing } from '../../report/results/shrinking.js';
 import type { Document } from '../../scenario/index.js';
+import { asDuration } from '../../text/written-durations.js';
 import { ending, type Fields, faultsOf, fieldsOf } from './passes.js';
-import { asDuration, durationOf } from './times.js';
+import { durationOf } from './times.js';
 
 /** A period is worth shortening if it is at least this fraction of the fault phase, and at least this long. */
 const UNEVENTFUL = { fraction: 0.2, leastUs: 200_000 } as const;

@@ -1,7 +1,8 @@
 import { faultNamed } from '../../faults/traits.js';
 import type { Failing } from '../../report/results/shrinking.js';
 import type { Document } from '../../scenario/index.js';
-import { asDuration, durationOf } from './times.js';
+import { asDuration } from '../../text/written-durations.js';
+import { durationOf } from './times.js';
 
 /** Generates smaller candidate scenarios, starting with the largest reduction. */
 export type Pass = (failing: Failing) => Iterable<Document>;

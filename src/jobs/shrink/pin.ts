@@ -9,7 +9,7 @@ import { mixNamed } from '../../scenario/sections/faults/mixes.js';
 import { Problems } from '../../scenario/text/problem.js';
 import { dataOf, sourceOf } from '../../scenario/text/tree.js';
 import { parseYaml } from '../../scenario/text/yaml.js';
-import { asDuration } from './times.js';
+import { asDuration } from '../../text/written-durations.js';
 
 type Fields = Readonly<Record<string, unknown>>;
 

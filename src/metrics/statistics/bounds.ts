@@ -1,3 +1,4 @@
+import type { Bound } from '../../text/quantities.js';
 import { LATENCY } from '../availability/operation-latency.js';
 
 /** Returns true if a metric is listed without bounds, so it is reported but not checked. */
@@ -13,18 +14,10 @@ export function appliesToSamples({ metric, stat }: { readonly metric: string; re
   return stat === null || metric === LATENCY;
 }
 
-const RATE_UNITS = [
-  { suffix: '/s', seconds: 1 },
-  { suffix: '/m', seconds: 60 },
-  { suffix: '/h', seconds: 3600 },
-] as const;
-
-/** Rates are measured per second. A bound that is exact only in another unit has both, as in `1 /m (0.0167 /s)`. */
-export function rateLimitInWords(perSecond: number): string {
-  const rounded = (value: number) => Number(value.toPrecision(3));
-  const isExact = (value: number) => Number(value.toPrecision(12)) === rounded(value);
-  const written = RATE_UNITS.find(({ seconds }) => isExact(perSecond * seconds));
-  const usual = `${perSecond >= 100 ? Math.round(perSecond) : rounded(perSecond)} /s`;
-  if (written === undefined || written.seconds === 1) return usual;
-  return `${rounded(perSecond * written.seconds)} ${written.suffix} (${usual})`;
+/**
+ * Returns the bounds that a scenario sets on any statistic of a metric. Every figure of that metric is formatted with
+ * all of them, so that one value has one form throughout a report.
+ */
+export function boundsOn(metric: string, all: readonly (Bound & { readonly metric: string })[]): readonly Bound[] {
+  return all.filter((each) => each.metric === metric);
 }

@@ -1,7 +1,7 @@
 import { countBelow } from '../../collections/sorted.js';
+import type { Unit } from '../../text/quantities.js';
 
-/** A metric's unit. If the unit is `ms`, samples are integer microseconds but statistics are in milliseconds. */
-export type Unit = 'ms' | 'share' | 'count' | '1/s';
+export type { Unit };
 
 /**
  * The text that reports show for a statistic whose value is unknown because the run ended before the measured event.

@@ -1,9 +1,11 @@
 // Saved faults have absolute times. If a change lengthens the protocol's timeouts, the faults end before anything
 // notices them, and every seed passes although the bug remains.
-import { asDuration, durationOf } from '../../jobs/shrink/times.js';
+
+import { durationOf } from '../../jobs/shrink/times.js';
 import { type Subject, subjectOf } from '../../jobs/subject.js';
 import { isRecord } from '../../models/json.js';
 import { type Document, loadScenarios } from '../../scenario/index.js';
+import { asDuration } from '../../text/written-durations.js';
 import { parseChanges } from '../load/changes.js';
 
 /** The fields that say when a fault strikes and how long it lasts, as opposed to how severe it is. */

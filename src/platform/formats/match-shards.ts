@@ -58,7 +58,7 @@ export function requireAllShards<Report extends AnyShard>(
     (index) => !shards.some(({ shard }) => shard.index === index),
   );
   if (missing.length > 0) {
-    const which = `${missing.length === 1 ? 'shard' : 'shards'} ${missing.slice(0, 20).join(', ')}`;
+    const which = missing.length === 1 ? `shard ${missing[0]}` : `shards ${missing.slice(0, 20).join(', ')}`;
     throw new UsageError(
       `Expected ${of} shards but found ${shards.length}; ${which} missing.`,
       `A partial report could be mistaken for the whole ${rules.kind}.`,

@@ -184,6 +184,8 @@ const diagnostic = v.object({
   severity: v.picklist(['fail', 'inconclusive', 'warning', 'note']),
   message: text,
   line: v.nullable(count),
+  kind: v.exactOptional(text),
+  subject: v.exactOptional(text),
 });
 
 const expectation = v.object({

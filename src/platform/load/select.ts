@@ -6,6 +6,7 @@ import { quoted } from '../../report/reproduce.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { visibleLines } from '../../text/display.js';
 import { INLINE_FILE } from '../../text/names.js';
+import { plural } from '../../text/quantities.js';
 import { findFiles } from '../files/files.js';
 import type { CommonOptions } from '../operations/options.js';
 import { applyFilter, type Filter } from './filter.js';
@@ -43,7 +44,7 @@ export class InvalidScenarioError extends UsageError {
 
   /** @param fixable the files in which `validate --fix` would correct an error */
   constructor(problems: readonly string[], fixable: readonly string[] = []) {
-    const count = problems.length === 1 ? '1 error' : `${problems.length} errors`;
+    const count = plural(problems.length, 'error');
     const command = `splitbrain validate --fix ${fixable.map(quoted).join(' ')}`;
     const remedy =
       fixable.length === 0 ? [] : [visibleLines(`To apply the unambiguous suggestions, run: npx ${command}`)];

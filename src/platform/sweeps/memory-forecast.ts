@@ -1,6 +1,7 @@
 import { labelOf } from '../../report/label.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { sizeOf } from '../../scenario/size.js';
+import { millions } from '../../text/quantities.js';
 
 /**
  * The memory that one operation occupies in the history, the servers' logs and the checkers until its run has been
@@ -19,7 +20,7 @@ export function forecastMemory(scenarios: readonly Scenario[], heapBytes: number
     if (needed <= heapBytes) return [];
     const megabytes = Math.ceil(needed / 2 ** 20 / 1000) * 1000;
     return [
-      `warning: ${labelOf(scenario)}: a run of ${(operations / 1_000_000).toFixed(1)} million operations needs about ${inGigabytes(needed)}, ` +
+      `warning: ${labelOf(scenario)}: a run of ${millions(operations, 1)} operations needs about ${inGigabytes(needed)}, ` +
         `and this process may use ${inGigabytes(heapBytes)}. Shorten 'run.for', lower 'clients.rate', or allow more with ` +
         `NODE_OPTIONS=--max-old-space-size=${megabytes}.`,
     ];

@@ -6,6 +6,7 @@ import type { Reconfigure } from '../../sim/membership.js';
 import type { Message, Microseconds, NodeId } from '../../sim/message.js';
 import { type Host, Node } from '../../sim/node.js';
 import type { Status } from '../../sim/world.js';
+import { seconds } from '../../text/quantities.js';
 import { ProgramError } from '../shared/errors.js';
 import { ObservationReporter } from '../shared/observations/reporter.js';
 import { Addresses } from './addresses.js';
@@ -98,7 +99,7 @@ export abstract class ExternalNode extends Node<Passed | Message, ProgramOptions
   onHandshakeTimeout(): void {
     if (this.child!.waitsForDisk) this.setTimer('Handshake', HANDSHAKE_TIMEOUT_US);
     else if (this.handshake.awaited !== null)
-      throw this.handshake.failure(` within ${HANDSHAKE_TIMEOUT_US / 1e6} s`, this.child!.hint);
+      throw this.handshake.failure(` within ${seconds(HANDSHAKE_TIMEOUT_US)}`, this.child!.hint);
   }
 
   override onStop(): void {

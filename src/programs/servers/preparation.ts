@@ -4,6 +4,7 @@ import { NodeDisk } from '../../sim/disk/node-disk.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { Host } from '../../sim/node.js';
 import { randomStream } from '../../sim/random/random.js';
+import { virtualSeconds } from '../../text/quantities.js';
 import type { DirectoryImage } from '../os/fs/image.js';
 import { imageOf } from '../os/fs/inodes.js';
 import { EPOCH_US, GuestMachine } from '../os/machine.js';
@@ -82,7 +83,7 @@ export function prepare({ program, image, options, ...command }: Preparation, on
       for (const [id, atUs] of socketTimers) if (atUs < nextUs) [socketTimer, nextUs] = [id, atUs];
       if (nextUs > PREPARATION_US)
         throw new ProgramError(
-          `'prepare' did not end within ${PREPARATION_US / 1e6} virtual seconds. It must stop any server that it starts.`,
+          `'prepare' did not end within ${virtualSeconds(PREPARATION_US)}. It must stop any server that it starts.`,
         );
       clock.nowUs = nextUs;
       onStep();

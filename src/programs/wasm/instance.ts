@@ -1,4 +1,5 @@
 import type { Wait } from '../../sim/process/programs.js';
+import { millions } from '../../text/quantities.js';
 import { LimitExceeded, SystemError } from '../os/errno.js';
 import { Bytes } from '../shared/bytes.js';
 import { GuestFailure, NotSimulatedError } from '../shared/errors.js';
@@ -85,7 +86,7 @@ export class Instance {
     return (...args) => {
       this.calls += 1;
       if (this.calls > LIMITS.calls)
-        throw new GuestFailure(`made ${LIMITS.calls / 1e6} million system calls without blocking, as in a busy wait`);
+        throw new GuestFailure(`made ${millions(LIMITS.calls)} system calls without blocking, as in a busy wait`);
       const call = isCall ? (this.wasi as unknown as Record<string, unknown>)[name] : undefined;
       if (typeof call !== 'function') return ERRNO.ENOSYS!;
       try {
@@ -106,7 +107,7 @@ export class Instance {
     if (error instanceof GuestFailure) return error;
     if (error instanceof LimitExceeded) return new GuestFailure(error.message, null, error);
     if (this.exports.fuel.value === 0) {
-      const jumps = `${LIMITS.jumps / 1e6} million jumps without blocking`;
+      const jumps = `${millions(LIMITS.jumps)} jumps without blocking`;
       return new GuestFailure(`is in an endless loop${place} (${jumps})`, NO_PREEMPTION);
     }
     if (error instanceof RangeError && /call stack/.test(error.message))

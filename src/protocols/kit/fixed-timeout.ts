@@ -1,4 +1,5 @@
 import type { Distribution } from '../../sim/random/distribution.js';
+import { asRange } from '../../text/written-durations.js';
 
 /**
  * Warns about an election timeout that is a fixed value instead of a range. A fixed value is typically the result of
@@ -10,7 +11,7 @@ export function fixedTimeoutWarnings(
   nodes: number | null,
 ): readonly string[] {
   if (min !== max || nodes === 1) return [];
-  const range = min % 1_000_000 === 0 ? `${min / 1e6}..${min / 5e5}s` : `${min / 1000}..${min / 500}ms`;
+  const range = asRange(min, 2 * min);
   return [
     `'${option}' is a fixed value, so nodes time out together and elections can fail repeatedly. ` +
       `Write '${range}', or use 'preset: etcd' or 'preset: consul'. ` +

@@ -5,11 +5,6 @@ import type { EntryLabel, MessageLabel, PicturedMessage } from './picture.js';
 export const NOT_SYNCED = '⬚';
 export const NOT_SYNCED_LEGEND = `${NOT_SYNCED} not synced`;
 
-/** Formats a count with its noun, such as `1 lock` or `2 locks`. */
-export function counted(count: number, one: string, many = `${one}s`): string {
-  return `${count} ${count === 1 ? one : many}`;
-}
-
 /** Formats a short list as names, such as `n1, n2`, and a longer list as a count, such as `4 nodes`. */
 export function listed(names: readonly string[], noun = 'nodes', most = 3): string {
   return names.length > most ? `${names.length} ${noun}` : names.join(', ');

@@ -1,6 +1,6 @@
 import type * as Postgres from '../../programs/async/postgres-options.js';
 import type { TraceRow } from '../../runner/result.js';
-import { figure } from '../../text/quantities.js';
+import { span } from '../../text/quantities.js';
 import { DiskWatch } from './disk-watch.js';
 import { hasField, typeOf } from './message-fields.js';
 import { narrate, operationInWords, type Sentence, timerInWords, type Words } from './narrate.js';
@@ -185,7 +185,7 @@ class TraceDescriber {
     if (row.kind !== 'info') this.open.delete(row.process);
     if (asked === undefined) return {};
     const operation = operationInWords(asked);
-    const after = `${row.kind === 'late' ? 'late response, ' : ''}after ${figure((row.timeUs - asked.timeUs) / 1_000, 'ms')}`;
+    const after = `${row.kind === 'late' ? 'late response, ' : ''}after ${span(row.timeUs - asked.timeUs)}`;
     if (row.kind === 'ok' || row.outcome === 'ok')
       return { text: asked.value == null ? `${operation} ${text}` : `${operation} succeeds`, note: after };
     if (row.kind === 'info' && row.rejected !== true)

@@ -1,6 +1,7 @@
 import { appendTo } from '../../collections/maps.js';
 import { faultNamed } from '../../faults/traits.js';
 import type { TraceRow } from '../../runner/result.js';
+import { plural } from '../../text/quantities.js';
 import { DISK_WRITES, keyChangeOf } from './disk-changes.js';
 import { fileRecordOf, lossesIn, undoneIn } from './file-records.js';
 import type { Notation } from './notation.js';
@@ -137,7 +138,7 @@ function describe(rows: readonly TraceRow[], format: (value: unknown) => string)
     else others++;
   }
   const logs = [...appended].map(([name, indexes]) => `${name} ${rangeInWords(indexes[0]!, indexes.at(-1)!)}`);
-  const rest = others === 0 ? [] : [`${others} more ${others === 1 ? 'write' : 'writes'}`];
+  const rest = others === 0 ? [] : [`${plural(others, 'more write')}`];
   return [...cells.values(), ...logs, ...rest].join(', ');
 }
 

@@ -8,7 +8,7 @@ import type { FileRecord } from '../../sim/disk/file-record.js';
 import type { UndoneChange } from '../../sim/disk/file-store.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { Wait } from '../../sim/process/programs.js';
-import { figure, moment } from '../../text/quantities.js';
+import { instant, span } from '../../text/quantities.js';
 import { plural, printable, wrap } from '../terminal/text.js';
 import { DISK_WRITES } from './disk-changes.js';
 import { fileRecordOf, lossesIn, pathInWords, undoneIn } from './file-records.js';
@@ -197,7 +197,7 @@ export function operationInWords(operation: FileOperation, isStore = false): str
 
 export function windowInWords(window: FileWindow): string {
   const { node, timeUs, event, operation, lost, next, call } = window;
-  const start = `At ${moment(timeUs)}, ${node}`;
+  const start = `At ${instant(timeUs)}, ${node}`;
   if (isFailedCall(window)) {
     const name = call?.reason == null ? (event === 'EIO' ? 'a sync' : 'a write') : `${call.reason}()`;
     const sequel = next === undefined ? '' : ` It continued by ${next}.`;
@@ -205,7 +205,7 @@ export function windowInWords(window: FileWindow): string {
     return `${start} got ${result} from ${name} on ${operation.text}.${sequel}`;
   }
   const ending = event === 'killed' ? 'was killed' : 'lost power';
-  const delay = timeUs === operation.timeUs ? '' : ` ${figure((timeUs - operation.timeUs) / 1000, 'ms')}`;
+  const delay = timeUs === operation.timeUs ? '' : ` ${span(timeUs - operation.timeUs)}`;
   const before = next === undefined ? '' : `, before ${next}`;
   const more = lost.length > MOST_LOSSES ? ` and ${lost.length - MOST_LOSSES} more` : '';
   const losses = lost.length === 0 ? '' : ` It lost ${lost.slice(0, MOST_LOSSES).join(', ')}${more}.`;

@@ -1,4 +1,5 @@
 import type { Intercepted, TraceRow } from '../../runner/result.js';
+import { plural } from '../../text/quantities.js';
 import { endingOf, hitInWords, interceptedInWords } from '../faults-in-words.js';
 import { printable } from '../terminal/text.js';
 import { keyChangeOf } from './disk-changes.js';
@@ -109,7 +110,7 @@ const narrators: Readonly<Record<string, Narrator>> = {
   compact: (row) => say('·', 'dim', `drops ${word(row.name)} entries before ${word(row.firstKept)}`),
   durable: (row) => {
     const writes = Number(row.writes);
-    return say('▪', 'dim', `${writes === 1 ? '1 write is' : `${writes} writes are`} durable`);
+    return say('▪', 'dim', `${plural(writes, 'write is', 'writes are')} durable`);
   },
   role: (row, words) => {
     const role = word(row.role);
@@ -166,7 +167,7 @@ const narrators: Readonly<Record<string, Narrator>> = {
   crash: (row) => {
     if (row.exited === true) return say('■', 'plain', 'exits');
     const lost = Number(row.lostWrites ?? 0);
-    return say('✖', 'bad', endingOf(row), lost > 0 ? `${lost} unsynced ${lost === 1 ? 'write' : 'writes'} lost` : null);
+    return say('✖', 'bad', endingOf(row), lost > 0 ? `${plural(lost, 'unsynced write')} lost` : null);
   },
   corruption: ({ file, index, truncated }) => {
     if (!String(file).startsWith('/'))

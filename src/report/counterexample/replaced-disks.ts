@@ -1,7 +1,7 @@
 import { faultNamed, stopsNodes } from '../../faults/traits.js';
 import { backup } from '../../faults/verbs/backup.js';
 import type { TraceRow } from '../../runner/result.js';
-import { moment } from '../../text/quantities.js';
+import { instant } from '../../text/quantities.js';
 import { printable } from '../terminal/text.js';
 
 /** Returns true for the row in which a fault stops nodes and gives them other disks. */
@@ -58,6 +58,6 @@ export class ReplacedDisks {
 
   private replacement(row: TraceRow, node: string): string {
     const backupUs = this.backupUs(row, node);
-    return backupUs === undefined ? 'an empty disk' : `the backup from ${moment(backupUs)}`;
+    return backupUs === undefined ? 'an empty disk' : `the backup from ${instant(backupUs)}`;
   }
 }

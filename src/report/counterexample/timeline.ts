@@ -1,4 +1,4 @@
-import { moment } from '../../text/quantities.js';
+import { instant } from '../../text/quantities.js';
 import type { Painter } from '../painter.js';
 import { hang, left, printable, right, widest, widthOf, wrap } from '../terminal/text.js';
 
@@ -29,7 +29,7 @@ export function timelineTable(
   notesBelow = false,
 ): readonly string[] {
   if (rows.length === 0) return [];
-  const times = rows.map(({ timeUs }) => moment(timeUs));
+  const times = rows.map(({ timeUs }) => instant(timeUs));
   const timeWidth = widest(times);
   const nodeWidth = widest(
     rows.map(({ node }) => printable(node ?? '')),

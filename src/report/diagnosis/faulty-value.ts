@@ -1,5 +1,5 @@
 import type { RunViolation, TraceRow } from '../../runner/result.js';
-import { moment } from '../../text/quantities.js';
+import { instant } from '../../text/quantities.js';
 import { changeOf } from '../counterexample/disk-changes.js';
 import { operationInWords } from '../counterexample/narrate.js';
 import { valueInWords } from '../counterexample/states.js';
@@ -70,7 +70,7 @@ function replacedEntry(steps: readonly Step[], index: number): FaultyValue | nul
   if (typeof first?.command !== 'string') return null;
   const value = parsed(first.command) ?? storedEntry(rows.slice(0, rows.indexOf(first)), first);
   if (value === undefined) return null;
-  const summary = `${first.node} applied ${valueInWords(value)} at index ${index} at ${moment(first.timeUs)}.`;
+  const summary = `${first.node} applied ${valueInWords(value)} at index ${index} at ${instant(first.timeUs)}.`;
   return { key: '', value, summary, sinceUs: 0, visibleUs: first.timeUs, acknowledged: null, misread: null };
 }
 
@@ -133,8 +133,8 @@ function missingFrom(read: Access, accesses: readonly Access[]): FaultyValue | n
 
 function describe({ key, value, call, end }: Access, read: Access, problem: string, visibleUs: number): FaultyValue {
   const operation = (row: TraceRow) => `${row.node}'s ${operationInWords(row)}`;
-  const written = end === null ? `began at ${moment(call.timeUs)}` : `succeeded at ${moment(end.timeUs)}`;
-  const summary = `${operation(call)} ${written}, but ${operation(read.call)} at ${moment(read.end!.timeUs)} ${problem}.`;
+  const written = end === null ? `began at ${instant(call.timeUs)}` : `succeeded at ${instant(end.timeUs)}`;
+  const summary = `${operation(call)} ${written}, but ${operation(read.call)} at ${instant(read.end!.timeUs)} ${problem}.`;
   return { key, value, summary, sinceUs: call.timeUs, visibleUs, acknowledged: end, misread: read.end };
 }
 

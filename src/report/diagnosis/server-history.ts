@@ -1,4 +1,4 @@
-import { moment } from '../../text/quantities.js';
+import { instant } from '../../text/quantities.js';
 import { changeOf } from '../counterexample/disk-changes.js';
 import { lossesIn } from '../counterexample/file-records.js';
 import { epochInWords, fateOf, timerInWords, type Words } from '../counterexample/narrate.js';
@@ -202,7 +202,7 @@ export class ServerHistory {
     if (trigger.kind === 'durable') return 'when a disk sync ends';
     if (trigger.kind !== 'deliver') return null;
     const sentUs = this.senders.sendOf(trigger)?.timeUs ?? step.timeUs;
-    const late = step.timeUs - sentUs >= LATE_US ? `, sent at ${moment(sentUs)}` : '';
+    const late = step.timeUs - sentUs >= LATE_US ? `, sent at ${instant(sentUs)}` : '';
     const fields = summaryOf(trigger) ?? step.rows[0]!.note;
     return `on ${messageTypeOf(trigger)} from ${trigger.from}${late}${fields === null ? '' : `: ${cutAtWord(fields, CONTENT)}`}`;
   }

@@ -1,5 +1,5 @@
 import type { TraceRow } from '../../runner/result.js';
-import { figure, moment } from '../../text/quantities.js';
+import { instant, span } from '../../text/quantities.js';
 import { clientTypeOf, leavesOf } from '../counterexample/message-fields.js';
 import { fateOf, timerInWords } from '../counterexample/narrate.js';
 import { valueInWords } from '../counterexample/states.js';
@@ -87,7 +87,7 @@ function frequencyOf(rows: readonly TraceRow[]): string {
   const times = plural(rows.length, 'time');
   if (rows[0]!.kind !== 'timeout') return times;
   const pauses = pausesOf(rows).toSorted((a, b) => a - b);
-  const [shortest, longest] = [pauses[0]!, pauses.at(-1)!].map((pause) => figure(pause / 1_000, 'ms'));
+  const [shortest, longest] = [pauses[0]!, pauses.at(-1)!].map((pause) => span(pause));
   return `${times}, every ${shortest === longest ? shortest : `${shortest} to ${longest}`}`;
 }
 
@@ -124,7 +124,7 @@ export function stallLines(
   if (cycle.length === 0) return wrap(`${silence ?? ''} No timer or message repeats.`, columns);
   return [
     ...wrap(silence ?? '', columns),
-    `repeats since ${moment(fromUs)}`,
+    `repeats since ${instant(fromUs)}`,
     ...cycle.flatMap(({ isFirst, text, fields }) => {
       const indent = isFirst ? '  ' : '    ';
       const room = columns - indent.length - 4;

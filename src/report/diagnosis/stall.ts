@@ -1,6 +1,6 @@
 import type { RunViolation, TraceRow } from '../../runner/result.js';
 import type { Status } from '../../sim/world.js';
-import { moment } from '../../text/quantities.js';
+import { instant } from '../../text/quantities.js';
 import type { DescribedRow } from '../counterexample/counterexample.js';
 import { isLoopback, isTransport } from '../counterexample/segments.js';
 import { inFull, isShortened } from '../counterexample/states.js';
@@ -123,11 +123,11 @@ function successSentence(last: DescribedRow | undefined, rows: readonly Describe
   const isOfAll = rows.findLast(({ row }) => row.kind === 'ok') === last;
   const whose = isOfAll ? '' : ` of ${printable(waiting.join(', '))}`;
   if (last !== undefined)
-    return `The last successful operation${whose} was at ${moment(last.timeUs)} (${printable(last.node!)}: ${last.text}).`;
+    return `The last successful operation${whose} was at ${instant(last.timeUs)} (${printable(last.node!)}: ${last.text}).`;
   // The trace of a very long run lacks the earliest messages and operations, so the sentence then refers to the start
   // of the recording.
   const first = rows.find(({ row }) => row.kind === 'send');
-  const start = Number(first?.row.id) > 1 ? `${moment(first!.timeUs)}, where the recording begins` : 'the run began';
+  const start = Number(first?.row.id) > 1 ? `${instant(first!.timeUs)}, where the recording begins` : 'the run began';
   return `No operation${whose} has succeeded since ${start}.`;
 }
 
@@ -166,7 +166,7 @@ function silenceSentence(rows: readonly DescribedRow[], clients: ReadonlySet<str
   if (last === undefined) return 'No server has sent a message to another server.';
   const { node, to } = last.row;
   const message = printable(`${messageTypeOf(last.row)} from ${node} to ${to}`);
-  return `The last message between servers was ${message} at ${moment(last.timeUs)}.`;
+  return `The last message between servers was ${message} at ${instant(last.timeUs)}.`;
 }
 
 /** Returns the servers' states. If a server has no `status()`, its state is derived from the trace. */
@@ -209,7 +209,7 @@ function observedState(node: string, rows: readonly DescribedRow[]): Status {
   const [role, commit, applied] = [['role'], ['commit'], ['apply', 'restore']].map(
     (kinds) => current.findLast(({ row }) => row.node === node && kinds.includes(row.kind) && !row.group)?.row,
   );
-  const inWords = (row: TraceRow, peer: string) => `${messageTypeOf(row)} ${peer} at ${moment(row.timeUs)}`;
+  const inWords = (row: TraceRow, peer: string) => `${messageTypeOf(row)} ${peer} at ${instant(row.timeUs)}`;
   if (role !== undefined) Object.assign(state, { role: role.role }, role.epoch !== 0 && { epoch: role.epoch });
   if (commit !== undefined) state.commit = Number(commit.index);
   else if (applied !== undefined) state.applied = Number(applied.index);

@@ -1,5 +1,5 @@
 import type { RunViolation } from '../../runner/result.js';
-import { moment } from '../../text/quantities.js';
+import { instant } from '../../text/quantities.js';
 import { plural } from '../terminal/text.js';
 import { Links } from './links.js';
 import type { Step } from './step.js';
@@ -42,7 +42,7 @@ function waitOf(node: string, links: Links): Wait {
   if (unanswered.length === 0) return { node, on: [], told: lastReceived(node, links) };
   const on = unanswered.slice(0, OTHERS_AT_MOST).map(({ to, type, count, sinceUs }) => {
     const sent =
-      count === 1 ? `${type} sent at ${moment(sinceUs)}` : `${plural(count, 'message')} since ${moment(sinceUs)}`;
+      count === 1 ? `${type} sent at ${instant(sinceUs)}` : `${plural(count, 'message')} since ${instant(sinceUs)}`;
     return { name: to, why: `${obstacle(node, to, sinceUs, links)} (${sent})` };
   });
   return { node, on, told: null };
@@ -57,14 +57,14 @@ function lastReceived(node: string, links: Links): string {
   const most = heard.find(({ isRequest }) => !isRequest) ?? heard[0];
   if (most === undefined) return 'has received no messages';
   const { from, type, count, sinceUs } = most;
-  return `is not waiting: last received ${type} from ${from}, ${plural(count, 'time')} since ${moment(sinceUs)}`;
+  return `is not waiting: last received ${type} from ${from}, ${plural(count, 'time')} since ${instant(sinceUs)}`;
 }
 
 function obstacle(node: string, other: string, sinceUs: number, links: Links): string {
   const out = links.out.get(other);
-  if (out !== undefined) return `${out.how} since ${moment(out.sinceUs)}`;
+  if (out !== undefined) return `${out.how} since ${instant(out.sinceUs)}`;
   const cut = links.cutBetween(node, other);
-  if (cut !== null) return `unreachable since ${moment(cut)}`;
+  if (cut !== null) return `unreachable since ${instant(cut)}`;
   if (!links.hasSent(other, sinceUs)) return 'not responding';
   if (links.hasSent(other, sinceUs, node)) return `whose messages to ${node} have not arrived`;
   return links.hasReceived(other, node, sinceUs)

@@ -1,5 +1,5 @@
 import type { TraceRow } from '../../runner/result.js';
-import { moment } from '../../text/quantities.js';
+import { instant } from '../../text/quantities.js';
 import { TracedDisks } from '../narration/traced-disks.js';
 import { printable } from '../terminal/text.js';
 import type { TracePart } from '../traces/trace-format.js';
@@ -37,5 +37,5 @@ export function acceptorsAsText(trace: readonly TraceRow[], setting: TraceSettin
     ['', 'promised', 'accepted', ''],
     ...acceptors.map(({ name }) => rowOf(name).map((text) => printable(text))),
   ];
-  return [`Acceptors at ${moment(untilUs)}`, ...aligned(rows, '  ')];
+  return [`Acceptors at ${instant(untilUs)}`, ...aligned(rows, '  ')];
 }

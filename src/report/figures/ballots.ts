@@ -1,6 +1,6 @@
 import type { ClusterPicture, PicturedNode, PictureText } from '../../protocols/kit/picture.js';
 import type { TraceRow } from '../../runner/result.js';
-import { moment } from '../../text/quantities.js';
+import { instant } from '../../text/quantities.js';
 import { attempt } from '../counterexample/attempt.js';
 import type { Caption } from '../narration/caption.js';
 import { narratorContextOf, type TraceSetting } from '../traces/trace-setting.js';
@@ -60,7 +60,7 @@ export function ballotSlide(
     columns.length < all.length && `acceptors not shown: ${all.length - columns.length}`,
     rows.length < table.rows.length && `earlier rows not shown: ${table.rows.length - rows.length}`,
   ];
-  return slide(`${setting.name}: ballots at ${moment(timeUs)}`, parts, legend.filter(Boolean).join(' · '));
+  return slide(`${setting.name}: ballots at ${instant(timeUs)}`, parts, legend.filter(Boolean).join(' · '));
 }
 
 /** A trace has no node states. The table of ballots needs none, because it lists what was sent and written. */

@@ -1,5 +1,5 @@
 import type { TraceRow } from '../../runner/result.js';
-import { moment } from '../../text/quantities.js';
+import { instant } from '../../text/quantities.js';
 import { left, printable, right, widest, wrap } from '../terminal/text.js';
 import type { TracePart } from '../traces/trace-format.js';
 import type { TraceSetting } from '../traces/trace-setting.js';
@@ -23,7 +23,7 @@ export function logsAsText(
     const showsEpochs = state.logs.some(({ cells }) => cells?.some(({ text, colour }) => Number(text) === colour));
     const key = showsEpochs ? `number: ${setting.protocol.picture?.epochName ?? 'epoch'}` : state.legend;
     const legend = printable([key, ...legendOf(state, BRACKETS)].filter(Boolean).join(' · '));
-    lines = [`Logs at ${moment(state.timeUs)}`, ...tableOf(state), ...wrap(legend, columns)];
+    lines = [`Logs at ${instant(state.timeUs)}`, ...tableOf(state), ...wrap(legend, columns)];
     if (widest(lines) <= columns) break;
   }
   return lines;

@@ -1,4 +1,4 @@
-import { moment } from '../../text/quantities.js';
+import { instant } from '../../text/quantities.js';
 import type { Caption } from '../narration/caption.js';
 import { COLOURS } from '../traces/svg-text.js';
 import { hiddenCount, type LogCell, type LogState, legendOf, UNKNOWN_LOG } from './log-state.js';
@@ -74,7 +74,7 @@ export function logSlide(name: string, state: LogState, captions: readonly Capti
     ...latestCaptions(captions),
   ];
   return slide(
-    `${name}: logs at ${moment(state.timeUs)}`,
+    `${name}: logs at ${instant(state.timeUs)}`,
     parts,
     legendOf(state, { known: 'solid', unknown: 'thick outline' }).join(' · '),
   );

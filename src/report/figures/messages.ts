@@ -1,4 +1,4 @@
-import { moment } from '../../text/quantities.js';
+import { instant } from '../../text/quantities.js';
 import { byName } from '../faults-in-words.js';
 import { ARROW, COLOURS } from '../traces/svg-text.js';
 import type { TraceSetting } from '../traces/trace-setting.js';
@@ -54,7 +54,7 @@ export function messageSlides(story: readonly StoryRow[], { name, nodes }: Trace
     const title = `${name}: messages${pages.length > 1 ? ` (${index + 1} of ${pages.length})` : ''}`;
     const isCut = omitted !== undefined && index === pages.length - 1;
     const legend = isCut
-      ? `The figure is cut off at ${moment(omitted.timeUs)}. To see the rest, export a later time window.`
+      ? `The figure is cut off at ${instant(omitted.timeUs)}. To see the rest, export a later time window.`
       : LEGEND;
     const wasDown = (pages[index - 1]?.at(-1) ?? rows[0])?.down ?? [];
     return slide(
@@ -106,7 +106,7 @@ class Diagram {
       const background = index % 2 === 0 ? '#f3f5f8' : '#fff';
       return [
         `<rect x="${LEFT}" y="${top}" width="${RIGHT - LEFT}" height="${bottom - top}" fill="${background}"/>`,
-        textAt(LEFT, middle, moment(row.timeUs), { size: SIZES.small, colour: COLOURS.dim }),
+        textAt(LEFT, middle, instant(row.timeUs), { size: SIZES.small, colour: COLOURS.dim }),
         ...this.lifelines(top, y, rows[index - 1]?.down ?? wasDown),
         ...this.lifelines(y, bottom, row.down),
         ...(row.arrow === undefined ? [] : this.arrow(row.arrow, middle, background)),

@@ -1,6 +1,6 @@
 import type { PictureColour } from '../../protocols/kit/picture.js';
 import { printable, widthOf } from '../../text/display.js';
-import { moment } from '../../text/quantities.js';
+import { instant } from '../../text/quantities.js';
 import type { Tone } from '../counterexample/timeline.js';
 import type { Caption } from '../narration/caption.js';
 import { cut, wrap } from '../terminal/text.js';
@@ -108,7 +108,7 @@ export function latestCaptions(captions: readonly Caption[]): readonly string[] 
   const parts: string[] = [];
   let top = BOTTOM;
   for (const caption of captions.toReversed()) {
-    const block = new CaptionBlock({ ...caption, text: `${moment(caption.timeUs)}: ${caption.text}` }, RIGHT - LEFT);
+    const block = new CaptionBlock({ ...caption, text: `${instant(caption.timeUs)}: ${caption.text}` }, RIGHT - LEFT);
     top -= block.height + CAPTION_GAP;
     if (top < STATE_BOTTOM + CAPTION_GAP) break;
     parts.unshift(...block.draw(LEFT, top));

@@ -37,13 +37,6 @@ export interface Narration extends TraceSetting {
 /** Creates a function that receives every row of one trace in order, and returns the row's caption if it has one. */
 export type Topic = (narration: Narration) => (row: TraceRow) => Draft | undefined;
 
-/** Formats a virtual duration, such as `3.2 ms`, `179 ms` or `1.09 s`. */
-export function span(us: number): string {
-  if (us < 1_000) return `${Math.round(us)} µs`;
-  if (us < 1_000_000) return `${us < 10_000 ? (us / 1_000).toFixed(1) : Math.round(us / 1_000)} ms`;
-  return `${(us / 1_000_000).toFixed(us < 10_000_000 ? 2 : 1)} s`;
-}
-
 /** Joins the parts of a note, or returns null if there are none. */
 export function noteOf(...parts: readonly (string | null | false)[]): string | null {
   return parts.filter(Boolean).join('; ') || null;

@@ -1,10 +1,11 @@
 import { faultNamed, processOf, stopsNodes } from '../../faults/traits.js';
 import type { Intercepted, TraceRow } from '../../runner/result.js';
+import { span } from '../../text/quantities.js';
 import { replacesDisks } from '../counterexample/replaced-disks.js';
 import { endingOf, hitInWords, interceptedInWords, sidesOf } from '../faults-in-words.js';
 import { plural } from '../terminal/text.js';
 import { isWorkedExample } from '../traces/trace-setting.js';
-import { type Draft, noteOf, span, type Topic } from './caption.js';
+import { type Draft, noteOf, type Topic } from './caption.js';
 
 /** The start and end of each fault, and the crashes, restarts and pauses that faults cause. */
 export const faults: Topic = (narration) => {

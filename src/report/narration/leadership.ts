@@ -2,10 +2,11 @@ import { appendTo } from '../../collections/maps.js';
 import { faultNamed, processOf } from '../../faults/traits.js';
 import type { PicturedMessage } from '../../protocols/kit/picture.js';
 import type { TraceRow } from '../../runner/result.js';
+import { span } from '../../text/quantities.js';
 import { epochInWords } from '../counterexample/narrate.js';
 import { hitInWords } from '../faults-in-words.js';
 import { isWorkedExample } from '../traces/trace-setting.js';
-import { causeOf, noteOf, span, type Topic } from './caption.js';
+import { causeOf, noteOf, type Topic } from './caption.js';
 
 /** Elections, new leaders and leaders that step down. */
 export const leadership: Topic = (narration) => {

@@ -1,7 +1,8 @@
 import type { TraceRow } from '../../runner/result.js';
+import { span } from '../../text/quantities.js';
 import { operationInWords } from '../counterexample/narrate.js';
 import { narratorContextOf, type TraceSetting } from '../traces/trace-setting.js';
-import { span, type Topic } from './caption.js';
+import type { Topic } from './caption.js';
 
 /** Returns the topics for the steps that a protocol takes when nothing fails, if its picture describes them. */
 export function normalSteps(trace: readonly TraceRow[], setting: TraceSetting): readonly Topic[] {

@@ -1,5 +1,6 @@
 import type { TraceRow } from '../../runner/result.js';
-import { span, type Topic } from './caption.js';
+import { span } from '../../text/quantities.js';
+import type { Topic } from './caption.js';
 
 /** An outage lasts at least this long, and at least `SLOWDOWN` times the median wait for the next completion. */
 const SHORTEST_OUTAGE_US = 100_000;

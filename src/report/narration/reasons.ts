@@ -3,11 +3,11 @@ import { faultNamed } from '../../faults/traits.js';
 import type { Handler, Reason } from '../../protocols/kit/narration/reasons.js';
 import type { TraceRow } from '../../runner/result.js';
 import { printable } from '../../text/display.js';
+import { span } from '../../text/quantities.js';
 import { attempt } from '../counterexample/attempt.js';
 import type { Tone } from '../counterexample/timeline.js';
 import { startsHandler, TraceContext } from '../counterexample/trace-context.js';
 import { narratorContextOf, type TraceSetting } from '../traces/trace-setting.js';
-import { span } from './caption.js';
 import { TracedDisks } from './traced-disks.js';
 
 export type Reasons = ReadonlyMap<TraceRow, Reason>;

@@ -1,7 +1,8 @@
 import type { FaultDefinition } from '../../faults/definition.js';
 import { faultNamed } from '../../faults/traits.js';
 import type { TraceRow } from '../../runner/result.js';
-import { type Draft, type Narration, span, type Topic } from './caption.js';
+import { span } from '../../text/quantities.js';
+import type { Draft, Narration, Topic } from './caption.js';
 
 /**
  * Captions the first time that a node is suspected, and compares the suspicion with the node's true state. For a

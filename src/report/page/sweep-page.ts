@@ -2,14 +2,15 @@ import { type Bin, histogramOf } from '../../metrics/statistics/histogram.js';
 import type { Diagnostic, ExpectationResult, ScenarioResult, Verdict } from '../../runner/result.js';
 import type { Axis } from '../../scenario/scenario.js';
 import { displayLabel, displayName } from '../../text/names.js';
-import { figure } from '../../text/quantities.js';
 import { failureBlocks } from '../failure.js';
 import { labelOf } from '../label.js';
+import { metricFigure } from '../metric-figures.js';
 import { plainPainter } from '../painter.js';
 import type { GateRow } from '../reporters/command-report.js';
 import { gateRows, gateTotals, gateVerdict, partsOf } from '../reporters/gate.js';
 import type { ReportContext } from '../reporters/reporter.js';
 import { skipText } from '../skipped.js';
+import { summaryFiguresOf } from '../summary-figures.js';
 import { totalsWithUnmatched } from '../terminal/summary.js';
 import { stack } from '../terminal/text.js';
 import { diagnosticText } from '../terminal/verdict.js';
@@ -49,6 +50,8 @@ export interface ScenarioPage {
   readonly seeds: ScenarioResult['seeds'];
   readonly expectations: readonly ExpectationResult[];
   readonly diagnostics: readonly { readonly severity: Diagnostic['severity']; readonly text: string }[];
+  /** The figures that the summary tables of the other reporters show, such as `available time 99.2 %`. */
+  readonly summary: readonly string[];
   readonly metrics: readonly MetricPage[];
   readonly threshold?: ThresholdPlot;
   /** The seeds that can be replayed: the first failing seeds in order, or one example seed if none failed. */
@@ -87,6 +90,7 @@ export function sweepPage(
   const gate = { comparison, hunt, unmatched };
   const rows = partsOf(gate).length > 0 ? gateRows(results, gate) : undefined;
   const sources: Source[] = [];
+  const figures = summaryFiguresOf(results);
   const scenarios = results.map((result) => {
     const { source, choice } = player!.originOf(result);
     if (!sources.includes(source)) sources.push(source);
@@ -102,8 +106,9 @@ export function sweepPage(
         return { kind, name: displayLabel(name), verdict, detail, firstSeed, line };
       }),
       diagnostics: result.diagnostics.map((each) => ({ severity: each.severity, text: diagnosticText(each) })),
+      summary: figures.flatMap(({ title, cell }) => (cell(result) === '' ? [] : `${title} ${cell(result)}`)),
       metrics: metricsOf(result),
-      ...(result.threshold && { threshold: thresholdPlot(result.threshold) }),
+      ...(result.threshold && { threshold: thresholdPlot(result.threshold, scenario) }),
       toWatch: seedsToWatch(result).map((each) => ({ ...each, recording: player!.recordingOf?.(result, each.seed) })),
       counterexample: verdict === 'fail' ? stack(failureBlocks(result, failureOf(result), plainPainter, COLUMNS)) : '',
       source: sources.indexOf(source),
@@ -125,12 +130,17 @@ export function sweepPage(
   };
 }
 
-function metricsOf({ metrics, evidence }: ScenarioResult): readonly MetricPage[] {
+function metricsOf(result: ScenarioResult): readonly MetricPage[] {
+  const { metrics, evidence } = result;
   return Object.entries(metrics).flatMap(([name, { unit, count, p50, p90, p99, max }]) => {
     // Skip metrics that have no samples. Also skip aliases, which would duplicate another metric.
     if (count === 0 || evidence.samples.meaningOf(name) !== name) return [];
     return {
-      ...{ name: displayName(name), samples: count, figures: [p50, p90, p99, max].map((value) => figure(value, unit)) },
+      ...{
+        name: displayName(name),
+        samples: count,
+        figures: [p50, p90, p99, max].map((value) => metricFigure(result, name, value)),
+      },
       p99: Number.isFinite(p99) ? p99 : null,
       bins: unit === 'ms' ? histogramOf(evidence.samples.of(name).counted(), BINS).bins : [],
     };

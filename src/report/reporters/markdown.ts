@@ -1,11 +1,11 @@
 import type { ExpectationResult, ScenarioResult } from '../../runner/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { displayLabel } from '../../text/names.js';
-import { figure } from '../../text/quantities.js';
 import { type FailureDetail, failureBlocks } from '../failure.js';
 import { labelOf } from '../label.js';
 import { plainPainter } from '../painter.js';
 import { skipText } from '../skipped.js';
+import { type SummaryFigure, summaryFiguresOf } from '../summary-figures.js';
 import { totalsWithUnmatched } from '../terminal/summary.js';
 import { plural, printable, stack } from '../terminal/text.js';
 import { causeCell, diagnosticText, seedsCell, seedsOf } from '../terminal/verdict.js';
@@ -151,10 +151,12 @@ function tableOf(results: readonly ScenarioResult[], options: MarkdownOptions) {
     const rows = gateRows(results, options).map((row) => ({ verdict: row.verdict, text: gateRow(row) }));
     return { head: GATE_HEAD, rows, skipped: skipped.map((start) => `${start} |`) };
   }
+  const figures = summaryFiguresOf(results);
+  const titles = ['scenario', 'seeds passed', ...figures.map(({ title }) => escaped(title))];
   return {
-    head: ['| | scenario | seeds passed | recovery p99 | availability |', '|---|---|--:|--:|--:|'],
-    rows: results.map((result) => ({ verdict: result.verdict, text: tableRow(result) })),
-    skipped: skipped.map((start) => `${start} | | |`),
+    head: [`| | ${titles.join(' | ')} |`, `|---|---|--:|${'--:|'.repeat(figures.length)}`],
+    rows: results.map((result) => ({ verdict: result.verdict, text: tableRow(result, figures) })),
+    skipped: skipped.map((start) => `${start} |${' |'.repeat(figures.length)}`),
   };
 }
 
@@ -175,17 +177,14 @@ export function folded(summary: string, blocks: readonly string[]): string {
   return [`<details><summary>${text}</summary>`, ...blocks, '</details>'].join('\n\n');
 }
 
-function tableRow(result: ScenarioResult): string {
-  const { scenario, verdict, metrics } = result;
-  const cell = (metric: string, stat: 'p99' | 'mean') =>
-    metrics[metric] === undefined ? '' : figure(metrics[metric][stat], metrics[metric].unit);
+function tableRow(result: ScenarioResult, figures: readonly SummaryFigure[]): string {
+  const { scenario, verdict } = result;
   const name = scenario.bug === null ? labelOf(scenario) : `${labelOf(scenario)} (bug ${scenario.bug.name})`;
   const cells = [
     glyphs[verdict],
     escaped(name),
     [seedsCell(result), escaped(causeCell(result))].filter((part) => part !== '').join(', '),
-    cell('recovery-time', 'p99'),
-    cell('availability', 'mean'),
+    ...figures.map(({ cell }) => escaped(cell(result))),
   ];
   return `| ${cells.join(' | ')} |`;
 }

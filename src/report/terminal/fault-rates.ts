@@ -1,8 +1,10 @@
 // Compares the rates during a kind of fault with those without faults.
+
 import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
 import type { Metric } from '../../metrics/metric.js';
+import { boundsOn } from '../../metrics/statistics/bounds.js';
 import type { ScenarioResult } from '../../runner/result.js';
-import { figure, perInWords } from '../../text/quantities.js';
+import { type Bound, figure, perInWords } from '../../text/quantities.js';
 import type { Painter } from '../painter.js';
 import { type FaultGroup, onlyDegrades } from './fault-groups.js';
 import { tableLines } from './table.js';
@@ -16,6 +18,7 @@ interface Rate extends Pick<Metric, 'name' | 'unit'> {
   readonly moreIsBetter: boolean;
   readonly during: number;
   readonly without: number | null;
+  readonly bounds: readonly Bound[];
 }
 
 function ratesOf(result: ScenarioResult, { entries }: FaultGroup): readonly Rate[] {
@@ -24,7 +27,8 @@ function ratesOf(result: ScenarioResult, { entries }: FaultGroup): readonly Rate
     if (duringFault === undefined) return [];
     const during = samples.of(name, entries).statistics(unit).mean;
     const without = result.metrics[duringFault.baseline]?.mean ?? null;
-    return during === null ? [] : [{ name: duringFault.name, unit, per, moreIsBetter, during, without }];
+    const bounds = [name, duringFault.baseline].flatMap((each) => boundsOn(each, result.scenario.expect.metrics));
+    return during === null ? [] : [{ name: duringFault.name, unit, per, moreIsBetter, during, without, bounds }];
   });
 }
 
@@ -34,10 +38,10 @@ export function rateTable(
   painter: Painter,
   columns: number,
 ): readonly string[] {
-  const rows = ratesOf(result, group).map(({ name, unit, per, during, without }) => [
+  const rows = ratesOf(result, group).map(({ name, unit, per, during, without, bounds }) => [
     `  ${name}${perInWords(per)}`,
-    figure(during, unit),
-    figure(without, unit),
+    figure(during, unit, bounds),
+    figure(without, unit, bounds),
   ]);
   if (rows.length === 0) return [];
   const headline = `during ${group.title}`;
@@ -71,11 +75,11 @@ export function rateSentences(result: ScenarioResult, group: FaultGroup): readon
     notable.find(({ unit }) => unit === 'share') ?? notable.sort((a, b) => worseningOf(b) - worseningOf(a))[0];
   return rates
     .filter((rate) => rate === worst || (degrades && rate.moreIsBetter))
-    .map(({ name, unit, moreIsBetter, during, without }) => {
+    .map(({ name, unit, moreIsBetter, during, without, bounds }) => {
       // Otherwise a failover would look like a lasting loss of throughput.
       const hasResumed = during > NOTABLE_CHANGE * (without ?? 0);
       const scope = moreIsBetter && interrupts && !degrades && hasResumed ? ' (recovery included)' : '';
-      const usual = without === null ? '' : `, ${figure(without, unit)} without it`;
-      return `${name} ${figure(during, unit)} during the fault${scope}${usual}`;
+      const usual = without === null ? '' : `, ${figure(without, unit, bounds)} without it`;
+      return `${name} ${figure(during, unit, bounds)} during the fault${scope}${usual}`;
     });
 }

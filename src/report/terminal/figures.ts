@@ -4,7 +4,8 @@ import { estimatedMeanOf, type Metric } from '../../metrics/metric.js';
 import { wilsonInterval } from '../../metrics/statistics/intervals.js';
 import type { ScenarioResult, Statistics } from '../../runner/result.js';
 import { displayName } from '../../text/names.js';
-import { duration, figure, number, perInWords, share } from '../../text/quantities.js';
+import { duration, number, perInWords, shareRoundedDown } from '../../text/quantities.js';
+import { metricFigure } from '../metric-figures.js';
 import type { Painter } from '../painter.js';
 import { type Column, columnsFor, isAllCensored, supports } from './percentiles.js';
 import { tableLines } from './table.js';
@@ -26,24 +27,31 @@ const inServiceLines: ReadonlySet<string> = new Set([
 
 /** Formats the available time, the latency, the changes of leader, and any lost writes. */
 export function shortServiceLine(result: ScenarioResult, painter: Painter, columns: number): readonly string[] {
-  const { metrics, scenario } = result;
+  const { metrics } = result;
   const items = [
-    ...(metrics['available-time']?.count ? [availableTime(metrics['available-time'], scenario)] : []),
+    ...(metrics['available-time']?.count ? [availableTime(result)] : []),
     ...slowStartUp(result),
     ...(metrics['lost-writes']?.max ? [lostWrites(metrics['lost-writes'], painter)] : []),
-    ...(metrics['operation-latency']?.count ? [latency(metrics['operation-latency'])] : []),
+    ...(metrics['operation-latency']?.count ? [latency(result)] : []),
     ...(metrics['leader-changes']?.count ? [leaderChanges(metrics['leader-changes'])] : []),
   ];
   return section(painter.dim('service'), flow(items, ' · ', columns - headingWidth));
 }
 
 /** `available-time` leaves out the start-up, so one that is as long as an outage is shown beside it. */
-function slowStartUp({ metrics, scenario: { expect }, evidence }: ScenarioResult): readonly string[] {
+function slowStartUp(result: ScenarioResult): readonly string[] {
+  const {
+    metrics,
+    scenario: { expect },
+    evidence,
+  } = result;
   const statistics = metrics[START_UP_TIME];
   if (statistics?.unit !== 'ms' || statistics.max! * 1000 <= expect.deadlineUs) return [];
   // A fault before the first answer prolongs this time, and `available-time` does count the time after that fault.
   if ([...evidence.fired.values()].some(({ firstUs }) => firstUs < statistics.max! * 1000)) return [];
-  return [`${START_UP_TIME} ${statistics.count > 1 ? 'up to ' : ''}${figure(statistics.max, 'ms')}`];
+  return [
+    `${START_UP_TIME} ${statistics.count > 1 ? 'up to ' : ''}${metricFigure(result, START_UP_TIME, statistics.max)}`,
+  ];
 }
 
 function leaderChanges({ min, max }: Statistics): string {
@@ -51,30 +59,32 @@ function leaderChanges({ min, max }: Statistics): string {
   return `leader-changes ${range}`;
 }
 
-function availableTime({ mean }: Statistics, { expect }: ScenarioResult['scenario']): string {
-  return `available-time ${figure(mean, 'share')} (outage threshold ${duration(expect.deadlineUs)})`;
+function meanOf(result: ScenarioResult, name: string): string {
+  return metricFigure(result, name, result.metrics[name]!.mean);
+}
+
+function availableTime(result: ScenarioResult): string {
+  const threshold = duration(result.scenario.expect.deadlineUs);
+  return `available-time ${meanOf(result, 'available-time')} (outage threshold ${threshold})`;
 }
 
 /**
  * Formats the lines that summarize service quality and cost, such as `fault-tolerance 100 % (at least 98.1 %) ·
  * lost-writes 0 · …`
  */
-export function serviceLines(
-  { metrics, scenario }: ScenarioResult,
-  painter: Painter,
-  columns: number,
-): readonly string[] {
+export function serviceLines(result: ScenarioResult, painter: Painter, columns: number): readonly string[] {
+  const { metrics } = result;
   const has = (name: string) => (metrics[name]?.count ?? 0) > 0;
   const service = [
-    has('availability') ? availability(metrics.availability!) : '',
-    has('available-time') ? availableTime(metrics['available-time']!, scenario) : '',
-    has('fault-tolerance') ? faultTolerance(metrics['fault-tolerance']!) : '',
+    has('availability') ? availability(result) : '',
+    has('available-time') ? availableTime(result) : '',
+    has('fault-tolerance') ? faultTolerance(result) : '',
     has('lost-writes') ? lostWrites(metrics['lost-writes']!, painter) : '',
   ];
   const cost = [
-    has('operation-latency') ? latency(metrics['operation-latency']!) : '',
-    has('messages-per-operation') ? messages(metrics) : '',
-    has('syncs-per-operation') ? `syncs-per-operation ${figure(metrics['syncs-per-operation']!.mean, 'count')}` : '',
+    has('operation-latency') ? latency(result) : '',
+    has('messages-per-operation') ? messages(result) : '',
+    has('syncs-per-operation') ? `syncs-per-operation ${meanOf(result, 'syncs-per-operation')}` : '',
   ];
   const lines = (items: readonly string[]) => {
     return flow(
@@ -90,33 +100,43 @@ export function serviceLines(
  * Formats the availability. Operations within a run are not independent, so the worst seed is reported instead of a
  * confidence interval.
  */
-function availability({ mean, min, count }: Statistics): string {
-  const worst = count > 1 && min !== mean ? ` (worst seed ${figure(min, 'share')})` : '';
-  return `availability ${figure(mean, 'share')}${worst}`;
+function availability(result: ScenarioResult): string {
+  const { mean, min, count } = result.metrics.availability!;
+  const worst = count > 1 && min !== mean ? ` (worst seed ${metricFigure(result, 'availability', min)})` : '';
+  return `availability ${meanOf(result, 'availability')}${worst}`;
 }
 
 /** Formats the fault tolerance metric. Each occurrence of a fault counts as one statistical trial. */
-function faultTolerance({ mean, count }: Statistics): string {
+function faultTolerance(result: ScenarioResult): string {
+  const { mean, count } = result.metrics['fault-tolerance']!;
   const { low } = wilsonInterval(Math.min(count, (mean ?? 0) * count), count);
-  // Round down, so that "at least" never overstates the lower bound.
-  return `fault-tolerance ${figure(mean, 'share')} (at least ${share(Math.floor(low * 1_000) / 1_000)})`;
+  return `fault-tolerance ${meanOf(result, 'fault-tolerance')} (at least ${shareRoundedDown(low)})`;
 }
 
-function lostWrites({ mean, count, max }: Statistics, painter: Painter): string {
-  const lost = Math.round((mean ?? 0) * count);
+/** Returns the sum of the samples of a count. */
+export function totalOf({ mean, count }: Statistics): number {
+  return Math.round((mean ?? 0) * count);
+}
+
+function lostWrites(statistics: Statistics, painter: Painter): string {
+  const { count, max } = statistics;
+  const lost = totalOf(statistics);
   const text = `lost-writes ${number(lost)}`;
   if (lost === 0) return text;
   return painter.warn(count > 1 ? `${text} (up to ${number(max ?? 0)} in one seed)` : text);
 }
 
-function messages({ 'messages-per-operation': all, 'heartbeats-per-operation': heartbeats }: Metrics): string {
-  const text = `messages-per-operation ${figure(all!.mean, 'count')}`;
-  return heartbeats?.count ? `${text} (${figure(heartbeats.mean, 'count')} heartbeats)` : text;
+function messages(result: ScenarioResult): string {
+  const text = `messages-per-operation ${meanOf(result, 'messages-per-operation')}`;
+  if (!result.metrics['heartbeats-per-operation']?.count) return text;
+  return `${text} (${meanOf(result, 'heartbeats-per-operation')} heartbeats)`;
 }
 
-function latency({ p50, p99, count }: Statistics): string {
-  const median = `operation-latency ${figure(p50, 'ms')}`;
-  return supports({ count }, 'p99') ? `${median} (p99 ${figure(p99, 'ms')})` : median;
+function latency(result: ScenarioResult): string {
+  const { p50, p99, count } = result.metrics['operation-latency']!;
+  const format = (value: number | null) => metricFigure(result, 'operation-latency', value);
+  const median = `operation-latency ${format(p50)}`;
+  return supports({ count }, 'p99') ? `${median} (p99 ${format(p99)})` : median;
 }
 
 /** A stored report may have no samples of the successor, and then still shows the older metric. */
@@ -156,7 +176,6 @@ export function otherMetrics(
   columns: number,
   verbose: boolean,
 ): readonly string[] {
-  const { metrics } = result;
   // The short report explains two leaders in a sentence, and leaves the parts of a metric to the verbose one.
   const listed = otherMetricsOf(result, verbose).filter(
     ({ name, isBreakdown }) => verbose || !(isBreakdown || name === SPLIT_BRAIN_TIME),
@@ -164,7 +183,7 @@ export function otherMetrics(
   if (listed.length === 0) return [];
   // The parts of a metric, such as `abort-rate.voted-no`, follow it.
   const position = ({ name }: Metric) => listed.findIndex((each) => each.name.split('.')[0] === name.split('.')[0]);
-  const all = listed.toSorted((a, b) => position(a) - position(b)).map((metric) => rowOf(metric, metrics));
+  const all = listed.toSorted((a, b) => position(a) - position(b)).map((metric) => rowOf(metric, result));
   const rows = all.filter(({ statistics }) => !isAllCensored(statistics));
   const supported = columnsFor(rows.map(({ statistics }) => statistics));
   const areSingle = supported.length === 1;
@@ -172,10 +191,10 @@ export function otherMetrics(
     if (rows.length === 0) return [painter.bold('measured')];
     const headings = areSingle ? ['value'] : ['samples', ...shown];
     const head = [painter.bold('measured'), ...headings.map((name) => painter.dim(name))];
-    const body = rows.map(({ name, per, statistics }) => [
+    const body = rows.map(({ name, per, statistics, format }) => [
       `  ${name}${showsPer ? per : ''}  `,
       ...(areSingle ? [] : [withCommas(statistics.count)]),
-      ...shown.map((column) => (supports(statistics, column) ? figure(statistics[column], statistics.unit) : '')),
+      ...shown.map((column) => (supports(statistics, column) ? format(statistics[column]) : '')),
     ]);
     return tableLines([head, ...body], { gap: 2, align: ['left', ...headings.map(() => 'right' as const)] });
   };
@@ -194,16 +213,19 @@ export function otherMetrics(
   ];
 }
 
-function rowOf(metric: Metric, metrics: Metrics) {
+function rowOf(metric: Metric, result: ScenarioResult) {
   const { name, per } = metric;
+  const { metrics } = result;
+  const format = (value: number | null) => metricFigure(result, name, value);
   const mean = estimatedMeanOf(metric, metrics);
-  const estimate = mean === null || isAllCensored(metrics[name]!) ? '' : `; its mean is about ${figure(mean, 'ms')}`;
+  const estimate = mean === null || isAllCensored(metrics[name]!) ? '' : `; its mean is about ${format(mean)}`;
   const statistics = metrics[name]!;
   const { count, censored } = statistics;
   return {
     name: displayName(name),
     per: perInWords(per),
     statistics,
+    format,
     censored:
       censored === 0
         ? ''

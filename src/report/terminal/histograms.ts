@@ -2,7 +2,7 @@ import { histogramOf } from '../../metrics/statistics/histogram.js';
 import { wilsonInterval } from '../../metrics/statistics/intervals.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { displayName } from '../../text/names.js';
-import { share, timeUnit } from '../../text/quantities.js';
+import { fixed, shareRoundedDown, shareRoundedUp, timeUnit } from '../../text/quantities.js';
 import type { Painter } from '../painter.js';
 import { headingWidth, left, plural, right, section, widest, withCommas, wrap } from './text.js';
 
@@ -26,8 +26,8 @@ export function certaintyLines(
   const failed = evidence.failedOrOutside;
   const what = failed > seeds.failed ? 'failed or were outside a bound' : 'failed';
   const { low, high } = wilsonInterval(failed, seeds.run);
-  const most = share(Math.ceil(high * 1_000) / 1_000);
-  const range = failed === 0 ? `at most ${most}` : `${share(Math.floor(low * 1_000) / 1_000)} to ${most}`;
+  const most = shareRoundedUp(high);
+  const range = failed === 0 ? `at most ${most}` : `${shareRoundedDown(low)} to ${most}`;
   const counted = `${withCommas(failed)} of ${plural(seeds.run, 'seed')} ${what}`;
   const text = `${counted}: failure rate ${range} (95 % confidence)`;
   return section(painter.dim('confidence'), wrap(text, columns - headingWidth));
@@ -48,7 +48,7 @@ export function histograms(
     const { bins, censored } = histogramOf(evidence.samples.of(name).counted(), binsAtMost);
     const { scale, suffix } = timeUnit((bins.at(-1)?.from ?? 0) / 1_000, (bins.at(-1)?.to ?? 0) / 1_000);
     const decimals = decimalsOf(((bins[0]!.to - bins[0]!.from) / 1_000) * scale);
-    const limit = (us: number) => grouped(((us / 1_000) * scale).toFixed(decimals));
+    const limit = (us: number) => fixed((us / 1_000) * scale, decimals);
     const labels = bins.map(({ from, to }) => `${limit(from)}..${limit(to)} ${suffix}`);
     const counts = bins.map(({ count }) => withCommas(count));
     const [labelWidth, countWidth] = [widest(labels), widest(counts)];
@@ -68,11 +68,6 @@ export function histograms(
 function decimalsOf(width: number): number {
   const enough = [0, 1, 2, 3].find((decimals) => Math.abs(width - Number(width.toFixed(decimals))) < 1e-9);
   return enough ?? 3;
-}
-
-function grouped(decimal: string): string {
-  const [whole, fraction] = decimal.split('.');
-  return `${withCommas(Number(whole))}${fraction === undefined ? '' : `.${fraction}`}`;
 }
 
 /** Draws a histogram bar. A non-zero value always gets a visible bar. */

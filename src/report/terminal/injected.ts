@@ -1,6 +1,6 @@
 import { processOf } from '../../faults/traits.js';
 import type { FaultEpisode, RunResult, ScenarioResult } from '../../runner/result.js';
-import { moment } from '../../text/quantities.js';
+import { instant } from '../../text/quantities.js';
 import { entryAt, episodeInWords, hitInWords } from '../faults-in-words.js';
 import type { Painter } from '../painter.js';
 import { flow, hang, headingWidth, printable, section, widthOf } from './text.js';
@@ -38,7 +38,7 @@ function what(episode: FaultEpisode, result: ScenarioResult): string {
 }
 
 function when({ startUs, endUs, waitedUs }: FaultEpisode): string {
-  const waited = waitedUs > 0 ? ` after waiting ${moment(waitedUs)}` : '';
-  if (endUs === startUs) return `at ${moment(startUs)}${waited}`;
-  return `${moment(startUs)} to ${endUs === null ? 'the end' : moment(endUs)}${waited}`;
+  const waited = waitedUs > 0 ? ` after waiting ${instant(waitedUs)}` : '';
+  if (endUs === startUs) return `at ${instant(startUs)}${waited}`;
+  return `${instant(startUs)} to ${endUs === null ? 'the end' : instant(endUs)}${waited}`;
 }

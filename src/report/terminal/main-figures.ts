@@ -2,7 +2,8 @@ import { CLIENT_OUTAGE } from '../../metrics/availability/outage-metrics.js';
 import type { Metric } from '../../metrics/metric.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { displayName } from '../../text/names.js';
-import { figure, perInWords } from '../../text/quantities.js';
+import { perInWords } from '../../text/quantities.js';
+import { metricFigure } from '../metric-figures.js';
 import { otherMetricsOf } from './figures.js';
 
 /** A statistic of a metric that compares variants. */
@@ -30,12 +31,13 @@ export function mainFiguresOf(results: readonly ScenarioResult[]): readonly Main
 }
 
 /** Formats one figure. It has no verdict mark, because nothing checks it. */
-export function mainFigureCell(result: ScenarioResult | undefined, { name, unit, statistic }: MainFigure): string {
+export function mainFigureCell(result: ScenarioResult | undefined, { name, statistic }: MainFigure): string {
   if (result === undefined) return '';
   const statistics = result.metrics[name];
   // A fault that misses the leader in most seeds has a median of 0, which would look as if it were always harmless.
-  if (statistic === 'p50' && statistics?.p50 === 0 && statistics.max) return `0 to ${figure(statistics.max, unit)}`;
-  return figure(statistics?.[statistic] ?? null, unit);
+  if (statistic === 'p50' && statistics?.p50 === 0 && statistics.max)
+    return `0 to ${metricFigure(result, name, statistics.max)}`;
+  return metricFigure(result, name, statistics?.[statistic] ?? null);
 }
 
 /** Says which statistic each figure is, what each rate is per, and how to choose other figures. */

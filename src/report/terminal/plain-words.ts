@@ -5,7 +5,8 @@ import { SPLIT_BRAIN_TIME } from '../../metrics/leadership/split-brain.js';
 import { BALLOTS_TO_DECIDE, DECISION_TIME, QUORUM_TO_DECISION } from '../../metrics/protocol/ballots.js';
 import { MISTAKE_DURATION, MISTAKES } from '../../metrics/protocol/detectors.js';
 import type { ScenarioResult } from '../../runner/result.js';
-import { figure } from '../../text/quantities.js';
+import { span } from '../../text/quantities.js';
+import { metricFigure } from '../metric-figures.js';
 import type { Painter } from '../painter.js';
 import { headingWidth, plural, printable, section, wrap } from './text.js';
 
@@ -46,17 +47,18 @@ export function decisionLines(result: ScenarioResult, painter: Painter, columns:
 }
 
 /** `quorum-to-decision-time` leaves out the waits for a proposer and a majority, which a reader still wants to know. */
-function decisionInWords({ metrics, evidence, seeds, verdict }: ScenarioResult): string | null {
+function decisionInWords(result: ScenarioResult): string | null {
+  const { metrics, evidence, seeds, verdict } = result;
   const censored = metrics[BALLOTS_TO_DECIDE]?.censored ?? 0;
   // The verdict line of a pass already says this.
   if (censored > 0 && verdict === 'pass') return null;
   if (censored > 0) return `no node learned a decision in ${censored} of ${plural(seeds.run, 'seed')}`;
   const { lateDecisionUs } = evidence.explanations;
   if (lateDecisionUs > 0)
-    return `up to ${figure(lateDecisionUs / 1000, 'ms')} after the start of the run, including the time before the first ballot`;
+    return `up to ${span(lateDecisionUs)} after the start of the run, including the time before the first ballot`;
   const max = metrics[DECISION_TIME]?.max;
   if (!max || max <= (metrics[QUORUM_TO_DECISION]?.max ?? max)) return null;
-  return `up to ${figure(max, 'ms')} after the first ballot, including the time in which no proposer could reach a majority`;
+  return `up to ${metricFigure(result, DECISION_TIME, max)} after the first ballot, including the time in which no proposer could reach a majority`;
 }
 
 /** States the cause of the first stall or, if no property was violated, of the longest outage. */
@@ -85,7 +87,7 @@ export function splitBrainLines(
     ({ kind, name, verdict }) => kind === 'always' && name === 'linearizable' && verdict === 'pass',
   );
   const harm = isConsistent ? ', but no read was stale: the history is linearizable' : '';
-  const text = `${SPLIT_BRAIN_TIME} up to ${figure(longest, 'ms')}: two nodes each believed that they were the ${scenario.protocol.leaderRole}${harm}`;
+  const text = `${SPLIT_BRAIN_TIME} up to ${metricFigure({ scenario, metrics }, SPLIT_BRAIN_TIME, longest)}: two nodes each believed that they were the ${scenario.protocol.leaderRole}${harm}`;
   return section(painter.dim('leaders'), wrap(printable(text), columns - headingWidth));
 }
 

@@ -1,6 +1,6 @@
 import type { ScenarioResult } from '../../runner/result.js';
 import { PROGRAM } from '../../text/commands.js';
-import { figure } from '../../text/quantities.js';
+import { span } from '../../text/quantities.js';
 import { entryAt, faultInWords } from '../faults-in-words.js';
 import type { Painter } from '../painter.js';
 import { flow, hang, headingWidth, plural, printable, section, withCommas, wrap } from './text.js';
@@ -26,7 +26,7 @@ export function waitLines(
     const written = entryAt(scenario, entry);
     const what = written === undefined ? entry : `${entry} (${faultInWords(written)})`;
     const where = seeds.run === 1 ? '' : ` in ${withCommas(seedsThatWaited)} of ${plural(seeds.run, 'seed')}`;
-    return `${what}${where}, up to ${figure(longestWaitUs / 1_000, 'ms')}`;
+    return `${what}${where}, up to ${span(longestWaitUs)}`;
   });
   return section(painter.dim('waited'), flow(pieces, ' · ', columns - headingWidth));
 }

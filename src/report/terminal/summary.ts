@@ -1,46 +1,11 @@
 import type { ScenarioResult } from '../../runner/result.js';
-import { displayLabel } from '../../text/names.js';
-import { figure, never } from '../../text/quantities.js';
 import { comparedVerdict } from '../../verdicts/verdicts.js';
 import { labelOf } from '../label.js';
 import type { Painter } from '../painter.js';
+import { summaryFiguresOf } from '../summary-figures.js';
 import { tableLines } from './table.js';
-import { cut, left, printable, widest, withCommas } from './text.js';
+import { cut, left, printable, widest } from './text.js';
 import { badge, causeCell, seedsCell, seedsLegend, totalsOf, verdictLine } from './verdict.js';
-
-interface Column {
-  readonly title: string;
-  readonly cell: (result: ScenarioResult) => string;
-}
-
-const usualFigures: readonly Column[] = [
-  { title: 'recovery p99', cell: metricCell('recovery-time', 'p99') },
-  { title: 'available time', cell: metricCell('available-time', 'mean') },
-  { title: 'lost writes', cell: lostWrites },
-];
-
-/** If all scenarios have bounds on the same metrics, the table compares those instead of the usual figures. */
-function columnsByWeight(results: readonly ScenarioResult[]): readonly Column[] {
-  const namesOf = ({ scenario }: ScenarioResult) => scenario.expect.metrics.map(({ name }) => name);
-  const shared = [...new Set(results.flatMap(namesOf))].filter((name) =>
-    results.every((result) => namesOf(result).includes(name)),
-  );
-  const bounds = shared.map((name): Column => ({ title: printable(displayLabel(name)), cell: boundCell(name) }));
-  return [
-    { title: 'seeds', cell: seedsCell },
-    { title: 'cause', cell: causeCell },
-    ...(bounds.length > 0 ? bounds : usualFigures),
-  ];
-}
-
-function boundCell(name: string) {
-  return ({ expectations }: ScenarioResult) => {
-    const bound = expectations.find((each) => each.kind === 'metric' && each.name === name);
-    // The detail of an inconclusive bound is a sentence, which the scenario's own report has.
-    if (bound === undefined || bound.verdict === 'inconclusive') return '';
-    return bound.isCensored ? never : printable(bound.detail);
-  };
-}
 
 /**
  * The minimum width of the scenario name column. Other columns are dropped to keep the name column at least this wide.
@@ -55,7 +20,12 @@ export function summaryTable(results: readonly ScenarioResult[], painter: Painte
     results.map(({ scenario }) => labelOf(scenario)),
     8,
   );
-  const candidates = columnsByWeight(results)
+  const byWeight = [
+    { title: 'seeds', cell: seedsCell },
+    { title: 'cause', cell: causeCell },
+    ...summaryFiguresOf(results),
+  ];
+  const candidates = byWeight
     .map(({ title, cell }) => {
       const cells = results.map(cell);
       return { title, cells, width: widest([title, ...cells]) + 2 };
@@ -104,16 +74,4 @@ export function totalsWithUnmatched(
 ): string {
   const gaps = unmatched.map((argument) => `no scenario file in ${printable(argument)}`);
   return [totalsOf(results, skipped), ...gaps].join('; ');
-}
-
-function metricCell(name: string, stat: 'p99' | 'mean') {
-  return ({ metrics }: ScenarioResult) => {
-    const statistics = metrics[name];
-    return statistics === undefined || statistics.count === 0 ? '' : figure(statistics[stat], statistics.unit);
-  };
-}
-
-function lostWrites({ metrics }: ScenarioResult): string {
-  const { count = 0, mean = null } = metrics['lost-writes'] ?? {};
-  return count === 0 ? '' : withCommas(Math.round((mean ?? 0) * count));
 }

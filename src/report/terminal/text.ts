@@ -1,6 +1,7 @@
-import { harmless, isWide, printable, widthOf, withCommas } from '../../text/display.js';
+import { harmless, isWide, printable, widthOf } from '../../text/display.js';
+import { plural, withCommas } from '../../text/quantities.js';
 
-export { printable, widthOf, withCommas };
+export { plural, printable, widthOf, withCommas };
 
 /** Returns the display width of the widest string, or `least` if that is larger. The list may be arbitrarily long. */
 export function widest(texts: readonly string[], least = 0): number {
@@ -105,9 +106,4 @@ export function stack(blocks: readonly (readonly string[])[]): string {
     .filter((block) => block.length > 0)
     .map((block) => block.map((line) => harmless(line.trimEnd())).join('\n'))
     .join('\n\n');
-}
-
-/** Formats a count with its noun, such as `1 seed` or `1,200 seeds`. */
-export function plural(count: number, noun: string, nouns = `${noun}s`): string {
-  return `${withCommas(count)} ${count === 1 ? noun : nouns}`;
 }

@@ -1,6 +1,6 @@
 import { printable } from '../../text/display.js';
 import { shortened } from '../../text/shorten.js';
-import { type Arrow, cutNote, type Item, seconds, sequenceOf } from './sequence.js';
+import { type Arrow, cutNote, diagramTime, type Item, sequenceOf } from './sequence.js';
 import type { TraceFormat } from './trace-format.js';
 
 const MOST_ITEMS = 600;
@@ -25,7 +25,7 @@ export const mermaid: TraceFormat = {
     const lineOf = (item: Item): string => {
       if (item.kind === 'note') {
         const over = item.node === null ? everyone : idOf(item.node);
-        return `  Note over ${over}: ${escaped(`${seconds(item.timeUs)} ${item.text}`)}\n`;
+        return `  Note over ${over}: ${escaped(`${diagramTime(item.timeUs)} ${item.text}`)}\n`;
       }
       if (drawn.has(item.arrow)) return '';
       drawn.add(item.arrow);
@@ -34,9 +34,9 @@ export const mermaid: TraceFormat = {
         endUs === null
           ? ['--)', ', in flight']
           : loss === null
-            ? ['->>', ` to ${seconds(endUs)}`]
+            ? ['->>', ` to ${diagramTime(endUs)}`]
             : ['--x', `, ${loss}`];
-      return `  ${idOf(from)}${head}${idOf(to)}: ${escaped(label)} (${escaped(seconds(sentUs) + fate)})\n`;
+      return `  ${idOf(from)}${head}${idOf(to)}: ${escaped(label)} (${escaped(diagramTime(sentUs) + fate)})\n`;
     };
     let text = `sequenceDiagram\n  title ${escaped(title)}\n`;
     for (const name of participants) text += `  participant ${idOf(name)} as ${escaped(name)}\n`;

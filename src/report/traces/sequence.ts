@@ -1,5 +1,6 @@
 import type { TraceRow } from '../../runner/result.js';
 import { printable } from '../../text/display.js';
+import { instant } from '../../text/quantities.js';
 import { describeEvents } from '../counterexample/counterexample.js';
 import { contentOf, typeOf } from '../counterexample/message-fields.js';
 import { fateOf } from '../counterexample/narrate.js';
@@ -44,7 +45,8 @@ export interface Sequence {
   readonly items: readonly Item[];
 }
 
-export const seconds = (us: number) => `${(us / 1e6).toFixed(4)} s`;
+/** A message may take less than a millisecond, so a diagram has one more decimal than a report. */
+export const diagramTime = (us: number) => instant(us, 4);
 
 /** @param mostItems the maximum number of items. A longer diagram is cut off and ends with a note about the cut. */
 export function sequenceOf(
@@ -108,7 +110,7 @@ export function sequenceOf(
   );
   const participants = [...shown, ...others];
   return {
-    title: printable(`${setting.name}, ${seconds(fromUs)} to ${seconds(cutUs ?? untilUs)}`),
+    title: printable(`${setting.name}, ${diagramTime(fromUs)} to ${diagramTime(cutUs ?? untilUs)}`),
     participants: participants.length === 0 ? servers.slice(0, 1) : participants,
     down,
     items,
@@ -119,7 +121,7 @@ export function sequenceOf(
 const MOST_IDLE = 9;
 
 export function cutNote(timeUs: number): Item {
-  const text = `The diagram is cut off at ${seconds(timeUs)}. To see the rest, export a later time window (replay --from).`;
+  const text = `The diagram is cut off at ${diagramTime(timeUs)}. To see the rest, export a later time window (replay --from).`;
   return { kind: 'note', timeUs, node: null, tone: 'warn', text };
 }
 

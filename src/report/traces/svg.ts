@@ -1,6 +1,6 @@
 import { widthOf } from '../../text/display.js';
 import { shortened } from '../../text/shorten.js';
-import { type Arrow, type Item, type Sequence, seconds, sequenceOf } from './sequence.js';
+import { type Arrow, diagramTime, type Item, type Sequence, sequenceOf } from './sequence.js';
 import { ARROW, COLOURS, escaped, FONT } from './svg-text.js';
 import type { TraceFormat } from './trace-format.js';
 
@@ -101,8 +101,8 @@ class Drawing {
       const [y1, y2] = [send ?? arrival!, arrival ?? this.bottom];
       const path =
         from === to ? `M${x1} ${y1}C${x1 + 40} ${y1} ${x1 + 40} ${y2 + 4} ${x1} ${y2 + 4}` : `M${x1} ${y1}L${x2} ${y2}`;
-      const fate = endUs === null ? 'still in flight' : `${loss ?? 'delivered'} at ${seconds(endUs)}`;
-      const tip = `<title>${escaped(`${label}${content === null ? '' : ` (${content})`} from ${from} to ${to}, sent at ${seconds(sentUs)}, ${fate}`)}</title>`;
+      const fate = endUs === null ? 'still in flight' : `${loss ?? 'delivered'} at ${diagramTime(endUs)}`;
+      const tip = `<title>${escaped(`${label}${content === null ? '' : ` (${content})`} from ${from} to ${to}, sent at ${diagramTime(sentUs)}, ${fate}`)}</title>`;
       const look =
         loss !== null
           ? `stroke="${COLOURS.bad}" stroke-dasharray="4 3"`
@@ -114,7 +114,7 @@ class Drawing {
         lines.push(`<path d="M${x2 - 3} ${y2 - 3}l6 6m0 -6l-6 6" stroke="${COLOURS.bad}" stroke-width="1.5"/>`);
       const room = side < 0 ? x1 - GUTTER : this.width - x1;
       const text = fitted(
-        send === undefined ? `${label}, sent at ${seconds(sentUs)}` : label,
+        send === undefined ? `${label}, sent at ${diagramTime(sentUs)}` : label,
         Math.min(2 * COLUMN, room) - 10,
       );
       labels.push(
@@ -143,7 +143,7 @@ class Drawing {
   private times(): readonly string[] {
     let last = { text: '', y: 0 };
     return [...this.rows].flatMap(([{ timeUs }, y]) => {
-      const text = seconds(timeUs);
+      const text = diagramTime(timeUs);
       if (text === last.text || y - last.y < 12) return [];
       last = { text, y };
       return `<text x="${GUTTER - 6}" y="${y + 3}" text-anchor="end" font-size="10" fill="${COLOURS.dim}">${text}</text>`;

@@ -1,8 +1,8 @@
-import { seconds } from '../../checkers/wording.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { describeCurrentEvent } from '../../sim/events/describe-event.js';
 import { isEqual } from '../../sim/plain-data.js';
 import type { Simulation } from '../../sim/simulation.js';
+import { instant } from '../../text/quantities.js';
 import { Run } from '../run.js';
 import { EVENTS_A_TURN, type Interruptible, withoutPause } from '../turns.js';
 
@@ -81,5 +81,5 @@ function describe(a: Simulation, b: Simulation): Divergence {
 function describeStep(simulation: Simulation, effect: number): string {
   const event = describeCurrentEvent(simulation);
   const differs = simulation.effects[effect];
-  return `${seconds(simulation.now())}: ${event}${differs === undefined ? '' : `, then ${JSON.stringify(differs)}`}`;
+  return `${instant(simulation.now())}: ${event}${differs === undefined ? '' : `, then ${JSON.stringify(differs)}`}`;
 }

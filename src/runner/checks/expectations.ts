@@ -1,7 +1,7 @@
 import { progress } from '../../checkers/liveness/progress.js';
 import { findLiveness } from '../../checkers/liveness/registry.js';
 import { estimatedMeanOf, metricNamed } from '../../metrics/metric.js';
-import { isOnlyShown } from '../../metrics/statistics/bounds.js';
+import { boundsOn, isOnlyShown } from '../../metrics/statistics/bounds.js';
 import { wilsonInterval } from '../../metrics/statistics/intervals.js';
 import type { SampleCounts } from '../../metrics/statistics/sample-counts.js';
 import { NOT_REACHED, percentileOf, percentOf } from '../../metrics/statistics/statistics.js';
@@ -11,6 +11,7 @@ import { hostOf } from '../../protocols/kit/host.js';
 import type { EventuallyExpectation, MetricExpectation, Position, Scenario } from '../../scenario/scenario.js';
 import { hasDeadline } from '../../scenario/sections/eventually.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
+import { type Bound, figure, shareRoundedUp, span } from '../../text/quantities.js';
 import type { Scope } from '../../verdicts/table.js';
 import type { ExpectationResult, Statistics } from '../result.js';
 import type { Counts } from '../run-result.js';
@@ -165,7 +166,7 @@ function checkEventually(
   expectation: EventuallyExpectation,
   index: number,
 ): ExpectationOutcome {
-  const { property, after, withinUs, position } = expectation;
+  const { property, after, withinUs, graceUs = 0, position } = expectation;
   const windows = evidence.windows[index]!;
   if (windows.late.seeds > 0) {
     if (evidence.findings.known.has(property)) return KNOWN;
@@ -190,7 +191,7 @@ function checkEventually(
   }
   if (windows.slowest !== null) {
     const { tookUs, seed } = windows.slowest;
-    return { kind: 'holds', message: `slowest ${inMilliseconds(tookUs)}, seed ${seed}` };
+    return { kind: 'holds', message: `slowest ${span(tookUs, withinUs + graceUs)}, seed ${seed}` };
   }
   if (hasFact('may-stop') && scenario.expect.mayStop !== undefined)
     return { kind: 'may-stop', message: 'the clients waited only for operations that may stop' };
@@ -250,6 +251,7 @@ function checkMetric(all: Case, expectation: MetricExpectation, index: number): 
   const { metric, stat } = expectation;
   const statistics = metrics[metric];
   const samples = evidence.samples.of(metric);
+  const bounds = boundsOn(metric, scenario.expect.metrics);
   if (statistics === undefined) {
     const remedy = howToGetSamples(metric, scenario);
     return { kind: isOnlyShown(expectation) ? 'remark' : 'idle-check', message: 'no samples', remedy };
@@ -260,13 +262,13 @@ function checkMetric(all: Case, expectation: MetricExpectation, index: number): 
       shown === Number.POSITIVE_INFINITY && stat === 'mean'
         ? estimatedMeanOf(metricNamed(metric, evidence.metrics), metrics)
         : null;
-    if (mean !== null) return { kind: 'remark', message: `about ${inUnit(mean, statistics.unit)}` };
+    if (mean !== null) return { kind: 'remark', message: `about ${figure(mean, statistics.unit, bounds)}` };
     const isCensored = (shown ?? statistics.min) === Number.POSITIVE_INFINITY;
-    return { kind: 'remark', message: figureOf(statistics, shown), isCensored };
+    return { kind: 'remark', message: figureOf(statistics, shown, bounds), isCensored };
   }
   if (hasEndedEarly(all)) return ENDED_EARLY;
   const { isMet, tooHigh, tooLow, value } = judged(expectation, samples, statistics.unit);
-  const message = measured(value, statistics, metricNamed(metric, evidence.metrics).afterFault?.ifCensored);
+  const message = measured(value, statistics, bounds, metricNamed(metric, evidence.metrics).afterFault?.ifCensored);
   const isCensored = value === Number.POSITIVE_INFINITY;
   if (isMet)
     return statistics.censored === 0 || expectation.atLeast === null
@@ -295,13 +297,14 @@ function checkLowerLimits({ evidence, metrics, scenario }: Case, expectation: Me
   const metric = metricNamed(expectation.metric, evidence.metrics);
   const { censored, count } = metrics[metric.name]!;
   const { isMet, value } = judged(expectation, evidence.samples.lowerLimitsOf(metric.name, 0), metric.unit);
-  const message = `at least ${inUnit(value, metric.unit)} (${censored} of ${count} samples are unfinished)`;
+  const bounds = boundsOn(metric.name, scenario.expect.metrics);
+  const message = `at least ${figure(value, metric.unit, bounds)} (${censored} of ${count} samples are unfinished)`;
   if (isMet) return { kind: 'holds', message };
   const kind = (expectation.stat ?? 'min') === 'min' ? 'sample-cut-off' : 'statistic-cut-off';
   const mean = estimatedMeanOf(metric, metrics);
   if (mean === null) return { kind, message, remedy: howToObserveLonger(scenario) };
   const remedy = `Set the bound on ${metric.inverseOf}, or on a percentile`;
-  return { kind, message: `${message}; the mean is about ${inUnit(mean, metric.unit)}`, remedy };
+  return { kind, message: `${message}; the mean is about ${figure(mean, metric.unit, bounds)}`, remedy };
 }
 
 /** Clients that stop, or only read, in the settle phase cannot observe a recovery in it. */
@@ -328,15 +331,20 @@ function statisticOf(which: NonNullable<MetricExpectation['stat']>, samples: Sam
 }
 
 /** Formats the statistic, or the range of all samples. */
-function figureOf(statistics: Statistics, value: number | null): string {
-  if (value !== null) return measured(value, statistics);
-  const [lowest, highest] = [measured(statistics.min, statistics), measured(statistics.max, statistics)];
-  return lowest === highest ? lowest : `${lowest} to ${highest}`;
+function figureOf(statistics: Statistics, value: number | null, bounds: readonly Bound[]): string {
+  if (value !== null) return measured(value, statistics, bounds);
+  const [lowest, highest] = [statistics.min, statistics.max].map((each) => measured(each, statistics, bounds));
+  return lowest === highest ? lowest! : `${lowest} to ${highest}`;
 }
 
-function measured(value: number | null, { censored, count, unit }: Statistics, ifCensored = NOT_REACHED): string {
+function measured(
+  value: number | null,
+  { censored, count, unit }: Statistics,
+  bounds: readonly Bound[],
+  ifCensored = NOT_REACHED,
+): string {
   if (value === null) return 'no samples';
-  if (value !== Number.POSITIVE_INFINITY) return inUnit(value, unit);
+  if (value !== Number.POSITIVE_INFINITY) return figure(value, unit, bounds);
   return `${ifCensored} (${censored} of ${count})`;
 }
 
@@ -345,8 +353,8 @@ function measured(value: number | null, { censored, count, unit }: Statistics, i
  * upper bound on its probability, rounded up.
  */
 function inNoneOf(seeds: number): string {
-  const most = Math.ceil(wilsonInterval(0, seeds).high * 1_000) / 10;
-  return `in none of ${seedCount(seeds)}${seeds > 1 ? `; estimated probability per seed: at most ${most} %` : ''}`;
+  const most = shareRoundedUp(wilsonInterval(0, seeds).high);
+  return `in none of ${seedCount(seeds)}${seeds > 1 ? `; estimated probability per seed: at most ${most}` : ''}`;
 }
 
 /** A rare event may not occur unless all the scenario's seeds are run. */
@@ -355,27 +363,4 @@ function inTooFew({ scenario, evidence, scope }: Case): string {
   const remedy =
     isPart(scope) || scope === 'out-of-time' || own <= evidence.runs ? '' : `; the scenario specifies ${own} seeds`;
   return `${inNoneOf(evidence.runs)}${remedy}`;
-}
-
-function inMilliseconds(timeUs: number): string {
-  return inUnit(timeUs / 1000, 'ms');
-}
-
-/** Formats a value with three significant digits. JSON reports have full precision. */
-export function inUnit(value: number, unit: Statistics['unit']): string {
-  if (value === Number.POSITIVE_INFINITY) return '∞';
-  if (unit === 'ms') return inTimeUnit(value);
-  if (unit === '1/s') return `${threeDigits(value)} /s`;
-  return unit === 'share' ? `${Number((value * 100).toPrecision(4))} %` : String(threeDigits(value));
-}
-
-/** Uses minutes or hours for long times. */
-function inTimeUnit(milliseconds: number): string {
-  const size = Math.abs(milliseconds);
-  if (size < 100_000) return `${threeDigits(milliseconds)} ms`;
-  return size < 36_000_000 ? `${threeDigits(milliseconds / 60_000)} min` : `${threeDigits(milliseconds / 3_600_000)} h`;
-}
-
-function threeDigits(value: number): number {
-  return Math.abs(value) >= 100 ? Math.round(value) : Number(value.toPrecision(3));
 }

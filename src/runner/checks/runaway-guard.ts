@@ -1,6 +1,6 @@
-import { seconds } from '../../checkers/wording.js';
 import { MOST_EVENTS } from '../../scenario/size.js';
 import type { Microseconds } from '../../sim/message.js';
+import { instant } from '../../text/quantities.js';
 
 /** If more than this number of events occur at one instant, virtual time is assumed to have stopped advancing. */
 const EVENTS_AT_ONE_INSTANT = 200_000;
@@ -47,7 +47,7 @@ export class RunawayGuard {
   private enforceLimits(time: Microseconds, simulation: { readonly pending: number }): void {
     if (this.atThisInstant > this.mostAtOnce) {
       throw new Error(
-        `virtual time stopped advancing at ${seconds(time)}: ${this.mostAtOnce} events occurred at one instant. ` +
+        `virtual time stopped advancing at ${instant(time)}: ${this.mostAtOnce} events occurred at one instant. ` +
           'Check for an endless loop of timers with a delay of 0, or of messages on links without latency.',
       );
     }
@@ -55,12 +55,12 @@ export class RunawayGuard {
       this.sinceCheck = 0;
       if (simulation.pending > this.mostPending)
         throw new Error(
-          `${this.mostPending} events are pending at ${seconds(time)}. Check for a flood of messages or timers.`,
+          `${this.mostPending} events are pending at ${instant(time)}. Check for a flood of messages or timers.`,
         );
     }
     if (this.inAll > MOST_EVENTS) {
       throw new Error(
-        `the run reached its limit of ${MOST_EVENTS} events at ${seconds(time)}. ` +
+        `the run reached its limit of ${MOST_EVENTS} events at ${instant(time)}. ` +
           "Check for a flood of messages or timers, or use a shorter 'run.for' or fewer nodes.",
       );
     }

@@ -5,10 +5,10 @@ import { oneLeader } from '../../checkers/liveness/one-leader.js';
 import { progress } from '../../checkers/liveness/progress.js';
 import { findLiveness } from '../../checkers/liveness/registry.js';
 import { isBuiltIn } from '../../checkers/property.js';
-import { seconds } from '../../checkers/wording.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { allLiveness, hasDeadline } from '../../scenario/sections/eventually.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
+import { instant } from '../../text/quantities.js';
 import type { Interruptible } from '../turns.js';
 import { isExcused, kindOfStop } from '../verdict/stops.js';
 import type { Continuation } from './continuation.js';
@@ -63,7 +63,7 @@ function* awaitCondition(run: Continuation, index: number, question: Question): 
   const servers = outcome.nodes.map((node) => run.simulation.nameOf(node));
   const excuses = hasStopped && servers.length > 0 ? [{ servers }] : [];
   const explanation = explanationOf(run, stop, excuses);
-  const message = `${outcome.message} The run was continued until ${seconds(run.simulation.now())}. ${explanation}`;
+  const message = `${outcome.message} The run was continued until ${instant(run.simulation.now())}. ${explanation}`;
   run.observers.judge.report({
     kind: kindOfStop(stop),
     property,

@@ -1,9 +1,10 @@
 // The final reads of a run may come too early, before a server is back or before the replicas have been repaired.
+
 import { converged } from '../../checkers/liveness/converged.js';
 import { readsConverge } from '../../checkers/liveness/reads-converge.js';
 import { nothingLost } from '../../checkers/nothing-lost.js';
 import { nothingSkipped } from '../../checkers/nothing-skipped.js';
-import { seconds } from '../../checkers/wording.js';
+import { instant } from '../../text/quantities.js';
 import type { Interruptible } from '../turns.js';
 import type { Continuation } from './continuation.js';
 import { budgetOf, type Wait } from './goal.js';
@@ -50,7 +51,7 @@ export function* awaitRepairs(run: Continuation): Interruptible<void> {
   if (!run.canContinue || endWindows().some(({ kind }) => kind !== 'met') || !judge.wouldHold(names)) return;
   judge.withdraw(names);
   const message =
-    `slow convergence: ${names[0]} did not hold when the run ended at ${seconds(endUs)}, but held at ` +
-    `${seconds(simulation.now())}. To make such a delay fail, set run.settle`;
+    `slow convergence: ${names[0]} did not hold when the run ended at ${instant(endUs)}, but held at ` +
+    `${instant(simulation.now())}. To make such a delay fail, set run.settle`;
   judge.report({ kind: 'slow-convergence', property: names[0]!, message });
 }

@@ -1,8 +1,9 @@
 // With timeouts of seconds, a default deadline lies after the default end of the run. Longer phases would change the run
 // of every seed, so only the seeds that need the rest of the deadline are continued for it.
+
 import { progress } from '../../checkers/liveness/progress.js';
-import { seconds } from '../../checkers/wording.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
+import { instant } from '../../text/quantities.js';
 import { isExpected } from '../checks/findings.js';
 import type { RecordedViolation } from '../checks/violations.js';
 import type { ObservedRun } from '../result-of-run.js';
@@ -43,7 +44,7 @@ export function* awaitDefaultDeadlines(run: Continuation): Interruptible<void> {
   judge.withdraw(properties);
   const message =
     `the run ended before the system had recovered. It was continued, and had recovered by ` +
-    `${seconds(run.simulation.now())}. To measure that recovery, increase 'run.settle'`;
+    `${instant(run.simulation.now())}. To measure that recovery, increase 'run.settle'`;
   judge.report({ kind: 'needed-more-time', property: properties[0]!, message });
 }
 

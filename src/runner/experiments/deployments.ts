@@ -1,6 +1,7 @@
 // A release starts only when the old process has ended, and a graceful shutdown may outlast the run.
-import { seconds } from '../../checkers/wording.js';
+
 import { isOnlyShown } from '../../metrics/statistics/bounds.js';
+import { instant } from '../../text/quantities.js';
 import type { Continuation } from './continuation.js';
 import { budgetOf, type Wait } from './goal.js';
 
@@ -17,7 +18,7 @@ export function pendingDeployments({ scenario, simulation }: Continuation): Wait
     afterwardsUs: deadlineUs,
     isReached: () => deployments.waiting.length === 0,
     facts(hasStarted, atUs) {
-      const now = seconds(atUs);
+      const now = instant(atUs);
       if (!hasStarted) {
         const message = `the release had not started on ${deployments.waiting.join(', ')} by ${now}. End the fault that keeps the node from restarting`;
         return [{ kind: 'undecided', property: DEPLOYMENT, message }];

@@ -1,7 +1,8 @@
 // After the faults end, every operation must work again, unless the scenario or the protocol says that it may stop.
-import { seconds } from '../../checkers/wording.js';
+
 import { groupBy } from '../../collections/maps.js';
 import type { Microseconds } from '../../sim/message.js';
+import { instant } from '../../text/quantities.js';
 import { type FactKind, severityOf } from '../../verdicts/table.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
 import type { Interruptible } from '../turns.js';
@@ -62,7 +63,7 @@ export class Recovery {
     if (isDecided && extraUs > 0) isDecided = yield* retries.untilStuck(extraUs, waitUs);
 
     const stops = yield* this.stopsOf(retries);
-    const now = seconds(run.simulation.now());
+    const now = instant(run.simulation.now());
     if (!isDecided) {
       const message = `the retries of ${namesOf(widestOf(retries.open))} had not finished at ${now}`;
       this.say(

@@ -1,6 +1,7 @@
 // A program that fails after every start is running for most of the time, so its state at the end shows nothing.
-import { seconds } from '../../checkers/wording.js';
+
 import type { LastFailure } from '../../sim/process/service-manager.js';
+import { instant } from '../../text/quantities.js';
 import type { SeedFact } from '../verdict/seed-facts.js';
 import type { Continuation } from './continuation.js';
 import { budgetOf, type Wait } from './goal.js';
@@ -20,7 +21,7 @@ export function recentRestarts({ scenario, simulation }: Continuation): Wait | n
   const fromUs = simulation.now();
   const factOf = ([name, failure]: readonly [string, LastFailure]): SeedFact => {
     const message =
-      `${name} keeps restarting: it failed again at ${seconds(timeOf(failure))}, after the run had ended. ` +
+      `${name} keeps restarting: it failed again at ${instant(timeOf(failure))}, after the run had ended. ` +
       `If this exit is intended, list its code in 'exitCodes'. ${failure.message}`;
     return { kind: 'undecided', subject: 'node', property: `restart of ${name}`, message };
   };

@@ -9,6 +9,8 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { Distribution } from '../../sim/random/distribution.js';
 import { replayCommand } from '../../text/commands.js';
+import { duration } from '../../text/quantities.js';
+import { asMilliseconds } from '../../text/written-durations.js';
 import { runSeedInterruptibly } from '../run.js';
 import type { RunResult, RunViolation } from '../run-result.js';
 import type { Interruptible } from '../turns.js';
@@ -74,10 +76,10 @@ function factOf({ property, message }: RunViolation, scenario: Scenario, seed: n
   const flags = { ...scenario.flags };
   for (const [index, entry] of faults.entries()) {
     const at = startOf(entry);
-    if (at !== null) flags[`faults.${index}.at`] = `${(drawnStartOf(entry, at, seed) + byUs) / 1000}ms`;
+    if (at !== null) flags[`faults.${index}.at`] = asMilliseconds(drawnStartOf(entry, at, seed) + byUs);
   }
   const command = replayCommand({ file, variant, bug: bug?.name ?? null, flags, isStrict: false }, seed);
-  const what = `${property} is violated if the faults start ${byUs / 1000} ms later: ${message.split('\n')[0]}`;
+  const what = `${property} is violated if the faults start ${duration(byUs)} later: ${message.split('\n')[0]}`;
   return { kind: 'violated-when-shifted', property, message: `${what}\n${command}` };
 }
 

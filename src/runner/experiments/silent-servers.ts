@@ -1,6 +1,7 @@
 // Clients that retry on another server hide a server that has stopped responding.
-import { seconds } from '../../checkers/wording.js';
+
 import type { NodeId } from '../../sim/message.js';
+import { instant } from '../../text/quantities.js';
 import type { Interruptible } from '../turns.js';
 import { isExcused, kindOfStop } from '../verdict/stops.js';
 import type { Continuation } from './continuation.js';
@@ -32,7 +33,7 @@ export function* checkSilentServers(run: Continuation, { property }: Question): 
     const duty = onlyRedirects ? `redirect clients to the ${leaderRole}` : 'respond to clients';
     const message =
       `${name} is running but does not ${duty}, although the run was continued until ` +
-      `${seconds(simulation.now())}. ${explanationOf(run, stop, [{ servers: [name] }])}`;
+      `${instant(simulation.now())}. ${explanationOf(run, stop, [{ servers: [name] }])}`;
     const formerKind = isExcused(stop) ? undefined : 'silent-server';
     observers.judge.report({ kind: kindOfStop(stop), formerKind, property, message });
     // An excuse that is not declared applies to the other servers too.

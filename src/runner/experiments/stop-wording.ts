@@ -1,7 +1,8 @@
 // The messages about something that never works again.
+
 import { findLiveness } from '../../checkers/liveness/registry.js';
-import { seconds } from '../../checkers/wording.js';
 import type { MayStop } from '../../scenario/scenario.js';
+import { instant } from '../../text/quantities.js';
 import type { FormerKind } from '../../verdicts/table.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
 import type { ReportedFact } from '../checks/violations.js';
@@ -95,12 +96,12 @@ export function describeStopped(
   );
   // Without the next attempt, a success long before a fault would suggest that the operations stopped before it.
   const next = later.find(({ invokedUs }) => invokedUs >= endOf(last));
-  const retry = next === undefined ? '' : ` and were next tried at ${seconds(next.invokedUs)}`;
-  const past = lastSuccess === undefined ? 'They never worked' : `They last worked at ${seconds(endOf(last))}${retry}`;
+  const retry = next === undefined ? '' : ` and were next tried at ${instant(next.invokedUs)}`;
+  const past = lastSuccess === undefined ? 'They never worked' : `They last worked at ${instant(endOf(last))}${retry}`;
   const sentences = [
     `${namesOf(stopped.map((each) => each.group))} ${symptomOf(stop)}`,
     past,
-    `The run was continued until ${seconds(nowUs)}`,
+    `The run was continued until ${instant(nowUs)}`,
     explanationOf(run, stop, excuses),
   ];
   const first = later.find(({ outcome }) => outcome !== 'fail') ?? group.latest;

@@ -1,6 +1,7 @@
 // A test that is still running at the end of a run may need more time, or may hang because of a fault.
-import { seconds } from '../../checkers/wording.js';
+
 import type { NodeId } from '../../sim/message.js';
+import { instant } from '../../text/quantities.js';
 import { hasFinished, placeOf, TESTS } from '../checks/tests.js';
 import type { ProgramEnd } from '../run-result.js';
 import type { Interruptible } from '../turns.js';
@@ -34,7 +35,7 @@ export function* awaitTests(run: Continuation): Interruptible<void> {
   yield* pursue(run, finishing(run, owed), endUs + waitUs - simulation.now());
   if (simulation.now() === endUs) return;
 
-  const now = seconds(simulation.now());
+  const now = instant(simulation.now());
   const hanging = owed.find((node) => isRunning(node) && simulation.isUp(node));
   if (run.canContinue && hanging !== undefined) {
     const name = simulation.nameOf(hanging);
@@ -68,7 +69,7 @@ export function pendingTimers({ scenario, simulation }: Continuation): Wait {
     facts(isReached, atUs) {
       if (isReached) return [];
       const name = simulation.nameOf(tests.find(hasTimers)!);
-      const message = `${name} still had a timer at ${seconds(atUs)}, so a later assertion in it never ran`;
+      const message = `${name} still had a timer at ${instant(atUs)}, so a later assertion in it never ran`;
       return [{ kind: 'not-covered', property: TESTS, message }];
     },
   };

@@ -5,7 +5,6 @@ import type { LivenessContext, LivenessProperty } from '../../checkers/liveness/
 import { findLiveness } from '../../checkers/liveness/registry.js';
 import { ConvergesOnError } from '../../checkers/liveness/same-state.js';
 import { isBuiltIn } from '../../checkers/property.js';
-import { seconds } from '../../checkers/wording.js';
 import type { Episode } from '../../faults/episode.js';
 import type { FaultWatcher } from '../../faults/injector.js';
 import { losesMessages } from '../../scenario/loses-messages.js';
@@ -16,6 +15,7 @@ import { withoutCallback } from '../../sim/listening/listener-index.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import { ReplicatedLogs } from '../../sim/replicated-logs.js';
 import type { World } from '../../sim/world.js';
+import { instant } from '../../text/quantities.js';
 import type { PropertyChecker } from '../checks/violations.js';
 import { replicasOf } from '../replicas.js';
 import { stackWithinRun } from '../stack.js';
@@ -264,12 +264,12 @@ export class LivenessWatch implements FaultWatcher {
     const { withinUs, after } = this.expectations[window.expectation]!;
     const { name, awaitsNoMessage } = this.properties[window.expectation]!;
     const event = after.kind !== 'fault' ? after.kind : `the ${after.edge} of ${after.verb}`;
-    const since = after.kind === 'anytime' ? seconds(window.fromUs) : `${event} (${seconds(window.fromUs)})`;
+    const since = after.kind === 'anytime' ? instant(window.fromUs) : `${event} (${instant(window.fromUs)})`;
     this.judge.record({
       property: name,
       kind: 'liveness',
       nodes: outcome.nodes,
-      message: `not within ${seconds(withinUs)} after ${since}: ${outcome.message}`,
+      message: `not within ${instant(withinUs)} after ${since}: ${outcome.message}`,
       atUs,
       topics: isBuiltIn(this.properties[window.expectation]!) ? (outcome.topics ?? {}) : undefined,
       evidence: () => outcome.evidence ?? [],

@@ -12,7 +12,7 @@ import { obstaclesOf } from '../../protocols/obstacles.js';
 import { recoveryTimeoutsOf } from '../../scenario/recovery-allowance.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { Distribution } from '../../sim/random/distribution.js';
-import { inUnit } from '../checks/expectations.js';
+import { duration, limit, span } from '../../text/quantities.js';
 import { replicasOf } from '../replicas.js';
 import type { ObservedRun, SealedResult } from '../result-of-run.js';
 
@@ -107,10 +107,6 @@ function leaderAt({ observers, timeUs }: Moment): NodeId | undefined {
   return isContested ? terms.findLast(({ fromUs }) => fromUs <= timeUs)?.node : undefined;
 }
 
-function inWords(timeUs: Microseconds): string {
-  return inUnit(Math.round(timeUs / 1000), 'ms');
-}
-
 /** Says how long the steps of the failover took, because any of them may have caused most of the outage. */
 function lostLeader(moment: Moment, leaseUs: Microseconds): string | null {
   const { observers, simulation, scenario, timeUs } = moment;
@@ -124,15 +120,15 @@ function lostLeader(moment: Moment, leaseUs: Microseconds): string | null {
   const next = terms.find(({ fromUs }) => fromUs > timeUs);
   const loss = `the ${scenario.protocol.leaderRole} ${simulation.nameOf(leader)} ${trouble}`;
   if (next === undefined || next.node === leader || next.fromUs > backUs) {
-    if (backUs !== NEVER) return `${loss} for ${inWords(backUs - lostUs)}, and no other node took over in that time`;
+    if (backUs !== NEVER) return `${loss} for ${span(backUs - lostUs)}, and no other node took over in that time`;
     return `${loss}, and no other node took over`;
   }
-  const takeover = `${simulation.nameOf(next.node)} took over after ${inWords(next.fromUs - lostUs)}`;
+  const takeover = `${simulation.nameOf(next.node)} took over after ${span(next.fromUs - lostUs)}`;
   const suspectedUs = suspicions.get(leader)?.find(({ fromUs }) => lostUs <= fromUs && fromUs <= next.fromUs)?.fromUs;
   if (suspectedUs === undefined) return `${loss}, and ${takeover}`;
   const awaitsLease = leaseUs > suspectedUs - lostUs;
-  const wait = awaitsLease ? `, once the old lease of ${inWords(leaseUs)} had expired` : '';
-  return `${loss}. It was suspected after ${inWords(suspectedUs - lostUs)}, and ${takeover}${wait}`;
+  const wait = awaitsLease ? `, once the old lease of ${duration(leaseUs)} had expired` : '';
+  return `${loss}. It was suspected after ${span(suspectedUs - lostUs)}, and ${takeover}${wait}`;
 }
 
 function slowRoundTrips({ scenario, episodes, state }: Moment): string | null {
@@ -154,7 +150,7 @@ function slowRoundTrips({ scenario, episodes, state }: Moment): string | null {
   ];
   const exceeded = timeouts.find(({ timeUs }) => 0 < timeUs && timeUs <= roundTripUs);
   if (exceeded === undefined) return null;
-  const [takes, allowed] = [roundTripUs, exceeded.timeUs].map((timeUs) => inUnit(timeUs / 1000, 'ms'));
+  const [takes, allowed] = [span(roundTripUs), duration(exceeded.timeUs)];
   return `a round trip${extraUs > 0 ? ' on a delayed link' : ''} took about ${takes}, but ${exceeded.name} is only ${allowed}`;
 }
 
@@ -165,5 +161,5 @@ function degradation({ scenario, episodes, state, isOutage }: Moment): string | 
   const faults = [...new Set(state.faults.map(({ id }) => describeFault(episodes[id]!.entry)))];
   const { loss } = scenario.network;
   if (faults.length > 0) return `every server was up, but the ${faults.join(' and the ')} slowed the service`;
-  return loss > 0 ? `no fault was active, but network.loss is ${inUnit(loss, 'share')}` : null;
+  return loss > 0 ? `no fault was active, but network.loss is ${limit(loss, 'share')}` : null;
 }

@@ -10,6 +10,7 @@ import {
 } from '../../scenario/text/step-syntax.js';
 import { DELIVERY, type SimulationEvent, SYNC } from '../../sim/events/event.js';
 import type { NodeId } from '../../sim/message.js';
+import { asSeconds } from '../../text/written-durations.js';
 import type { ClientOptions } from '../../workloads/client.js';
 import { LONGEST_PLAY_MS, PLAY_SLICE_MS } from './play-command.js';
 import { argumentsOf } from './request-arguments.js';
@@ -141,7 +142,7 @@ export class Interpreter {
 
   private *play(totalMs: number): Steps {
     if (totalMs % PLAY_SLICE_MS !== 0 || totalMs > LONGEST_PLAY_MS) {
-      throw new CommandError(`Expected a multiple of ${PLAY_SLICE_MS}ms, up to ${LONGEST_PLAY_MS / 1_000}s.`);
+      throw new CommandError(`Expected a multiple of ${PLAY_SLICE_MS}ms, up to ${asSeconds(LONGEST_PLAY_MS * 1_000)}.`);
     }
     for (let playedMs = 0; playedMs < totalMs; playedMs += PLAY_SLICE_MS) yield* this.wait(PLAY_SLICE_MS * 1_000);
   }

@@ -3,11 +3,14 @@
 import { entryOf } from '../../collections/maps.js';
 import { type Metric, metricNamed, type Sample } from '../../metrics/metric.js';
 import { type Omission, omissionsFor } from '../../metrics/omissions.js';
+import { boundsOn } from '../../metrics/statistics/bounds.js';
 import { SampleCounts, together } from '../../metrics/statistics/sample-counts.js';
 import { NOT_REACHED } from '../../metrics/statistics/statistics.js';
 import type { MetricExpectation, Scenario } from '../../scenario/scenario.js';
+import { type Bound, duration, figure } from '../../text/quantities.js';
+import { asRange } from '../../text/written-durations.js';
 import type { FactKind } from '../../verdicts/table.js';
-import { inUnit, judged } from '../checks/expectations.js';
+import { judged } from '../checks/expectations.js';
 import { isFixed, shiftedMetrics, startOf } from '../experiments/shift.js';
 import type { RunResult, ShiftedRun } from '../run-result.js';
 import type { Fact } from '../verdict/facts.js';
@@ -83,7 +86,8 @@ function leftOut(omission: Omission, totals: Totals): readonly Fact[] {
   const { value, seed } = extra.worst(metric);
   const ownWorst = evidence.samples.of(metric.name).counted().values.at(-1) ?? 0;
   const subject = !metric.moreIsBetter && value < ownWorst ? 'The worst of those is' : 'The worst value would be';
-  const worst = omission.hasNoValue ? '' : `. ${subject} ${inWords(value, metric)}, in seed ${seed}`;
+  const bounds = boundsOn(metric.name, totals.scenario.expect.metrics);
+  const worst = omission.hasNoValue ? '' : `. ${subject} ${inWords(value, metric, bounds)}, in seed ${seed}`;
   const message =
     `${bound === undefined ? metric.name : `${bound.name} meets its bound only because it`} ${what} ` +
     `(in ${seedCount(extra.seeds)})${worst}`;
@@ -125,11 +129,12 @@ function inStepWithTimer(name: string, totals: Totals): readonly Fact[] {
   // Without a bound, the excess must be large compared with both the value and its variation between seeds.
   const isLarge = worse >= MANY_RERUNS && excessOf(value) > Math.max(highest - lowest, highest / 10);
   if (bound === undefined && !isLarge) return [];
+  const bounds = boundsOn(name, scenario.expect.metrics);
   const message =
     `${bound === undefined ? `${name} depends on` : `${bound.name} meets its bound only because of`} the fixed time of ` +
-    `${fault.path}, which may be in step with a timer. The samples are ${rangeOf(lowest, highest, metric)}, but ` +
-    `${rangeOf(extra.lowest.value, extra.highest.value, metric)} in ${seedCount(extra.seeds)} with the faults shifted. ` +
-    `The worst is seed ${seed}, ${byUs / 1000} ms later`;
+    `${fault.path}, which may be in step with a timer. The samples are ${rangeOf(lowest, highest, metric, bounds)}, but ` +
+    `${rangeOf(extra.lowest.value, extra.highest.value, metric, bounds)} in ${seedCount(extra.seeds)} with the faults shifted. ` +
+    `The worst is seed ${seed}, ${duration(byUs)} later`;
   const remedy = `Use a range such as 'at: ${timeRange(start.min, spanUs)}'`;
   // The seeds themselves meet the bound, so no seed could reproduce a failure.
   const isRefuted = bound !== undefined && (isOnEverySample(bound) || worse >= MANY_RERUNS);
@@ -155,17 +160,16 @@ function boundsBrokenBy(other: SampleCounts, name: string, { scenario, evidence 
 }
 
 function timeRange(fromUs: number, widthUs: number): string {
-  const milliseconds = [fromUs, fromUs + widthUs].map((timeUs) => Math.round(timeUs / 1000));
-  const areWhole = milliseconds.every((each) => each % 1000 === 0);
-  return areWhole ? `${milliseconds.map((each) => each / 1000).join('..')}s` : `${milliseconds.join('..')}ms`;
+  const rounded = (timeUs: number) => Math.round(timeUs / 1000) * 1000;
+  return asRange(rounded(fromUs), rounded(fromUs + widthUs));
 }
 
-function rangeOf(lowest: number, highest: number, metric: Metric): string {
-  return [...new Set([inWords(lowest, metric), inWords(highest, metric)])].join(' to ');
+function rangeOf(lowest: number, highest: number, metric: Metric, bounds: readonly Bound[]): string {
+  return [...new Set([inWords(lowest, metric, bounds), inWords(highest, metric, bounds)])].join(' to ');
 }
 
-function inWords(value: number, { unit }: Metric): string {
-  return Number.isFinite(value) ? inUnit(unit === 'ms' ? value / 1000 : value, unit) : `∞ (${NOT_REACHED})`;
+function inWords(value: number, { unit }: Metric, bounds: readonly Bound[]): string {
+  return Number.isFinite(value) ? figure(unit === 'ms' ? value / 1000 : value, unit, bounds) : `∞ (${NOT_REACHED})`;
 }
 
 function lineOf(bound: MetricExpectation | undefined): number | null {

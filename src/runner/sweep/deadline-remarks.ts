@@ -1,7 +1,10 @@
 // A correct protocol can miss a deadline because of the scenario's settings. These remarks name such settings.
+
 import { progress } from '../../checkers/liveness/progress.js';
 import { losesMessages } from '../../scenario/loses-messages.js';
 import type { EventuallyExpectation, Scenario } from '../../scenario/scenario.js';
+import { duration } from '../../text/quantities.js';
+import { asSeconds } from '../../text/written-durations.js';
 import type { Fact } from '../verdict/facts.js';
 
 /** @param violated the property of the sweep's first failure, if there is one */
@@ -14,7 +17,7 @@ export function deadlineRemarks(scenario: Scenario, violated: string | undefined
 /** A long settle phase suggests that the user expects a slow recovery, but it does not extend any deadline. */
 function unextendedDefault({ run }: Scenario, missed: EventuallyExpectation): readonly Fact[] {
   if (missed.position !== null || run.hasDefaultSettle || run.settleUs < 2 * missed.withinUs) return [];
-  const entry = `{ ${missed.property}: true, within: ${run.settleUs / 1_000_000}s, after: settle }`;
+  const entry = `{ ${missed.property}: true, within: ${asSeconds(run.settleUs)}, after: settle }`;
   const message = `${missed.property} has the default deadline, which 'run.settle' does not extend`;
   return [{ kind: 'remark', message, remedy: `If a slower recovery is correct, add ${entry} to 'expect.eventually'` }];
 }
@@ -23,8 +26,8 @@ function unextendedDefault({ run }: Scenario, missed: EventuallyExpectation): re
 function afterTheRun({ property, withinUs, graceUs }: EventuallyExpectation): readonly Fact[] {
   if (graceUs === undefined) return [];
   const message =
-    `the default deadline of ${property} is ${(withinUs + graceUs) / 1_000_000} s. The run covers the first ` +
-    `${withinUs / 1_000_000} s, and a seed that recovers in the continuation before that deadline passes`;
+    `the default deadline of ${property} is ${duration(withinUs + graceUs)}. The run covers the first ` +
+    `${duration(withinUs)}, and a seed that recovers in the continuation before that deadline passes`;
   return [{ kind: 'remark', message }];
 }
 
@@ -38,7 +41,7 @@ function lateRetry(
   const outlastsDeadline = timeoutUs >= withinUs + graceUs;
   if (property !== progress.name || !waitsForTimeout || !outlastsDeadline || !losesMessages(scenario)) return [];
   const message =
-    `the network loses messages, and a client that gets no response waits for ${timeoutUs / 1_000_000} s. ` +
+    `the network loses messages, and a client that gets no response waits for ${duration(timeoutUs)}. ` +
     `One lost request or response can therefore miss the deadline of ${property}, even if the servers are correct`;
   const entry = `{ ${property}: true, within: forever }`;
   const change = position === null ? `add ${entry} to` : `write ${entry} instead of its entry in`;

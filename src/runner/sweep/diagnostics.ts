@@ -4,7 +4,7 @@ import { misleadingMetrics } from '../../metrics/misleading.js';
 import { findPreset } from '../../protocols/presets/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { zeroField } from '../../scenario/warnings/faults.js';
-import { withCommas } from '../../text/display.js';
+import { plural, withCommas } from '../../text/quantities.js';
 import type { Scope } from '../../verdicts/table.js';
 import type { Diagnostic, ScenarioResult } from '../result.js';
 import { deniedWarnings, diagnosticOf, type Fact, IN_REASON } from '../verdict/facts.js';
@@ -109,9 +109,7 @@ function turnedOff({ scenario: { expect }, evidence }: Totals): readonly Fact[] 
   if (expect.turnedOff === undefined) return [];
   const lost = evidence.samples.of(LOST_WRITES).statistics('count').max ?? 0;
   const losses =
-    lost === 0
-      ? ''
-      : `; up to ${withCommas(lost)} acknowledged ${lost === 1 ? 'write was' : 'writes were'} lost in a seed`;
+    lost === 0 ? '' : `; up to ${plural(lost, 'acknowledged write was', 'acknowledged writes were')} lost in a seed`;
   const message =
     'these properties were not checked, because the options do not guarantee them: ' +
     `${expect.turnedOff.join(', ')}${losses}`;
@@ -145,10 +143,11 @@ function misleading({ scenario, evidence: { samples } }: Totals): readonly Fact[
 
 function scenarioWarnings(scenario: Scenario, swept: readonly Swept[]): readonly Fact[] {
   const { warnings = [], faults } = scenario;
-  return warnings.map(({ message, suggestion, flag, file, line, isNote, base, code }): Fact => {
+  return warnings.map(({ message, suggestion, flag, file, line, isNote, base, code, check }): Fact => {
     const place = `${flag === null ? '' : `${flag}: `}${base ? `${file}:${line}: ` : ''}`;
     const common = {
       code: 'scenario',
+      check,
       message: place + message,
       line: flag === null ? (base?.extendsLine ?? line) : null,
     } as const;

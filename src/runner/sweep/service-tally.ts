@@ -1,4 +1,5 @@
 import type { Model } from '../../models/model.js';
+import { plural, share } from '../../text/quantities.js';
 import type { RunResult } from '../result.js';
 import type { Fact } from '../verdict/facts.js';
 import { seedCount } from './wording.js';
@@ -40,11 +41,11 @@ export class ServiceTally {
   get facts(): readonly Fact[] {
     const { withClients, never, hardly } = this.counts;
     const remedy = "Run the scenario without faults to see why, or set a longer 'clients.timeout'";
-    const of = `of ${withClients} ${withClients === 1 ? 'seed' : 'seeds'}`;
+    const of = `of ${plural(withClients, 'seed')}`;
     if (never > withClients / 2)
       return [{ kind: 'never-served', message: `no update succeeded in ${never} ${of}`, remedy }];
     if (hardly <= withClients / 2) return [];
-    const message = `fewer than ${100 * HARDLY}% of the operations got a response in ${hardly} ${of}`;
+    const message = `fewer than ${share(HARDLY)} of the operations got a response in ${hardly} ${of}`;
     return [{ kind: 'hardly-served', message, remedy }];
   }
 }

@@ -5,8 +5,8 @@ import { disrupts } from '../../faults/traits.js';
 import { DETECTION_TIME } from '../../metrics/leadership/detection.js';
 import { MISTAKES } from '../../metrics/protocol/detectors.js';
 import { IN_DOUBT_TIME } from '../../metrics/protocol/in-doubt.js';
-import { rateLimitInWords } from '../../metrics/statistics/bounds.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { limit } from '../../text/quantities.js';
 import { judged } from '../checks/expectations.js';
 import type { ScenarioResult } from '../result.js';
 import type { Fact } from '../verdict/facts.js';
@@ -35,7 +35,7 @@ function rareMistakes({ scenario, evidence }: Totals): readonly Fact[] {
     return [
       {
         kind: isUnsupported ? 'bound-in-doubt' : 'figure-misleads',
-        message: `the runs are too short to confirm a ${bound.name} of at most ${rateLimitInWords(bound.atMost!)}: a worse detector might have made no mistake either`,
+        message: `the runs are too short to confirm a ${bound.name} of at most ${limit(bound.atMost!, '1/s')}: a worse detector might have made no mistake either`,
         remedy: `Set 'run.for' to at least ${neededSeconds}s`,
         line: bound.position?.line,
       },

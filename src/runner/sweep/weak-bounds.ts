@@ -3,9 +3,11 @@
 import { groupBy } from '../../collections/maps.js';
 import { describeFault } from '../../faults/describe-fault.js';
 import { metricNamed } from '../../metrics/metric.js';
+import { boundsOn } from '../../metrics/statistics/bounds.js';
 import type { MetricExpectation } from '../../scenario/scenario.js';
 import { displayLabel } from '../../text/names.js';
-import { inUnit, judged } from '../checks/expectations.js';
+import { figure } from '../../text/quantities.js';
+import { judged } from '../checks/expectations.js';
 import type { ScenarioResult } from '../result.js';
 import type { Fact } from '../verdict/facts.js';
 
@@ -25,7 +27,7 @@ function superseded(bound: MetricExpectation, { evidence: { metrics, samples } }
   if (successor.isMet === isMet) return [];
   const message =
     `${bound.name} ${isMet ? 'meets' : 'misses'} its bound, but ${supersededBy}, which supersedes it, ` +
-    `would ${isMet ? 'miss' : 'meet'} it with ${inUnit(successor.value, unit)}`;
+    `would ${isMet ? 'miss' : 'meet'} it with ${figure(successor.value, unit, [bound])}`;
   const remedy = `Set the bound on ${supersededBy}; 'splitbrain explain ${supersededBy}' defines it`;
   return [{ kind: 'bound-misleads', message, remedy, line: bound.position?.line }];
 }
@@ -42,7 +44,7 @@ function diluted(bound: MetricExpectation, { scenario, evidence: { metrics, samp
     if (!(moreIsBetter ? tooLow : tooHigh)) return [];
     const message =
       `${displayLabel(bound.name)} meets its bound only because it pools several faults. ` +
-      `For ${name} alone, it is ${inUnit(value, unit)}`;
+      `For ${name} alone, it is ${figure(value, unit, boundsOn(bound.metric, scenario.expect.metrics))}`;
     const remedy = 'Set the bound on every sample, or give that fault its own scenario';
     return [{ kind: 'bound-misleads', message, remedy, line: bound.position?.line }];
   });

@@ -1,7 +1,7 @@
-import { withCommas } from '../../text/display.js';
+import { plural } from '../../text/quantities.js';
 
 export function seedCount(seeds: number): string {
-  return seeds === 1 ? '1 seed' : `${withCommas(seeds)} seeds`;
+  return plural(seeds, 'seed');
 }
 
 /** Returns `seed 3`, or `7 seeds, first in seed 3`. */

@@ -32,12 +32,12 @@ function factsOf(threshold: Threshold, scenario: Scenario): readonly Fact[] {
     return [{ kind: 'bound-in-doubt', message, remedy: "Raise 'run.for', or omit it" }];
   }
   if (confirmedBy === null)
-    return [{ kind: 'remark', message: `none of the ${tried.length} values of ${path} that were tried passes` }];
+    return [{ kind: 'search-answer', message: `none of the ${tried.length} values of ${path} that were tried passes` }];
   const { first, last } = confirmedBy;
   const confirmation =
     `the ${goal} ${path} that passes is ${firstPassing}, confirmed by ${seedCount(last - first + 1)} that the search ` +
     `did not use (${first}..${last}). More seeds may show a rarer failure`;
-  const facts: Fact[] = [{ kind: 'remark', message: confirmation }];
+  const facts: Fact[] = [{ kind: 'search-answer', message: confirmation }];
   if (!isMonotonic) {
     const beyond = goal === 'smallest' ? 'larger' : 'smaller';
     const message = `the results are not monotonic: some ${beyond} values of ${path} fail, and a better one may lie between those tried`;

@@ -23,6 +23,8 @@ interface Observed {
   readonly line?: number | null | undefined;
   /** Replaces the code in the fact's row. */
   readonly code?: Diagnostic['code'];
+  /** The name of the check that the fact concerns, if it concerns only one. */
+  readonly check?: string | undefined;
 }
 
 /** Something that a run or a sweep has shown. A fact that makes a result inconclusive must have a remedy. */
@@ -44,6 +46,8 @@ export function diagnosticOf(fact: Fact, scope: Scope = 'whole'): Diagnostic {
     severity: severityOf(fact.kind, scope),
     message: textOf(fact),
     line: fact.line ?? null,
+    kind: currentKind(fact.kind),
+    ...(fact.check !== undefined && { subject: fact.check }),
   };
 }
 

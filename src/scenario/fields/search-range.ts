@@ -1,3 +1,4 @@
+import { asMilliseconds, asRangeOfMilliseconds, asSeconds } from '../../text/written-durations.js';
 import { DURATION, type Parsed, QUANTITIES, written } from './quantity.js';
 import { parseRange, type Range } from './range.js';
 
@@ -40,6 +41,6 @@ function endsOf(text: string): Parsed<SearchRange> {
 /** Writes a value of the range as a scenario would. */
 export function settingText(value: number, { unit, spread }: SearchRange): string {
   if (unit !== MICROSECONDS) return `${value.toFixed(MOST_DECIMALS).replace(/\.?0+$/, '')}${unit}`;
-  if (spread !== undefined) return `${value / 1000}..${Math.round(value * spread) / 1000}ms`;
-  return value > 0 && value % 1_000_000 === 0 ? `${value / 1_000_000}s` : `${value / 1000}ms`;
+  if (spread !== undefined) return asRangeOfMilliseconds(value, Math.round(value * spread));
+  return value > 0 && value % 1_000_000 === 0 ? asSeconds(value) : asMilliseconds(value);
 }

@@ -1,3 +1,4 @@
+import { asSeconds } from '../../text/written-durations.js';
 import { generators } from '../../workloads/maelstrom/generators.js';
 import type { ClientsPlan, WorkloadDefinition } from '../../workloads/workload.js';
 import { CLIENT_FIELDS, MAELSTROM_FIELDS } from '../fields/table.js';
@@ -25,11 +26,11 @@ export function readMaelstromClients(
     const expected = listed(Object.keys(generators));
     problems.error(entry.keySpan, `Maelstrom has no workload '${workload.name}'`, { expected });
   } else if (workload.endsWith !== undefined && recovery >= settleUs) {
-    const text = `${recovery / 1e6 + 2}s`;
+    const text = asSeconds(recovery + 2_000_000);
     const words = `Set 'run.settle' to ${text}, or shorten 'clients.maelstrom.recovery'.`;
     problems.error(entry.keySpan, 'the run ends before the final reads begin', {
       fixes: [offering(words, { kind: 'set', path: ['run', 'settle'], text })],
-      suggestion: `Set 'run.settle' above ${recovery / 1e6}s, or shorten 'clients.maelstrom.recovery'.`,
+      suggestion: `Set 'run.settle' above ${asSeconds(recovery)}, or shorten 'clients.maelstrom.recovery'.`,
     });
   }
   for (const { key, keySpan } of clients.entries) {

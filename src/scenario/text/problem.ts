@@ -31,6 +31,8 @@ export interface Problem {
    */
   readonly isNote?: true;
   readonly code?: WarningCode;
+  /** @internal The name of the check that a warning concerns, if it concerns only one. */
+  readonly check?: string;
   /** Lines that follow the message, such as the errors of a compiler. */
   readonly lines?: readonly string[];
   /** Set if `file` is a file that the scenario extends. */
@@ -68,6 +70,7 @@ export interface Advice {
   readonly isNote?: true;
   readonly isSyntax?: true;
   readonly code?: WarningCode;
+  readonly check?: string;
   readonly lines?: readonly string[];
 }
 
@@ -133,6 +136,7 @@ export class Problems {
       flag: source.flag,
       ...(advice.isNote && { isNote: true }),
       ...(advice.code && { code: advice.code }),
+      ...(advice.check && { check: advice.check }),
       ...(advice.lines?.length && { lines: advice.lines }),
       ...(source.base && { base: source.base }),
     };

@@ -1,4 +1,5 @@
 import { Lexer } from 'yaml';
+import { megabytes } from '../../text/quantities.js';
 
 /** Scenario files are small, so oversized input is rejected before parsing. */
 const LARGEST_FILE = 1_000_000;
@@ -13,7 +14,7 @@ export const DEEPEST = 50;
  */
 export function refusalOf(text: string): string | null {
   if (text.length > LARGEST_FILE) {
-    return `this file is too large for a scenario: ${(text.length / 1_000_000).toFixed(1)} MB. The limit is 1 MB`;
+    return `this file is too large for a scenario: ${megabytes(text.length)}. The limit is 1 MB`;
   }
   const depth = new Depth();
   let tokens = 0;

@@ -1,5 +1,6 @@
 import type { Metric } from '../../metrics/metric.js';
 import { percentOf } from '../../metrics/statistics/statistics.js';
+import { asSeconds } from '../../text/written-durations.js';
 import type { MetricExpectation, Scenario } from '../scenario.js';
 import type { Problems } from '../text/problem.js';
 import type { Span } from '../text/tree.js';
@@ -22,11 +23,11 @@ export function warnAboutBound(
     }
   }
   if (atMost === null) return;
-  const runMs = (run.forUs + run.settleUs) / 1000;
+  const runUs = run.forUs + run.settleUs;
   if (metric.unit === 'share' && atMost >= 1 && atLeast === null) {
     problems.warning(span, `${name} is never above 100%, so this bound cannot fail`);
-  } else if (metric.unit === 'ms' && atMost >= runMs && atLeast === null) {
-    problems.warning(span, `no measured time can exceed this bound, because a run lasts ${runMs / 1000}s`, {
+  } else if (metric.unit === 'ms' && atMost >= runUs / 1000 && atLeast === null) {
+    problems.warning(span, `no measured time can exceed this bound, because a run lasts ${asSeconds(runUs)}`, {
       suggestion: "Lower the bound, or raise 'run.for'.",
     });
   } else if (metric.moreIsBetter !== true && atLeast === null && rankOf(stat) < 50) {

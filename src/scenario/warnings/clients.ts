@@ -13,6 +13,7 @@ export function warnAboutClients(tree: Tree | null, scenario: Scenario, problems
       timeout.keySpan,
       `if one request is lost, its client waits so long that '${progress.name}' fails`,
       {
+        check: progress.name,
         suggestion: "Shorten 'clients.timeout', or allow more time in 'run.settle' and 'expect.eventually'.",
       },
     );
@@ -21,6 +22,7 @@ export function warnAboutClients(tree: Tree | null, scenario: Scenario, problems
   const missing = missingOperations(scenario);
   if (mix !== null && missing !== null) {
     problems.warning(mix.keySpan, `without ${missing}, 'linearizable' cannot detect a lost write or a stale read`, {
+      check: 'linearizable',
       suggestion: `Add ${missing} to 'clients.mix'.`,
     });
   }

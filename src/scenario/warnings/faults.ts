@@ -1,5 +1,6 @@
 import type { FaultEntry, Target } from '../../faults/fault.js';
 import { faultOf, hasDuration } from '../../faults/traits.js';
+import { asSeconds } from '../../text/written-durations.js';
 import type { Scenario } from '../scenario.js';
 import { drawnFrom } from '../sections/cast.js';
 import type { VerbPart } from '../sections/faults/fault-entry.js';
@@ -45,7 +46,7 @@ function warnAboutCutShort(entry: FaultEntry, source: VerbPart['verbEntry'], sce
   if (timing.kind !== 'at' || lasts === null || lasts === 'forever') return;
   const leftUs = run.forUs - timing.at.min;
   if (leftUs <= 0 || leftUs >= lasts.min / 2) return;
-  const message = `the settle phase ends this fault after at most ${leftUs / 1_000_000}s of its ${lasts.min / 1_000_000}s`;
+  const message = `the settle phase ends this fault after at most ${asSeconds(leftUs)} of its ${asSeconds(lasts.min)}`;
   problems.warning(source.keySpan, message, { suggestion: "Raise 'run.for', or start the fault earlier." });
 }
 

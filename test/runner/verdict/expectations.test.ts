@@ -1,7 +1,7 @@
 // Checks expectations against hand-made runs. The rules are in docs/reference/verdicts.md.
 import { describe, expect, it } from 'vitest';
 import { NOT_SIMULATED } from '../../../src/programs/shared/errors.js';
-import { checkExpectations, inUnit } from '../../../src/runner/checks/expectations.js';
+import { checkExpectations } from '../../../src/runner/checks/expectations.js';
 import type { RunResult } from '../../../src/runner/result.js';
 import { Evidence } from '../../../src/runner/sweep/evidence.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
@@ -261,16 +261,4 @@ describe('a bound', () => {
     const setting = { protocol: { runsPrograms, observes, goBuild: 'sockets' }, clients: { count } };
     expect(textOf(bound({ metric: name, atMost: 1 }), [{}], setting)).toMatch(remedy);
   });
-});
-
-it.each([
-  [1.2345, 'count', '1.23'],
-  [1234.5, '1/s', '1235 /s'],
-  [0.99951, 'share', '99.95 %'],
-  [99_999, 'ms', '99999 ms'],
-  [100_000, 'ms', '1.67 min'],
-  [36_000_000, 'ms', '10 h'],
-  [Infinity, 'ms', '∞'],
-] as const)('%d in the unit %s is shown as %s', (value, unit, expected) => {
-  expect(inUnit(value, unit)).toBe(expected);
 });

@@ -1,3 +1,4 @@
+import { instant } from '../../../src/text/quantities.js';
 import type { Animation } from '../../animation.js';
 import { short } from '../../words.js';
 import { animation, before, dragged, horizonUs, moment, zoomUs } from '../state.js';
@@ -136,7 +137,7 @@ function drawHandles(
     pen.fillRect(at - 0.75, 16, 1.5, height - 28);
     pen.font = `700 12px ${sans}`;
     pen.textAlign = at > pen.canvas.clientWidth - 130 ? 'right' : 'left';
-    pen.fillText(`${verb} at ${(held.atUs / 1e6).toFixed(2)} s`, at + (pen.textAlign === 'left' ? 9 : -9), 13);
+    pen.fillText(`${verb} at ${instant(held.atUs, 2)}`, at + (pen.textAlign === 'left' ? 9 : -9), 13);
   });
 }
 

@@ -5,6 +5,7 @@ import { parseReporters } from '../../../cli/reporters.js';
 import { signals } from '../../../cli/signals.js';
 import { statusLine, warn } from '../../../cli/terminal/terminal.js';
 import { worstOf } from '../../../report/reporters/histories.js';
+import { megabytes, share } from '../../../text/quantities.js';
 import { checkHistories } from '../node/index.js';
 import type { CheckOptions, CheckProgress } from '../options.js';
 import { writeCheckReports } from './check-output.js';
@@ -40,11 +41,10 @@ export async function checkCommand(paths: readonly string[], flags: CheckFlags):
  * budget`.
  */
 export function progressLine(progress: CheckProgress): string {
-  const megabytes = (bytes: number) => `${(bytes / 1_000_000).toFixed(1)} MB`;
   if (progress.phase === 'read') {
     return `reading ${megabytes(progress.bytes)}${progress.of === null ? '' : ` of ${megabytes(progress.of)}`}`;
   }
   if (progress.search === null) return `checking ${progress.condition}`;
   const { keys, decided, steps, budget } = progress.search;
-  return `checking ${progress.condition} · ${decided} of ${keys} keys · ${Math.floor((100 * steps) / budget)} % of the budget`;
+  return `checking ${progress.condition} · ${decided} of ${keys} keys · ${share(Math.floor((100 * steps) / budget) / 100)} of the budget`;
 }

@@ -3,6 +3,8 @@ import { byVerdict } from '../../../report/reporters/gate.js';
 import { escaped, fenced, folded } from '../../../report/reporters/markdown.js';
 import type { Comparison, MetricComparison, ScenarioComparison } from '../../../report/results/comparison.js';
 import { plural, printable } from '../../../report/terminal/text.js';
+import { changeLimit } from '../../../text/quantities.js';
+import { isSuccessRate } from '../tolerance.js';
 import { comparisonPage } from './page.js';
 import { comparisonText } from './text.js';
 import {
@@ -66,7 +68,7 @@ function metricCases(scenario: ScenarioComparison): readonly ReportCase[] {
 
 function caseOf(metric: MetricComparison): ReportCase {
   const [before, after, change, interval] = cellsOf(metric);
-  const tolerance = `tolerance ${Number((metric.tolerance * 100).toPrecision(3))}%`;
+  const tolerance = `tolerance ${changeLimit(metric.tolerance)}${isSuccessRate(metric) ? ' of the error rate' : ''}`;
   return {
     name: metric.name,
     verdict: metric.outcome === 'regression' ? 'fail' : 'pass',

@@ -3,7 +3,8 @@ import { metricsOf } from '../../../metrics/registry.js';
 import type { Comparison, MetricComparison, ScenarioComparison } from '../../../report/results/comparison.js';
 import { plural, printable } from '../../../report/terminal/text.js';
 import { displayLabel } from '../../../text/names.js';
-import { figure } from '../../../text/quantities.js';
+import { changeSize, distinctFigures, figure, share } from '../../../text/quantities.js';
+import { TOLERANCE_MARGIN } from '../tolerance.js';
 
 // This module defines the wording that all comparison reports share.
 
@@ -34,7 +35,7 @@ export function summaryOf({ scenarios }: Comparison): string {
 }
 
 export function legendOf({ confidence, tests }: Comparison): string {
-  const intervals = `${Math.round(confidence * 100)} % confidence, corrected for ${plural(tests, 'test')}`;
+  const intervals = `${share(confidence)} confidence, corrected for ${plural(tests, 'test')}`;
   return (
     "Each value is the mean over all seeds. Durations use the geometric mean, unless a seed's value is 0. " +
     `Intervals: ${intervals}. Metrics without a significant change are omitted.`
@@ -104,17 +105,21 @@ export function nameOf({ name }: MetricComparison): string {
 
 /** Returns one table cell for each entry of `COLUMNS`, followed by a cell for the outcome. */
 export function cellsOf(metric: MetricComparison): readonly [string, string, string, string, string] {
-  const { before, after, unit, change, outcome } = metric;
+  const { before, after, unit, change, tolerance, outcome } = metric;
+  const means =
+    outcome === 'unchanged'
+      ? ([figure(before, unit), figure(after, unit)] as const)
+      : distinctFigures(before, after, unit);
+  // A tolerated change may exceed the tolerance by a rounding error, which must not be shown.
+  const isAtTolerance = outcome === 'worse' && Math.abs(Math.abs(change.estimate) - tolerance) <= TOLERANCE_MARGIN;
+  const estimate = isAtTolerance ? Math.sign(change.estimate) * tolerance : change.estimate;
   const amount = (value: number) => {
-    const percent = Math.abs(value) * 100;
-    const size =
-      before === 0 ? figure(Math.abs(value), unit) : `${percent.toFixed(percent < 1 ? 2 : percent < 100 ? 1 : 0)}%`;
+    const size = before === 0 ? figure(Math.abs(value), unit) : changeSize(value, tolerance);
     return `${value < 0 ? '-' : '+'}${size}`;
   };
   return [
-    figure(before, unit),
-    figure(after, unit),
-    outcome === 'unchanged' ? '~' : amount(change.estimate),
+    ...means,
+    outcome === 'unchanged' ? '~' : amount(estimate),
     change.low === change.high ? '' : `[${amount(change.low)}, ${amount(change.high)}]`,
     outcomes[outcome],
   ];

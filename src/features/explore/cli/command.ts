@@ -35,19 +35,18 @@ export async function exploreCommand(file: string, flags: ExploreFlags): Promise
 
 function reportOf({
   format,
+  headline,
   found,
   question,
   ...result
 }: Awaited<ReturnType<typeof exploreUnformatted>>): CommandReport {
   const { name, file, verdict } = result;
-  const text = format(plainPainter, Number.POSITIVE_INFINITY);
-  const message = /^[✔✖◌] [A-Z]+ +(.*)/m.exec(text)?.[1] ?? verdict;
   const check = question.goal === null ? 'model checking' : `reach ${question.goal}`;
   const { by, most, goal } = question;
   return {
     command: 'explore',
     verdict,
-    suites: [{ name, file, cases: [{ name: check, verdict, message, text: format(plainPainter, 100) }] }],
+    suites: [{ name, file, cases: [{ name: check, verdict, message: headline, text: format(plainPainter, 100) }] }],
     text: ({ painter, columns }) => `${format(painter, columns)}\n`,
     document: () => ({
       ...result,

@@ -5,6 +5,7 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import { type Document, writeDocument } from '../../../scenario/text/document.js';
 import { CommandError } from '../../../scenario/text/step-syntax.js';
 import { isEqual } from '../../../sim/plain-data.js';
+import { asMilliseconds } from '../../../text/written-durations.js';
 import { HandsOnSession } from './hands-on.js';
 
 const SECOND_US = 1_000_000;
@@ -56,7 +57,7 @@ function commandsUpToTakeover(session: HandsOnSession, takeover: Takeover): read
     // One command takes a limited number of events, so a long wait is split.
     for (let before = -1; before < player.now && player.now < takeover.atUs; ) {
       before = player.now;
-      trial.execute(`wait ${(takeover.atUs - before) / 1000}ms`);
+      trial.execute(`wait ${asMilliseconds(takeover.atUs - before)}`);
     }
     const lead = [...trial.commands];
     for (const command of session.commands) trial.execute(command);

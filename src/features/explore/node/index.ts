@@ -25,7 +25,7 @@ import { type Question, twoLeaders } from '../exploration.js';
 import { stateGoalOf } from '../goals/state-goal.js';
 import { verdictOfSearch } from '../goals/verdict.js';
 import type { ExploreEnd, ExploreState } from '../job.js';
-import { type Explored, exploredReport } from '../report.js';
+import { type Explored, exploredHeadline, exploredReport } from '../report.js';
 import type { Answer, FoundRun, Outcome } from '../result.js';
 import { AN_OUTCOME, THE_STATE } from '../search/search-goal.js';
 
@@ -89,7 +89,7 @@ const ENDED_BY = { interrupt: 'Ctrl-C', budget: '--time-budget', memory: '--memo
  * early.
  */
 export async function explore(input: ScenarioInput, options: ExploreOptions = {}): Promise<ExploreResult> {
-  const { format, ...result } = await exploreUnformatted(input, options);
+  const { format, headline: _, ...result } = await exploreUnformatted(input, options);
   return { ...result, text: format(options.painter ?? plainPainter, 80) };
 }
 
@@ -162,11 +162,13 @@ async function resultOf(subject: Subject, question: Question, searched: Searched
     ));
   const answer = state?.answer && (await withArtifacts(state.answer, subject, options));
   const name = labelOf(scenario);
+  const explored = state && { ...state, scenario, question, verdict, endedBy, artifact, answer };
+  const headline =
+    explored === null ? `${name}  nothing was explored; ended by ${endedBy}` : exploredHeadline(explored);
   const format: (painter: typeof plainPainter, columns: number) => string = (painter, columns) =>
-    state === null
-      ? `◌ INCONCLUSIVE  ${name}  nothing was explored; ended by ${endedBy}`
-      : exploredReport({ ...state, scenario, question, verdict, endedBy, artifact, answer }, painter, columns);
+    explored === null ? `◌ INCONCLUSIVE  ${headline}` : exploredReport(explored, painter, columns);
   return {
+    headline,
     name,
     file: scenario.file,
     verdict,

@@ -69,7 +69,8 @@ function progressLine(
   elapsedMs: number,
   ageMs: number,
 ): string {
-  const left = leftMs === null ? [] : [`${spokenSeconds(Math.max(0, Math.ceil((leftMs - ageMs) / 1000)))} left`];
+  const leftSeconds = leftMs === null ? null : Math.max(0, Math.ceil((leftMs - ageMs) / 1000));
+  const left = leftSeconds === null ? [] : [`${spokenSeconds(leftSeconds)} left`];
   if (phase === 'shrink') return [`shrinking ${plural(failed, 'failure')}`, ...left].join(' · ');
   return [
     planned === undefined ? plural(done, 'seed') : `${withCommas(done)} of ${plural(planned, 'attempt')}`,

@@ -3,9 +3,9 @@
 import { crash } from '../../../faults/verbs/crash.js';
 import { disk } from '../../../faults/verbs/disk.js';
 import { kill } from '../../../faults/verbs/terminate.js';
-import { asDuration } from '../../../jobs/shrink/times.js';
 import type { Document } from '../../../scenario/index.js';
 import type { CrashState } from '../../../sim/disk/disk-health.js';
+import { asDuration } from '../../../text/written-durations.js';
 import type { CrashPoint } from './points.js';
 import type { Remains } from './state-keys.js';
 

@@ -1,8 +1,8 @@
-import { asDuration } from '../../../jobs/shrink/times.js';
 import type { Field } from '../../../options/fields.js';
 import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import { hostOf } from '../../../protocols/kit/host.js';
 import type { Draws } from '../../../sim/random/draws.js';
+import { asDuration } from '../../../text/written-durations.js';
 
 /** The probability that an individual option is changed, independently of the other options. */
 const OWN = 0.4;

@@ -14,6 +14,7 @@ import { whichSeeds } from '../../../runner/sweep/wording.js';
 import { deniedWarnings, diagnosticOf, type Fact, IN_REASON } from '../../../runner/verdict/facts.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Document } from '../../../scenario/text/document.js';
+import { plural } from '../../../text/quantities.js';
 import { EXCUSES, STOP_WARNINGS, severityOf } from '../../../verdicts/table.js';
 import { huntedMarks } from './checks/exercised.js';
 import type { Profile } from './profile.js';
@@ -179,7 +180,7 @@ export class HuntTally {
     if (this.seeds.inconclusive > 0) {
       const { seed, inconclusive } = (this.firstUndecided ?? this.firstVacuous)!;
       const { property, why } = inconclusive[0]!;
-      const count = this.seeds.inconclusive === 1 ? '1 seed is' : `${this.seeds.inconclusive} seeds are`;
+      const count = plural(this.seeds.inconclusive, 'seed is', 'seeds are');
       const message = `${count} undecided. First seed ${seed}, ${property}: ${why}`;
       facts.push({ kind: 'undecided', remedy: IN_REASON, message });
     }

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { packageRoot } from '../../../platform/files/package-root.js';
+import { seconds } from '../../../text/quantities.js';
 import { CPU_FD } from './cpu-meter.js';
 import type { GraderMessage, GraderRequest, ScenarioOutcome } from './messages.js';
 
@@ -95,12 +96,12 @@ export class GraderProcess {
       kill();
     };
     const wallMs = Math.min(WALL_CLOCK_FACTOR * timeoutMs, 2 ** 31 - 1);
-    const timer = setTimeout(() => giveUp(`${wallMs / 1000} s; does the code sleep or wait for input?`), wallMs);
+    const timer = setTimeout(() => giveUp(`${seconds(wallMs * 1000)}; does the code sleep or wait for input?`), wallMs);
     /** The first CPU time that was reported after the latest message. */
     let cpuSinceMs: number | null = null;
     this.onCpuTime = (ms) => {
       cpuSinceMs ??= ms;
-      if (ms - cpuSinceMs > timeoutMs) giveUp(`${timeoutMs / 1000} s of CPU time; is there an infinite loop?`);
+      if (ms - cpuSinceMs > timeoutMs) giveUp(`${seconds(timeoutMs * 1000)} of CPU time; is there an infinite loop?`);
     };
     signal?.addEventListener('abort', kill);
     return new Promise<ScenarioOutcome | NodeJS.Signals>((resolve, reject) => {

@@ -100,6 +100,6 @@ export async function checkCommand(names: readonly string[], options: { readonly
         : `${painter.bad('✖')} ${lesson.name}: ${failed.length} of ${findings.length} claims do not hold`,
     );
   }
-  if (wrong > 0) warn(wrong === 1 ? '1 problem found.' : `${wrong} problems found.`);
+  if (wrong > 0) warn(plural(wrong, 'problem found.', 'problems found.'));
   return wrong === 0 ? exitCode.pass : exitCode.fail;
 }

@@ -4,6 +4,7 @@ import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { Painter } from '../../../report/painter.js';
 import { cut, hang, paragraph, wrap } from '../../../report/terminal/text.js';
 import { COMMANDS } from '../../../scenario/text/step-syntax.js';
+import { instant } from '../../../text/quantities.js';
 import { type Block, momentsIn } from '../blocks.js';
 import { examine } from '../examine.js';
 import { type Exercise, type Lesson, type Option, type Puzzle, type Step, solved } from '../lesson.js';
@@ -131,7 +132,7 @@ class Teacher {
       )
       .map((row) => ({ ...row, text: row.shown }));
     for (const { timeUs, text, isHighlighted, more } of drawnTogether(rows)) {
-      const time = `${(timeUs / 1e6).toFixed(3)} s  `;
+      const time = `${instant(timeUs)}  `;
       const note = more === 0 ? '' : `  (and ${more} more)`;
       const room = this.columns - 4 - time.length - note.length;
       const shown =

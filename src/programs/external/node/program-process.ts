@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { closeSync, fstatSync, openSync, readSync, unlinkSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
+import { seconds } from '../../../text/quantities.js';
 import { causeOfEnding } from '../../shared/causes.js';
 import { ProgramError } from '../../shared/errors.js';
 import { STDERR_BYTES_PER_EVENT, stderrLines } from '../../shared/stderr.js';
@@ -240,7 +241,7 @@ export class ProgramProcess implements Child {
 
   private fail(what: string, line: string | null, lines: readonly string[]): never {
     const { watchdog } = this.group;
-    const patience = what === SILENT || what === UNREADY ? ` within ${watchdog.patienceMs / 1000} s` : '';
+    const patience = what === SILENT || what === UNREADY ? ` within ${seconds(watchdog.patienceMs * 1000)}` : '';
     watchdog.end();
     const ending = what === ENDED ? this.ending : '';
     const printed = [...lines, this.rest].filter((text) => text !== '').slice(0, LINES_SHOWN);

@@ -1,4 +1,5 @@
 import { entryOf } from '../../../collections/maps.js';
+import { plural } from '../../../text/quantities.js';
 import { DurableWrites } from '../../kit/durable-writes.js';
 import type {
   ClusterPainter,
@@ -10,7 +11,7 @@ import type {
   PicturedNode,
   PictureText,
 } from '../../kit/picture.js';
-import { answered, counted, listed, NOT_SYNCED, NOT_SYNCED_LEGEND } from '../../kit/picture-labels.js';
+import { answered, listed, NOT_SYNCED, NOT_SYNCED_LEGEND } from '../../kit/picture-labels.js';
 import type { Outcome, TransactionId, Vote } from './messages.js';
 import { transactionNarrator } from './narrator.js';
 import type { CoordinatorRecord, ParticipantRecord } from './records.js';
@@ -149,7 +150,7 @@ class TransactionPainter implements ClusterPainter<State> {
       return { headline: { text: 'the sites disagree', colour: 'bad' }, detail };
     }
     if (inDoubt.length === 0) return { headline: { text: 'no participant in doubt' } };
-    const text = `${counted(inDoubt.length, 'participant')} in doubt`;
+    const text = `${plural(inDoubt.length, 'participant')} in doubt`;
     return { headline: { text, colour: 'warn' }, detail: 'prepared, outcome unknown' };
   }
 

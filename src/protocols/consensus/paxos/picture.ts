@@ -1,4 +1,5 @@
 import { isEqual } from '../../../sim/plain-data.js';
+import { plural } from '../../../text/quantities.js';
 import { DurableWrites } from '../../kit/durable-writes.js';
 import type {
   ClusterPainter,
@@ -9,7 +10,7 @@ import type {
   PicturedMessage,
   PicturedNode,
 } from '../../kit/picture.js';
-import { counted, NOT_SYNCED, NOT_SYNCED_LEGEND } from '../../kit/picture-labels.js';
+import { NOT_SYNCED, NOT_SYNCED_LEGEND } from '../../kit/picture-labels.js';
 import { Polls, pollNotes } from '../../kit/polls.js';
 import {
   ballotNotation,
@@ -130,7 +131,7 @@ class BallotPainter implements ClusterPainter<State> {
   }
 
   private undecided(proposals: readonly Proposal[], acceptors: number): ClusterPicture {
-    const needed = counted(quorumOf(2, this.context.options, acceptors), 'vote');
+    const needed = plural(quorumOf(2, this.context.options, acceptors), 'vote');
     const isSyncing = proposals.some(({ syncing }) => syncing.size > 0);
     return { headline: { text: 'no value is chosen' }, detail: `no ballot has ${needed}${isSyncing ? ' synced' : ''}` };
   }

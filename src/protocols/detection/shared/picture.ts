@@ -1,3 +1,4 @@
+import { plural } from '../../../text/quantities.js';
 import type {
   ClusterPainter,
   ClusterPicture,
@@ -7,7 +8,7 @@ import type {
   PicturedNode,
   PictureText,
 } from '../../kit/picture.js';
-import { counted, listed } from '../../kit/picture-labels.js';
+import { listed } from '../../kit/picture-labels.js';
 
 /** If a cluster has more nodes than this, the table lists only the nodes that are faulty or suspected. */
 const TABLE_ROWS = 10;
@@ -83,7 +84,7 @@ function headlineOf(notable: readonly Opinion[]): ClusterPicture {
   const correct = notable.filter((each) => !each.isFaulty);
   if (correct.length > 0) {
     const count = correct.reduce((sum, { suspecting }) => sum + suspecting.length, 0);
-    const headline = { text: counted(count, 'false positive'), colour: 'bad' } as const;
+    const headline = { text: plural(count, 'false positive'), colour: 'bad' } as const;
     return { headline, detail: `suspected but alive: ${namesOf(correct)}` };
   }
   if (faulty.length === 0) return { headline: { text: 'all alive' }, detail: 'no node is suspected' };

@@ -1,5 +1,6 @@
+import { plural } from '../../../text/quantities.js';
 import type { PictureDefinition } from '../../kit/picture.js';
-import { counted, describeCommand, entryOfEpoch, listed } from '../../kit/picture-labels.js';
+import { describeCommand, entryOfEpoch, listed } from '../../kit/picture-labels.js';
 import type { Entry } from './messages.js';
 
 /** Replicas report `committed` and `isCaughtUp`, and masters report `suspected`. */
@@ -41,7 +42,7 @@ export const chainPicture: PictureDefinition<State> = {
           if (status !== null && status.configuration > newest.configuration) newest = status;
         const { configuration, chain } = newest;
         return {
-          headline: { text: `chain of ${counted(chain.length, 'replica')}`, colour: configuration },
+          headline: { text: `chain of ${plural(chain.length, 'replica')}`, colour: configuration },
           detail: `newest configuration: ${configuration}`,
           order: chain,
           arrows: chain.slice(1).map((to, index) => ({ from: chain[index]!, to, colour: configuration })),

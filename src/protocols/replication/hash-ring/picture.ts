@@ -1,5 +1,6 @@
+import { plural } from '../../../text/quantities.js';
 import type { ClusterPicture, PictureDefinition } from '../../kit/picture.js';
-import { counted, listed } from '../../kit/picture-labels.js';
+import { listed } from '../../kit/picture-labels.js';
 
 /** Replicas report `holds`, and the coordinator reports `number` and `suspected`. */
 type State = { readonly holds?: number; readonly number?: number; readonly suspected?: readonly string[] };
@@ -20,7 +21,7 @@ function pictureOf({ number, ranges }: NamedLayout): ClusterPicture {
     if (last?.isMoving === isMoving && last.holders.join() === holders.join()) last.size += 1;
     else arcs.push({ size: 1, holders, isMoving });
   }
-  const all = counted(ranges.length, 'range');
+  const all = plural(ranges.length, 'range');
   return {
     headline: moving === 0 ? { text: all } : { text: `${moving} of ${all} moving`, colour: 'warn' },
     detail: `layout ${number} · one band per copy`,
@@ -34,7 +35,7 @@ export const hashRingPicture: PictureDefinition<State> = {
   node({ name, role, status }, { servers }) {
     const { holds, number, suspected = [] } = status!;
     if (holds !== undefined) {
-      return { text: holds === 0 ? role : counted(holds, 'range'), colour: servers.indexOf(name) + 1 };
+      return { text: holds === 0 ? role : plural(holds, 'range'), colour: servers.indexOf(name) + 1 };
     }
     const details = [`layout ${number}`, ...(suspected.length === 0 ? [] : [`suspects ${listed(suspected)}`])];
     return { text: role, details, colour: 'plain' };

@@ -1,5 +1,6 @@
 import type { Reply, Request } from '../../../models/client.js';
 import type { Model } from '../../../models/model.js';
+import { plural } from '../../../text/quantities.js';
 import { replicationNarrator } from '../../kit/narrators.js';
 import type {
   ClusterPainter,
@@ -10,7 +11,7 @@ import type {
   PicturedNode,
   PictureText,
 } from '../../kit/picture.js';
-import { answered, colouredBy, counted, describeCommand, entryOfEpoch, listed } from '../../kit/picture-labels.js';
+import { answered, colouredBy, describeCommand, entryOfEpoch, listed } from '../../kit/picture-labels.js';
 import type { Entry } from './messages.js';
 
 /** Replicas report `view` and `committed`, and the view service reports `number` and `suspected`. */
@@ -99,13 +100,13 @@ class ReplicationPainter implements ClusterPainter<State> {
     }
     if (missing > 0) {
       const where = primary === undefined ? 'on no disk' : `not on ${primary.name}'s disk`;
-      const headline = { text: `${counted(missing, 'write')} missing`, colour: 'bad' } as const;
+      const headline = { text: `${plural(missing, 'write')} missing`, colour: 'bad' } as const;
       return { headline, detail: `acknowledged, but ${where}` };
     }
     if (atRisk === 0) {
       return { headline: { text: 'no writes at risk' }, ...(primary === undefined ? { detail: 'no primary' } : {}) };
     }
-    const headline = { text: `${counted(atRisk, 'write')} at risk`, colour: 'warn' } as const;
+    const headline = { text: `${plural(atRisk, 'write')} at risk`, colour: 'warn' } as const;
     return { headline, detail: `acknowledged, but only on ${listed([...onlyOn])}` };
   }
 }
@@ -126,7 +127,7 @@ function lagOf(replica: Replica, primary: Replica): PictureText {
   while (common > 0 && entryAt(replica, common)?.view !== entryAt(primary, common)?.view) common -= 1;
   if (common < compared) return { text: `diverges from entry ${common + 1}`, colour: 'bad' };
   if (own === wanted) return { text: 'no lag' };
-  const entries = counted(Math.abs(wanted - own), 'entry', 'entries');
+  const entries = plural(Math.abs(wanted - own), 'entry', 'entries');
   return own < wanted ? { text: `${entries} behind`, colour: 'warn' } : { text: `${entries} ahead` };
 }
 

@@ -1,6 +1,7 @@
 import { linearizable } from '../../../checkers/linearizable.js';
 import { progress } from '../../../checkers/liveness/progress.js';
 import type { Request } from '../../../models/client.js';
+import { asSeconds } from '../../../text/written-durations.js';
 import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import { crashRecovery } from '../../kit/crash-recovery.js';
 import type { Surroundings } from '../../kit/definition.js';
@@ -47,7 +48,7 @@ function warningsFor(options: Readonly<Record<string, unknown>>, { eventually }:
   const tooLate = delays.flatMap(([name, delayUs, what]) => {
     const withinUs = eventually[name];
     if (withinUs === undefined || delayUs < withinUs) return [];
-    const [delay, within] = [delayUs, withinUs].map((us) => `${Math.ceil(us / 1000) / 1000}s`);
+    const [delay, within] = [delayUs, withinUs].map((us) => asSeconds(Math.ceil(us / 1000) * 1000));
     const remedy = `{ ${name}: true, within: ${Math.ceil((11 * delayUs) / 10_000_000)}s, after: settle }`;
     return `'${name}' must hold within ${within}, but may have to wait ${delay} ${what}; raise the limit, for example with '${remedy}' in 'expect.eventually'`;
   });

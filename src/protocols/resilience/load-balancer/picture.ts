@@ -1,5 +1,6 @@
+import { plural } from '../../../text/quantities.js';
 import type { NodeLabel, PictureDefinition } from '../../kit/picture.js';
-import { counted, listed } from '../../kit/picture-labels.js';
+import { listed } from '../../kit/picture-labels.js';
 
 type ServerState = { readonly phase: string; readonly open: number; readonly workers: number; readonly queue: number };
 type State =
@@ -30,7 +31,7 @@ export const loadBalancerPicture: PictureDefinition<State> = {
     draw(nodes) {
       const queued = nodes.reduce((sum, { status }) => sum + (status && 'phase' in status ? queuedAt(status) : 0), 0);
       return {
-        headline: { text: `${counted(queued, 'request')} queued`, colour: queued === 0 ? 'plain' : 'warn' },
+        headline: { text: `${plural(queued, 'request')} queued`, colour: queued === 0 ? 'plain' : 'warn' },
         detail: 'arrows: servers in rotation',
         arrows: nodes.flatMap(({ name, status }) =>
           status && 'rotation' in status ? status.rotation.map((to) => ({ from: name, to, colour: 0 })) : [],

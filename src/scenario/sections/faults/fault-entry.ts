@@ -6,6 +6,7 @@ import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import { hostOf } from '../../../protocols/kit/host.js';
 import type { Distribution } from '../../../sim/random/distribution.js';
 import { constant } from '../../../sim/random/distributions.js';
+import { asSeconds } from '../../../text/written-durations.js';
 import { readLeaf } from '../../fields/leaf.js';
 import { onOneLine } from '../../fixes/apply.js';
 import { offering, removing, renamedTo, renames, replacing } from '../../fixes/fix.js';
@@ -343,23 +344,19 @@ function readTiming(map: MapTree, verb: VerbPart | null, context: EntryContext):
   const trigger = when === null ? null : readTrigger(when.value, context);
   const start = at === null ? null : readDistributionLeaf(at.value, TIMING_FIELDS.at, context);
   if (at !== null && start !== null && latest(start) > forUs) {
-    const message = `this fault starts after the run's fault phase, which ends at ${seconds(forUs)}`;
-    const text = seconds(latest(start) + forUs);
+    const message = `this fault starts after the run's fault phase, which ends at ${asSeconds(forUs)}`;
+    const text = asSeconds(latest(start) + forUs);
     const edits = [{ kind: 'set', path: ['run', 'for'], text } as const];
     const fixes = [offering(`Start it earlier, or raise 'run.for' to ${text}.`, ...edits)];
     problems.error(at.value.span, message, { fixes, suggestion: "Start it earlier, or raise 'run.for'." });
   } else if (at !== null && start !== null && start.min >= forUs) {
     problems.warning(at.value.span, 'this fault starts at the end of the fault phase, so it ends immediately', {
-      suggestion: `Set 'run: { for: ${seconds(2 * forUs)} }'.`,
+      suggestion: `Set 'run: { for: ${asSeconds(2 * forUs)} }'.`,
     });
   }
   const repetition = readRepetition(map, forUs, problems);
   if (trigger !== null) return { kind: 'when', trigger };
   return start === null ? NO_TIMING : { kind: 'at', at: start, ...repetition };
-}
-
-function seconds(durationUs: number): string {
-  return `${durationUs / 1_000_000}s`;
 }
 
 /** Reads the duration of a fault. Returns null if it is omitted or the fault is instantaneous. */

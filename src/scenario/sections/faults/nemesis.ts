@@ -1,5 +1,6 @@
 import type { Target, WorseNetwork } from '../../../faults/fault.js';
 import { verbOfSection } from '../../../faults/traits.js';
+import { asSeconds } from '../../../text/written-durations.js';
 import { readQuantity } from '../../fields/distribution-map.js';
 import { readLeaf } from '../../fields/leaf.js';
 import { DURATION } from '../../fields/quantity.js';
@@ -185,9 +186,9 @@ function readBetween(tree: Tree | null, { problems, forUs }: EntryContext): Neme
     index === 1 && textOf(item) === 'end' ? forUs : readQuantity(item, DURATION, problems),
   );
   if (first == null || last == null) return whole;
-  const tooLate = `this time is after the run's fault phase, which ends at ${forUs / 1_000_000}s`;
+  const tooLate = `this time is after the run's fault phase, which ends at ${asSeconds(forUs)}`;
   if (first > forUs) {
-    const text = `${(last > first ? last : first + forUs) / 1_000_000}s`;
+    const text = asSeconds(last > first ? last : first + forUs);
     const words = `Start earlier, or set 'run.for' to ${text}.`;
     problems.error(tree.items[0]!.span, tooLate, {
       fixes: [offering(words, { kind: 'set', path: ['run', 'for'], text })],

@@ -3,6 +3,7 @@ import { partition } from '../../../../faults/verbs/cuts.js';
 import { maelstromNames as metrics } from '../../../../metrics/protocol/maelstrom.js';
 import { nearest } from '../../../../options/nearest.js';
 import { UsageError } from '../../../../options/usage-error.js';
+import { asSeconds } from '../../../../text/written-durations.js';
 import { generators } from '../../../../workloads/maelstrom/generators.js';
 import { workloads } from '../../../../workloads/registry.js';
 import { topologies } from '../../topologies.js';
@@ -183,5 +184,5 @@ function listOf(text: string): readonly string[] {
 }
 
 function duration(ms: number): string {
-  return ms % 1000 === 0 ? `${ms / 1000}s` : `${ms}ms`;
+  return ms % 1000 === 0 ? asSeconds(ms * 1000) : `${ms}ms`;
 }

@@ -1,5 +1,5 @@
 import { type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
-import { seconds } from '../../../../checkers/wording.js';
+import { instant } from '../../../../text/quantities.js';
 import { DecisionChecker } from './decision-checker.js';
 import { DECIDED, type FirmDecision } from './ledger.js';
 
@@ -10,7 +10,7 @@ class AtomicAgreement extends DecisionChecker {
     const other = entry.decisions.find((each) => each.outcome !== outcome && this.counts(each));
     if (other === undefined || !this.counts(decision)) return;
     const [one, two] = [other, decision].map(
-      (each) => `${this.nameOf(each.node)} ${verb(each)} at ${seconds(each.atUs)}`,
+      (each) => `${this.nameOf(each.node)} ${verb(each)} at ${instant(each.atUs)}`,
     );
     reportViolation(
       this.context,

@@ -1,5 +1,5 @@
 import { type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
-import { seconds } from '../../../../checkers/wording.js';
+import { instant } from '../../../../text/quantities.js';
 import { DecisionChecker } from './decision-checker.js';
 import { DECIDED, type FirmDecision } from './ledger.js';
 
@@ -15,8 +15,8 @@ class Stability extends DecisionChecker {
       [node],
       {
         text:
-          `${name} decided at ${seconds(first.atUs)} to ${first.outcome} transaction ${entry.transaction}, ` +
-          `but at ${seconds(atUs)} it decided to ${outcome} it.`,
+          `${name} decided at ${instant(first.atUs)} to ${first.outcome} transaction ${entry.transaction}, ` +
+          `but at ${instant(atUs)} it decided to ${outcome} it.`,
         transactions: [entry.transaction],
         timesUs: [first.atUs, atUs],
       },

@@ -1,11 +1,11 @@
 import { areInTouch } from '../../../../checkers/liveness/in-touch.js';
 import type { LivenessMonitor, Window, WindowOutcome } from '../../../../checkers/liveness/monitor.js';
 import type { LivenessProperty } from '../../../../checkers/liveness/property.js';
-import { seconds } from '../../../../checkers/wording.js';
 import { eachOf } from '../../../../sim/each-of.js';
 import type { Hears } from '../../../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../../../sim/message.js';
 import type { World } from '../../../../sim/world.js';
+import { instant } from '../../../../text/quantities.js';
 import type { TransactionId } from '../messages.js';
 import type { Begun, Decided } from '../observations.js';
 import type { ParticipantRecord } from '../records.js';
@@ -139,7 +139,7 @@ export class Termination
     if (late.length > 0) {
       const descriptions = late.map(
         ({ node, transaction, sinceUs }) =>
-          `${this.world.nameOf(node)} has been in doubt about transaction ${transaction} since ${seconds(sinceUs)}`,
+          `${this.world.nameOf(node)} has been in doubt about transaction ${transaction} since ${instant(sinceUs)}`,
       );
       const topics = {
         transactions: late.map(({ transaction }) => transaction),

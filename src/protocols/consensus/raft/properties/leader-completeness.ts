@@ -1,8 +1,8 @@
 import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
-import { seconds } from '../../../../checkers/wording.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { NodeId } from '../../../../sim/message.js';
+import { instant } from '../../../../text/quantities.js';
 import type { Entry } from '../messages.js';
 import { CommittedPrefix } from './committed-prefix.js';
 
@@ -33,7 +33,7 @@ class LeaderCompleteness implements Listener {
       [node],
       {
         text:
-          `${world.nameOf(node)} became leader of term ${epoch} at ${seconds(world.now())} ` +
+          `${world.nameOf(node)} became leader of term ${epoch} at ${instant(world.now())} ` +
           `without entry ${index} of term ${term}. ` +
           `That entry was committed in term ${committedIn}, but the new leader's log ${found}.`,
         epochs: [epoch, term, committedIn],

@@ -1,8 +1,8 @@
 import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
-import { seconds } from '../../../../checkers/wording.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../../../../sim/message.js';
+import { instant } from '../../../../text/quantities.js';
 
 interface Leadership {
   readonly node: NodeId;
@@ -43,7 +43,7 @@ class LeaseExclusive implements Listener {
       this.context,
       [holder, node],
       {
-        text: `${world.nameOf(holder)} can still serve reads under its lease from term ${own}, but ${world.nameOf(node)} has been leader of term ${term} since ${seconds(sinceUs)}.`,
+        text: `${world.nameOf(holder)} can still serve reads under its lease from term ${own}, but ${world.nameOf(node)} has been leader of term ${term} since ${instant(sinceUs)}.`,
         epochs: [own, term],
         timesUs: [sinceUs],
       },

@@ -2,6 +2,7 @@ import type { PropertyContext, PropertyDefinition } from '../../../../checkers/p
 import { entryOf } from '../../../../collections/maps.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Message, Microseconds, NodeId } from '../../../../sim/message.js';
+import { duration } from '../../../../text/quantities.js';
 import { majorityOf } from '../../../kit/quorum.js';
 import type { Configuration, Membership, Ping } from '../messages.js';
 import type { ChainOptions } from '../options.js';
@@ -75,7 +76,7 @@ class ReadLeaseSafety implements Listener {
     const [one, other] = [world.nameOf(decider), world.nameOf(server)];
     this.context.violate(
       [decider, server],
-      `${one} announced a chain without ${other}, but ${other} still holds leases from ${unexpired.length} of ${masters.length} masters. A lease lasts ${deadAfter / 1000} ms, and the latest was granted ${Math.min(...unexpired) / 1000} ms ago.`,
+      `${one} announced a chain without ${other}, but ${other} still holds leases from ${unexpired.length} of ${masters.length} masters. A lease lasts ${duration(deadAfter)}, and the latest was granted ${duration(Math.min(...unexpired))} ago.`,
     );
   }
 }

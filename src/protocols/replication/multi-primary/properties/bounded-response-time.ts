@@ -3,6 +3,7 @@ import { commandName } from '../../../../checkers/state-machine-safety.js';
 import { eachOf } from '../../../../sim/each-of.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Message, Microseconds, NodeId } from '../../../../sim/message.js';
+import { duration } from '../../../../text/quantities.js';
 
 /** A request that a node has received but not yet replied to. */
 interface PendingRequest {
@@ -65,7 +66,7 @@ class BoundedResponseTime implements Listener {
         this.context,
         [node],
         {
-          text: `${world.nameOf(node)} received ${commandName({ session, sequence })} ${(world.now() - atUs) / 1000} ms ago and has neither replied nor redirected the client.`,
+          text: `${world.nameOf(node)} received ${commandName({ session, sequence })} ${duration(world.now() - atUs)} ago and has neither replied nor redirected the client.`,
           commands: [{ session, sequence }],
         },
         world.now(),

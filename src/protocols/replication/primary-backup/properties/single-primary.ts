@@ -1,9 +1,9 @@
 import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
-import { seconds } from '../../../../checkers/wording.js';
 import { eachOf } from '../../../../sim/each-of.js';
 import type { Hears, Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../../../../sim/message.js';
+import { instant } from '../../../../text/quantities.js';
 
 interface Update {
   readonly view: number;
@@ -38,7 +38,7 @@ class SinglePrimary implements Pick<Listener, 'onRole' | 'onCell' | 'onCrash'>, 
         this.context,
         [leaderRole.node, node],
         {
-          text: `view ${epoch} has two primaries: ${world.nameOf(leaderRole.node)} since ${seconds(leaderRole.sinceUs)}, ${world.nameOf(node)} since ${seconds(world.now())}.`,
+          text: `view ${epoch} has two primaries: ${world.nameOf(leaderRole.node)} since ${instant(leaderRole.sinceUs)}, ${world.nameOf(node)} since ${instant(world.now())}.`,
           epochs: [epoch],
           timesUs: [leaderRole.sinceUs],
         },

@@ -2,6 +2,7 @@ import type { PropertyContext, PropertyDefinition } from '../../../../checkers/p
 import { eachOf } from '../../../../sim/each-of.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../../../sim/message.js';
+import { duration } from '../../../../text/quantities.js';
 import type { QuorumOptions } from '../options.js';
 import type { Hint } from '../replica.js';
 
@@ -55,7 +56,7 @@ class HintedHandoffRetry implements Listener {
     this.context.violate(
       [to, replica],
       `${world.nameOf(to)} holds a hinted write of ${key} for ${world.nameOf(replica)}, ` +
-        `but has not tried to deliver it in the last ${waitedUs / 1000} ms.`,
+        `but has not tried to deliver it in the last ${duration(waitedUs)}.`,
       world.now(),
       () => [{ node: to, atUs: world.now() }],
     );

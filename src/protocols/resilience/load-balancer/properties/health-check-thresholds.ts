@@ -3,6 +3,7 @@ import { entryOf } from '../../../../collections/maps.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { Message, NodeId } from '../../../../sim/message.js';
+import { plural } from '../../../../text/quantities.js';
 import type { Check, Health } from '../messages.js';
 import type { LoadBalancerOptions } from '../options.js';
 
@@ -77,7 +78,7 @@ class HealthCheckThresholds implements Listener {
     const { world } = this.context;
     const [who, whom] = [world.nameOf(checker), world.nameOf(node)];
     const what = `considers ${whom} ${isHealthy ? 'healthy' : 'unhealthy'}`;
-    const checks = `${row} ${row === 1 ? 'check' : 'checks'} in a row`;
+    const checks = `${plural(row, 'check')} in a row`;
     this.context.violate([checker, node], `${who} ${what} after it ${wentWell ? 'passed' : 'failed'} ${checks}.`);
   }
 }

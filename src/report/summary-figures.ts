@@ -1,0 +1,64 @@
+import type { ScenarioResult } from '../runner/result.js';
+import { printable } from '../text/display.js';
+import { displayLabel } from '../text/names.js';
+import { never, withCommas } from '../text/quantities.js';
+import { metricFigure } from './metric-figures.js';
+import { totalOf } from './terminal/figures.js';
+
+/** A figure that sums up a scenario. */
+export interface SummaryFigure {
+  readonly title: string;
+  readonly metric: string;
+  /** Returns an empty string if the scenario did not measure the figure. */
+  readonly cell: (result: ScenarioResult) => string;
+}
+
+/** `availability` is not among these, because it counts operations and can hide an outage. */
+const USUAL_FIGURES: readonly SummaryFigure[] = [
+  statistic('recovery p99', 'recovery-time', 'p99'),
+  statistic('available time', 'available-time', 'mean'),
+  { title: 'lost writes', metric: 'lost-writes', cell: lostWrites },
+];
+
+/**
+ * Selects the figures that every reporter shows beside the verdicts, most important first: the bounds that all the
+ * scenarios share, and then the usual figures for other metrics. A figure that no scenario measured is left out.
+ */
+export function summaryFiguresOf(results: readonly ScenarioResult[]): readonly SummaryFigure[] {
+  const bounds = sharedBounds(results);
+  const usual = USUAL_FIGURES.filter(({ metric }) => !bounds.some((bound) => bound.metric === metric));
+  return [...bounds, ...usual].filter(({ cell }) => results.some((result) => cell(result) !== ''));
+}
+
+function sharedBounds(results: readonly ScenarioResult[]): readonly SummaryFigure[] {
+  const isShared = (name: string) =>
+    results.every(({ scenario }) => scenario.expect.metrics.some((each) => each.name === name));
+  const metricsByName = new Map(results[0]?.scenario.expect.metrics.map(({ name, metric }) => [name, metric]));
+  return [...metricsByName]
+    .filter(([name]) => isShared(name))
+    .map(([name, metric]) => ({
+      title: printable(displayLabel(name)),
+      metric,
+      cell: (result) => boundCell(result, name),
+    }));
+}
+
+function boundCell({ expectations }: ScenarioResult, name: string): string {
+  const bound = expectations.find((each) => each.kind === 'metric' && each.name === name);
+  // The detail of an inconclusive bound is a sentence, which the scenario's own report has.
+  if (bound === undefined || bound.verdict === 'inconclusive') return '';
+  return bound.isCensored ? never : printable(bound.detail);
+}
+
+function statistic(title: string, metric: string, stat: 'p99' | 'mean'): SummaryFigure {
+  const cell = (result: ScenarioResult) => {
+    const statistics = result.metrics[metric];
+    return statistics?.count ? metricFigure(result, metric, statistics[stat]) : '';
+  };
+  return { title, metric, cell };
+}
+
+function lostWrites({ metrics }: ScenarioResult): string {
+  const statistics = metrics['lost-writes'];
+  return statistics?.count ? withCommas(totalOf(statistics)) : '';
+}
