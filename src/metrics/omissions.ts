@@ -148,7 +148,7 @@ export const omissions: readonly Omission[] = [
       const { service, endUs } = run;
       const { periods } = run.outages;
       const testedUs = service.waits.reduce((last, { untilUs }) => Math.max(last, untilUs), 0);
-      return periods.length > 0 && endUs - testedUs > service.rule.deadlineUs
+      return periods.length > 0 && endUs - testedUs > service.rule.outageThresholdUs
         ? [availableTime(run, periods, testedUs)]
         : [];
     },
@@ -172,15 +172,17 @@ function waitsInOutages({ service: { operations }, outages: { periods }, endUs }
     .map(({ invokedUs, endedUs }) => (endedUs ?? endUs) - invokedUs);
 }
 
-/** The deadline excuses one short stall, so the stalls count only if they add up to more than the deadline. */
+/** The outage threshold excuses one short stall, so the stalls count only if they add up to more than it. */
 function withShortStalls(run: MeasuredRun): Values {
   const { incidents, disturbances, service } = run;
-  // Under a degrading fault, the stalls are slow responses, which the deadline is meant to judge.
+  // Under a degrading fault, the stalls are slow responses, which the threshold is meant to judge.
   const stalls = incidents
     .filter(({ mainFault }) => mainFault.disrupts)
     .flatMap(({ recovery }) => clipped(disturbances.abnormal, recovery.fromUs, recovery.untilUs));
   const down = merged([...disturbances.outages, ...stalls].sort((a, b) => a.fromUs - b.fromUs));
-  return totalOf(down) - totalOf(disturbances.outages) > service.rule.deadlineUs ? [availableTime(run, down)] : [];
+  return totalOf(down) - totalOf(disturbances.outages) > service.rule.outageThresholdUs
+    ? [availableTime(run, down)]
+    : [];
 }
 
 function endedVacancies({ vacancies }: MeasuredRun): readonly Vacancy[] {
@@ -191,12 +193,12 @@ function cutShort(run: MeasuredRun, detectionOf: (failure: Failure) => number): 
   return run.failures.filter((failure) => detectionOf(failure) === NEVER && isCutShort(failure, run)).map(lengthOf);
 }
 
-/** The outages after the first fault that begin more than a deadline after all faults so far have ended. */
+/** The outages after the first fault that begin more than the outage threshold after all faults so far have ended. */
 function outagesBetweenFaults({ timeline: { faults }, outages, service }: MeasuredRun): Values {
   const faulty = merged(faults);
   return outages.periods
     .filter(({ fromUs }) => fromUs > (faults[0]?.fromUs ?? NEVER))
-    .filter(({ fromUs }) => overlapping(faulty, fromUs - service.rule.deadlineUs - 1, fromUs + 1).length === 0)
+    .filter(({ fromUs }) => overlapping(faulty, fromUs - service.rule.outageThresholdUs - 1, fromUs + 1).length === 0)
     .map((outage) => (outage.resumedUs === null ? null : lengthOf(outage)));
 }
 
@@ -206,20 +208,20 @@ function openStall(run: MeasuredRun): Period | undefined {
     service: { stalls, usefulAnswers, operations, rule },
     episodes,
     endUs,
-    settleUs,
+    settleStartUs,
   } = run;
   const isDisrupted = ({ untilUs }: Period) =>
     episodes.some((episode) => episode.disrupts && episode.startUs < untilUs && (episode.endUs ?? endUs) >= untilUs);
-  const endsEarly = ({ untilUs }: Period) => endUs - untilUs > rule.deadlineUs;
+  const endsEarly = ({ untilUs }: Period) => endUs - untilUs > rule.outageThresholdUs;
   const last = stalls.at(-1);
   if (last === undefined) return undefined;
   if ((usefulAnswers.at(-1)?.endedUs ?? 0) < last.untilUs && endsEarly(last) && isDisrupted(last)) return last;
   // A replica may answer the final reads while writes would still fail.
   const write = operations.findLast((each) => rule.isWrite(each));
-  if (write === undefined || write.invokedUs > settleUs || rule.isAnswer(write)) return undefined;
+  if (write === undefined || write.invokedUs > settleStartUs || rule.isAnswer(write)) return undefined;
   const writtenUs = usefulAnswers.findLast((each) => rule.isWrite(each))?.endedUs ?? 0;
   const stall = stalls.findLast(({ fromUs, untilUs }) => fromUs <= write.invokedUs && write.invokedUs < untilUs);
-  if (stall === undefined || writtenUs >= write.invokedUs || stall.untilUs < settleUs - rule.deadlineUs)
+  if (stall === undefined || writtenUs >= write.invokedUs || stall.untilUs < settleStartUs - rule.outageThresholdUs)
     return undefined;
-  return endsEarly(stall) && (isDisrupted(stall) || lengthOf(stall) > rule.deadlineUs) ? stall : undefined;
+  return endsEarly(stall) && (isDisrupted(stall) || lengthOf(stall) > rule.outageThresholdUs) ? stall : undefined;
 }

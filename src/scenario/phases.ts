@@ -18,8 +18,8 @@ export interface Phases {
 export interface Demands {
   readonly choice: ProtocolChoice | null;
   readonly faults: readonly PlannedFault[];
-  /** The longest deadline that the scenario sets and that counts from the start of the settle phase. */
-  readonly deadlineUs: Microseconds;
+  /** The longest `within` that the scenario sets and that counts from the start of the settle phase. */
+  readonly longestWithinUs: Microseconds;
   /** See `LoadInput.hasOldDefaults`. */
   readonly hasOldDefaults: boolean;
 }
@@ -29,7 +29,7 @@ export function phasesOf(written: Partial<Phases>, demands: Demands): Phases {
   const allowanceUs = choice === null ? 0 : recoveryAllowanceUs(choice);
   const atLeast = (forUs: Microseconds, settleUs: Microseconds): Phases => ({
     forUs: written.forUs ?? faultPhaseUs(Math.max(usualUs('for'), forUs), demands),
-    settleUs: written.settleUs ?? Math.max(usualUs('settle'), settleUs, hasOldDefaults ? 0 : demands.deadlineUs),
+    settleUs: written.settleUs ?? Math.max(usualUs('settle'), settleUs, hasOldDefaults ? 0 : demands.longestWithinUs),
   });
   if (choice?.systems !== undefined) {
     // Real programs cost far more per second, so they get time for only one recovery after the last fault.
@@ -67,8 +67,8 @@ function needsLongerSettle(choice: ProtocolChoice, faults: readonly PlannedFault
   if (protocol.waitsWithoutFaults) return reactionUs >= usual.settleUs;
   const stops = faults.filter(({ stopped }) => stopped !== null);
   if (protocol.isDetector) {
-    const deadlineUs = usual.forUs + usualWithinUs(null);
-    return stops.some(({ isPermanent, startUs }) => isPermanent && startUs + reactionUs > deadlineUs);
+    const dueUs = usual.forUs + usualWithinUs(null);
+    return stops.some(({ isPermanent, startUs }) => isPermanent && startUs + reactionUs > dueUs);
   }
   const timeoutUs = leastTimeoutUs(choice);
   if (!isContested(protocol) || timeoutUs < usual.settleUs) return false;

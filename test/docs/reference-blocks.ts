@@ -62,6 +62,8 @@ export function aliasBlocks(): Blocks {
     ['Flag', '--max-deviations', '--surprises'],
     ['Export', 'formatTimeline', 'narrateTimeline'],
     ['Export', 'Retransmitter', 'Unanswered'],
+    ['Field of Expectations and Service.rule', 'outageThresholdUs', 'deadlineUs'],
+    ['Field of MeasuredRun', 'settleStartUs', 'settleUs'],
     ...protocols.flatMap(({ name: protocol, options }) =>
       aliasesOf(options).map(([name, old]) => [`Option of ${protocol}`, name, old] as const),
     ),

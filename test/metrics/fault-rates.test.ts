@@ -18,7 +18,7 @@ describe('a rate during faults', () => {
       [90, null],
     ] as const;
     const episodes = spans.map(([startUs, endUs], id) => episode({ id, startUs, endUs }));
-    const run = { episodes, settleUs: 100, service: {} } as unknown as MeasuredRun;
+    const run = { episodes, settleStartUs: 100, service: {} } as unknown as MeasuredRun;
     expect(faultRateSamples('x', run, (from, until) => [countBetween(times, from, until), until - from])).toEqual({
       'x.during-fault': [
         { fault: 0, value: 5 / 20 },
@@ -43,7 +43,7 @@ describe('the latency during faults', () => {
     const service = { answered, answers: spans.map(([, endedUs]) => endedUs) } as unknown as MeasuredRun['service'];
     const run = {
       episodes: [episode({ id: 0, startUs: 10, endUs: 20 })],
-      settleUs: 100,
+      settleStartUs: 100,
       service: {},
     } as unknown as MeasuredRun;
     expect(faultRateSamples('x', run, latencyBetween(service))).toEqual({

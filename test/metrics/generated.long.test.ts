@@ -32,7 +32,7 @@ function run(protocol: string | object, given: object, faults: readonly object[]
   const { result, record } = runSeed(scenario, seed, { record: true });
   const setting = {
     clients: scenario.clients.count,
-    deadline: scenario.expect.deadlineUs,
+    deadline: scenario.expect.outageThresholdUs,
     timeout: scenario.clients.timeoutUs,
     end: result.virtualTimeUs,
     rejectable: scenario.protocol.name.endsWith('-commit') ? [] : ['cas', 'acquire', 'release', 'transfer'],

@@ -24,10 +24,10 @@ function asked(client: number, outcome: ClientOperation['outcome'], from: number
 function outagesOf(
   operations: readonly ClientOperation[],
   episodes: ReturnType<typeof episode>[] = [],
-  deadlineUs = second,
+  outageThresholdUs = second,
 ): Outages {
   const inOrder = operations.toSorted((a, b) => a.invokedUs - b.invokedUs);
-  const service = serviceOf(inOrder, END, deadlineUs);
+  const service = serviceOf(inOrder, END, outageThresholdUs);
   return measuredRun(service, episodes).outages;
 }
 

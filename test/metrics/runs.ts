@@ -25,8 +25,17 @@ export function operation(outcome: ClientOperation['outcome'], given: Partial<Cl
 }
 
 /** The service of a hand-made run, in which every definite failure is an answer. */
-export function serviceOf(operations: readonly ClientOperation[], endUs: number, deadlineUs = 1_000_000): Service {
-  return new Service(operations, endUs, { deadlineUs, isAnswer: isAnswered, isWrite: ({ f }) => f !== 'read' });
+export function serviceOf(
+  operations: readonly ClientOperation[],
+  endUs: number,
+  outageThresholdUs = 1_000_000,
+): Service {
+  return new Service(operations, endUs, {
+    outageThresholdUs,
+    deadlineUs: outageThresholdUs,
+    isAnswer: isAnswered,
+    isWrite: ({ f }) => f !== 'read',
+  });
 }
 
 /** An operation answered at a time, and invoked just before. */
@@ -101,6 +110,7 @@ export function measuredRun(
     service,
     episodes,
     endUs: service.endUs,
+    settleStartUs: service.endUs,
     settleUs: service.endUs,
     boundUs: 2_000_000,
     attemptUs,

@@ -100,6 +100,7 @@ export const leaderCrash: Scenario = {
     sometimes: [{ mark: 'log-truncated', position: null }],
     never: [],
     violated: [],
+    outageThresholdUs: 1_000_000,
     deadlineUs: 1_000_000,
     metrics: [
       {

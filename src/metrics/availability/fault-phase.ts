@@ -43,10 +43,10 @@ export const settlePhaseOmissions: readonly Omission[] = Object.entries(measures
     : "Give the faults 'for: forever', or set 'run.settle' to include that phase on purpose",
   cause: 'settle-phase',
   measure(run) {
-    const { episodes, service, settleUs } = run;
-    if (settleUs === 0 || !episodes.some(({ endUs }) => endUs === settleUs)) return [];
-    const operations = service.operations.filter(({ invokedUs }) => invokedUs < settleUs);
-    return measure(new Service(operations, settleUs, service.rule), run).filter((value) => value !== null);
+    const { episodes, service, settleStartUs } = run;
+    if (settleStartUs === 0 || !episodes.some(({ endUs }) => endUs === settleStartUs)) return [];
+    const operations = service.operations.filter(({ invokedUs }) => invokedUs < settleStartUs);
+    return measure(new Service(operations, settleStartUs, service.rule), run).filter((value) => value !== null);
   },
 }));
 

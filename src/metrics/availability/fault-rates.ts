@@ -48,15 +48,15 @@ export function faultRateMetrics<Name extends string>(
  */
 export function faultRateSamples<Name extends string>(
   name: Name,
-  { episodes, settleUs, service }: MeasuredRun,
+  { episodes, settleStartUs, service }: MeasuredRun,
   between: RateBetween,
   startUs: Microseconds = 0,
 ): Record<Parts<Name>, readonly Sample[]> {
   const periods = episodes.map(({ id, startUs, endUs }) => {
-    return { id, fromUs: Math.min(startUs, settleUs), untilUs: Math.min(endUs ?? settleUs, settleUs) };
+    return { id, fromUs: Math.min(startUs, settleStartUs), untilUs: Math.min(endUs ?? settleStartUs, settleStartUs) };
   });
   const during = periods.flatMap(({ id, fromUs, untilUs }) => sampleOf(between(fromUs, untilUs, true), id));
-  const calm = firstUsableOf(calmPeriodsOf(periods, { fromUs: startUs, untilUs: settleUs }), service);
+  const calm = firstUsableOf(calmPeriodsOf(periods, { fromUs: startUs, untilUs: settleStartUs }), service);
   const without = calm === undefined ? [] : sampleOf(between(calm.fromUs, calm.untilUs, false), null);
   return { [`${name}.during-fault`]: during, [`${name}.without-faults`]: without } as Record<Parts<Name>, Sample[]>;
 }

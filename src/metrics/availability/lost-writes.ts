@@ -24,14 +24,14 @@ export const lostWrites = defineMetrics(
     const losses = protocol.losses && context.shared('losses', protocol.losses);
     const reads = hostOf(protocol).usesDrivers ? context.shared('set reads', () => new SetReads()) : null;
     return {
-      samples({ service, settleUs, timeline }) {
+      samples({ service, settleStartUs, timeline }) {
         // Without a workload, it is unknown which of a program's operations are writes.
         if (!service.hasOperations || (reads !== null && model === null)) return {};
         const writes = service.answered.filter(
           ({ outcome, f }) => outcome === 'ok' && !(model?.operations[f]?.readOnly ?? true),
         );
         if (reads !== null && !applied.hasApplications && writes.length > 0)
-          return { 'lost-writes': reads.countLost(service, writes, settleUs) };
+          return { 'lost-writes': reads.countLost(service, writes, settleStartUs) };
         if (losses !== undefined) return { 'lost-writes': [losses.countLost(writes)] };
         // If no server reports the commands that it applies, lost writes cannot be counted.
         if (!applied.hasApplications && writes.length > 0) return {};

@@ -29,13 +29,13 @@ export class Outages {
   readonly periods: readonly (Period & { readonly resumedUs: Microseconds | null })[];
   /** The longest stall; null if the run ended during an outage. */
   readonly longest: Microseconds | null;
-  /** The longest wait of each client that sent a request; null if the run ended during a wait beyond the deadline. */
+  /** The longest wait of each client that sent a request; null if the run ended during a wait beyond the threshold. */
   readonly longestByClient: readonly (Microseconds | null)[];
   /** The longest observed stall and waits, including those that were still in progress at the end. */
   readonly observed: { readonly longest: Microseconds; readonly longestByClient: readonly Microseconds[] };
   /**
    * The longest outage and the longest wait of each client. A client's wait is included only if it still exceeds the
-   * deadline after its longest overlap with an outage is subtracted.
+   * threshold after its longest overlap with an outage is subtracted.
    */
   readonly reported: readonly Outage[];
   /**
@@ -47,7 +47,7 @@ export class Outages {
   constructor({ service, disturbances, vacancies }: Sources) {
     const { waits, stalls, rule } = service;
     const { outages, measuredFromUs } = disturbances;
-    const isLong = (period: Period) => lengthOf(period) > rule.deadlineUs;
+    const isLong = (period: Period) => lengthOf(period) > rule.outageThresholdUs;
     this.periods = outages.map((period) => ({ ...period, resumedUs: service.firstAnswerTo(0, period.untilUs) }));
 
     const worstOf = (periods: readonly Period[], client: NodeId | null) => {
@@ -78,16 +78,16 @@ export class Outages {
     this.longestByClient = ofClients.map(sampleOf);
     const sharedUs = ({ client, fromUs, lengthUs }: Outage) =>
       client === null ? 0 : lengthOf(longestOf(outages, fromUs, fromUs + lengthUs));
-    this.reported = [ofService, ...ofClients].filter((each) => each.lengthUs - sharedUs(each) > rule.deadlineUs);
+    this.reported = [ofService, ...ofClients].filter((each) => each.lengthUs - sharedUs(each) > rule.outageThresholdUs);
     const isFailover = vacancies.some(
       ({ fault, fromUs }) => fault !== null && fromUs < ofService.fromUs + ofService.lengthUs,
     );
     this.listed = isFailover ? [...new Set([ofService, ...this.reported])] : this.reported;
-    this.downtime = { periods: this.periods, stallUs: rule.deadlineUs, retryUs: rule.deadlineUs };
+    this.downtime = { periods: this.periods, stallUs: rule.outageThresholdUs, retryUs: rule.outageThresholdUs };
     this.toTell = this.reported;
   }
 
-  /** @deprecated Use `periods` and `service.rule.deadlineUs`. */
+  /** @deprecated Use `periods` and `service.rule.outageThresholdUs`. */
   readonly downtime: { periods: Outages['periods']; stallUs: Microseconds; retryUs: Microseconds };
   /** @deprecated Use `reported`. */
   readonly toTell: readonly Outage[];

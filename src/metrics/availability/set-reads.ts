@@ -22,13 +22,13 @@ export class SetReads implements Listener {
   countLost(
     { answered, endUs }: Pick<Service, 'answered' | 'endUs'>,
     writes: readonly ClientOperation[],
-    settleUs: Microseconds,
+    settleStartUs: Microseconds,
   ): number[] {
-    const reads = answered.filter((each) => each.invokedUs >= settleUs && this.results.has(idOf(each)));
+    const reads = answered.filter((each) => each.invokedUs >= settleStartUs && this.results.has(idOf(each)));
     if (reads.length === 0 || writes.some(({ f }) => f !== 'add')) return [];
     const last = reads.reduce((one, other) => (other.invokedUs >= one.invokedUs ? other : one));
     const missing = new Set(this.missingFrom(last, writes));
-    const dueUs = Math.max(settleUs, last.invokedUs - (endUs - settleUs) / 2);
+    const dueUs = Math.max(settleStartUs, last.invokedUs - (endUs - settleStartUs) / 2);
     const overdue = [...missing].filter(({ endedUs }) => endedUs! <= dueUs).length;
     if (overdue === missing.size) return [overdue];
     // As in Jepsen's set-full, a read was stale if it lacked an element that appeared later.

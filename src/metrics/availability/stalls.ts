@@ -6,6 +6,9 @@ import { sortByKey } from './sort-by-key.js';
 // The outage rule of docs/reference/recovery.md.
 
 export interface OutageRule {
+  /** An operation that takes longer than this has missed its answer, and a longer stall is an outage. */
+  readonly outageThresholdUs: Microseconds;
+  /** @deprecated Use `outageThresholdUs`. */
   readonly deadlineUs: Microseconds;
   /** True if the operation succeeded or the data model rejected it. */
   isAnswer(operation: ClientOperation): boolean;
@@ -17,7 +20,7 @@ export interface Wait extends Period {
   readonly client: NodeId;
   /** @internal The type of the operation. */
   readonly f?: string;
-  /** When the operation was answered, or null if it was not answered within the deadline. */
+  /** When the operation was answered, or null if it was not answered within the outage threshold. */
   readonly servedUs: Microseconds | null;
   /** False if the operation was served, or could still be served when the run ended. */
   readonly isMissed: boolean;
@@ -51,7 +54,7 @@ export function waitsOf(operations: readonly ClientOperation[], rule: OutageRule
     }
     const ownUs = endedUs ?? endUs;
     const isAnswer = rule.isAnswer(operation);
-    const isMissed = ownUs - invokedUs > rule.deadlineUs || (outcome !== null && !isAnswer);
+    const isMissed = ownUs - invokedUs > rule.outageThresholdUs || (outcome !== null && !isAnswer);
     // Contention aborts some transactions of a healthy system. Two aborts are unrelated if that type works in between.
     const isIsolated = mayAbort && outcome === 'fail' && (nextServedUs.get(f) ?? endUs) < (ofType.next?.fromUs ?? 0);
     const nextOfType = isIsolated ? undefined : ofType.next;

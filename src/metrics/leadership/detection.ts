@@ -69,8 +69,8 @@ export function lastDetectionOf({ fromUs, suspectedUs }: Failure): Microseconds 
 }
 
 /** Whether splitbrain, and not the scenario, ended a failure before a correct detector had to notice it. */
-export function isCutShort(failure: Failure, { settleUs, boundUs }: MeasuredRun): boolean {
-  return (failure.fault.isRandom || failure.untilUs === settleUs) && lengthOf(failure) < boundUs;
+export function isCutShort(failure: Failure, { settleStartUs, boundUs }: MeasuredRun): boolean {
+  return (failure.fault.isRandom || failure.untilUs === settleStartUs) && lengthOf(failure) < boundUs;
 }
 
 function sampleOf(failure: Failure, detectedUs: Microseconds, run: MeasuredRun): readonly Sample[] {

@@ -220,15 +220,15 @@ class DetectorQuality implements Listener, Meter {
   /** The duration T_M of each false suspicion that started before the settle phase. */
   private durations(run: MeasuredRun): readonly Sample[] {
     return this.mistakes
-      .filter(({ sinceUs }) => sinceUs < run.settleUs)
+      .filter(({ sinceUs }) => sinceUs < run.settleStartUs)
       .map(({ sinceUs, endUs }) => timeSample({ fromUs: sinceUs, fault: null }, endUs ?? NEVER, run.endUs));
   }
 
   /** The recurrence time T_MR of each false suspicion that started before the settle phase. */
-  private recurrences({ settleUs, endUs }: MeasuredRun): readonly Sample[] {
+  private recurrences({ settleStartUs, endUs }: MeasuredRun): readonly Sample[] {
     if (this.mistakeRate === 0) return [timeSample({ fromUs: 0, fault: null }, NEVER, endUs)];
     return this.mistakes
-      .filter(({ sinceUs, nextUs, cutOff }) => sinceUs < settleUs && (nextUs !== null || !cutOff))
+      .filter(({ sinceUs, nextUs, cutOff }) => sinceUs < settleStartUs && (nextUs !== null || !cutOff))
       .map(({ sinceUs, nextUs }) => timeSample({ fromUs: sinceUs, fault: null }, nextUs ?? NEVER, endUs));
   }
 }

@@ -106,7 +106,7 @@ class Doubts implements Listener, Meter {
 
   samples({ endUs, timeline, service }: MeasuredRun) {
     const longestUs = longestOf(this.finished);
-    const usualUs = Math.min(UNUSUAL_FACTOR * longestUs, service.rule.deadlineUs);
+    const usualUs = Math.min(UNUSUAL_FACTOR * longestUs, service.rule.outageThresholdUs);
     const unfinished = [...this.open.values()]
       .filter(({ node, state }) => state !== 'lost' && !this.world.isDown(node))
       .filter(({ state, sinceUs }) => state === 'asked' || endUs - sinceUs > usualUs)

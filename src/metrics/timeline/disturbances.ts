@@ -18,15 +18,16 @@ export interface Disturbances {
 }
 
 export function disturbancesOf(service: Service, faults: readonly Period[], attemptUs: Microseconds): Disturbances {
-  const { deadlineUs } = service.rule;
+  const { outageThresholdUs } = service.rule;
   // A service that never answers is down for the whole run.
   const measuredFromUs = Math.min(service.firstAnswerTo(0) ?? 0, faults[0]?.fromUs ?? NEVER);
-  const limitUs = faults.length === 0 ? deadlineUs : Math.min(limitOf(service, faults, attemptUs), deadlineUs);
+  const limitUs =
+    faults.length === 0 ? outageThresholdUs : Math.min(limitOf(service, faults, attemptUs), outageThresholdUs);
   const abnormal = service.stalls
     .filter(({ fromUs, untilUs }) => untilUs - Math.max(fromUs, measuredFromUs) > limitUs)
     .map(({ fromUs, untilUs }) => ({ fromUs: Math.max(fromUs, measuredFromUs), untilUs }));
   // Requests that are in flight when a fault strikes have only waited as usual until then.
-  const outages = merged(abnormal.filter((stall) => lengthOf(stall) > deadlineUs)).map((outage) => {
+  const outages = merged(abnormal.filter((stall) => lengthOf(stall) > outageThresholdUs)).map((outage) => {
     const faultUs = faults[firstStartingFrom(faults, outage.fromUs)]?.fromUs ?? NEVER;
     return faultUs - outage.fromUs <= limitUs ? { fromUs: faultUs, untilUs: outage.untilUs } : outage;
   });

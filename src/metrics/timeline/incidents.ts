@@ -61,7 +61,7 @@ function stepsOf(faults: readonly Fault[], vacancies: readonly Vacancy[], servic
     const vacancy = vacanciesByFault.get(fault)?.[0];
     faultsEndUs = Math.max(faultsEndUs, fault.untilUs);
     if (fault.degrades) degradedUntilUs = Math.max(degradedUntilUs, fault.untilUs);
-    if (fault.mayDisrupt) degradedUntilUs = Math.max(degradedUntilUs, fromUs + service.rule.deadlineUs);
+    if (fault.mayDisrupt) degradedUntilUs = Math.max(degradedUntilUs, fromUs + service.rule.outageThresholdUs);
     // An answer from a leader that is about to be replaced does not show that the trouble is over.
     if (vacancy?.successor && probe.answer.untilUs < vacancy.untilUs)
       degradedUntilUs = Math.max(degradedUntilUs, probeFrom(vacancy.untilUs).answer.untilUs);
@@ -70,15 +70,15 @@ function stepsOf(faults: readonly Fault[], vacancies: readonly Vacancy[], servic
   });
 }
 
-/** A service that has had no outage for this many deadlines has recovered. */
-const STABLE_DEADLINES = 10;
+/** A service that has had no outage for this many outage thresholds has recovered. */
+const STABLE_THRESHOLDS = 10;
 
 /** Extends a recovery to the outages that follow it closely. Later ones form periods of their own, and the longest counts. */
-function withOutages(recovery: Period, outages: readonly Period[], deadlineUs: Microseconds): Period {
+function withOutages(recovery: Period, outages: readonly Period[], outageThresholdUs: Microseconds): Period {
   let longest = recovery;
   let latest = recovery;
   for (const outage of outages) {
-    const stableUs = lengthOf(latest) === 0 ? deadlineUs : STABLE_DEADLINES * deadlineUs;
+    const stableUs = lengthOf(latest) === 0 ? outageThresholdUs : STABLE_THRESHOLDS * outageThresholdUs;
     const isRelapse = outage.fromUs - latest.untilUs <= stableUs;
     latest = isRelapse ? { fromUs: latest.fromUs, untilUs: Math.max(latest.untilUs, outage.untilUs) } : outage;
     if (lengthOf(latest) > lengthOf(longest)) longest = latest;
@@ -116,11 +116,11 @@ class OpenIncident {
 
   extend(step: Step): void {
     this.steps.push(step);
-    const { deadlineUs } = this.service.rule;
+    const { outageThresholdUs } = this.service.rule;
     const { fromUs } = this.recovery;
     const abnormal = this.partsOf(this.disturbances.abnormal, step);
     const outages = this.partsOf(this.disturbances.outages, step).filter(
-      (outage) => outage.fromUs <= step.faultsEndUs + deadlineUs,
+      (outage) => outage.fromUs <= step.faultsEndUs + outageThresholdUs,
     );
     this.downUs += totalOf(clipped(outages, step.fromUs, step.untilUs));
     this.downUntilUs = outages.at(-1)?.untilUs ?? this.downUntilUs;
@@ -128,7 +128,7 @@ class OpenIncident {
     this.stalledUntilUs = lastStall?.untilUs ?? this.stalledUntilUs;
 
     const untilUs = Math.max(this.resumedAt(step, abnormal[0]), this.recovery.untilUs);
-    const plain = withOutages({ fromUs, untilUs }, outages, deadlineUs);
+    const plain = withOutages({ fromUs, untilUs }, outages, outageThresholdUs);
     for (const stall of abnormal) if (stall.fromUs < step.degradedUntilUs) this.spell.add(stall);
     this.recovery = lengthOf(this.spell.longest) > lengthOf(plain) ? this.spell.longest : plain;
 
@@ -156,11 +156,11 @@ class OpenIncident {
     if (stalledUntilUs === null) return this.recovery.fromUs;
     const untilUs = answer.fromUs <= stalledUntilUs + this.disturbances.limitUs ? answer.untilUs : stalledUntilUs;
     // A client that asks only after the failover still has to find the new leader, but has not waited since the fault.
-    const { deadlineUs } = this.service.rule;
+    const { outageThresholdUs } = this.service.rule;
     const repairedUs = vacancy?.untilUs ?? fromUs;
     const askedUs = firstStall?.fromUs ?? fromUs;
-    const asksLate = askedUs > Math.max(repairedUs, fromUs + deadlineUs) && askedUs < untilUs;
-    return asksLate && untilUs - askedUs <= deadlineUs ? repairedUs + (untilUs - askedUs) : untilUs;
+    const asksLate = askedUs > Math.max(repairedUs, fromUs + outageThresholdUs) && askedUs < untilUs;
+    return asksLate && untilUs - askedUs <= outageThresholdUs ? repairedUs + (untilUs - askedUs) : untilUs;
   }
 
   /** Returns null if no client tested the service after the fault. */

@@ -43,7 +43,7 @@ interface Deposition {
   /** The first state in which the leader has lost its role, or has been replaced. */
   readonly state: ClusterState;
   readonly previous: Vacancy | undefined;
-  readonly deadlineUs: Microseconds;
+  readonly outageThresholdUs: Microseconds;
 }
 
 /**
@@ -110,9 +110,9 @@ function unreportedSilence({ leader, successor, state }: Deposition, timeline: T
 }
 
 /** The latest fault that acts on the leader, or else one that has just ended, or else the latest active one. */
-function faultAround({ leader, state, deadlineUs }: Deposition): Fault | null {
+function faultAround({ leader, state, outageThresholdUs }: Deposition): Fault | null {
   const { faults, endedFault, fromUs } = state;
   const onLeader = faults.findLast(({ nodes, disrupts }) => !disrupts && nodes.includes(leader.node));
-  const isRecent = endedFault !== null && fromUs - endedFault.untilUs <= deadlineUs;
+  const isRecent = endedFault !== null && fromUs - endedFault.untilUs <= outageThresholdUs;
   return onLeader ?? (isRecent ? endedFault : faults.at(-1)) ?? null;
 }

@@ -10,7 +10,7 @@ export interface Probe {
   readonly answer: Period;
   /** Without an answer, the end of the last attempt, or null if none was made. */
   readonly triedUntilUs: Microseconds | null;
-  /** Without an answer, whether the first attempt failed or missed the deadline. */
+  /** Without an answer, whether the first attempt failed or exceeded the outage threshold. */
   readonly isMissed: boolean;
 }
 
@@ -32,19 +32,19 @@ function firstInvokedFrom(operations: readonly ClientOperation[], timeUs: Micros
 
 /**
  * Returns a function that looks at the operations invoked from a time on. A read can be answered from a lease or a local
- * copy while the service is down, so only writes count if one is invoked within the deadline.
+ * copy while the service is down, so only writes count if one is invoked within the threshold.
  */
 export function probesOf({ operations, usefulAnswers, rule, endUs }: Service): (timeUs: Microseconds) => Probe {
   const all = { attempts: operations, answers: usefulAnswers };
   const writes = { attempts: operations.filter(rule.isWrite), answers: usefulAnswers.filter(rule.isWrite) };
   return (timeUs) => {
     const nextWriteUs = firstInvokedFrom(writes.attempts, timeUs)?.invokedUs ?? NEVER;
-    const { attempts, answers } = nextWriteUs - timeUs <= rule.deadlineUs ? writes : all;
+    const { attempts, answers } = nextWriteUs - timeUs <= rule.outageThresholdUs ? writes : all;
     const first = firstInvokedFrom(attempts, timeUs);
     const answered = firstAnswerAmong(answers, timeUs);
     const answer = { fromUs: answered?.invokedUs ?? NEVER, untilUs: answered?.endedUs ?? NEVER };
     if (first === undefined || answered !== undefined) return { answer, triedUntilUs: null, isMissed: false };
-    const isMissed = first.outcome !== null || endUs - first.invokedUs > rule.deadlineUs;
+    const isMissed = first.outcome !== null || endUs - first.invokedUs > rule.outageThresholdUs;
     return { answer, triedUntilUs: attempts.at(-1)!.endedUs ?? endUs, isMissed };
   };
 }

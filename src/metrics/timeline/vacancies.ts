@@ -32,7 +32,7 @@ export function isUnfinished({ untilUs, fault }: Vacancy): boolean {
 }
 
 /** Returns the vacancies in order. They do not overlap. */
-export function vacanciesOf(timeline: Timeline, deadlineUs: Microseconds): readonly Vacancy[] {
+export function vacanciesOf(timeline: Timeline, outageThresholdUs: Microseconds): readonly Vacancy[] {
   const vacancies: Vacancy[] = [];
   const changes = changesOfLeader(timeline);
   for (const [index, { state, leader: next, isElected }] of changes.entries()) {
@@ -44,7 +44,7 @@ export function vacanciesOf(timeline: Timeline, deadlineUs: Microseconds): reado
     const successor = end?.isElected ? end.leader : null;
     const previous = vacancies.at(-1);
     const loss = canLead(leader.node, state, timeline)
-      ? depositionOf({ leader, successor, state, previous, deadlineUs }, timeline)
+      ? depositionOf({ leader, successor, state, previous, outageThresholdUs }, timeline)
       : disablementOf(leader, state, untilUs, timeline);
     if (loss === previous) vacancies.pop();
     vacancies.push({ ...loss, untilUs, successor });

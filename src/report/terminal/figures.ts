@@ -46,7 +46,7 @@ function slowStartUp(result: ScenarioResult): readonly string[] {
     evidence,
   } = result;
   const statistics = metrics[START_UP_TIME];
-  if (statistics?.unit !== 'ms' || statistics.max! * 1000 <= expect.deadlineUs) return [];
+  if (statistics?.unit !== 'ms' || statistics.max! * 1000 <= expect.outageThresholdUs) return [];
   // A fault before the first answer prolongs this time, and `available-time` does count the time after that fault.
   if ([...evidence.fired.values()].some(({ firstUs }) => firstUs < statistics.max! * 1000)) return [];
   return [
@@ -64,7 +64,7 @@ function meanOf(result: ScenarioResult, name: string): string {
 }
 
 function availableTime(result: ScenarioResult): string {
-  const threshold = duration(result.scenario.expect.deadlineUs);
+  const threshold = duration(result.scenario.expect.outageThresholdUs);
   return `available-time ${meanOf(result, 'available-time')} (outage threshold ${threshold})`;
 }
 

@@ -22,7 +22,7 @@ export function exceedsTolerance({ evidence }: ScenarioResult): boolean {
  */
 function isOutageNotable({ evidence, scenario, expectations }: ScenarioResult): boolean {
   const longest = evidence.outages.get(null);
-  const isLong = (longest?.outage.lengthUs ?? 0) > scenario.expect.deadlineUs;
+  const isLong = (longest?.outage.lengthUs ?? 0) > scenario.expect.outageThresholdUs;
   const missed = expectations.filter(({ verdict }) => verdict === 'fail');
   if (missed.length === 0) return isLong;
   const downtimes = evidence.metrics.filter(({ afterFault, outages }) => afterFault ?? outages);

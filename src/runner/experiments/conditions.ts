@@ -76,7 +76,7 @@ function* awaitCondition(run: Continuation, index: number, question: Question): 
 
 /** The time in which a property should come to hold, in the run and in its controls. */
 function firstWaitUs(scenario: Scenario): Microseconds {
-  return Math.max(budgetOf(scenario).deadlineUs, scenario.expect.leastWaitUs ?? 0);
+  return Math.max(budgetOf(scenario).recoveryPeriodUs, scenario.expect.leastWaitUs ?? 0);
 }
 
 /** A property that blames no node, as when there is no leader, is excused if a whole class of operations may stop. */
@@ -103,7 +103,7 @@ export function* outcomeAfter(
 ): Interruptible<WindowOutcome> {
   const { scenario, simulation, observers } = run;
   const { isState, mustLast } = findLiveness(allLiveness(scenario.expect)[index]!.property, scenario.protocol)!;
-  const lastingUs = mustLast ? budgetOf(scenario).deadlineUs : 0;
+  const lastingUs = mustLast ? budgetOf(scenario).recoveryPeriodUs : 0;
   const outcome = isState
     ? yield* awaitState(run, index, mostUs, lastingUs)
     : yield* inGrowingWindows(run, index, mostUs, earlier);
@@ -139,7 +139,7 @@ function* inGrowingWindows(
 ): Interruptible<WindowOutcome> {
   const { simulation, observers } = run;
   const untilUs = simulation.now() + mostUs;
-  let lengthUs = budgetOf(run.scenario).deadlineUs;
+  let lengthUs = budgetOf(run.scenario).recoveryPeriodUs;
   let outcome = earlier ?? (yield* closeWindow(run, index));
   while (outcome.kind === 'late' && run.canContinue && simulation.now() < untilUs) {
     run.guarded(() => observers.liveness.beginAttempt(index, lengthUs));

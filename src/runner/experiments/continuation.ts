@@ -75,7 +75,7 @@ export class Continuation {
     this.observers = observers;
     this.episodes = episodes;
     this.contacts = run.contacts;
-    this.contacts.patienceUs = budgetOf(scenario).deadlineUs;
+    this.contacts.patienceUs = budgetOf(scenario).recoveryPeriodUs;
     this.excuses = observers.liveness.excuses;
     this.outageRule = outageRuleOf(scenario);
     this.endUs = simulation.now();

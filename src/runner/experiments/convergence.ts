@@ -39,13 +39,13 @@ export function* awaitRepairs(run: Continuation): Interruptible<void> {
   const names = judge.violations.map(({ property }) => property);
   if (names.length === 0 || !names.every((name) => CURABLE.includes(name))) return;
   const endUs = simulation.now();
-  const { deadlineUs, waitUs } = budgetOf(scenario);
+  const { recoveryPeriodUs, waitUs } = budgetOf(scenario);
   yield* run.continueFor(waitUs);
   // Other clients read until the run ends.
   if (scenario.clients.maelstrom !== undefined) {
     for (const client of simulation.clients) run.tell(client, 'onRepeatFinalReads');
   }
-  const lengthUs = Math.max(deadlineUs, scenario.run.settleUs);
+  const lengthUs = Math.max(recoveryPeriodUs, scenario.run.settleUs);
   const endWindows = liveness.openTrialWindows(names, lengthUs);
   yield* run.continueFor(lengthUs);
   if (!run.canContinue || endWindows().some(({ kind }) => kind !== 'met') || !judge.wouldHold(names)) return;

@@ -12,10 +12,10 @@ export function pendingDeployments({ scenario, simulation }: Continuation): Wait
   const { deployments } = simulation;
   const waiting = deployments.waiting;
   if (waiting.length === 0) return null;
-  const { waitUs, deadlineUs } = budgetOf(scenario);
+  const { waitUs, recoveryPeriodUs } = budgetOf(scenario);
   return {
     limitUs: waitUs,
-    afterwardsUs: deadlineUs,
+    afterwardsUs: recoveryPeriodUs,
     isReached: () => deployments.waiting.length === 0,
     facts(hasStarted, atUs) {
       const now = instant(atUs);

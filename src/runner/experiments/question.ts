@@ -19,8 +19,8 @@ export interface Question {
   readonly controls: number;
 }
 
-/** With the ten usual ones, these deadlines outlast a lease of a minute. */
-const EXTRA_DEADLINES = 30;
+/** With the ten usual ones, these recovery periods outlast a lease of a minute. */
+const EXTRA_RECOVERY_PERIODS = 30;
 /** With timeouts that are shorter than a round trip, a single control may succeed by chance. */
 const UNTIMED_CONTROLS = 3;
 
@@ -53,5 +53,5 @@ export function extraTimeUs(
   scenario: Scenario,
 ): Microseconds {
   if (question.hasDeadline || (question.isImplied && !worksWithoutFaults)) return 0;
-  return EXTRA_DEADLINES * budgetOf(scenario).deadlineUs;
+  return EXTRA_RECOVERY_PERIODS * budgetOf(scenario).recoveryPeriodUs;
 }

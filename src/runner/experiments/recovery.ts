@@ -40,17 +40,17 @@ export class Recovery {
       run,
       doubted.filter((group) => this.isDeclared(group)),
     );
-    yield* declared.untilStuck(budget.deadlineUs, budget.deadlineUs);
+    yield* declared.untilStuck(budget.recoveryPeriodUs, budget.recoveryPeriodUs);
     this.report(widestOf(declared.open).map((group) => this.stopOf(group, declared.open)));
     return works;
   }
 
   private *checkRequired(groups: readonly OperationGroup[]): Interruptible<boolean> {
     const { run, question } = this;
-    const { deadlineUs, waitUs } = this.budget;
+    const { recoveryPeriodUs, waitUs } = this.budget;
     const retries = new Retries(run, groups);
-    yield* retries.untilStuck(deadlineUs, waitUs);
-    retries.open = retries.open.filter((group) => this.isInDoubt(group, deadlineUs));
+    yield* retries.untilStuck(recoveryPeriodUs, waitUs);
+    retries.open = retries.open.filter((group) => this.isInDoubt(group, recoveryPeriodUs));
     const slow = widestOf(retries.open);
     if (slow.length === 0) return true;
 

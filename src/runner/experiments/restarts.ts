@@ -12,10 +12,10 @@ const LIFETIMES = 2;
 /** Waits until the programs that their restart policy has started again stop failing. */
 export function recentRestarts({ scenario, simulation }: Continuation): Wait | null {
   const { lastFailures } = simulation.serviceManager;
-  const { deadlineUs, retriesUs } = budgetOf(scenario);
+  const { recoveryPeriodUs, retriesUs } = budgetOf(scenario);
   const timeOf = ({ atUs }: LastFailure) => atUs - simulation.originUs;
   const isRecent = (failure: LastFailure) =>
-    simulation.now() < timeOf(failure) + failure.delayUs + Math.max(deadlineUs, LIFETIMES * failure.lifetimeUs);
+    simulation.now() < timeOf(failure) + failure.delayUs + Math.max(recoveryPeriodUs, LIFETIMES * failure.lifetimeUs);
   const failing = () => [...lastFailures].filter(([, failure]) => isRecent(failure));
   if (failing().length === 0) return null;
   const fromUs = simulation.now();

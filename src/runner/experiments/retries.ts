@@ -89,11 +89,11 @@ export class Retries {
 /** Makes a client try an operation as soon as it is free. */
 export function retry(run: Continuation, client: NodeId, command: ClientCommand): void {
   const { simulation, scenario, observers, excuses } = run;
-  const { deadlineUs } = budgetOf(scenario);
+  const { recoveryPeriodUs } = budgetOf(scenario);
   // An operation of the run itself must complete, unless it may rightly have stopped. No other may hold up its client.
   const isInTheWay = (operation: ClientOperation) =>
     operation.client === client &&
-    operation.invokedUs + deadlineUs < simulation.now() &&
+    operation.invokedUs + recoveryPeriodUs < simulation.now() &&
     (operation.invokedUs > run.endUs || excuses.coversOperation(operation) || run.tolerance === 'unknown');
   const interrupts = !scenario.clients.isOpen && observers.history.inFlight.some(isInTheWay);
   run.tell(client, interrupts ? 'onCommand' : 'onRetry', command);

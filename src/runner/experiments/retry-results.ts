@@ -27,7 +27,7 @@ export function reportUncheckedResults(
 
 /** Returns false if the continuation has only completed the operations that a healthy system had in flight. */
 function hasRecoveredSince(run: Continuation, retried: readonly OperationGroup[], fromUs: Microseconds): boolean {
-  if (run.simulation.now() - fromUs >= budgetOf(run.scenario).deadlineUs) return true;
+  if (run.simulation.now() - fromUs >= budgetOf(run.scenario).recoveryPeriodUs) return true;
   const faultsEndUs = endOfFaults(run);
   return retried.some((group) => {
     const isEarlierSuccess = (each: ClientOperation) => each.endedUs! <= fromUs && isSuccess(run, group, each);

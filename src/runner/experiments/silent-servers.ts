@@ -16,7 +16,7 @@ export function* checkSilentServers(run: Continuation, { property }: Question): 
   const { simulation, observers, scenario, contacts } = run;
   const budget = budgetOf(scenario);
   for (const server of runningAmong(run, contacts.silent)) {
-    if (yield* responds(run, server, budget.deadlineUs)) continue;
+    if (yield* responds(run, server, budget.recoveryPeriodUs)) continue;
     if (!run.canContinue) return;
     const name = simulation.nameOf(server);
     const stop = {

@@ -38,7 +38,7 @@ export function explanationOf(
 function lateDecisionOf({ scenario, observers, withoutMetrics }: ObservedRun): Microseconds | null {
   if (withoutMetrics || scenario.protocol.ballots === undefined) return null;
   const { firstBallotUs, decidedUs } = ballotsBeforeDecision(observers.measurement.context);
-  return firstBallotUs !== null && firstBallotUs >= scenario.expect.deadlineUs ? decidedUs : null;
+  return firstBallotUs !== null && firstBallotUs >= scenario.expect.outageThresholdUs ? decidedUs : null;
 }
 
 function falseSuspicionsOf({ observers, simulation }: ObservedRun, { virtualTimeUs }: SealedResult): readonly string[] {

@@ -19,11 +19,12 @@ export function measuredRunOf(scenario: Scenario, observers: Observers, service:
   const { recorder, measurement, redundancy, judge } = observers;
   const timeline = recorder!.timeline();
   const attemptUs = scenario.clients.timeoutUs;
-  const vacancies = vacanciesOf(timeline, service.rule.deadlineUs);
+  const vacancies = vacanciesOf(timeline, service.rule.outageThresholdUs);
   const failures = failuresOf(timeline, honestDetectorsOf(measurement.context));
   const disturbances = disturbancesOf(service, timeline.faults, attemptUs);
   const bound = scenario.expect.eventually.find((each) => each.property === progress.name && hasDeadline(each));
   return {
+    settleStartUs: scenario.run.forUs,
     settleUs: scenario.run.forUs,
     endUs: service.endUs,
     timeline,

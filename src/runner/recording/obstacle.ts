@@ -59,7 +59,7 @@ function clusterAt(moment: Moment): BlockedCluster {
     leader: leaderAt(moment),
     isOutage: moment.isOutage,
     isIntact: state.stopped.size === 0 && state.unheard.size === 0,
-    outageThresholdUs: scenario.expect.deadlineUs,
+    outageThresholdUs: scenario.expect.outageThresholdUs,
     remainingUs: scenario.run.forUs + scenario.run.settleUs - timeUs,
     timesInDoubt: moment.metrics[IN_DOUBT_TIME] ?? [],
     nameOf: (node) => simulation.nameOf(node),

@@ -10,7 +10,8 @@ export function outageRuleOf(scenario: Scenario, refusals: Refusals | null = nul
     return scenario.protocol.transactions === undefined && !(readOnly || overwrites || saysNothing);
   };
   return {
-    deadlineUs: scenario.expect.deadlineUs,
+    outageThresholdUs: scenario.expect.outageThresholdUs,
+    deadlineUs: scenario.expect.outageThresholdUs,
     isAnswer: (operation) =>
       operation.outcome === 'ok' ||
       (operation.outcome === 'fail' && (mayBeRejected(operation.f) || refusals?.has(operation) === true)),

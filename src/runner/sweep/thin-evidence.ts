@@ -65,7 +65,7 @@ function missedDoubt({ scenario, evidence: { samples } }: Totals): readonly Fact
   const longestDoubt = samples.of(IN_DOUBT_TIME).statistics('ms').max;
   const lengths = scenario.faults.filter((entry) => stopsCoordinator(entry, scenario)).map(shortestLengthUs);
   if (longestDoubt === null || lengths.length === 0) return [];
-  const wasBlocked = 1000 * longestDoubt >= Math.min(Math.min(...lengths) / 2, scenario.expect.deadlineUs);
+  const wasBlocked = 1000 * longestDoubt >= Math.min(Math.min(...lengths) / 2, scenario.expect.outageThresholdUs);
   if (wasBlocked || samples.of(DETECTION_TIME).count > 0) return [];
   const bound = scenario.expect.metrics.find(
     ({ metric, atMost }) => metric.startsWith(IN_DOUBT_TIME) && atMost !== null,

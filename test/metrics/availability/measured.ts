@@ -29,12 +29,13 @@ export function runOf(
   { endUs = 1000, ...fields }: Partial<MeasuredRun> = {},
 ): MeasuredRun {
   const service = new Service(typeof operations === 'string' ? operationsOf(operations) : operations, endUs, {
+    outageThresholdUs: 100,
     deadlineUs: 100,
     isAnswer: ({ outcome }) => outcome === 'ok',
     isWrite: ({ f }) => f !== 'read',
   });
   const episodes = faults.map((each, id) => ({ ...each, id }));
-  return measuredRun(service, episodes, { settleUs: 800, boundUs: 300, attemptUs: 50, ...fields });
+  return measuredRun(service, episodes, { settleStartUs: 800, boundUs: 300, attemptUs: 50, ...fields });
 }
 
 export function samplesOf(definition: MetricsDefinition, run: MeasuredRun, protocol = {}) {

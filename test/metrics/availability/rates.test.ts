@@ -109,7 +109,7 @@ describe('before the settle phase', () => {
 
   it('nothing is measured unless that phase ends a fault and follows a response', () => {
     expect(measure('throughput', runOf('0-10', [fault(0, 799)]))).toEqual([]);
-    expect(measure('throughput', runOf('0-10', [fault(0, 0)], { settleUs: 0 }))).toEqual([]);
+    expect(measure('throughput', runOf('0-10', [fault(0, 0)], { settleStartUs: 0 }))).toEqual([]);
     expect(measure('availability', runOf('0-', faults))).toEqual([]);
     expect(measure('abort-rate', runOf('0-', faults))).toEqual([0]);
   });
