@@ -6,7 +6,7 @@ import {
   ROLE_FIELDS,
   SERVER_FIELDS,
   SYSTEM_FIELDS,
-} from '../../src/scenario/fields/programs.js';
+} from '../../src/programs/scenario/fields.js';
 import { EXTERNAL_FIELDS } from './program-schema.js';
 import { fieldTable } from './reference.js';
 

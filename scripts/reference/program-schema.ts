@@ -7,7 +7,7 @@ import {
   SERVER_FIELDS,
   SYSTEM_FIELDS,
   WIRE_PROTOCOLS,
-} from '../../src/scenario/fields/programs.js';
+} from '../../src/programs/scenario/fields.js';
 import type { ProgramValue, Shapes } from '../../src/scenario/fields/shape.js';
 import type { JsonSchema } from './leaf-schema.js';
 import { mapSchema, type SpecialSchemas } from './map-schema.js';

@@ -1,6 +1,6 @@
 /** Selects the options of one CI job from those that a workflow gives to all its jobs. `ci/sweep.sh` uses it. */
 import type { Option } from 'commander';
-import { splitWords, unquoted } from '../scenario/text/shell-words.js';
+import { splitWords, unquoted } from '../text/shell-words.js';
 import { createProgram } from './program.js';
 
 export type CiJob = 'run' | 'shard' | 'merge' | 'hunt';

@@ -1,5 +1,5 @@
+import { hostOf } from '../plugin/host-of.js';
 import { supportFrom } from '../programs/systems/support.js';
-import { hostOf } from '../protocols/kit/host.js';
 import type { Override } from '../scenario/load.js';
 import type { Registry } from '../scenario/registry.js';
 import { registryWith } from '../scenario/registry-with.js';

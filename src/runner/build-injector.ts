@@ -1,7 +1,7 @@
 import { type FaultWatcher, Injector } from '../faults/injector.js';
+import { mayBeTest } from '../programs/checks/tests.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Simulation } from '../sim/simulation.js';
-import { mayBeTest } from './checks/tests.js';
 import { extraLoadOf } from './extra-load.js';
 
 /** @param simulation returns the simulation, which is built after its injector */

@@ -1,6 +1,7 @@
+import { hostOf } from '../plugin/host-of.js';
+import { startPlanOf } from '../programs/checks/start-up.js';
 import { hasUserClasses } from '../protocols/kit/built-in.js';
 import type { NodeClass } from '../protocols/kit/definition.js';
-import { hostOf } from '../protocols/kit/host.js';
 import type { LinkRule, Scenario } from '../scenario/scenario.js';
 import { rolesPlayed, type ServerPlan } from '../scenario/sections/cast.js';
 import type { Lie } from '../sim/byzantine.js';
@@ -18,7 +19,6 @@ import { Client, type Contacts } from '../workloads/client.js';
 import { CommandClient } from '../workloads/command-client.js';
 import { MaelstromClient, scheduleOf } from '../workloads/maelstrom/client.js';
 import { OpenClient } from '../workloads/open-client.js';
-import { startPlanOf } from './start-up.js';
 import { StepClient } from './steps/step-client.js';
 
 /** Builds the simulation of one run: its servers, clients and links. */

@@ -5,7 +5,7 @@ import { latenciesOf, rangeOf } from '../metrics/availability/operation-latency.
 import { Service } from '../metrics/availability/service.js';
 import type { MeasuredRun } from '../metrics/metric.js';
 import { omissionsFor } from '../metrics/omissions.js';
-import { hostOf } from '../protocols/kit/host.js';
+import { hostOf } from '../plugin/host-of.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Simulation } from '../sim/simulation.js';
 import type { Status } from '../sim/world.js';

@@ -1,7 +1,8 @@
 // Searches count simulated work instead of time, so that they give the same result on every machine. The unit is one
 // event of a node class, which takes about two microseconds.
+
+import { hostOf } from '../plugin/host-of.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
-import { hostOf } from '../protocols/kit/host.js';
 import type { Simulation } from '../sim/simulation.js';
 import type { RunResult } from './result.js';
 

@@ -5,9 +5,9 @@ import { progress } from '../checkers/liveness/progress.js';
 import type { LivenessProperty } from '../checkers/liveness/property.js';
 import { findLiveness, reportedLivenessOf } from '../checkers/liveness/registry.js';
 import { someDecided } from '../checkers/liveness/some-decided.js';
+import { hostOf } from '../plugin/host-of.js';
 import { hasUserClasses } from '../protocols/kit/built-in.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
-import { hostOf } from '../protocols/kit/host.js';
 import { namesFrom } from './answers.js';
 import type { Cast } from './sections/cast.js';
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { Collector } from '../../src/jobs/seeds/collector.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { plainPainter } from '../../src/report/painter.js';
 import { defaultReport } from '../../src/report/terminal/default-report.js';
 import { runSeed } from '../../src/runner/run.js';
 import { MemoryStore } from '../../src/runner/sweep/sweep.js';
-import { defaultRegistry } from '../../src/scenario/default-registry.js';
 import { loadScenarios } from '../../src/scenario/load.js';
 
 /** Runs 2 of 100 seeds, as if the time budget had ended the sweep. */

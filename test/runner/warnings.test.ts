@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { runSeed } from '../../src/runner/run.js';
 import { Sweep } from '../../src/runner/sweep/sweep.js';
-import { defaultRegistry } from '../../src/scenario/default-registry.js';
 import { loadScenarios } from '../../src/scenario/load.js';
 
 const fields = {

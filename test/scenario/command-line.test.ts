@@ -2,8 +2,8 @@
 import { spawnSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { parseCommandLine } from '../../src/programs/scenario/command-line.js';
 import { expand } from '../../src/programs/servers/options.js';
-import { parseCommandLine } from '../../src/scenario/text/command-line.js';
 import type { NodeId } from '../../src/sim/message.js';
 import { sized } from '../size.js';
 

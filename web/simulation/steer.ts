@@ -3,6 +3,7 @@ import { HandsOnSession, takeoverAt } from '../../src/features/explore/interacti
 import { inNotation } from '../../src/features/explore/interactive/in-notation.js';
 import { scenarioWithSteps } from '../../src/features/explore/interactive/saved-steps.js';
 import { artifactOf } from '../../src/platform/formats/artifact-document.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import type { PicturedMessage } from '../../src/protocols/kit/picture.js';
 import { contentOf } from '../../src/report/counterexample/message-fields.js';
 import { notationOf } from '../../src/report/counterexample/notation.js';
@@ -12,7 +13,6 @@ import { effectsOf } from '../../src/report/narration/effects.js';
 import { outcomeOfSchedule } from '../../src/report/page/outcome.js';
 import { withCommand } from '../../src/runner/steps/play-command.js';
 import { resultOfSeed } from '../../src/runner/sweep/sweep.js';
-import { defaultRegistry } from '../../src/scenario/default-registry.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { documentOf } from '../../src/scenario/text/document.js';
 import { CommandError } from '../../src/scenario/text/step-syntax.js';

@@ -1,9 +1,9 @@
 import type { DescribedRow } from '../../src/report/counterexample/counterexample.js';
-import { lossesIn } from '../../src/report/counterexample/file-records.js';
 import { timelineRows } from '../../src/report/counterexample/format-timeline.js';
 import { narrate, type Words } from '../../src/report/counterexample/narrate.js';
 import { diagnose } from '../../src/report/diagnosis/index.js';
 import { everyStep } from '../../src/report/narration/every-step.js';
+import { lossesIn } from '../../src/report/processes/file-records.js';
 import type { TraceSetting } from '../../src/report/traces/trace-setting.js';
 import type { RunViolation, TraceRow } from '../../src/runner/result.js';
 import type { Cause, ListedRow, TimelineRow } from '../animation.js';

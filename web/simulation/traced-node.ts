@@ -1,5 +1,5 @@
 import { Recording } from '../../src/picture/recording.js';
-import { fileRecordOf, undoneIn } from '../../src/report/counterexample/file-records.js';
+import { fileRecordOf, undoneIn } from '../../src/report/processes/file-records.js';
 import type { TraceRow } from '../../src/runner/result.js';
 import type { Actor } from '../animation.js';
 

@@ -13,11 +13,11 @@ import { problemWithPlatform as problemWithNativePrograms } from '../../programs
 import type { SystemDefinition } from '../../programs/systems/definition.js';
 import { bundledFolder, bundledSystems, readSystemFolder } from '../../programs/systems/node/folders.js';
 import { quoted } from '../../report/index.js';
-import { starterForSystem, starterScenario } from '../../scenario/starter.js';
 import { hasWindowsShell } from '../../text/commands.js';
 import { editorSchema } from '../editor-schema.js';
 import { type ExitCode, exitCode } from '../exit-code.js';
 import { checkWritable } from '../outputs.js';
+import { starterForSystem, starterScenario } from '../starter.js';
 import { printFile, warn } from '../terminal/terminal.js';
 
 export interface NewOptions {

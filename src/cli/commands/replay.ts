@@ -1,6 +1,5 @@
 import { resolve } from 'node:path';
 import { playedReport } from '../../features/explore/report.js';
-import { hasStacks } from '../../jobs/inspect/inspect.js';
 import { UsageError } from '../../options/usage-error.js';
 import { parseDuration, parseMoment } from '../../platform/duration.js';
 import { compareWithArtifact } from '../../platform/formats/artifact-match.js';
@@ -12,15 +11,16 @@ import {
   type ReplayOptions,
   recordRun,
 } from '../../platform/operations/replay.js';
-import { hostOf } from '../../protocols/kit/host.js';
-import { fileWindowsIn } from '../../report/counterexample/file-windows.js';
+import { hostOf } from '../../plugin/host-of.js';
+import { hasStacks } from '../../programs/jobs/inspect.js';
 import { notationOf } from '../../report/counterexample/notation.js';
 import { acceptorsAsText } from '../../report/figures/acceptor-text.js';
 import { type Figure, figuresOf } from '../../report/figures/figures.js';
 import { logsAsText } from '../../report/figures/log-text.js';
 import { defaultReport, diagnose, formatTimeline } from '../../report/index.js';
-import { formatCores, formatExport, formatStacks } from '../../report/inspection.js';
 import { formatSummary } from '../../report/narration/summary.js';
+import { fileWindowsIn } from '../../report/processes/file-windows.js';
+import { formatCores, formatExport, formatStacks } from '../../report/processes/stacks.js';
 import type { Inspection } from '../../report/results/inspection.js';
 import type { TracePart } from '../../report/traces/trace-format.js';
 import { isWorkedExample, type TraceSetting } from '../../report/traces/trace-setting.js';

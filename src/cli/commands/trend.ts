@@ -6,9 +6,9 @@ import { UsageError } from '../../options/usage-error.js';
 import { findReports } from '../../platform/files/files.js';
 import { readReport } from '../../platform/formats/read-report.js';
 import type { CheckedScenario } from '../../platform/testing/check.js';
+import { defaultRegistry } from '../../programs/default-registry.js';
 import { type TrendPoint, trendTable } from '../../report/terminal/trend.js';
 import type { ScenarioResult, Statistics } from '../../runner/result.js';
-import { defaultRegistry } from '../../scenario/default-registry.js';
 import { type ExitCode, exitCode } from '../exit-code.js';
 import { print } from '../terminal/terminal.js';
 

@@ -1,3 +1,4 @@
+import { defaultRegistry } from '../../programs/default-registry.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { attempt } from '../../report/counterexample/attempt.js';
 import { describeTrace } from '../../report/counterexample/counterexample.js';
@@ -9,7 +10,6 @@ import { narratorContextOf } from '../../report/traces/trace-setting.js';
 import type { RunRecord, RunResult, ScenarioResult, TraceRow } from '../../runner/result.js';
 import { runSeed } from '../../runner/run.js';
 import { resultOfSeed } from '../../runner/sweep/sweep.js';
-import { defaultRegistry } from '../../scenario/default-registry.js';
 import { loadScenarios, type Override } from '../../scenario/load.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { formatProblem } from '../../scenario/text/frame.js';

@@ -1,16 +1,16 @@
-import { hostOf } from '../../protocols/kit/host.js';
-import { fileWindowsIn } from '../../report/counterexample/file-windows.js';
+import { hostOf } from '../../plugin/host-of.js';
+import { hasStacks, stacksAt } from '../../programs/jobs/inspect.js';
+import { findWeakestCrash } from '../../programs/jobs/weakest-crash.js';
+import { inspectWindows } from '../../programs/jobs/windows.js';
 import { notationOf } from '../../report/counterexample/notation.js';
 import { diagnose } from '../../report/index.js';
-import { isLock } from '../../report/inspection.js';
+import { fileWindowsIn } from '../../report/processes/file-windows.js';
+import { isLock } from '../../report/processes/stacks.js';
 import type { Decisive } from '../../report/results/shrinking.js';
 import { runSeedInterruptibly } from '../../runner/run.js';
 import { presentable } from '../../sim/plain-data.js';
-import { hasStacks, stacksAt } from '../inspect/inspect.js';
-import { inspectWindows } from '../inspect/windows.js';
 import type { Job } from '../job.js';
 import { findDecisiveFault } from '../shrink/decisive.js';
-import { findWeakestCrash } from '../shrink/weakest-crash.js';
 import type { Explanation, Failure } from './failure.js';
 import { explainMissedBound } from './missed-bound.js';
 

@@ -1,5 +1,5 @@
 // Some checks repeat a seed. They are too slow for every seed, so they cover the first positions of a sweep.
-import { hostOf } from '../../protocols/kit/host.js';
+import { hostOf } from '../../plugin/host-of.js';
 import { SHIFTS } from '../../runner/experiments/shift.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';

@@ -1,4 +1,4 @@
-import { hostOf } from '../../protocols/kit/host.js';
+import { hostOf } from '../../plugin/host-of.js';
 import { type Divergence, findDivergenceInTurns } from '../../runner/checks/determinism.js';
 import { runShifted } from '../../runner/experiments/shift.js';
 import type { RunResult, RunViolation } from '../../runner/result.js';

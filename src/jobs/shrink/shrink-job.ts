@@ -1,10 +1,10 @@
-import { fileWindowsIn } from '../../report/counterexample/file-windows.js';
+import { inspectWindows } from '../../programs/jobs/windows.js';
 import { shrunkComment } from '../../report/counterexample/shrunk.js';
+import { fileWindowsIn } from '../../report/processes/file-windows.js';
 import type { Shrunk } from '../../report/results/shrinking.js';
 import { runSeedInterruptibly } from '../../runner/run.js';
 import { SHRUNK_SUFFIX } from '../../runner/verdict/scope.js';
 import { type Document, loadScenarios } from '../../scenario/index.js';
-import { inspectWindows } from '../inspect/windows.js';
 import type { Job } from '../job.js';
 import { located } from './forbidden-marks.js';
 import { ShrinkSearch } from './shrink.js';

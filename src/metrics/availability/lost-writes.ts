@@ -1,4 +1,4 @@
-import { hostOf } from '../../protocols/kit/host.js';
+import { hostOf } from '../../plugin/host-of.js';
 import type { NodeId } from '../../sim/message.js';
 import { AppliedCommands } from '../../workloads/applied-commands.js';
 import { defineMetrics, type MetricsContext } from '../metric.js';

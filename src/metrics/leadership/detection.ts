@@ -1,4 +1,4 @@
-import { hostOf } from '../../protocols/kit/host.js';
+import { hostOf } from '../../plugin/host-of.js';
 import type { Microseconds } from '../../sim/message.js';
 import { defineMetrics, type MeasuredRun, type MetricsContext, type Sample, timeSample } from '../metric.js';
 import { detectorsOf, mayBeDetector } from '../protocol/is-detector.js';

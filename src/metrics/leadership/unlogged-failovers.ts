@@ -1,5 +1,5 @@
 // The roles of real servers come from patterns for their logs, which another version of the product may not match.
-import { hostOf } from '../../protocols/kit/host.js';
+import { hostOf } from '../../plugin/host-of.js';
 import type { MeasuredProtocol, MeasuredRun } from '../metric.js';
 import { overlapping } from '../timeline/periods.js';
 import { firstAnswerAmong } from '../timeline/probes.js';

@@ -1,4 +1,4 @@
-import { hostOf } from '../../protocols/kit/host.js';
+import { hostOf } from '../../plugin/host-of.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { Message, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';

@@ -1,6 +1,6 @@
 import { canonicalText, isArray } from '../../models/json.js';
 import type { Json } from '../../models/model.js';
-import { hostOf } from '../../protocols/kit/host.js';
+import { hostOf } from '../../plugin/host-of.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { Observations } from '../../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Subject } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
-import { hostOf } from '../../protocols/kit/host.js';
+import { hostOf } from '../../plugin/host-of.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import type { Document } from '../../scenario/text/document.js';
 import { commandVerdict } from '../../verdicts/verdicts.js';

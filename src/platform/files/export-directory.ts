@@ -18,7 +18,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import type { Entry, WriteEntries } from '../../jobs/inspect/exports.js';
+import type { Entry, WriteEntries } from '../../programs/jobs/exports.js';
 import type { Interruptible } from '../../runner/turns.js';
 import { reasonOf } from './sink.js';
 

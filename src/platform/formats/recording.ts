@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import { SHORTEN_RUN, tooLongForPage } from '../../jobs/record.js';
 import { UsageError } from '../../options/usage-error.js';
-import { hostOf } from '../../protocols/kit/host.js';
+import { hostOf } from '../../plugin/host-of.js';
 import type { Order, ScheduleFile } from '../../report/page/opening.js';
 import { outcomeOfSchedule, outcomeOfSeed } from '../../report/page/outcome.js';
 import { MOST_RECORDED_ROWS, type RecordedRun } from '../../report/page/recorded-run.js';

@@ -1,8 +1,8 @@
-import type { InspectInput } from '../../jobs/inspect/inspect.js';
-import type { FileWindow } from '../../report/counterexample/file-windows.js';
+import type { InspectInput } from '../../programs/jobs/inspect.js';
 import { formatTimeline } from '../../report/counterexample/format-timeline.js';
 import { notationOf } from '../../report/counterexample/notation.js';
 import { plainPainter } from '../../report/painter.js';
+import type { FileWindow } from '../../report/processes/file-windows.js';
 import type { Inspection } from '../../report/results/inspection.js';
 import type { RunRecord, RunResult } from '../../runner/result.js';
 import type { SeedRun } from '../../runner/run.js';

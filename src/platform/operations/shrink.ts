@@ -3,7 +3,7 @@ import { atLeastOne } from '../../jobs/seeds/seeds.js';
 import { shrunkDocument } from '../../jobs/shrink/shrink-job.js';
 import type { Subject } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
-import { hostOf } from '../../protocols/kit/host.js';
+import { hostOf } from '../../plugin/host-of.js';
 import { shrunkComment, shrunkLines } from '../../report/counterexample/shrunk.js';
 import type { Shrunk } from '../../report/results/shrinking.js';
 import { asyncProgramsOf, customProtocolPath } from '../../scenario/load.js';

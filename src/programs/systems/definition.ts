@@ -1,10 +1,10 @@
 /** The contents of a system.yaml, which describes how to run a real product. */
 import { readLeaf } from '../../scenario/fields/leaf.js';
-import { NODE_FIELDS } from '../../scenario/fields/programs.js';
-import { checkRoleNames } from '../../scenario/sections/async-programs.js';
 import type { Problems } from '../../scenario/text/problem.js';
 import { asList, asMap, checkKeys } from '../../scenario/text/section.js';
 import { dataOf, described, type MapTree, type Tree, valueAt } from '../../scenario/text/tree.js';
+import { checkRoleNames } from '../scenario/async-programs.js';
+import { NODE_FIELDS } from '../scenario/fields.js';
 
 export type Data = string | number | boolean | null | readonly Data[] | { readonly [key: string]: Data };
 export type DataMap = Readonly<Record<string, Data>>;

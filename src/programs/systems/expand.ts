@@ -3,14 +3,10 @@
 import { nothingLost } from '../../checkers/nothing-lost.js';
 import { appliesByDefault } from '../../checkers/property.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
-import { ROLE_FIELDS, SERVER_FIELDS, SYSTEM_FIELDS } from '../../scenario/fields/programs.js';
 import { SCENARIO_FIELDS } from '../../scenario/fields/table.js';
 import { findWorkload, isProtocolFile } from '../../scenario/registry.js';
 import type { ProtocolChoice, Reading } from '../../scenario/sections/cast.js';
-import { nameOf } from '../../scenario/sections/commands.js';
 import { readNodes } from '../../scenario/sections/nodes.js';
-import { awaitedBy, optionsOfRole } from '../../scenario/sections/roles.js';
-import { INPUT_KEY } from '../../scenario/sections/server-fields.js';
 import { flattened } from '../../scenario/text/config-files.js';
 import { merged } from '../../scenario/text/extends.js';
 import { Problems } from '../../scenario/text/problem.js';
@@ -26,6 +22,10 @@ import {
   valueAt,
   withEntry,
 } from '../../scenario/text/tree.js';
+import { nameOf } from '../scenario/commands.js';
+import { ROLE_FIELDS, SERVER_FIELDS, SYSTEM_FIELDS } from '../scenario/fields.js';
+import { awaitedBy, optionsOfRole } from '../scenario/roles.js';
+import { INPUT_KEY } from '../scenario/server-fields.js';
 import { assertions } from '../servers/events/assertions.js';
 import type { LogPattern } from '../servers/log-patterns.js';
 import { commandFor } from '../servers/options.js';

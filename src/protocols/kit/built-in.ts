@@ -1,8 +1,8 @@
 import { builtIn } from '../../checkers/property.js';
+import { hostOf } from '../../plugin/host-of.js';
 import type { Message } from '../../sim/message.js';
 import { defineProtocol } from './define.js';
 import type { NodeClass, ProtocolDefinition, ProtocolSource } from './definition.js';
-import { hostOf } from './host.js';
 
 /** The symbol is registered because a protocol file may import a different copy of splitbrain. */
 const BUILT_IN = Symbol.for('splitbrain.builtIn');

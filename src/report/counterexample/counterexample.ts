@@ -1,12 +1,12 @@
 import type * as Postgres from '../../programs/async/postgres-options.js';
 import type { TraceRow } from '../../runner/result.js';
 import { span } from '../../text/quantities.js';
+import { Exchanges, errorsFirst, summaryOf } from '../processes/segments.js';
 import { DiskWatch } from './disk-watch.js';
 import { hasField, typeOf } from './message-fields.js';
 import { narrate, operationInWords, type Sentence, timerInWords, type Words } from './narrate.js';
 import type { Notation } from './notation.js';
 import { isShownByNodes, replacesDisks } from './replaced-disks.js';
-import { Exchanges, errorsFirst, summaryOf } from './segments.js';
 import { valueInWords } from './states.js';
 import type { TimelineRow } from './timeline.js';
 import { TraceContext } from './trace-context.js';

@@ -2,8 +2,8 @@ import { appendTo } from '../../collections/maps.js';
 import { faultNamed } from '../../faults/traits.js';
 import type { TraceRow } from '../../runner/result.js';
 import { plural } from '../../text/quantities.js';
+import { fileRecordOf, lossesIn, undoneIn } from '../processes/file-records.js';
 import { DISK_WRITES, keyChangeOf } from './disk-changes.js';
-import { fileRecordOf, lossesIn, undoneIn } from './file-records.js';
 import type { Notation } from './notation.js';
 import { valueInWords } from './states.js';
 

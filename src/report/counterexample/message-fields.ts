@@ -1,6 +1,6 @@
 import type { TraceRow } from '../../runner/result.js';
+import { payloadOf, summaryOf } from '../processes/segments.js';
 import { printable } from '../terminal/text.js';
-import { payloadOf, summaryOf } from './segments.js';
 import { fieldsInWords, inFull, valueInWords } from './states.js';
 
 type Field = readonly [name: string, value: unknown];

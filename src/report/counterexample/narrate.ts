@@ -1,12 +1,12 @@
 import type { Intercepted, TraceRow } from '../../runner/result.js';
 import { plural } from '../../text/quantities.js';
 import { endingOf, hitInWords, interceptedInWords } from '../faults-in-words.js';
+import { fileRecordInWords, pathInWords } from '../processes/file-records.js';
+import { reportedStepInWords } from '../processes/reported-steps.js';
 import { printable } from '../terminal/text.js';
 import { keyChangeOf } from './disk-changes.js';
-import { fileRecordInWords, pathInWords } from './file-records.js';
 import { alterationOf, contentOf, typeOf } from './message-fields.js';
 import type { Notation } from './notation.js';
-import { reportedStepInWords } from './reported-steps.js';
 import { fieldsInWords, valueInWords } from './states.js';
 import type { Tone } from './timeline.js';
 

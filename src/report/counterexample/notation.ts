@@ -1,4 +1,4 @@
-import { hostOf } from '../../protocols/kit/host.js';
+import { hostOf } from '../../plugin/host-of.js';
 import type { PicturedEvent, PicturedMessage } from '../../protocols/kit/picture.js';
 import type { TraceRow } from '../../runner/result.js';
 import { type Reasons, reasonsOf } from '../narration/reasons.js';

@@ -8,10 +8,10 @@ import { valueHistoryLines } from '../diagnosis/value-history.js';
 import { decisiveSentence } from '../faults-in-words.js';
 import { labelOf } from '../label.js';
 import { plainPainter } from '../painter.js';
+import { type FileWindow, windowLines } from '../processes/file-windows.js';
 import { quoted } from '../reproduce.js';
 import type { Failing, Shrunk } from '../results/shrinking.js';
 import { left, plural, printable, widest, withCommas, wrap } from '../terminal/text.js';
-import { type FileWindow, windowLines } from './file-windows.js';
 import { logLines } from './log-lines.js';
 import { notationOf } from './notation.js';
 

@@ -1,8 +1,8 @@
 import type { TraceRow } from '../../runner/result.js';
 import { changeOf, DISK_WRITES } from '../counterexample/disk-changes.js';
-import { fileRecordOf, undoneIn } from '../counterexample/file-records.js';
 import { valueInWords } from '../counterexample/states.js';
 import { endingOf } from '../faults-in-words.js';
+import { fileRecordOf, undoneIn } from '../processes/file-records.js';
 import { holds, type Sought } from './holds.js';
 
 /** The variables that hold a value, each with the row that wrote it there. */

@@ -1,6 +1,6 @@
 import type { TraceRow } from '../../runner/result.js';
 import type { DescribedRow } from '../counterexample/counterexample.js';
-import { isLoopback, isTransport } from '../counterexample/segments.js';
+import { isLoopback, isTransport } from '../processes/segments.js';
 import type { Senders } from './senders.js';
 import { messageTypeOf, type Step, triggerOf } from './step.js';
 

@@ -1,7 +1,7 @@
 // Selects the timeline for a failed assertion in a program. Such an assertion refers to no step, and its causal chain
 // consists mostly of TCP segments, so the timeline is built from the application's own messages and output.
 import { contentOf } from '../counterexample/message-fields.js';
-import { hasError, isSegment } from '../counterexample/segments.js';
+import { hasError, isSegment } from '../processes/segments.js';
 import type { Disturbance } from './disturbances.js';
 import { messageTypeOf, type Step, triggerOf } from './step.js';
 

@@ -1,7 +1,7 @@
 import { faultNamed } from '../../faults/traits.js';
 import type { TraceRow } from '../../runner/result.js';
 import { clientTypeOf, typeOf } from '../counterexample/message-fields.js';
-import { isControlSegment, isLoopback } from '../counterexample/segments.js';
+import { isControlSegment, isLoopback } from '../processes/segments.js';
 import { Senders } from './senders.js';
 import { type Step, triggerOf } from './step.js';
 

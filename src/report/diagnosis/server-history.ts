@@ -1,15 +1,15 @@
 import { instant } from '../../text/quantities.js';
 import { changeOf } from '../counterexample/disk-changes.js';
-import { lossesIn } from '../counterexample/file-records.js';
 import { epochInWords, fateOf, timerInWords, type Words } from '../counterexample/narrate.js';
-import { isTransport, summaryOf } from '../counterexample/segments.js';
 import { valueInWords } from '../counterexample/states.js';
 import type { TimelineRow, Tone } from '../counterexample/timeline.js';
 import { endingOf } from '../faults-in-words.js';
+import { FileCopies, type FileEvent } from '../processes/file-copies.js';
+import { lossesIn } from '../processes/file-records.js';
+import { isTransport, summaryOf } from '../processes/segments.js';
 import { cutAtWord, printable } from '../terminal/text.js';
 import { Copies } from './copies.js';
 import type { FaultyValue } from './faulty-value.js';
-import { FileCopies, type FileEvent } from './file-copies.js';
 import { holdsInMessage } from './holds.js';
 import type { Encodings } from './related/encodings.js';
 import type { Senders } from './senders.js';

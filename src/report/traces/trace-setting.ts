@@ -1,5 +1,5 @@
+import type { HostFields } from '../../plugin/host-of.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
-import type { HostFields } from '../../protocols/kit/host.js';
 import type { NarratorContext } from '../../protocols/kit/step-caption.js';
 import type { TraceRow } from '../../runner/result.js';
 

@@ -1,6 +1,6 @@
 import type { Episode } from '../../faults/episode.js';
 import { DECISION_TIME, QUORUM_TO_DECISION } from '../../metrics/protocol/ballots.js';
-import { hostOf } from '../../protocols/kit/host.js';
+import { hostOf } from '../../plugin/host-of.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Simulation } from '../../sim/simulation.js';
 import { type Counts, MAIN_FUNCTIONS, type RunResult } from '../run-result.js';

@@ -3,6 +3,7 @@
 import { livenessProperties } from '../../checkers/liveness/registry.js';
 import { genericProperties } from '../../checkers/registry.js';
 import { entryOf } from '../../collections/maps.js';
+import { TESTS } from '../../programs/checks/tests.js';
 import type { Expectations } from '../../scenario/scenario.js';
 import { withoutNumbers } from '../../text/causes.js';
 import { findingOf } from '../../verdicts/verdicts.js';
@@ -10,7 +11,6 @@ import type { Diagnostic, RunResult, RunViolation } from '../result.js';
 import { SeedTally } from '../sweep/tally.js';
 import { whichSeeds } from '../sweep/wording.js';
 import { diagnosticOf, type Fact } from '../verdict/facts.js';
-import { TESTS } from './tests.js';
 
 type Failure = { readonly property: string; readonly cause?: string | undefined; readonly window?: string | undefined };
 

@@ -8,7 +8,10 @@ import { faultOf } from '../../faults/traits.js';
 import { type WorldMark, WorldMarks } from '../../faults/world-marks.js';
 import type { MetricsContext } from '../../metrics/metric.js';
 import { decidesOnce } from '../../metrics/protocol/ballots.js';
-import { hostOf } from '../../protocols/kit/host.js';
+import { hostOf } from '../../plugin/host-of.js';
+import { GapWatch } from '../../programs/checks/gaps.js';
+import { ReportingNodes } from '../../programs/checks/tests.js';
+import { UnreportedEntries } from '../../programs/checks/unreported-entries.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { NodeId } from '../../sim/message.js';
@@ -30,10 +33,7 @@ import { replicasOf } from '../replicas.js';
 import { DecisionWatch } from './decision-watch.js';
 import { DefinitionWatch } from './definition-watch.js';
 import { FormationWatch } from './formation-watch.js';
-import { GapWatch } from './gaps.js';
 import { ignoringByzantine } from './ignoring-byzantine.js';
-import { ReportingNodes } from './tests.js';
-import { UnreportedEntries } from './unreported-entries.js';
 import { PropertyChecker } from './violations.js';
 
 /** All observers of a run. */

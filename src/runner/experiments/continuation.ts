@@ -4,6 +4,7 @@
 import type { Episode } from '../../faults/episode.js';
 import { isRequested } from '../../faults/requests.js';
 import type { OutageRule } from '../../metrics/availability/stalls.js';
+import type { TestWatch } from '../../programs/checks/test-watch.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import { Draws } from '../../sim/random/draws.js';
@@ -12,7 +13,6 @@ import type { Simulation } from '../../sim/simulation.js';
 import type { Contacts } from '../../workloads/client.js';
 import { isExpected } from '../checks/findings.js';
 import type { Observers } from '../checks/observers.js';
-import type { TestWatch } from '../checks/test-watch.js';
 import { type Tolerance, toleranceOf } from '../liveness/lasting-faults.js';
 import type { Excuses } from '../liveness/may-stop.js';
 import { outageRuleOf } from '../recording/outage-rule.js';

@@ -1,7 +1,10 @@
 // The driver of the continuation. An experiment lets time pass and reports facts. The driver decides whether the next
 // one is needed, and repeats the final checks whenever time has passed, so that no experiment can leave them outdated.
+
+import { hostOf } from '../../plugin/host-of.js';
+import { recentRestarts } from '../../programs/checks/restarts.js';
+import { awaitTests, pendingTimers } from '../../programs/checks/unfinished-tests.js';
 import { NOT_SIMULATED } from '../../programs/shared/errors.js';
-import { hostOf } from '../../protocols/kit/host.js';
 import { allLiveness, hasDeadline } from '../../scenario/sections/eventually.js';
 import type { ObservedRun } from '../result-of-run.js';
 import type { Interruptible } from '../turns.js';
@@ -12,9 +15,7 @@ import { awaitDefaultDeadlines, missedEarly } from './default-deadlines.js';
 import { pendingDeployments } from './deployments.js';
 import { pursue, type Wait } from './goal.js';
 import { judgeMissedDeadline, setAsideMissedDeadline } from './missed-deadline.js';
-import { recentRestarts } from './restarts.js';
 import { questionAboutOperations, retryOperations } from './retry-operations.js';
-import { awaitTests, pendingTimers } from './unfinished-tests.js';
 
 interface Experiment<Result = void> {
   perform(run: Continuation): Interruptible<Result>;

@@ -4,7 +4,7 @@
 import type { FaultEntry } from '../../faults/fault.js';
 import { streamOf } from '../../faults/injector.js';
 import { metricsOf, REACTION_TIMES } from '../../metrics/registry.js';
-import { hostOf } from '../../protocols/kit/host.js';
+import { hostOf } from '../../plugin/host-of.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { Distribution } from '../../sim/random/distribution.js';

@@ -6,7 +6,7 @@ import { isContested } from '../../metrics/leadership/split-brain.js';
 import type { MeasuredProtocol } from '../../metrics/metric.js';
 import { NEVER } from '../../metrics/timeline/periods.js';
 import type { ClusterState, Fault, Suspicion, Term, Timeline } from '../../metrics/timeline/timeline.js';
-import { hostOf } from '../../protocols/kit/host.js';
+import { hostOf } from '../../plugin/host-of.js';
 import type { FaultEffect, Listener } from '../../sim/listening/listener.js';
 import type { Observations } from '../../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';

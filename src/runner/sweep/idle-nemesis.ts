@@ -4,7 +4,7 @@ import type { NemesisEntry, NemesisPlan } from '../../faults/fault.js';
 import { mayStopOneOf } from '../../faults/majority-guard.js';
 import { faultOf, stopsNodes } from '../../faults/traits.js';
 import { byzantine } from '../../faults/verbs/byzantine.js';
-import { hostOf } from '../../protocols/kit/host.js';
+import { hostOf } from '../../plugin/host-of.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { drawnFrom, type ServerPlan } from '../../scenario/sections/cast.js';
 import type { Diagnostic } from '../result.js';

@@ -4,7 +4,7 @@ import { describeFault } from '../../faults/describe-fault.js';
 import { stopsNodes } from '../../faults/traits.js';
 import { pause } from '../../faults/verbs/pause.js';
 import { DECISION_TIME } from '../../metrics/protocol/ballots.js';
-import { hostOf } from '../../protocols/kit/host.js';
+import { hostOf } from '../../plugin/host-of.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { ballotsUnder } from '../checks/decision-watch.js';
 import { operationsOf, reportingRoles, total } from '../checks/examined.js';

@@ -1,5 +1,5 @@
+import { hostOf } from '../../plugin/host-of.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
-import { hostOf } from '../../protocols/kit/host.js';
 import { PRESET_NODES } from '../../protocols/presets/preset.js';
 import { readLeaf } from '../fields/leaf.js';
 import type { Problems } from '../text/problem.js';

@@ -7,7 +7,7 @@ import { DEFAULT_PROFILE } from '../../../src/features/hunt/generate/profile.js'
 import { ScenarioGenerator } from '../../../src/features/hunt/generate/scenario-generator.js';
 import { probeCacheOf } from '../../../src/features/hunt/node/probe-cache.js';
 import { ShrinkSearch } from '../../../src/jobs/shrink/shrink.js';
-import { findWeakestCrash } from '../../../src/jobs/shrink/weakest-crash.js';
+import { findWeakestCrash } from '../../../src/programs/jobs/weakest-crash.js';
 import { runSeed } from '../../../src/runner/run.js';
 import { withoutPause } from '../../../src/runner/turns.js';
 import { isCostly } from '../../../src/runner/work.js';

@@ -1,7 +1,7 @@
+import { defaultRegistry } from '../../../src/programs/default-registry.js';
 import type { Child, Launch } from '../../../src/programs/external/child.js';
 import { programs } from '../../../src/programs/external/index.js';
 import { runSeed } from '../../../src/runner/run.js';
-import { defaultRegistry } from '../../../src/scenario/default-registry.js';
 import { loadScenarios, type Override } from '../../../src/scenario/load.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 

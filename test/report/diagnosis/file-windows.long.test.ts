@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { inspectWindows } from '../../../src/jobs/inspect/windows.js';
-import { fileWindowsIn, windowInWords } from '../../../src/report/counterexample/file-windows.js';
+import { inspectWindows } from '../../../src/programs/jobs/windows.js';
 import { diagnose } from '../../../src/report/index.js';
+import { fileWindowsIn, windowInWords } from '../../../src/report/processes/file-windows.js';
 import { withoutPause } from '../../../src/runner/turns.js';
 import { program, project, scenarioOf, simulate } from '../../programs/async/simulate.js';
 

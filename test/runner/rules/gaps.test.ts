@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { GapWatch } from '../../../src/runner/checks/gaps.js';
+import { GapWatch } from '../../../src/programs/checks/gaps.js';
 import type { NodeId } from '../../../src/sim/message.js';
 import type { Simulation } from '../../../src/sim/simulation.js';
 

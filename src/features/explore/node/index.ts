@@ -17,7 +17,7 @@ import { onlySubject, type ScenarioInput, selectScenarios } from '../../../platf
 import { budgetMsOf, type CommonOptions, type TimeBudget } from '../../../platform/operations/options.js';
 import { type WorkerPool, withPool } from '../../../platform/pool/pool.js';
 import { Stop, type StopReason } from '../../../platform/pool/stop.js';
-import { hostOf } from '../../../protocols/kit/host.js';
+import { hostOf } from '../../../plugin/host-of.js';
 import { labelOf } from '../../../report/label.js';
 import { plainPainter } from '../../../report/painter.js';
 import { verdictOfFact } from '../../../verdicts/verdicts.js';

@@ -1,8 +1,8 @@
 import { appendTo } from '../../../collections/maps.js';
-import { callOn, storageOf } from '../../../jobs/inspect/windows.js';
+import { callOn, storageOf } from '../../../programs/jobs/windows.js';
 import type { FilePart } from '../../../programs/os/fs/durability.js';
-import { pathInWords, UNDONE } from '../../../report/counterexample/file-records.js';
-import { type FileOperation, fileOperationOf, partOf } from '../../../report/counterexample/file-windows.js';
+import { pathInWords, UNDONE } from '../../../report/processes/file-records.js';
+import { type FileOperation, fileOperationOf, partOf } from '../../../report/processes/file-windows.js';
 import type { Listener } from '../../../sim/listening/listener.js';
 import type { NodeId } from '../../../sim/message.js';
 import type { Wait } from '../../../sim/process/programs.js';

@@ -1,8 +1,8 @@
 // Works out what many kills and power failures would leave behind, from one run in which none of them fires.
 
 import { groupBy } from '../../../collections/maps.js';
-import { storageOf } from '../../../jobs/inspect/windows.js';
 import type { Job } from '../../../jobs/job.js';
+import { storageOf } from '../../../programs/jobs/windows.js';
 import type { ScratchFiles } from '../../../programs/os/fs/fingerprint.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Listener } from '../../../sim/listening/listener.js';

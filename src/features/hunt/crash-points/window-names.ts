@@ -2,9 +2,9 @@
 
 import { crash } from '../../../faults/verbs/crash.js';
 import { disk } from '../../../faults/verbs/disk.js';
-import { neededToPass } from '../../../jobs/inspect/windows.js';
 import { faultsOf } from '../../../jobs/shrink/passes.js';
-import { type FileOperation, fileOperationOf, suspectsIn } from '../../../report/counterexample/file-windows.js';
+import { neededToPass } from '../../../programs/jobs/windows.js';
+import { type FileOperation, fileOperationOf, suspectsIn } from '../../../report/processes/file-windows.js';
 import type { FaultEpisode, TraceRow } from '../../../runner/result.js';
 import type { Interruptible } from '../../../runner/turns.js';
 import type { Document } from '../../../scenario/index.js';

@@ -1,5 +1,5 @@
 // Clients whose histories reveal errors and can be checked quickly. Durations are multiples of the protocol's timeout.
-import { hostOf } from '../../../protocols/kit/host.js';
+import { hostOf } from '../../../plugin/host-of.js';
 import type { Document } from '../../../scenario/index.js';
 import { findWorkload } from '../../../scenario/registry.js';
 import type { Draws } from '../../../sim/random/draws.js';

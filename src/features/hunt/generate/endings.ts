@@ -3,7 +3,7 @@
 import { converged } from '../../../checkers/liveness/converged.js';
 import { progress } from '../../../checkers/liveness/progress.js';
 import { findLiveness } from '../../../checkers/liveness/registry.js';
-import { hostOf } from '../../../protocols/kit/host.js';
+import { hostOf } from '../../../plugin/host-of.js';
 import type { Document } from '../../../scenario/index.js';
 import type { EventuallyExpectation, Scenario } from '../../../scenario/scenario.js';
 import { hasDeadline } from '../../../scenario/sections/eventually.js';

@@ -1,6 +1,7 @@
 // Decides whether a generated scenario stays within the protocol's definition, and is worth running.
+
+import { hostOf } from '../../../plugin/host-of.js';
 import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
-import { hostOf } from '../../../protocols/kit/host.js';
 import type { Document } from '../../../scenario/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { WarningCode } from '../../../scenario/text/problem.js';

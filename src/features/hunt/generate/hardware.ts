@@ -1,5 +1,5 @@
+import { hostOf } from '../../../plugin/host-of.js';
 import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
-import { hostOf } from '../../../protocols/kit/host.js';
 import type { Document } from '../../../scenario/index.js';
 import type { Draws } from '../../../sim/random/draws.js';
 import { decidesOnce, randomClocks, randomPercentage, survives } from './one-off-scenario.js';

@@ -1,9 +1,9 @@
 import { CONTENDING_ROLES } from '../../../checkers/liveness/one-leader.js';
 import { currentLeader } from '../../../faults/targets.js';
 import type { Job } from '../../../jobs/job.js';
+import { hostOf } from '../../../plugin/host-of.js';
 import { isReported } from '../../../programs/shared/observations/kinds.js';
 import type { PersistentFault } from '../../../protocols/kit/definition.js';
-import { hostOf } from '../../../protocols/kit/host.js';
 import { replicasOf } from '../../../runner/replicas.js';
 import { Run } from '../../../runner/run.js';
 import { EVENTS_A_TURN, type Interruptible } from '../../../runner/turns.js';

@@ -1,6 +1,6 @@
 import type { Field } from '../../../options/fields.js';
+import { hostOf } from '../../../plugin/host-of.js';
 import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
-import { hostOf } from '../../../protocols/kit/host.js';
 import type { Draws } from '../../../sim/random/draws.js';
 import { asDuration } from '../../../text/written-durations.js';
 

@@ -1,8 +1,8 @@
 // Scenarios with recurring faults. Durations are multiples of the timeout that the probe observed.
 
 import type { Field } from '../../../options/fields.js';
+import { hostOf } from '../../../plugin/host-of.js';
 import type { PersistentFault, ProtocolDefinition } from '../../../protocols/kit/definition.js';
-import { hostOf } from '../../../protocols/kit/host.js';
 import type { Document } from '../../../scenario/index.js';
 import type { Draws } from '../../../sim/random/draws.js';
 import type { BaseScenario } from './base-scenario.js';

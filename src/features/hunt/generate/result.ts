@@ -1,4 +1,4 @@
-import type { HostFields } from '../../../protocols/kit/host.js';
+import type { HostFields } from '../../../plugin/host-of.js';
 import type { Diagnostic, Verdict } from '../../../runner/result.js';
 import type { Profile } from './profile.js';
 import { hasCostlySeeds } from './programs/cost.js';

@@ -1,4 +1,4 @@
-import { hostOf } from '../../../protocols/kit/host.js';
+import { hostOf } from '../../../plugin/host-of.js';
 import type { Document } from '../../../scenario/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { Draws } from '../../../sim/random/draws.js';

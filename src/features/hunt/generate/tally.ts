@@ -1,7 +1,7 @@
 import { progress } from '../../../checkers/liveness/progress.js';
 import { readsConverge } from '../../../checkers/liveness/reads-converge.js';
 import { entryOf } from '../../../collections/maps.js';
-import { hostOf } from '../../../protocols/kit/host.js';
+import { hostOf } from '../../../plugin/host-of.js';
 import { isOptional } from '../../../runner/checks/examined.js';
 import { EXERCISE_IT } from '../../../runner/checks/expectations.js';
 import type { Diagnostic, RunResult } from '../../../runner/result.js';

@@ -6,7 +6,7 @@ import { equalJson } from '../../../models/json.js';
 import type { Json } from '../../../models/model.js';
 import { parseChanges } from '../../../platform/load/changes.js';
 import type { Selection } from '../../../platform/load/select.js';
-import { hostOf } from '../../../protocols/kit/host.js';
+import { hostOf } from '../../../plugin/host-of.js';
 import { labelOf } from '../../../report/label.js';
 import { type Document, loadScenarios } from '../../../scenario/index.js';
 import { isProtocolFile } from '../../../scenario/registry.js';

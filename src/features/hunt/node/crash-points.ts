@@ -5,7 +5,7 @@ import { UsageError } from '../../../options/usage-error.js';
 import { budgetMsOf } from '../../../platform/operations/options.js';
 import { Stop } from '../../../platform/pool/stop.js';
 import { shardOf } from '../../../platform/sweeps/shard.js';
-import { hostOf } from '../../../protocols/kit/host.js';
+import { hostOf } from '../../../plugin/host-of.js';
 import { plural } from '../../../report/terminal/text.js';
 import type { Diagnostic } from '../../../runner/result.js';
 import type { RunFact } from '../../../runner/run-result.js';

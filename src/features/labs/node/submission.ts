@@ -7,7 +7,7 @@ import { watchModuleState } from '../../../platform/isolation/module-state.js';
 import { parseChanges } from '../../../platform/load/changes.js';
 import { readSources } from '../../../platform/load/load.js';
 import { selectScenarios } from '../../../platform/load/select.js';
-import { hostOf } from '../../../protocols/kit/host.js';
+import { hostOf } from '../../../plugin/host-of.js';
 import { customProtocolPath } from '../../../scenario/load.js';
 import { SharedObjects, SubmissionGlobals } from './shared-objects.js';
 

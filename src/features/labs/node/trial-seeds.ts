@@ -6,7 +6,7 @@ import { recordingOf } from '../../../platform/formats/recording.js';
 import { pageOrder } from '../../../platform/load/page-request.js';
 import { runInThread } from '../../../platform/pool/run-job.js';
 import { discardingStore } from '../../../platform/sweeps/run-spool.js';
-import { hostOf } from '../../../protocols/kit/host.js';
+import { hostOf } from '../../../plugin/host-of.js';
 import { violationBlocks } from '../../../report/failure.js';
 import type { Order } from '../../../report/page/opening.js';
 import { plainPainter } from '../../../report/painter.js';

@@ -5,7 +5,7 @@ import { UsageError } from '../../../options/usage-error.js';
 import { expand } from '../../../platform/files/files.js';
 import { packageRoot } from '../../../platform/files/package-root.js';
 import { readText } from '../../../platform/files/text-file.js';
-import { hostOf } from '../../../protocols/kit/host.js';
+import { hostOf } from '../../../plugin/host-of.js';
 import { customProtocolPath } from '../../../scenario/load.js';
 import type { Lesson } from '../lesson.js';
 import { type LessonError, readLesson } from '../read-lesson.js';

@@ -1,5 +1,5 @@
 import { progress } from '../../../checkers/liveness/progress.js';
-import { hostOf } from '../../../protocols/kit/host.js';
+import { hostOf } from '../../../plugin/host-of.js';
 import type { ValuesOfShapes } from '../../fields/shape.js';
 import type { SCENARIO_FIELDS } from '../../fields/table.js';
 import { findWorkload } from '../../registry.js';

@@ -1,14 +1,14 @@
 import type { Modifier, NamedParts } from '../../../faults/definition.js';
 import { suggestName } from '../../../options/synonyms.js';
+import { hostOf } from '../../../plugin/host-of.js';
+import { readCommand } from '../../../programs/scenario/commands.js';
+import { readProgram } from '../../../programs/scenario/external.js';
+import { readServerOptions } from '../../../programs/scenario/server-options.js';
 import type { Command, ServerOptions } from '../../../programs/servers/options.js';
-import { hostOf } from '../../../protocols/kit/host.js';
 import { asMap, readGiven, unknownName } from '../../text/section.js';
 import { described, type Tree, textOf, valueAt } from '../../text/tree.js';
 import type { Cast, Reading } from '../cast.js';
-import { readCommand } from '../commands.js';
-import { readProgram } from '../programs.js';
 import { readBug } from '../protocol.js';
-import { readServerOptions } from './server-options.js';
 
 type Special = Extract<Modifier, { readonly kind: 'special' }>['special'];
 

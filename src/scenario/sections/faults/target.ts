@@ -1,6 +1,6 @@
 import type { Target } from '../../../faults/fault.js';
 import { suggestName, synonymOf, wordsOf } from '../../../options/synonyms.js';
-import { hostOf } from '../../../protocols/kit/host.js';
+import { hostOf } from '../../../plugin/host-of.js';
 import { readLeaf } from '../../fields/leaf.js';
 import { renamedTo, renames, replacing } from '../../fixes/fix.js';
 import type { Problems } from '../../text/problem.js';

@@ -1,6 +1,6 @@
 import type { Target, Trigger } from '../../../faults/fault.js';
 import { MESSAGE_EVENTS, PATH_EVENTS } from '../../../faults/trigger-watch.js';
-import { hostOf } from '../../../protocols/kit/host.js';
+import { hostOf } from '../../../plugin/host-of.js';
 import { renames, rewriting } from '../../fixes/fix.js';
 import type { Problems } from '../../text/problem.js';
 import { asMap, listed, readSection, unknownName } from '../../text/section.js';

@@ -1,5 +1,5 @@
 // A published library can cost as much as a real server. Its load is limited by the work that the probe counted.
-import { type HostFields, hostOf } from '../../../../protocols/kit/host.js';
+import { type HostFields, hostOf } from '../../../../plugin/host-of.js';
 import { COSTLY_WORK } from '../../../../runner/work.js';
 import type { Document } from '../../../../scenario/index.js';
 import type { Microseconds } from '../../../../sim/message.js';

@@ -1,5 +1,5 @@
 // Tells the user what a hunt of programs cannot find.
-import { hostOf } from '../../../../protocols/kit/host.js';
+import { hostOf } from '../../../../plugin/host-of.js';
 import type { Fact } from '../../../../runner/verdict/facts.js';
 import type { Scenario } from '../../../../scenario/scenario.js';
 import type { Profile } from '../profile.js';

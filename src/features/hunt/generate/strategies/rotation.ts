@@ -1,6 +1,7 @@
 // The kinds of scenario take turns, so that even a short hunt tries all of them. The first kind is the cheapest to run.
+
+import { hostOf } from '../../../../plugin/host-of.js';
 import type { ProtocolDefinition } from '../../../../protocols/kit/definition.js';
-import { hostOf } from '../../../../protocols/kit/host.js';
 import type { Draws } from '../../../../sim/random/draws.js';
 import { isAsynchronousByzantine } from '../fault-entries.js';
 import { survives } from '../one-off-scenario.js';

@@ -3,13 +3,13 @@ import { faults } from '../faults/registry.js';
 import { verbOfSection } from '../faults/traits.js';
 import { metricsOf } from '../metrics/registry.js';
 import type { Field } from '../options/fields.js';
+import { hostOf } from '../plugin/host-of.js';
 import { type SystemDefinition, settingsOf } from '../programs/systems/definition.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
-import { hostOf } from '../protocols/kit/host.js';
+import { loadScenarios } from '../scenario/load.js';
+import { faultRecipes, faultTiming, type Recipe, settingRecipes } from '../scenario/recipes.js';
+import { registryWith } from '../scenario/registry-with.js';
 import { displayName } from '../text/names.js';
-import { loadScenarios } from './load.js';
-import { faultRecipes, faultTiming, type Recipe, settingRecipes } from './recipes.js';
-import { registryWith } from './registry-with.js';
 
 /**
  * Returns a runnable starter scenario with explanatory comments.

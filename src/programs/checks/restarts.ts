@@ -1,10 +1,10 @@
 // A program that fails after every start is running for most of the time, so its state at the end shows nothing.
 
+import type { Continuation } from '../../runner/experiments/continuation.js';
+import { budgetOf, type Wait } from '../../runner/experiments/goal.js';
+import type { SeedFact } from '../../runner/verdict/seed-facts.js';
 import type { LastFailure } from '../../sim/process/service-manager.js';
 import { instant } from '../../text/quantities.js';
-import type { SeedFact } from '../verdict/seed-facts.js';
-import type { Continuation } from './continuation.js';
-import { budgetOf, type Wait } from './goal.js';
 
 /** A program has recovered once it has run this many times as long as the process that failed. */
 const LIFETIMES = 2;

@@ -1,16 +1,16 @@
 /** Reads the fields that can be given for all nodes with `speaks: sockets`, and also for one role. */
 
-import type { LogPattern } from '../../programs/servers/log-patterns.js';
-import { isAsyncProgram, READY, type ServerOptions } from '../../programs/servers/options.js';
-import { isKind, KIND_NAMES, type Kind, problemWithFields } from '../../programs/shared/observations/kinds.js';
-import { defaultOf, readLeaf } from '../fields/leaf.js';
-import { LOG_PATTERN_FIELDS, NODE_FIELDS } from '../fields/programs.js';
-import type { ValuesOfShapes } from '../fields/shape.js';
-import type { ServerSupport } from '../registry.js';
-import type { Problems } from '../text/problem.js';
-import { asList, asMap, checkKeys, unknownName } from '../text/section.js';
-import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
+import { defaultOf, readLeaf } from '../../scenario/fields/leaf.js';
+import type { ValuesOfShapes } from '../../scenario/fields/shape.js';
+import type { ServerSupport } from '../../scenario/registry.js';
+import type { Problems } from '../../scenario/text/problem.js';
+import { asList, asMap, checkKeys, unknownName } from '../../scenario/text/section.js';
+import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../../scenario/text/tree.js';
+import type { LogPattern } from '../servers/log-patterns.js';
+import { isAsyncProgram, READY, type ServerOptions } from '../servers/options.js';
+import { isKind, KIND_NAMES, type Kind, problemWithFields } from '../shared/observations/kinds.js';
 import { readVariables } from './commands.js';
+import { LOG_PATTERN_FIELDS, NODE_FIELDS } from './fields.js';
 
 const EXIT_CODE = { kind: 'count', about: '', default: null, atMost: 255 } as const;
 const PATTERN = "a pattern such as { match: 'became (?<role>leader|follower) at term (?<epoch>\\d+)' }";

@@ -2,19 +2,19 @@
 
 import { electionSafety } from '../../checkers/election-safety.js';
 import { areMet } from '../../checkers/property.js';
-import { assertions, SETUP_COMPLETE } from '../../programs/servers/events/assertions.js';
-import { logsAssertions } from '../../programs/servers/events/events-file.js';
-import { type Command, commandFor, isAsyncProgram, type ServerOptions } from '../../programs/servers/options.js';
 import { withAliases } from '../../protocols/kit/aliases.js';
-import { EXECUTABLE_FIELDS, ROLE_FIELDS, SERVER_FIELDS } from '../fields/programs.js';
-import { offering, removing } from '../fixes/fix.js';
-import type { ServerSupport } from '../registry.js';
-import type { Problems } from '../text/problem.js';
-import { asList, readGiven } from '../text/section.js';
-import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
+import { offering, removing } from '../../scenario/fixes/fix.js';
+import type { ServerSupport } from '../../scenario/registry.js';
+import type { ProtocolChoice, Reading } from '../../scenario/sections/cast.js';
+import type { Problems } from '../../scenario/text/problem.js';
+import { asList, readGiven } from '../../scenario/text/section.js';
+import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../../scenario/text/tree.js';
+import { assertions, SETUP_COMPLETE } from '../servers/events/assertions.js';
+import { logsAssertions } from '../servers/events/events-file.js';
+import { type Command, commandFor, isAsyncProgram, type ServerOptions } from '../servers/options.js';
 import { checkRoleNames, clientsOf } from './async-programs.js';
-import type { ProtocolChoice, Reading } from './cast.js';
 import { nameOf, readCommand, readFaultModel, type Shell } from './commands.js';
+import { EXECUTABLE_FIELDS, ROLE_FIELDS, SERVER_FIELDS } from './fields.js';
 import { namesIn, readStartOrder, SETTLE } from './roles.js';
 import { groupsOf, observableKinds, readReady, readSettings } from './server-fields.js';
 

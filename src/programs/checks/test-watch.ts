@@ -1,10 +1,10 @@
-import { hostOf } from '../../protocols/kit/host.js';
+import { hostOf } from '../../plugin/host-of.js';
+import type { ObservedRun } from '../../runner/result-of-run.js';
+import type { ProgramEnd, RunResult } from '../../runner/run-result.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Simulation } from '../../sim/simulation.js';
-import type { ObservedRun } from '../result-of-run.js';
-import type { ProgramEnd, RunResult } from '../run-result.js';
-import { incompleteRun, START_UP } from '../start-up.js';
 import { gapIn } from './gaps.js';
+import { incompleteRun, START_UP } from './start-up.js';
 import { isReplacedByPeer, LateFaults, programEnds, reportSilentSdks, TESTS, whyUnfinished } from './tests.js';
 
 /** Checks that the programs of one run have started, and that its tests have finished. */

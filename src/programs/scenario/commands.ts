@@ -1,11 +1,12 @@
 /** The fields that all scenarios with external programs share. */
-import { EVENTS_VARIABLES } from '../../programs/servers/events/events-file.js';
+
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
-import { type Ambiguity, type CommandLine, parseCommandLine } from '../text/command-line.js';
-import type { Problems } from '../text/problem.js';
-import { asList, asMap, unknownName } from '../text/section.js';
-import { described, type Tree, textOf } from '../text/tree.js';
-import type { Reading } from './cast.js';
+import type { Reading } from '../../scenario/sections/cast.js';
+import type { Problems } from '../../scenario/text/problem.js';
+import { asList, asMap, unknownName } from '../../scenario/text/section.js';
+import { described, type Tree, textOf } from '../../scenario/text/tree.js';
+import { EVENTS_VARIABLES } from '../servers/events/events-file.js';
+import { type Ambiguity, type CommandLine, parseCommandLine } from './command-line.js';
 
 const COMMAND = 'a program and its arguments, such as [./my-raft] or [python3, raft.py]';
 

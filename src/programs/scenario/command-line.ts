@@ -2,8 +2,9 @@
  * Interprets a command that is written as one text. A command with shell syntax runs in `sh`. Any other command starts
  * directly. No text is refused: where there is a second reading, the caller prints a note.
  */
+
+import { expandable, splitWords, unquoted, type Word, withUnixLineEnds, wordOf } from '../../text/shell-words.js';
 import { nestingOf } from './shell-blocks.js';
-import { expandable, splitWords, unquoted, type Word, withUnixLineEnds, wordOf } from './shell-words.js';
 
 export interface CommandLine {
   /** The arguments, without their quotes. */

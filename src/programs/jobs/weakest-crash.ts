@@ -2,18 +2,18 @@
 import { faultNamed } from '../../faults/traits.js';
 import { crash, restart } from '../../faults/verbs/crash.js';
 import { kill } from '../../faults/verbs/terminate.js';
-import { PROCESS_OPTION, type ProcessOptions } from '../../programs/shared/process-options.js';
-import { hostOf } from '../../protocols/kit/host.js';
-import { fileRecordOf } from '../../report/counterexample/file-records.js';
+import type { DecisivePlan } from '../../jobs/shrink/decisive.js';
+import { type Fields, faultsOf } from '../../jobs/shrink/passes.js';
+import { pinned } from '../../jobs/shrink/pin.js';
+import { Trial } from '../../jobs/shrink/trial.js';
+import { hostOf } from '../../plugin/host-of.js';
+import { fileRecordOf } from '../../report/processes/file-records.js';
 import type { WeakestCrash } from '../../report/results/shrinking.js';
 import type { RunRecord, RunResult } from '../../runner/result.js';
 import type { Interruptible } from '../../runner/turns.js';
 import { isCheap } from '../../runner/work.js';
 import type { Document } from '../../scenario/index.js';
-import type { DecisivePlan } from './decisive.js';
-import { type Fields, faultsOf } from './passes.js';
-import { pinned } from './pin.js';
-import { Trial } from './trial.js';
+import { PROCESS_OPTION, type ProcessOptions } from '../shared/process-options.js';
 
 const POWER_FAILURES: readonly string[] = [crash.verb, restart.verb];
 

@@ -1,11 +1,11 @@
-import { hostOf } from '../../protocols/kit/host.js';
+import type { Job } from '../../jobs/job.js';
+import { hostOf } from '../../plugin/host-of.js';
 import type { Inspection, NodeStacks } from '../../report/results/inspection.js';
 import { Run } from '../../runner/run.js';
 import type { Interruptible } from '../../runner/turns.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { Simulation } from '../../sim/simulation.js';
-import type { Job } from '../job.js';
 import { coresOf, FileWatch, type WriteEntries } from './exports.js';
 
 export interface InspectInput {

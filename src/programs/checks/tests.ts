@@ -3,16 +3,16 @@
 import type { Episode } from '../../faults/episode.js';
 import type { FaultWatcher } from '../../faults/injector.js';
 import { faultOf } from '../../faults/traits.js';
-import { assertions } from '../../programs/servers/events/assertions.js';
-import { GROUP_ROLE, isReported } from '../../programs/shared/observations/kinds.js';
-import { hostOf } from '../../protocols/kit/host.js';
+import { hostOf } from '../../plugin/host-of.js';
+import type { FaultEpisode, ProgramEnd } from '../../runner/run-result.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { Observation } from '../../sim/listening/observation.js';
 import type { NodeId } from '../../sim/message.js';
 import type { Program } from '../../sim/process/programs.js';
 import type { Simulation } from '../../sim/simulation.js';
-import type { FaultEpisode, ProgramEnd } from '../run-result.js';
+import { assertions } from '../servers/events/assertions.js';
+import { GROUP_ROLE, isReported } from '../shared/observations/kinds.js';
 
 /** The property name under which a seed with an unfinished test is inconclusive. */
 export const TESTS = 'tests';

@@ -1,9 +1,9 @@
-import { startsNone } from '../programs/external/child.js';
-import { programs } from '../programs/external/index.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 import { protocols } from '../protocols/registry.js';
-import type { Programs, Registry } from './registry.js';
-import { registryWith } from './registry-with.js';
+import type { Programs, Registry } from '../scenario/registry.js';
+import { registryWith } from '../scenario/registry-with.js';
+import { startsNone } from './external/child.js';
+import { programs } from './external/index.js';
 
 const unstarted: Programs = { protocol: programs(startsNone), problemWith: () => null };
 

@@ -1,9 +1,9 @@
-import { groupBy } from '../collections/maps.js';
-import type { Wait } from '../sim/process/programs.js';
-import { instant } from '../text/quantities.js';
-import { quoted } from './reproduce.js';
-import type { Core, Export, Inspection, NodeStacks } from './results/inspection.js';
-import { left, plural, printable, widest } from './terminal/text.js';
+import { groupBy } from '../../collections/maps.js';
+import type { Wait } from '../../sim/process/programs.js';
+import { instant } from '../../text/quantities.js';
+import { quoted } from '../reproduce.js';
+import type { Core, Export, Inspection, NodeStacks } from '../results/inspection.js';
+import { left, plural, printable, widest } from '../terminal/text.js';
 
 /** How much of its stacks the report of a stall shows for each node. */
 const IN_A_STALL = { groups: 5, frames: 6, nodes: 5 };

@@ -1,11 +1,11 @@
-import type { Storage } from '../../programs/os/fs/storage.js';
+import type { Job } from '../../jobs/job.js';
 import {
   type FileWindow,
   fileOperationOf,
   isFailedCall,
   operationInWords,
   type Suspect,
-} from '../../report/counterexample/file-windows.js';
+} from '../../report/processes/file-windows.js';
 import { Run } from '../../runner/run.js';
 import type { Interruptible } from '../../runner/turns.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -15,7 +15,7 @@ import type { Listener } from '../../sim/listening/listener.js';
 import type { NodeId } from '../../sim/message.js';
 import type { Wait } from '../../sim/process/programs.js';
 import type { Simulation } from '../../sim/simulation.js';
-import type { Job } from '../job.js';
+import type { Storage } from '../os/fs/storage.js';
 
 /** How long after a window a program may take to make its next file operation. */
 const NEXT_WITHIN_US = 1_000_000;

@@ -1,12 +1,13 @@
 /** Lists the files that `replay --export` and `replay --core` write. */
-import { textOf } from '../../programs/os/data.js';
-import { type FileImage, type Image, PAGE_BYTES } from '../../programs/os/fs/image.js';
+
 import type { Core, Export } from '../../report/results/inspection.js';
 import type { Interruptible } from '../../runner/turns.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { SparseFile } from '../../sim/process/programs.js';
 import type { Simulation } from '../../sim/simulation.js';
+import { textOf } from '../os/data.js';
+import { type FileImage, type Image, PAGE_BYTES } from '../os/fs/image.js';
 
 /** A path is relative to the output directory, and has one character per byte. A directory precedes its contents. */
 export type Entry = { readonly path: string } & (

@@ -1,10 +1,11 @@
 /** Reads the fields that refer to the roles of programs: `after` and `clients.from`. */
-import { commandFor, isAsyncProgram, type ServerOptions } from '../../programs/servers/options.js';
-import { hostOf } from '../../protocols/kit/host.js';
-import type { Problems } from '../text/problem.js';
-import { unknownName } from '../text/section.js';
-import { described, type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
-import type { ProtocolChoice, ServerPlan } from './cast.js';
+
+import { hostOf } from '../../plugin/host-of.js';
+import type { ProtocolChoice, ServerPlan } from '../../scenario/sections/cast.js';
+import type { Problems } from '../../scenario/text/problem.js';
+import { unknownName } from '../../scenario/text/section.js';
+import { described, type MapTree, type Tree, textOf, valueAt } from '../../scenario/text/tree.js';
+import { commandFor, isAsyncProgram, type ServerOptions } from '../servers/options.js';
 
 /** In `after`, this word stands for the start of the settle phase. */
 export const SETTLE = 'settle';

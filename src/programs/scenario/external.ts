@@ -1,11 +1,11 @@
 import { boundedStorage } from '../../checkers/bounded-storage.js';
 import type { GoBuild, ProtocolDefinition } from '../../protocols/kit/definition.js';
-import { MAELSTROM_PROGRAM_FIELDS, WIRE_PROTOCOLS } from '../fields/programs.js';
-import { offering, removing } from '../fixes/fix.js';
-import { listed, readSection } from '../text/section.js';
-import { described, entryOf, type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
-import type { ProtocolChoice, Reading } from './cast.js';
+import { offering, removing } from '../../scenario/fixes/fix.js';
+import type { ProtocolChoice, Reading } from '../../scenario/sections/cast.js';
+import { listed, readSection } from '../../scenario/text/section.js';
+import { described, entryOf, type MapTree, type Tree, textOf, valueAt } from '../../scenario/text/tree.js';
 import { nameOf, readCommand, readFaultModel } from './commands.js';
+import { MAELSTROM_PROGRAM_FIELDS, WIRE_PROTOCOLS } from './fields.js';
 import { readServers } from './servers.js';
 
 /** Returns true if the nodes are external programs: `{ run: [./my-raft], speaks: maelstrom }`. */

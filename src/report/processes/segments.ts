@@ -3,8 +3,8 @@
 import type { Decoded } from '../../programs/wire/stream.js';
 import type { TraceRow } from '../../runner/result.js';
 import { bytesInWords } from '../../text/bytes.js';
+import type { Sentence } from '../counterexample/narrate.js';
 import { printable } from '../terminal/text.js';
-import type { Sentence } from './narrate.js';
 
 interface Segment {
   readonly type: string;

@@ -1,12 +1,12 @@
 import { converged } from '../../checkers/liveness/converged.js';
 import { stateMachineSafety } from '../../checkers/state-machine-safety.js';
 import { entryOf } from '../../collections/maps.js';
-import { isReported, SNAPSHOT } from '../../programs/shared/observations/kinds.js';
+import type { PropertyChecker, ReportedFact } from '../../runner/checks/violations.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 import type { AtIndex } from '../../workloads/reported/applied-indexes.js';
-import type { PropertyChecker, ReportedFact } from './violations.js';
+import { isReported, SNAPSHOT } from '../shared/observations/kinds.js';
 
 /** Two indexes that one process has reported in a row. */
 interface Jump {

@@ -1,14 +1,14 @@
 // A test that is still running at the end of a run may need more time, or may hang because of a fault.
 
+import type { Continuation } from '../../runner/experiments/continuation.js';
+import { budgetOf, type Goal, pursue, type Wait } from '../../runner/experiments/goal.js';
+import { explanationOf } from '../../runner/experiments/stop-wording.js';
+import type { ProgramEnd } from '../../runner/run-result.js';
+import type { Interruptible } from '../../runner/turns.js';
+import { kindOfStop } from '../../runner/verdict/stops.js';
 import type { NodeId } from '../../sim/message.js';
 import { instant } from '../../text/quantities.js';
-import { hasFinished, placeOf, TESTS } from '../checks/tests.js';
-import type { ProgramEnd } from '../run-result.js';
-import type { Interruptible } from '../turns.js';
-import { kindOfStop } from '../verdict/stops.js';
-import type { Continuation } from './continuation.js';
-import { budgetOf, type Goal, pursue, type Wait } from './goal.js';
-import { explanationOf } from './stop-wording.js';
+import { hasFinished, placeOf, TESTS } from './tests.js';
 
 /** Waits for the tests that had not finished when the run ended. */
 export function* awaitTests(run: Continuation): Interruptible<void> {

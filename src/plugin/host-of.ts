@@ -1,5 +1,5 @@
 // What each kind of node can do. Code outside the hosts asks this table instead of the fields of a definition.
-import type { ProtocolDefinition } from './definition.js';
+import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 
 export interface HostCapabilities {
   readonly kind: 'class' | 'async' | 'external' | 'server';

@@ -1,5 +1,5 @@
 /** The fields of `protocol` in scenarios whose nodes are programs. */
-import type { Shapes } from './shape.js';
+import type { Shapes } from '../../scenario/fields/shape.js';
 
 const env = {
   kind: 'special',

@@ -1,19 +1,19 @@
 // The start-up precedes time 0. It lasts until every node that starts first has reached the mark `ready`.
 
-import { READY } from '../programs/servers/options.js';
-import { hostOf } from '../protocols/kit/host.js';
-import type { Scenario } from '../scenario/scenario.js';
-import type { ServerPlan } from '../scenario/sections/cast.js';
-import { awaitedBy, SETTLE } from '../scenario/sections/roles.js';
-import type { Listener } from '../sim/listening/listener.js';
-import type { NodeId } from '../sim/message.js';
-import type { Simulation } from '../sim/simulation.js';
-import type { NodePlan } from '../sim/simulation-plan.js';
-import { virtualSeconds } from '../text/quantities.js';
-import { gapIn } from './checks/gaps.js';
-import type { RunawayGuard } from './checks/runaway-guard.js';
-import type { ObservedRun } from './result-of-run.js';
-import type { SeedFact } from './verdict/seed-facts.js';
+import { hostOf } from '../../plugin/host-of.js';
+import type { RunawayGuard } from '../../runner/checks/runaway-guard.js';
+import type { ObservedRun } from '../../runner/result-of-run.js';
+import type { SeedFact } from '../../runner/verdict/seed-facts.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { ServerPlan } from '../../scenario/sections/cast.js';
+import type { Listener } from '../../sim/listening/listener.js';
+import type { NodeId } from '../../sim/message.js';
+import type { Simulation } from '../../sim/simulation.js';
+import type { NodePlan } from '../../sim/simulation-plan.js';
+import { virtualSeconds } from '../../text/quantities.js';
+import { awaitedBy, SETTLE } from '../scenario/roles.js';
+import { READY } from '../servers/options.js';
+import { gapIn } from './gaps.js';
 
 /** The property name under which a seed whose start-up does not end is inconclusive. */
 export const START_UP = 'start-up';

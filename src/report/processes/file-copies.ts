@@ -2,9 +2,9 @@ import type { TraceRow } from '../../runner/result.js';
 import type { FileRecord } from '../../sim/disk/file-record.js';
 import type { UndoneChange } from '../../sim/disk/file-store.js';
 import { DISK_WRITES } from '../counterexample/disk-changes.js';
-import { fileRecordInWords, pathInWords, undoneIn, undoneInWords } from '../counterexample/file-records.js';
-import { type FileOperation, fileOperationOf, operationInWords } from '../counterexample/file-windows.js';
-import { holds, type Sought } from './holds.js';
+import { holds, type Sought } from '../diagnosis/holds.js';
+import { fileRecordInWords, pathInWords, undoneIn, undoneInWords } from './file-records.js';
+import { type FileOperation, fileOperationOf, operationInWords } from './file-windows.js';
 
 type Write = Extract<FileRecord, { readonly op: 'write' }>;
 

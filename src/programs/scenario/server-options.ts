@@ -1,15 +1,16 @@
 /** Reads what `options` and `deploy` change for servers: their command, their variables and the settings of a system. */
-import { SETTING_PREFIX, VARIABLE_PREFIX } from '../../../programs/servers/overrides.js';
-import { NodeSettings } from '../../../programs/systems/node-settings.js';
-import { isDeclaredBy } from '../../../programs/systems/own-names.js';
-import { ROLE_FIELDS, SERVER_FIELDS, SYSTEM_FIELDS } from '../../fields/programs.js';
-import { flattened } from '../../text/config-files.js';
-import { unknownField } from '../../text/section.js';
-import { described, type MapTree, type Tree, textOf, valueAt } from '../../text/tree.js';
-import type { Cast, Reading, ServerPlan } from '../cast.js';
-import { readVariables } from '../commands.js';
-import { optionsOfRole } from '../roles.js';
-import { loaderFor, readProgram } from '../servers.js';
+
+import type { Cast, Reading, ServerPlan } from '../../scenario/sections/cast.js';
+import { flattened } from '../../scenario/text/config-files.js';
+import { unknownField } from '../../scenario/text/section.js';
+import { described, type MapTree, type Tree, textOf, valueAt } from '../../scenario/text/tree.js';
+import { SETTING_PREFIX, VARIABLE_PREFIX } from '../servers/overrides.js';
+import { NodeSettings } from '../systems/node-settings.js';
+import { isDeclaredBy } from '../systems/own-names.js';
+import { readVariables } from './commands.js';
+import { ROLE_FIELDS, SERVER_FIELDS, SYSTEM_FIELDS } from './fields.js';
+import { optionsOfRole } from './roles.js';
+import { loaderFor, readProgram } from './servers.js';
 
 const FIELDS = { ...SERVER_FIELDS, ...ROLE_FIELDS, ...SYSTEM_FIELDS };
 

@@ -1,15 +1,15 @@
 import { progress } from '../../checkers/liveness/progress.js';
-import { PROCESS_OPTION, type ProcessOptions } from '../../programs/shared/process-options.js';
 import { withAliases } from '../../protocols/kit/aliases.js';
 import type { AsyncPrograms, ProtocolDefinition } from '../../protocols/kit/definition.js';
-import { ASYNC_FIELDS } from '../fields/programs.js';
-import type { ValuesOfShapes } from '../fields/shape.js';
-import { findWorkload } from '../registry.js';
-import type { Problems } from '../text/problem.js';
-import { asMap, readGiven } from '../text/section.js';
-import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
-import type { ProtocolChoice, Reading } from './cast.js';
+import type { ValuesOfShapes } from '../../scenario/fields/shape.js';
+import { findWorkload } from '../../scenario/registry.js';
+import type { ProtocolChoice, Reading } from '../../scenario/sections/cast.js';
+import type { Problems } from '../../scenario/text/problem.js';
+import { asMap, readGiven } from '../../scenario/text/section.js';
+import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../../scenario/text/tree.js';
+import { PROCESS_OPTION, type ProcessOptions } from '../shared/process-options.js';
 import { readFaultModel, readVariables } from './commands.js';
+import { ASYNC_FIELDS } from './fields.js';
 
 const ROLE_NAME = /^[a-z][a-z\d]*([-_][a-z\d]+)*$/;
 const FILE = 'a file such as ./server.ts';

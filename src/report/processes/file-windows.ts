@@ -9,8 +9,8 @@ import type { UndoneChange } from '../../sim/disk/file-store.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { Wait } from '../../sim/process/programs.js';
 import { instant, span } from '../../text/quantities.js';
+import { DISK_WRITES } from '../counterexample/disk-changes.js';
 import { plural, printable, wrap } from '../terminal/text.js';
-import { DISK_WRITES } from './disk-changes.js';
 import { fileRecordOf, lossesIn, pathInWords, undoneIn } from './file-records.js';
 
 /** Each window costs one more run of the seed. */
