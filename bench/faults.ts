@@ -3,9 +3,11 @@
  *
  *     npm run bench -- faults
  */
+
+import { defaultRegistry } from '../src/programs/default-registry.js';
 import { runSeed } from '../src/runner/run.js';
 import { resultOfSeed } from '../src/runner/sweep/sweep.js';
-import { defaultRegistry, loadScenarios } from '../src/scenario/index.js';
+import { loadScenarios } from '../src/scenario/index.js';
 import { printTable } from './lib/table.js';
 
 const FAULTS = { few: 500, many: 5000 };

@@ -40,7 +40,7 @@ const source = `
   export { DEFAULT_GENERATOR } from './src/features/hunt/generators.js';
   export { allowEngineFlags, tuneEngine } from './src/platform/pool/engine.js';
   export { withoutPause } from './src/runner/turns.js';
-  export { defaultRegistry } from './src/scenario/index.js';
+  export { defaultRegistry } from './src/programs/default-registry.js';
 `;
 
 const cpuSeconds = () => {

@@ -19,7 +19,8 @@ const source = `
   export { diagnose } from './src/report/index.js';
   export { runSeed } from './src/runner/run.js';
   export { ShrinkSearch } from './src/jobs/shrink/shrink.js';
-  export { defaultRegistry, documentOf, loadScenarios } from './src/scenario/index.js';
+  export { defaultRegistry } from './src/programs/default-registry.js';
+  export { documentOf, loadScenarios } from './src/scenario/index.js';
 `;
 
 /** Returns the scenarios that may expose a protocol's bugs, bundled ones first. */

@@ -2,11 +2,11 @@ import {
   ASYNC_FIELDS,
   LOG_PATTERN_FIELDS,
   NODE_FIELDS,
-  PRESET_FIELDS,
   ROLE_FIELDS,
   SERVER_FIELDS,
   SYSTEM_FIELDS,
 } from '../../src/programs/scenario/fields.js';
+import { PRESET_FIELDS } from '../../src/scenario/fields/preset.js';
 import { EXTERNAL_FIELDS } from './program-schema.js';
 import { fieldTable } from './reference.js';
 

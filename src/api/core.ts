@@ -1,5 +1,8 @@
 // The public API without the built-in protocols. Those protocols take longer to load than the rest of the API.
 
+// The public types include the fields that this module adds to them.
+import '../programs/scenario/support.js';
+
 export type { LivenessMonitor, Window, WindowOutcome } from '../checkers/liveness/monitor.js';
 export type { LivenessContext, LivenessProperty, LivenessSubject } from '../checkers/liveness/property.js';
 export type { Moment, PropertyContext, PropertyDefinition, Violation, ViolationTopics } from '../checkers/property.js';

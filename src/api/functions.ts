@@ -3,6 +3,7 @@ import * as transactions from '../checkers/transactions/index.js';
 import * as metrics from '../metrics/metric.js';
 import * as intervals from '../metrics/statistics/intervals.js';
 import * as models from '../models/registry.js';
+import { hosted, withPlugins } from '../programs/plugins/index.js';
 import { withReconciledProtocol } from '../protocols/kit/aliases.js';
 import * as quorum from '../protocols/kit/quorum.js';
 import * as replica from '../protocols/kit/state-machine.js';
@@ -22,10 +23,20 @@ const { chalk, layout, problem, scenario, seed, state, text, version } = kinds;
 
 /**
  * A caller may have overridden protocol fields with object spread, using either a field's current name or its
- * deprecated alias.
+ * deprecated alias, or may have replaced the protocol.
  */
 function reconciling<Call extends (scenario: Scenario, ...rest: never[]) => unknown>(call: Call): Call {
-  return ((scenario, ...rest) => call(withReconciledProtocol(scenario), ...rest)) as Call;
+  return ((scenario, ...rest) => call(withReconciledProtocol(withHostedProtocol(scenario)), ...rest)) as Call;
+}
+
+function withHostedProtocol(scenario: Scenario): Scenario {
+  const protocol = hosted(scenario.protocol);
+  return protocol === scenario.protocol ? scenario : { ...scenario, protocol };
+}
+
+/** A caller may have written the registry by hand. */
+function loadWithPlugins(input: scenarios.LoadInput): scenarios.Loaded {
+  return scenarios.loadScenarios({ ...input, registry: withPlugins(input.registry) });
 }
 
 /** Checks whether a client history is linearizable with respect to a sequential model (Herlihy & Wing 1990). */
@@ -130,7 +141,7 @@ export const formatProblem = checked('formatProblem', scenarios.formatProblem, {
 });
 
 /** Parses and validates a scenario file. Returns one scenario per variant, or all the problems found. */
-export const loadScenarios = checked('loadScenarios', scenarios.loadScenarios, { input });
+export const loadScenarios = checked('loadScenarios', loadWithPlugins, { input });
 
 /** A distribution that always returns the same value. */
 export const constant = checked('constant', distributions.constant, { value: number });

@@ -79,7 +79,7 @@ function protocolLines(protocol: ProtocolDefinition, use: string): readonly stri
   return [
     `# ${about}`,
     ...written.flatMap(([option, field]) => optionLines(option, field)),
-    `protocol: { ${hostOf(protocol).kind === 'external' ? `run: ${use}, speaks: maelstrom` : `use: ${use}`} }`,
+    `protocol: { ${protocol.runsPrograms ? `run: ${use}, speaks: maelstrom` : `use: ${use}`} }`,
     `nodes: ${counts}`,
   ];
 }
@@ -134,7 +134,7 @@ function expectLines({ properties, liveness, marks, workloads }: ProtocolDefinit
 
 function recipeLines(protocol: ProtocolDefinition, use: string): readonly string[] {
   const ofFaults = faultRecipes(protocol);
-  const ofSettings = settingRecipes(protocol, hostOf(protocol).kind === 'external' ? null : use, serversOf(protocol));
+  const ofSettings = settingRecipes(protocol, protocol.runsPrograms ? null : use, serversOf(protocol));
   const width = Math.max(...[...ofFaults, ...ofSettings].map(([goal]) => goal.length));
   const row = ([goal, line]: Recipe): string => `# ${goal.padEnd(width)}  ${line}`;
   return [

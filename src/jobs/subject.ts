@@ -1,5 +1,4 @@
 import { hostOf } from '../plugin/host-of.js';
-import { supportFrom } from '../programs/systems/support.js';
 import type { Override } from '../scenario/load.js';
 import type { Registry } from '../scenario/registry.js';
 import { registryWith } from '../scenario/registry-with.js';
@@ -55,16 +54,8 @@ export interface Subject extends SubjectOrigin {
 
 export function subjectOf(scenario: Scenario, { source, changes, index }: SubjectOrigin, isUserCode: boolean): Subject {
   const { protocol, variant } = scenario;
-  // Skip the checks of programs and files. Derived scenarios start the same programs as this scenario, which has
-  // already passed those checks.
-  const servers = {
-    define: () => protocol,
-    problemWithProgram: () => null,
-    problemWithFile: () => null,
-    systems: supportFrom(scenario.systems ?? []),
-  };
-  const programs = hostOf(protocol).runsExecutables ? { protocol, servers, problemWith: () => null } : undefined;
-  const registry = registryWith([protocol], protocol, undefined, programs);
+  const host = hostOf(protocol);
+  const registry = { ...registryWith([protocol], protocol, undefined, host.programsOf?.(scenario)), plugins: [host] };
   let document: Document | null = null;
   return {
     source,

@@ -1,72 +1,32 @@
-// What each kind of node can do. Code outside the hosts asks this table instead of the fields of a definition.
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
+import { NODE_CLASSES } from './capabilities.js';
+import type { HostPlugin } from './host-plugin.js';
 
-export interface HostCapabilities {
-  readonly kind: 'class' | 'async' | 'external' | 'server';
-  /** The definition lists the messages, timers and marks, and clients know how its nodes answer. */
-  readonly isDeclared: boolean;
-  /**
-   * Nodes are executables, which show only their messages, files and output. The options say how to start them, and
-   * any mark or disk key is possible.
-   */
-  readonly runsExecutables: boolean;
-  /** What the start of a run and each of its events cost, in the unit of `runner/work.ts`. */
-  readonly work: { readonly start: number; readonly event: number };
-  /** Programs have simulated files, and `fileSystem` says what a power failure does to them. */
-  readonly hasFileSystem: boolean;
-  /** A program can finish, and can say where it waits, so it can be a test. */
-  readonly hasTests: boolean;
-  /** Clients reach a server through a driver, which cannot recognise a repeated request or read the server's state. */
-  readonly usesDrivers: boolean;
+/**
+ * The key under which a loaded definition carries its host. Object spread copies it, and it cannot collide with a field
+ * of a user's definition. It is registered because a scenario may be loaded and run by different copies of splitbrain.
+ */
+const HOST = Symbol.for('splitbrain.host');
+
+interface Hosted {
+  readonly [HOST]?: HostPlugin;
 }
 
-const IN_PROCESS_WORK = { start: 300, event: 1 } as const;
-/** An executable makes system calls, and computes without anything counting its steps. */
-const EXECUTABLE_WORK = { start: 150_000, event: 70 } as const;
+/** Returns the host of a protocol's nodes. Without a plugin, they are node classes. */
+export function hostOf(protocol: object): HostPlugin {
+  return (protocol as Hosted)[HOST] ?? NODE_CLASSES;
+}
 
-const HOSTS = {
-  nodeClass: {
-    kind: 'class',
-    isDeclared: true,
-    runsExecutables: false,
-    work: IN_PROCESS_WORK,
-    hasFileSystem: false,
-    hasTests: false,
-    usesDrivers: false,
-  },
-  asyncProgram: {
-    kind: 'async',
-    isDeclared: false,
-    runsExecutables: false,
-    work: IN_PROCESS_WORK,
-    hasFileSystem: true,
-    hasTests: true,
-    usesDrivers: false,
-  },
-  external: {
-    kind: 'external',
-    isDeclared: false,
-    runsExecutables: true,
-    work: EXECUTABLE_WORK,
-    hasFileSystem: false,
-    hasTests: false,
-    usesDrivers: false,
-  },
-  server: {
-    kind: 'server',
-    isDeclared: false,
-    runsExecutables: true,
-    work: EXECUTABLE_WORK,
-    hasFileSystem: true,
-    hasTests: true,
-    usesDrivers: true,
-  },
-} as const satisfies Record<string, HostCapabilities>;
+export function withHost<Definition extends object>(definition: Definition, host: HostPlugin): Definition {
+  return { ...definition, [HOST]: host };
+}
 
-/** The public fields with which a definition selects its host. */
-export type HostFields = Pick<ProtocolDefinition, 'runsPrograms' | 'goBuild' | 'asyncPrograms'>;
-
-export function hostOf({ runsPrograms, goBuild, asyncPrograms }: HostFields): HostCapabilities {
-  if (runsPrograms) return goBuild === 'sockets' ? HOSTS.server : HOSTS.external;
-  return asyncPrograms === undefined ? HOSTS.nodeClass : HOSTS.asyncProgram;
+/** Gives a definition the host that it asks for. Returns the same object if it has a host already, or asks for none. */
+export function withSelectedHost(
+  definition: ProtocolDefinition,
+  plugins: readonly HostPlugin[] = [],
+): ProtocolDefinition {
+  if (hostOf(definition) !== NODE_CLASSES) return definition;
+  const host = plugins.find((plugin) => plugin.isSelectedBy?.(definition));
+  return host === undefined ? definition : withHost(definition, host);
 }

@@ -4,6 +4,7 @@ import type { Programs, Registry } from '../scenario/registry.js';
 import { registryWith } from '../scenario/registry-with.js';
 import { startsNone } from './external/child.js';
 import { programs } from './external/index.js';
+import { withPlugins } from './plugins/index.js';
 
 const unstarted: Programs = { protocol: programs(startsNone), problemWith: () => null };
 
@@ -13,5 +14,5 @@ const unstarted: Programs = { protocol: programs(startsNone), problemWith: () =>
  * @param started the launcher for nodes that are external programs
  */
 export function defaultRegistry(custom?: ProtocolDefinition, started: Programs = unstarted): Registry {
-  return registryWith(protocols, custom, undefined, started);
+  return withPlugins(registryWith(protocols, custom, undefined, started));
 }

@@ -1,3 +1,4 @@
+import { hostOf } from '../plugin/host-of.js';
 import type { ExpectationResult } from '../runner/result.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { printable } from '../text/display.js';
@@ -13,13 +14,7 @@ export function isAssertionResult({ kind, name }: Pick<ExpectationResult, 'kind'
   return (kind === 'always' || kind === 'violated') && isAssertion(name);
 }
 
-/**
- * Returns a label for the code that the nodes run, which is normally the protocol's name. If the nodes run several
- * programs and the protocol is named after one of them, the label is the number of programs.
- */
-export function codeLabelOf({ name, asyncPrograms }: Scenario['protocol']): string {
-  const main = asyncPrograms?.main ?? {};
-  const files = new Set(typeof main === 'string' ? [] : Object.values(main));
-  const isNamedAfterFile = [...files].some((file) => file.split('/').at(-1) === name);
-  return files.size > 1 && isNamedAfterFile ? `${files.size} programs` : name;
+/** Returns a label for the code that the nodes run, which is normally the protocol's name. */
+export function codeLabelOf(protocol: Scenario['protocol']): string {
+  return hostOf(protocol).labelOf?.(protocol) ?? protocol.name;
 }

@@ -1,16 +1,9 @@
-import { type FaultWatcher, Injector } from '../faults/injector.js';
-import { mayBeTest } from '../programs/checks/tests.js';
+import { Injector } from '../faults/injector.js';
 import type { Scenario } from '../scenario/scenario.js';
-import type { Simulation } from '../sim/simulation.js';
+import type { Observers } from './checks/observers.js';
 import { extraLoadOf } from './extra-load.js';
 
-/** @param simulation returns the simulation, which is built after its injector */
-export function injectorOf(
-  scenario: Scenario,
-  seed: number,
-  watchers: readonly FaultWatcher[],
-  simulation: () => Simulation,
-): Injector {
+export function injectorOf(scenario: Scenario, seed: number, { watchers, hosted }: Observers): Injector {
   const { protocol, options, faults, nemesis, run, clients } = scenario;
   return new Injector({
     entries: faults,
@@ -20,7 +13,7 @@ export function injectorOf(
     leaderRole: protocol.leaderRole ?? null,
     tolerates: protocol.tolerates && ((members) => protocol.tolerates!(members, options)),
     countedRole: protocol.roles === undefined ? null : (protocol.countedRole ?? null),
-    mayBeTest: (node) => mayBeTest(scenario, simulation(), node),
+    mayBeTest: (node) => hosted?.mayBeTest(node) ?? false,
     tests: run.tests,
     extraLoad: extraLoadOf(clients.workload),
     watchers,

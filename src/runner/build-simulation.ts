@@ -1,5 +1,4 @@
 import { hostOf } from '../plugin/host-of.js';
-import { startPlanOf } from '../programs/checks/start-up.js';
 import { hasUserClasses } from '../protocols/kit/built-in.js';
 import type { NodeClass } from '../protocols/kit/definition.js';
 import type { LinkRule, Scenario } from '../scenario/scenario.js';
@@ -98,7 +97,7 @@ function serverPlan(scenario: Scenario, server: ServerPlan, index: number, copie
   return {
     ...{ name, role: start, plays, node: own, options: optionsFor(scenario, server), capacity, lies, joins, copies },
     isClient: scenario.clients.from?.includes(name) ?? false,
-    ...startPlanOf(scenario, server),
+    ...hostOf(protocol).startPlanOf?.(scenario, server),
   };
 }
 

@@ -112,10 +112,9 @@ function reportedFacts(
   idle: readonly SeedFact[],
 ): readonly SeedFact[] {
   const { judge, liveness, definition } = observers;
-  // Async programs are checked against built-in properties by default, but most programs never report the events that
-  // those properties need. If the run ended early, such unused properties are not listed as inconclusive.
+  // If the run ended early, an optional property that had nothing to examine is not listed as inconclusive.
   const isUnused = (name: string) =>
-    (hostOf(protocol).kind === 'async' || isOptional(name, protocol)) &&
+    (hostOf(protocol).hasOptionalChecks || isOptional(name, protocol)) &&
     idle.some(({ property }) => property === name) &&
     judge.properties.some((each) => each.name === name && each.user === null);
   // A sweep is inconclusive if all its seeds end at a known finding; see `Findings`.

@@ -1,6 +1,5 @@
 /** Parses scenario files into validated scenarios or a list of problems. */
 
-export { defaultRegistry } from '../programs/default-registry.js';
 export { customProtocolPath, type Loaded, type LoadInput, loadScenarios } from './load.js';
 export type { Registry } from './registry.js';
 export { type Document, documentOf } from './text/document.js';

@@ -5,8 +5,7 @@ import { progress } from '../checkers/liveness/progress.js';
 import type { LivenessProperty } from '../checkers/liveness/property.js';
 import { findLiveness, reportedLivenessOf } from '../checkers/liveness/registry.js';
 import { someDecided } from '../checkers/liveness/some-decided.js';
-import { hostOf } from '../plugin/host-of.js';
-import { hasUserClasses } from '../protocols/kit/built-in.js';
+import { hasBuiltInNodes } from '../protocols/kit/built-in.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 import { namesFrom } from './answers.js';
 import type { Cast } from './sections/cast.js';
@@ -43,9 +42,8 @@ export function livenessChecks(
 }
 
 function impliedBy(protocol: ProtocolDefinition): readonly LivenessProperty[] {
-  const isBuiltIn = hostOf(protocol).kind === 'class' && !hasUserClasses(protocol);
   // Both kinds of definition say exactly what they guarantee.
-  if (isBuiltIn || protocol.promisesEventually !== undefined) return [];
+  if (hasBuiltInNodes(protocol) || protocol.promisesEventually !== undefined) return [];
   const implied = [progress, ...(electsLeader(protocol) ? [oneLeader] : []), ...decisionsOf(protocol)];
   // A user's property with the same name has a meaning of its own.
   return implied.filter((property) => findLiveness(property.name, protocol) === property);

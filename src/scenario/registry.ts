@@ -1,7 +1,6 @@
 import type { FaultDefinition } from '../faults/definition.js';
 import type { Metric } from '../metrics/metric.js';
-import type { GoTarget, ServerOptions } from '../programs/servers/options.js';
-import type { SystemSupport } from '../programs/systems/support.js';
+import type { HostPlugin } from '../plugin/host-plugin.js';
 import type { GoBuild, ProtocolDefinition } from '../protocols/kit/definition.js';
 import type { WorkloadDefinition } from '../workloads/workload.js';
 
@@ -36,32 +35,17 @@ export interface Registry {
    * started.
    */
   readonly programs?: Programs | undefined;
+  /** @internal The hosts of real programs. Without them, only scenarios of node classes can be loaded. */
+  readonly plugins?: readonly HostPlugin[];
 }
 
-/** The information needed to validate a scenario that runs external programs. */
+/** The information needed to validate a scenario that runs external programs. The host of servers adds a field. */
 export interface Programs {
-  readonly servers?: ServerSupport;
   readonly protocol: ProtocolDefinition;
   /** Returns the definition to use instead of `protocol` if the nodes run this command, or null. */
   protocolFor?(command: readonly string[], build: GoBuild): ProtocolDefinition | null;
   /** Returns a short reason why the program cannot be started, or null if no problem is found. */
   problemWith(command: readonly string[], build?: GoBuild): string | null;
-}
-
-/**
- * The information needed to validate a scenario with `speaks: sockets`. The `problemWith…` methods also load the
- * program or file that they check.
- */
-export interface ServerSupport {
-  readonly systems?: SystemSupport;
-  define(run: ServerOptions['run']): ProtocolDefinition;
-  problemWithProgram(path: string, target?: GoTarget): string | null;
-  problemWithFile(path: string): string | null;
-  problemWithMount?(path: string): string | null;
-  /** Whether a program that has been loaded runs on the native host. */
-  isNative?(path: string, target?: GoTarget): boolean;
-  /** Whether a program that has been loaded is a Go package. */
-  isGoPackage?(path: string): boolean;
 }
 
 export function findProtocol(registry: Registry, name: string): ProtocolDefinition | null {
@@ -80,11 +64,6 @@ export function findFault(registry: Registry, verb: string): FaultDefinition | n
 /** Returns true if the protocol name is a file path, such as `./lock.js`. */
 export function isProtocolFile(name: string): boolean {
   return /^\.{0,2}\/|\.[cm]?[jt]s$/.test(name);
-}
-
-/** Returns true if the scenario text might run external programs. False positives are allowed. */
-export function mayRunPrograms(text: string): boolean {
-  return /\bspeaks\b|\bsystem["']?\s*[:=]/.test(text);
 }
 
 /** Returns true if the text might contain the path of a protocol file. False positives are allowed. */

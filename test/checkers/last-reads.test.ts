@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { nothingLost } from '../../src/checkers/nothing-lost.js';
 import type { Reply, Request } from '../../src/models/client.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { defineProtocol } from '../../src/protocols/kit/define.js';
 import { runSeed } from '../../src/runner/run.js';
 import { Sweep } from '../../src/runner/sweep/sweep.js';
-import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { loadScenarios } from '../../src/scenario/index.js';
 import type { NodeId } from '../../src/sim/message.js';
 import { Node } from '../../src/sim/node.js';
 

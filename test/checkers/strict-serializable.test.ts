@@ -1,10 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Reply, Request } from '../../src/models/client.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { defineProtocol } from '../../src/protocols/kit/define.js';
 import type { RunResult } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
-import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { loadScenarios } from '../../src/scenario/index.js';
 import type { NodeId } from '../../src/sim/message.js';
 import { Node } from '../../src/sim/node.js';
 import { scenarioOf } from '../runner/scenario-of.js';

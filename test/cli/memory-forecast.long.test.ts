@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { forecastMemory } from '../../src/platform/sweeps/memory-forecast.js';
-import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { loadScenarios } from '../../src/scenario/index.js';
 
 function told(duration: string): readonly string[] {
   const text = `scenario: long\nprotocol: raft\nclients: { count: 10, rate: 50/s }\nrun: { for: ${duration}, settle: 0 }`;

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
-import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { loadScenarios } from '../../src/scenario/index.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 
 /**

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { runSeed } from '../../src/runner/run.js';
-import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { loadScenarios } from '../../src/scenario/index.js';
 import { explore } from '../explorer/explore.js';
 import { recorded } from '../runner/scenario-of.js';
 import { sized } from '../size.js';

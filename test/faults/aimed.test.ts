@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { scenarioOf } from '../../src/features/lessons/witness.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { runSeed } from '../../src/runner/run.js';
 import { edited } from '../../src/scenario/fixes/apply.js';
-import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { loadScenarios } from '../../src/scenario/index.js';
 
 const REGIONS = { east: ['n1', 'n2'], west: ['n3', 'n4'], north: ['n5'] };
 const RAFT = `protocol: raft\nregions: ${JSON.stringify(REGIONS)}\nclients: 0`;

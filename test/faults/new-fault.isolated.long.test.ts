@@ -2,8 +2,8 @@ import { describe, expect, it, vi } from 'vitest';
 import { scenarioSchema } from '../../scripts/reference/json-schema.js';
 import { scenarioReference } from '../../scripts/reference/reference.js';
 import { catalogue } from '../../src/cli/catalogue.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { faultInWords } from '../../src/report/faults-in-words.js';
-import { defaultRegistry } from '../../src/scenario/index.js';
 import { recorded, scenarioOf } from '../runner/scenario-of.js';
 
 /** Adding a fault takes only a definition and a line in the registry. */

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { runSeed } from '../../src/runner/run.js';
-import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { loadScenarios } from '../../src/scenario/index.js';
 import { metricsOf } from './cost.js';
 
 const FILE = 'test/fidelity/chain-cost.yaml';

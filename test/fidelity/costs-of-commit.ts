@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { reportDocument } from '../../src/report/reporters/json-report.js';
 import { runSeed } from '../../src/runner/run.js';
 import { Sweep } from '../../src/runner/sweep/sweep.js';
-import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { loadScenarios } from '../../src/scenario/index.js';
 import { version } from '../../src/version.js';
 
 /** One row of a cost table, in counts and milliseconds. */

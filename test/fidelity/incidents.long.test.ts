@@ -1,8 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { runSeed } from '../../src/runner/run.js';
 import { Sweep } from '../../src/runner/sweep/sweep.js';
-import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { loadScenarios } from '../../src/scenario/index.js';
 
 it.each(readdirSync('scenarios/incidents'))('%s has the reported outcome in every variant', (name) => {
   const file = `scenarios/incidents/${name}`;

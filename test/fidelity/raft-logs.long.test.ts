@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import type { Entry } from '../../src/protocols/consensus/raft/messages.js';
 import { Run } from '../../src/runner/run.js';
-import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { loadScenarios } from '../../src/scenario/index.js';
 import type { NodeDisk } from '../../src/sim/disk/node-disk.js';
 import type { NodeId } from '../../src/sim/message.js';
 import { PASS } from '../../src/sim/network/message-types.js';

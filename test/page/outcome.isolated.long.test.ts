@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { examine } from '../../src/features/lessons/examine.js';
 import { recordingOf } from '../../src/platform/formats/recording.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { runSeed } from '../../src/runner/run.js';
-import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { loadScenarios } from '../../src/scenario/index.js';
 import { orderOf } from '../../web/player/order.js';
 import { record } from '../../web/simulation/record.js';
 import { unpackRecording } from '../../web/simulation/recorded.js';

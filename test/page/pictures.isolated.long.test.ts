@@ -1,13 +1,14 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { progressAt } from '../../src/picture/tracks.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { raft } from '../../src/protocols/consensus/raft/index.js';
 import { defineProtocol } from '../../src/protocols/kit/define.js';
 import type { PictureDefinition, PictureText } from '../../src/protocols/kit/picture.js';
 import { protocols } from '../../src/protocols/registry.js';
 import type { TraceRow } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
-import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { loadScenarios } from '../../src/scenario/index.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { type Animation, clusterAt, countUpTo, messageLabelOf, valueAt } from '../../web/animation.js';
 import { record } from '../../web/simulation/record.js';

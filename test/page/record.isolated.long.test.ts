@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { defineProtocol, Node } from '../../src/api/index.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { runSeed } from '../../src/runner/run.js';
-import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { loadScenarios } from '../../src/scenario/index.js';
 import type { Animation } from '../../web/animation.js';
 import { record } from '../../web/simulation/record.js';
 

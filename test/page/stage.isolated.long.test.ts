@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { loadScenarios } from '../../src/scenario/index.js';
 import { captionAfter } from '../../web/animation.js';
 import { middleOfLink } from '../../web/player/pictures/curves.js';
 import { leadershipOf, sideInWords } from '../../web/player/pictures/headlines.js';

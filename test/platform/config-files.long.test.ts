@@ -6,7 +6,8 @@ import { UsageError } from '../../src/options/usage-error.js';
 import { parseConfig } from '../../src/platform/formats/product-config.js';
 import { configPathsOf, withBases } from '../../src/platform/load/bases.js';
 import { withConfigOfFlag } from '../../src/platform/load/config-files.js';
-import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { loadScenarios } from '../../src/scenario/index.js';
 import { temporaryDirectory } from '../cli/binary.js';
 
 function loaded(scenario: string, files: Readonly<Record<string, string>>) {

@@ -1,6 +1,7 @@
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import type { RunResult } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
-import { defaultRegistry, type Loaded, loadScenarios } from '../../src/scenario/index.js';
+import { type Loaded, loadScenarios } from '../../src/scenario/index.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 
 export function load(text: string): Loaded {

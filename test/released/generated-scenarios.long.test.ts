@@ -7,9 +7,9 @@ import { BaseScenario } from '../../src/features/hunt/generate/base-scenario.js'
 import { probe } from '../../src/features/hunt/generate/probe.js';
 import { SEEDS_PER_SCENARIO } from '../../src/features/hunt/generate/result.js';
 import { ScenarioGenerator } from '../../src/features/hunt/generate/scenario-generator.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { withoutPause } from '../../src/runner/turns.js';
-import { defaultRegistry } from '../../src/scenario/index.js';
 import { sized } from '../size.js';
 
 type Digests = Readonly<Record<string, { readonly small: string; readonly full: string }>>;

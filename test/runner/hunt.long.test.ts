@@ -9,11 +9,12 @@ import { SEEDS_PER_SCENARIO } from '../../src/features/hunt/generate/result.js';
 import { type GeneratedScenario, ScenarioGenerator } from '../../src/features/hunt/generate/scenario-generator.js';
 import { HuntTally } from '../../src/features/hunt/generate/tally.js';
 import { defineAsync } from '../../src/programs/async/define.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { defineProtocol } from '../../src/protocols/kit/define.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { runSeed } from '../../src/runner/run.js';
 import { withoutPause } from '../../src/runner/turns.js';
-import { type Document, defaultRegistry } from '../../src/scenario/index.js';
+import type { Document } from '../../src/scenario/index.js';
 import { hasDeadline } from '../../src/scenario/sections/eventually.js';
 
 const registry = defaultRegistry();

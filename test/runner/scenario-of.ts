@@ -1,7 +1,8 @@
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import type { RunResult, TraceRow } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
-import { defaultRegistry, formatProblem, loadScenarios } from '../../src/scenario/index.js';
+import { formatProblem, loadScenarios } from '../../src/scenario/index.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 
 /** Loads scenarios that use any built-in protocol, or `./test.js` for the given one. */

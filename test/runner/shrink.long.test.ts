@@ -2,9 +2,10 @@ import { expect, it } from 'vitest';
 import { defineProtocol, Node, type NodeId, type Reply, type Request } from '../../src/api/index.js';
 import { passes, rounderTimes } from '../../src/jobs/shrink/passes.js';
 import { ShrinkSearch } from '../../src/jobs/shrink/shrink.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import type { Failing } from '../../src/report/results/shrinking.js';
 import { runSeed } from '../../src/runner/run.js';
-import { defaultRegistry, documentOf, loadScenarios } from '../../src/scenario/index.js';
+import { documentOf, loadScenarios } from '../../src/scenario/index.js';
 import { registryWith } from '../../src/scenario/registry-with.js';
 
 it('rounds the time of a fault, but never up to settle, where the fault would end immediately', () => {

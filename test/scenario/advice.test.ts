@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { loadScenarios } from '../../src/scenario/index.js';
 
 /** Returns the errors and warnings for a scenario with this protocol. */
 function said(protocol: string, rest = '') {

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { runSeed } from '../../src/runner/run.js';
-import { defaultRegistry, formatProblem, loadScenarios } from '../../src/scenario/index.js';
+import { formatProblem, loadScenarios } from '../../src/scenario/index.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { scenarioTexts } from './arbitrary.js';
 

@@ -3,8 +3,9 @@ import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { edited } from '../../src/scenario/fixes/apply.js';
-import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { loadScenarios } from '../../src/scenario/index.js';
 import { sentences } from '../../src/scenario/text/frame.js';
 import { sized } from '../size.js';
 

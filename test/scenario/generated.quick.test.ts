@@ -4,8 +4,9 @@ import { scenarioSchema } from '../../scripts/reference/json-schema.js';
 import { programReference } from '../../scripts/reference/program-reference.js';
 import { scenarioReference } from '../../scripts/reference/reference.js';
 import { systemCallReference } from '../../scripts/reference/system-calls.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { protocols } from '../../src/protocols/registry.js';
-import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { loadScenarios } from '../../src/scenario/index.js';
 import {
   metricBlocks,
   observationBlocks,

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { loadScenarios } from '../../src/scenario/index.js';
 
 function load(clients: string) {
   const text = `scenario: lacks\nprotocol: quorum-replication\nclients: ${clients}\n`;

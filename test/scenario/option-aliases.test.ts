@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { pbft } from '../../src/protocols/byzantine/pbft/index.js';
 import { defineProtocol } from '../../src/protocols/kit/define.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
-import { defaultRegistry, type LoadInput, loadScenarios } from '../../src/scenario/index.js';
+import { type LoadInput, loadScenarios } from '../../src/scenario/index.js';
 
 function load(text: string, more: Partial<LoadInput> = {}) {
   return loadScenarios({ file: 'alias.yaml', text: `scenario: alias\n${text}`, registry: defaultRegistry(), ...more });

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { loadScenarios } from '../../src/scenario/index.js';
 import { load, runsOf } from '../presets/run.js';
 
 const pauses = (timing: string) => `protocol: heartbeat\nfaults: [{ at: 1s, pause: n1, for: 100ms, ${timing} }]`;

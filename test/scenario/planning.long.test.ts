@@ -1,8 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { runSeed } from '../../src/runner/run.js';
 import { Sweep } from '../../src/runner/sweep/sweep.js';
-import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { loadScenarios } from '../../src/scenario/index.js';
 
 /** Returns the verdict of each variant of a planning scenario, using the file's own seeds. */
 function verdictsOf(name: string): Readonly<Record<string, string>> {

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { loadScenarios } from '../../src/scenario/index.js';
 import { sentences } from '../../src/scenario/text/frame.js';
 
 const registry = defaultRegistry();

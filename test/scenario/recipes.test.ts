@@ -2,9 +2,10 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { starterScenario } from '../../src/cli/starter.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { runSeed } from '../../src/runner/run.js';
-import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { loadScenarios } from '../../src/scenario/index.js';
 
 /** Returns the template that `new` writes, and the rows of its two tables. */
 function templateOf(name: string) {

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { starterScenario } from '../../src/cli/starter.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { runSeed } from '../../src/runner/run.js';
 import { Sweep } from '../../src/runner/sweep/sweep.js';
-import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { loadScenarios } from '../../src/scenario/index.js';
 import { displayName } from '../../src/text/names.js';
 
 describe.each(protocols.map((protocol) => [protocol.name, protocol] as const))('the starter for %s', (_, protocol) => {

@@ -1,6 +1,7 @@
 import { dirname, join } from 'node:path/posix';
 import { adviseFeature, adviseLayer } from './features.js';
-import { blank, directoryOf, type Finding, layerOf, lineAt, type Source } from './source.js';
+import { advisePrograms } from './programs.js';
+import { blank, directoryOf, type Finding, lineAt, type Source } from './source.js';
 
 /** The imports that a directory may use. Directories in `types` may be imported only with `import type`. */
 interface Permissions {
@@ -9,14 +10,15 @@ interface Permissions {
   readonly packages: readonly string[];
 }
 
-const everyDirectory = [
+/** The simulator, which knows real programs only through `plugin`. */
+export const simulator = [
   'text',
   'options',
   'verdicts',
   'sim',
   'models',
+  'plugin',
   'protocols',
-  'programs',
   'faults',
   'workloads',
   'checkers',
@@ -25,6 +27,8 @@ const everyDirectory = [
   'runner',
   'report',
 ];
+
+const everyDirectory = [...simulator, 'programs'];
 
 /** The directories that every other directory may import. */
 const SHARED = ['collections', 'text'];
@@ -37,11 +41,17 @@ export const table: Readonly<Record<string, Permissions>> = {
   options: { directories: [], types: ['sim'], packages: [] },
   sim: { directories: ['options'], types: [], packages: ['seedrandom'] },
   models: { directories: [], types: [], packages: [] },
-  protocols: { directories: ['options', 'sim', 'models', 'checkers'], types: ['metrics', 'workloads'], packages: [] },
+  // An interface names the types of the code that calls it.
+  plugin: { directories: [], types: simulator, packages: [] },
+  protocols: {
+    directories: ['options', 'sim', 'models', 'plugin', 'checkers'],
+    types: ['metrics', 'workloads'],
+    packages: [],
+  },
   faults: { directories: ['options', 'sim'], types: [], packages: [] },
   workloads: { directories: ['options', 'sim', 'models'], types: [], packages: [] },
   checkers: { directories: ['options', 'text', 'models', 'workloads'], types: ['sim'], packages: [] },
-  metrics: { directories: ['options', 'models', 'workloads'], types: ['sim'], packages: [] },
+  metrics: { directories: ['options', 'models', 'plugin', 'workloads'], types: ['sim'], packages: [] },
   scenario: {
     directories: [
       'options',
@@ -49,7 +59,7 @@ export const table: Readonly<Record<string, Permissions>> = {
       'sim',
       'models',
       'protocols',
-      'programs',
+      'plugin',
       'faults',
       'workloads',
       'checkers',
@@ -65,7 +75,7 @@ export const table: Readonly<Record<string, Permissions>> = {
       'sim',
       'models',
       'protocols',
-      'programs',
+      'plugin',
       'faults',
       'workloads',
       'checkers',
@@ -77,10 +87,11 @@ export const table: Readonly<Record<string, Permissions>> = {
     packages: [],
   },
   report: {
-    directories: ['text', 'verdicts', 'faults', 'metrics'],
-    types: everyDirectory,
+    directories: ['text', 'verdicts', 'plugin', 'faults', 'metrics'],
+    types: simulator,
     packages: ['cli-table3'],
   },
+  // programs.ts has the rules within this directory.
   programs: {
     directories: [...everyDirectory, 'jobs', 'platform'],
     types: [],
@@ -131,14 +142,32 @@ export function checkImports({ path, text }: Source): readonly Finding[] {
     return [{ path, line: 1, advice: `give the directory '${directory}' a row in test/tidy/directories.ts` }];
   const findings: Finding[] = [];
   for (const { specifier, typeOnly, line } of importsOf(text)) {
-    // The table of the hosts' capabilities imports only types.
-    if (['metrics', 'report'].includes(directory) && specifier.endsWith('/protocols/kit/host.js')) continue;
     const advice = specifier.startsWith('.')
       ? adviseFile(path, join(dirname(path), specifier), typeOnly, permissions)
       : advisePackage(directory, specifier, permissions);
     if (advice !== null) findings.push({ path, line, advice });
   }
   return findings;
+}
+
+/** The released fields with which a definition selects its host, except where they are declared and validated. */
+const HOST_FIELD = /\b(runsPrograms|goBuild|asyncPrograms)\b(?!\?: |: rules\.)/g;
+/** The only constant for a host that the simulator can import. */
+const HOST_CONSTANT = /\bNODE_CLASSES\b/g;
+
+/** Reports code in the simulator that finds out which host it has. A host has no name, so these are the only ways. */
+export function checkHostKinds({ path, text }: Source): readonly Finding[] {
+  const directory = directoryOf(path);
+  if (!simulator.includes(directory)) return [];
+  const code = blank(text, { strings: 'keep' });
+  const patterns = directory === 'plugin' ? [HOST_FIELD] : [HOST_FIELD, HOST_CONSTANT];
+  return patterns
+    .flatMap((pattern) => [...code.matchAll(pattern)])
+    .map((match) => ({
+      path,
+      line: lineAt(text, match.index),
+      advice: `instead of ${match[0]}, use a capability or a method of the host (src/plugin/host-plugin.ts)`,
+    }));
 }
 
 interface Import {
@@ -171,7 +200,7 @@ function adviseFile(path: string, target: string, typeOnly: boolean, permissions
   return (
     adviseDirectory(directoryOf(path), directoryOf(target), typeOnly, permissions) ??
     adviseLayer(path, target) ??
-    adviseHost(path, target)
+    advisePrograms(path, target, typeOnly)
   );
 }
 
@@ -191,19 +220,6 @@ function adviseDirectory(
   const allowed =
     [...permissions.directories, ...permissions.types.map((name) => `types of ${name}`)].join(', ') || 'nothing else';
   return `${directory}/ must not import ${target || 'the public entry'}; it may import ${allowed}: move what both need further down`;
-}
-
-const KINDS = ['async', 'external', 'native', 'wasm'];
-
-/** The kinds of program on which another kind builds. Go programs can speak the protocol of external programs. */
-const kindBases: Readonly<Record<string, readonly string[]>> = { wasm: ['external'] };
-
-/** The portable code of one kind of program does not know the other kinds. */
-function adviseHost(path: string, target: string): string | null {
-  const [from = '', to = ''] = [path, target].map((each) => /^src\/programs\/(\w+)\//.exec(each)?.[1]);
-  if (layerOf(path) !== 'portable' || !KINDS.includes(from) || !KINDS.includes(to)) return null;
-  if (from === to || kindBases[from]?.includes(to)) return null;
-  return `programs/${from} must not import programs/${to}: move what both need to programs/shared or programs/os`;
 }
 
 function advisePackage(directory: string, specifier: string, permissions: Permissions): string | null {

@@ -7,7 +7,7 @@ import { metricsOf } from '../../src/metrics/registry.js';
 import { reporters } from '../../src/report/index.js';
 import { version } from '../../src/version.js';
 import { checkBans, checkLength, checkModuleState, checkNodeImports } from './bans.js';
-import { checkImports, table } from './directories.js';
+import { checkHostKinds, checkImports, table } from './directories.js';
 import { checkNames, type Vocabulary } from './names.js';
 import { checkPhrases } from './phrases.js';
 import { checkQuantities } from './quantities.js';
@@ -65,6 +65,7 @@ const metricNames: Vocabulary = {
 describe('the sources', () => {
   it.each<[string, Rule]>([
     ['import only what stands below them', checkImports],
+    ['do not ask for the kind of a host in the simulator', checkHostKinds],
     ['use no banned name', checkBans],
     ['do not read their own messages', checkPhrases],
     ['format quantities only in src/text', checkQuantities],
@@ -123,6 +124,15 @@ describe('the import table', () => {
     ['src/features/hunt/a.ts', "import { Stop } from '../../platform/pool/stop.js';"],
     ['src/features/hunt/node/a.ts', "import { warn } from '../../../cli/terminal/terminal.js';"],
     ['src/features/hunt/a.ts', "import { compare } from '../compare/compare.js';"],
+    ['src/runner/a.ts', "import { GapWatch } from '../programs/checks/gaps.js';"],
+    ['src/report/a.ts', "import type { Segment } from '../programs/os/net/segment.js';"],
+    ['src/plugin/a.ts', "import type { ServerOptions } from '../programs/servers/options.js';"],
+    ['src/plugin/a.ts', "import { Run } from '../runner/run.js';"],
+    ['src/programs/os/a.ts', "import { defineProtocol } from '../../protocols/kit/define.js';"],
+    ['src/programs/servers/a.ts', "import type { Run } from '../../runner/run.js';"],
+    ['src/programs/servers/a.ts', "import { GapWatch } from '../checks/gaps.js';"],
+    ['src/programs/native/a.ts', "import { wasmPrograms } from '../wasm/index.js';"],
+    ['src/programs/attic/a.ts', "import { Node } from '../../sim/node.js';"],
     ['src/sim/a.ts', "import {\n  one,\n  two,\n} from '../runner/run.js';"],
   ])('rejects %s: %s', (path, text) => {
     expect(checkImports({ path, text })).toHaveLength(1);
@@ -249,6 +259,19 @@ describe('the other rules', () => {
   it('find files that are too long', () => {
     expect(lines(checkLength, 'src/sim/a.ts', 'x\n'.repeat(801))).toEqual([801]);
     expect(lines(checkLength, 'src/sim/a.ts', 'x\n'.repeat(800))).toEqual([]);
+  });
+});
+
+describe('the rule about the kinds of host', () => {
+  it.each([
+    ['src/runner/a.ts', "if (protocol.goBuild === 'sockets') return;", 1],
+    ['src/metrics/a.ts', 'const { runsPrograms: isProgram } = protocol;', 1],
+    ['src/report/a.ts', "if ('asyncPrograms' in protocol) return;", 1],
+    ['src/scenario/a.ts', 'if (hostOf(protocol) === NODE_CLASSES) return;', 1],
+    ['src/protocols/kit/a.ts', 'interface A { readonly runsPrograms?: boolean }', 0],
+    ['src/programs/plugins/a.ts', 'if (protocol.runsPrograms) return;', 0],
+  ])('in %s: %s has %i findings', (path, text, count) => {
+    expect(checkHostKinds({ path, text })).toHaveLength(count);
   });
 });
 

@@ -1,10 +1,12 @@
 import { faults } from '../../src/faults/registry.js';
+import { isHostCode } from './programs.js';
 import { blank, directoryOf, type Finding, lineAt, type Source } from './source.js';
 
 /** The files that describe observations of nodes. */
 const observations = [
   'src/picture/',
   ...['src/sim/', 'src/report/counterexample/', 'src/report/diagnosis/'],
+  ...['src/report/processes/', 'src/programs/report/'],
   ...['src/report/narration/', 'src/report/figures/', 'src/report/traces/sequence.ts'],
   ...[
     'src/runner/recording/trace-recorder.ts',
@@ -50,7 +52,7 @@ const homonyms: Readonly<Record<string, readonly string[]>> = {
  * treatment. Protocols are exempt, because they list the faults that they tolerate.
  */
 export function checkVerbs({ path, text }: Source): readonly Finding[] {
-  if (['faults', 'protocols', 'programs'].includes(directoryOf(path)) || suggestions.includes(path)) return [];
+  if (['faults', 'protocols'].includes(directoryOf(path)) || isHostCode(path) || suggestions.includes(path)) return [];
   const code = blank(text, { strings: 'keep' });
   const lines = code.split('\n');
   return faults.flatMap(({ verb }) =>

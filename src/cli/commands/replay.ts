@@ -13,14 +13,14 @@ import {
 } from '../../platform/operations/replay.js';
 import { hostOf } from '../../plugin/host-of.js';
 import { hasStacks } from '../../programs/jobs/inspect.js';
+import { fileWindowsIn } from '../../programs/report/find-windows.js';
+import { formatCores, formatExport, formatStacks } from '../../programs/report/inspection.js';
 import { notationOf } from '../../report/counterexample/notation.js';
 import { acceptorsAsText } from '../../report/figures/acceptor-text.js';
 import { type Figure, figuresOf } from '../../report/figures/figures.js';
 import { logsAsText } from '../../report/figures/log-text.js';
 import { defaultReport, diagnose, formatTimeline } from '../../report/index.js';
 import { formatSummary } from '../../report/narration/summary.js';
-import { fileWindowsIn } from '../../report/processes/file-windows.js';
-import { formatCores, formatExport, formatStacks } from '../../report/processes/stacks.js';
 import type { Inspection } from '../../report/results/inspection.js';
 import type { TracePart } from '../../report/traces/trace-format.js';
 import { isWorkedExample, type TraceSetting } from '../../report/traces/trace-setting.js';
@@ -178,9 +178,9 @@ function checkInspection({ stacks, export: files, core }: ReplayFlags, scenario:
   const host = hostOf(scenario.protocol);
   if (stacks && !hasStacks(scenario))
     throw new UsageError("--stacks needs a protocol with 'main' or 'speaks: sockets'.");
-  if (files !== undefined && host.kind === 'class')
+  if (files !== undefined && host.files === 'never')
     throw new UsageError("--export needs a protocol with 'main' or 'run', because only programs have files.");
-  if (core !== undefined && host.kind !== 'server')
+  if (core !== undefined && host.runsNativePrograms === undefined)
     throw new UsageError('--core needs a scenario with native programs.');
 }
 

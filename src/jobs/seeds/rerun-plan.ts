@@ -61,7 +61,7 @@ function defaultDeterminismCheck({ scenario, seeds, isUserCode }: PlannedSweep):
   // Runs in real time are not expected to be deterministic, and confined programs always are.
   if (protocol.keepsRealTime?.(options) || protocol.confinesPrograms?.()) return [];
   // External programs often depend on the wall clock, threads or hash order. Other code rarely diverges.
-  if (hostOf(protocol).kind === 'external') return [{ kind: 'determinism', isRequired: true }];
+  if (hostOf(protocol).reachesRealWorld) return [{ kind: 'determinism', isRequired: true }];
   const isLong = countSeeds(seeds.whole ?? seeds.ranges) >= SEEDS_FOR_A_SPOT_CHECK;
   return isUserCode && isLong ? [{ kind: 'determinism', isRequired: false }] : [];
 }

@@ -64,16 +64,8 @@ function describe({ event, timeUs, first, second }: Divergence, scenario: Scenar
 }
 
 function likelyCause({ protocol }: Scenario): string {
-  const { kind, runsExecutables } = hostOf(protocol);
-  if (kind === 'server' && !protocol.confinesPrograms?.())
-    return (
-      'A native program may have executed RDRAND or RDSEED, which splitbrain cannot intercept. ' +
-      'Make it use getrandom or /dev/urandom instead. A real file that changed between the runs has the same effect.'
-    );
-  return runsExecutables
-    ? 'The program depends on something besides its messages and its seed, such as a clock, threads, ' +
-        'its own randomness, or map or set order.'
-    : 'A handler, a property or an option depends on something besides the scenario and the seed.';
+  const usual = 'A handler, a property or an option depends on something besides the scenario and the seed.';
+  return hostOf(protocol).causeOfDivergence?.(protocol) ?? usual;
 }
 
 /** A nondeterministic seed fails, regardless of the result of its first run. */

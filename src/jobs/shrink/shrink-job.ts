@@ -1,6 +1,6 @@
 import { inspectWindows } from '../../programs/jobs/windows.js';
+import { fileWindowsIn } from '../../programs/report/find-windows.js';
 import { shrunkComment } from '../../report/counterexample/shrunk.js';
-import { fileWindowsIn } from '../../report/processes/file-windows.js';
 import type { Shrunk } from '../../report/results/shrinking.js';
 import { runSeedInterruptibly } from '../../runner/run.js';
 import { SHRUNK_SUFFIX } from '../../runner/verdict/scope.js';

@@ -8,7 +8,7 @@ import type { Vacancy } from '../timeline/vacancies.js';
 
 /** The vacancies without a reported successor in which a write began and succeeded while the leader was not running. */
 export function unloggedFailovers(run: MeasuredRun, protocol: MeasuredProtocol): readonly Vacancy[] {
-  if (hostOf(protocol).kind !== 'server') return [];
+  if (!hostOf(protocol).readsLogs) return [];
   const { vacancies, timeline, service } = run;
   const writes = service.answered.filter((each) => each.outcome === 'ok' && service.rule.isWrite(each));
   const leaders = [...new Set(vacancies.map(({ leader }) => leader.node))];

@@ -66,7 +66,7 @@ export class MessageCount implements Listener {
     const { isHeartbeat, blocksInSyncs } = protocol;
     this.servers = world.servers.length;
     this.isHeartbeat = isHeartbeat ?? null;
-    this.countsEverySync = hostOf(protocol).kind === 'async' || blocksInSyncs === true;
+    this.countsEverySync = hostOf(protocol).requestsSyncs || blocksInSyncs === true;
   }
 
   onSend(from: NodeId, to: NodeId, message: Message, type = message.type): void {

@@ -1,5 +1,6 @@
 import { suggestName } from '../../options/synonyms.js';
 import { UsageError } from '../../options/usage-error.js';
+import { definesPrograms } from '../../programs/scenario/named-programs.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { protocols } from '../../protocols/registry.js';
 import { isProtocolFile } from '../../scenario/registry.js';
@@ -25,7 +26,10 @@ export async function loadProtocol(name: string, scenario = 'scenario.yaml'): Pr
 
 async function load(path: string, scenario: string): Promise<ProtocolDefinition> {
   try {
-    return await loadCustomProtocol(path, scenario);
+    const definition = await loadCustomProtocol(path, scenario);
+    return definesPrograms(definition)
+      ? (await import('../../programs/plugins/index.js')).hosted(definition)
+      : definition;
   } catch (error) {
     if (error instanceof CustomProtocolError) throw new UsageError(error.message);
     throw error;

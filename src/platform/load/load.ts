@@ -2,17 +2,17 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { type Changes, type ScenarioSource, type Subject, subjectOf } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
+import {
+  asyncProgramsOf,
+  definesPrograms,
+  mayRunPrograms,
+  programDirectoryOf,
+} from '../../programs/scenario/named-programs.js';
 import type { Servers } from '../../programs/servers/node/servers.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { type Painter, plainPainter } from '../../report/painter.js';
-import {
-  asyncProgramsOf,
-  customProtocolPath,
-  loadScenarios,
-  type Override,
-  programDirectoryOf,
-} from '../../scenario/load.js';
-import { type CustomFile, mayRunPrograms } from '../../scenario/registry.js';
+import { customProtocolPath, loadScenarios, type Override } from '../../scenario/load.js';
+import type { CustomFile } from '../../scenario/registry.js';
 import { registryWith } from '../../scenario/registry-with.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { ownText, topLevelField } from '../../scenario/text/extends.js';
@@ -62,14 +62,17 @@ export async function loadSource(
         changes.searchPath,
       )
     : undefined;
-  const read = (protocols: readonly ProtocolDefinition[]) => {
-    const registry = registryWith(protocols, custom ?? undefined, customFile, programs);
+  const read = async (protocols: readonly ProtocolDefinition[], needsPlugins: boolean) => {
+    const plain = registryWith(protocols, custom ?? undefined, customFile, programs);
+    const registry = needsPlugins ? (await import('../../programs/plugins/index.js')).withPlugins(plain) : plain;
     return loadScenarios({ file, text, registry, ...changes });
   };
-  const first = read(await protocolsNamedIn([text, ...changes.overrides.map(({ value }) => value)]));
-  // If there are errors, retry with all protocols loaded. The error message may need to suggest any of them, and the
+  const named = await protocolsNamedIn([text, ...changes.overrides.map(({ value }) => value)]);
+  const first = await read(named, programs !== undefined || (custom !== null && definesPrograms(custom)));
+  // If there are errors, retry with all protocols and plugins. The error message may need to suggest any of them, and the
   // text search may have missed a protocol's name in unusual YAML.
-  const { scenarios, problems, warnings } = first.problems.length === 0 ? first : read(await allProtocols());
+  const { scenarios, problems, warnings } =
+    first.problems.length === 0 ? first : await read(await allProtocols(), true);
   const unlinked = problems.length === 0 && programs ? await linkProblem(programs.servers, source, changes) : null;
   if (unlinked !== null)
     return { subjects: [], scenarios: [], problems: [format(unlinked)], warnings: [], details: [unlinked] };

@@ -1,4 +1,5 @@
 import type { Fields } from '../../options/fields.js';
+import type { KeyWrite } from '../../sim/disk/key-write.js';
 import type { Observation } from '../../sim/listening/observation.js';
 import type { Message, NodeId } from '../../sim/message.js';
 import type { Host } from '../../sim/node.js';
@@ -14,7 +15,7 @@ import { withNodeName } from '../shared/node-name.js';
 import { ObservationReporter } from '../shared/observations/reporter.js';
 import { PROCESS_OPTION, type ProcessOptions } from '../shared/process-options.js';
 import { NodeFiles, projectImage } from './node-files.js';
-import type { Envelope, GuestProcess, Port, ProcessEvent, Project, Write } from './port.js';
+import type { Envelope, GuestProcess, Port, ProcessEvent, Project } from './port.js';
 
 const ETHERNET_SEGMENT_BYTES = 1460;
 
@@ -27,7 +28,7 @@ export interface HostSettings {
 /** The engine node that hosts an async program. Each handler runs the program until the program has to wait. */
 export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unknown>>> {
   /** Writes are stored in a log, because the log's `durableLength` shows which writes have been synced. */
-  private readonly store = this.disk.log<Write>('store');
+  private readonly store = this.disk.log<KeyWrite>('store');
   #guest: GuestProcess | null = null;
   #files: NodeFiles | null = null;
   /** The messages and observations of the process are delayed until this sync is complete. */
@@ -160,7 +161,7 @@ export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unkn
       setTimer: (name, id, delayUs) => host.setTimer(name, delayUs + leadUs(), id),
       cancelTimer: (name, id) => host.cancelTimer(name, id),
       write(write) {
-        store.append(copyToKernel(write) as Write);
+        store.append(copyToKernel(write) as KeyWrite);
         return store.length;
       },
       durableWrites: () => store.durableLength,

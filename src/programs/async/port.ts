@@ -1,3 +1,4 @@
+import type { KeyWrite } from '../../sim/disk/key-write.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { Program } from '../../sim/process/programs.js';
 import type { Sync } from '../os/fs/storage.js';
@@ -16,12 +17,6 @@ export type TimerName = 'Timer' | 'Call';
 export interface Envelope {
   readonly type: string;
   readonly [field: string]: unknown;
-}
-
-/** A disk write. A write without a value deletes the key. */
-export interface Write {
-  readonly key: string;
-  readonly value?: unknown;
 }
 
 /** The resources of the real machine that programs can use. */
@@ -56,7 +51,7 @@ export interface Port {
   /** True if `stored` lacks the writes of earlier incarnations, as in a driver that has been restarted. */
   readonly hasLostDisk?: boolean;
   /** The writes of earlier incarnations, oldest first. */
-  readonly stored: readonly Write[];
+  readonly stored: readonly KeyWrite[];
   readonly env: Readonly<Record<string, string>>;
   /** Whether the scenario accepts that a database runs its transactions one at a time. */
   readonly acceptsSerialTransactions: boolean;
@@ -81,7 +76,7 @@ export interface Port {
   setTimer(name: TimerName, id: number, delayUs: Microseconds): void;
   cancelTimer(name: TimerName, id: number): void;
   /** Submits a disk write, and returns its 1-based sequence number. */
-  write(write: Write): number;
+  write(write: KeyWrite): number;
   durableWrites(): number;
   becomes(role: string, epoch: number | undefined): void;
   /** Reports a line in the format of the events file. Returns what is wrong with it, or null. */

@@ -10,6 +10,3 @@ export interface PostgresOptions {
 
 /** Starts the notice by which the engine reports a call of a function that depends on its session. */
 export const SESSION_NOTICE = 'splitbrain: ';
-
-/** The only line in the log of `postgres()` that no message shows. Stored traces contain it, so it must not change. */
-export const ROLLBACK_ON_CLOSE = 'the connection has closed → ROLLBACK';

@@ -2,12 +2,12 @@
 // that it could reach.
 
 import type { Violation } from '../../checkers/property.js';
+import { NOT_SIMULATED } from '../../plugin/check-names.js';
 import type { SeedFact } from '../../runner/verdict/seed-facts.js';
 import type { NodeDisk } from '../../sim/disk/node-disk.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { NodeId } from '../../sim/message.js';
 import type { Simulation } from '../../sim/simulation.js';
-import { NOT_SIMULATED } from '../shared/errors.js';
 
 /** Describes the first gap that a program on one of these nodes has met, or returns null. */
 export function gapIn(simulation: Simulation, nodes: readonly NodeId[] = simulation.servers): string | null {

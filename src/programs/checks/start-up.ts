@@ -1,6 +1,6 @@
 // The start-up precedes time 0. It lasts until every node that starts first has reached the mark `ready`.
 
-import { hostOf } from '../../plugin/host-of.js';
+import type { StartUpPhase } from '../../plugin/host-plugin.js';
 import type { RunawayGuard } from '../../runner/checks/runaway-guard.js';
 import type { ObservedRun } from '../../runner/result-of-run.js';
 import type { SeedFact } from '../../runner/verdict/seed-facts.js';
@@ -35,8 +35,7 @@ function hasReady({ startsFirst = {} }: Scenario, role: string | null): boolean 
 
 /** Returns when a server starts. A role with `ready` starts first, and so does every role that it waits for. */
 export function startPlanOf(scenario: Scenario, { role }: ServerPlan): Pick<NodePlan, 'startsFirst' | 'service'> {
-  const { protocol, nodes, run, startsFirst = {}, startsAfter = {} } = scenario;
-  if (!hostOf(protocol).hasTests) return {};
+  const { nodes, run, startsFirst = {}, startsAfter = {} } = scenario;
   const own = role ?? 'node';
   const withReady = Object.keys(startsFirst);
   const isEarly = withReady.some((early) => early === own || awaitedBy(early, startsAfter).has(own));
@@ -53,7 +52,7 @@ export function startPlanOf(scenario: Scenario, { role }: ServerPlan): Pick<Node
   };
 }
 
-export class StartUp implements Listener {
+export class StartUp implements Listener, StartUpPhase {
   private readonly waiting: Set<NodeId>;
   private readonly scenario: Scenario;
 
@@ -67,7 +66,6 @@ export class StartUp implements Listener {
     if (name === READY) this.waiting.delete(node);
   }
 
-  /** Executes one event, or ends the start-up. */
   step({ simulation, observers }: ObservedRun, guard: RunawayGuard): 'waiting' | 'complete' | 'timed-out' {
     if (this.waiting.size === 0) {
       simulation.endStartUp();

@@ -1,26 +1,32 @@
+import { TESTS } from '../../plugin/check-names.js';
 import { hostOf } from '../../plugin/host-of.js';
-import type { ObservedRun } from '../../runner/result-of-run.js';
+import type { RunContext } from '../../plugin/host-plugin.js';
+import { whyUnfinished } from '../../runner/checks/unfinished-test.js';
 import type { ProgramEnd, RunResult } from '../../runner/run-result.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import type { Simulation } from '../../sim/simulation.js';
 import { gapIn } from './gaps.js';
 import { incompleteRun, START_UP } from './start-up.js';
-import { isReplacedByPeer, LateFaults, programEnds, reportSilentSdks, TESTS, whyUnfinished } from './tests.js';
+import { isReplacedByPeer, LateFaults, programEnds, ReportingNodes, reportSilentSdks } from './tests.js';
 
 /** Checks that the programs of one run have started, and that its tests have finished. */
 export class TestWatch {
   /** How far the programs had got at the latest check. */
   programs: readonly ProgramEnd[] = [];
   readonly lateFaults: LateFaults;
+  readonly reporting = new ReportingNodes();
+  private readonly context: RunContext;
 
-  constructor(scenario: Scenario, simulation: () => Simulation) {
+  constructor(context: RunContext) {
+    const { scenario, simulation } = context;
+    this.context = context;
     this.lateFaults = new LateFaults(scenario, simulation);
   }
 
-  check({ scenario, simulation, observers: { judge, reporting } }: ObservedRun): void {
+  check(): void {
+    const { scenario, judge } = this.context;
+    const simulation = this.context.simulation();
     for (const why of simulation.serviceManager.describeStuck()) judge.report(incompleteRun(why));
     if (hostOf(scenario.protocol).hasTests) reportSilentSdks(simulation);
-    const ends = programEnds(scenario, simulation, reporting);
+    const ends = programEnds(scenario, simulation, this.reporting);
     const replaced = ends.filter((end) => isReplacedByPeer(end, ends));
     for (const { node, role } of replaced) {
       const message = `${node} did not finish, because a fault kept it down. Another ${role} did`;
@@ -35,8 +41,8 @@ export class TestWatch {
   }
 
   /** Forgets which programs were waiting, because the run has gone on. */
-  withdraw({ observers }: ObservedRun): void {
-    observers.judge.withdrawInconclusive([TESTS, START_UP]);
+  withdraw(): void {
+    this.context.judge.withdrawInconclusive([TESTS, START_UP]);
   }
 
   /** Adds the programs to a result, and marks the faults that came after the tests. */

@@ -14,8 +14,6 @@ import type { Simulation } from '../../sim/simulation.js';
 import { assertions } from '../servers/events/assertions.js';
 import { GROUP_ROLE, isReported } from '../shared/observations/kinds.js';
 
-/** The property name under which a seed with an unfinished test is inconclusive. */
-export const TESTS = 'tests';
 const MOST_FRAMES = 4;
 
 /** Collects the nodes that report steps of a protocol. A mark is no such step, because tests reach marks too. */
@@ -115,18 +113,6 @@ export function placeOf(program: Program): string {
   if (wait === undefined) return 'for an event';
   const frames = wait.frames.slice(0, MOST_FRAMES).join(', called from ');
   return [wait.reason && `in ${wait.reason}`, frames && `at ${frames}`].filter(Boolean).join(' ');
-}
-
-/** Explains why a seed with this unfinished test is not counted as passed. */
-export function whyUnfinished({ node, role, where, endedBy }: ProgramEnd, { run }: Pick<Scenario, 'run'>): string {
-  if (endedBy === 'exit')
-    return `${node} exited with a code that 'exitCodes' allows, but a test must exit with code 0. Set 'exitCodes' only for the roles of servers.`;
-  if (endedBy === 'fault')
-    return `${node} was down when the run ended, and had not finished. End the fault earlier, or remove ${role} from 'run.tests' if it need not finish.`;
-  const remedy = run.tests
-    ? ''
-    : ` If ${role} is meant to run for ever, list the roles that must finish in 'run.tests'.`;
-  return `${node} was still waiting ${where} when the run ended. If it needs more time, increase 'run.settle'.${remedy}`;
 }
 
 export function hasFinished(simulation: Simulation, id: NodeId): boolean {

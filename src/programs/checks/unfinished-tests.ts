@@ -1,5 +1,6 @@
 // A test that is still running at the end of a run may need more time, or may hang because of a fault.
 
+import { TESTS } from '../../plugin/check-names.js';
 import type { Continuation } from '../../runner/experiments/continuation.js';
 import { budgetOf, type Goal, pursue, type Wait } from '../../runner/experiments/goal.js';
 import { explanationOf } from '../../runner/experiments/stop-wording.js';
@@ -8,11 +9,11 @@ import type { Interruptible } from '../../runner/turns.js';
 import { kindOfStop } from '../../runner/verdict/stops.js';
 import type { NodeId } from '../../sim/message.js';
 import { instant } from '../../text/quantities.js';
-import { hasFinished, placeOf, TESTS } from './tests.js';
+import { hasFinished, placeOf } from './tests.js';
 
 /** Waits for the tests that had not finished when the run ended. */
-export function* awaitTests(run: Continuation): Interruptible<void> {
-  const { scenario, simulation, observers, programs } = run;
+export function* awaitTests(run: Continuation, programs: readonly ProgramEnd[]): Interruptible<void> {
+  const { scenario, simulation, observers } = run;
   const { retriesUs, waitUs } = budgetOf(scenario);
   // A test that is down may still be waiting for the roles that start before it.
   const mayStart = simulation.serviceManager.describeStuck().length > 0;

@@ -33,7 +33,7 @@ export function* findWeakestCrash(
   const trace = record?.trace ?? [];
   const hasFiles = trace.some(({ name, entry }) => fileRecordOf(name, entry) !== null);
   // A costly program is usually a third party's, which may keep its state in memory by design.
-  if (wanted === undefined || !hostOf(protocol).hasFileSystem || (!hasFiles && isCheap(result))) return null;
+  if (wanted === undefined || hostOf(protocol).files !== 'always' || (!hasFiles && isCheap(result))) return null;
   if (!result.faults.some(({ verb, startUs }) => POWER_FAILURES.includes(verb) && startUs <= wanted.atUs)) return null;
   const trial = new Trial({ wanted, strict, registry, file });
   function* rerun(candidate: Document): Interruptible<Rerun> {

@@ -1,62 +1,16 @@
 import { progress } from '../../checkers/liveness/progress.js';
 import { withAliases } from '../../protocols/kit/aliases.js';
-import type { AsyncPrograms, ProtocolDefinition } from '../../protocols/kit/definition.js';
+import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { ValuesOfShapes } from '../../scenario/fields/shape.js';
 import { findWorkload } from '../../scenario/registry.js';
 import type { ProtocolChoice, Reading } from '../../scenario/sections/cast.js';
 import type { Problems } from '../../scenario/text/problem.js';
 import { asMap, readGiven } from '../../scenario/text/section.js';
-import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../../scenario/text/tree.js';
+import { dataOf, described, type MapTree, textOf, valueAt } from '../../scenario/text/tree.js';
 import { PROCESS_OPTION, type ProcessOptions } from '../shared/process-options.js';
 import { readFaultModel, readVariables } from './commands.js';
 import { ASYNC_FIELDS } from './fields.js';
-
-const ROLE_NAME = /^[a-z][a-z\d]*([-_][a-z\d]+)*$/;
-const FILE = 'a file such as ./server.ts';
-
-/** Whether nodes are async programs without a definition file: `{ main: ./server.ts }`. */
-export function namesAsyncPrograms(protocol: MapTree): boolean {
-  return valueAt(protocol, 'use') === null && valueAt(protocol, 'main') !== null;
-}
-
-/** Reads `main` and `replace`. Returns null if either is invalid. */
-export function readProgramFiles(protocol: MapTree, problems: Problems): AsyncPrograms | null {
-  const before = problems.errors.length;
-  const fileOf = (tree: Tree, expected: string) => {
-    if (tree.kind === 'scalar' && typeof tree.value === 'string') return tree.value;
-    problems.error(tree.span, `${described(tree)} is not a file name`, {
-      expected,
-      // A function in a scenario object arrives here as an empty map.
-      suggestion:
-        tree.kind === 'map'
-          ? "To define nodes as functions, use `simulation` from 'splitbrain/vitest' or 'splitbrain/node-test'."
-          : null,
-    });
-    return '';
-  };
-  const given = valueAt(protocol, 'main')!;
-  const roles = given.kind === 'map' ? given.entries : [];
-  const main =
-    roles.length > 0
-      ? Object.fromEntries(roles.map(({ key, value }) => [key, fileOf(value, FILE)]))
-      : fileOf(given, `${FILE}, or one file per role`);
-  checkRoleNames(roles, problems);
-  const replaced = asMap(valueAt(protocol, 'replace'), 'replace', problems)?.entries ?? [];
-  const substitute = (tree: Tree): string | null | false => {
-    const value = dataOf(tree);
-    return value === null || value === false ? value : fileOf(tree, `${FILE}, null, or false`);
-  };
-  const replace = Object.fromEntries(replaced.map(({ key, value }) => [key, substitute(value)]));
-  return problems.errors.length > before ? null : { main, replace };
-}
-
-export function checkRoleNames(roles: MapTree['entries'], problems: Problems): void {
-  for (const { key, keySpan } of roles.filter((role) => !ROLE_NAME.test(role.key))) {
-    problems.error(keySpan, `invalid role name '${key}'`, {
-      expected: 'lowercase words, such as api-server, order_db or s3',
-    });
-  }
-}
+import { readProgramFiles } from './named-programs.js';
 
 /** Reads the field `protocol` of a scenario whose programs the caller has bundled as `registry.custom`. */
 export function readAsyncPrograms(tree: MapTree, root: MapTree, reading: Reading): ProtocolChoice | null {

@@ -2,13 +2,14 @@
 
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { Reading } from '../../scenario/sections/cast.js';
+import { readWords } from '../../scenario/sections/command-words.js';
 import type { Problems } from '../../scenario/text/problem.js';
 import { asList, asMap, unknownName } from '../../scenario/text/section.js';
 import { described, type Tree, textOf } from '../../scenario/text/tree.js';
 import { EVENTS_VARIABLES } from '../servers/events/events-file.js';
 import { type Ambiguity, type CommandLine, parseCommandLine } from './command-line.js';
 
-const COMMAND = 'a program and its arguments, such as [./my-raft] or [python3, raft.py]';
+export const CANNOT_START = 'only the splitbrain command can start external programs';
 
 /** Reads the fault types that a program is designed to tolerate. Returns nothing if the scenario does not list them. */
 export function readFaultModel(tree: Tree | null, { problems, registry }: Reading): Partial<ProtocolDefinition> {
@@ -49,15 +50,8 @@ const USUAL_VARIABLES = ['HOME', 'PWD', 'HOSTNAME', 'PATH', 'USER', ...Object.ke
 
 /** Reads a command, which is either a list of arguments or a command line. */
 export function readCommand(tree: Tree | null, parent: Tree, problems: Problems, shell = NO_SHELL): readonly string[] {
-  const items = tree === null ? [] : tree.kind === 'list' ? tree.items : [tree];
-  const isCommand = items.every((item) => item.kind === 'scalar' && item.value !== null);
-  const words = isCommand ? items.map((item) => (item.kind === 'scalar' ? item.text : '')) : [];
-  if (tree === null || !words[0]?.trim()) {
-    const message = tree === null ? "'run' is missing" : `${described(tree)} is not a command`;
-    problems.error((tree ?? parent).span, message, { expected: COMMAND });
-    return [];
-  }
-  if (tree.kind === 'list') return words;
+  const words = readWords(tree, parent, problems);
+  if (tree === null || tree.kind === 'list' || words[0] === undefined) return words;
   const line = parseCommandLine(words[0], [...USUAL_VARIABLES, ...shell.variables]);
   if (shell.canStart(line.words[0] ?? '')) {
     for (const ambiguity of line.ambiguities) reportAmbiguity(ambiguity, line, tree, problems);

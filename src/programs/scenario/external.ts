@@ -1,20 +1,19 @@
 import { boundedStorage } from '../../checkers/bounded-storage.js';
 import type { GoBuild, ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { offering, removing } from '../../scenario/fixes/fix.js';
-import type { ProtocolChoice, Reading } from '../../scenario/sections/cast.js';
-import { listed, readSection } from '../../scenario/text/section.js';
+import type { Cast, ProtocolChoice, Reading } from '../../scenario/sections/cast.js';
+import { listed, readGiven, readSection } from '../../scenario/text/section.js';
 import { described, entryOf, type MapTree, type Tree, textOf, valueAt } from '../../scenario/text/tree.js';
-import { nameOf, readCommand, readFaultModel } from './commands.js';
+import { CANNOT_START, nameOf, readCommand, readFaultModel } from './commands.js';
 import { MAELSTROM_PROGRAM_FIELDS, WIRE_PROTOCOLS } from './fields.js';
-import { readServers } from './servers.js';
 
 /** Returns true if the nodes are external programs: `{ run: [./my-raft], speaks: maelstrom }`. */
 export function namesProgram(protocol: MapTree): boolean {
   return valueAt(protocol, 'use') === null && ['run', 'speaks'].some((field) => valueAt(protocol, field) !== null);
 }
 
-/** Reads the field `protocol` of a scenario whose nodes are programs. */
-export function readPrograms(tree: MapTree, root: MapTree, reading: Reading): ProtocolChoice | null {
+/** Reads the field `protocol` of a scenario whose nodes speak Maelstrom's protocol. */
+export function readPrograms(tree: MapTree, reading: Reading): ProtocolChoice | null {
   const { problems } = reading;
   const { programs } = reading.registry;
   const [run, speaks] = ['run', 'speaks'].map((field) => valueAt(tree, field));
@@ -22,10 +21,8 @@ export function readPrograms(tree: MapTree, root: MapTree, reading: Reading): Pr
     const message = speaks == null ? "'speaks' is missing" : `${described(speaks)} is not a supported wire protocol`;
     problems.error((speaks ?? tree).span, message, { expected: listed(WIRE_PROTOCOLS) });
   }
-  const speaksSockets = textOf(speaks!) === 'sockets';
-  if (speaksSockets && programs?.servers !== undefined) return readServers(tree, root, programs.servers, reading);
-  if (programs === undefined || speaksSockets) {
-    if (speaks !== null) problems.error(tree.span, 'only the splitbrain command can start external programs');
+  if (programs === undefined) {
+    if (speaks !== null) problems.error(tree.span, CANNOT_START);
     return null;
   }
   const build = textOf(valueAt(tree, 'goRuntime')) === 'unmodified' ? 'unmodified' : 'maelstrom';
@@ -33,8 +30,20 @@ export function readPrograms(tree: MapTree, root: MapTree, reading: Reading): Pr
   return choiceOf(tree, command, programs.protocolFor?.(command, build) ?? programs.protocol, reading);
 }
 
+/** Reads the options of single nodes, among which `run` selects a different program. */
+export function readProgramOptions(
+  map: MapTree,
+  { protocol }: Cast,
+  reading: Reading,
+): Readonly<Record<string, unknown>> {
+  const run = valueAt(map, 'run');
+  const others = { ...map, entries: map.entries.filter(({ key }) => key !== 'run') };
+  const options = readGiven(others, protocol.options, protocol.name, reading.problems);
+  return run === null ? options : { ...options, run: readProgram(run, map, protocol.goBuild, reading) };
+}
+
 /** Reads the field `run` of `parent`, and checks that the program can be started. */
-export function readProgram(
+function readProgram(
   run: Tree | null,
   parent: MapTree,
   build: GoBuild | undefined,

@@ -1,4 +1,5 @@
 /** The fields of `protocol` in scenarios whose nodes are programs. */
+import { CONFIG_FIELD, PRESET_FIELDS } from '../../scenario/fields/preset.js';
 import type { Shapes } from '../../scenario/fields/shape.js';
 
 const env = {
@@ -215,13 +216,6 @@ export const MAELSTROM_PROGRAM_FIELDS = {
   },
 } as const satisfies Shapes;
 
-const config = {
-  kind: 'special',
-  special: 'config',
-  about: "the product's own configuration file, for a system or a preset",
-  default: 'none',
-} as const;
-
 /** Every other key beside these is a field of servers, or an input or a setting of the product. */
 export const SYSTEM_FIELDS = {
   system: {
@@ -231,24 +225,13 @@ export const SYSTEM_FIELDS = {
     default: null,
     required: true,
   },
-  config,
+  config: CONFIG_FIELD,
   bin: {
     kind: 'special',
     special: 'path',
     about: "the directory that contains the product's programs, to select one of several installed versions",
     default: 'the programs in `PATH`',
   },
-} as const satisfies Shapes;
-
-export const PRESET_FIELDS = {
-  preset: {
-    kind: 'special',
-    special: 'product',
-    about: 'a product whose settings configure a built-in protocol',
-    default: null,
-    required: true,
-  },
-  config,
 } as const satisfies Shapes;
 
 /** The fields of all kinds of program, by name. */

@@ -1,6 +1,5 @@
-/** Reads the fields that refer to the roles of programs: `after` and `clients.from`. */
+/** Reads the fields that refer to the roles of programs: `after`, `run.tests` and `clients.from`. */
 
-import { hostOf } from '../../plugin/host-of.js';
 import type { ProtocolChoice, ServerPlan } from '../../scenario/sections/cast.js';
 import type { Problems } from '../../scenario/text/problem.js';
 import { unknownName } from '../../scenario/text/section.js';
@@ -21,7 +20,7 @@ export function namesIn(tree: Tree | null): readonly string[] {
 }
 
 /** Reads one role or a list of roles, and returns those that are known. */
-export function readRoleNames(tree: Tree, known: readonly string[], problems: Problems): readonly string[] {
+function readRoleNames(tree: Tree, known: readonly string[], problems: Problems): readonly string[] {
   return itemsOf(tree).flatMap((item) => {
     const name = textOf(item) ?? described(item);
     if (known.includes(name)) return name;
@@ -69,6 +68,23 @@ export function readStartOrder(roles: readonly OrderedRole[], problems: Problems
   return order;
 }
 
+/** Reads `run.tests`. */
+export function readTests(tree: Tree, { protocol }: ProtocolChoice, problems: Problems): readonly string[] {
+  return readRoleNames(tree, Object.keys(protocol.roles ?? { node: 1 }), problems);
+}
+
+/** Reads `run.tests` for servers, whose final checks are tests too. */
+export function readServerTests(tree: Tree, choice: ProtocolChoice, problems: Problems): readonly string[] {
+  const tests = readTests(tree, choice, problems);
+  for (const role of tests.filter((test) => optionsOfRole(choice, test).restart !== 'no'))
+    problems.error(tree.span, `${role} is a test, and a restart policy would hide its failure`, {
+      suggestion: 'Give a restart policy only to the roles of servers.',
+    });
+  const roles = Object.keys(choice.protocol.roles ?? { node: 1 });
+  const finalChecks = roles.filter((role) => optionsOfRole(choice, role).isFinalCheck);
+  return [...new Set([...tests, ...finalChecks])];
+}
+
 /** Reads `clients.from`, and returns the names of the nodes that report operations. */
 export function readReportingNodes(
   clients: MapTree,
@@ -77,12 +93,6 @@ export function readReportingNodes(
   problems: Problems,
 ): readonly string[] {
   const from = valueAt(clients, 'from')!;
-  if (hostOf(choice.protocol).kind !== 'server') {
-    problems.error(from.span, "'from' applies only to native programs and Go servers", {
-      expected: "a protocol with 'speaks: sockets'",
-    });
-    return [];
-  }
   for (const { key, keySpan } of clients.entries.filter(({ key }) => key !== 'from' && key !== 'workload'))
     problems.warning(keySpan, `'${key}' has no effect, because the programs in 'from' choose their own operations`, {
       code: 'unused-setting',

@@ -2,7 +2,6 @@
 
 import { defaultOf, readLeaf } from '../../scenario/fields/leaf.js';
 import type { ValuesOfShapes } from '../../scenario/fields/shape.js';
-import type { ServerSupport } from '../../scenario/registry.js';
 import type { Problems } from '../../scenario/text/problem.js';
 import { asList, asMap, checkKeys, unknownName } from '../../scenario/text/section.js';
 import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../../scenario/text/tree.js';
@@ -11,6 +10,7 @@ import { isAsyncProgram, READY, type ServerOptions } from '../servers/options.js
 import { isKind, KIND_NAMES, type Kind, problemWithFields } from '../shared/observations/kinds.js';
 import { readVariables } from './commands.js';
 import { LOG_PATTERN_FIELDS, NODE_FIELDS } from './fields.js';
+import type { ServerSupport } from './support.js';
 
 const EXIT_CODE = { kind: 'count', about: '', default: null, atMost: 255 } as const;
 const PATTERN = "a pattern such as { match: 'became (?<role>leader|follower) at term (?<epoch>\\d+)' }";

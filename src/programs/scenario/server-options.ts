@@ -4,6 +4,7 @@ import type { Cast, Reading, ServerPlan } from '../../scenario/sections/cast.js'
 import { flattened } from '../../scenario/text/config-files.js';
 import { unknownField } from '../../scenario/text/section.js';
 import { described, type MapTree, type Tree, textOf, valueAt } from '../../scenario/text/tree.js';
+import type { Command, ServerOptions } from '../servers/options.js';
 import { SETTING_PREFIX, VARIABLE_PREFIX } from '../servers/overrides.js';
 import { NodeSettings } from '../systems/node-settings.js';
 import { isDeclaredBy } from '../systems/own-names.js';
@@ -66,4 +67,10 @@ function loadVersion(bin: Tree, systems: readonly NodeSettings[], { problems, re
     const problem = registry.programs!.servers!.problemWithProgram(path);
     if (problem !== null) problems.error(bin.span, problem);
   }
+}
+
+export function runsNativePrograms({ options }: Cast, { registry }: Reading): boolean {
+  const { run, target } = options as unknown as ServerOptions;
+  const isNative = ([program]: Command) => registry.programs?.servers?.isNative?.(program!, target) ?? true;
+  return (Array.isArray(run) ? [run] : Object.values(run)).some(isNative);
 }

@@ -4,7 +4,6 @@ import { electionSafety } from '../../checkers/election-safety.js';
 import { areMet } from '../../checkers/property.js';
 import { withAliases } from '../../protocols/kit/aliases.js';
 import { offering, removing } from '../../scenario/fixes/fix.js';
-import type { ServerSupport } from '../../scenario/registry.js';
 import type { ProtocolChoice, Reading } from '../../scenario/sections/cast.js';
 import type { Problems } from '../../scenario/text/problem.js';
 import { asList, readGiven } from '../../scenario/text/section.js';
@@ -12,11 +11,13 @@ import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../
 import { assertions, SETUP_COMPLETE } from '../servers/events/assertions.js';
 import { logsAssertions } from '../servers/events/events-file.js';
 import { type Command, commandFor, isAsyncProgram, type ServerOptions } from '../servers/options.js';
-import { checkRoleNames, clientsOf } from './async-programs.js';
+import { clientsOf } from './async-programs.js';
 import { nameOf, readCommand, readFaultModel, type Shell } from './commands.js';
 import { EXECUTABLE_FIELDS, ROLE_FIELDS, SERVER_FIELDS } from './fields.js';
+import { checkRoleNames } from './named-programs.js';
 import { namesIn, readStartOrder, SETTLE } from './roles.js';
 import { groupsOf, observableKinds, readReady, readSettings } from './server-fields.js';
+import type { ServerSupport } from './support.js';
 
 /** Checks the programs that commands name. */
 interface Loader extends Shell {

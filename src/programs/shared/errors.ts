@@ -2,12 +2,6 @@
 export class NotSimulatedError extends Error {}
 
 /**
- * The property name that reports use when a program calls an unsimulated feature. It applies even if the scenario
- * checks no properties.
- */
-export const NOT_SIMULATED = 'program';
-
-/**
  * An error raised when a program crashes or violates the wire protocol. The stack trace is omitted, because it would
  * show only splitbrain's code.
  */

@@ -3,8 +3,8 @@ import { readLeaf } from '../../scenario/fields/leaf.js';
 import type { Problems } from '../../scenario/text/problem.js';
 import { asList, asMap, checkKeys } from '../../scenario/text/section.js';
 import { dataOf, described, type MapTree, type Tree, valueAt } from '../../scenario/text/tree.js';
-import { checkRoleNames } from '../scenario/async-programs.js';
 import { NODE_FIELDS } from '../scenario/fields.js';
+import { checkRoleNames } from '../scenario/named-programs.js';
 
 export type Data = string | number | boolean | null | readonly Data[] | { readonly [key: string]: Data };
 export type DataMap = Readonly<Record<string, Data>>;

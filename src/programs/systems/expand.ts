@@ -2,10 +2,12 @@
 
 import { nothingLost } from '../../checkers/nothing-lost.js';
 import { appliesByDefault } from '../../checkers/property.js';
+import { withHost } from '../../plugin/host-of.js';
+import type { Expanded } from '../../plugin/host-plugin.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { SCENARIO_FIELDS } from '../../scenario/fields/table.js';
 import { findWorkload, isProtocolFile } from '../../scenario/registry.js';
-import type { ProtocolChoice, Reading } from '../../scenario/sections/cast.js';
+import type { ProtocolChoice, Reading, SystemInUse } from '../../scenario/sections/cast.js';
 import { readNodes } from '../../scenario/sections/nodes.js';
 import { flattened } from '../../scenario/text/config-files.js';
 import { merged } from '../../scenario/text/extends.js';
@@ -29,18 +31,13 @@ import { INPUT_KEY } from '../scenario/server-fields.js';
 import { assertions } from '../servers/events/assertions.js';
 import type { LogPattern } from '../servers/log-patterns.js';
 import { commandFor } from '../servers/options.js';
+import { SERVERS } from '../shared/capabilities.js';
 import { type Configured, configure } from './configure.js';
 import type { Data, DataMap, Guarantee } from './definition.js';
 import { NodeSettings } from './node-settings.js';
 import { isDeclaredBy } from './own-names.js';
-import { type InstalledSystem, type SystemInUse, type SystemSupport, softwareOf } from './support.js';
+import { type InstalledSystem, type SystemSupport, softwareOf } from './support.js';
 import { Templates } from './templates.js';
-
-export interface Expanded {
-  readonly root: MapTree;
-  /** Adds what the systems say about the protocol that their roles have become. */
-  refine(choice: ProtocolChoice): ProtocolChoice;
-}
 
 /** One `system` in a scenario. */
 interface Use {
@@ -58,12 +55,11 @@ const ROLE_KEYS = Object.keys(ROLE_FIELDS);
 /** The fields that a system supplies, and that a scenario therefore cannot set beside it. */
 const SUPPLIED = ['run', 'prepare', 'ready', 'driver'];
 
-/** Returns null if a problem was reported. */
-export function expandSystems(root: MapTree, { problems, registry }: Reading): Expanded | null {
+/** Returns nothing if the scenario names no system, and null if a problem was reported. */
+export function expandSystems(root: MapTree, { problems, registry }: Reading): Expanded | null | undefined {
   const protocol = valueAt(root, 'protocol');
-  const unchanged = { root, refine: (choice: ProtocolChoice) => choice };
   if (protocol?.kind !== 'map' || ['use', 'preset', 'main'].some((key) => valueAt(protocol, key) !== null))
-    return unchanged;
+    return undefined;
   const isAlone: boolean = namesSystem(protocol);
   const run = valueAt(protocol, 'run');
   const entries = isAlone
@@ -71,7 +67,7 @@ export function expandSystems(root: MapTree, { problems, registry }: Reading): E
     : run?.kind === 'map'
       ? run.entries
       : [];
-  if (!entries.some(({ value }) => namesSystem(value))) return unchanged;
+  if (!entries.some(({ value }) => namesSystem(value))) return undefined;
   const support = registry.programs?.servers?.systems;
   if (support === undefined) {
     problems.error(protocol.span, 'only the splitbrain command or splitbrain/node can run a system');
@@ -82,7 +78,7 @@ export function expandSystems(root: MapTree, { problems, registry }: Reading): E
   const uses = entries.map(({ key, value }) => (namesSystem(value) ? useOf(key, value, support, problems) : null));
   if (problems.errors.length > before) return null;
   const counts = Object.fromEntries(entries.flatMap(({ key }, index) => countsOf(uses[index]!) ?? [[key, 1]]));
-  const cast = { roles: counts, countedRole: Object.keys(counts)[0], runsPrograms: true } as ProtocolDefinition;
+  const cast = withHost({ roles: counts, countedRole: Object.keys(counts)[0] } as ProtocolDefinition, SERVERS);
   // The errors in `nodes` are reported when the scenario itself is read.
   const servers = readNodes(valueAt(root, 'nodes'), { protocol: cast, options: {} }, new Problems());
   const used = uses.filter((use) => use !== null);

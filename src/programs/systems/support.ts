@@ -1,3 +1,4 @@
+import type { SystemInUse } from '../../scenario/sections/cast.js';
 import type { ConfigDefinition, Guarantee, SystemDefinition } from './definition.js';
 
 /** A system whose programs have been found on this machine. */
@@ -30,18 +31,18 @@ export interface SystemSupport {
   readConfig(path: string, definition: ConfigDefinition): string | Refusal;
 }
 
-/** A system as one scenario has configured it. */
-export interface SystemInUse {
-  /** The value of `system` in the scenario. */
-  readonly given: string;
-  readonly installed: InstalledSystem;
-  /** The value of `bin` in the scenario. */
-  readonly bin: string | undefined;
-  /** The text of the user's configuration files, by their format and path. */
-  readonly texts: Readonly<Record<string, string>>;
-  readonly guarantee: Guarantee | null;
-  /** Whether the system is the first role, which the scenario's clients contact. */
-  readonly hasClients: boolean;
+// Declaring these fields here keeps scenario/ independent of programs/.
+declare module '../../scenario/sections/cast.js' {
+  interface SystemInUse {
+    /** The value of `system` in the scenario. */
+    readonly given: string;
+    readonly installed: InstalledSystem;
+    /** The value of `bin` in the scenario. */
+    readonly bin: string | undefined;
+    /** The text of the user's configuration files, by their format and path. */
+    readonly texts: Readonly<Record<string, string>>;
+    readonly guarantee: Guarantee | null;
+  }
 }
 
 /** Lets scenarios that are derived from a loaded one use its systems, without access to files. */

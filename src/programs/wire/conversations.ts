@@ -2,12 +2,13 @@
  * Finds the applications' messages in the TCP segments of a run. It reads only the bytes, so it works for every host,
  * and it runs only while a trace is recorded, so it cannot change the run.
  */
+import type { Decoded, WireDecoder } from '../../plugin/host-plugin.js';
 import type { Message, NodeId } from '../../sim/message.js';
 import { asText } from '../../text/bytes.js';
 import { HTTP_START, http } from './http.js';
 import { isPostgresStart, postgres } from './postgres.js';
 import { REDIS_START, redis } from './redis.js';
-import { type Decoded, type Parser, type Protocol, Stream, UnknownBytes } from './stream.js';
+import { type Parser, type Protocol, Stream, UnknownBytes } from './stream.js';
 
 /** The fields of a TCP segment that matter here. */
 interface Segment {
@@ -79,7 +80,7 @@ interface Sender {
   readonly inFlight: Map<number, readonly Decoded[]>;
 }
 
-export class Conversations {
+export class Conversations implements WireDecoder {
   /** By node and connection ID. */
   private readonly senders = new Map<string, Sender>();
 

@@ -1,6 +1,8 @@
 // The PostgreSQL protocol, version 3.
+
+import type { Decoded } from '../../plugin/host-plugin.js';
 import { asText, oneLine, utf8 } from '../../text/bytes.js';
-import { type Decoded, integerOf, type Parser, type Protocol, type Stream, UnknownBytes } from './stream.js';
+import { integerOf, type Parser, type Protocol, type Stream, UnknownBytes } from './stream.js';
 
 /** The codes of the requests for TLS and GSSAPI encryption, which may precede the start-up message. */
 const ENCRYPTION = [80_877_103, 80_877_104];

@@ -1,6 +1,8 @@
 // The Redis serialization protocol, versions 2 and 3.
+
+import type { Decoded } from '../../plugin/host-plugin.js';
 import { bytesInWords, oneLine } from '../../text/bytes.js';
-import { type Decoded, type Parser, type Protocol, type Stream, UnknownBytes } from './stream.js';
+import { type Parser, type Protocol, type Stream, UnknownBytes } from './stream.js';
 
 export const REDIS_START = /^\*\d+\r\n/;
 const [MOST_ITEMS, ITEM_WIDTH, DEEPEST] = [50, 40, 32];

@@ -1,17 +1,8 @@
+import type { Decoded } from '../../plugin/host-plugin.js';
 import { PREVIEW_BYTES } from '../../text/bytes.js';
 
 /** A parser that yields whenever it needs more bytes. */
 export type Parser<Result = void> = Generator<void, Result, void>;
-
-/** An application's message, as a timeline shows it. */
-export interface Decoded {
-  readonly text: string;
-  /** A `result` repeats its `command`, so a timeline shows the command itself only if no result follows. */
-  readonly kind: 'message' | 'command' | 'result';
-  readonly isError?: true;
-  /** Set on a command when its result is sent. */
-  isAnswered?: true;
-}
 
 /** The parsers for the two directions of one connection. If a parser returns, the rest is shown as plain text. */
 export type Protocol = (client: Stream, server: Stream) => readonly [client: Parser, server: Parser];

@@ -26,8 +26,13 @@ export function defineBuiltInProtocol<Received extends Message, TimerName extend
  */
 export function hasUserClasses(protocol: ProtocolDefinition): boolean {
   // Programs share no objects with the simulator, because their hosts serialise everything that they send or store.
-  if (hostOf(protocol).kind !== 'class') return false;
+  if (hostOf(protocol).hasProcesses) return false;
   return nodeClassesOf(protocol).some((code) => !Object.hasOwn(code, BUILT_IN));
+}
+
+/** Returns true if every node runs code that comes with splitbrain. */
+export function hasBuiltInNodes(protocol: ProtocolDefinition): boolean {
+  return !hostOf(protocol).hasProcesses && !hasUserClasses(protocol);
 }
 
 /** Returns true for a built-in node class and for its subclasses. */

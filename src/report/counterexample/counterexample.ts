@@ -1,5 +1,5 @@
-import type * as Postgres from '../../programs/async/postgres-options.js';
 import type { TraceRow } from '../../runner/result.js';
+import { ROLLBACK_ON_CLOSE } from '../../text/log-lines.js';
 import { span } from '../../text/quantities.js';
 import { Exchanges, errorsFirst, summaryOf } from '../processes/segments.js';
 import { DiskWatch } from './disk-watch.js';
@@ -26,9 +26,6 @@ export interface DescribedRow extends TimelineRow {
   /** Set if the note lists the nodes that elected a leader. */
   readonly listsVoters?: true;
 }
-
-/** Reports may import only types from a host. The type keeps this copy equal to the original. */
-const ROLLBACK_ON_CLOSE: typeof Postgres.ROLLBACK_ON_CLOSE = 'the connection has closed → ROLLBACK';
 
 const details: ReadonlySet<string> = new Set([
   ...['send', 'deliver', 'drop', 'timeout', 'cell', 'map', 'append', 'compact', 'durable', 'invoke'],

@@ -1,5 +1,5 @@
-import type { Write } from '../../programs/async/port.js';
 import type { TraceRow } from '../../runner/result.js';
+import type { KeyWrite } from '../../sim/disk/key-write.js';
 
 /** The kinds of trace rows that record a disk write. */
 export const DISK_WRITES: ReadonlySet<string> = new Set(['cell', 'map', 'append', 'truncate', 'compact']);
@@ -24,6 +24,6 @@ export function changeOf(row: TraceRow): DiskChange | null {
 /** The engine stores the `node.disk` of an async program as a log of writes. Returns null for any other log entry. */
 export function keyChangeOf({ kind, name, entry }: TraceRow): DiskChange | null {
   if (kind !== 'append' || name !== 'store' || typeof entry !== 'object' || entry === null) return null;
-  const { key, value, ...others } = entry as Write;
+  const { key, value, ...others } = entry as KeyWrite;
   return typeof key === 'string' && Object.keys(others).length === 0 ? { variable: key, value } : null;
 }

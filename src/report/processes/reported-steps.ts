@@ -1,7 +1,6 @@
-import type { Kind } from '../../programs/shared/observations/kinds.js';
 import type { TraceRow } from '../../runner/result.js';
 
-const STEPS: Partial<Record<Kind, (fields: Readonly<Record<string, unknown>>) => string>> = {
+const STEPS: Partial<Record<string, (fields: Readonly<Record<string, unknown>>) => string>> = {
   'paxos:propose': ({ value }) => `wants to propose ${value}`,
   'paxos:promise': ({ ballot }) => `promises ballot ${ballot}`,
   'paxos:vote': ({ ballot, value }) => `votes for ${value} in ballot ${ballot}`,
@@ -19,7 +18,7 @@ const DETAILS = ['slot', 'group', 'cause', 'quorum'];
  * classes, which may hold any data, and whose wording lessons rely on.
  */
 export function reportedStepInWords(row: TraceRow): string | undefined {
-  const describe = STEPS[row.kind as Kind];
+  const describe = STEPS[row.kind];
   if (describe === undefined || row.isReported !== true) return undefined;
   const ballot = (row.ballot as { readonly name: string } | undefined)?.name;
   const details = DETAILS.filter((name) => name in row).map((name) => `${name} ${row[name]}`);

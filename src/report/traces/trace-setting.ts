@@ -1,4 +1,3 @@
-import type { HostFields } from '../../plugin/host-of.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { NarratorContext } from '../../protocols/kit/step-caption.js';
 import type { TraceRow } from '../../runner/result.js';
@@ -12,8 +11,7 @@ export interface TraceSetting {
   readonly protocol: Pick<
     ProtocolDefinition,
     'name' | 'leaderRole' | 'isDetector' | 'replicatedLog' | 'marks' | 'picture'
-  > &
-    HostFields;
+  >;
   readonly options?: Readonly<Record<string, unknown>>;
   /** The servers. */
   readonly nodes: readonly { readonly name: string; readonly role: string | null }[];

@@ -1,9 +1,8 @@
 import type { Episode } from '../../faults/episode.js';
 import { DECISION_TIME, QUORUM_TO_DECISION } from '../../metrics/protocol/ballots.js';
-import { hostOf } from '../../plugin/host-of.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Simulation } from '../../sim/simulation.js';
-import { type Counts, MAIN_FUNCTIONS, type RunResult } from '../run-result.js';
+import type { Counts, RunResult } from '../run-result.js';
 import { idleFact, type SeedFact } from '../verdict/seed-facts.js';
 import { ballotsUnder } from './decision-watch.js';
 import type { Observers } from './observers.js';
@@ -38,7 +37,6 @@ export function examinedIn(
     examined[property.name] = counts;
     if (total(counts) === 0) idle.push(idleFact('property', property.name, property.whyIdle));
   }
-  if (hostOf(scenario.protocol).kind === 'async') examined[MAIN_FUNCTIONS] = finishedMains(scenario, simulation);
   for (const role of reportingRoles(scenario)) {
     if (!history.latestOperations.some(({ client }) => (scenario.nodes[client]?.role ?? 'node') === role))
       idle.push(idleFact('role', operationsOf(role), `the role ${role} reported no operation`));
@@ -90,14 +88,4 @@ export function operationsOf(role: string): string {
 
 export function total(counts: Counts = {}): number {
   return Object.values(counts).reduce((sum, count) => sum + count, 0);
-}
-
-/** Counts the nodes whose main function finished, by role. */
-function finishedMains({ nodes }: Scenario, { servers, programs }: Simulation): Counts {
-  const counts: Record<string, number> = {};
-  for (const node of servers) {
-    const role = nodes[node]!.role ?? 'node';
-    counts[role] = (counts[role] ?? 0) + Number(programs.finishedMains.has(node));
-  }
-  return counts;
 }

@@ -5,9 +5,8 @@ import { boundsOn, isOnlyShown } from '../../metrics/statistics/bounds.js';
 import { wilsonInterval } from '../../metrics/statistics/intervals.js';
 import type { SampleCounts } from '../../metrics/statistics/sample-counts.js';
 import { NOT_REACHED, percentileOf, percentOf } from '../../metrics/statistics/statistics.js';
+import { NOT_SIMULATED } from '../../plugin/check-names.js';
 import { hostOf } from '../../plugin/host-of.js';
-import { NOT_SIMULATED } from '../../programs/shared/errors.js';
-import { linesForMetric } from '../../programs/shared/observations/kinds.js';
 import type { EventuallyExpectation, MetricExpectation, Position, Scenario } from '../../scenario/scenario.js';
 import { hasDeadline } from '../../scenario/sections/eventually.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
@@ -236,14 +235,9 @@ function notSeen(all: Case): ExpectationOutcome {
   return hasEndedEarly(all) ? ENDED_EARLY : { kind: 'not-seen', message: inTooFew(all) };
 }
 
-function howToGetSamples(metric: string, { protocol, clients }: Scenario): string {
+function howToGetSamples(metric: string, scenario: Scenario): string {
   const usual = `'splitbrain explain ${metric}' says what gives a sample`;
-  if (protocol.observes === undefined) return usual;
-  const lines = linesForMetric(metric);
-  if (lines !== null) return `${usual}; ${lines}`;
-  return clients.count === 0 && hostOf(protocol).kind === 'server'
-    ? "Metrics of the service need clients: let a program report its operations with 'clients.from' (see docs/reference/events.md)"
-    : usual;
+  return hostOf(scenario.protocol).howToGetSamples?.(metric, scenario, usual) ?? usual;
 }
 
 function checkMetric(all: Case, expectation: MetricExpectation, index: number): ExpectationOutcome {

@@ -1,20 +1,23 @@
 import { ConvergesOnError } from '../../checkers/liveness/same-state.js';
 import type { Violation } from '../../checkers/property.js';
-import { NOT_SIMULATED, NotSimulatedError, ProgramError } from '../../programs/shared/errors.js';
+import { NOT_SIMULATED } from '../../plugin/check-names.js';
+import type { ProgramFailure } from '../../plugin/host-plugin.js';
 import { describeCurrentEvent } from '../../sim/events/describe-event.js';
 import { causeOfException } from '../../text/causes.js';
 import type { ObservedRun } from '../result-of-run.js';
 import { stackWithinRun } from '../stack.js';
 import { ExampleError } from '../steps/example-error.js';
+
 /** Records the exception that has ended a run. */
 export function reportException(error: unknown, run: ObservedRun): void {
-  const { judge } = run.observers;
-  const exception = violationFor(error, run);
-  if (error instanceof NotSimulatedError) {
-    judge.report({ kind: 'undecided', property: NOT_SIMULATED, message: error.message });
+  const { judge, hosted } = run.observers;
+  const ofProgram = hosted?.describeError(error) ?? null;
+  const exception = violationFor(error, ofProgram, run);
+  if (ofProgram?.isGap) {
+    judge.report({ kind: 'undecided', property: NOT_SIMULATED, message: ofProgram.message });
   } else if (error instanceof ExampleError) {
     judge.record({ property: error.field, kind: 'safety', nodes: [], message: error.message, atUs: exception.atUs });
-  } else if (!isExcused(run, exception)) {
+  } else if (!hosted?.excuses(exception)) {
     judge.record(exception);
     judge.cutShort('the run ended with an exception');
     return;
@@ -22,7 +25,7 @@ export function reportException(error: unknown, run: ObservedRun): void {
   judge.cutShort('the run ended early');
 }
 
-function violationFor(error: unknown, { simulation }: ObservedRun): Violation {
+function violationFor(error: unknown, ofProgram: ProgramFailure | null, { simulation }: ObservedRun): Violation {
   const at = simulation.now();
   const node = simulation.active?.id;
   const event = describeCurrentEvent(simulation);
@@ -32,10 +35,8 @@ function violationFor(error: unknown, { simulation }: ObservedRun): Violation {
     nodes: node === undefined ? [] : [node],
     // A program's error message already describes its input.
     message:
-      error instanceof ProgramError || error instanceof ConvergesOnError
-        ? error.message
-        : `${event}: ${stackWithinRun(error)}`,
-    cause: (error instanceof ProgramError && error.cause) || causeOfException(stackWithinRun(error)),
+      ofProgram?.message ?? (error instanceof ConvergesOnError ? error.message : `${event}: ${stackWithinRun(error)}`),
+    cause: ofProgram?.cause || causeOfException(stackWithinRun(error)),
     atUs: at,
   };
 }
@@ -44,13 +45,5 @@ function violationFor(error: unknown, { simulation }: ObservedRun): Violation {
 export function excuseStalls(run: ObservedRun): void {
   const { violations } = run.observers.judge;
   const isStalled = violations.length > 0 && violations.every(({ kind }) => kind === 'liveness');
-  if (isStalled && isExcused(run, violations[0]!)) violations.length = 0;
-}
-
-/** Reports the gaps in the simulator that programs have met. Returns true if one could have caused this failure. */
-function isExcused(run: ObservedRun, failure: Pick<Violation, 'nodes' | 'message'>): boolean {
-  const { judge, gaps } = run.observers;
-  const fact = gaps.factAbout(failure, run.simulation);
-  if (fact !== null) judge.report(fact);
-  return fact?.kind === 'gap-near-failure';
+  if (isStalled && run.observers.hosted?.excuses(violations[0]!)) violations.length = 0;
 }

@@ -3,7 +3,7 @@
 import { livenessProperties } from '../../checkers/liveness/registry.js';
 import { genericProperties } from '../../checkers/registry.js';
 import { entryOf } from '../../collections/maps.js';
-import { TESTS } from '../../programs/checks/tests.js';
+import { TESTS } from '../../plugin/check-names.js';
 import type { Expectations } from '../../scenario/scenario.js';
 import { withoutNumbers } from '../../text/causes.js';
 import { findingOf } from '../../verdicts/verdicts.js';

@@ -1,6 +1,5 @@
 import type { PropertyDefinition } from '../../checkers/property.js';
 import { genericProperties } from '../../checkers/registry.js';
-import { stateMachineSafety } from '../../checkers/state-machine-safety.js';
 import { EffectWatch, expectedEffects } from '../../faults/effects.js';
 import type { FaultEntry } from '../../faults/fault.js';
 import type { FaultWatcher } from '../../faults/injector.js';
@@ -9,13 +8,11 @@ import { type WorldMark, WorldMarks } from '../../faults/world-marks.js';
 import type { MetricsContext } from '../../metrics/metric.js';
 import { decidesOnce } from '../../metrics/protocol/ballots.js';
 import { hostOf } from '../../plugin/host-of.js';
-import { GapWatch } from '../../programs/checks/gaps.js';
-import { ReportingNodes } from '../../programs/checks/tests.js';
-import { UnreportedEntries } from '../../programs/checks/unreported-entries.js';
+import type { HostedRun } from '../../plugin/host-plugin.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Listener } from '../../sim/listening/listener.js';
-import type { NodeId } from '../../sim/message.js';
 import { ReplicatedLogs } from '../../sim/replicated-logs.js';
+import type { Simulation } from '../../sim/simulation.js';
 import type { World } from '../../sim/world.js';
 import { HistoryRecorder } from '../../workloads/history-recorder.js';
 import { FloodWatch } from '../extra-load.js';
@@ -43,9 +40,8 @@ export interface Observers {
   readonly digest: ValueDigest;
   /** The cluster without the nodes that permanent faults have removed. */
   readonly remaining: World;
-  readonly gaps: GapWatch;
-  readonly reporting: ReportingNodes;
-  readonly unreported: UnreportedEntries | null;
+  /** Null if the nodes are classes. */
+  readonly hosted: HostedRun | null;
   readonly liveness: LivenessWatch;
   readonly measurement: Measurement;
   /** This field is null if the run measures nothing. */
@@ -68,19 +64,16 @@ export interface Observers {
   readonly mayKeepMessages: boolean;
 }
 
+/** @param simulation returns the simulation, which is built after its observers */
 export function observersOf(
   scenario: Scenario,
   world: World,
   record: boolean | TraceWindow,
-  {
-    strict = false,
-    withoutMetrics = false,
-    inspections = (): number => 0,
-    hasQuit = (_node: NodeId): boolean => false,
-    searchBudget = undefined as number | undefined,
-  } = {},
+  simulation: () => Simulation,
+  { strict = false, withoutMetrics = false, searchBudget = undefined as number | undefined } = {},
 ): Observers {
   const { protocol, clients } = scenario;
+  const host = hostOf(protocol);
   const history = new HistoryRecorder(world);
   const model = clients.workload?.model ?? null;
   const judge = new PropertyChecker(
@@ -92,16 +85,12 @@ export function observersOf(
         leaderRole: protocol.leaderRole,
         options: scenario.options,
         history,
-        inspections,
+        inspections: () => simulation().inspections,
         searchBudget,
         hasFixedRequests: Boolean(scenario.clients.stepClients),
         settleAtUs: scenario.run.forUs,
       },
-      entryServers: !hostOf(protocol).usesDrivers
-        ? undefined
-        : clients.keepsServerInFinale
-          ? []
-          : replicasOf(scenario, world),
+      entryServers: !host.usesDrivers ? undefined : clients.keepsServerInFinale ? [] : replicasOf(scenario, world),
     },
     record !== false,
   );
@@ -123,14 +112,20 @@ export function observersOf(
           replicasOf(scenario, world),
           (all) => protocol.copies?.(scenario.options, all) ?? all,
         );
-  const hasPrograms = hostOf(protocol).kind !== 'class';
   const marks = new MarkSet();
   const definition = new DefinitionWatch(world, protocol);
   const worldMarks = new WorldMarks();
-  const effects = new EffectWatch((node) => world.isDown(node), hasQuit, hostOf(protocol).runsExecutables);
+  const effects = new EffectWatch(
+    (node) => world.isDown(node),
+    (node) => simulation().hasQuit(node),
+    host.runsExecutables,
+  );
   const window = typeof record === 'object' ? record : null;
   const bodyOf = protocol.clientBodies?.(scenario.options, model);
-  const trace = record === false ? null : new TraceRecorder(world, protocol.nodeFields, window, strict, bodyOf);
+  const trace =
+    record === false
+      ? null
+      : new TraceRecorder(world, protocol.nodeFields, window, strict, bodyOf, host.createDecoder?.());
   const honest = (listener: Listener) => (mayLie(scenario) ? ignoringByzantine(listener, world) : listener);
   const digest = new ValueDigest();
   const listeners: Listener[] = [
@@ -142,17 +137,13 @@ export function observersOf(
     ...[...liveness.listeners, ...judge.listeners, ...measurement.listeners].map(honest),
   ];
   // A program may exit before a fault can stop it.
-  const mayBeIdle = (entry: FaultEntry) => hostOf(protocol).hasTests || expectedEffects(entry) !== null;
+  const mayBeIdle = (entry: FaultEntry) => host.hasTests || expectedEffects(entry) !== null;
   const needsEffects = scenario.nemesis !== null || scenario.faults.some(mayBeIdle);
   if (needsEffects) listeners.push(effects);
   const recoveries = protocol.observes?.length ? new RecoveryCounts(world, protocol.leaderRole!) : null;
   if (recoveries !== null) listeners.push(recoveries);
-  const checksEntries = hasPrograms && judge.properties.some(({ name }) => name === stateMachineSafety.name);
-  const unreported = checksEntries ? new UnreportedEntries(world, judge) : null;
-  if (unreported !== null) listeners.push(unreported);
-  const reporting = new ReportingNodes();
-  const gaps = new GapWatch();
-  if (hostOf(protocol).hasTests) listeners.push(gaps, reporting);
+  const hosted = host.createRun?.({ scenario, world, judge, simulation }) ?? null;
+  if (hosted !== null) listeners.push(...hosted.observers);
   if (redundancy !== null) listeners.push(honest(redundancy));
   if (recorder !== null) listeners.push(...recorder.listeners.map(honest));
   if (refusals !== null) listeners.push(refusals as Listener);
@@ -173,15 +164,14 @@ export function observersOf(
     formation,
     ...(recoveries === null ? [] : [recoveries]),
     ...(needsEffects ? [effects] : []),
+    ...(hosted === null ? [] : [hosted.faultWatcher]),
   ];
   return {
     judge,
     history,
     digest,
     remaining,
-    gaps,
-    reporting,
-    unreported,
+    hosted,
     liveness,
     measurement,
     recorder,

@@ -4,7 +4,6 @@
 import type { Episode } from '../../faults/episode.js';
 import { isRequested } from '../../faults/requests.js';
 import type { OutageRule } from '../../metrics/availability/stalls.js';
-import type { TestWatch } from '../../programs/checks/test-watch.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import { Draws } from '../../sim/random/draws.js';
@@ -17,7 +16,6 @@ import { type Tolerance, toleranceOf } from '../liveness/lasting-faults.js';
 import type { Excuses } from '../liveness/may-stop.js';
 import { outageRuleOf } from '../recording/outage-rule.js';
 import type { ObservedRun } from '../result-of-run.js';
-import type { ProgramEnd } from '../run-result.js';
 import { EVENTS_A_TURN, type Interruptible } from '../turns.js';
 import { isUndecided } from '../verdict/seed-facts.js';
 import { budgetOf } from './goal.js';
@@ -26,7 +24,6 @@ import { budgetOf } from './goal.js';
 export interface EndedRun {
   readonly observed: ObservedRun;
   readonly contacts: Contacts;
-  readonly tests: TestWatch;
   readonly hasFailed: boolean;
   advance(most: number, endUs: Microseconds): boolean;
   intervene(atUs: Microseconds, action: (simulation: Simulation) => void): boolean;
@@ -105,10 +102,6 @@ export class Continuation {
     return this.canContinue && this.observers.judge.violations.every((each) => isExpected(each, this.scenario.expect));
   }
 
-  get programs(): readonly ProgramEnd[] {
-    return this.run.tests.programs;
-  }
-
   /** Whether the clients can be told what to try. Programs and Maelstrom's clients choose their own operations. */
   get canRetry(): boolean {
     return this.contacts.servers.size > 0;
@@ -158,14 +151,14 @@ export class Continuation {
   /** Repeats the final checks of the tests and the history. Only the driver in `experiments.ts` calls this. */
   checkAgain(except: readonly string[]): void {
     const { run } = this;
-    const { history, judge } = this.observers;
+    const { history, judge, hosted } = this.observers;
     // The history of a failed seed is full of retries with unknown outcomes, which are costly to check.
     if (this.isOpen) {
       history.includeLateResponses();
       run.guarded(() => judge.checkHistoryAgain(except));
     }
-    run.tests.withdraw(run.observed);
-    if (!run.hasFailed) run.tests.check(run.observed);
+    hosted?.withdrawProgress();
+    if (!run.hasFailed) hosted?.checkProgress();
   }
 
   /**

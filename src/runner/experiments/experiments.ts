@@ -1,10 +1,8 @@
 // The driver of the continuation. An experiment lets time pass and reports facts. The driver decides whether the next
 // one is needed, and repeats the final checks whenever time has passed, so that no experiment can leave them outdated.
 
+import { NOT_SIMULATED } from '../../plugin/check-names.js';
 import { hostOf } from '../../plugin/host-of.js';
-import { recentRestarts } from '../../programs/checks/restarts.js';
-import { awaitTests, pendingTimers } from '../../programs/checks/unfinished-tests.js';
-import { NOT_SIMULATED } from '../../programs/shared/errors.js';
 import { allLiveness, hasDeadline } from '../../scenario/sections/eventually.js';
 import type { ObservedRun } from '../result-of-run.js';
 import type { Interruptible } from '../turns.js';
@@ -17,20 +15,21 @@ import { pursue, type Wait } from './goal.js';
 import { judgeMissedDeadline, setAsideMissedDeadline } from './missed-deadline.js';
 import { questionAboutOperations, retryOperations } from './retry-operations.js';
 
-interface Experiment<Result = void> {
+export interface Experiment<Result = void> {
   perform(run: Continuation): Interruptible<Result>;
   /** True if it completes what the scenario describes, so that its last reads are final even if they follow updates. */
   readonly completesScenario?: boolean;
 }
 
-const WAITS: readonly Experiment[] = [
-  { perform: awaitTests, completesScenario: true },
-  { perform: waitFor(pendingTimers) },
-  { perform: waitFor(pendingDeployments), completesScenario: true },
-  { perform: waitFor(recentRestarts) },
-  { perform: waitFor(missingFinalReads), completesScenario: true },
-  { perform: awaitConditions },
-];
+function waitsOf({ observers: { hosted } }: Continuation): readonly Experiment[] {
+  return [
+    ...(hosted?.experiments.first ?? []),
+    { perform: waitFor(pendingDeployments), completesScenario: true },
+    ...(hosted?.experiments.afterDeployments ?? []),
+    { perform: waitFor(missingFinalReads), completesScenario: true },
+    { perform: awaitConditions },
+  ];
+}
 
 /** Returns false if a finished run cannot be continued, or certainly need not be. */
 export function mayLeaveQuestions({ scenario, observers }: ObservedRun, awaitsRepairs: boolean): boolean {
@@ -57,7 +56,7 @@ export function* runExperiments(run: Continuation, awaitsRepairs: boolean): Inte
   if (awaitsRepairs && !run.isOpen) yield* conduct(run, { perform: awaitRepairs, completesScenario: true });
   if (missedEarly(run).length > 0) yield* conduct(run, { perform: awaitDefaultDeadlines });
   const missed = setAsideMissedDeadline(run);
-  for (const experiment of WAITS) {
+  for (const experiment of waitsOf(run)) {
     if (run.isOpen) yield* conduct(run, experiment);
   }
   const stopped = run.isOpen ? yield* conduct(run, { perform: retryOperations }) : [];
@@ -76,7 +75,7 @@ function* conduct<Result>(run: Continuation, experiment: Experiment<Result>): In
 }
 
 /** @param waitOf returns null if there is nothing to wait for */
-function waitFor(waitOf: (run: Continuation) => Wait | null): Experiment['perform'] {
+export function waitFor(waitOf: (run: Continuation) => Wait | null): Experiment['perform'] {
   return function* (run) {
     const wait = waitOf(run);
     if (wait === null) return;

@@ -26,9 +26,9 @@ export const SHIFTS = [0.031, 0.41, 0.13, 0.79, 0.23, 0.59] as const;
 /** The metrics that the reruns measure. The default report shows the reaction times, so these need no bound. */
 export function shiftedMetrics({ expect, preset, protocol, variant }: Scenario): readonly string[] {
   const listed = expect.metrics.map(({ metric }) => metric);
-  // Elections have random timeouts, which hide the phase. Programs are too slow to rerun unasked.
+  // Elections have random timeouts, which hide the phase. Programs declare no timeouts, and are too slow to rerun unasked.
   const hasFixedTimeouts =
-    protocol.leaderRole !== null && protocol.elections === undefined && hostOf(protocol).kind === 'class';
+    protocol.leaderRole !== null && protocol.elections === undefined && hostOf(protocol).isDeclared;
   // A table of variants shows only the listed metrics, if there are any.
   const areShown = variant === null || listed.length === 0;
   const dependsOnPhase = preset !== undefined || protocol.isDetector || (hasFixedTimeouts && areShown);

@@ -94,7 +94,7 @@ export class TimelineRecorder implements Listener, FaultWatcher {
   faultStarts(episode: Episode): void {
     const { id, entry, nodes, cut, startUs } = episode;
     const { restartsPrograms = false, mayDisrupt = false, degrades = false } = faultOf(entry);
-    const isDisruptive = disrupts(entry) || (restartsPrograms && hostOf(this.protocol).kind !== 'class');
+    const isDisruptive = disrupts(entry) || (restartsPrograms && hostOf(this.protocol).hasProcesses);
     const isReporter = (node: NodeId) => this.world.clients.includes(node) && this.world.servers.includes(node);
     const fault = {
       id,

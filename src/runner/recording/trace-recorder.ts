@@ -1,7 +1,7 @@
 import type { Episode } from '../../faults/episode.js';
 import type { FaultWatcher } from '../../faults/injector.js';
 import { faultNamed, processOf } from '../../faults/traits.js';
-import { Conversations } from '../../programs/wire/conversations.js';
+import type { WireDecoder } from '../../plugin/host-plugin.js';
 import type { DropReason, FaultEffect, LateResponse, Listener } from '../../sim/listening/listener.js';
 import type { Observation } from '../../sim/listening/observation.js';
 import type { Message, Microseconds, NodeId } from '../../sim/message.js';
@@ -89,7 +89,7 @@ export class TraceRecorder implements Listener, FaultWatcher {
   /** Whether messages and writes are frozen before listeners see them. */
   private readonly isStrict: boolean;
   private sent = 0;
-  private readonly conversations = new Conversations();
+  private readonly decoder: WireDecoder | undefined;
   /** The original of the altered message that a Byzantine node is about to send. */
   private altered: Message | null = null;
   private readonly bodyOf: ((message: Message) => object | undefined) | undefined;
@@ -104,8 +104,10 @@ export class TraceRecorder implements Listener, FaultWatcher {
     window: TraceWindow | null = null,
     isStrict = false,
     bodyOf?: (message: Message) => object | undefined,
+    decoder?: WireDecoder,
   ) {
     this.bodyOf = bodyOf;
+    this.decoder = decoder;
     this.isStrict = isStrict;
     this.window = window;
     this.fullAt = window === null ? Number.POSITIVE_INFINITY : MAX_TRACE_ROWS;
@@ -305,7 +307,7 @@ export class TraceRecorder implements Listener, FaultWatcher {
     id: number | undefined,
   ): TraceRow {
     const body = this.bodyOf?.(message);
-    const decoded = this.conversations.follow(kind, from, to, message);
+    const decoded = this.decoder?.follow(kind, from, to, message);
     const row: Row = {
       timeUs: this.world.now(),
       kind,

@@ -1,6 +1,7 @@
 import { entryOf } from '../../collections/maps.js';
-import { TESTS, whyUnfinished } from '../../programs/checks/tests.js';
+import { TESTS } from '../../plugin/check-names.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { whyUnfinished } from '../checks/unfinished-test.js';
 import type { Diagnostic } from '../result.js';
 import type { ProgramEnd, RunResult } from '../run-result.js';
 import { diagnosticOf, type Fact, IN_REASON } from '../verdict/facts.js';

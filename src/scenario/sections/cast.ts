@@ -29,6 +29,12 @@ export type ProtocolChoice = Pick<
   | 'recoveryUs'
 >;
 
+/** A real product as one scenario has configured it. Its host adds the fields that only the host reads. */
+export interface SystemInUse {
+  /** Whether the system is the first role, which the scenario's clients contact. */
+  readonly hasClients: boolean;
+}
+
 export interface ServerPlan {
   readonly name: string;
   /** The node's fixed role, or null if the protocol has no fixed roles. */

@@ -13,3 +13,9 @@ export type FileRecord =
       | { readonly op: 'fail'; readonly code: FileFault['code'] }
       | { readonly op: 'rename'; readonly newPath: string }
     ));
+
+/** The contents of a file, or its names. Each needs a sync of its own. */
+export interface FilePart {
+  readonly inode: number;
+  readonly part: 'contents' | 'names';
+}

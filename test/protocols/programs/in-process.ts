@@ -1,5 +1,6 @@
 import type { Child, Launch } from '../../../src/programs/external/child.js';
 import { programs } from '../../../src/programs/external/index.js';
+import { withPlugins } from '../../../src/programs/plugins/index.js';
 import { loadScenarios } from '../../../src/scenario/load.js';
 import { registryWith } from '../../../src/scenario/registry-with.js';
 
@@ -27,7 +28,7 @@ export function loadWith(program: Program, scenario: object) {
     return { exchange, say() {}, heard: () => [], pause() {}, resume() {}, kill() {} };
   };
   const problemWith = ([file]: readonly string[]) => (file === './missing' ? 'there is no program ./missing' : null);
-  const registry = registryWith([], undefined, undefined, { protocol: programs(launch), problemWith });
+  const registry = withPlugins(registryWith([], undefined, undefined, { protocol: programs(launch), problemWith }));
   const defaults = {
     scenario: 'a',
     protocol: { run: ['./v1'], speaks: 'maelstrom' },

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { inspectWindows } from '../../../src/programs/jobs/windows.js';
+import { fileWindowsIn } from '../../../src/programs/report/find-windows.js';
 import { diagnose } from '../../../src/report/index.js';
-import { fileWindowsIn, windowInWords } from '../../../src/report/processes/file-windows.js';
+import { windowInWords } from '../../../src/report/processes/file-windows.js';
 import { withoutPause } from '../../../src/runner/turns.js';
 import { program, project, scenarioOf, simulate } from '../../programs/async/simulate.js';
 

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { findDecisiveFault } from '../../../src/jobs/shrink/decisive.js';
+import { defaultRegistry } from '../../../src/programs/default-registry.js';
 import { defineProtocol } from '../../../src/protocols/kit/define.js';
 import type { ProtocolDefinition } from '../../../src/protocols/kit/definition.js';
 import { contentOf } from '../../../src/report/counterexample/message-fields.js';
@@ -11,7 +12,7 @@ import { stack } from '../../../src/report/terminal/text.js';
 import type { TraceRow } from '../../../src/runner/result.js';
 import { runSeed } from '../../../src/runner/run.js';
 import { withoutPause } from '../../../src/runner/turns.js';
-import { defaultRegistry, documentOf, loadScenarios } from '../../../src/scenario/index.js';
+import { documentOf, loadScenarios } from '../../../src/scenario/index.js';
 import type { NodeId } from '../../../src/sim/message.js';
 import { Node } from '../../../src/sim/node.js';
 import { hardCase } from '../../runner/scenario-of.js';

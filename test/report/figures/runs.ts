@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
+import { defaultRegistry } from '../../../src/programs/default-registry.js';
 import { runSeed } from '../../../src/runner/run.js';
-import { defaultRegistry, loadScenarios } from '../../../src/scenario/index.js';
+import { loadScenarios } from '../../../src/scenario/index.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 
 export const example = (name: string) => readFileSync(`scenarios/examples/${name}.yaml`, 'utf8');

@@ -1,12 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { defaultRegistry } from '../../../src/programs/default-registry.js';
 import { timelineRows } from '../../../src/report/counterexample/format-timeline.js';
 import { notationOf } from '../../../src/report/counterexample/notation.js';
 import { captionsOf } from '../../../src/report/narration/captions.js';
 import { NodeNames } from '../../../src/runner/recording/node-names.js';
 import type { TraceRow } from '../../../src/runner/result.js';
 import { Run } from '../../../src/runner/run.js';
-import { defaultRegistry, loadScenarios } from '../../../src/scenario/index.js';
+import { loadScenarios } from '../../../src/scenario/index.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import { StoredCell } from '../../../src/sim/disk/stored-cell.js';
 import { sized } from '../../size.js';

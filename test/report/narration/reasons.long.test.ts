@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { defaultRegistry } from '../../../src/programs/default-registry.js';
 import { Raft } from '../../../src/protocols/consensus/raft/raft.js';
 import type { ProtocolDefinition } from '../../../src/protocols/kit/definition.js';
 import { protocols } from '../../../src/protocols/registry.js';
@@ -12,7 +13,7 @@ import { reasonsOf } from '../../../src/report/narration/reasons.js';
 import { NodeNames } from '../../../src/runner/recording/node-names.js';
 import type { TraceRow } from '../../../src/runner/result.js';
 import { Run } from '../../../src/runner/run.js';
-import { defaultRegistry, loadScenarios } from '../../../src/scenario/index.js';
+import { loadScenarios } from '../../../src/scenario/index.js';
 import { sized } from '../../size.js';
 import { Facts } from './facts.js';
 import { actions, confirm, Decision, grounds } from './false-reasons.js';

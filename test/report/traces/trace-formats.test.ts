@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { defaultRegistry } from '../../../src/programs/default-registry.js';
 import { perfetto } from '../../../src/report/traces/perfetto.js';
 import { shiviz } from '../../../src/report/traces/shiviz.js';
 import { runSeed } from '../../../src/runner/run.js';
-import { defaultRegistry, loadScenarios } from '../../../src/scenario/index.js';
+import { loadScenarios } from '../../../src/scenario/index.js';
 
 const text = `scenario: traced
 protocol: raft

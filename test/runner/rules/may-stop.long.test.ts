@@ -1,8 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { defaultRegistry } from '../../../src/programs/default-registry.js';
 import { runSeed } from '../../../src/runner/run.js';
 import { Sweep } from '../../../src/runner/sweep/sweep.js';
-import { defaultRegistry, loadScenarios } from '../../../src/scenario/index.js';
+import { loadScenarios } from '../../../src/scenario/index.js';
 import { mayStopLine } from '../../../src/scenario/sections/may-stop.js';
 import { severityOf } from '../../../src/verdicts/table.js';
 import { scenariosOf } from '../scenario-of.js';

@@ -1,6 +1,9 @@
 // Checks expectations against hand-made runs. The rules are in docs/reference/verdicts.md.
+
 import { describe, expect, it } from 'vitest';
-import { NOT_SIMULATED } from '../../../src/programs/shared/errors.js';
+import { NOT_SIMULATED } from '../../../src/plugin/check-names.js';
+import { withHost } from '../../../src/plugin/host-of.js';
+import { serverPlugin } from '../../../src/programs/plugins/server.js';
 import { checkExpectations } from '../../../src/runner/checks/expectations.js';
 import type { RunResult } from '../../../src/runner/result.js';
 import { Evidence } from '../../../src/runner/sweep/evidence.js';
@@ -257,8 +260,8 @@ describe('a bound', () => {
     [metric, true, 0, /need clients/],
     ['failover-time', true, 1, /gives a sample; .*role/],
   ])('on %s without samples (programs: %s, clients: %i) says %s', (name, runsPrograms, count, remedy) => {
-    const observes = runsPrograms ? [] : undefined;
-    const setting = { protocol: { runsPrograms, observes, goBuild: 'sockets' }, clients: { count } };
+    const protocol = runsPrograms ? withHost({ observes: [] }, serverPlugin) : {};
+    const setting = { protocol, clients: { count } };
     expect(textOf(bound({ metric: name, atMost: 1 }), [{}], setting)).toMatch(remedy);
   });
 });

@@ -267,7 +267,7 @@ function walksOf({ walks, reach }: ExploreOptions): Pick<Question, 'walks'> {
 }
 
 function refuseUnexplorable({ scenario, source }: Subject, { goal }: Question): void {
-  if (hostOf(scenario.protocol).kind === 'async') {
+  if (scenario.protocol.asyncPrograms !== undefined) {
     throw new UsageError(
       'Async programs cannot be explored, because a suspended function cannot be saved and restored.',
       `Search with random faults instead: splitbrain hunt ${source.file}`,

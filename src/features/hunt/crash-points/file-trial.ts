@@ -1,8 +1,9 @@
 import { appendTo } from '../../../collections/maps.js';
 import { callOn, storageOf } from '../../../programs/jobs/windows.js';
-import type { FilePart } from '../../../programs/os/fs/durability.js';
+import { partOf } from '../../../programs/report/find-windows.js';
 import { pathInWords, UNDONE } from '../../../report/processes/file-records.js';
-import { type FileOperation, fileOperationOf, partOf } from '../../../report/processes/file-windows.js';
+import { type FileOperation, fileOperationOf } from '../../../report/processes/file-windows.js';
+import type { FilePart } from '../../../sim/disk/file-record.js';
 import type { Listener } from '../../../sim/listening/listener.js';
 import type { NodeId } from '../../../sim/message.js';
 import type { Wait } from '../../../sim/process/programs.js';

@@ -1,4 +1,4 @@
-import { NOT_SIMULATED } from '../../../programs/shared/errors.js';
+import { NOT_SIMULATED } from '../../../plugin/check-names.js';
 import { endsAtKnownFinding } from '../../../runner/checks/findings.js';
 import type { RunResult, TraceRow } from '../../../runner/result.js';
 import { runSeedInterruptibly } from '../../../runner/run.js';

@@ -357,7 +357,7 @@ class Probe {
   private *waitUntil(condition: () => boolean, limitUs = LONGEST_WAIT_US): Interruptible<boolean> {
     const { simulation } = this;
     const untilUs = simulation.now() + limitUs;
-    const most = MOST_EVENTS[hostOf(this.scenario.protocol).kind === 'external' ? 'external' : 'other'];
+    const most = MOST_EVENTS[hostOf(this.scenario.protocol).reachesRealWorld ? 'external' : 'other'];
     for (let events = 1; this.isRunning && events <= most && simulation.now() < untilUs; events += 1) {
       if (condition()) return true;
       this.isRunning = this.run.advance() && !this.costWatch?.isCostlyAt(simulation.now(), this.run.work);

@@ -1,4 +1,4 @@
-import type { HostFields } from '../../../plugin/host-of.js';
+import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { Diagnostic, Verdict } from '../../../runner/result.js';
 import type { Profile } from './profile.js';
 import { hasCostlySeeds } from './programs/cost.js';
@@ -10,7 +10,10 @@ export const SEEDS_PER_SCENARIO = 4;
  * If seeds are costly, loading a scenario is negligible. Every generator but the first then generates one scenario per
  * seed.
  */
-export function seedsPerScenario(protocol: HostFields, { profile }: { readonly profile: Profile | null }): number {
+export function seedsPerScenario(
+  protocol: ProtocolDefinition,
+  { profile }: { readonly profile: Profile | null },
+): number {
   return profile !== null && hasCostlySeeds(protocol, profile) ? 1 : SEEDS_PER_SCENARIO;
 }
 

@@ -99,7 +99,7 @@ function keyOf(document: Document, { scenario, source, isUserCode }: Subject): J
   const code =
     typeof use === 'string' && isProtocolFile(use)
       ? { use: resolve(directory, use) }
-      : isUserCode && hostOf(scenario.protocol).kind !== 'class' && { directory };
+      : isUserCode && hostOf(scenario.protocol).hasProcesses && { directory };
   return { ...document, protocol: { ...protocol, ...code } } as Json;
 }
 

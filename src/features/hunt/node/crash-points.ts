@@ -80,7 +80,7 @@ export async function huntCrashPoints(subject: Subject, plan: HuntPlan, options:
 
 function requireFiles({ scenario }: Subject): void {
   const { protocol, options } = scenario;
-  if (hostOf(protocol).kind === 'class' || protocol.keepsRealTime?.(options))
+  if (hostOf(protocol).files === 'never' || protocol.keepsRealTime?.(options))
     throw new UsageError(
       `--crash-points needs programs with simulated files, and ${protocol.name} has none.`,
       'Without the flag, hunt also crashes nodes at their disk writes.',

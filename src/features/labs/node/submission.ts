@@ -7,7 +7,6 @@ import { watchModuleState } from '../../../platform/isolation/module-state.js';
 import { parseChanges } from '../../../platform/load/changes.js';
 import { readSources } from '../../../platform/load/load.js';
 import { selectScenarios } from '../../../platform/load/select.js';
-import { hostOf } from '../../../plugin/host-of.js';
 import { customProtocolPath } from '../../../scenario/load.js';
 import { SharedObjects, SubmissionGlobals } from './shared-objects.js';
 
@@ -61,7 +60,7 @@ export class Submission {
     const scenario = { ...loaded.scenario, expect: { ...loaded.scenario.expect, areFixed: true } };
     const ordinary = { ...loaded, scenario };
     // External and async programs already have their own memory.
-    if (file === null || hostOf(scenario.protocol).kind === 'async')
+    if (file === null || scenario.protocol.asyncPrograms !== undefined)
       return { graded: ordinary, ordinary, changedVariables: () => [] };
     if (!this.watchers.has(file)) this.watchers.set(file, watchModuleState(scenario));
     const protocol = await isolated(scenario.protocol, this.compiled.get(file)!, (host) =>

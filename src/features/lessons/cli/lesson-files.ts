@@ -5,7 +5,6 @@ import { UsageError } from '../../../options/usage-error.js';
 import { expand } from '../../../platform/files/files.js';
 import { packageRoot } from '../../../platform/files/package-root.js';
 import { readText } from '../../../platform/files/text-file.js';
-import { hostOf } from '../../../plugin/host-of.js';
 import { customProtocolPath } from '../../../scenario/load.js';
 import type { Lesson } from '../lesson.js';
 import { type LessonError, readLesson } from '../read-lesson.js';
@@ -65,7 +64,7 @@ export async function protocolOf(lesson: Lesson, file: string) {
   if (paths.length === 0) return undefined;
   const { loadProtocol } = await import('../../../platform/load/load-protocol.js');
   const definition = await loadProtocol(paths[0]!, file);
-  if (hostOf(definition).kind === 'async') throw new UsageError(`${file}: a lesson cannot use an async program.`);
+  if (definition.asyncPrograms !== undefined) throw new UsageError(`${file}: a lesson cannot use an async program.`);
   return { definition, source: { file, text: own[0]! } };
 }
 

@@ -1,6 +1,7 @@
 import { canonicalText } from '../../../models/json.js';
+import type { KeyWrite } from '../../../sim/disk/key-write.js';
 import { copyToKernel, copyToProgram } from '../../os/data.js';
-import type { Envelope, Port, Write } from '../port.js';
+import type { Envelope, Port } from '../port.js';
 import type { AsyncNode, AsyncResult, CallOptions } from './api.js';
 import { inspect } from './console.js';
 import { timeoutError } from './events.js';
@@ -144,7 +145,7 @@ export function createNode(port: Port, http: AsyncNode['http']): NodeEndpoint {
 function createDisk(port: Port): { readonly disk: AsyncNode['disk']; onDurable(): void; isSyncing(): boolean } {
   const stored = new Map<string, unknown>();
   const syncing: { readonly index: number; readonly resolve: () => void }[] = [];
-  const apply = ({ key, value }: Write) => (value === undefined ? stored.delete(key) : stored.set(key, value));
+  const apply = ({ key, value }: KeyWrite) => (value === undefined ? stored.delete(key) : stored.set(key, value));
   for (const write of port.stored) apply(write);
 
   function write(key: string, value?: unknown): Promise<void> {

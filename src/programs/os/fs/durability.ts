@@ -2,6 +2,7 @@
  * Tracks the changes that are not yet durable, and decides which of them survive a crash. Each change carries what is
  * needed to undo it, so a crash costs time in proportion to these changes only.
  */
+import type { FilePart } from '../../../sim/disk/file-record.js';
 import type { UndoneChange } from '../../../sim/disk/file-store.js';
 import { drawIndex, type RandomStream } from '../../../sim/random/random.js';
 import { assert } from '../assert.js';
@@ -47,12 +48,6 @@ export interface NameChange {
   readonly inode: Inode;
   /** The entries that change, with their earlier values. The last one is the entry that reports name. */
   readonly entries: readonly { readonly directory: Directory; readonly name: string; readonly before?: Inode }[];
-}
-
-/** The contents of a file, or its names. Each needs a sync of its own. */
-export interface FilePart {
-  readonly inode: number;
-  readonly part: 'contents' | 'names';
 }
 
 export class Unsynced {

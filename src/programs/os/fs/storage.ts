@@ -4,7 +4,7 @@
  */
 
 import type { Corruption, CrashState, DiskDamage } from '../../../sim/disk/disk-health.js';
-import { FILES, type FileRecord } from '../../../sim/disk/file-record.js';
+import { FILES, type FilePart, type FileRecord } from '../../../sim/disk/file-record.js';
 import type { DiskDevice, FileStore, UndoneChange } from '../../../sim/disk/file-store.js';
 import type { RandomStream } from '../../../sim/random/random.js';
 import { assert } from '../assert.js';
@@ -12,7 +12,7 @@ import { textOf } from '../data.js';
 import { ChangeLog, type StartedSync } from './change-log.js';
 import { corruptFile, type LastWrites } from './corruption.js';
 import { DiskSpace } from './disk-space.js';
-import { type Durability, type FilePart, type NameChange, type Step, Unsynced } from './durability.js';
+import { type Durability, type NameChange, type Step, Unsynced } from './durability.js';
 import type { ByteRange } from './file-crash.js';
 import { FileErrors } from './file-errors.js';
 import { type DirectoryImage, type FileImage, type Image, PAGE_BYTES } from './image.js';

@@ -25,7 +25,7 @@ export function readExample(written: Sections, choice: ProtocolChoice | null, re
   const span = (written.given ?? written.steps)?.span;
   const unchanged: Example = { sections: written, addTo: (scenario) => scenario };
   if (span === undefined || choice === null) return unchanged;
-  if (hostOf(choice.protocol).kind !== 'class') {
+  if (hostOf(choice.protocol).hasProcesses) {
     problems.error(span, "'given' and 'steps' apply only to protocols whose nodes are classes", {
       suggestion: "Use 'faults' to steer a program.",
     });

@@ -194,12 +194,8 @@ function lackOf(
   if (needsProtocol !== true) return null;
   if (!cooperates.includes(verb)) {
     const message = `'${verb}' requires protocol support, which ${name} does not provide`;
-    if (hostOf(protocol).kind === 'server')
-      return {
-        message,
-        expected: "the product's own command, as in { at: 5s, exec: leader, run: etcdctl move-leader ID }",
-      };
-    return { message, expected: `a different fault, or a definition with cooperates: ['${verb}']` };
+    const usual = `a different fault, or a definition with cooperates: ['${verb}']`;
+    return { message, expected: hostOf(protocol).insteadOfCooperation ?? usual };
   }
   if (subject.kind !== 'membership') return null;
   if (receives.Reconfigure !== true) {
@@ -307,7 +303,7 @@ function readModifiers(
     if (
       definition.fileModifiers?.includes(key) &&
       context.cast !== null &&
-      hostOf(context.cast.protocol).kind === 'class'
+      hostOf(context.cast.protocol).files === 'never'
     )
       problems.error(keySpan, `'${key}' applies only to the files of programs`, { suggestion: 'Remove it.' });
     const narrowed = narrowedBy(key);

@@ -1,13 +1,10 @@
 import type { Modifier, NamedParts } from '../../../faults/definition.js';
 import { suggestName } from '../../../options/synonyms.js';
 import { hostOf } from '../../../plugin/host-of.js';
-import { readCommand } from '../../../programs/scenario/commands.js';
-import { readProgram } from '../../../programs/scenario/external.js';
-import { readServerOptions } from '../../../programs/scenario/server-options.js';
-import type { Command, ServerOptions } from '../../../programs/servers/options.js';
 import { asMap, readGiven, unknownName } from '../../text/section.js';
-import { described, type Tree, textOf, valueAt } from '../../text/tree.js';
+import { described, type Tree, textOf } from '../../text/tree.js';
 import type { Cast, Reading } from '../cast.js';
+import { readWords } from '../command-words.js';
 import { readBug } from '../protocol.js';
 
 type Special = Extract<Modifier, { readonly kind: 'special' }>['special'];
@@ -47,7 +44,7 @@ export function readPart(
   }
 }
 
-/** Reads protocol options without applying defaults. For external programs, `run` selects a different program. */
+/** Reads protocol options without applying defaults. */
 function readOptions(
   tree: Tree,
   cast: Cast,
@@ -58,11 +55,8 @@ function readOptions(
   const { problems } = reading;
   const map = asMap(tree, 'options', problems, `options of ${protocol.name}, as in { name: value }`);
   if (map === null) return null;
-  if (hostOf(protocol).kind === 'server') return readServerOptions(map, cast, servers, reading);
-  const run = hostOf(protocol).runsExecutables ? valueAt(map, 'run') : null;
-  const others = run === null ? map : { ...map, entries: map.entries.filter(({ key }) => key !== 'run') };
-  const options = readGiven(others, protocol.options, protocol.name, problems);
-  return run === null ? options : { ...options, run: readProgram(run, map, protocol.goBuild, reading) };
+  const own = hostOf(protocol).readOptions?.(map, cast, servers, reading);
+  return own ?? readGiven(map, protocol.options, protocol.name, problems);
 }
 
 /**
@@ -127,7 +121,7 @@ function readProcess(tree: Tree, cast: Cast, reading: Reading): string | null {
     });
     return null;
   }
-  if (!runsNativePrograms(cast, reading))
+  if (!hostOf(cast.protocol).runsNativePrograms?.(cast, reading))
     problems.error(tree.span, "'process' applies only to native programs, and this scenario runs none", {
       suggestion: "Remove 'process' to kill the whole node.",
     });
@@ -136,18 +130,12 @@ function readProcess(tree: Tree, cast: Cast, reading: Reading): string | null {
 
 function readOperatorCommand(tree: Tree, cast: Cast, reading: Reading): NamedParts['command'] {
   const { problems } = reading;
-  if (!runsNativePrograms(cast, reading))
+  if (!hostOf(cast.protocol).runsNativePrograms?.(cast, reading))
     problems.error(tree.span, 'a command can run only beside a native program, and this scenario runs none', {
       expected: "a protocol with 'system', or with 'speaks: sockets' and a Linux executable",
     });
   const isScript = tree.kind === 'scalar' && tree.value !== null && tree.text.trim() !== '';
-  return isScript ? tree.text.trim() : readCommand(tree, tree, problems);
-}
-
-function runsNativePrograms({ protocol, options }: Cast, { registry }: Reading): boolean {
-  const { run, target } = options as unknown as ServerOptions;
-  const isNative = ([program]: Command) => registry.programs?.servers?.isNative?.(program!, target) ?? true;
-  return hostOf(protocol).kind === 'server' && (Array.isArray(run) ? [run] : Object.values(run)).some(isNative);
+  return isScript ? tree.text.trim() : readWords(tree, tree, problems);
 }
 
 function checkNode(name: string, span: Tree['span'], { servers }: Cast, { problems }: Reading): boolean {

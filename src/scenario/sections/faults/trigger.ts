@@ -71,7 +71,7 @@ export function readTrigger(tree: Tree, entry: Omit<TargetContext, 'verb' | 'cli
 
 /** A program does not declare cells or logs. It has one store, so a trigger may name any key of that store. */
 function namesKey(event: EventName, { cast }: Pick<TargetContext, 'cast'>): boolean {
-  return (event === 'write' || event === 'durable') && cast !== null && hostOf(cast.protocol).kind !== 'class';
+  return (event === 'write' || event === 'durable') && cast !== null && !hostOf(cast.protocol).isDeclared;
 }
 
 function readWhere(tree: Tree, problems: Problems): Readonly<Record<string, unknown>> {
@@ -153,7 +153,7 @@ function readSubject(event: EventName, tree: Tree, { cast, problems }: TargetCon
     return '';
   }
   if (PATH_EVENTS.includes(event)) {
-    if (cast !== null && hostOf(cast.protocol).kind === 'class')
+    if (cast !== null && hostOf(cast.protocol).files === 'never')
       problems.error(
         tree.span,
         `only programs have files that '${event}' can match. For a cell, log or map, use 'write'`,
@@ -172,12 +172,12 @@ function readSubject(event: EventName, tree: Tree, { cast, problems }: TargetCon
 }
 
 /**
- * Returns true if the names that this event can match cannot be validated. Async programs do not declare their message
+ * Returns true if the names that this event can match cannot be validated. Programs do not declare their message
  * types, and they do not have to declare their coverage marks.
  */
 function isUndeclared(event: EventName, { protocol }: Cast): boolean {
   const isOpen = event in MESSAGE_EVENTS || (event === 'mark' && Object.keys(protocol.marks).length === 0);
-  return hostOf(protocol).kind === 'async' && isOpen;
+  return !hostOf(protocol).isDeclared && isOpen;
 }
 
 export function subjectsOf(

@@ -1,5 +1,7 @@
 // A published library can cost as much as a real server. Its load is limited by the work that the probe counted.
-import { type HostFields, hostOf } from '../../../../plugin/host-of.js';
+
+import { hostOf } from '../../../../plugin/host-of.js';
+import type { ProtocolDefinition } from '../../../../protocols/kit/definition.js';
 import { COSTLY_WORK } from '../../../../runner/work.js';
 import type { Document } from '../../../../scenario/index.js';
 import type { Microseconds } from '../../../../sim/message.js';
@@ -37,7 +39,7 @@ export class CostWatch {
 }
 
 /** Whether a seed takes about a second or more. The start of an executable is costly even if it has few events. */
-export function hasCostlySeeds(protocol: HostFields, profile: Pick<Profile, 'cost'> | null): boolean {
+export function hasCostlySeeds(protocol: ProtocolDefinition, profile: Pick<Profile, 'cost'> | null): boolean {
   return hostOf(protocol).runsExecutables || profile?.cost !== undefined;
 }
 

@@ -89,8 +89,8 @@ export function isTurnOfFiles(
 ) {
   // In generator 3, `turnForPrograms` decides.
   if (programs !== undefined) return false;
-  const isProgram = hostOf(protocol).kind !== 'class';
-  return isProgram && [...writes.frequent, ...writes.rare].includes('files') && index % (isAlone ? 3 : 7) === 2;
+  const hasFiles = hostOf(protocol).files !== 'never';
+  return hasFiles && [...writes.frequent, ...writes.rare].includes('files') && index % (isAlone ? 3 : 7) === 2;
 }
 
 export function rotatedForOneServer(index: number): strategies.Strategy {

@@ -8,8 +8,9 @@ import { parseChanges } from '../../../../platform/load/changes.js';
 import { loadSource, readSources } from '../../../../platform/load/load.js';
 import { carriedProtocol } from '../../../../platform/load/player.js';
 import { InvalidScenarioError } from '../../../../platform/load/select.js';
+import { asyncProgramsOf } from '../../../../programs/scenario/named-programs.js';
 import type { Example } from '../../../../report/page/shelf.js';
-import { asyncProgramsOf, customProtocolPath } from '../../../../scenario/load.js';
+import { customProtocolPath } from '../../../../scenario/load.js';
 import { ownText, topLevelField } from '../../../../scenario/text/extends.js';
 
 /**

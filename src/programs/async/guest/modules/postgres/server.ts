@@ -1,6 +1,8 @@
 // A PostgreSQL server as a node. The engine has one session, which the connections use one transaction at a time.
+
+import { ROLLBACK_ON_CLOSE } from '../../../../../text/log-lines.js';
 import type { Labeller } from '../../../../os/net/tcp-interfaces.js';
-import { type PostgresOptions, ROLLBACK_ON_CLOSE } from '../../../postgres-options.js';
+import type { PostgresOptions } from '../../../postgres-options.js';
 import type { AsyncNode } from '../../api.js';
 import { Server } from '../net/server.js';
 import { Socket } from '../net/socket.js';

@@ -1,0 +1,107 @@
+import type { Violation } from '../../checkers/property.js';
+import { stateMachineSafety } from '../../checkers/state-machine-safety.js';
+import type { FaultWatcher } from '../../faults/injector.js';
+import { hostOf } from '../../plugin/host-of.js';
+import type { HostedRun, ProgramFailure, RunContext } from '../../plugin/host-plugin.js';
+import { waitFor } from '../../runner/experiments/experiments.js';
+import { type Counts, MAIN_FUNCTIONS, type RunResult } from '../../runner/run-result.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { Listener } from '../../sim/listening/listener.js';
+import type { NodeId } from '../../sim/message.js';
+import type { Simulation } from '../../sim/simulation.js';
+import { NotSimulatedError, ProgramError } from '../shared/errors.js';
+import { ExitExcuses, excusesExits } from './exit-excuses.js';
+import { GapWatch, unwatchedMappings } from './gaps.js';
+import { recentRestarts } from './restarts.js';
+import { type StartUp, startUpOf } from './start-up.js';
+import { TestWatch } from './test-watch.js';
+import { mayBeTest } from './tests.js';
+import { awaitTests, pendingTimers } from './unfinished-tests.js';
+import { UnreportedEntries } from './unreported-entries.js';
+
+/** Connects the checks of this folder to one run. */
+export class ProgramRun implements HostedRun {
+  readonly observers: Listener[] = [];
+  readonly actors: Listener[] = [];
+  readonly faultWatcher: FaultWatcher;
+  readonly startUp: StartUp | null;
+  readonly experiments: HostedRun['experiments'] = {
+    first: [
+      { perform: (run) => awaitTests(run, this.tests.programs), completesScenario: true },
+      { perform: waitFor(pendingTimers) },
+    ],
+    afterDeployments: [{ perform: waitFor(recentRestarts) }],
+  };
+  protected readonly context: RunContext;
+  private readonly tests: TestWatch;
+  private readonly gaps = new GapWatch();
+  private readonly unreported: UnreportedEntries | null;
+
+  constructor(context: RunContext) {
+    const { scenario, world, judge, simulation } = context;
+    this.context = context;
+    this.tests = new TestWatch(context);
+    this.faultWatcher = this.tests.lateFaults;
+    this.startUp = startUpOf(scenario);
+    const checksEntries = judge.properties.some(({ name }) => name === stateMachineSafety.name);
+    this.unreported = checksEntries ? new UnreportedEntries(world, judge) : null;
+
+    if (this.unreported !== null) this.observers.push(this.unreported);
+    if (hostOf(scenario.protocol).hasTests) this.observers.push(this.gaps, this.tests.reporting);
+    if (this.startUp !== null) this.actors.push(this.startUp);
+    if (excusesExits(scenario)) this.actors.push(new ExitExcuses(scenario, simulation));
+  }
+
+  mayBeTest(node: NodeId): boolean {
+    return mayBeTest(this.context.scenario, this.context.simulation(), node);
+  }
+
+  describeError(error: unknown): ProgramFailure | null {
+    if (error instanceof NotSimulatedError) return { message: error.message, isGap: true };
+    return error instanceof ProgramError ? { message: error.message, cause: error.cause, isGap: false } : null;
+  }
+
+  excuses(failure: Pick<Violation, 'nodes' | 'message'>): boolean {
+    const fact = this.gaps.factAbout(failure, this.context.simulation());
+    if (fact !== null) this.context.judge.report(fact);
+    return fact?.kind === 'gap-near-failure';
+  }
+
+  checkProgress(): void {
+    this.tests.check();
+  }
+
+  withdrawProgress(): void {
+    this.tests.withdraw();
+  }
+
+  onFinished(): void {
+    for (const fact of unwatchedMappings(this.context.simulation())) this.context.judge.report(fact);
+  }
+
+  onExperimentsEnded(): void {
+    this.unreported?.check();
+  }
+
+  addTo(result: RunResult): RunResult {
+    return this.tests.addTo(result);
+  }
+}
+
+/** A main function that finishes is evidence too, because its assertions have held. */
+export class AsyncRun extends ProgramRun {
+  override addTo(result: RunResult): RunResult {
+    const mains = finishedMains(this.context.scenario, this.context.simulation());
+    return super.addTo({ ...result, examined: { ...result.examined, [MAIN_FUNCTIONS]: mains } });
+  }
+}
+
+/** Counts the nodes whose main function finished, by role. */
+function finishedMains({ nodes }: Scenario, { servers, programs }: Simulation): Counts {
+  const counts: Record<string, number> = {};
+  for (const node of servers) {
+    const role = nodes[node]!.role ?? 'node';
+    counts[role] = (counts[role] ?? 0) + Number(programs.finishedMains.has(node));
+  }
+  return counts;
+}

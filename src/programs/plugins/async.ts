@@ -1,0 +1,30 @@
+import type { HostPlugin } from '../../plugin/host-plugin.js';
+import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
+import { AsyncRun } from '../checks/program-run.js';
+import { startPlanOf } from '../checks/start-up.js';
+import { readAsyncPrograms } from '../scenario/async-programs.js';
+import { namesAsyncPrograms } from '../scenario/named-programs.js';
+import { readTests } from '../scenario/roles.js';
+import { ASYNC_PROGRAMS } from '../shared/capabilities.js';
+import { forAllPrograms } from './common.js';
+
+/** The host of `protocol: { main }` and of `defineAsync`. */
+export const asyncPlugin: HostPlugin = {
+  ...ASYNC_PROGRAMS,
+  ...forAllPrograms,
+  isSelectedBy: ({ asyncPrograms, runsPrograms }) => asyncPrograms !== undefined && !runsPrograms,
+  isNamedIn: namesAsyncPrograms,
+  readProtocol: readAsyncPrograms,
+  readTests,
+  startPlanOf,
+  createRun: (context) => new AsyncRun(context),
+  labelOf,
+};
+
+/** If the nodes run several programs and the protocol is named after one of them, the label is their number. */
+function labelOf({ name, asyncPrograms }: ProtocolDefinition): string {
+  const main = asyncPrograms?.main ?? {};
+  const files = new Set(typeof main === 'string' ? [] : Object.values(main));
+  const isNamedAfterFile = [...files].some((file) => file.split('/').at(-1) === name);
+  return files.size > 1 && isNamedAfterFile ? `${files.size} programs` : name;
+}

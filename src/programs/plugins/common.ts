@@ -1,0 +1,32 @@
+// What the plugins of several kinds of program have in common.
+import type { HostPlugin } from '../../plugin/host-plugin.js';
+import type { Programs } from '../../scenario/registry.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { ProgramRun } from '../checks/program-run.js';
+import { linesForMetric } from '../shared/observations/kinds.js';
+import { supportFrom } from '../systems/support.js';
+import { Conversations } from '../wire/conversations.js';
+
+export const forAllPrograms = {
+  createRun: (context) => new ProgramRun(context),
+  createDecoder: () => new Conversations(),
+  howToGetSamples(metric, { protocol }, usual) {
+    const lines = protocol.observes === undefined ? null : linesForMetric(metric);
+    return lines === null ? usual : `${usual}; ${lines}`;
+  },
+} satisfies Partial<HostPlugin>;
+
+export const UNCONFINED_PROGRAM =
+  'The program depends on something besides its messages and its seed, such as a clock, threads, ' +
+  'its own randomness, or map or set order.';
+
+/** Skips the checks of programs and files, which the loaded scenario has already passed. */
+export function checkedProgramsOf({ protocol, systems = [] }: Scenario): Programs {
+  const servers = {
+    define: () => protocol,
+    problemWithProgram: () => null,
+    problemWithFile: () => null,
+    systems: supportFrom(systems),
+  };
+  return { protocol, servers, problemWith: () => null };
+}

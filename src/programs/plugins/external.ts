@@ -1,0 +1,16 @@
+import type { HostPlugin } from '../../plugin/host-plugin.js';
+import { namesProgram, readProgramOptions, readPrograms } from '../scenario/external.js';
+import { EXTERNAL_PROGRAMS } from '../shared/capabilities.js';
+import { checkedProgramsOf, forAllPrograms, UNCONFINED_PROGRAM } from './common.js';
+
+/** The host of `speaks: maelstrom`. It also reports a `speaks` that is missing or unknown. */
+export const externalPlugin: HostPlugin = {
+  ...EXTERNAL_PROGRAMS,
+  ...forAllPrograms,
+  isSelectedBy: ({ runsPrograms }) => Boolean(runsPrograms),
+  isNamedIn: namesProgram,
+  readProtocol: (protocol, _root, reading) => readPrograms(protocol, reading),
+  readOptions: (options, cast, _servers, reading) => readProgramOptions(options, cast, reading),
+  programsOf: checkedProgramsOf,
+  causeOfDivergence: () => UNCONFINED_PROGRAM,
+};

@@ -1,0 +1,20 @@
+import { withSelectedHost } from '../../plugin/host-of.js';
+import type { HostPlugin } from '../../plugin/host-plugin.js';
+import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
+import type { Registry } from '../../scenario/registry.js';
+import { asyncPlugin } from './async.js';
+import { externalPlugin } from './external.js';
+import { serverPlugin } from './server.js';
+
+/** The first plugin that accepts a section `protocol` or a definition gets it. */
+const plugins: readonly HostPlugin[] = [asyncPlugin, serverPlugin, externalPlugin];
+
+/** Lets a registry load the scenarios of real programs. */
+export function withPlugins(registry: Registry): Registry {
+  return { ...registry, plugins };
+}
+
+/** Gives a definition its host, for use outside a loaded scenario. */
+export function hosted(definition: ProtocolDefinition): ProtocolDefinition {
+  return withSelectedHost(definition, plugins);
+}

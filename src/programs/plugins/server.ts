@@ -1,0 +1,57 @@
+import { withHost } from '../../plugin/host-of.js';
+import type { HostPlugin } from '../../plugin/host-plugin.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { ProtocolChoice, Reading } from '../../scenario/sections/cast.js';
+import { type MapTree, textOf, valueAt } from '../../scenario/text/tree.js';
+import { startPlanOf } from '../checks/start-up.js';
+import { CANNOT_START } from '../scenario/commands.js';
+import { namesProgram } from '../scenario/external.js';
+import { readReportingNodes, readServerTests } from '../scenario/roles.js';
+import { readServerOptions, runsNativePrograms } from '../scenario/server-options.js';
+import { readServers } from '../scenario/servers.js';
+import { SERVERS } from '../shared/capabilities.js';
+import { expandSystems } from '../systems/expand.js';
+import { checkedProgramsOf, forAllPrograms, UNCONFINED_PROGRAM } from './common.js';
+
+const UNCONFINED_NATIVE_PROGRAM =
+  'A native program may have executed RDRAND or RDSEED, which splitbrain cannot intercept. ' +
+  'Make it use getrandom or /dev/urandom instead. A real file that changed between the runs has the same effect.';
+
+/** The host of `speaks: sockets` and of `system`: native programs, Go servers, and the async programs beside them. */
+export const serverPlugin: HostPlugin = {
+  ...SERVERS,
+  ...forAllPrograms,
+  // Only a definition that a user has written by hand relies on these released fields.
+  isSelectedBy: ({ runsPrograms, goBuild }) => Boolean(runsPrograms) && goBuild === 'sockets',
+  expand: expandSystems,
+  isNamedIn: (protocol) => namesProgram(protocol) && textOf(valueAt(protocol, 'speaks')) === 'sockets',
+  readProtocol,
+  readOptions: readServerOptions,
+  readTests: readServerTests,
+  readReportingNodes,
+  runsNativePrograms,
+  programsOf: checkedProgramsOf,
+  startPlanOf,
+  insteadOfCooperation: "the product's own command, as in { at: 5s, exec: leader, run: etcdctl move-leader ID }",
+  howToGetSamples,
+  causeOfDivergence: (protocol) => (protocol.confinesPrograms?.() ? UNCONFINED_PROGRAM : UNCONFINED_NATIVE_PROGRAM),
+};
+
+function readProtocol(protocol: MapTree, root: MapTree, reading: Reading): ProtocolChoice | null {
+  const support = reading.registry.programs?.servers;
+  if (support === undefined) {
+    reading.problems.error(protocol.span, CANNOT_START);
+    return null;
+  }
+  const choice = readServers(protocol, root, support, reading);
+  // A user's own `ServerSupport` may define node classes that stand in for the servers.
+  return choice?.protocol.runsPrograms ? { ...choice, protocol: withHost(choice.protocol, serverPlugin) } : choice;
+}
+
+function howToGetSamples(metric: string, scenario: Scenario, usual: string): string {
+  const advice = forAllPrograms.howToGetSamples(metric, scenario, usual);
+  const lacksClients = scenario.protocol.observes !== undefined && scenario.clients.count === 0;
+  return advice === usual && lacksClients
+    ? "Metrics of the service need clients: let a program report its operations with 'clients.from' (see docs/reference/events.md)"
+    : advice;
+}

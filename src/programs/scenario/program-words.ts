@@ -1,0 +1,18 @@
+import { type Override, protocolField } from '../../scenario/load.js';
+import { type Tree, textOf } from '../../scenario/text/tree.js';
+import { FILE_NAMING_FIELDS } from './fields.js';
+import { mayRunPrograms } from './named-programs.js';
+
+/**
+ * Returns the command and arguments that start a scenario's nodes, or an empty list if the nodes are not external
+ * programs.
+ */
+export function programWords(text: string, overrides: readonly Override[] = []): readonly string[] {
+  const fields = mayRunPrograms(text) ? FILE_NAMING_FIELDS : [];
+  return fields.flatMap((name) => wordsOf(protocolField(name, text, overrides)));
+}
+
+function wordsOf(tree: Tree | null): readonly string[] {
+  if (tree?.kind === 'map') return tree.entries.flatMap(({ value }) => wordsOf(value));
+  return tree?.kind === 'list' ? tree.items.flatMap((item) => textOf(item) ?? []) : (textOf(tree)?.split(/\s+/) ?? []);
+}

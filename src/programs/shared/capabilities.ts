@@ -1,0 +1,26 @@
+// What each kind of program can do, as it differs from node classes.
+import { type HostCapabilities, NODE_CLASSES } from '../../plugin/capabilities.js';
+
+const PROGRAMS: HostCapabilities = { ...NODE_CLASSES, isDeclared: false, hasProcesses: true };
+
+/** An executable makes system calls, and computes without anything counting its steps. */
+const EXECUTABLES: HostCapabilities = { ...PROGRAMS, runsExecutables: true, work: { start: 150_000, event: 70 } };
+
+export const ASYNC_PROGRAMS: HostCapabilities = {
+  ...PROGRAMS,
+  files: 'always',
+  requestsSyncs: true,
+  hasTests: true,
+  hasOptionalChecks: true,
+};
+
+/** Only Go packages that run as WebAssembly have simulated files. */
+export const EXTERNAL_PROGRAMS: HostCapabilities = { ...EXECUTABLES, reachesRealWorld: true, files: 'in some builds' };
+
+export const SERVERS: HostCapabilities = {
+  ...EXECUTABLES,
+  files: 'always',
+  hasTests: true,
+  usesDrivers: true,
+  readsLogs: true,
+};
