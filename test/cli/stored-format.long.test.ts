@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { migrate, type Step, storedFormats } from '../../src/platform/formats/stored-format.js';
+import { migrate, type Step, storedFormats } from '../../src/compat/stored-format.js';
 import { schemaVersion } from '../../src/report/index.js';
 import { splitbrain, temporaryDirectory } from './binary.js';
 

@@ -1,12 +1,12 @@
 // This module imports nothing from Node, because the player also writes artifacts.
 
+import { storedFormats } from '../../compat/stored-format.js';
 import type { Changes, ScenarioSource } from '../../jobs/subject.js';
 import { type Binaries, binariesOf, type NativeRecord, nativeRecordOf } from '../../programs/wasm/node/binaries.js';
 import type { RunResult } from '../../runner/result.js';
 import type { Schedule } from '../../runner/steps/schedule.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { version } from '../../version.js';
-import { storedFormats } from './stored-format.js';
 
 const SCHEMA = storedFormats.failure.length + 1;
 

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
+import { migrate, storedFormats } from '../../compat/stored-format.js';
 import { UsageError } from '../../options/usage-error.js';
 import { ARTIFACTS, type Artifact } from './artifact.js';
 import { changesSchema, count, parseDocument, readJson, sourceSchema } from './read-document.js';
-import { migrate, storedFormats } from './stored-format.js';
 
 const HINT = `Artifacts are written to ${ARTIFACTS}/ when a seed fails.`;
 

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { groupBy } from '../../collections/maps.js';
+import { migrate, type Stored, storedFormats } from '../../compat/stored-format.js';
 import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import { metricsOf } from '../../metrics/registry.js';
 import { UsageError } from '../../options/usage-error.js';
@@ -8,7 +9,6 @@ import { findingOf } from '../../verdicts/verdicts.js';
 import { protocolsNamedIn } from '../load/protocols.js';
 import { parseDocument, readJson } from './read-document.js';
 import { comparedReport, huntShardReport, shardReport } from './report-schema.js';
-import { migrate, type Stored, storedFormats } from './stored-format.js';
 
 const HINTS = {
   shard: 'merge reads the files written by `splitbrain run --shard i/n --reporter json=FILE`.',

@@ -1,3 +1,4 @@
+import type { Stored } from '../../compat/stored-format.js';
 import type { Changes, Subject } from '../../jobs/subject.js';
 import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import { UsageError } from '../../options/usage-error.js';
@@ -10,7 +11,6 @@ import { identityOf, type Origin } from '../formats/identity.js';
 import { parseDocument } from '../formats/read-document.js';
 import { type StoredScenario, sweepReport } from '../formats/report-schema.js';
 import { storedChanges } from '../formats/stored-changes.js';
-import type { Stored } from '../formats/stored-format.js';
 import { InvalidScenarioError, type Selection, selectScenarios } from '../load/select.js';
 
 const HINT =

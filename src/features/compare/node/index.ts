@@ -1,6 +1,6 @@
+import type { Stored } from '../../../compat/stored-format.js';
 import { metricsOf } from '../../../metrics/registry.js';
 import { readSweep, scenariosIn } from '../../../platform/formats/read-report.js';
-import type { Stored } from '../../../platform/formats/stored-format.js';
 import type { CommonOptions } from '../../../platform/operations/options.js';
 import { plainPainter } from '../../../report/painter.js';
 import type { Comparison } from '../../../report/results/comparison.js';

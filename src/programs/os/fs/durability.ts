@@ -2,10 +2,11 @@
  * Tracks the changes that are not yet durable, and decides which of them survive a crash. Each change carries what is
  * needed to undo it, so a crash costs time in proportion to these changes only.
  */
+
+import { assert } from '../../../invariants/assert.js';
 import type { FilePart } from '../../../sim/disk/file-record.js';
 import type { UndoneChange } from '../../../sim/disk/file-store.js';
 import { drawIndex, type RandomStream } from '../../../sim/random/random.js';
-import { assert } from '../assert.js';
 import { FailedPages } from './failed-pages.js';
 import { type ByteRange, type DataChange, isSynced, pagesOf, tearingPointOf, undoDataChanges } from './file-crash.js';
 import type { Directory, Inode, RegularFile, Restore } from './inodes.js';

@@ -2,8 +2,9 @@
  * Decides what a crash leaves of one file. The file gets one of the sizes that it has had since its last sync, and each
  * block independently gets one of the contents that it has had.
  */
+
+import { assert } from '../../../invariants/assert.js';
 import { drawIndex, type RandomStream } from '../../../sim/random/random.js';
-import { assert } from '../assert.js';
 import type { Step, Transaction } from './durability.js';
 import { PAGE_BYTES } from './image.js';
 import type { RegularFile } from './inodes.js';

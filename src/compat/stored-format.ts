@@ -1,4 +1,4 @@
-import { UsageError } from '../../options/usage-error.js';
+import { UsageError } from '../options/usage-error.js';
 
 /** A parsed document from a stored file. */
 export type Stored = Readonly<Record<string, unknown>>;
