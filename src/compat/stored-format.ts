@@ -8,7 +8,9 @@ export type Stored = Readonly<Record<string, unknown>>;
  * version 1 unless its first line is a header such as `{"schemaVersion":2,"kind":"history"}`.
  *
  * Add a step when a field is removed or changes meaning. The first step upgrades version 1 to version 2, and so on.
- * Readers handle only the latest version.
+ * No format has needed one, because releases have only added fields, which older readers ignore. A reader therefore
+ * also gets documents that lack newer fields. Its schema gives those a default, and `reports.ts` and `artifacts.ts`
+ * derive the ones for which a default is not enough.
  */
 export const storedFormats = {
   report: [],

@@ -1,3 +1,4 @@
+import type { FormerDefaultsFlags } from '../compat/defaults.js';
 import { hostOf } from '../plugin/host-of.js';
 import type { Override } from '../scenario/load.js';
 import type { Registry } from '../scenario/registry.js';
@@ -12,16 +13,14 @@ export interface ScenarioSource {
 }
 
 /** What `--set`, `--bug` and `--variant` change in a scenario file. */
-export interface Changes {
+export interface Changes extends FormerDefaultsFlags {
   readonly overrides: readonly Override[];
   readonly bug: string | null;
   readonly variant: string | null;
   /** See `LoadInput.isStored`. */
   readonly isStored?: true;
-  /** See `LoadInput.hasOldMixes`. */
-  readonly hasOldMixes?: true;
-  /** See `LoadInput.hasOldDefaults`. */
-  readonly hasOldDefaults?: true;
+  /** See `LoadInput.release`. */
+  readonly release?: string | undefined;
   /** The PATH of native programs, if it is that of a recorded run instead of this machine's. */
   readonly searchPath?: string | undefined;
 }

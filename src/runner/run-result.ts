@@ -2,7 +2,7 @@ import type { ViolationTopics } from '../checkers/property.js';
 import type { Sample } from '../metrics/metric.js';
 import type { MayStop } from '../scenario/scenario.js';
 import type { Status } from '../sim/world.js';
-import type { FactKind, FormerKind } from '../verdicts/table.js';
+import type { FactKind } from '../verdicts/table.js';
 import type { Verdict } from '../verdicts/verdicts.js';
 import type { HistoryEvent } from '../workloads/history.js';
 import type { RemarkKind } from './verdict/facts.js';
@@ -105,6 +105,9 @@ export interface RunResult {
 
 export type Extent = 'everything' | 'type' | 'key' | 'client';
 
+export const SYMPTOMS = ['unconfirmed', 'rejected', 'no-result', 'stopped', 'silent-server'] as const;
+export type Symptom = (typeof SYMPTOMS)[number];
+
 /** The type of thing that a fact names in its field `property`. */
 export const SUBJECTS = ['property', 'callback', 'fault', 'node', 'role', 'excuse', 'metric', 'run'] as const;
 export type FactSubject = (typeof SUBJECTS)[number];
@@ -112,12 +115,12 @@ export type FactSubject = (typeof SUBJECTS)[number];
 export interface IdleCheck {
   readonly property: string;
   readonly why: string;
-  /** Results from earlier versions omit this field. */
+  /** Default: `property`. */
   readonly subject?: FactSubject | undefined;
 }
 
 export interface UndecidedCheck extends IdleCheck {
-  /** The row in docs/reference/verdicts.md. Results from earlier versions omit this field. */
+  /** The row in docs/reference/verdicts.md. Default: `undecided`. */
   readonly kind?: FactKind | undefined;
   readonly isVacuous?: true;
 }
@@ -129,8 +132,8 @@ export interface RunFact {
   readonly message: string;
   /** Default: `property`. */
   readonly subject?: FactSubject | undefined;
-  /** @internal The name that an earlier release gave to this case. JSON reports list the fact under both names. */
-  readonly formerKind?: FormerKind | undefined;
+  /** @internal How the clients saw a service stop. */
+  readonly symptom?: Symptom | undefined;
   /** @internal How much of the service has stopped for good. */
   readonly extent?: Extent;
 }

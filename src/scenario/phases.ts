@@ -20,16 +20,15 @@ export interface Demands {
   readonly faults: readonly PlannedFault[];
   /** The longest `within` that the scenario sets and that counts from the start of the settle phase. */
   readonly longestWithinUs: Microseconds;
-  /** See `LoadInput.hasOldDefaults`. */
-  readonly hasOldDefaults: boolean;
+  /** The time that the protocol may need to recover with its timeouts. */
+  readonly allowanceUs: Microseconds;
 }
 
 export function phasesOf(written: Partial<Phases>, demands: Demands): Phases {
-  const { choice, faults, hasOldDefaults } = demands;
-  const allowanceUs = choice === null ? 0 : recoveryAllowanceUs(choice);
+  const { choice, faults, allowanceUs } = demands;
   const atLeast = (forUs: Microseconds, settleUs: Microseconds): Phases => ({
     forUs: written.forUs ?? faultPhaseUs(Math.max(usualUs('for'), forUs), demands),
-    settleUs: written.settleUs ?? Math.max(usualUs('settle'), settleUs, hasOldDefaults ? 0 : demands.longestWithinUs),
+    settleUs: written.settleUs ?? Math.max(usualUs('settle'), settleUs, demands.longestWithinUs),
   });
   if (choice?.systems !== undefined) {
     // Real programs cost far more per second, so they get time for only one recovery after the last fault.
@@ -41,7 +40,7 @@ export function phasesOf(written: Partial<Phases>, demands: Demands): Phases {
   const scaled = atLeast(2 * allowanceUs, isDetector ? 2 * allowanceUs : allowanceUs);
   if (choice?.preset !== undefined) return scaled;
   const usual = atLeast(0, 0);
-  if (hasOldDefaults || choice === null) return usual;
+  if (choice === null) return usual;
   const lacksSettle = written.settleUs === undefined && needsLongerSettle(choice, faults, usual);
   const firstLeaderUs = electsAfterTimeout(choice) ? leastTimeoutUs(choice) : 0;
   const startsTooLate = written.forUs === undefined && firstLeaderUs >= usual.forUs;
@@ -86,10 +85,10 @@ function usualUs(phase: 'for' | 'settle'): Microseconds {
 }
 
 /** If a fault does not fit, a whole phase follows the last fault, so that its effects and the recovery are measured. */
-function faultPhaseUs(lengthUs: Microseconds, { choice, faults, hasOldDefaults }: Demands): Microseconds {
-  const fits = ({ startUs, neededUs }: PlannedFault) => startUs <= lengthUs && (hasOldDefaults || neededUs <= lengthUs);
+function faultPhaseUs(lengthUs: Microseconds, { choice, faults }: Demands): Microseconds {
+  const fits = ({ startUs, neededUs }: PlannedFault) => startUs <= lengthUs && neededUs <= lengthUs;
   if (choice?.systems === undefined && faults.every(fits)) return lengthUs;
   const afterEndsUs = lengthUs + faults.reduce((last, { endUs }) => Math.max(last, endUs), 0);
   const neededUs = faults.reduce((most, fault) => Math.max(most, fault.neededUs), 0);
-  return hasOldDefaults || neededUs <= afterEndsUs ? afterEndsUs : lengthUs + Math.floor(neededUs / 1000) * 1000;
+  return neededUs <= afterEndsUs ? afterEndsUs : lengthUs + Math.floor(neededUs / 1000) * 1000;
 }

@@ -354,27 +354,13 @@ export const table = { ...safety, ...liveness, ...evidence, ...scope, ...bounds,
 
 export type FactKind = keyof typeof table;
 
-/** The rows that stored reports may name, and the rows that have replaced them. */
-export const FORMER_KINDS = {
-  'test-hangs': 'stopped-working',
-  'never-worked': 'always-rejected',
-  'not-retried': 'undeclared-stop',
-  'silent-server': 'undeclared-stop',
-} as const;
-
-export type FormerKind = keyof typeof FORMER_KINDS;
-
-export function currentKind(kind: FactKind | FormerKind): FactKind {
-  return FORMER_KINDS[kind as FormerKind] ?? kind;
-}
-
 /** The notes that excuse a failure. Every command shows them, even if it omits other notes. */
-export const EXCUSES: readonly (FactKind | FormerKind)[] = ['may-stop', 'same-in-control', 'restarted', 'excused-exit'];
+export const EXCUSES: readonly FactKind[] = ['may-stop', 'same-in-control', 'restarted', 'excused-exit'];
 
 /** The warnings that show a defect whichever scenario had them, even one that a hunt has generated. */
-export const STOP_WARNINGS: readonly (FactKind | FormerKind)[] = ['always-rejected', 'undeclared-stop'];
+export const STOP_WARNINGS: readonly FactKind[] = ['always-rejected', 'undeclared-stop'];
 
-export function severityOf(kind: FactKind | FormerKind, covered: Scope = 'whole'): Severity {
-  const { severity, except }: Row = table[currentKind(kind)];
+export function severityOf(kind: FactKind, covered: Scope = 'whole'): Severity {
+  const { severity, except }: Row = table[kind];
   return except?.[covered] ?? severity;
 }

@@ -64,6 +64,8 @@ export function aliasBlocks(): Blocks {
     ['Export', 'Retransmitter', 'Unanswered'],
     ['Field of Expectations and Service.rule', 'outageThresholdUs', 'deadlineUs'],
     ['Field of MeasuredRun', 'settleStartUs', 'settleUs'],
+    ['Option of loadScenarios', "release: '0.7.0'", 'hasOldDefaults'],
+    ['Option of loadScenarios', "release: '0.4.0'", 'hasOldMixes'],
     ...protocols.flatMap(({ name: protocol, options }) =>
       aliasesOf(options).map(([name, old]) => [`Option of ${protocol}`, name, old] as const),
     ),

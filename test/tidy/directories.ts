@@ -15,6 +15,7 @@ export const simulator = [
   'text',
   'options',
   'verdicts',
+  'compat',
   'sim',
   'models',
   'plugin',
@@ -39,6 +40,7 @@ export const table: Readonly<Record<string, Permissions>> = {
   text: { directories: [], types: [], packages: [] },
   verdicts: { directories: [], types: [], packages: [] },
   options: { directories: [], types: ['sim'], packages: [] },
+  compat: { directories: ['options'], types: ['verdicts', 'sim', 'scenario', 'runner'], packages: [] },
   sim: { directories: ['options'], types: [], packages: ['seedrandom'] },
   models: { directories: [], types: [], packages: [] },
   // An interface names the types of the code that calls it.
@@ -50,12 +52,12 @@ export const table: Readonly<Record<string, Permissions>> = {
   },
   faults: { directories: ['options', 'sim'], types: [], packages: [] },
   workloads: { directories: ['options', 'sim', 'models'], types: [], packages: [] },
-  checkers: { directories: ['options', 'text', 'models', 'workloads'], types: ['sim'], packages: [] },
+  checkers: { directories: ['options', 'models', 'workloads'], types: ['sim'], packages: [] },
   metrics: { directories: ['options', 'models', 'plugin', 'workloads'], types: ['sim'], packages: [] },
   scenario: {
     directories: [
       'options',
-      'text',
+      'compat',
       'sim',
       'models',
       'protocols',
@@ -71,7 +73,7 @@ export const table: Readonly<Record<string, Permissions>> = {
   runner: {
     directories: [
       'options',
-      'text',
+      'compat',
       'sim',
       'models',
       'protocols',
@@ -87,7 +89,7 @@ export const table: Readonly<Record<string, Permissions>> = {
     packages: [],
   },
   report: {
-    directories: ['text', 'verdicts', 'plugin', 'faults', 'metrics'],
+    directories: ['verdicts', 'compat', 'plugin', 'faults', 'metrics'],
     types: simulator,
     packages: ['cli-table3'],
   },

@@ -33,6 +33,8 @@ const ACCEPTED: Readonly<Record<string, RegExp>> = {
   '0.6.0.json': /^splitbrain\/Scenario \.faults \[\](: hit\?| \.hit:)/,
   // This member was internal, so the published declarations did not have it.
   '0.7.0.json': /: needsNoDeadline\? was removed$/,
+  // These members were internal too.
+  '0.8.0.json': /(: formerKind\?|\/Scenario \.run: hasOldDefaults\?) was removed$|\.formerKind: removed$/,
 };
 
 /** `Outages` is exported only as a type, so no program can call its constructor. */

@@ -1,3 +1,4 @@
+import { inFormerWording } from '../../compat/wording.js';
 import { defaultRegistry } from '../../programs/default-registry.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { attempt } from '../../report/counterexample/attempt.js';
@@ -121,30 +122,6 @@ const wordsOf = (text: string) => text.split(/[\s:;,(){}[\]]+/).filter((word) =>
  */
 export function saysSo(line: string, words: string): boolean {
   return line.split('\n').some((each) => hasWords(each, words) || hasWords(inFormerWording(each), words));
-}
-
-/**
- * Lessons find events by matching their text, so lessons written for an earlier release must be matched against that
- * release's wording.
- */
-const FORMER_WORDING: readonly (readonly [current: RegExp, former: string])[] = [
-  [/ invokes /, ' asks for '],
-  [/^([^:]*) returns /, '$1 is answered '],
-  [/ succeeds after /, ' is done after '],
-  [/^(\S+) resumes/, '$1 goes on'],
-  [/^(\S+) stops/, '$1 crashes'],
-  [/ truncates (\S+) to /, ' cuts $1 back to '],
-  [/ adopts configuration (.*) from entry (\d+)/, ' knows $1 as the members from entry $2 on'],
-  [/ changes the members to ([^{]*)/, ' makes $1 the members '],
-  [/ is lost in transit/, ' is lost on the way'],
-  [/ is blocked$/, ' is cut off'],
-  [/ is dropped because the receiver is down/, ' finds its receiver down'],
-  [/ outcome unknown/, ' whether it took effect is unknown'],
-  [/ all faults end, except permanent ones/, ' faults end, unless forever'],
-];
-
-function inFormerWording(line: string): string {
-  return FORMER_WORDING.reduce((text, [current, former]) => text.replace(current, former), line);
 }
 
 export function hasWords(line: string, words: string): boolean {

@@ -1,5 +1,6 @@
 // This module imports nothing from Node, because the player also writes artifacts.
 
+import { type DefaultsMarks, defaultsMarksOf } from '../../compat/artifacts.js';
 import { storedFormats } from '../../compat/stored-format.js';
 import type { Changes, ScenarioSource } from '../../jobs/subject.js';
 import { type Binaries, binariesOf, type NativeRecord, nativeRecordOf } from '../../programs/wasm/node/binaries.js';
@@ -11,7 +12,7 @@ import { version } from '../../version.js';
 const SCHEMA = storedFormats.failure.length + 1;
 
 /** A failing seed, with everything needed to replay it and to check that this build produces the same run. */
-export interface Artifact {
+export interface Artifact extends DefaultsMarks {
   readonly schemaVersion: number;
   /** A failing seed, or a schedule from `explore` or the hands-on mode. */
   readonly kind: 'failure' | 'schedule';
@@ -35,10 +36,6 @@ export interface Artifact {
    * unmodified Go runtime.
    */
   readonly patchesGo?: true;
-  /** Set if the scenario has a named nemesis. An artifact that lacks this field is loaded with `hasOldMixes`. */
-  readonly hasFullMix?: true;
-  /** An artifact that lacks this field is loaded with `hasOldDefaults`. */
-  readonly hasFittedDefaults?: true;
   /** The targets and times that the seed chose for the faults. */
   readonly faults: RunResult['faults'];
   /** The command that generated the scenario, such as `splitbrain hunt raft`. */
@@ -65,8 +62,7 @@ export function artifactOf(scenario: Scenario, source: ScenarioSource, run: RunR
     binaries: binariesOf(scenario.protocol),
     native: nativeRecordOf(scenario.protocol, run.loadedCode),
     ...(scenario.protocol.goBuild && { patchesGo: true }),
-    ...(scenario.nemesis?.entries.some(({ mayStopOne }) => mayStopOne) && { hasFullMix: true }),
-    ...(!scenario.run.hasOldDefaults && { hasFittedDefaults: true }),
+    ...defaultsMarksOf(scenario),
     strict,
     violation,
     faults: run.faults,

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { withItsGoRuntime } from '../../compat/artifacts.js';
 import { migrate, storedFormats } from '../../compat/stored-format.js';
 import { UsageError } from '../../options/usage-error.js';
 import { ARTIFACTS, type Artifact } from './artifact.js';
@@ -44,15 +45,4 @@ export function readArtifact(path: string): Artifact {
   const document = migrate(stored, storedFormats.failure, path);
   parseDocument(schemas[stored.kind], document, path, HINT);
   return withItsGoRuntime(document as unknown as Artifact);
-}
-
-/**
- * Selects the unmodified Go runtime if the artifact's binaries were built with it, so that the replay builds the same
- * binaries.
- */
-function withItsGoRuntime(artifact: Artifact): Artifact {
-  const { binaries, patchesGo, changes } = artifact;
-  if (binaries === undefined || patchesGo === true) return artifact;
-  const overrides = [...changes.overrides, { path: 'protocol.goRuntime', value: 'unmodified' }];
-  return { ...artifact, changes: { ...changes, overrides } };
 }

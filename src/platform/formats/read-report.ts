@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { groupBy } from '../../collections/maps.js';
+import { upgradeReport } from '../../compat/reports.js';
 import { migrate, type Stored, storedFormats } from '../../compat/stored-format.js';
 import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import { metricsOf } from '../../metrics/registry.js';
@@ -26,7 +27,7 @@ export function readReport(file: string, hint = HINTS.shard): Stored {
   if (!v.is(v.object({ tool: v.object({ name: v.literal('splitbrain') }) }), stored)) {
     throw new UsageError(`${file} is not a splitbrain report.`, hint);
   }
-  return migrate(stored, storedFormats.report, file);
+  return upgradeReport(migrate(stored, storedFormats.report, file));
 }
 
 export type ShardReport = ReturnType<typeof readShard>;

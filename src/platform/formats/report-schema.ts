@@ -2,9 +2,9 @@ import * as v from 'valibot';
 import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import type { Comparison } from '../../report/results/comparison.js';
 import type { Diagnostic, RunResult } from '../../runner/result.js';
-import { SUBJECTS } from '../../runner/run-result.js';
+import { SUBJECTS, SYMPTOMS } from '../../runner/run-result.js';
 import type { RemarkKind } from '../../runner/verdict/facts.js';
-import { type FactKind, FORMER_KINDS, table } from '../../verdicts/table.js';
+import { type FactKind, table } from '../../verdicts/table.js';
 import { changesSchema, count, sourceSchema } from './read-document.js';
 
 // The fields of JSON reports, as `schema/report.json` describes them. A field that an earlier version did not write is
@@ -108,8 +108,9 @@ const undecidedCheck = v.object({
 });
 
 const fact = v.object({
-  kind: v.picklist(Object.keys({ ...table, ...FORMER_KINDS }) as RemarkKind[]),
+  kind: v.picklist(Object.keys(table) as RemarkKind[]),
   subject,
+  symptom: v.exactOptional(v.picklist(SYMPTOMS)),
   property: text,
   message: text,
 });

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
+import { releaseWith } from '../../compat/artifacts.js';
 import { parseSeed } from '../../jobs/seeds/seeds.js';
 import type { Changes, Subject } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
@@ -80,8 +81,7 @@ async function runOfArtifact(file: string, options: SeedChoice, command: string)
     ...changes,
     isStored: true,
     searchPath: reusableSearchPath(artifact.native),
-    ...(artifact.hasFullMix ? {} : { hasOldMixes: true }),
-    ...(artifact.hasFittedDefaults ? {} : { hasOldDefaults: true }),
+    release: releaseWith(artifact),
   };
   const subject = onlySubject(await selectScenarios(source, stored, options), command);
   const { protocol } = subject.scenario;

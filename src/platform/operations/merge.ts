@@ -15,7 +15,6 @@ import { identityOf, type Origin } from '../formats/identity.js';
 import { matchShards } from '../formats/match-shards.js';
 import { readReport, readShard, type ShardReport } from '../formats/read-report.js';
 import type { StoredScenario } from '../formats/report-schema.js';
-import { storedChanges } from '../formats/stored-changes.js';
 import { forSweep, selectScenarios } from '../load/select.js';
 import { withPool } from '../pool/pool.js';
 import { Stop } from '../pool/stop.js';
@@ -75,7 +74,7 @@ export async function mergeShards(files: readonly string[], options: MergeOption
   if (ranBy !== version)
     onWarning?.(`Version mismatch: the shards were run by splitbrain ${ranBy}, but this is splitbrain ${version}.`);
   const written = forSweep(
-    await selectScenarios(shard.sources, storedChanges(shard.changes, ranBy), { painter, onWarning }),
+    await selectScenarios(shard.sources, { ...shard.changes, isStored: true, release: ranBy }, { painter, onWarning }),
     shard.filter ?? null,
   );
   const parts = shards.flatMap(({ scenarios }) => scenarios);

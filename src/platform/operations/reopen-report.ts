@@ -10,7 +10,6 @@ import { scenarioVerdict, worstVerdict } from '../../verdicts/verdicts.js';
 import { identityOf, type Origin } from '../formats/identity.js';
 import { parseDocument } from '../formats/read-document.js';
 import { type StoredScenario, sweepReport } from '../formats/report-schema.js';
-import { storedChanges } from '../formats/stored-changes.js';
 import { InvalidScenarioError, type Selection, selectScenarios } from '../load/select.js';
 
 const HINT =
@@ -76,7 +75,7 @@ async function subjectOf(
 ): Promise<Subject> {
   const changes = { variant, bug, overrides: Object.entries(flags).map(([path, value]) => ({ path, value })) };
   try {
-    const { subjects } = await selectScenarios(file, storedChanges(changes, version));
+    const { subjects } = await selectScenarios(file, { ...changes, isStored: true, release: version });
     const subject = subjects.find(({ scenario }) => scenario.name === name && scenario.variant === variant);
     if (subject !== undefined) return subject;
   } catch (error) {

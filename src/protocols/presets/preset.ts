@@ -26,8 +26,6 @@ export interface Preset<Settings extends Fields = Fields> {
   adjusted?(settings: ValuesOf<Settings>): Partial<ValuesOf<Settings>>;
   /** Options of the protocol, written as in a scenario file. */
   options(settings: ValuesOf<Settings>): Readonly<Record<string, string | number | boolean>>;
-  /** The options that the preset leaves unset in a run with `LoadInput.hasOldDefaults`. */
-  readonly addedOptions?: readonly string[];
   /** Says how the product's default reads are weaker than those of the model. */
   readonly weakerReads?: string;
   /** Returns the reason why the product rejects these settings, or null if it accepts them. */

@@ -3,6 +3,7 @@
 import { livenessProperties } from '../../checkers/liveness/registry.js';
 import { genericProperties } from '../../checkers/registry.js';
 import { entryOf } from '../../collections/maps.js';
+import { upgradeKnownCause } from '../../compat/wording.js';
 import { TESTS } from '../../plugin/check-names.js';
 import type { Expectations } from '../../scenario/scenario.js';
 import { withoutNumbers } from '../../text/causes.js';
@@ -14,9 +15,6 @@ import { diagnosticOf, type Fact } from '../verdict/facts.js';
 
 type Failure = { readonly property: string; readonly cause?: string | undefined; readonly window?: string | undefined };
 
-/** Before 0.7.0, a cause could end with the frame in which a runtime exits, and scenarios have copied such causes. */
-const RUNTIME_EXIT =
-  /(?<=^exited .*) at (runtime\.exit.*|_[eE]xit \(.*\)|.+ \((lib)?(python|jvm|java|jli|node)[^():]*\))$/;
 const LINE = /:\d+/g;
 
 export function isSameFinding(one: Failure, other: Failure): boolean {
@@ -37,7 +35,7 @@ function matches(text: string, failure: Failure, expect: Expectations): boolean 
   if (window !== undefined && text.replace(LINE, '') === knownEntryOf(failure).replace(LINE, '')) return true;
   if (cause === undefined || isPropertyName(text, expect)) return text === property;
   if (property !== 'exception') return text === property || cause.includes(text);
-  return withoutNumbers(cause).includes(withoutNumbers(text.replace(RUNTIME_EXIT, '')));
+  return withoutNumbers(cause).includes(withoutNumbers(upgradeKnownCause(text)));
 }
 
 /** A name such as `progress` or `leader` is also a common word in exceptions, which it must not excuse. */

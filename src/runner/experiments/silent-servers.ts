@@ -34,8 +34,7 @@ export function* checkSilentServers(run: Continuation, { property }: Question): 
     const message =
       `${name} is running but does not ${duty}, although the run was continued until ` +
       `${instant(simulation.now())}. ${explanationOf(run, stop, [{ servers: [name] }])}`;
-    const formerKind = isExcused(stop) ? undefined : 'silent-server';
-    observers.judge.report({ kind: kindOfStop(stop), formerKind, property, message });
+    observers.judge.report({ kind: kindOfStop(stop), symptom: 'silent-server', property, message });
     // An excuse that is not declared applies to the other servers too.
     if (isExcused(stop) && !stop.isDeclared) return;
   }

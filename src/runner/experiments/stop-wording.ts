@@ -3,7 +3,6 @@
 import { findLiveness } from '../../checkers/liveness/registry.js';
 import type { MayStop } from '../../scenario/scenario.js';
 import { instant } from '../../text/quantities.js';
-import type { FormerKind } from '../../verdicts/table.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
 import type { ReportedFact } from '../checks/violations.js';
 import { kindOfStop, type StopEvidence } from '../verdict/stops.js';
@@ -86,7 +85,7 @@ export function describeStopped(
   run: Continuation,
   stopped: readonly StoppedGroup[],
   excuses: readonly Partial<MayStop>[],
-): Pick<ReportedFact, 'message' | 'nodes' | 'evidence' | 'extent' | 'formerKind'> {
+): Pick<ReportedFact, 'message' | 'nodes' | 'evidence' | 'extent' | 'symptom'> {
   const endOf = ({ lastSuccess }: StoppedGroup) => lastSuccess?.endedUs ?? -1;
   const last = stopped.reduce((one, other) => (endOf(other) > endOf(one) ? other : one));
   const { group, stop, lastSuccess } = last;
@@ -99,7 +98,7 @@ export function describeStopped(
   const retry = next === undefined ? '' : ` and were next tried at ${instant(next.invokedUs)}`;
   const past = lastSuccess === undefined ? 'They never worked' : `They last worked at ${instant(endOf(last))}${retry}`;
   const sentences = [
-    `${namesOf(stopped.map((each) => each.group))} ${symptomOf(stop)}`,
+    `${namesOf(stopped.map((each) => each.group))} ${SYMPTOM_WORDS[symptomOf(stop)]}`,
     past,
     `The run was continued until ${instant(nowUs)}`,
     explanationOf(run, stop, excuses),
@@ -111,20 +110,21 @@ export function describeStopped(
   return {
     message: sentences.join('. '),
     extent: extentOf(group),
-    formerKind: formerKindOf(stop),
+    symptom: symptomOf(stop),
     nodes: [retried.client],
     evidence: () => cited.map(({ client, endedUs, invokedUs }) => ({ node: client, atUs: endedUs ?? invokedUs })),
   };
 }
 
-function formerKindOf(stop: StopEvidence): FormerKind | undefined {
-  const kind = kindOfStop(stop);
-  if (kind === 'always-rejected' && !stop.isRejected) return 'never-worked';
-  return kind === 'undeclared-stop' && stop.isUnconfirmed ? 'not-retried' : undefined;
-}
+const SYMPTOM_WORDS = {
+  unconfirmed: 'may have stopped working, but the clients did not keep trying them',
+  rejected: 'are all rejected',
+  'no-result': 'get no result',
+  stopped: 'stopped working',
+} as const;
 
-function symptomOf({ isUnconfirmed, isRejected, hasNeverWorked }: StopEvidence): string {
-  if (isUnconfirmed) return 'may have stopped working, but the clients did not keep trying them';
-  if (isRejected) return 'are all rejected';
-  return hasNeverWorked ? 'get no result' : 'stopped working';
+function symptomOf({ isUnconfirmed, isRejected, hasNeverWorked }: StopEvidence): keyof typeof SYMPTOM_WORDS {
+  if (isUnconfirmed) return 'unconfirmed';
+  if (isRejected) return 'rejected';
+  return hasNeverWorked ? 'no-result' : 'stopped';
 }

@@ -1,6 +1,7 @@
 import { entryOf } from '../../collections/maps.js';
+import { currentKind } from '../../compat/fact-kinds.js';
 import { withWarnings } from '../../sim/warnings.js';
-import { currentKind } from '../../verdicts/table.js';
+import type { FactKind } from '../../verdicts/table.js';
 import type { RunFact, RunResult } from '../run-result.js';
 import type { Fact, RemarkKind } from '../verdict/facts.js';
 import { factsOf, isCodeWarning, isUndecided, type SeedFact } from '../verdict/seed-facts.js';
@@ -56,10 +57,10 @@ export class FactTotals {
   }
 
   /** @internal */
-  factsIn(which: typeof whichSeeds): readonly Fact[] {
+  factsIn(which: typeof whichSeeds): readonly (Fact & { readonly kind: FactKind })[] {
     const remarks = this.where((fact) => !isUndecided(fact) && fact.kind !== 'idle-in-seed');
     return remarks.map(({ kind, why, seeds, first }) => {
-      return { kind: kind as RemarkKind, message: `in ${which({ seeds, lowest: first })}: ${why}` };
+      return { kind: kind as RemarkKind & FactKind, message: `in ${which({ seeds, lowest: first })}: ${why}` };
     });
   }
 }

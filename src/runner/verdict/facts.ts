@@ -1,12 +1,5 @@
-import {
-  currentKind,
-  type FactKind,
-  type FormerKind,
-  type Row,
-  type Scope,
-  severityOf,
-  table,
-} from '../../verdicts/table.js';
+import { currentKind, type FormerKind } from '../../compat/fact-kinds.js';
+import { type FactKind, type Row, type Scope, severityOf, table } from '../../verdicts/table.js';
 import type { Diagnostic, ExpectationResult } from '../result.js';
 
 type InconclusiveKind = {
@@ -40,20 +33,21 @@ export function textOf({ message, remedy }: Fact): string {
 }
 
 export function diagnosticOf(fact: Fact, scope: Scope = 'whole'): Diagnostic {
-  const row: Row = table[currentKind(fact.kind)];
+  const kind = currentKind(fact.kind);
+  const row: Row = table[kind];
   return {
     code: fact.code ?? row.code ?? 'scenario',
-    severity: severityOf(fact.kind, scope),
+    severity: severityOf(kind, scope),
     message: textOf(fact),
     line: fact.line ?? null,
-    kind: currentKind(fact.kind),
+    kind,
     ...(fact.check !== undefined && { subject: fact.check }),
   };
 }
 
 /** The verdict on an expectation that a fact keeps from passing. */
 export function unmetVerdict(kind: Fact['kind'], scope: Scope): ExpectationResult['verdict'] {
-  const severity = severityOf(kind, scope);
+  const severity = severityOf(currentKind(kind), scope);
   return severity === 'fail' || severity === 'inconclusive' ? severity : 'not-judged';
 }
 

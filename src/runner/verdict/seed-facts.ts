@@ -1,7 +1,7 @@
 // Besides its violations, a seed has one list of facts. A result publishes that list in four fields, and this file
 // converts between the two forms.
-import { DECISION_TIME } from '../../metrics/protocol/ballots.js';
-import { currentKind, type FactKind, severityOf } from '../../verdicts/table.js';
+import { currentKind } from '../../compat/fact-kinds.js';
+import { type FactKind, severityOf } from '../../verdicts/table.js';
 import { seedVerdict } from '../../verdicts/verdicts.js';
 import type { FactSubject, IdleCheck, RunFact, RunResult, UndecidedCheck } from '../run-result.js';
 
@@ -52,16 +52,12 @@ export function published(all: readonly SeedFact[]): Published {
   };
 }
 
-export function factsOf(run: Published & Pick<RunResult, 'examined'>): readonly SeedFact[] {
-  const { inconclusive, idle = [], facts = [], warnings = [], examined = {} } = run;
-  const subjectOf = ({ subject, property }: IdleCheck) =>
-    subject ?? (Object.hasOwn(examined, property) ? 'property' : formerSubjectOf(property));
+export function factsOf({ inconclusive, idle = [], facts = [], warnings = [] }: Published): readonly SeedFact[] {
   return [
-    ...inconclusive.map((check): SeedFact => {
-      const { why, kind = formerKindOf(check), ...rest } = check;
-      return { ...rest, kind, subject: subjectOf(check), message: why };
+    ...inconclusive.map(({ why, kind = 'undecided', subject = 'property', ...rest }): SeedFact => {
+      return { ...rest, kind, subject, message: why };
     }),
-    ...idle.map((check) => idleFact(subjectOf(check), check.property, check.why)),
+    ...idle.map(({ subject = 'property', property, why }) => idleFact(subject, property, why)),
     ...facts.map((fact) => ({ ...fact, kind: currentKind(fact.kind) })),
     ...warnings.map(codeWarning),
   ];
@@ -71,18 +67,4 @@ export function factsOf(run: Published & Pick<RunResult, 'examined'>): readonly 
 export function withFacts(run: RunResult, added: readonly SeedFact[]): RunResult {
   const result = { ...run, ...published([...factsOf(run), ...added]) };
   return { ...result, verdict: seedVerdict(result) };
-}
-
-/** Reports up to 0.7.0 store only a name, whose form shows the subject. */
-function formerSubjectOf(name: string): FactSubject {
-  if (name === 'start-up') return 'run';
-  if (name === DECISION_TIME) return 'metric';
-  if (name.startsWith('mayStop ')) return 'excuse';
-  if (name.startsWith('ballots under ')) return 'fault';
-  if (name.startsWith('operations of ')) return 'role';
-  return name.includes('.') ? 'callback' : 'property';
-}
-
-function formerKindOf({ property }: UndecidedCheck): FactKind {
-  return property === 'tests' ? 'test-unfinished' : 'undecided';
 }

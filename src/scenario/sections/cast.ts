@@ -9,10 +9,8 @@ import type { Problems } from '../text/problem.js';
 export interface Reading {
   readonly registry: Registry;
   readonly problems: Problems;
-  /** See `LoadInput.hasOldMixes`. */
-  readonly hasOldMixes?: boolean;
-  /** See `LoadInput.hasOldDefaults`. */
-  readonly hasOldDefaults?: boolean;
+  /** See `LoadInput.release`. */
+  readonly release?: string | undefined;
 }
 
 /** The fields of a scenario that its section `protocol` determines. */

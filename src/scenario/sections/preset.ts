@@ -2,6 +2,7 @@ import type { Field, Fields, ValuesOf } from '../../options/fields.js';
 import { nearest } from '../../options/nearest.js';
 import { findPreset, presets } from '../../protocols/presets/index.js';
 import { kindOfKey, type Preset, settingAt, withoutSection } from '../../protocols/presets/preset.js';
+import { defaultsOf } from '../defaults.js';
 import { offering, removing } from '../fixes/fix.js';
 import { findProtocol } from '../registry.js';
 import { flattened } from '../text/config-files.js';
@@ -20,11 +21,7 @@ import {
 import type { ProtocolChoice, Reading } from './cast.js';
 
 /** Reads `protocol: { preset: etcd, election-timeout: 1000 }`. Options of the underlying protocol override those of the preset. */
-export function readPreset(
-  tree: MapTree,
-  name: Tree,
-  { problems, registry, hasOldDefaults }: Reading,
-): ProtocolChoice | null {
+export function readPreset(tree: MapTree, name: Tree, { problems, registry, release }: Reading): ProtocolChoice | null {
   const preset = findPreset(textOf(name) ?? '');
   const protocol = preset === null ? null : findProtocol(registry, preset.protocol);
   if (preset === null || protocol === null) {
@@ -57,8 +54,8 @@ export function readPreset(
   // misleading.
   const why = problems.errors.length > errors ? null : (preset.whyInvalid?.(settings) ?? null);
   if (why !== null) problems.error(tree.span, why, { suggestion: `${preset.name} has the same rule.` });
-  const defaults = why === null && problems.errors.length === errors ? { ...preset.options(settings) } : {};
-  if (hasOldDefaults) for (const option of preset.addedOptions ?? []) delete defaults[option];
+  const isValid = why === null && problems.errors.length === errors;
+  const defaults = isValid ? defaultsOf(release).presetOptions(preset, preset.options(settings)) : {};
 
   const fields = Object.entries(protocol.options).map(
     ([key, field]) => [key, { ...field, default: defaults[key] ?? field.default } as Field] as const,

@@ -5,7 +5,6 @@ import { runSeed } from '../../../src/runner/run.js';
 import { Sweep } from '../../../src/runner/sweep/sweep.js';
 import { loadScenarios } from '../../../src/scenario/index.js';
 import { mayStopLine } from '../../../src/scenario/sections/may-stop.js';
-import { severityOf } from '../../../src/verdicts/table.js';
 import { scenariosOf } from '../scenario-of.js';
 import { shardsWith } from './shards.js';
 
@@ -254,11 +253,6 @@ it.each([
 ])('refuses %s', (wanted, text) => {
   const { scenarios, problems } = load({ wanted });
   expect([scenarios, problems[0]!.message]).toEqual([[], expect.stringContaining(text)]);
-});
-
-it('keeps the severities of the facts in stored reports', () => {
-  for (const kind of ['never-worked', 'not-retried', 'silent-server'] as const)
-    expect(severityOf(kind)).toBe('warning');
 });
 
 it("tells a user's operation from the class with the same name", () => {

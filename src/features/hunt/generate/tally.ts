@@ -15,7 +15,7 @@ import { deniedWarnings, diagnosticOf, type Fact, IN_REASON } from '../../../run
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Document } from '../../../scenario/text/document.js';
 import { plural } from '../../../text/quantities.js';
-import { EXCUSES, STOP_WARNINGS, severityOf } from '../../../verdicts/table.js';
+import { EXCUSES, type FactKind, STOP_WARNINGS, severityOf } from '../../../verdicts/table.js';
 import { huntedMarks } from './checks/exercised.js';
 import type { Profile } from './profile.js';
 import { omittedFaults } from './programs/coverage.js';
@@ -157,7 +157,9 @@ export class HuntTally {
     return this.facts
       .flatMap((fact) => {
         const diagnostics = [diagnosticOf(fact, scope)];
-        return this.deniesStops && STOP_WARNINGS.includes(fact.kind) ? deniedWarnings(diagnostics) : diagnostics;
+        return this.deniesStops && STOP_WARNINGS.some((kind) => kind === fact.kind)
+          ? deniedWarnings(diagnostics)
+          : diagnostics;
       })
       .filter((each) => !isAboutGeneratedTimeout(each, this.document));
   }
@@ -166,7 +168,7 @@ export class HuntTally {
     const { findings, seedFacts, stops, examined } = this.checks;
     const facts = [...this.withoutEvidence, ...findings.facts(this.scenario.expect, false, this.whichRuns)];
     // Most notes describe the faults and the length of single generated scenarios, which the user did not choose.
-    const isExcuse = ({ kind }: Fact) => EXCUSES.includes(kind) || kind === 'not-covered';
+    const isExcuse = ({ kind }: { readonly kind: FactKind }) => EXCUSES.includes(kind) || kind === 'not-covered';
     facts.push(
       ...seedFacts.factsIn(this.whichRuns).filter((fact) => severityOf(fact.kind) !== 'note' || isExcuse(fact)),
       ...stops.facts(this.scenario, examined),

@@ -1,6 +1,7 @@
 import type { Target, WorseNetwork } from '../../../faults/fault.js';
 import { verbOfSection } from '../../../faults/traits.js';
 import { asSeconds } from '../../../text/written-durations.js';
+import { defaultsOf } from '../../defaults.js';
 import { readQuantity } from '../../fields/distribution-map.js';
 import { readLeaf } from '../../fields/leaf.js';
 import { DURATION } from '../../fields/quantity.js';
@@ -102,8 +103,8 @@ function readEntries(items: readonly Tree[], swarm: boolean, context: EntryConte
     const entry = map === null ? null : readEntry(map, index, context);
     return entry === null ? [] : [entry];
   });
-  const mayStopOne = mix !== undefined && !context.hasOldMixes;
-  const entries = read.map(({ entry }): NemesisEntry => (mayStopOne ? { ...entry, mayStopOne } : entry));
+  const defaults = defaultsOf(context.release);
+  const entries = read.map(({ entry }): NemesisEntry => (mix === undefined ? entry : defaults.mixEntry(entry)));
   return {
     plan: { swarm, entries, network: null, ...(mix !== undefined && { mix }) },
     verbs: read.map(({ verb }) => verb),

@@ -1,0 +1,45 @@
+import type { Override } from '../scenario/load.js';
+import type { Scenario } from '../scenario/scenario.js';
+import { formerDefaultsOf } from './defaults.js';
+
+/**
+ * The fields that say which defaults the run of an artifact had. Its `tool.version` does not, because a run that is
+ * shrunk or saved again keeps the defaults of the release that found it.
+ */
+export interface DefaultsMarks {
+  /** Set if the scenario has a named nemesis, with the entries that it has had since 0.5.0. */
+  readonly hasFullMix?: true;
+  /** Set if the phases and the deadlines have the defaults that they have had since 0.8.0. */
+  readonly hasFittedDefaults?: true;
+}
+
+export function defaultsMarksOf({ nemesis, run: { release } }: Scenario): DefaultsMarks {
+  const isFitted = release === undefined || formerDefaultsOf(release).phases === undefined;
+  return {
+    ...(nemesis?.entries.some(({ mayStopOne }) => mayStopOne) && { hasFullMix: true }),
+    ...(isFitted && { hasFittedDefaults: true }),
+  };
+}
+
+/** Returns a release that has the marked defaults, or undefined if they are those of this release. */
+export function releaseWith({ hasFullMix, hasFittedDefaults }: DefaultsMarks): string | undefined {
+  if (hasFittedDefaults) return undefined;
+  return hasFullMix ? '0.7.0' : '0.4.0';
+}
+
+interface StoredArtifact {
+  readonly binaries?: object | undefined;
+  readonly patchesGo?: true;
+  readonly changes: { readonly overrides: readonly Override[] };
+}
+
+/**
+ * Selects the unmodified Go runtime if the artifact's binaries were built with it, so that the replay builds the same
+ * binaries.
+ */
+export function withItsGoRuntime<Artifact extends StoredArtifact>(artifact: Artifact): Artifact {
+  const { binaries, patchesGo, changes } = artifact;
+  if (binaries === undefined || patchesGo === true) return artifact;
+  const overrides = [...changes.overrides, { path: 'protocol.goRuntime', value: 'unmodified' }];
+  return { ...artifact, changes: { ...changes, overrides } };
+}
