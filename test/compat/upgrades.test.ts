@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { defaultsMarksOf, releaseWith } from '../../src/compat/artifacts.js';
 import { withFormerName } from '../../src/compat/fact-kinds.js';
 import { upgradeReport } from '../../src/compat/reports.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import type { RunFact } from '../../src/runner/run-result.js';
-import { defaultRegistry } from '../../src/scenario/default-registry.js';
 import { type LoadInput, loadScenarios } from '../../src/scenario/load.js';
 import { severityOf } from '../../src/verdicts/table.js';
 

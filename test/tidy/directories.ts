@@ -32,11 +32,12 @@ export const simulator = [
 const everyDirectory = [...simulator, 'programs'];
 
 /** The directories that every other directory may import. */
-const SHARED = ['collections', 'text'];
+const SHARED = ['collections', 'invariants', 'text'];
 
 /** The allowed dependencies between directories. A directory may always import from itself and from `SHARED`. */
 export const table: Readonly<Record<string, Permissions>> = {
   collections: { directories: [], types: [], packages: [] },
+  invariants: { directories: [], types: [], packages: [] },
   text: { directories: [], types: [], packages: [] },
   verdicts: { directories: [], types: [], packages: [] },
   options: { directories: [], types: ['sim'], packages: [] },

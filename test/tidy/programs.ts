@@ -48,7 +48,7 @@ const layers: Readonly<Record<string, Layer>> = {
 };
 
 /** The directories that every layer may import. The empty name stands for `version.ts`. */
-const SHARED = ['collections', 'text', ''];
+const SHARED = ['collections', 'invariants', 'text', ''];
 
 function folderOf(path: string): string {
   return /^src\/(programs\/\w+)\//.exec(path)?.[1] ?? directoryOf(path);

@@ -1,3 +1,4 @@
+import { rethrowIfInternal } from '../../invariants/assert.js';
 import { withPlainStates } from '../../jobs/record.js';
 import { entering } from '../../runner/checks/running-property.js';
 import type { Schedule } from '../../runner/steps/schedule.js';
@@ -134,6 +135,7 @@ export class Exploration {
    * a different cause, the same error will occur during re-execution.
    */
   private abandonSnapshots(error: unknown): void {
+    rethrowIfInternal(error);
     for (const handler of this.pass.runner.outcomes.sampled) this.sampled.add(handler);
     const cause = error instanceof Divergence ? error.message : `a snapshot failed (${String(error)})`;
     const { opaque } = this;

@@ -1,3 +1,4 @@
+import { rethrowIfInternal } from '../../invariants/assert.js';
 import type { Wait } from '../../sim/process/programs.js';
 import { millions } from '../../text/quantities.js';
 import { LimitExceeded, SystemError } from '../os/errno.js';
@@ -49,6 +50,7 @@ export class Instance {
         exports.resume();
       }
     } catch (thrown) {
+      rethrowIfInternal(thrown);
       if (thrown instanceof NotSimulatedError) throw thrown;
       if (thrown !== SUSPEND) throw this.failureOf(thrown as Error, wasi);
     } finally {

@@ -5,6 +5,7 @@ import {
   type PropertyDefinition,
   type Violation,
 } from '../../checkers/property.js';
+import { rethrowIfInternal } from '../../invariants/assert.js';
 import { customCallbacks, type Listener } from '../../sim/listening/listener.js';
 import type { NodeId } from '../../sim/message.js';
 import { presentable } from '../../sim/plain-data.js';
@@ -170,6 +171,7 @@ export class PropertyChecker {
       }
       throw new Error(`its create() returns ${String(listener)}, not a listener`);
     } catch (error) {
+      rethrowIfInternal(error);
       this.record({
         property: 'exception',
         kind: 'error',
@@ -302,6 +304,7 @@ export class PropertyChecker {
       const status = presentable(this.world.statusOf(node));
       return typeof status === 'object' ? (status as Status | null) : { status };
     } catch (error) {
+      rethrowIfInternal(error);
       return { status: `failed: ${String(error)}` };
     }
   }

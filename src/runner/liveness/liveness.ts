@@ -7,6 +7,7 @@ import { ConvergesOnError } from '../../checkers/liveness/same-state.js';
 import { isBuiltIn } from '../../checkers/property.js';
 import type { Episode } from '../../faults/episode.js';
 import type { FaultWatcher } from '../../faults/injector.js';
+import { rethrowIfInternal } from '../../invariants/assert.js';
 import { losesMessages } from '../../scenario/loses-messages.js';
 import type { EventuallyExpectation, Scenario } from '../../scenario/scenario.js';
 import { allLiveness, hasDeadline } from '../../scenario/sections/eventually.js';
@@ -282,6 +283,7 @@ function replicaState(convergesOn: (world: World, node: NodeId) => unknown, worl
   try {
     return convergesOn(world, node);
   } catch (error) {
+    rethrowIfInternal(error);
     throw new ConvergesOnError(`convergesOn failed for ${world.nameOf(node)}: ${stackWithinRun(error)}`);
   }
 }

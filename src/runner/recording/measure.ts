@@ -1,3 +1,4 @@
+import { rethrowIfInternal } from '../../invariants/assert.js';
 import type { MeasuredRun, Meter, MetricsContext, MetricsDefinition, Sample, Samples } from '../../metrics/metric.js';
 import { definitionsOf } from '../../metrics/registry.js';
 import type { Listener } from '../../sim/listening/listener.js';
@@ -45,6 +46,7 @@ export class Measurement {
     try {
       return action();
     } catch (error) {
+      rethrowIfInternal(error);
       this.fail(`the metrics ${Object.keys(metrics).join(', ')} ${what}: ${stackWithinRun(error)}`);
       return null;
     }

@@ -1,4 +1,5 @@
 // Derives from the record of a run everything that its metrics share.
+
 import { progress } from '../../checkers/liveness/progress.js';
 import { usualWithinUs } from '../../checkers/liveness/property.js';
 import { Outages } from '../../metrics/availability/outages.js';
@@ -9,6 +10,12 @@ import { disturbancesOf } from '../../metrics/timeline/disturbances.js';
 import { episodesOf } from '../../metrics/timeline/episodes.js';
 import { failuresOf } from '../../metrics/timeline/failures.js';
 import { incidentsOf } from '../../metrics/timeline/incidents.js';
+import {
+  assertDisturbances,
+  assertIncidents,
+  assertTimeline,
+  assertVacancies,
+} from '../../metrics/timeline/invariants.js';
 import { vacanciesOf } from '../../metrics/timeline/vacancies.js';
 import { recoveryAllowanceUs } from '../../scenario/recovery-allowance.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -18,10 +25,15 @@ import type { Observers } from '../checks/observers.js';
 export function measuredRunOf(scenario: Scenario, observers: Observers, service: Service): MeasuredRun {
   const { recorder, measurement, redundancy, judge } = observers;
   const timeline = recorder!.timeline();
+  assertTimeline(timeline);
   const attemptUs = scenario.clients.timeoutUs;
   const vacancies = vacanciesOf(timeline, service.rule.outageThresholdUs);
+  assertVacancies(vacancies);
   const failures = failuresOf(timeline, honestDetectorsOf(measurement.context));
   const disturbances = disturbancesOf(service, timeline.faults, attemptUs);
+  assertDisturbances(service.stalls, disturbances);
+  const incidents = incidentsOf(timeline.faults, vacancies, service, disturbances);
+  assertIncidents(incidents);
   const bound = scenario.expect.eventually.find((each) => each.property === progress.name && hasDeadline(each));
   return {
     settleStartUs: scenario.run.forUs,
@@ -31,7 +43,7 @@ export function measuredRunOf(scenario: Scenario, observers: Observers, service:
     vacancies,
     failures,
     disturbances,
-    incidents: incidentsOf(timeline.faults, vacancies, service, disturbances),
+    incidents,
     episodes: episodesOf(timeline, vacancies, failures),
     caughtUp: redundancy?.reached ?? null,
     lastToCatchUp: redundancy?.slowest,

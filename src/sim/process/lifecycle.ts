@@ -1,3 +1,4 @@
+import { assert } from '../../invariants/assert.js';
 import type { Core } from '../core.js';
 import { nodeEvent, START } from '../events/event.js';
 import type { Microseconds, NodeId } from '../message.js';
@@ -113,6 +114,7 @@ export class Lifecycle {
    */
   resume(node: NodeId): void {
     const machine = this.core.machines[node]!;
+    assert(machine.pauseHolds > 0, 'only a paused node is resumed');
     machine.pauseHolds -= 1;
     if (machine.pauseHolds > 0) return;
     machine.process?.onResume?.();

@@ -1,3 +1,4 @@
+import { rethrowIfInternal } from '../../../invariants/assert.js';
 import { EPOCH, isLocalTime, LONG_TIME, ObjectStates } from '../../../models/object-states.js';
 import { simulationOf } from '../../../runner/build-simulation.js';
 import { stackWithinRun } from '../../../runner/stack.js';
@@ -330,6 +331,7 @@ export class HandlerRunner implements TransitionSystem {
       action();
       this.deliverSelfMessages(machine);
     } catch (error) {
+      rethrowIfInternal(error);
       if (error instanceof Unexplorable) throw error;
       failure = stackWithinRun(error);
       if (core.active !== null) core.active.isOpen = false;

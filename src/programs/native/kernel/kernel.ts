@@ -1,3 +1,4 @@
+import { rethrowIfInternal } from '../../../invariants/assert.js';
 import { drawIndex, type RandomStream } from '../../../sim/random/random.js';
 import { LimitExceeded } from '../../os/errno.js';
 import type { Storage } from '../../os/fs/storage.js';
@@ -141,6 +142,7 @@ export class Kernel {
     try {
       this.step(thread);
     } catch (error) {
+      rethrowIfInternal(error);
       if (error instanceof LimitExceeded) throw error;
       throw new NotSimulatedError(`met an error in the simulator: ${(error as Error).stack ?? JSON.stringify(error)}`);
     }
