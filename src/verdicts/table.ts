@@ -285,6 +285,10 @@ const scope = {
     severity: 'warning',
     code: 'protocol',
   },
+  'search-answer': {
+    when: 'A search with `find` has confirmed a value, or has found none that passes.',
+    severity: 'note',
+  },
   remark: { when: 'Something else is worth knowing, such as that the nodes run in real time.', severity: 'note' },
 } as const;
 
@@ -319,10 +323,6 @@ const bounds = {
 } as const;
 
 const tools = {
-  'search-answer': {
-    when: 'A search with `find` has confirmed a value, or has found none that passes.',
-    severity: 'note',
-  },
   regression: { when: '`compare` finds a new failure, or a metric that is significantly worse.', severity: 'fail' },
   'not-compared': {
     when: '`compare` lacks a scenario, a check, a metric or enough seeds, or the new result is inconclusive.',
