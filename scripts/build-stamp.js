@@ -23,7 +23,7 @@ function filesAt(path) {
  * @param {string} root
  * @param {readonly string[]} paths
  */
-function digestOf(root, paths) {
+export function digestOf(root, paths) {
   const hash = createHash('sha1');
   for (const file of paths.flatMap((path) => filesAt(join(root, path)))) hash.update(file).update(readFileSync(file));
   return hash.digest('hex');

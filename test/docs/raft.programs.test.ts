@@ -47,11 +47,7 @@ it.runIf(isSupported && find('go'))(
     const directory = temporaryDirectory();
     cpSync(join(root, 'examples/seaweedfs-raft'), directory, { recursive: true });
     const env = { ...process.env, CGO_ENABLED: '0' };
-    execFileSync('go', ['build', '-gcflags=all=-dwarf=false', '-o', 'server', '.'], {
-      cwd: directory,
-      env,
-      stdio: 'pipe',
-    });
+    execFileSync('go', ['build', '-o', 'server', '.'], { cwd: directory, env, stdio: 'pipe' });
     const { stdout, code } = splitbrain(['run', 'log-offsets.yaml', '--jobs', '1'], { directory });
     expect(code, stdout).toBe(0);
   },

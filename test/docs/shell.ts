@@ -9,13 +9,13 @@ import {
   readFileSync,
   renameSync,
   rmSync,
-  statSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { transformSync } from 'rolldown/utils';
+import { digestOf } from '../../scripts/build-stamp.js';
 
 export const root = fileURLToPath(new URL('../../', import.meta.url));
 const onWindows = process.platform === 'win32';
@@ -62,10 +62,10 @@ export class Folder {
     return '';
   }
 
-  /** The test files of one Vitest process share a tarball, because packing takes several seconds. */
+  /** Packing takes several seconds, so the tarball is kept until a packed file changes. */
   private tarball(): Buffer {
-    const cache = join(root, 'node_modules', '.cache', 'tarballs');
-    const name = `${process.ppid}-${statSync(join(root, 'dist', 'cli.js')).mtimeMs}.tgz`;
+    const cache = join(root, '.builds', 'tarballs');
+    const name = `${digestOf(root, packedPaths())}.tgz`;
     if (!existsSync(join(cache, name))) {
       mkdirSync(cache, { recursive: true });
       for (const old of readdirSync(cache).filter((each) => each.endsWith('.tgz') && each !== name))
@@ -109,6 +109,12 @@ export class Folder {
   remove(): void {
     rmSync(this.path, { recursive: true, force: true });
   }
+}
+
+/** The files and folders from which `npm pack` takes the package. */
+function packedPaths(): readonly string[] {
+  const { files }: { files: readonly string[] } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  return ['package.json', 'README.md', 'LICENSE', ...files.filter((pattern) => !pattern.startsWith('!'))];
 }
 
 /** Resolves a tool that a reader would install to this repository's copy. */
