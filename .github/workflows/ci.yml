@@ -11,7 +11,8 @@ jobs:
     container:
       image: rust:1-bookworm
       options: --init --cap-add SYS_PTRACE --security-opt seccomp=unconfined
-    timeout-minutes: 60
+    # The limit only ends a run that hangs, so it allows for a slow runner with empty caches.
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -21,6 +22,14 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
+      # Go keys both caches by content, so an older copy is safe to use.
+      - uses: actions/cache@v5
+        with:
+          path: |
+            ~/.cache/go-build
+            ~/go/pkg/mod
+          key: go-${{ hashFiles('examples/**/go.sum', 'src/programs/wasm/node/**', '.ci/install-programs') }}
+          restore-keys: go-
       - run: git config --global --add safe.directory '*'
       - run: .ci/run
   # These steps need only Node.
