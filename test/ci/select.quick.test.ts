@@ -1,0 +1,89 @@
+import { describe, expect, it } from 'vitest';
+import { sourceFiles, testSources } from '../../.ci/runner/files.js';
+import { planOf } from '../../.ci/runner/plan.js';
+import { selectTests, TESTED_IN } from '../../.ci/runner/select.js';
+import { root } from '../cli/binary.js';
+import { commitAll, repositoryWith, write } from './repository.js';
+
+const RELEASED = 'test/released/released.long.test.ts';
+const FILES = {
+  'src/checkers/liveness/progress.ts': '',
+  'test/checkers/progress.test.ts': '',
+  'test/checkers/oracle.long.test.ts': '',
+  'test/checkers/history.edn': '',
+  'test/checkers-of-others/other.long.test.ts': '',
+  'test/runner/helper.ts': "import '../../src/checkers/liveness/progress.js';",
+  'test/runner/outer.ts': "import './helper.js';",
+  'test/runner/sweep.long.test.ts': "import './outer.js';",
+  'test/page/helper.ts': '',
+  'test/page/player.programs.test.ts': "import './helper.js'; copy('examples/lock');",
+  'test/slurm.root.test.ts': "import './runner/helper.js';",
+  [RELEASED]: '',
+};
+const sources = new Map(Object.entries(FILES).filter(([file]) => /^test\/.*\.ts$/.test(file)));
+const selected = (changed: string) => [...selectTests([changed], sources).keys()];
+
+describe('the selection of tests', () => {
+  it('has the matching folder, the indirect importers and the released hashes of a source file, with reasons', () => {
+    const file = 'src/checkers/liveness/progress.ts';
+    expect(Object.fromEntries(selectTests([file], sources))).toEqual({
+      'test/checkers/oracle.long.test.ts': `it tests the folder of ${file}`,
+      'test/runner/sweep.long.test.ts': `it uses ${file}`,
+      [RELEASED]: `${file} may change a trace hash`,
+    });
+  });
+
+  it.each([
+    ['a test', 'test/checkers/oracle.long.test.ts', ['test/checkers/oracle.long.test.ts']],
+    ['a removed test', 'test/checkers/removed.long.test.ts', []],
+    ['a helper', 'test/runner/helper.ts', ['test/runner/sweep.long.test.ts']],
+    ['a fixture', 'test/checkers/history.edn', ['test/checkers/oracle.long.test.ts']],
+    ['a file of an example', 'examples/lock/main.js', ['test/page/player.programs.test.ts']],
+    ['a folder that is tested under another name', 'web/player.tsx', ['test/page/player.programs.test.ts']],
+    ['a file that no test reads', 'SECURITY.md', []],
+  ])('follows a change to %s', (_kind, file, expected) => {
+    expect(selected(file)).toEqual(expected);
+  });
+
+  it('has every long and programs file if the dependencies change', () => {
+    expect(selected('package-lock.json')).toEqual(
+      [...sources.keys()].filter((file) => /\.(long|programs)\./.test(file)),
+    );
+  });
+
+  it('names only folders and tests that exist', () => {
+    const files = sourceFiles(root);
+    const prefixes = TESTED_IN.flat(2);
+    expect(prefixes.filter((prefix) => !files.some((file) => file.startsWith(prefix)))).toEqual([]);
+  });
+});
+
+describe('the plan', () => {
+  it('of a plain run has every test file except those that need root', () => {
+    const all = [...testSources(root).keys()].filter((file) => /(?<!\.root)\.test\.ts$/.test(file));
+    expect(all).toContain('test/ci/select.quick.test.ts');
+    expect(planOf(root, [])).toMatchObject({ files: all, caveat: null });
+  });
+
+  it('of `changed` covers committed, edited and new files, and says that it is partial', () => {
+    const directory = repositoryWith(FILES);
+    write(directory, 'test/checkers/history.edn', 'committed');
+    commitAll(directory);
+    write(directory, 'test/runner/outer.ts', '// edited');
+    write(directory, 'test/new.long.test.ts', '');
+    const { parts, files, caveat } = planOf(directory, ['changed', 'HEAD~1']);
+    expect(parts).toEqual(['quick', 'unit', 'long']);
+    expect(files).toEqual([
+      'test/checkers/progress.test.ts',
+      'test/checkers/oracle.long.test.ts',
+      'test/runner/sweep.long.test.ts',
+      'test/new.long.test.ts',
+    ]);
+    expect(caveat).toContain('not the whole run: it leaves out 3 test files');
+  });
+
+  it('rejects an unknown part, and an unknown base', () => {
+    expect(() => planOf(root, ['qiuck'])).toThrow("There is no part 'qiuck'");
+    expect(() => planOf(repositoryWith(FILES), ['changed', 'no-such-branch'])).toThrow('no-such-branch');
+  });
+});
