@@ -4,6 +4,9 @@
  *     import { run } from 'splitbrain/node';
  */
 
+// The public types include the fields that this module adds to them.
+import '../programs/scenario/support.js';
+
 export {
   type CheckHistoryOptions,
   type CheckHistoryReport,
