@@ -3,6 +3,8 @@ export const SOURCES = [
   'src/verdicts/*.ts',
   'src/runner/verdict/*.ts',
   'src/runner/experiments/*.ts',
+  'src/programs/checks/restarts.ts',
+  'src/programs/checks/unfinished-tests.ts',
   'src/runner/checks/expectations.ts',
   'src/features/compare/*.ts',
   'src/metrics/availability/*.ts',
