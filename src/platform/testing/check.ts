@@ -1,3 +1,6 @@
+// The public types include the fields that this module adds to them.
+import '../../programs/scenario/support.js';
+
 import { nearest } from '../../options/nearest.js';
 import { NothingSelected, UsageError } from '../../options/usage-error.js';
 import { plainPainter } from '../../report/painter.js';
