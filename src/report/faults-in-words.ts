@@ -3,7 +3,7 @@ import { type DescribedEntry, describeFault, faultNoun, onNodes } from '../fault
 import { faultNamed } from '../faults/traits.js';
 import type { FaultEpisode, Intercepted, ScenarioResult, TraceRow } from '../runner/result.js';
 import type { Scenario } from '../scenario/scenario.js';
-import { instant, span } from '../text/quantities.js';
+import { type Bound, instant, span } from '../text/quantities.js';
 import type { Decisive, WeakestCrash } from './results/shrinking.js';
 import { printable, wrap } from './terminal/text.js';
 
@@ -92,8 +92,9 @@ export function sampleSentence(
   seed: number,
   { verb, nodes, cut, process, startUs }: FaultEpisode & Pick<Decisive, 'cut' | 'process'>,
   valueUs: number | null,
+  bounds: readonly Bound[] = [],
 ): string {
-  const took = valueUs === null ? 'not observed' : span(valueUs);
+  const took = valueUs === null ? 'not observed' : span(valueUs, bounds);
   return `seed ${seed}: ${took} after the ${hitInWords(verb, nodes, cut, process)} at ${instant(startUs)}`;
 }
 

@@ -80,10 +80,10 @@ export function virtualSeconds(microseconds: number): string {
 
 /**
  * Formats a measured duration, such as `6.12 ms` or `1.20 s`.
- * @param limitUs the longest duration that is allowed, if the reader will compare the two
+ * @param bounds in milliseconds, as those of a metric are
  */
-export function span(microseconds: number, limitUs?: number): string {
-  return figure(microseconds / 1_000, 'ms', limitUs === undefined ? [] : [{ atMost: limitUs / 1_000 }]);
+export function span(microseconds: number, bounds: readonly Bound[] = []): string {
+  return figure(microseconds / 1_000, 'ms', bounds);
 }
 
 /** Formats a point in time, such as `2.310 s`. */

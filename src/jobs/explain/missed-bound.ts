@@ -135,7 +135,7 @@ function explainSample(
   const cut = (start?.cut ?? []) as readonly string[][];
   return {
     timeline: keyEventsBetween(trace, fault.startUs, untilUs, leaderRole),
-    example: sampleSentence(seed, { ...fault, cut, process: start && processOf(start) }, worst.value),
+    example: sampleSentence(seed, { ...fault, cut, process: start && processOf(start) }, worst.value, [bounds]),
   };
 }
 

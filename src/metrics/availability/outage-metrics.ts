@@ -4,6 +4,7 @@ import { lengthOf, NEVER } from '../timeline/periods.js';
 import { CATCH_UP_TIME, endedFaults } from './catch-up.js';
 
 export const RECOVERY_TIME = 'recovery-time';
+export const LONGEST_OUTAGE = 'longest-outage';
 export const CLIENT_OUTAGE = 'client-outage';
 
 /** Recovery, outage and redundancy after faults. */
@@ -86,7 +87,7 @@ function redundancyTimesOf(run: MeasuredRun): readonly Sample[] {
 
 export const outages = defineMetrics(
   {
-    'longest-outage': {
+    [LONGEST_OUTAGE]: {
       unit: 'ms',
       mainFigure: { rank: 2, statistic: 'max' },
       about: 'Per run: the longest outage, or the longest stall if there is no outage.',
@@ -109,7 +110,7 @@ export const outages = defineMetrics(
     samples: ({ service, outages: { longest, longestByClient, observed } }) => {
       if (!service.hasOperations) return {};
       return {
-        'longest-outage': [observedFor({ value: longest, fault: null }, observed.longest)],
+        [LONGEST_OUTAGE]: [observedFor({ value: longest, fault: null }, observed.longest)],
         [CLIENT_OUTAGE]: longestByClient.map((value, index) =>
           observedFor({ value, fault: null }, observed.longestByClient[index]!),
         ),

@@ -190,7 +190,8 @@ function checkEventually(
   }
   if (windows.slowest !== null) {
     const { tookUs, seed } = windows.slowest;
-    return { kind: 'holds', message: `slowest ${span(tookUs, withinUs + graceUs)}, seed ${seed}` };
+    const deadline = { atMost: (withinUs + graceUs) / 1_000 };
+    return { kind: 'holds', message: `slowest ${span(tookUs, [deadline])}, seed ${seed}` };
   }
   if (hasFact('may-stop') && scenario.expect.mayStop !== undefined)
     return { kind: 'may-stop', message: 'the clients waited only for operations that may stop' };

@@ -1,0 +1,50 @@
+import { describe, expect, it } from 'vitest';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { defaultReport, jsonReport, plainPainter, sampleSentence } from '../../src/report/index.js';
+import { githubReport } from '../../src/report/reporters/github.js';
+import { junitReport } from '../../src/report/reporters/junit.js';
+import { markdownReport } from '../../src/report/reporters/markdown.js';
+import { runSeed } from '../../src/runner/run.js';
+import { Sweep } from '../../src/runner/sweep/sweep.js';
+import { loadScenarios } from '../../src/scenario/load.js';
+
+const SAMPLE_US = 1_000_200;
+
+const [scenario] = loadScenarios({
+  file: 'close.yaml',
+  text: `scenario: close
+protocol: raft
+nodes: 3
+clients: { count: 1, rate: 10/s }
+run: { for: 3s, seed: 1 }
+faults: [{ at: 1s, crash: leader, for: 1s }]
+expect: { metrics: { recovery-time: { atMost: 1s } } }`,
+  registry: defaultRegistry(),
+}).scenarios;
+
+/** A real run whose only recovery is made to miss its bound by less than three digits show. */
+function closeMiss() {
+  const { result: run } = runSeed(scenario!, 1);
+  const sweep = new Sweep(scenario!, { seedsArePartial: false });
+  sweep.add({ ...run, metrics: { ...run.metrics, 'recovery-time': [{ value: SAMPLE_US, fault: 0 }] } });
+  return { run, results: [sweep.finish(false)] };
+}
+
+describe('a bound that is barely missed', () => {
+  const { run, results } = closeMiss();
+  const terminal = { painter: plainPainter, columns: 100 };
+
+  it.each([
+    ['the terminal report', () => defaultReport(results, terminal)],
+    ['the verbose report', () => defaultReport(results, { ...terminal, verbose: true })],
+    ['the summary table', () => defaultReport([...results, ...results], terminal)],
+    ['Markdown', () => markdownReport(results)],
+    ['JUnit', () => junitReport(results)],
+    ['GitHub', () => githubReport(results)],
+    ['JSON', () => jsonReport(results, { version: '1' })],
+    ['the example', () => sampleSentence(1, { ...run.faults[0]!, cut: [] }, SAMPLE_US, scenario!.expect.metrics)],
+  ])('never looks met in %s', (_, report) => {
+    expect(report()).toContain('1.0002 s');
+    expect(report()).not.toMatch(/\b1\.00 s/);
+  });
+});
