@@ -191,6 +191,7 @@ nemesis: default`;
   expect(stdout).not.toContain('the test restarted');
   const file = join(directory, /splitbrain-failures\/\S+\.json/.exec(stdout)![0]);
   expect(splitbrain(['replay', file], { directory }).stdout).toContain('This run matches the artifact');
-  writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), hasFullMix: undefined }));
+  const marksOfRelease4 = { hasFullMix: undefined, hasFittedDefaults: undefined };
+  writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), ...marksOfRelease4 }));
   expect(splitbrain(['replay', file], { directory }).stdout).not.toContain('This run matches the artifact');
 });
