@@ -102,9 +102,9 @@ export interface HostedRun {
   /** Reports what the programs needed and the simulator lacks. Returns true if that could have caused the failure. */
   excuses(failure: Pick<Violation, 'nodes' | 'message'>): boolean;
   /** Checks that the programs have started, and that the tests have finished. */
-  checkProgress(): void;
-  /** Forgets what `checkProgress` has reported, because the run has gone on. */
-  withdrawProgress(): void;
+  checkPrograms(): void;
+  /** Forgets what `checkPrograms` has reported, because the run has gone on. */
+  withdrawProgramChecks(): void;
   /** Called at the end of the settle phase, even if the run has failed. */
   onFinished(): void;
   /** The experiments that precede and follow the wait for pending deployments. */

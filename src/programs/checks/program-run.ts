@@ -67,11 +67,11 @@ export class ProgramRun implements HostedRun {
     return fact?.kind === 'gap-near-failure';
   }
 
-  checkProgress(): void {
+  checkPrograms(): void {
     this.tests.check();
   }
 
-  withdrawProgress(): void {
+  withdrawProgramChecks(): void {
     this.tests.withdraw();
   }
 

@@ -157,8 +157,8 @@ export class Continuation {
       history.includeLateResponses();
       run.guarded(() => judge.checkHistoryAgain(except));
     }
-    hosted?.withdrawProgress();
-    if (!run.hasFailed) hosted?.checkProgress();
+    hosted?.withdrawProgramChecks();
+    if (!run.hasFailed) hosted?.checkPrograms();
   }
 
   /**
