@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { library } from '../platform/built.js';
 import { find, isSupported } from '../programs/native/scenarios.js';
@@ -11,6 +11,16 @@ const examples = join(root, 'examples/storage');
 const guide = readFileSync(join(root, 'docs/real-software/storage.md'), 'utf8');
 const command = [.../^ {4}npx splitbrain (.*)$/m.exec(guide)![1]!.split(' '), '--jobs', '1'];
 const flat = (text: string) => text.replace(/\s+/g, ' ');
+
+const GALLERY = [
+  ['beanstalkd', 'at-once', 'later', 'is missing'],
+  ['zodb', 'at-once', 'later', 'is missing'],
+  ['rocksdict', 'at-once', 'later', 'comparator'],
+  ['turso', 'truncate', 'passive', 'Invalid page'],
+] as const;
+
+const pool = new library.WorkerPool({ size: 1 });
+afterAll(() => pool.close());
 
 function copy(file = 'store.yaml', from = '', to = '') {
   const directory = temporaryDirectory();
@@ -50,7 +60,7 @@ describe.runIf(isSupported)('the guide to testing a storage engine', () => {
 
   it('finds nothing in SQLite', async () => {
     const file = join(copy('store.yaml', 'journal', 'on_sqlite'), 'store.yaml');
-    const { seeds } = await library.hunt(file, { crashPoints: true, jobs: 1, ...sized({ seeds: 8 }, {}) });
+    const { seeds } = await library.hunt(file, { crashPoints: true, pool, ...sized({ seeds: 8 }, {}) });
     expect(seeds.passed).toBe(sized(8, seeds.run));
   });
 
@@ -60,12 +70,14 @@ describe.runIf(isSupported)('the guide to testing a storage engine', () => {
       const directory = copy();
       const install = ['-m', 'pip', 'install', '--target', '.', '--requirement', 'requirements.txt'];
       execFileSync('python3', install, { cwd: directory, stdio: 'pipe' });
-      const symptoms = { beanstalkd: 'is missing', zodb: 'is missing', rocksdict: 'comparator', turso: 'Invalid page' };
-      for (const [name, symptom] of Object.entries(symptoms)) {
-        const { stdout } = splitbrain(['run', `${name}.yaml`, '--jobs', '1', '--reporter', 'json'], { directory });
-        const [failing, passing] = JSON.parse(stdout).scenarios;
+      for (const [name, failingVariant, passingVariant, symptom] of GALLERY) {
+        // `run` would repeat the failing seed several times to explain it.
+        const resultOf = async (variant: string) =>
+          (await library.replay(join(directory, `${name}.yaml`), { pool, variant, seed: 1 })).result!;
+        const failing = await resultOf(failingVariant);
+        const passing = await resultOf(passingVariant);
         expect([name, failing.verdict, passing.verdict]).toEqual([name, 'fail', 'pass']);
-        expect(JSON.stringify(failing)).toContain(symptom);
+        expect(JSON.stringify(failing.violations)).toContain(symptom);
       }
     },
   );
