@@ -1,8 +1,11 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { dirname, join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
+import { LIMITS } from '../../../src/programs/native/limits.js';
 import { binary, root } from '../../cli/binary.js';
 import { library, written } from '../../platform/built.js';
+import { sized } from '../../size.js';
+import { scenarioOf, simulate } from '../async/simulate.js';
 import { compiled, find, isSupported, replayIn, scenario, shell } from './scenarios.js';
 
 const pool = new library.WorkerPool({ size: 1 });
@@ -75,10 +78,19 @@ describe.runIf(isSupported && find('gcc'))('a native program', () => {
   });
 
   it('is stopped, with its place, after computing for 20 seconds', async () => {
+    const { computeSeconds } = LIMITS;
+    expect(computeSeconds).toBe(20);
+    // The program runs in this process, so the small size can lower the limit.
+    const seconds = sized(1, computeSeconds);
+    Object.assign(LIMITS, { computeSeconds: seconds });
+    onTestFinished(() => void Object.assign(LIMITS, { computeSeconds }));
     // Nearly all of this loop's time passes in the C library, which the report leaves out.
     const body = 'char *bytes = malloc(1 << 20); for (volatile int i = 0;; i++) memset(bytes, i, 1 << 20);';
-    const why = await whyInconclusive(program(body));
-    expect(why).toMatch(/computed for 20 s without a system call, in main \(program\)/);
+    const protocol = { speaks: 'sockets', run: ['./program'], stalls: false };
+    const { result } = simulate(await scenarioOf(dirname(program(body)), { protocol }));
+    expect([result.verdict, result.violations]).toEqual(['inconclusive', []]);
+    const reasons = result.inconclusive.map(({ why }) => why).join();
+    expect(reasons).toContain(`computed for ${seconds} s without a system call, in main (program)`);
   });
 
   it('yields in a loop that waits for another thread', async () => {
