@@ -10,13 +10,14 @@ const usual = [
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
   'C:\\Program Files\\Google\\Chrome\\Application\\chrome.exe',
 ];
-const names = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
+/** The headless shell comes first, because the full browser also starts and draws its own interface for every page. */
+const names = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
 
 /** Finds a browser from `BROWSER_PATH`, Chromium or Chrome, or returns null. */
 function installed(): string | null {
   const { BROWSER_PATH, PATH = '' } = process.env;
   if (BROWSER_PATH !== undefined) return BROWSER_PATH;
-  const files = PATH.split(delimiter).flatMap((directory) => names.map((name) => join(directory, name)));
+  const files = names.flatMap((name) => PATH.split(delimiter).map((directory) => join(directory, name)));
   return [...files, ...usual].find((file) => existsSync(file)) ?? null;
 }
 
