@@ -1,5 +1,6 @@
 import * as linearizability from '../checkers/linearizability/index.js';
 import * as transactions from '../checkers/transactions/index.js';
+import { withReconciledThreshold } from '../compat/outage-threshold.js';
 import * as metrics from '../metrics/metric.js';
 import * as intervals from '../metrics/statistics/intervals.js';
 import * as models from '../models/registry.js';
@@ -22,11 +23,13 @@ const { distribution, history, input, list, model, number, numbers, optional, re
 const { chalk, layout, problem, scenario, seed, state, text, version } = kinds;
 
 /**
- * A caller may have overridden protocol fields with object spread, using either a field's current name or its
- * deprecated alias, or may have replaced the protocol.
+ * A caller may have overridden fields with object spread, using either a field's current name or its deprecated alias,
+ * or may have replaced the protocol.
  */
 function reconciling<Call extends (scenario: Scenario, ...rest: never[]) => unknown>(call: Call): Call {
-  return ((scenario, ...rest) => call(withReconciledProtocol(withHostedProtocol(scenario)), ...rest)) as Call;
+  const reconciled = (scenario: Scenario) =>
+    withReconciledThreshold(withReconciledProtocol(withHostedProtocol(scenario)));
+  return ((scenario, ...rest) => call(reconciled(scenario), ...rest)) as Call;
 }
 
 function withHostedProtocol(scenario: Scenario): Scenario {

@@ -1,3 +1,4 @@
+import { withReconciledThreshold } from '../../compat/outage-threshold.js';
 import { withReconciledProtocol } from '../../protocols/kit/aliases.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { scenarioVerdict } from '../../verdicts/verdicts.js';
@@ -51,7 +52,7 @@ export class Sweep {
       throw new TypeError(
         'new Sweep(scenario, options): expected a scenario from loadScenarios, and the options { seedsArePartial }',
       );
-    this.scenario = withReconciledProtocol(scenario);
+    this.scenario = withReconciledProtocol(withReconciledThreshold(scenario));
     this.options = options;
     this.store = options.store ?? new MemoryStore();
     this.evidence = new Evidence(this.scenario);
