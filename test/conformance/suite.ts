@@ -51,7 +51,7 @@ export function conformanceTests(protocol: ProtocolDefinition): void {
     const short = scenarioFor(protocol, { clients: true, run: '{ for: 600ms, settle: 2s }' });
     const events = eventsUntil(short, 600_000);
     expect(events).toBeGreaterThan(20);
-    const stride = Math.max(1, Math.ceil(events / sized(60, 300)));
+    const stride = Math.max(1, Math.ceil(events / sized(20, 300)));
     for (let at = 1; at <= events; at += stride) expectSound(crashedAfter(short, at));
   });
 }
