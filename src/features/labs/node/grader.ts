@@ -4,6 +4,7 @@
  */
 import { UsageError } from '../../../options/usage-error.js';
 import { InvalidScenarioError } from '../../../platform/load/select.js';
+import { allowEngineFlags } from '../../../platform/pool/engine.js';
 import { resetResponseTimeout } from '../../../programs/external/node/launcher.js';
 import { startCpuMeter } from './cpu-meter.js';
 import type { GraderMessage, GraderRequest } from './messages.js';
@@ -11,6 +12,7 @@ import { Submission, type Trial } from './submission.js';
 import { searchSystematically } from './systematic-search.js';
 import { runSeeds } from './trial-seeds.js';
 
+allowEngineFlags('worker');
 startCpuMeter();
 const opened = Submission.open();
 process.on('disconnect', () => process.exit());
