@@ -7,7 +7,7 @@ import { root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
 import { library } from '../built.js';
 import { shortcuts } from './shortcuts.js';
 import { studentBugs } from './student-bugs.js';
-import { sizedLab, skeleton, solution } from './submissions.js';
+import { partOfLab, sizedLab, skeleton, solution } from './submissions.js';
 
 const { createLab, grade } = library;
 const quick = { lab: sizedLab('raft'), stage: 'election', seeds: 1 };
@@ -137,9 +137,9 @@ describe('grade', () => {
   it('finds a bug that needs several view changes, and saves a short schedule that repeats it', async () => {
     const { edits } = studentBugs['primary-backup']!.find(({ name }) => name === 'restores only a longer state')!;
     const options = { stage: 'fencing', seeds: 1, outputDir: temporaryDirectory() };
-    const lab = sizedLab('primary-backup', 300_000);
+    const lab = partOfLab(sizedLab('primary-backup', 300_000), ['fencing-suspicion']);
     const [submission] = (await grade(solution('primary-backup', edits), { ...options, lab })).submissions;
-    const { reason, reproduce } = submission!.stages[0]!.scenarios[1]!;
+    const { reason, reproduce } = submission!.stages[0]!.scenarios[0]!;
     expect(reason).toMatch(/^append-only: /);
     const file = /\S+explored\.json/.exec(reproduce!.here)![0];
     expect(JSON.parse(readFileSync(file, 'utf8')).schedule.steps.length).toBeLessThan(120);
@@ -174,11 +174,11 @@ describe('grade', () => {
     appendFileSync(join(folders[0]!, 'raft.mjs'), 'process.exit(0);');
     appendFileSync(join(folders[1]!, 'raft.mjs'), '}');
     rmSync(join(folders[2]!, 'raft.mjs'));
-    expect((await grade(folders, { ...quick, jobs: 1 })).submissions).toMatchObject([
+    expect((await grade(folders, { lab: teachersLab(), seeds: 1, jobs: 1 })).submissions).toMatchObject([
       { points: 0, error: expect.stringContaining('exited with code 0') },
       { points: 0, error: expect.stringMatching(/raft\.mjs:\d+:1: Unexpected/) },
       { points: 0, error: expect.stringContaining('expected raft.mjs') },
-      { points: 25, error: null },
+      { points: 7, error: null },
     ]);
   });
 
@@ -271,8 +271,9 @@ describe('grade', () => {
     const { edits } = studentBugs.paxos!.find(({ name }) => name === 'counts a vote for an earlier ballot')!;
     const folders = { search: solution('paxos', edits), seed: skeleton('paxos') };
     for (const [name, folder] of Object.entries(folders)) {
+      const lab = partOfLab(join(root, 'labs/paxos'), [name === 'seed' ? 'decree-basic' : 'decree-contention']);
       cpSync(join(folder, 'synod.mjs'), join(directory, name, 'synod.mjs'));
-      const args = ['grade', name, '--lab', 'paxos', '--stage', 'single-decree', '--seeds', '1'];
+      const args = ['grade', name, '--lab', lab, '--stage', 'single-decree', '--seeds', '1'];
       const [, command] = /^Reproduce: npx splitbrain (.*)$/m.exec(splitbrain(args, { directory }).stdout)!;
       expect(command).toMatch(name === 'seed' ? /--seed 1/ : /explored\.json$/);
       expect(splitbrain(command!.split(' '), { directory })).toMatchObject({ code: 1, stderr: '' });

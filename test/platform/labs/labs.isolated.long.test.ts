@@ -1,12 +1,20 @@
-import { readdirSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
 import { root, splitbrain } from '../../cli/binary.js';
 import { sized } from '../../size.js';
 import { library } from '../built.js';
 import { shortcuts } from './shortcuts.js';
 import { type StudentBug, studentBugs } from './student-bugs.js';
-import { gradeOf, sizedLab, skeleton, solution } from './submissions.js';
+import { gradeOf, partOfLab, sizedLab, skeleton, solution } from './submissions.js';
+
+/** For each lab, a scenario that its first student bug fails. The small size grades no other scenario for that bug. */
+const catchesFirstBug: Readonly<Record<string, string>> = {
+  paxos: 'decree-contention',
+  'primary-backup': 'detector-recovery',
+  raft: 'election-unreliable',
+};
 
 describe.each(readdirSync(join(root, 'labs')))('the %s lab', (lab) => {
   it('gives the skeleton no points', async () => {
@@ -20,7 +28,8 @@ describe.each(readdirSync(join(root, 'labs')))('the %s lab', (lab) => {
 
   const bugs = studentBugs[lab]!;
   it.each(sized(bugs.slice(0, 1), bugs))('deducts points in $stage if a solution $name', async ({ edits, stage }) => {
-    expect((await gradeOf(solution(lab, edits), { stage })).failures).not.toEqual([]);
+    const options = { stage, lab: sized(partOfLab(join(root, 'labs', lab), [catchesFirstBug[lab]!]), lab) };
+    expect((await gradeOf(solution(lab, edits), options)).failures).not.toEqual([]);
   });
 
   it.each(sized(shortcuts[lab]!.slice(-1), shortcuts[lab]!))(
@@ -29,7 +38,9 @@ describe.each(readdirSync(join(root, 'labs')))('the %s lab', (lab) => {
       const folder = solution(lab);
       for (const [file, text] of Object.entries(each.files)) writeFileSync(join(folder, file), text);
       const stage = each.evades.length === 1 ? each.evades[0] : undefined;
-      const { stages, error } = (await library.grade(folder, { stage })).submissions[0]!;
+      // Fewer seeds and shorter searches can only raise the points.
+      const options = { stage, lab: sizedLab(lab), seeds: sized(1, undefined) };
+      const { stages, error } = (await library.grade(folder, options)).submissions[0]!;
       // A shortcut that does not load would prove nothing.
       expect(error).toBeNull();
       const evaded = stages.filter(({ name }) => each.evades.includes(name));
@@ -41,8 +52,9 @@ describe.each(readdirSync(join(root, 'labs')))('the %s lab', (lab) => {
 
 it('deducts nothing in the first stage from a solution that stores nothing', async () => {
   const folder = solution('paxos', [["this.disk.map('accepted')", 'new Map()']]);
-  const { stages } = await gradeOf(folder, { lab: sizedLab('paxos'), seeds: 1 });
-  expect(stages.slice(0, 2).map(({ points }) => points)).toEqual([35, 0]);
+  const { stages } = parse(readFileSync(join(root, 'labs/paxos/lab.yaml'), 'utf8'));
+  const lab = partOfLab(sizedLab('paxos'), Object.keys({ ...stages['single-decree'], ...stages.recovery }));
+  expect((await gradeOf(folder, { lab, seeds: 1 })).stages.map(({ points }) => points)).toEqual([35, 0]);
 });
 
 describe('a Raft solution that limits the entries per message', () => {
@@ -63,8 +75,9 @@ describe('a Raft solution that limits the entries per message', () => {
       const verdictWith = (...edits: StudentBug['edits']) => {
         const folder = solution('raft', [batchOf(size), ...edits], 'alternative');
         const file = join(folder, `scenarios/${stage}-churn.yaml`);
-        return splitbrain(['run', file, '--variant', variant, '--seeds', '1', '--jobs', '1'], { directory: folder })
-          .code;
+        // This report has no counterexample, which would take several more runs.
+        const flags = ['--variant', variant, '--seeds', '1', '--jobs', '1', '--reporter', 'csv'];
+        return splitbrain(['run', file, ...flags], { directory: folder }).code;
       };
       expect([verdictWith(), verdictWith(edit)]).toEqual([0, 1]);
     },

@@ -1,7 +1,8 @@
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterAll, expect } from 'vitest';
+import { parse, stringify } from 'yaml';
 import { root } from '../../cli/binary.js';
 import { sized } from '../../size.js';
 import { library } from '../built.js';
@@ -27,6 +28,26 @@ export function sizedLab(lab: string, steps = 2000): string {
   cpSync(join(root, 'labs', lab), copy, { recursive: true });
   const manifest = readFileSync(join(copy, 'lab.yaml'), 'utf8');
   writeFileSync(join(copy, 'lab.yaml'), sized(manifest.replace(/: \d{5,}/g, `: ${steps}`), manifest));
+  return copy;
+}
+
+/** A copy of a lab that has only the named scenarios, with their points and searches. */
+export function partOfLab(directory: string, scenarios: readonly string[]): string {
+  const copy = join(mkdtempSync(join(folders, 'each-')), basename(directory));
+  cpSync(directory, copy, { recursive: true });
+  const manifest = parse(readFileSync(join(copy, 'lab.yaml'), 'utf8'));
+  const isKept = (scenario: string) => scenarios.includes(scenario);
+  const kept = (byScenario: object) => Object.fromEntries(Object.entries(byScenario).filter(([name]) => isKept(name)));
+  const stages = Object.entries<object>(manifest.stages)
+    .filter(([, points]) => Object.keys(points).some(isKept))
+    .map(([stage, points]) => [stage, kept(points)]);
+  const part = {
+    ...manifest,
+    stages: Object.fromEntries(stages),
+    required: manifest.required.filter(isKept),
+    search: kept(manifest.search),
+  };
+  writeFileSync(join(copy, 'lab.yaml'), stringify(part));
   return copy;
 }
 
