@@ -11,8 +11,8 @@ import precompiled from '../dist/precompiled.cjs';
 const { directory, load, loaded, scriptOf, storedAs } = precompiled;
 const dist = fileURLToPath(new URL('../dist', import.meta.url));
 
-/** The entry points that Node loads directly: the library, for protocol files, and the worker. */
-const ENTRIES = ['index.js', 'core.js', 'worker.js'];
+/** The entry points that Node loads directly: the library, for protocol files. */
+const ENTRIES = ['index.js', 'core.js'];
 
 const REHEARSED = [
   ['validate', 'scenarios/raft/leader-crash.yaml'],
@@ -77,7 +77,7 @@ function write(path, ...parts) {
 await init;
 const scripts = new Map();
 const chunks = readdirSync(join(dist, 'chunks')).map((name) => join('chunks', name));
-for (const file of [...chunks, ...ENTRIES, 'cli.js']) {
+for (const file of [...chunks, ...ENTRIES, 'cli.js', 'worker.js', 'grader.js']) {
   const module = readFileSync(join(dist, file), 'utf8');
   scripts.set(file, asScript(module));
   write(storedAs(file), scripts.get(file), '\0');

@@ -25,15 +25,21 @@ export const directory = join(dist, 'precompiled', `${process.versions.v8}-${pro
 /** The loaded modules, by path within `dist/`. */
 export const loaded = new Map<string, { readonly script: Script; readonly exports: Exports }>();
 
-// V8 accepts bytecode only under the flags of the build. This flag has already sized the heap, so it can be reset.
-if (process.execArgv.some((flag) => flag.startsWith('--max-semi-space-size=')))
-  process.getBuiltinModule('node:v8').setFlagsFromString('--max-semi-space-size=0');
+// V8 accepts bytecode only under the flags of the build. These flags have already sized the heap, so they can be reset.
+for (const size of ['--max-semi-space-size=', '--max-old-space-size='])
+  if (process.execArgv.some((flag) => flag.startsWith(size)))
+    process.getBuiltinModule('node:v8').setFlagsFromString(`${size}0`);
 
-/** Imports a module from `dist/`, using cached bytecode if there is any for this Node version. */
-export async function importBuilt(file: string): Promise<Exports> {
+/**
+ * Imports a module from `dist/`, using cached bytecode if there is any for this Node version.
+ *
+ * @param mayCacheAll whether Node may instead cache the code of all modules, including the user's
+ */
+export async function importBuilt(file: string, mayCacheAll = true): Promise<Exports> {
   if (!process.env.NODE_DISABLE_COMPILE_CACHE && isUpToDate(storedAs(file))) return load(file);
   // Node 22.8 and later have their own compile cache.
-  (process.getBuiltinModule('node:module') as { enableCompileCache?: () => void }).enableCompileCache?.();
+  if (mayCacheAll)
+    (process.getBuiltinModule('node:module') as { enableCompileCache?: () => void }).enableCompileCache?.();
   return import(urlOf(file));
 }
 

@@ -23,14 +23,21 @@ function directoryWithProtocol(library: string, onStart: string): string {
 }
 
 describe('the cached bytecode', () => {
-  it.each([[[]], [['--max-semi-space-size=42']]])('is accepted by V8 for every module, with the flags %j', (flags) => {
-    const program = `const { importBuilt, loaded } = require('./dist/precompiled.cjs');
+  it.each([[[]], [['--max-semi-space-size=42', '--max-old-space-size=1024']]])(
+    'is accepted by V8 for every module, with the flags %j',
+    (flags) => {
+      const program = `const { importBuilt, loaded } = require('./dist/precompiled.cjs');
       importBuilt('cli.js')
         .then((cli) => cli.main(['run', 'scenarios/two-phase-commit/commit.yaml', '--seed', '1', '--quiet']))
         .then(() => console.log('refused:', ...new Set([...loaded.values()].map(({ script }) => script.cachedDataRejected))));`;
-    const printed = execFileSync(process.execPath, [...flags, '-e', program], { cwd: root, env: {}, encoding: 'utf8' });
-    expect(printed).toMatch(/refused: false\n$/);
-  });
+      const printed = execFileSync(process.execPath, [...flags, '-e', program], {
+        cwd: root,
+        env: {},
+        encoding: 'utf8',
+      });
+      expect(printed).toMatch(/refused: false\n$/);
+    },
+  );
 
   it('is ignored after a file in dist is edited', () => {
     const copy = temporaryDirectory();

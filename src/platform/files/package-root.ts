@@ -13,10 +13,15 @@ export function packageRoot(): string {
 }
 
 /**
- * Returns the URL of the library or worker entry point. If this process runs precompiled code, the URL points to the
+ * Returns the URL of the library's entry point. If this process runs precompiled code, the URL points to the
  * precompiled version.
  */
-export function entryModule(name: 'index.js' | 'core.js' | 'worker.js'): URL {
+export function entryModule(name: 'index.js' | 'core.js'): URL {
   const { entries = join(packageRoot(), 'dist') } = import.meta as { readonly entries?: string };
   return pathToFileURL(join(entries, name));
+}
+
+/** Returns the script that starts a child process. Its argument is `worker.js` or `grader.js`. */
+export function childLauncher(): string {
+  return join(packageRoot(), 'bin', 'child.js');
 }

@@ -1,6 +1,6 @@
 import type { ChildProcess } from 'node:child_process';
 import type { Readable } from 'node:stream';
-import { entryModule } from '../files/package-root.js';
+import { childLauncher } from '../files/package-root.js';
 import { heapLimit } from './engine.js';
 import { parseSample, SAMPLES_FD } from './heartbeat.js';
 import type { Request, Response } from './messages.js';
@@ -46,7 +46,7 @@ export class WorkerProcess {
     // Loaded here, because a short command with a built-in protocol starts no worker.
     const { fork } = process.getBuiltinModule('node:child_process');
     // A protocol's output goes to standard error, where it cannot corrupt a report.
-    this.child = fork(entryModule('worker.js'), [], {
+    this.child = fork(childLauncher(), ['worker.js'], {
       execArgv,
       serialization: 'advanced',
       stdio: ['ignore', 2, 'pipe', 'ipc', 'pipe'],

@@ -1,8 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
-import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
-import { packageRoot } from '../../../platform/files/package-root.js';
+import { childLauncher } from '../../../platform/files/package-root.js';
 import { seconds } from '../../../text/quantities.js';
 import { CPU_FD } from './cpu-meter.js';
 import type { GraderMessage, GraderRequest, ScenarioOutcome } from './messages.js';
@@ -69,7 +68,7 @@ export class GraderProcess {
   private start(): ChildProcess {
     const { workspace, env } = this.settings;
     // Output is discarded, because a submission may print without limit.
-    const child = fork(join(packageRoot(), 'dist/grader.js'), {
+    const child = fork(childLauncher(), ['grader.js'], {
       cwd: workspace,
       env,
       execArgv: [`--max-old-space-size=${HEAP_MB}`],
