@@ -1,11 +1,11 @@
-import { spawnSync } from 'node:child_process';
+import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { runSeed } from '../../src/runner/run.js';
 import { formatProblem, loadScenarios } from '../../src/scenario/index.js';
-import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
+import { type Answer, root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { sampled } from '../size.js';
 import { changedRuns } from './changed-runs.js';
 
@@ -50,9 +50,9 @@ function readJson<Content>(...path: readonly string[]): Content {
 }
 
 /** Creates a user's directory with the files of a release and this splitbrain installed. */
-function folderOf(release: string): string {
+function folderOf(release: string, files: readonly string[] = readdirSync(join(here, release, 'files'))): string {
   const directory = temporaryDirectory();
-  cpSync(join(here, release, 'files'), directory, { recursive: true });
+  for (const file of files) cpSync(join(here, release, 'files', file), join(directory, file));
   mkdirSync(join(directory, 'node_modules'));
   symlinkSync(root, join(directory, 'node_modules', 'splitbrain'), 'junction');
   return directory;
@@ -63,16 +63,71 @@ function words(command: string): readonly string[] {
   return [...command.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, bare]) => quoted ?? bare!);
 }
 
+/** The files of a release that a text names, with the files that these name. An import of `a.js` may mean `a.ts`. */
+function filesNamedIn(text: string, release: string): readonly string[] {
+  const folder = join(here, release, 'files');
+  const namedIn = (naming: string) =>
+    readdirSync(folder).filter((file) => naming.includes(file) || naming.includes(file.replace(/\.ts$/, '.js')));
+  const files = new Set(namedIn(text));
+  for (const file of files) for (const named of namedIn(readFileSync(join(folder, file), 'utf8'))) files.add(named);
+  return [...files];
+}
+
+/** Runs a command beside the files that it needs. Without protocol files, the command can use the warm process. */
+function answerTo(command: string, release: string): Answer & { readonly directory: string } {
+  const directory = folderOf(release, filesNamedIn(command, release));
+  return { ...splitbrain(words(command), { directory }), directory };
+}
+
+function contentsOf(release: string, files: readonly string[]): string {
+  return JSON.stringify(files.map((file) => readFileSync(join(here, release, 'files', file), 'utf8')));
+}
+
 const listedInputs = new Set<string>();
 
 /** False if an earlier release has the same command line and exit code, with the same files and protocols. */
 function isNew(release: string, { command, code }: Commands['answers'][number]): boolean {
-  const folder = join(here, release, 'files');
-  const inputs = readdirSync(folder).filter((file) => /\.[jt]s$/.test(file) || command.includes(file));
-  const key = JSON.stringify([command, code, inputs.map((file) => readFileSync(join(folder, file), 'utf8'))]);
+  const key = JSON.stringify([command, code, contentsOf(release, filesNamedIn(command, release))]);
   if (listedInputs.has(key)) return false;
   listedInputs.add(key);
   return true;
+}
+
+const compilations = new Map<string, SpawnSyncReturns<string>>();
+
+/** Compiles the TypeScript files of a release. Releases with the same files share the result. */
+function compiled(release: string): SpawnSyncReturns<string> {
+  const sources = readdirSync(join(here, release, 'files')).filter((file) => file.endsWith('.ts'));
+  const key = contentsOf(release, filesNamedIn(['tsconfig.json', ...sources].join(' '), release));
+  if (!compilations.has(key)) {
+    const compiler = join(root, 'node_modules', 'typescript', 'bin', 'tsc');
+    compilations.set(key, spawnSync(process.execPath, [compiler], { cwd: folderOf(release), encoding: 'utf8' }));
+  }
+  return compilations.get(key)!;
+}
+
+const fieldsByScenario = new Map<string, ReadonlyMap<unknown, ReadonlySet<string>>>();
+
+/** The fields of each kind of line in today's trace of a release's scenario. */
+function traceFieldsOf(release: string): ReadonlyMap<unknown, ReadonlySet<string>> {
+  const scenario = readFileSync(join(here, release, 'files', 'leader-crash.yaml'), 'utf8');
+  if (fieldsByScenario.has(scenario)) return fieldsByScenario.get(scenario)!;
+  const { directory } = answerTo('run leader-crash.yaml --seed 1 --trace today.ndjson', release);
+  const fields = new Map<unknown, Set<string>>();
+  for (const line of linesOf(directory, 'today.ndjson')) {
+    const known = fields.get(line.kind) ?? new Set();
+    fields.set(line.kind, known);
+    for (const field of Object.keys(line)) known.add(field);
+  }
+  fieldsByScenario.set(scenario, fields);
+  return fields;
+}
+
+function linesOf(...path: readonly string[]): readonly Readonly<Record<string, unknown>>[] {
+  return readFileSync(join(...path), 'utf8')
+    .trimEnd()
+    .split('\n')
+    .map((line) => JSON.parse(line));
 }
 
 it('has at least one recorded release', () => {
@@ -106,7 +161,7 @@ describe.each(releases)('backward compatibility with %s', (release) => {
   it.each(answers.filter((answer) => isNew(release, answer)))(
     'splitbrain $command: exit code $code',
     ({ command, code }) => {
-      const answer = splitbrain(words(command), { directory: folderOf(release) });
+      const answer = answerTo(command, release);
       expect(answer.code, `${answer.stdout}\n${answer.stderr}`).toBe(code);
     },
   );
@@ -117,14 +172,13 @@ describe.each(releases)('backward compatibility with %s', (release) => {
   });
 
   it('protocols in TypeScript compile', () => {
-    const compiler = join(root, 'node_modules', 'typescript', 'bin', 'tsc');
-    const run = spawnSync(process.execPath, [compiler], { cwd: folderOf(release), encoding: 'utf8' });
+    const run = compiled(release);
     expect(run.stdout).toBe('');
     expect(run.status).toBe(0);
   });
 
   it('a stored failure is still the same failure', () => {
-    const { stdout } = splitbrain(['replay', 'failure.json', '--until', '1ms'], { directory: folderOf(release) });
+    const { stdout } = answerTo('replay failure.json --until 1ms', release);
     const { violation } = readJson<{ violation: { property: string } }>(here, release, 'files', 'failure.json');
     expect(stdout).toContain(`✖ FAIL`);
     expect(stdout).toContain(`\n${violation.property}  `);
@@ -132,9 +186,8 @@ describe.each(releases)('backward compatibility with %s', (release) => {
   });
 
   it('shards merge with every figure, over all their seeds', () => {
-    const directory = folderOf(release);
+    const { directory } = answerTo('merge shard-1.json shard-2.json --reporter json=whole.json', release);
     const parts = ['shard-1.json', 'shard-2.json'].map((file) => readJson<Report>(directory, file).scenarios[0]!);
-    splitbrain(['merge', 'shard-1.json', 'shard-2.json', '--reporter', 'json=whole.json'], { directory });
     const whole = readJson<Report>(directory, 'whole.json').scenarios[0]!;
     const sum = (numbers: readonly number[]) => numbers.reduce((total, number) => total + number, 0);
     const operations = ({ distributions }: (typeof parts)[number]) => sum(distributions['operation-latency']!.counts);
@@ -147,20 +200,8 @@ describe.each(releases)('backward compatibility with %s', (release) => {
   });
 
   it('a trace keeps the fields that programs read', () => {
-    const directory = folderOf(release);
-    const linesOf = (file: string): readonly Readonly<Record<string, unknown>>[] =>
-      readFileSync(join(directory, file), 'utf8')
-        .trimEnd()
-        .split('\n')
-        .map((line) => JSON.parse(line));
-    splitbrain(['run', 'leader-crash.yaml', '--seed', '1', '--trace', 'today.ndjson'], { directory });
-    const fields = new Map<unknown, Set<string>>();
-    for (const line of linesOf('today.ndjson')) {
-      const known = fields.get(line.kind) ?? new Set();
-      fields.set(line.kind, known);
-      for (const field of Object.keys(line)) known.add(field);
-    }
-    const then = linesOf('trace.ndjson');
+    const fields = traceFieldsOf(release);
+    const then = linesOf(here, release, 'files', 'trace.ndjson');
     expect(then.length).toBeGreaterThan(20);
     const missing = then.flatMap(({ kind, ...rest }) =>
       Object.keys(rest).flatMap((field) => (fields.get(kind)?.has(field) ? [] : [`${kind}.${field}`])),
