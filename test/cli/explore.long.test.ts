@@ -98,7 +98,9 @@ while (!existsSync('signalled')) await new Promise((resolve) => setTimeout(resol
   });
 
   it('reports and saves a run that reaches a goal', () => {
-    const { code, stdout } = run('explore', 'raft.yaml', '--reach', 'two-leaders');
+    const onlyElections = ['disk.sync=0', 'explore={ crashes: 0, commands: [], timers: { Election: 2 } }'];
+    const settings = onlyElections.flatMap((each) => ['--set', each]);
+    const { code, stdout } = run('explore', 'raft.yaml', '--reach', 'two-leaders', ...settings);
     expect(code).toBe(0);
     expect(stdout).toContain('two-leaders is reached after ');
     expect(stdout).toContain('replay splitbrain-failures/orders-reached-two-leaders.json');

@@ -226,7 +226,12 @@ describe('failing seeds', () => {
 
 describe('a failed sweep-level expectation', () => {
   const missed = (expectation: string, command = 'run', ...args: string[]) => {
-    return splitbrain([command, 'scenarios/raft/leader-crash.yaml', '--set', `expect.${expectation}`, ...args]);
+    // The crashed leader is back after six seconds.
+    const settings = ['run.for=6500ms', 'run.settle=1500ms', `expect.${expectation}`].flatMap((each) => [
+      '--set',
+      each,
+    ]);
+    return splitbrain([command, 'scenarios/raft/leader-crash.yaml', ...settings, ...args]);
   };
   const run = (expectation: string) => missed(expectation, 'run', '--seeds', '1..3', '--quiet');
 

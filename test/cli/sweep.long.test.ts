@@ -75,7 +75,14 @@ function directoryWith(files: Readonly<Record<string, string>>): string {
 }
 
 const risky = (way: string) => ['--set', `protocol.way=${way}`, '--set', 'protocol.risk=0.3%'];
-const many = passing.replace('seeds: 1..3', 'seeds: 1..130');
+/** Enough seeds to start the workers at once. */
+const many = `scenario: small
+protocol: raft
+nodes: 3
+clients: { count: 1, rate: 5/s }
+run: { for: 500ms, settle: 500ms, seeds: 1..130 }
+faults: [{ at: 400ms, crash: any, for: 50ms }]
+`;
 
 /** Reports of one command, by number of jobs. */
 function reports(directory: string, args: readonly string[], ...jobs: readonly number[]) {

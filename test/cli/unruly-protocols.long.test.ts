@@ -5,6 +5,9 @@ import { describe, expect, it } from 'vitest';
 import { seedsInWords } from '../../src/jobs/seeds/seeds.js';
 import { binary, splitbrain, temporaryDirectory } from './binary.js';
 
+/** The watchdog counts CPU time, so this limit holds on a busy machine too. */
+const IMPATIENT = { SPLITBRAIN_HANG_SECONDS: '2' };
+
 function directoryWith(files: Readonly<Record<string, string>>): string {
   const directory = temporaryDirectory();
   for (const [name, text] of Object.entries(files)) writeFileSync(join(directory, name), text);
@@ -72,7 +75,7 @@ describe('a protocol file that', () => {
     const directory = directoryWith(unruly('for (;;);'));
     const { code, stderr } = splitbrain(['run', 'unruly.yaml', '--seeds', '1'], {
       directory,
-      environment: { SPLITBRAIN_HANG_SECONDS: '2' },
+      environment: IMPATIENT,
     });
     expect(stderr).toContain('✖ LOST  unruly, seed 1: no result: a handler does not return');
     expect(code).toBe(70);
@@ -109,7 +112,10 @@ describe('a protocol file that', () => {
     const again = "if (existsSync('ran')) for (;;); writeFileSync('ran', ''); throw new Error('no luck');";
     const directory = directoryWith(unruly(again, "import { existsSync, writeFileSync } from 'node:fs';"));
     const options = ['--seeds', '1', '--quiet'];
-    const { code, stdout, stderr } = splitbrain(['run', 'unruly.yaml', ...options], { directory });
+    const { code, stdout, stderr } = splitbrain(['run', 'unruly.yaml', ...options], {
+      directory,
+      environment: IMPATIENT,
+    });
     expect(stdout).toMatch(/FAIL {2}unruly.*no luck.*Artifact: {2}splitbrain-failures.unruly-1.json/s);
     expect(stderr).toMatch(/^warning: unruly: the trace of seed 1 is missing: a handler /);
     expect(code).toBe(1);

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
@@ -7,7 +7,7 @@ import { examine } from '../../src/features/lessons/examine.js';
 import { scenariosOf } from '../../src/features/lessons/witness.js';
 import type { Verdict } from '../../src/runner/result.js';
 import { record } from '../../web/simulation/record.js';
-import { root, splitbrain, temporaryDirectory } from './binary.js';
+import { directoryWith, root, splitbrain } from './binary.js';
 
 const SEEDS = [1, 2];
 
@@ -99,15 +99,35 @@ function worstOf(verdicts: readonly unknown[]): string | undefined {
   return ['fail', 'inconclusive', 'pass'].find((verdict) => verdicts.includes(verdict));
 }
 
-describe.each(Object.entries(cases))('the verdict on %s', (_, each) => {
+let codesOfCheck: Readonly<Record<string, number>> | undefined;
+
+/**
+ * Returns the exit code that `check`, which the Vitest integration calls, gives for each case. A separate process loads
+ * the built package, as a user's tests do.
+ */
+function checkEveryCase(): Readonly<Record<string, number>> {
+  const calls = Object.entries(cases).map(([title, { text, denyWarnings = false }]) => {
+    const directory = directoryWith({ 'a.yaml': text, 'exits.js': exits });
+    return { title, file: join(directory, 'a.yaml'), denyWarnings };
+  });
+  const program = `import { check } from 'splitbrain/check';
+    const codes = {};
+    for (const { title, file, denyWarnings } of ${JSON.stringify(calls)})
+      codes[title] = await check(file, { jobs: 1, denyWarnings }).then(() => 0, (error) => error.exitCode ?? 99);
+    console.log(JSON.stringify(codes));`;
+  const options = { cwd: root, encoding: 'utf8' } as const;
+  const { status, stdout, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', program], options);
+  expect(status, stderr).toBe(0);
+  return JSON.parse(stdout.trimEnd().split('\n').at(-1)!);
+}
+
+describe.each(Object.entries(cases))('the verdict on %s', (title, each) => {
   const { text, verdict, reason = '', denyWarnings = false, isUnreliable, needsAllSeeds } = each;
   const exitCode = isUnreliable ? 70 : { pass: 0, fail: 1, inconclusive: 3 }[verdict];
 
   function prepare(): string {
-    const directory = temporaryDirectory();
-    writeFileSync(join(directory, 'a.yaml'), text);
-    writeFileSync(join(directory, 'exits.js'), exits);
-    return directory;
+    // A command can use the warm process only in a directory without protocol files.
+    return directoryWith({ 'a.yaml': text, ...(isUnreliable && { 'exits.js': exits }) });
   }
 
   function expectAgreement(command: readonly string[], directory: string): void {
@@ -137,12 +157,9 @@ describe.each(Object.entries(cases))('the verdict on %s', (_, each) => {
     expectAgreement(['merge', 'shard-1.json', 'shard-2.json'], directory);
   });
 
-  // The Vitest integration calls `check`. A separate process loads the built package, as a user's tests do.
   it('is the same in test runners', () => {
-    const call = `check(${JSON.stringify(join(prepare(), 'a.yaml'))}, { jobs: 1, denyWarnings: ${denyWarnings} })`;
-    const program = `import { check } from 'splitbrain/check';
-      await ${call}.catch((error) => { process.exitCode = error.exitCode ?? 99; });`;
-    expect(spawnSync(process.execPath, ['--input-type=module', '-e', program], { cwd: root }).status).toBe(exitCode);
+    codesOfCheck ??= checkEveryCase();
+    expect(codesOfCheck[title]).toBe(exitCode);
   });
 
   // The pages neither deny warnings nor load protocol files from disk.
