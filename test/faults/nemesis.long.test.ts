@@ -3,6 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { drawFaults, drawNetwork } from '../../src/faults/nemesis.js';
 import { pinned } from '../../src/jobs/shrink/pin.js';
 import type { RunResult, TraceRow } from '../../src/runner/result.js';
+import { runSeed } from '../../src/runner/run.js';
+import type { Scenario } from '../../src/scenario/scenario.js';
 import { recorded, scenarioOf, scenariosOf } from '../runner/scenario-of.js';
 import { sized } from '../size.js';
 import { roles } from './roles-protocol.js';
@@ -11,6 +13,10 @@ const MINUTE = 'network: { latency: 1ms }\nrun: { for: 10s, settle: 1s }\nexpect
 
 function run(nemesis: string, seed: number, nodes = 5) {
   return recorded(scenarioOf(`nodes: ${nodes}\n${MINUTE}nemesis:\n${nemesis}`, roles), seed);
+}
+
+function fails(scenario: Scenario, seed: number): boolean {
+  return runSeed(scenario, seed, { withoutMetrics: true, stopAtViolation: true }).result.violations.length > 0;
 }
 
 /** Calls back with the running nodes and cut links after each change to them. */
@@ -72,7 +78,7 @@ describe('keep: majority', () => {
         expect(least).toBeGreaterThanOrEqual(Math.floor(nodes / 2) + 1);
         expect(result.faults.length).toBeGreaterThan(5);
       }),
-      { numRuns: sized(5, 50), seed: 7 },
+      { numRuns: sized(3, 50), seed: 7 },
     );
   });
 
@@ -126,7 +132,7 @@ describe('an event-triggered random fault', () => {
     const failing = (...nemesis: readonly string[]) => {
       const [scenario] = scenariosOf(`${head}${rest}nemesis: [${nemesis.join(', ')}]\n`);
       const seeds = Array.from({ length: 30 }, (_, index) => index + 20);
-      return seeds.filter((seed) => recorded(scenario!, seed).result.violations.length > 0).length;
+      return seeds.filter((seed) => fails(scenario!, seed)).length;
     };
     const aimed = failing(
       '{ when: { observe: leader }, chance: 80%, crash: sender, for: 200ms..1s }',
@@ -145,8 +151,7 @@ describe('the hostile mix', () => {
   const failing = (nemesis: string) => {
     const [scenario] = scenariosOf(JSON.stringify(documentWith(nemesis)));
     for (let seed = 1; seed <= 30; seed += 1) {
-      const run = recorded(scenario!, seed);
-      if (run.result.violations.length > 0) return { scenario: scenario!, ...run };
+      if (fails(scenario!, seed)) return { scenario: scenario!, ...recorded(scenario!, seed) };
     }
     return null;
   };
@@ -214,7 +219,7 @@ describe('a random fault', () => {
   const only = (verb: string, { faults }: RunResult) => faults.filter((fault) => fault.verb === verb);
 
   it('lasts for its full duration without interruption', () => {
-    for (let seed = 1; seed <= 5; seed += 1) {
+    for (let seed = 1; seed <= sized(2, 5); seed += 1) {
       const { result, trace } = run('  - { partition: majority-minority, every: 2s, for: 500ms..2s, max: 1 }\n', seed);
       const cuts = trace.filter(({ kind }) => kind === 'fault');
       for (const { id, startUs, endUs } of only('partition', result)) {
@@ -230,7 +235,7 @@ describe('a random fault', () => {
   });
 
   it('respects its limit on concurrent instances', () => {
-    for (let seed = 1; seed <= 5; seed += 1) {
+    for (let seed = 1; seed <= sized(2, 5); seed += 1) {
       const { result } = run('  - { pause: any, every: 200ms, for: 1s..2s, max: 2 }\n', seed);
       const pauses = only('pause', result);
       for (const { startUs } of pauses) {

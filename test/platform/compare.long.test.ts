@@ -9,6 +9,7 @@ import { textFor } from '../../src/report/reporters/default-text.js';
 import type { ReportContext } from '../../src/report/reporters/reporter.js';
 import { randomStream } from '../../src/sim/random/random.js';
 import { passing, root, splitbrain, temporaryDirectory } from '../cli/binary.js';
+import { sized } from '../size.js';
 
 type Values = (seed: number) => number | null;
 
@@ -169,11 +170,12 @@ describe('a minority of seeds', () => {
   it.each([0.03, 0.1, 0.2])('that stalls at the unchanged rate %d raises at most 1%% false alarms', async (rate) => {
     const random = randomStream('stalls', String(rate));
     const isSlow = () => random() < rate;
+    const trials = sized(300, 1000);
     let alarms = 0;
-    for (let trial = 0; trial < 1000; trial += 1) {
+    for (let trial = 0; trial < trials; trial += 1) {
       if ((await compared(stalling(isSlow), stalling(isSlow, 101))).verdict !== 'pass') alarms += 1;
     }
-    expect(alarms).toBeLessThanOrEqual(10);
+    expect(alarms).toBeLessThanOrEqual(trials / 100);
   });
 
   it('has the probability that the closed form gives for one seed and for all seeds', () => {

@@ -5,6 +5,7 @@ import type { PropertyContext } from '../../src/checkers/property.js';
 import { BaseScenario } from '../../src/features/hunt/generate/base-scenario.js';
 import { runGenerated } from '../../src/features/hunt/generate/hunt-job.js';
 import { probe } from '../../src/features/hunt/generate/probe.js';
+import type { Profile } from '../../src/features/hunt/generate/profile.js';
 import { SEEDS_PER_SCENARIO } from '../../src/features/hunt/generate/result.js';
 import { type GeneratedScenario, ScenarioGenerator } from '../../src/features/hunt/generate/scenario-generator.js';
 import { HuntTally } from '../../src/features/hunt/generate/tally.js';
@@ -16,12 +17,20 @@ import { runSeed } from '../../src/runner/run.js';
 import { withoutPause } from '../../src/runner/turns.js';
 import type { Document } from '../../src/scenario/index.js';
 import { hasDeadline } from '../../src/scenario/sections/eventually.js';
+import { sized } from '../size.js';
 
 const registry = defaultRegistry();
 const baseOf = (fixed: Document, version = 2) =>
   new BaseScenario({ scenario: 'test', ...fixed }, 'test.yaml', registry, version);
-const profileOf = (fixed: Document) => withoutPause(probe(baseOf(fixed)));
 const RAFT = { protocol: { use: 'raft' } };
+
+const profiles = new Map<string, Profile>();
+
+function profileOf(fixed: Document): Profile {
+  const key = JSON.stringify(fixed);
+  if (!profiles.has(key)) profiles.set(key, withoutPause(probe(baseOf(fixed))));
+  return profiles.get(key)!;
+}
 
 function generatorOf(fixed: Document, name = 'test', version = 2): ScenarioGenerator {
   return new ScenarioGenerator(baseOf(fixed, version), {
@@ -127,7 +136,7 @@ describe('generated scenarios', () => {
 
   it('never use options that give up a listed property', () => {
     const generator = generatorOf({ protocol: { use: 'quorum-replication' }, expect: { always: ['linearizable'] } });
-    for (const seed of firstSeeds(40)) {
+    for (const seed of firstSeeds(sized(20, 40))) {
       const { protocol, options } = generator.of(seed).scenario;
       expect(protocol.promises!(options)).toContain('linearizable');
     }
@@ -236,7 +245,7 @@ describe('generated scenarios', () => {
 
   it('raise no false alarm if the election timeout is long', () => {
     const generator = generatorOf({ protocol: { use: 'raft', electionTimeout: '10..20s', heartbeat: '3s' } });
-    expect(firstSeeds(20).flatMap((seed) => violationsOf(generator, seed))).toEqual([]);
+    expect(firstSeeds(sized(10, 20)).flatMap((seed) => violationsOf(generator, seed))).toEqual([]);
   });
 });
 
@@ -267,16 +276,17 @@ describe('a protocol without `survives`', () => {
 it("makes a program's clients send an operation again only if the scenario's own clients do", () => {
   const program = defineAsync({ name: 'store', about: 'A store.', main: './store.js', workloads: ['register'] });
   const profile = profileOf(RAFT);
+  const scenarios = sized(30, 80);
   const resendingWith = (clients: Document) => {
     const fixed = { scenario: 'test', protocol: { use: 'store' }, clients };
     const base = new BaseScenario(fixed, 'test.yaml', { ...registry, protocols: [program] });
     const generator = new ScenarioGenerator(base, { name: 'test', profile });
-    return firstSeeds(80)
+    return firstSeeds(scenarios)
       .map((seed) => generator.of(seed).scenario.clients)
       .filter(({ retry, hedgeUs }) => retry.attempts > 1 || hedgeUs != null).length;
   };
   expect(resendingWith({ count: 2 })).toBe(0);
-  expect(resendingWith({ count: 2, retry: { attempts: 3 } })).toBe(80);
+  expect(resendingWith({ count: 2, retry: { attempts: 3 } })).toBe(scenarios);
 });
 
 it('gives clients time for their final reads', () => {
@@ -284,7 +294,7 @@ it('gives clients time for their final reads', () => {
   const fixed = { scenario: 'test', protocol: { use: 'store' } };
   const base = new BaseScenario(fixed, 'test.yaml', { ...registry, protocols: [program] });
   const generator = new ScenarioGenerator(base, { name: 'test', profile: profileOf(RAFT) });
-  const roundTrips = firstSeeds(200).map((seed) => {
+  const roundTrips = firstSeeds(sized(60, 200)).map((seed) => {
     const { clients, network } = generator.of(seed).scenario;
     return clients.timeoutUs / (2 * network.latency.mean);
   });

@@ -4,11 +4,15 @@ import { parse } from 'yaml';
 import { scenarioSchema } from '../../scripts/reference/json-schema.js';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { loadScenarios } from '../../src/scenario/index.js';
+import { sized } from '../size.js';
 import { accepts } from './accepts.js';
 import { scenarioTexts } from './arbitrary.js';
 import { load, MINIMAL, registry } from './fixtures.js';
 
 const schema = scenarioSchema(registry);
+const builtIn = defaultRegistry();
+/** Compiling a schema takes seconds, and `accepts` does it once for each object. */
+const published = scenarioSchema(builtIn);
 
 /** Valid for the validator and for the schema that editors use. */
 const VALID = [
@@ -95,20 +99,16 @@ describe('the JSON Schema agrees with the validator', () => {
   });
 
   test('any scenario that the tables allow', () => {
-    const registry = defaultRegistry();
-    const published = scenarioSchema(registry);
     fc.assert(
       fc.property(scenarioTexts, (text) => {
-        expect(loadScenarios({ file: 'made-up.yaml', text, registry }).problems).toEqual([]);
+        expect(loadScenarios({ file: 'made-up.yaml', text, registry: builtIn }).problems).toEqual([]);
         expect(accepts(published, parse(text))).toBe(true);
       }),
-      { numRuns: 100, seed: 7 },
+      { numRuns: sized(50, 100), seed: 7 },
     );
   });
 
   test('both reject any of them with a misspelled key', () => {
-    const registry = defaultRegistry();
-    const published = scenarioSchema(registry);
     // Swap two letters in each field name and verb. Region names are free-form, so they are excluded.
     const words = (text: string) =>
       [...new Set(text.match(/(?<!where: \{ )\b[a-z]{4,}(?=: )/g))].filter(
@@ -118,10 +118,10 @@ describe('the JSON Schema agrees with the validator', () => {
       fc.property(scenarioTexts, fc.nat(), (text, choice) => {
         const word = words(text)[choice % words(text).length]!;
         const wrong = text.replaceAll(`${word}: `, `${word.at(-1)}${word.slice(1, -1)}${word[0]}q: `);
-        expect(loadScenarios({ file: 'made-up.yaml', text: wrong, registry }).problems).not.toEqual([]);
+        expect(loadScenarios({ file: 'made-up.yaml', text: wrong, registry: builtIn }).problems).not.toEqual([]);
         expect(accepts(published, parse(wrong))).toBe(false);
       }),
-      { numRuns: 50, seed: 7 },
+      { numRuns: sized(20, 50), seed: 7 },
     );
   });
 
