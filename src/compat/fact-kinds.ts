@@ -27,7 +27,8 @@ export function currentKind(kind: FactKind | FormerKind): FactKind {
 }
 
 /** Returns the names under which a JSON report lists a fact, so that a script finds it by its former name too. */
-export function withFormerName({ kind, symptom }: RunFact): readonly string[] {
+export function withFormerName(fact: RunFact): readonly string[] {
+  const { kind, symptom } = fact;
   const successors: readonly (readonly [string, Successor])[] = Object.entries(SUCCESSORS);
   const former = successors.find(([, each]) => symptom !== undefined && each.kind === kind && each.symptom === symptom);
   return former === undefined ? [kind] : [kind, former[0]];

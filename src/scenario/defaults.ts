@@ -9,7 +9,8 @@ import type { ProtocolChoice } from './sections/cast.js';
 
 type NemesisEntry = NonNullable<Scenario['nemesis']>['entries'][number];
 type PresetOptions = ReturnType<Preset['options']>;
-type Window = Pick<EventuallyExpectation, 'withinUs' | 'graceUs'>;
+// `Pick` cannot name `graceUs`, because the published declarations omit that field.
+type Window = Pick<EventuallyExpectation, 'withinUs'> & { readonly graceUs?: Microseconds };
 
 /**
  * How the loader fills in what a scenario leaves out. A seed's run depends on these choices, so a stored run is loaded
