@@ -74,18 +74,19 @@ describe('scenarios as tests in docs/ci/library.md', () => {
 
   it('reruns in watch mode after the scenario is edited', async () => {
     const { VITEST: _vitest, CI: _ci, ...env } = process.env;
-    const child = spawn(process.execPath, [vitest, '--watch', 'lock.test.js'], {
+    const file = join(folder.path, 'lock.yaml');
+    const text = readFileSync(file, 'utf8');
+    writeFileSync(file, `${text}skip: before the edit\n`);
+    const child = spawn(process.execPath, [vitest, '--watch', 'lock.test.js', '--reporter=verbose'], {
       cwd: folder.path,
       env: { ...env, NO_COLOR: '1' },
     });
-    const file = join(folder.path, 'lock.yaml');
-    const text = readFileSync(file, 'utf8');
     let output = '';
     child.stdout.on('data', (chunk) => (output += chunk));
     try {
       await expect.poll(() => output, { timeout: 120_000 }).toContain('Waiting for file changes');
-      writeFileSync(file, `${text}skip: true\n`);
-      await expect.poll(() => output, { timeout: 120_000 }).toMatch(/Tests {2}2 skipped/);
+      writeFileSync(file, `${text}skip: after the edit\n`);
+      await expect.poll(() => output, { timeout: 120_000 }).toMatch(/skipped: after the edit.*Tests {2}2 skipped/s);
     } finally {
       child.kill();
       writeFileSync(file, text);

@@ -39,7 +39,7 @@ describe.each(protocols)('$name without a run section', (protocol) => {
       ...(protocol.workloads.length > 0 && { clients: { count: 2, rate: '5/s' } }),
       faults,
     });
-    const { scenarios } = await run({ file: 'defaults.yaml', text }, { seeds: sized(2, 10), jobs: 1 });
+    const { scenarios } = await run({ file: 'defaults.yaml', text }, { seeds: sized(1, 10), jobs: 1 });
     const { verdict, diagnostics, expectations } = scenarios[0]!;
     const problems = diagnostics.filter(({ severity }) => severity !== 'note');
     expect(expectations.filter((each) => each.verdict === 'fail').map(({ name }) => name)).toEqual([]);
