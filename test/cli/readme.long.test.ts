@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { protocols } from '../../src/protocols/registry.js';
 import { version } from '../../src/version.js';
-import { root, splitbrain, temporaryDirectory } from './binary.js';
+import { sized } from '../size.js';
+import { directoryWith, root, splitbrain, temporaryDirectory } from './binary.js';
 
 const text = readFileSync(join(root, 'README.md'), 'utf8');
 const block = (language: string) => new RegExp(`^\`\`\`${language}\\n(.*?)^\`\`\``, 'ms').exec(text)![1]!;
@@ -22,8 +23,12 @@ describe('the README', () => {
     const gate = [.../`(run \S+ --hunt)`/.exec(text)![1]!.split(' '), '--bail', '--quiet'];
     const directory = temporaryDirectory();
     expect(splitbrain(gate, { directory }).code).toBe(0);
-    for (const { name } of protocols.find((each) => each.name === 'paxos')!.bugs)
-      expect(splitbrain([...gate, '--bug', name], { directory }).code, name).toBe(1);
+    // A hunt of one seed is the start of the whole hunt, so whatever it stops, the whole gate stops too.
+    const shortened = sized([directoryWith({ 'splitbrain.yaml': 'hunt: { seeds: 1 }\n' })], []);
+    for (const { name } of protocols.find((each) => each.name === 'paxos')!.bugs) {
+      const stopsIn = (place: string) => splitbrain([...gate, '--bug', name], { directory: place }).code === 1;
+      expect([...shortened, directory].some(stopsIn), name).toBe(true);
+    }
   });
 
   it('has a scenario that passes without warnings', () => {
