@@ -31,6 +31,13 @@ function sending(...times: readonly number[]): Script {
 }
 
 describe('a paused process', () => {
+  it('fires an expired timer when it resumes, even if its clock has begun to drift meanwhile', () => {
+    const stage = paused({ start: (host) => host.setTimer('A', 3000) });
+    stage.at(5000, () => stage.simulation.hardware.driftClock(id(0), 0.01));
+    stage.run(20_000);
+    expect(stage.log.filter((line) => line.includes('n1 timer'))).toEqual(['10000 n1 timer A']);
+  });
+
   it('handles nothing, then processes messages and timers in arrival order when it resumes', () => {
     const stage = paused(
       {

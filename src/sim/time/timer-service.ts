@@ -113,9 +113,9 @@ export class TimerService {
     const isStillSet = timer.active && timer.sequence === event.sequence;
     event.time = this.core.time;
     this.core.pushFirst(event);
-    if (!isStillSet) return;
-    timer.sequence = event.sequence;
-    timer.deadline = event.time;
+    if (isStillSet) timer.sequence = event.sequence;
+    // A change of the clock's rate resets the timer, and that new deadline may also have passed during the pause.
+    timer.deadline = Math.max(timer.deadline, event.time);
   }
 
   /** Recomputes the deadlines of a node's timers after its clock rate changes. */
