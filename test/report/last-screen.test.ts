@@ -30,6 +30,15 @@ describe.each(['crash', 'isolate'])('a passing report with one %s fault', (verb)
 
 it.each([
   [
+    'only 1 of 3 acceptors was up, which is no majority',
+    {
+      protocol: 'paxos',
+      nodes: { proposer: 2, acceptor: 3 },
+      clients: undefined,
+      faults: [{ at: 0, crash: ['acceptor1', 'acceptor2'], for: 'forever' }],
+    },
+  ],
+  [
     'only 2 of 5 servers were up, which is no majority. This is more than raft tolerates',
     { protocol: 'raft', faults: forGood({ crash: 'majority' }) },
   ],

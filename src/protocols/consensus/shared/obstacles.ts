@@ -34,14 +34,18 @@ function noFlexibleQuorum(cluster: BlockedCluster): string | null {
 }
 
 function noMajority(cluster: BlockedCluster): string | null {
-  const { replicas } = cluster;
-  if (replicas.some((node) => cluster.hasQuorum(node, replicas))) return null;
-  const up = replicas.filter((node) => cluster.isRunning(node)).length;
-  if (2 * up > replicas.length) return `no server could reach a majority of the ${replicas.length}`;
-  const suspended = cluster.suspendedAmong(replicas);
-  if (suspended !== null)
-    return `only ${up} of ${replicas.length} servers could work, which is no majority (${suspended})`;
-  return `only ${up} of ${replicas.length} servers ${up === 1 ? 'was' : 'were'} up, which is no majority`;
+  // With a role for each node, only the acceptors vote, and any server may collect their votes.
+  const hasRoles = cluster.replicas.length === 0;
+  const voters = hasRoles ? acceptorsIn(cluster) : cluster.replicas;
+  const collectors = hasRoles ? cluster.servers : voters;
+  if (voters.length === 0 || collectors.some((node) => cluster.hasQuorum(node, voters))) return null;
+  const up = voters.filter((node) => cluster.isRunning(node)).length;
+  if (2 * up > voters.length)
+    return `no server could reach a majority of the ${voters.length}${hasRoles ? ' acceptors' : ''}`;
+  const few = `only ${up} of ${voters.length} ${hasRoles ? 'acceptors' : 'servers'}`;
+  const suspended = cluster.suspendedAmong(voters);
+  if (suspended !== null) return `${few} could work, which is no majority (${suspended})`;
+  return `${few} ${up === 1 ? 'was' : 'were'} up, which is no majority`;
 }
 
 /** A connected majority decides nothing unless a proposer can reach it. */
