@@ -30,7 +30,8 @@ export function pinned(
   );
   const written = new Set<string>();
   // Network settings chosen by the nemesis are not listed, because the same seed chooses them again.
-  const struck = faults.filter(({ entry }) => entry !== 'nemesis.network');
+  // The steps likewise repeat their own faults.
+  const struck = faults.filter(({ entry }) => /^(faults|nemesis)\[/.test(entry));
   const entries = struck.flatMap((episode): readonly Fields[] => {
     const entry = entryAt(document, episode, scenario);
     if (entry.when !== undefined && episode.match === undefined) {
