@@ -70,7 +70,8 @@ export function duration(microseconds: number): string {
 
 /** Formats a configured duration in seconds, however short it is, such as `0.5 s`. */
 export function seconds(microseconds: number): string {
-  return `${microseconds / 1_000_000} s`;
+  const value = microseconds / 1_000_000;
+  return `${fixed(value, decimalsOf(value))} s`;
 }
 
 /** Formats a limit of the simulator, such as `60 virtual seconds`. */

@@ -64,7 +64,7 @@ describe('a liveness property added to the registry', () => {
       {
         property: 'comeback',
         kind: 'liveness',
-        message: expect.stringMatching(/^not within 0\.95.* nobody came back\.$/),
+        message: expect.stringMatching(/^not within 950 ms .* nobody came back\.$/),
       },
     ]);
   });

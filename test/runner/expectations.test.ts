@@ -236,7 +236,7 @@ describe('eventually', () => {
     expect(result.verdict).toBe('fail');
     const [violation] = [...result.runs][0]!.violations;
     expect(violation).toMatchObject({ property: 'progress', kind: 'liveness', atUs: 1_700_000 });
-    expect(violation!.message).toContain('not within 0.500 s after the start of pause (1.200 s): no response since');
+    expect(violation!.message).toContain('not within 500 ms after the start of pause (1.200 s): no response since');
   });
 
   it('opens a window at each end of a fault on request', () => {

@@ -318,7 +318,7 @@ describe('`after: anytime`', () => {
   };
 
   it('reports a stall that ends before the settle phase, once', () => {
-    expect(stalls('3s')).toEqual([expect.stringMatching(/^not within 1.200 s after 2.400 s: no response/)]);
+    expect(stalls('3s')).toEqual([expect.stringMatching(/^not within 1.2 s after 2.400 s: no response/)]);
     expect(stalls('100ms')).toEqual([]);
   });
 });

@@ -16,7 +16,7 @@ import { withoutCallback } from '../../sim/listening/listener-index.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import { ReplicatedLogs } from '../../sim/replicated-logs.js';
 import type { World } from '../../sim/world.js';
-import { instant } from '../../text/quantities.js';
+import { duration, instant } from '../../text/quantities.js';
 import type { PropertyChecker } from '../checks/violations.js';
 import { replicasOf } from '../replicas.js';
 import { stackWithinRun } from '../stack.js';
@@ -270,7 +270,7 @@ export class LivenessWatch implements FaultWatcher {
       property: name,
       kind: 'liveness',
       nodes: outcome.nodes,
-      message: `not within ${instant(withinUs)} after ${since}: ${outcome.message}`,
+      message: `not within ${duration(withinUs)} after ${since}: ${outcome.message}`,
       atUs,
       topics: isBuiltIn(this.properties[window.expectation]!) ? (outcome.topics ?? {}) : undefined,
       evidence: () => outcome.evidence ?? [],

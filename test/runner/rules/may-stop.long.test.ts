@@ -86,7 +86,7 @@ describe('a lost shard', () => {
     const clients = 'keys: 6, retry: { attempts: 1000 }';
     expect(run({ clients })).toMatchObject({ verdict: 'pass', progress: 'not-judged', found: ['undeclared-stop'] });
     expect(run({ clients, wanted: 'eventually: [progress]' }).text).toMatch(
-      /^not within 2.000 s.*mayStop: \[\{ keys: \[x1, x4\]/,
+      /^not within 2 s.*mayStop: \[\{ keys: \[x1, x4\]/,
     );
     expect(run({ clients, faults: '{ at: 1s, crash: all, for: forever }' }).text).toMatch(
       /^not within.*mayStop: \[all\]/,
