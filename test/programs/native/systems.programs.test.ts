@@ -4,6 +4,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
 import { library, written } from '../../platform/built.js';
+import { sized } from '../../size.js';
 import { firstFailure } from './scenarios.js';
 
 const isSupported = process.platform === 'linux' && process.arch === 'x64';
@@ -19,28 +20,43 @@ function start(command: string, file: string, ...args: string[]) {
 }
 const run = (file: string) => start('run', file, '--seed', '1', '--jobs', '1');
 
+// The tracer is much faster once V8 has optimised it, so all long runs share one worker.
 const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());
 /** Unlike `run`, this does not repeat a failing seed to explain it. */
 const replay = async (file: string, options = {}) =>
   (await library.replay(file, { pool, seed: 1, ...options })).result!;
 
+/** Like `start('run', file)`, but in the shared worker. */
+async function sweep(file: string, options = {}) {
+  const { verdict, text } = await library.run(file, { pool, ...options });
+  return { verdict, text: text.replace(/\s+/g, ' ') };
+}
+
 const RESTART = 'faults: [{ at: 1s..2s, kill: leader, for: 1s }]';
 const FAILOVER = 'faults: [{ at: 1s..2s, kill: leader, for: forever }]';
+/** The full size keeps the default phases, which are much longer. */
+const BRIEFLY = sized('run: { for: 4s, settle: 2s }', '');
 const DURABLE = 'bind 127.0.0.1\nport 7000\nrequirepass secret\nappendonly yes\nappendfsync always\n';
 
 describe.runIf(isSupported)('a system', () => {
   for (const [system, program, config, faults, shown] of [
-    ['redis', 'redis-server', DURABLE, RESTART, '✔ nothing-lost'],
-    ['postgres', 'postgresql', "port = 5433\nlc_time = 'xx_XX.utf8'\n", `nodes: 2\n${RESTART}`, '✔ nothing-lost'],
+    ['redis', 'redis-server', DURABLE, `${RESTART}\n${BRIEFLY}`, '✔ nothing-lost'],
+    [
+      'postgres',
+      'postgresql',
+      "port = 5433\nlc_time = 'xx_XX.utf8'\n",
+      `nodes: 2\n${RESTART}\n${BRIEFLY}`,
+      '✔ nothing-lost',
+    ],
     [
       'etcd',
       'etcd',
       'ETCD_NAME=a\nETCD_ELECTION_TIMEOUT=500\nETCD_PRE_VOTE=1\nETCD_GRPC_KEEPALIVE_MIN_TIME=5s\nETCD_AUTO_COMPACTION_RETENTION="12"\n',
-      FAILOVER,
+      `${FAILOVER}\n${BRIEFLY}`,
       '✔ linearizable',
     ],
-    ['zookeeper', 'zkServer.sh', 'tickTime=300\ndataDir=/data\n', FAILOVER, '✔ nothing-lost'],
+    ['zookeeper', 'zkServer.sh', 'tickTime=300\ndataDir=/data\n', `${FAILOVER}\n${BRIEFLY}`, '✔ nothing-lost'],
     [
       'redis-sentinel',
       'redis-server',
@@ -57,13 +73,12 @@ describe.runIf(isSupported)('a system', () => {
       'new leader elected',
     ],
   ] as const) {
-    it.runIf(has(program))(`${system} survives a kill of its leader, with the user's configuration`, () => {
-      const { code, text } = run(
-        scenario(`protocol: { system: ${system}, config: ./own }\n${faults}`, { own: config }),
-      );
+    it.runIf(has(program))(`${system} survives a kill of its leader, with the user's configuration`, async () => {
+      const file = scenario(`protocol: { system: ${system}, config: ./own }\n${faults}`, { own: config });
+      const { verdict, text } = await sweep(file, { seed: 1 });
       expect(text).toContain(shown);
       expect(text).toContain('✔ progress');
-      expect(code).toBe(0);
+      expect(verdict).toBe('pass');
     });
   }
 });
@@ -84,17 +99,17 @@ describe.runIf(isSupported)('a key that the product would ignore', () => {
 
 describe.runIf(isSupported && has('redis-server'))('the system redis', () => {
   it('counts the writes that it is allowed to lose', () => {
-    const { code, text } = run(scenario(`protocol: { system: redis }\n${RESTART}`));
+    const { code, text } = run(scenario(`protocol: { system: redis }\n${RESTART}\n${BRIEFLY}`));
     expect(text).toMatch(/lost-writes [1-9]/);
     expect(code).toBe(0);
   });
 
-  it('gives the comparison in the README', () => {
+  it('gives the comparison in the README', async () => {
     const readme = readFileSync(join(root, 'README.md'), 'utf8');
     const [, source, table] = /```yaml\n(scenario: redis-.*?)```.*?```text\n(.*?)```/s.exec(readme)!;
     // Fewer than half of the seeds lose a write, so all ten are needed.
-    const { code, text } = start('run', written({ 'a.yaml': source! }), '--jobs', '1');
-    expect(code).toBe(0);
+    const { verdict, text } = await sweep(written({ 'a.yaml': source! }));
+    expect(verdict).toBe('pass');
     expect(text).toMatch(/everysec always verdict ✔ PASS .* lost-writes [1-9]\d* 0 /);
     // The exact figures depend on the binary and on the kind of machine.
     const secondsIn = (report: string) =>
@@ -178,7 +193,12 @@ describe.runIf(isSupported)('a mistake in a driver is caught', () => {
 });
 
 it.runIf(isSupported && has('postgresql'))('hunt leaves PostgreSQL time to sync its files after a crash', async () => {
-  const report = await library.hunt(scenario('protocol: { system: postgres }'), { pool, seeds: 1 });
+  // Scenarios in one directory share the result of initdb, and the gallery needs the same one.
+  const source = {
+    file: join(root, 'examples/postgres/a.yaml'),
+    text: 'scenario: a\nprotocol: { system: postgres }\n',
+  };
+  const report = await library.hunt(source, { pool, seeds: 1 });
   expect(report.evidence!.faults.crash).toBeGreaterThan(0);
   expect(report.verdict).toBe('pass');
 });
