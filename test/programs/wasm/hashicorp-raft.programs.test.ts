@@ -1,26 +1,29 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import type { RunResult } from '../../../src/runner/result.js';
 import { root, splitbrain } from '../../cli/binary.js';
 import { library } from '../../platform/built.js';
 import { sized } from '../../size.js';
 
+const pool = new library.WorkerPool({ size: 1 });
+afterAll(() => pool.close());
+
 const example = (name: string) => join(root, 'examples/hashicorp-raft', name);
 
 describe('hashicorp/raft', { timeout: 600_000 }, () => {
   it('passes with crashes, partitions and loss', async () => {
-    const { verdict, text } = await library.run(example('faults.yaml'), { seeds: sized(1, 20) });
+    const { verdict, text } = await library.run(example('faults.yaml'), { pool, seeds: sized(1, 20) });
     expect(verdict, text).toBe('pass');
   });
 
   it.each([
     ['no-fsync', '1'],
     ['leader-reads', '1'],
-    ['no-barrier', '3'],
+    ['no-barrier', '3..3'],
   ])('fails with the bug %s, and passes without it', async (bug, seed) => {
     const runs: RunResult[] = [];
-    const options = { seeds: sized(seed, undefined), jobs: 1, onRun: (run: RunResult) => runs.push(run) };
+    const options = { pool, seeds: sized(seed, undefined), onRun: (run: RunResult) => runs.push(run) };
     const { verdict, text } = await library.run(example(`${bug}.yaml`), options);
     expect(verdict, text).toBe('pass');
     // A run of only some seeds does not check `expect.violated`.
