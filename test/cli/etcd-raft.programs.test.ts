@@ -2,19 +2,20 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { ReplayOptions } from '../../src/platform/index.js';
+import { library } from '../platform/built.js';
 import { sized } from '../size.js';
 import { root, splitbrain } from './binary.js';
 
 const LONG_MS = 1_200_000;
 
-interface Report {
-  readonly scenarios: readonly {
-    readonly variant: string;
-    readonly verdict: string;
-    readonly runs: readonly { readonly violations?: readonly { readonly property: string }[] }[];
-  }[];
-}
+const firstSeeds = (count: number) => Array.from({ length: count }, (_, index) => index + 1);
+/** The seeds of bugs.yaml. */
+const BUG_SEEDS = firstSeeds(8);
+
+const pool = new library.WorkerPool({ size: 1 });
+afterAll(() => pool.close());
 
 describe("the example of etcd's Raft library", () => {
   let directory = '';
@@ -33,24 +34,29 @@ describe("the example of etcd's Raft library", () => {
     return () => rmSync(copy, { recursive: true, force: true });
   }, LONG_MS);
 
-  /** Returns, for each variant, the properties that failed first in some seed, or else its verdict. */
-  function outcomes(...args: string[]): Record<string, string> {
-    splitbrain(['run', ...args, '--quiet', '--reporter', 'json=report.json'], { directory });
-    const { scenarios }: Report = JSON.parse(readFileSync(join(directory, 'report.json'), 'utf8'));
-    return Object.fromEntries(
-      scenarios.map(({ variant, verdict, runs }) => {
-        const violated = new Set(runs.flatMap(({ violations }) => violations?.[0]?.property ?? []));
-        return [variant, [...violated].sort().join() || verdict];
-      }),
-    );
+  /**
+   * Returns the seeds that did not pass, and the properties that failed first in them. The small size stops at the first
+   * such seed. `run` would repeat the first seed to check determinism, and a failing seed to explain it.
+   */
+  async function failuresOf(file: string, seeds: readonly number[], options: ReplayOptions) {
+    const failingSeeds: number[] = [];
+    const causes = new Set<string>();
+    for (const seed of seeds) {
+      const { verdict, violations } = (await library.replay(join(directory, file), { pool, seed, ...options })).result!;
+      if (verdict === 'pass') continue;
+      failingSeeds.push(seed);
+      causes.add(violations[0]?.property ?? verdict);
+      if (sized(true, false)) break;
+    }
+    return { failingSeeds, causes: [...causes] };
   }
 
-  it('has a stale read on v3.6.0, but not on v3.7.0 or without retries', { timeout: LONG_MS }, () => {
-    expect(outcomes('stale-read.yaml', '--seeds', sized('4..4', '1..20'))).toEqual({
-      'v3.6.0': 'linearizable',
-      'v3.7.0': 'pass',
-      'no-retry': 'pass',
-    });
+  it('has a stale read on v3.6.0, but not on v3.7.0 or without retries', { timeout: LONG_MS }, async () => {
+    const causesIn = async (variant: string) =>
+      (await failuresOf('stale-read.yaml', sized([4], firstSeeds(20)), { variant })).causes;
+    expect(await causesIn('v3.6.0')).toEqual(['linearizable']);
+    expect(await causesIn('v3.7.0')).toEqual([]);
+    expect(await causesIn('no-retry')).toEqual([]);
     const { stdout } = splitbrain(['run', 'stale-read.yaml', '--variant', 'v3.6.0', '--seed', '4'], { directory });
     expect(guide()).toContain(/c\d's read of .*/.exec(stdout)![0]);
   });
@@ -63,20 +69,21 @@ describe("the example of etcd's Raft library", () => {
     expect(code, stdout).toBe(0);
   });
 
-  it('fails with each planted bug, and passes the same faults without it', { timeout: LONG_MS }, () => {
+  it('fails with each planted bug, and passes the same faults without it', { timeout: LONG_MS }, async () => {
     const bugs = [...readFileSync(join(directory, 'bugs.go'), 'utf8').matchAll(/bug = "(.*?)"/g)].map(
       ([, bug]) => bug!,
     );
     const properties: Record<string, string> = { 'hardstate-first': 'exception', 'snapshot-not-reported': 'progress' };
     for (const bug of sized(['send-before-persist'], bugs)) {
-      const args = ['bugs.yaml', '--variant', bug];
-      expect(outcomes(...args)).toEqual({ [bug]: properties[bug] ?? 'linearizable' });
-      expect(outcomes(...args, '--set', 'protocol.run.2=none')).toEqual({ [bug]: 'pass' });
+      const { failingSeeds, causes } = await failuresOf('bugs.yaml', BUG_SEEDS, { variant: bug });
+      expect(causes, bug).toEqual([properties[bug] ?? 'linearizable']);
+      const control = { variant: bug, set: ['protocol.run.2=none'] };
+      expect((await failuresOf('bugs.yaml', sized(failingSeeds, BUG_SEEDS), control)).causes, bug).toEqual([]);
     }
   });
 
-  it('violates state-machine-safety if it applies uncommitted entries', { timeout: LONG_MS }, () => {
-    const args = ['--variant', 'apply-uncommitted', '--set', 'expect.always=[state-machine-safety]'];
-    expect(outcomes('bugs.yaml', ...args)).toEqual({ 'apply-uncommitted': 'state-machine-safety' });
+  it('violates state-machine-safety if it applies uncommitted entries', { timeout: LONG_MS }, async () => {
+    const options = { variant: 'apply-uncommitted', set: ['expect.always=[state-machine-safety]'] };
+    expect((await failuresOf('bugs.yaml', BUG_SEEDS, options)).causes).toEqual(['state-machine-safety']);
   });
 });
