@@ -98,6 +98,21 @@ export const omissions: readonly Omission[] = [
     measure: outagesBetweenFaults,
   },
   {
+    name: 'shorter-outages',
+    metrics: ['recovery-time'],
+    what: 'leaves out every outage of an incident except the longest',
+    coveredBy: 'available-time',
+    measure: ({ incidents }) =>
+      incidents.filter(({ downUs, recovery }) => downUs > lengthOf(recovery)).map(({ downUs }) => downUs),
+  },
+  {
+    name: 'before-first-request',
+    metrics: ['recovery-time'],
+    what: 'leaves out the time between a fault and a late first request that meets an outage',
+    remedy: "Raise 'clients.rate', so that a client asks soon after each fault",
+    measure: outagesFromTheirFault,
+  },
+  {
     name: 'slow-start-up',
     metrics: ['available-time'],
     what: 'leaves out a start-up that takes most of the run',
@@ -200,6 +215,17 @@ function outagesBetweenFaults({ timeline: { faults }, outages, service }: Measur
     .filter(({ fromUs }) => fromUs > (faults[0]?.fromUs ?? NEVER))
     .filter(({ fromUs }) => overlapping(faulty, fromUs - service.rule.outageThresholdUs - 1, fromUs + 1).length === 0)
     .map((outage) => (outage.resumedUs === null ? null : lengthOf(outage)));
+}
+
+/** If the leader stays, nothing shows whether an outage that the first request meets began with the fault. */
+function outagesFromTheirFault({ incidents, outages, service }: MeasuredRun): Values {
+  return incidents.flatMap(({ faults, losesLeader, recovery }) => {
+    const { fromUs } = faults[0]!;
+    const outage = overlapping(outages.periods, fromUs, service.firstAnswerTo(fromUs) ?? fromUs).at(-1);
+    if (losesLeader || outage === undefined) return [];
+    const lengthUs = outage.untilUs - fromUs;
+    return lengthUs > lengthOf(recovery) ? [lengthUs] : [];
+  });
 }
 
 /** A stall that ends only because the clients stop, or turn to their final reads, well before the end of the run. */

@@ -1,47 +1,54 @@
 // Says where an earlier definition of a metric is still comparable.
 
+type Samples = Readonly<Record<string, readonly (number | null)[]>>;
+
 /**
- * Revisions that the next revision agrees with if a run has at most one fault, which stops nodes or cuts links. There,
- * the next one only leaves out time that was no downtime, such as the wait for a request.
+ * The first and the last of the revisions that agree if a run has at most one fault, which stops nodes or cuts links.
+ * There, a later one only leaves out time that was no downtime, such as the wait for a request.
  */
-const AGREE_WITH_NEXT: Readonly<Record<string, number>> = {
-  'abort-rate': 1,
-  'available-time': 3,
-  'catch-up-time': 1,
-  'client-outage': 2,
-  'detection-time': 3,
-  'detection-time.last': 1,
-  'election-time': 3,
-  'failover-time': 3,
-  'failover-time.detection': 2,
-  'failover-time.promotion': 2,
-  'failover-time.redirect': 2,
-  'fault-tolerance': 3,
-  'in-doubt-time.longest': 1,
-  'leaderless-time': 2,
-  'longest-outage': 2,
-  'mistake-recurrence': 1,
-  'quorum-to-decision-time': 1,
-  'recovery-time': 3,
-  'recovery-time.leader': 3,
-  'recovery-time.other': 3,
-  'redundancy-time': 3,
-  'split-vote': 3,
-  'spurious-elections': 1,
-  'terms-per-failover': 3,
-  unavailability: 3,
+const AGREEING: Readonly<Record<string, readonly [number, number]>> = {
+  'abort-rate': [1, 2],
+  'available-time': [3, 5],
+  'catch-up-time': [1, 2],
+  'client-outage': [2, 4],
+  'detection-time': [3, 4],
+  'detection-time.last': [1, 2],
+  'election-time': [3, 4],
+  'failover-time': [3, 4],
+  'failover-time.detection': [2, 3],
+  'failover-time.promotion': [2, 3],
+  'failover-time.redirect': [2, 3],
+  'fault-tolerance': [3, 5],
+  'in-doubt-time.longest': [1, 2],
+  'leaderless-time': [2, 3],
+  'longest-outage': [2, 4],
+  'mistake-recurrence': [1, 2],
+  'quorum-to-decision-time': [1, 2],
+  'recovery-time': [3, 5],
+  'recovery-time.leader': [3, 5],
+  'recovery-time.other': [3, 5],
+  'redundancy-time': [3, 4],
+  'split-vote': [3, 4],
+  'spurious-elections': [1, 2],
+  'terms-per-failover': [3, 4],
+  unavailability: [3, 5],
 };
 
 export function agreeOnCleanFault(metric: string, earlier: number, later: number): boolean {
-  return AGREE_WITH_NEXT[metric] === earlier && later === earlier + 1;
+  const range = AGREEING[metric];
+  return range !== undefined && range[0] <= earlier && earlier < later && later <= range[1];
 }
 
 /** Whether a run's samples show a false suspicion that the revisions of a metric count differently. */
-export function hasFalseSuspicion(
-  metric: string,
-  samples: Readonly<Record<string, readonly (number | null)[]>>,
-  faults: number,
-): boolean {
+export function hasFalseSuspicion(metric: string, samples: Samples, faults: number): boolean {
   const failovers = samples['failover-time']?.length ?? 0;
   return failovers > faults || (metric === 'detection-time' && samples[metric]?.includes(0) === true);
+}
+
+/** Whether a run's recovery ends before it has a leader again. From revision 5 on, that recovery may be longer. */
+export function recoversWithoutLeader(metric: string, samples: Samples): boolean {
+  if (metric !== 'recovery-time' && metric !== 'recovery-time.leader') return false;
+  const [recovery = null] = samples['recovery-time.leader'] ?? [];
+  const [failover] = samples['failover-time'] ?? [];
+  return recovery !== null && (recovery === 0 || recovery < (failover ?? 0));
 }

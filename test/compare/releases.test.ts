@@ -35,9 +35,16 @@ function compared(before: ReportedScenario, after: ReportedScenario) {
 }
 
 describe('a baseline of an earlier release', () => {
-  it('still shows a regression after a single clean fault', async () => {
-    const { outcomeOf } = compared(released(await reportOf(CRASH)), await reportOf(CRASH, '600..800ms'));
+  it.each([3, 4])('of revision %i still shows a regression after a single clean fault', async (revision) => {
+    const { outcomeOf } = compared(released(await reportOf(CRASH), revision), await reportOf(CRASH, '600..800ms'));
     expect(outcomeOf('recovery-time')).toBe('regression');
+  });
+
+  it('is not compared if its service recovered before the failover', async () => {
+    const report = await reportOf(CRASH);
+    const runs = report.runs.map((run) => ({ ...run, samples: { ...run.samples, 'recovery-time.leader': [1] } }));
+    const { said } = compared(released({ ...report, runs }, 4), await reportOf(CRASH, '600..800ms'));
+    expect(said).toContain('not compared, because the definitions differ: recovery-time');
   });
 
   it('is not compared under loss, where the definitions differ', async () => {
@@ -48,7 +55,7 @@ describe('a baseline of an earlier release', () => {
 
   it.each([
     ['the revision has risen', 3, true],
-    ['the revision was not raised', 4, true],
+    ['the revision was not raised', 5, true],
     ['a correction has changed the runs', 3, false],
   ])('passes after a mere upgrade if %s', async (_case, revision, keepsHashes) => {
     const now = await reportOf(LOSS);

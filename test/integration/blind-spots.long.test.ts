@@ -56,6 +56,16 @@ faults: [${[3, 5, 7].map((at) => `{ at: ${at}s, pause: leader, for: 800ms }`)}]`
 clients: { count: 1, rate: 1/s }\nrun: { for: 200s, settle: 1s }\nfaults: [{ at: 60s, isolate: follower, for: 70s }]`,
     'unavailability.min: { atMost: 1s }',
   ],
+  'shorter-outages': [
+    `${raft}\n${clients}\nrun: { for: 8s, settle: 1s }
+faults: [{ at: 0s, crash: n3, for: forever }, { at: 1s, deploy: [n1, n2], every: 3s, down: 1500ms, for: forever }]`,
+    'recovery-time: { atMost: 2500ms }',
+  ],
+  'before-first-request': [
+    `protocol: quorum-replication\nnodes: 3\nclients: { count: 1, rate: 10/s, phases: { mixed: 3s, idle: 3s } }
+run: { for: 9s, settle: 1s }\nfaults: [{ at: 3200ms, crash: all, for: 4300ms }]`,
+    'recovery-time: { atMost: 3s }',
+  ],
   'short-stalls': [
     `${raft}\n${clients}\nrun: { for: 5s, settle: 1s }\nnemesis: [{ crash: all, gap: 350ms, for: 450ms, between: [1s, 5s] }]`,
     'available-time: { atLeast: 95% }',

@@ -39,7 +39,7 @@ describe('hand-made histories of 30 s', () => {
 
   it('do not count responses before the outage as recovery', () => {
     const history = [...requests(0, 6000), waiting(6000, 15_000), ...requests(15_000, 30_000)];
-    expect(impacts([fault(5000, 14_000)], history)).toEqual([[10_000, 9000, false]]);
+    expect(impacts([fault(5000, 14_000)], history)).toEqual([[9000, 9000, false]]);
   });
 
   it('do not charge a fault with a long undisturbed time before its outage', () => {
@@ -47,12 +47,12 @@ describe('hand-made histories of 30 s', () => {
     expect(impacts([fault(5000, 25_000)], history)).toEqual([[3000, 3000, false]]);
   });
 
-  it('extend a recovery by an early relapse, but not by an outage that comes much later', () => {
+  it('do not extend a recovery across healthy time to a later outage', () => {
     const recoveryWithOutageAt = (at: number) => {
       const history = [...requests(0, 5000), waiting(5000, 7000), ...requests(7000, at), waiting(at, at + 1100)];
       return impacts([fault(5000, null)], [...history, ...requests(at + 1100, 30_000)])[0]![0];
     };
-    expect([recoveryWithOutageAt(9000), recoveryWithOutageAt(25_000)]).toEqual([5100, 2000]);
+    expect([recoveryWithOutageAt(9000), recoveryWithOutageAt(25_000)]).toEqual([2000, 2000]);
   });
 
   it('count short stalls after the first answer only under a degrading fault', () => {
@@ -67,7 +67,7 @@ describe('hand-made histories of 30 s', () => {
       ...requests(5000, 15_000, (index) => index % every !== every - 1),
       ...requests(15_000, 30_000),
     ];
-    expect(impacts([fault(5000, 15_000)], trickle(40))).toEqual([[9920, 1920, false]]);
+    expect(impacts([fault(5000, 15_000)], trickle(40))).toEqual([[1960, 1920, false]]);
     // One answer in three is a high error rate, which `availability` measures.
     expect(impacts([fault(5000, 15_000)], trickle(3))).toEqual([[110, 70, true]]);
     expect(serviceOf(trickle(3), 30_000_000).availability()).toBeCloseTo(7 / 9, 2);

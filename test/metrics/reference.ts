@@ -74,7 +74,15 @@ export function referenceMetrics(history: readonly HistoryEvent[], setting: Sett
     const worksBetween = later.some(
       (each) => each.f === op.f && isServed(each) && each.start < (ofType[0]?.start ?? 0),
     );
-    const sameType = op.type === 'fail' && worksBetween ? undefined : ofType[0];
+    const again = ofType[0];
+    const isUnrelated =
+      again !== undefined &&
+      !isServed(again) &&
+      !isStillInTime(again) &&
+      again.start - op.end > deadline &&
+      later.some((each) => each.client === op.client && isServed(each) && each.end < again.start) &&
+      !faults.some(({ from, to }) => from < op.end && again.start < to);
+    const sameType = (op.type === 'fail' && worksBetween) || isUnrelated ? undefined : again;
     const next = isAnswered(op) ? [] : [later[0], later.find(({ client }) => client === op.client), sameType];
     const idleBefore = (each: Op) => (isServed(each) || isStillInTime(each) ? Math.max(0, each.start - op.end) : 0);
     const longest = Math.max(op.end, ...next.map((each) => (each ? waitEnd.get(each)! - idleBefore(each) : 0)));
@@ -106,7 +114,7 @@ export function referenceMetrics(history: readonly HistoryEvent[], setting: Sett
   });
 
   /** The figures of a run's only fault, if it is clean and the service recovers from it. */
-  const ofOnlyFault = () => {
+  const ofOnlyFault = (losesLeader: boolean) => {
     const fault = faults[0]!;
     const later = ops.filter(({ start }) => start >= fault.from);
     const writes = later.filter(({ f }) => !reads.includes(f));
@@ -117,20 +125,22 @@ export function referenceMetrics(history: readonly HistoryEvent[], setting: Sett
     const abnormal = union(after(stalls, fault.from).filter((stall) => size(stall) > limit));
     const stall = abnormal.findLast(({ from }) => from < answer.end);
     const resumed = stall === undefined ? fault.from : answer.start > stall.to + limit ? stall.to : answer.end;
-    const periods = [{ from: fault.from, to: resumed }];
-    for (const { from, to } of own) {
-      const last = periods.at(-1)!;
-      if (from - last.to > (size(last) === 0 ? 1 : 10) * deadline) periods.push({ from, to });
-      else last.to = Math.max(last.to, to);
-    }
+    const asked = abnormal[0]?.from ?? fault.from;
+    const asksLate = asked > fault.from + deadline && asked < resumed;
+    // The history does not show when there is a leader again. That time matters unless a write has waited for it.
+    if (losesLeader && (asksLate || resumed !== answer.end || reads.includes(answer.f))) return null;
+    const periods = union([{ from: fault.from, to: asksLate ? fault.from + resumed - asked : resumed }, ...own]);
     const longest = periods.toSorted((a, b) => size(b) - size(a))[0]!;
     const recovered = longest.to;
     const watched = after(stalls, fault.from).map(
       ({ from, to }) => Math.min(to, Math.max(recovered, answer.end)) - from,
     );
+    const inOutages = own.flatMap((outage) =>
+      after(stalls, outage.from).map(({ from, to }) => Math.min(to, outage.to) - from),
+    );
     return {
       'recovery-time': size(longest),
-      unavailability: Math.max(0, ...watched, ...own.map(size)),
+      unavailability: Math.max(0, ...watched, ...inOutages),
     };
   };
   const finished = ops.filter(({ type }) => type !== 'invoke');

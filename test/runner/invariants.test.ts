@@ -74,7 +74,7 @@ describe('the timeline', () => {
       { fromUs: 0, untilUs: 20 },
       { fromUs: 10, untilUs: 30 },
     ];
-    const calm = { measuredFromUs: 0, limitUs: 1, abnormal: [], outages: [] };
+    const calm = { measuredFromUs: 0, limitUs: 1, abnormal: [], outages: [], outageStalls: [] };
     assertDisturbances(periods, calm);
     expect(() => assertDisturbances(periods.toReversed(), calm)).toThrow('stalls ascend');
     expect(() => assertDisturbances(periods, { ...calm, outages: periods })).toThrow('do not overlap');

@@ -1,7 +1,7 @@
 // Decides whether two releases measured a metric in the same way.
 
 import { faultNamed } from '../../faults/traits.js';
-import { agreeOnCleanFault, hasFalseSuspicion } from '../../metrics/revisions.js';
+import { agreeOnCleanFault, hasFalseSuspicion, recoversWithoutLeader } from '../../metrics/revisions.js';
 import type { ReportedRun, ReportedScenario } from '../../report/results/reported-scenario.js';
 
 /** With `close` definitions, a worse value is a regression, but a better one may be due to the definition. */
@@ -38,9 +38,10 @@ function identicalRunsOf(
   });
 }
 
-/** Whether a run has at most one clean fault, and no false suspicion has added a failover or a detection. */
+/** Whether a run has at most one clean fault, and nothing else that the revisions of a metric count differently. */
 function isClean({ faultVerbs, samples }: ReportedRun, metric: string): boolean {
   if (faultVerbs === undefined || faultVerbs.length > 1) return false;
   if (hasFalseSuspicion(metric, samples, faultVerbs.length)) return false;
+  if (recoversWithoutLeader(metric, samples)) return false;
   return faultVerbs.map(faultNamed).every((fault) => fault?.disables || fault?.cutsLinks);
 }

@@ -39,7 +39,7 @@ export const availability = defineMetrics(
     [AVAILABLE_TIME]: {
       unit: 'share',
       about: 'The fraction of the time after start-up that is outside outages, or 0 if no operation was answered.',
-      revision: 4,
+      revision: 5,
       moreIsBetter: true,
       words: ['available', 'uptime'],
     },

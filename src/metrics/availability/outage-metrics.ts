@@ -13,8 +13,8 @@ export const recovery = defineMetrics(
     [RECOVERY_TIME]: {
       unit: 'ms',
       about:
-        'Per incident: time until service has resumed, or 0 if it was not interrupted. Under a degrading fault, how long the service was degraded.',
-      revision: 4,
+        'Per incident: time until service has resumed, or 0 if it was not interrupted. Of several interruptions, the longest counts. Under a degrading fault, how long the service was degraded.',
+      revision: 5,
       words: ['recovery', 'recover', 'mttr', 'rto'],
       mainFigure: { rank: 1, statistic: 'p50' },
       afterFault: { about: () => 'service up and stable', ifDegraded: 'service degraded for' },
@@ -22,14 +22,14 @@ export const recovery = defineMetrics(
     'recovery-time.leader': {
       unit: 'ms',
       about: 'Recovery time for incidents in which the leader is lost.',
-      revision: 4,
+      revision: 5,
       isDetail: true,
     },
-    'recovery-time.other': { unit: 'ms', about: 'Recovery time for all other incidents.', revision: 4, isDetail: true },
+    'recovery-time.other': { unit: 'ms', about: 'Recovery time for all other incidents.', revision: 5, isDetail: true },
     unavailability: {
       unit: 'ms',
       about: 'Per incident: its longest stall.',
-      revision: 4,
+      revision: 5,
       words: ['unavailable'],
       afterFault: { about: () => 'longest without service', isBetweenAnswers: true },
     },
@@ -46,7 +46,7 @@ export const recovery = defineMetrics(
       unit: 'share',
       about:
         'Per incident: 1 if the run was safe and service was down for at most the `progress` bound, otherwise 0. The default bound grows with the timeouts, so set `within` to compare settings.',
-      revision: 4,
+      revision: 5,
       moreIsBetter: true,
       words: ['tolerance', 'tolerated'],
     },
@@ -90,8 +90,8 @@ export const outages = defineMetrics(
     [LONGEST_OUTAGE]: {
       unit: 'ms',
       mainFigure: { rank: 2, statistic: 'max' },
-      about: 'Per run: the longest outage, or the longest stall if there is no outage.',
-      revision: 3,
+      about: 'Per run: its longest stall. The overlapping stalls of a slow service are not added up.',
+      revision: 4,
       words: ['outage', 'outages', 'downtime', 'interruption'],
       isDetail: true,
       outages: ({ client }) => client === null,
@@ -100,7 +100,7 @@ export const outages = defineMetrics(
       unit: 'ms',
       mainFigure: { rank: 2, statistic: 'max' },
       about: 'Per client: its longest wait.',
-      revision: 3,
+      revision: 4,
       words: ['client', 'clients'],
       isDetail: true,
       outages: () => true,

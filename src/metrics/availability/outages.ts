@@ -46,7 +46,7 @@ export class Outages {
 
   constructor({ service, disturbances, vacancies }: Sources) {
     const { waits, stalls, rule } = service;
-    const { outages, measuredFromUs } = disturbances;
+    const { outages, outageStalls, measuredFromUs } = disturbances;
     const isLong = (period: Period) => lengthOf(period) > rule.outageThresholdUs;
     this.periods = outages.map((period) => ({ ...period, resumedUs: service.firstAnswerTo(0, period.untilUs) }));
 
@@ -57,7 +57,7 @@ export class Outages {
       const worst = longestOf(goesOn ? unfinished : periods, measuredFromUs);
       return { client, fromUs: worst.fromUs, lengthUs: lengthOf(worst), goesOn };
     };
-    const ofService = worstOf(outages.length > 0 ? outages : stalls, null);
+    const ofService = worstOf(outages.length > 0 ? outageStalls : stalls, null);
     const byClient = [...groupBy(waits, ({ client }) => client)];
     const ofClients = byClient.map(([client, own]): Outage => {
       const worst = worstOf(own, client);
@@ -70,7 +70,7 @@ export class Outages {
     const observedOf = ({ goesOn, lengthUs }: Outage, periods: readonly Period[]) =>
       goesOn ? Math.max(lengthUs, lengthOf(longestOf(periods, measuredFromUs))) : lengthUs;
     this.observed = {
-      longest: observedOf(ofService, outages),
+      longest: observedOf(ofService, outageStalls),
       longestByClient: ofClients.map((each, index) => observedOf(each, byClient[index]![1])),
     };
     const sampleOf = ({ goesOn, lengthUs }: Outage) => (goesOn ? null : lengthUs);

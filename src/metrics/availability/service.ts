@@ -45,7 +45,7 @@ export class Service extends DeprecatedService {
 
   get waits(): readonly Wait[] {
     this.known.waits ??= [
-      ...waitsOf(this.operations, this.rule, this.endUs),
+      ...waitsOf(this.operations, this.rule, this.endUs, this.faults),
       ...silencesOf(this.faults, this.usefulAnswers, this.endUs),
     ];
     return this.known.waits;

@@ -1,6 +1,6 @@
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
-import type { Period } from '../timeline/periods.js';
+import { type Period, spannedByOneOf } from '../timeline/periods.js';
 import { sortByKey } from './sort-by-key.js';
 
 // The outage rule of docs/reference/recovery.md.
@@ -37,7 +37,21 @@ function through(next: Wait | undefined, endedUs: Microseconds): Microseconds {
 }
 
 /** Returns one wait per operation. A wait depends on later operations, so the history is read backwards. */
-export function waitsOf(operations: readonly ClientOperation[], rule: OutageRule, endUs: Microseconds): Wait[] {
+export function waitsOf(
+  operations: readonly ClientOperation[],
+  rule: OutageRule,
+  endUs: Microseconds,
+  faults: readonly Period[],
+): Wait[] {
+  const isWithinOneFault = spannedByOneOf(faults);
+  /** For each client, when it is next served an operation of any type. */
+  const clientServedUs: Microseconds[] = [];
+  /** Whether the service may have worked between a client's failure and its next failure of the same type. */
+  const areUnrelated = (client: NodeId, failedUs: Microseconds, next: Wait | undefined): boolean => {
+    if (!next?.isMissed || next.fromUs - failedUs <= rule.outageThresholdUs) return false;
+    const isServedBetween = (clientServedUs[client] ?? endUs) < next.fromUs;
+    return isServedBetween && !isWithinOneFault(failedUs, next.fromUs);
+  };
   let nextOfAll: Wait | undefined;
   const nextOfClient: Wait[] = [];
   const byClient: Map<string, { next: Wait | undefined; servedUs: Microseconds }>[] = [];
@@ -57,13 +71,14 @@ export function waitsOf(operations: readonly ClientOperation[], rule: OutageRule
     const isMissed = ownUs - invokedUs > rule.outageThresholdUs || (outcome !== null && !isAnswer);
     // Contention aborts some transactions of a healthy system. Two aborts are unrelated if that type works in between.
     const isIsolated = mayAbort && outcome === 'fail' && (nextServedUs.get(f) ?? endUs) < (ofType.next?.fromUs ?? 0);
-    const nextOfType = isIsolated ? undefined : ofType.next;
+    const nextOfType = isIsolated || areUnrelated(client, ownUs, ofType.next) ? undefined : ofType.next;
     const longestUs = isAnswer
       ? ownUs
       : Math.max(ownUs, through(nextOfAll, ownUs), through(nextOfClient[client], ownUs), through(nextOfType, ownUs));
     const untilUs = Math.min(longestUs, ofType.servedUs);
     const wait = { client, f, fromUs: invokedUs, untilUs, isMissed, servedUs: isAnswer && !isMissed ? endedUs : null };
     if (wait.servedUs !== null) ofType.servedUs = untilUs;
+    if (wait.servedUs !== null) clientServedUs[client] = Math.min(wait.servedUs, clientServedUs[client] ?? endUs);
     if (mayAbort && wait.servedUs !== null) nextServedUs.set(f, invokedUs);
     nextOfAll = nextOfClient[client] = ofType.next = wait;
     return wait;

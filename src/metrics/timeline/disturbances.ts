@@ -2,7 +2,7 @@
 import type { Microseconds } from '../../sim/message.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
 import type { Service } from '../availability/service.js';
-import { firstEndingAfter, firstStartingFrom, lengthOf, merged, NEVER, type Period } from './periods.js';
+import { clipped, firstEndingAfter, firstStartingFrom, lengthOf, merged, NEVER, type Period } from './periods.js';
 
 /** A stall is abnormal if it exceeds the usual latency by this factor. */
 const ABNORMAL_FACTOR = 3;
@@ -15,6 +15,8 @@ export interface Disturbances {
   /** The abnormal stalls and the outages. In both lists, overlapping ones are joined. */
   readonly abnormal: readonly Period[];
   readonly outages: readonly Period[];
+  /** @internal The stalls that make up the outages. In a slow service, many of them overlap to form one outage. */
+  readonly outageStalls: readonly Period[];
 }
 
 export function disturbancesOf(service: Service, faults: readonly Period[], attemptUs: Microseconds): Disturbances {
@@ -26,12 +28,14 @@ export function disturbancesOf(service: Service, faults: readonly Period[], atte
   const abnormal = service.stalls
     .filter(({ fromUs, untilUs }) => untilUs - Math.max(fromUs, measuredFromUs) > limitUs)
     .map(({ fromUs, untilUs }) => ({ fromUs: Math.max(fromUs, measuredFromUs), untilUs }));
+  const long = abnormal.filter((stall) => lengthOf(stall) > outageThresholdUs);
   // Requests that are in flight when a fault strikes have only waited as usual until then.
-  const outages = merged(abnormal.filter((stall) => lengthOf(stall) > outageThresholdUs)).map((outage) => {
+  const outages = merged(long).map((outage) => {
     const faultUs = faults[firstStartingFrom(faults, outage.fromUs)]?.fromUs ?? NEVER;
     return faultUs - outage.fromUs <= limitUs ? { fromUs: faultUs, untilUs: outage.untilUs } : outage;
   });
-  return { measuredFromUs, limitUs, abnormal: merged(abnormal), outages };
+  const outageStalls = outages.flatMap(({ fromUs, untilUs }) => clipped(long, fromUs, untilUs));
+  return { measuredFromUs, limitUs, abnormal: merged(abnormal), outages, outageStalls };
 }
 
 function limitOf({ usefulAnswers }: Service, faults: readonly Period[], attemptUs: Microseconds): Microseconds {

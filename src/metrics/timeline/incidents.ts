@@ -3,8 +3,8 @@ import { groupBy } from '../../collections/maps.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { Service } from '../availability/service.js';
 import type { Disturbances } from './disturbances.js';
-import { clipped, lengthOf, longestOf, NEVER, overlapping, type Period, partOf, totalOf } from './periods.js';
-import { type Probe, probesOf } from './probes.js';
+import { clipped, lengthOf, longestOf, merged, NEVER, overlapping, type Period, partOf, totalOf } from './periods.js';
+import { type Probe, type ProbeFrom, probesOf } from './probes.js';
 import { LongestSpell } from './spell.js';
 import type { Fault } from './timeline.js';
 import type { Vacancy } from './vacancies.js';
@@ -30,9 +30,13 @@ interface Step extends Period {
   readonly probe: Probe;
   /** The first vacancy that the fault caused. */
   readonly vacancy: Vacancy | undefined;
+  /** The vacancies that reach into the step and interrupt the service. */
+  readonly leaderless: readonly Period[];
   /** When all faults so far end, and when those end that may still cause stalls after an answer. */
   readonly faultsEndUs: Microseconds;
   readonly degradedUntilUs: Microseconds;
+  /** When the rollouts so far end. */
+  readonly rolloutEndUs: Microseconds;
 }
 
 export function incidentsOf(
@@ -53,37 +57,40 @@ export function incidentsOf(
 function stepsOf(faults: readonly Fault[], vacancies: readonly Vacancy[], service: Service): readonly Step[] {
   const probeFrom = probesOf(service);
   const vacanciesByFault = groupBy(vacancies, ({ fault }) => fault);
+  const leaderlessPeriods = leaderlessPeriodsOf(vacancies, service, probeFrom);
   let faultsEndUs = 0;
+  let rolloutEndUs = 0;
   let degradedUntilUs = 0;
   return faults.map((fault, index) => {
     const { fromUs } = fault;
     const probe = probeFrom(fromUs);
     const vacancy = vacanciesByFault.get(fault)?.[0];
     faultsEndUs = Math.max(faultsEndUs, fault.untilUs);
+    if (fault.isRollout) rolloutEndUs = Math.max(rolloutEndUs, fault.untilUs);
     if (fault.degrades) degradedUntilUs = Math.max(degradedUntilUs, fault.untilUs);
     if (fault.mayDisrupt) degradedUntilUs = Math.max(degradedUntilUs, fromUs + service.rule.outageThresholdUs);
     // An answer from a leader that is about to be replaced does not show that the trouble is over.
     if (vacancy?.successor && probe.answer.untilUs < vacancy.untilUs)
       degradedUntilUs = Math.max(degradedUntilUs, probeFrom(vacancy.untilUs).answer.untilUs);
     const untilUs = faults[index + 1]?.fromUs ?? service.endUs;
-    return { fromUs, untilUs, fault, probe, vacancy, faultsEndUs, degradedUntilUs };
+    const leaderless = overlapping(leaderlessPeriods, fromUs, untilUs);
+    return { fromUs, untilUs, fault, probe, vacancy, leaderless, faultsEndUs, degradedUntilUs, rolloutEndUs };
   });
 }
 
-/** A service that has had no outage for this many outage thresholds has recovered. */
-const STABLE_THRESHOLDS = 10;
+/** The vacancies after faults in which no write shows that the service works without a leader. */
+function leaderlessPeriodsOf(vacancies: readonly Vacancy[], service: Service, probeFrom: ProbeFrom): readonly Period[] {
+  // Without a later answer, either no client tested the service, or the recovery is unfinished anyway.
+  const lastAnswerUs = service.usefulAnswers.at(-1)?.endedUs ?? 0;
+  return vacancies
+    .filter(({ fault, untilUs }) => fault !== null && untilUs <= lastAnswerUs)
+    .filter(({ fromUs, untilUs }) => probeFrom(fromUs, service.endUs).answer.untilUs >= untilUs);
+}
 
-/** Extends a recovery to the outages that follow it closely. Later ones form periods of their own, and the longest counts. */
-function withOutages(recovery: Period, outages: readonly Period[], outageThresholdUs: Microseconds): Period {
-  let longest = recovery;
-  let latest = recovery;
-  for (const outage of outages) {
-    const stableUs = lengthOf(latest) === 0 ? outageThresholdUs : STABLE_THRESHOLDS * outageThresholdUs;
-    const isRelapse = outage.fromUs - latest.untilUs <= stableUs;
-    latest = isRelapse ? { fromUs: latest.fromUs, untilUs: Math.max(latest.untilUs, outage.untilUs) } : outage;
-    if (lengthOf(latest) > lengthOf(longest)) longest = latest;
-  }
-  return longest;
+/** Joins the periods that overlap, and returns the longest result, or the earliest of several. */
+function longestJoined(periods: readonly Period[]): Period {
+  const joined = merged(periods.toSorted((a, b) => a.fromUs - b.fromUs));
+  return longestOf(joined, joined[0]!.fromUs);
 }
 
 /** Looks at each step once, so that a long chain of faults takes linear time. */
@@ -128,17 +135,27 @@ class OpenIncident {
     this.stalledUntilUs = lastStall?.untilUs ?? this.stalledUntilUs;
 
     const untilUs = Math.max(this.resumedAt(step, abnormal[0]), this.recovery.untilUs);
-    const plain = withOutages({ fromUs, untilUs }, outages, outageThresholdUs);
+    const leaderless = step.leaderless.map((period) => partOf(period, fromUs, step.untilUs));
+    // Each restart of a rollout may interrupt the service, long after the first answer and for less than the threshold.
+    const restarts = abnormal.filter((stall) => stall.fromUs < step.rolloutEndUs);
+    const plain = longestJoined([{ fromUs, untilUs }, ...leaderless, ...outages, ...restarts]);
     for (const stall of abnormal) if (stall.fromUs < step.degradedUntilUs) this.spell.add(stall);
     this.recovery = lengthOf(this.spell.longest) > lengthOf(plain) ? this.spell.longest : plain;
 
-    const settledUs = Math.max(this.recovery.untilUs, step.probe.answer.untilUs, step.degradedUntilUs);
+    const settledUs = Math.max(
+      this.recovery.untilUs,
+      step.probe.answer.untilUs,
+      step.degradedUntilUs,
+      step.rolloutEndUs,
+    );
     const watchedUntilUs = Math.min(step.untilUs, settledUs);
     const stall = longestOf(overlapping(this.service.stalls, step.fromUs, watchedUntilUs), fromUs, watchedUntilUs);
     // An outage may start with a later fault than its stall does.
     const asOutages = overlapping(this.disturbances.outages, stall.fromUs, stall.untilUs);
     const stallUs = lengthOf(asOutages.length === 0 ? stall : longestOf(asOutages, stall.fromUs, stall.untilUs));
-    this.longestStallUs = Math.max(this.longestStallUs, stallUs, lengthOf(longestOf(outages, fromUs)));
+    const inOutages = overlapping(this.disturbances.outageStalls, step.fromUs, this.downUntilUs);
+    const outageStallUs = lengthOf(longestOf(inOutages, fromUs, this.downUntilUs));
+    this.longestStallUs = Math.max(this.longestStallUs, stallUs, outageStallUs);
   }
 
   /** The stalls that reach into a step, as far as they belong to this incident and are still abnormal then. */
@@ -160,7 +177,7 @@ class OpenIncident {
     const repairedUs = vacancy?.untilUs ?? fromUs;
     const askedUs = firstStall?.fromUs ?? fromUs;
     const asksLate = askedUs > Math.max(repairedUs, fromUs + outageThresholdUs) && askedUs < untilUs;
-    return asksLate && untilUs - askedUs <= outageThresholdUs ? repairedUs + (untilUs - askedUs) : untilUs;
+    return asksLate ? repairedUs + (untilUs - askedUs) : untilUs;
   }
 
   /** Returns null if no client tested the service after the fault. */

@@ -23,10 +23,11 @@ export function assertVacancies(vacancies: readonly Vacancy[]): void {
   assert(areDisjoint(vacancies), 'the vacancies are in order, and do not overlap');
 }
 
-export function assertDisturbances(stalls: readonly Period[], { abnormal, outages }: Disturbances): void {
+export function assertDisturbances(stalls: readonly Period[], { abnormal, outages, outageStalls }: Disturbances): void {
   assert(areOrdered(stalls), 'both the starts and the ends of the stalls ascend');
   assert(areDisjoint(abnormal), 'the abnormal stalls are in order, and do not overlap');
   assert(areDisjoint(outages), 'the outages are in order, and do not overlap');
+  assert(areOrdered(outageStalls), 'both the starts and the ends of the stalls in outages ascend');
 }
 
 export function assertIncidents(incidents: readonly Incident[]): void {

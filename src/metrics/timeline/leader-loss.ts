@@ -92,9 +92,12 @@ function suspectedSilence({ leader, successor }: Deposition, reign: Period, time
   return cause === undefined ? null : { fromUs: cause.heardUs, untilUs: cause.fromUs };
 }
 
-/** Under a degrading fault, the silence after which a leader gave up, or another node took over without a report. */
+/**
+ * Under a degrading fault or a new release, the silence after which a leader gave up, or another node took over without
+ * a report.
+ */
 function unreportedSilence({ leader, successor, state }: Deposition, timeline: Timeline): Period | null {
-  if (!state.faults.some(({ degrades, disrupts }) => degrades && !disrupts)) return null;
+  if (!state.faults.some(({ degrades, isRollout, disrupts }) => (degrades || isRollout) && !disrupts)) return null;
   const nowUs = state.fromUs;
   if (successor?.fromUs === nowUs) return { fromUs: successor.heardAtStart[leader.node]!, untilUs: NEVER };
   if (leader.resignation?.timeUs !== nowUs) return null;

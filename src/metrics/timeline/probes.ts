@@ -14,6 +14,8 @@ export interface Probe {
   readonly isMissed: boolean;
 }
 
+export type ProbeFrom = (timeUs: Microseconds, writeWithinUs?: Microseconds) => Probe;
+
 /** The first of some answers, which are in order, that is not before `answeredFromUs` and was asked for from `invokedFromUs`. */
 export function firstAnswerAmong(
   answers: readonly ClientOperation[],
@@ -32,14 +34,14 @@ function firstInvokedFrom(operations: readonly ClientOperation[], timeUs: Micros
 
 /**
  * Returns a function that looks at the operations invoked from a time on. A read can be answered from a lease or a local
- * copy while the service is down, so only writes count if one is invoked within the threshold.
+ * copy while the service is down, so only writes count if one is invoked within `writeWithinUs`.
  */
-export function probesOf({ operations, usefulAnswers, rule, endUs }: Service): (timeUs: Microseconds) => Probe {
+export function probesOf({ operations, usefulAnswers, rule, endUs }: Service): ProbeFrom {
   const all = { attempts: operations, answers: usefulAnswers };
   const writes = { attempts: operations.filter(rule.isWrite), answers: usefulAnswers.filter(rule.isWrite) };
-  return (timeUs) => {
+  return (timeUs, writeWithinUs = rule.outageThresholdUs) => {
     const nextWriteUs = firstInvokedFrom(writes.attempts, timeUs)?.invokedUs ?? NEVER;
-    const { attempts, answers } = nextWriteUs - timeUs <= rule.outageThresholdUs ? writes : all;
+    const { attempts, answers } = nextWriteUs - timeUs <= writeWithinUs ? writes : all;
     const first = firstInvokedFrom(attempts, timeUs);
     const answered = firstAnswerAmong(answers, timeUs);
     const answer = { fromUs: answered?.invokedUs ?? NEVER, untilUs: answered?.endedUs ?? NEVER };

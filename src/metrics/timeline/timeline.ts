@@ -9,6 +9,8 @@ export interface Fault extends Period, Pick<MeasuredEpisode, 'id' | 'nodes' | 'm
   readonly disrupts: boolean;
   /** True if the fault may hinder the service at any time while it lasts. */
   readonly degrades: boolean;
+  /** @internal True if the fault restarts nodes one by one, so that it may interrupt the service several times. */
+  readonly isRollout?: boolean;
   /** True for a command, whose effects follow with a delay that the simulator cannot see. */
   readonly mayDisrupt: boolean;
   /** The servers that the fault stops and that report their own operations, as an embedded store does. */

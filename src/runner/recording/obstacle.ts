@@ -157,7 +157,7 @@ function slowRoundTrips({ scenario, episodes, state }: Moment): string | null {
 /** If nothing has stopped, what remains is whatever slows the servers or loses their messages. */
 function degradation({ scenario, episodes, state, isOutage }: Moment): string | null {
   if (!isOutage || state.stopped.size > 0 || state.unheard.size > 0) return null;
-  if (state.faults.some(({ degrades }) => !degrades)) return null;
+  if (state.faults.some(({ degrades, isRollout }) => !degrades && !isRollout)) return null;
   const faults = [...new Set(state.faults.map(({ id }) => describeFault(episodes[id]!.entry)))];
   const { loss } = scenario.network;
   if (faults.length > 0) return `every server was up, but the ${faults.join(' and the ')} slowed the service`;

@@ -93,7 +93,7 @@ export class TimelineRecorder implements Listener, FaultWatcher {
 
   faultStarts(episode: Episode): void {
     const { id, entry, nodes, cut, startUs } = episode;
-    const { restartsPrograms = false, mayDisrupt = false, degrades = false } = faultOf(entry);
+    const { restartsPrograms = false, mayDisrupt = false, degrades = false, rolloutStep } = faultOf(entry);
     const isDisruptive = disrupts(entry) || (restartsPrograms && hostOf(this.protocol).hasProcesses);
     const isReporter = (node: NodeId) => this.world.clients.includes(node) && this.world.servers.includes(node);
     const fault = {
@@ -105,6 +105,7 @@ export class TimelineRecorder implements Listener, FaultWatcher {
       disrupts: isDisruptive,
       stoppedReporters: isDisruptive && cut.length === 0 ? nodes.filter(isReporter) : [],
       degrades,
+      isRollout: rolloutStep !== undefined,
       mayDisrupt,
       isRandom: entry.timing.kind === 'drawn',
       ...(disrupts(entry) && { obstacle: { stopped: cut.length === 0 ? nodes : [], cut } }),

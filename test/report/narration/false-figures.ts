@@ -168,12 +168,16 @@ const claims: Readonly<Record<string, Claim>> = {
   recovery: [
     tableRow('recovery-time'),
     (seen, time) => {
-      // A recovery starts with a fault or a stall, and ends with an answer or a stall. Only an operation bounds a stall.
+      // A recovery starts with a fault, a stall or a vacancy, and ends with an answer, a stall or a vacancy.
+      // Only an operation bounds a stall. A vacancy ends when a leader is elected, or when a fault releases the old one.
       const edges = seen.operations.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs]);
       const faults = seen.rows('fault', { phase: 'start' });
-      const starts = [...faults.map(({ timeUs }) => timeUs), ...(faults.some(isDegrading) ? edges : [])];
+      const timesOf = (rows: readonly TraceRow[]) => rows.map(({ timeUs }) => timeUs);
+      const elections = seen.rows('role', { role: seen.facts.scenario.protocol.leaderRole });
+      const starts = [...timesOf([...faults, ...stepDowns(seen)]), ...(faults.some(isDegrading) ? edges : [])];
+      const ends = [...edges, ...timesOf([...elections, ...seen.rows('fault', { phase: 'end' })])];
       return (
-        microseconds(time) === 0 || starts.some((fromUs) => edges.some((untilUs) => isDuration(time, untilUs - fromUs)))
+        microseconds(time) === 0 || starts.some((fromUs) => ends.some((untilUs) => isDuration(time, untilUs - fromUs)))
       );
     },
   ],
