@@ -100,6 +100,8 @@ export interface Cell {
   readonly faults: Fields;
   readonly rate: number;
   readonly scale: number;
+  /** True if the clients make only one attempt at each operation. */
+  readonly givesUp?: true;
 }
 
 /** A named nemesis has durations of its own, which cannot be scaled. */
@@ -117,6 +119,31 @@ export const cells: readonly Cell[] = Object.entries(PROTOCOLS).flatMap(([protoc
   ),
 );
 
+/** The second load is just under two requests a minute. */
+const LIGHT_LOADS = [
+  { rate: RATES.low, scale: 1 },
+  { rate: 0.5, scale: 16 },
+];
+
+function lightCellsOf(cell: Pick<Cell, 'protocol' | 'family' | 'faults'>, name: string): readonly Cell[] {
+  return LIGHT_LOADS.map(({ rate, scale }) => {
+    return { ...cell, name: `${name}, ${rate}/s, ×${scale}, one attempt`, rate, scale, givesUp: true };
+  });
+}
+
+/** Clients that rarely ask and give up at once observe only a small part of a run. */
+export const lightCells: readonly Cell[] = cells
+  .filter(({ rate, scale }) => rate === RATES.low && scale === 1)
+  .flatMap((cell) => lightCellsOf(cell, cell.name.replace(/, [^,]+, ×1$/, '')));
+
+/** The same clients, and two failovers with a healthy service in between. */
+export const distantFaultCells: readonly Cell[] = Object.entries(PROTOCOLS)
+  .filter(([, settings]) => settings.rates.includes(RATES.low))
+  .flatMap(([protocol, { leader }]) => {
+    const faults = ['1s', '4s'].map((at) => ({ at, crash: leader, for: '500ms' }));
+    return lightCellsOf({ protocol, family: 'several', faults: { faults } }, `${protocol}, distant crashes`);
+  });
+
 /** Multiplies every duration by a factor, and divides every rate by it. */
 export function scaled(fields: Fields, factor: number): Fields {
   return JSON.parse(JSON.stringify(fields), (_key, value) => {
@@ -125,8 +152,9 @@ export function scaled(fields: Fields, factor: number): Fields {
   });
 }
 
-export function documentOf({ protocol, faults, rate, scale }: Cell): Fields {
-  const clients = { rate: `${rate}/s`, timeout: '100ms', retry: { backoff: '10..50ms' } };
+export function documentOf({ protocol, faults, rate, scale, givesUp }: Cell): Fields {
+  const retry = givesUp ? { attempts: 1 } : { backoff: '10..50ms' };
+  const clients = { rate: `${rate}/s`, timeout: '100ms', retry };
   const fields = {
     scenario: 'cell',
     protocol: { use: protocol, ...PROTOCOLS[protocol]!.timers },

@@ -1,10 +1,13 @@
 // Relations between the figures of a run, which hold however the metrics are implemented.
 import { describe, expect, it } from 'vitest';
+import { defineMetrics, type MeasuredRun } from '../../src/metrics/metric.js';
+import { clipped, lengthOf, merged, type Period, totalOf } from '../../src/metrics/timeline/periods.js';
 import type { RunResult } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
+import type { Scenario } from '../../src/scenario/scenario.js';
 import { scenariosOf } from '../runner/scenario-of.js';
 import { sampled, sized } from '../size.js';
-import { type Cell, cells, documentOf, RATES } from './figures-grid.js';
+import { type Cell, cells, distantFaultCells, documentOf, lightCells, RATES } from './figures-grid.js';
 
 /** Set FIRST_SEED to try the relations on other seeds. */
 const SEEDS = Array.from({ length: sized(3, 5) }, (_, index) => Number(process.env.FIRST_SEED ?? 1) + index);
@@ -28,6 +31,8 @@ const TIMES = [
 interface Measured extends Pick<RunResult, 'faults' | 'outages' | 'metrics'> {
   /** The samples of a metric in unscaled milliseconds. A censored sample is infinite. */
   times(metric: string): readonly number[];
+  /** What the metrics were computed from. */
+  readonly record: MeasuredRun;
 }
 
 const known = new Map<string, readonly Measured[]>();
@@ -38,15 +43,21 @@ function runsOf(cell: Cell): readonly Measured[] {
     const [scenario] = scenariosOf(text);
     known.set(
       text,
-      SEEDS.map((seed) => measured(runSeed(scenario!, seed).result, cell.scale)),
+      SEEDS.map((seed) => measured(scenario!, seed, cell.scale)),
     );
   }
   return known.get(text)!;
 }
 
-function measured({ faults, outages = [], metrics }: RunResult, scale: number): Measured {
+function measured(scenario: Scenario, seed: number, scale: number): Measured {
+  const records: MeasuredRun[] = [];
+  const recording = defineMetrics({ records: { unit: 'count', about: 'Keeps the record of the run.' } }, () => ({
+    samples: (run) => ({ records: [records.push(run)] }),
+  }));
+  const protocol = { ...scenario.protocol, metrics: [...(scenario.protocol.metrics ?? []), recording] };
+  const { faults, outages = [], metrics } = runSeed({ ...scenario, protocol }, seed).result;
   const times = (metric: string) => (metrics[metric] ?? []).map(({ value }) => (value ?? Infinity) / 1000 / scale);
-  return { faults, outages, metrics, times };
+  return { faults, outages, metrics, times, record: records[0]! };
 }
 
 const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
@@ -54,7 +65,9 @@ const worst = (run: Measured, metric: string) => Math.max(0, ...run.times(metric
 const median = (values: readonly number[]) => values.toSorted((a, b) => a - b)[values.length >> 1]!;
 const worstOfEach = (cell: Cell, metric: string) => runsOf(cell).map((run) => worst(run, metric));
 
-describe.each(sampled(cells, 13).map((cell) => [cell.name, cell] as const))('%s', (_name, cell) => {
+const sampledCells = sampled(cells, 13);
+
+describe.each(sampledCells.map((cell) => [cell.name, cell] as const))('%s', (_name, cell) => {
   const { family, rate, scale, protocol } = cell;
   const hasClients = rate > 0;
   const hasOneFault = family === 'clean' || family === 'degraded';
@@ -122,6 +135,61 @@ describe.each(sampled(cells, 13).map((cell) => [cell.name, cell] as const))('%s'
       const slow = worstOfEach(cell, metric);
       expect(Math.min(...slow), metric).toBeLessThanOrEqual(1.1 * Math.max(...usual) + 1);
       expect(Math.min(...usual), metric).toBeLessThanOrEqual(1.1 * Math.max(...slow) + 1);
+    }
+  });
+});
+
+/** The failovers after faults during which no write was answered, although the clients were answered later. */
+function neededFailovers({ vacancies, service: { usefulAnswers, rule } }: MeasuredRun): readonly Period[] {
+  const writtenAt = usefulAnswers.filter(rule.isWrite).map(({ endedUs }) => endedUs!);
+  return vacancies
+    .filter(({ fault, successor }) => fault !== null && successor !== null)
+    .filter(({ fromUs, untilUs }) => !writtenAt.some((timeUs) => fromUs < timeUs && timeUs < untilUs))
+    .filter(({ untilUs }) => usefulAnswers.some(({ endedUs }) => endedUs! > untilUs));
+}
+
+/** The periods without a fault in which every client sent a request, and every request was served. */
+function healthyPeriods({ timeline, service: { operations, rule }, endUs }: MeasuredRun): readonly Period[] {
+  const requests = operations.map((each) => ({ ...each, fromUs: each.invokedUs, untilUs: each.endedUs ?? endUs }));
+  const missed = requests.filter((each) => !rule.isAnswer(each) || lengthOf(each) > rule.outageThresholdUs);
+  const trouble = merged([...timeline.faults, ...missed].sort((a, b) => a.fromUs - b.fromUs));
+  const countClients = (some: typeof requests) => new Set(some.map(({ client }) => client)).size;
+  return trouble
+    .map(({ untilUs }, index) => ({ fromUs: untilUs, untilUs: trouble[index + 1]?.fromUs ?? endUs }))
+    .filter(({ fromUs, untilUs }) => {
+      const inside = requests.filter((each) => fromUs < each.fromUs && each.untilUs < untilUs);
+      return countClients(inside) === countClients(requests);
+    });
+}
+
+const cellsWithClients = [
+  ...sampledCells.filter(({ rate }) => rate > 0),
+  ...sampled(lightCells, 7),
+  ...distantFaultCells,
+];
+
+describe.each(cellsWithClients.map((cell) => [cell.name, cell] as const))('the service of %s', (_name, cell) => {
+  it('does not recover before a failover that it needed', () => {
+    for (const run of runsOf(cell)) {
+      const failoverUs = Math.max(0, ...neededFailovers(run.record).map(lengthOf));
+      expect(worst(run, 'recovery-time')).toBeGreaterThanOrEqual(failoverUs / 1000 / cell.scale);
+    }
+  });
+
+  it('is not unavailable for longer than a client waits', () => {
+    for (const run of runsOf(cell)) {
+      expect(worst(run, 'unavailability')).toBeLessThanOrEqual(worst(run, 'client-outage'));
+      expect(worst(run, 'longest-outage')).toBeLessThanOrEqual(worst(run, 'client-outage'));
+    }
+  });
+
+  it('has no outage while it is healthy', () => {
+    for (const { record } of runsOf(cell)) {
+      for (const { fromUs, untilUs } of healthyPeriods(record)) {
+        // The wait of the last failure includes the latency of the next request, which is at most the threshold.
+        const downUs = totalOf(clipped(record.outages.periods, fromUs, untilUs));
+        expect(downUs).toBeLessThanOrEqual(record.service.rule.outageThresholdUs);
+      }
     }
   });
 });
