@@ -27,7 +27,7 @@ faults: [{ at: 30..40s, crash: leader, for: 1m }]`,
 
   it('does not extend to the outages that background loss causes later', () => {
     const worst = worstIn(
-      1,
+      3,
       `
 protocol: { preset: etcd, election-timeout: 500 }
 regions: { us: [n1, c1], eu: [n2, c2], ap: [n3, c3] }
