@@ -1,11 +1,16 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
+import { library } from '../platform/built.js';
 import { find, isSupported } from '../programs/native/scenarios.js';
+import { sized } from '../size.js';
 
 const EXAMPLE = join(root, 'examples/pysyncobj');
+/** The number of seeds in log-offsets.yaml. */
+const SEAWEEDFS_SEEDS = 8;
 const guide = readFileSync(join(root, 'docs/real-software/raft.md'), 'utf8');
 
 it('the guide to Raft libraries shows the files of its example', () => {
@@ -19,23 +24,22 @@ it('the guide to Raft libraries shows the files of its example', () => {
 });
 
 describe.runIf(isSupported && find('python3'))('the example', () => {
-  function installed(): string {
-    const directory = temporaryDirectory();
+  let directory = '';
+  beforeAll(() => {
+    directory = mkdtempSync(join(tmpdir(), 'splitbrain-'));
     cpSync(EXAMPLE, directory, { recursive: true });
     execFileSync('python3', /^ {4}python3 (.*)/m.exec(guide)![1]!.split(' '), { cwd: directory, stdio: 'pipe' });
-    return directory;
-  }
+    return () => rmSync(directory, { recursive: true, force: true });
+  });
 
   it('gives a counterexample that shows both applied commands', () => {
-    const { stdout, code } = splitbrain(['run', 'deposed-leader.yaml', '--bail', '--jobs', '1'], {
-      directory: installed(),
-    });
+    const { stdout, code } = splitbrain(['run', 'deposed-leader.yaml', '--bail', '--jobs', '1'], { directory });
     expect(stdout).toMatch(/applies (\d+)\b.*applies \1\b.*state-machine-safety +at index \1,/s);
     expect(code).toBe(1);
   });
 
   it('gives the three recovery times', () => {
-    const { stdout } = splitbrain(['run', 'failover.yaml', '--seeds', '1'], { directory: installed() });
+    const { stdout } = splitbrain(['run', 'failover.yaml', '--seeds', '1'], { directory });
     expect(stdout).toMatch(/failure noticed +\d.*new leader elected +\d.*service up and stable +\d/s);
   });
 });
@@ -43,12 +47,22 @@ describe.runIf(isSupported && find('python3'))('the example', () => {
 it.runIf(isSupported && find('go'))(
   'seaweedfs/raft loses committed entries only after late responses',
   { timeout: 600_000 },
-  () => {
+  async () => {
     const directory = temporaryDirectory();
     cpSync(join(root, 'examples/seaweedfs-raft'), directory, { recursive: true });
     const env = { ...process.env, CGO_ENABLED: '0' };
     execFileSync('go', ['build', '-o', 'server', '.'], { cwd: directory, env, stdio: 'pipe' });
-    const { stdout, code } = splitbrain(['run', 'log-offsets.yaml', '--jobs', '1'], { directory });
-    expect(code, stdout).toBe(0);
+    const pool = new library.WorkerPool({ size: 1 });
+    onTestFinished(() => pool.close());
+    const file = join(directory, 'log-offsets.yaml');
+    const violates = async (seed: number) => {
+      const { result } = await library.replay(file, { pool, variant: 'late-responses', seed });
+      return result!.violations.some(({ property }) => property === 'state-machine-safety');
+    };
+    let seed = 1;
+    while (seed <= SEAWEEDFS_SEEDS && !(await violates(seed))) seed += 1;
+    expect(seed).toBeLessThanOrEqual(SEAWEEDFS_SEEDS);
+    const { verdict, text } = await library.run(file, { pool, ...sized({ variant: 'control', seed }, {}) });
+    expect(verdict, text).toBe('pass');
   },
 );
