@@ -1,25 +1,23 @@
-// `Expectations.outageThresholdUs` was released as `deadlineUs`. A program may override either name with object spread.
+// `Expectations.outageThresholdUs` was released as `deadlineUs`. A program may override either name in a copy.
 import type { Scenario } from '../scenario/scenario.js';
 import type { Microseconds } from '../sim/message.js';
-
-/** Object spread copies this key, so a comparison with its value shows which name was overridden. */
-const RESOLVED = Symbol.for('splitbrain.outageThreshold');
 
 interface Threshold {
   readonly outageThresholdUs: Microseconds;
   readonly deadlineUs: Microseconds;
-  readonly [RESOLVED]?: Microseconds;
+  /** Any copy keeps this field, so a comparison with it shows which name was overridden. */
+  readonly resolvedThresholdUs?: Microseconds;
 }
 
 /** Returns the fields that give a threshold under both names. */
 export function thresholdFields(thresholdUs: Microseconds): Threshold {
-  return { outageThresholdUs: thresholdUs, deadlineUs: thresholdUs, [RESOLVED]: thresholdUs };
+  return { outageThresholdUs: thresholdUs, deadlineUs: thresholdUs, resolvedThresholdUs: thresholdUs };
 }
 
 /** Gives both names the value of the one that was overridden. Returns the same scenario if they agree. */
 export function withReconciledThreshold(scenario: Scenario): Scenario {
-  const { outageThresholdUs, deadlineUs, [RESOLVED]: resolvedUs }: Threshold = scenario.expect;
+  const { outageThresholdUs, deadlineUs, resolvedThresholdUs }: Threshold = scenario.expect;
   if (outageThresholdUs === deadlineUs) return scenario;
-  const thresholdUs = outageThresholdUs === resolvedUs ? deadlineUs : outageThresholdUs;
+  const thresholdUs = outageThresholdUs === resolvedThresholdUs ? deadlineUs : (outageThresholdUs ?? deadlineUs);
   return { ...scenario, expect: { ...scenario.expect, ...thresholdFields(thresholdUs) } };
 }

@@ -14,7 +14,7 @@ const availableTime = (scenario: ReturnType<typeof load>) => runSeed(scenario, 1
 
 it.each(['outageThresholdUs', 'deadlineUs'])('a program that overrides %s changes the outage threshold', (name) => {
   const usual = load(TEXT);
-  const overridden = { ...usual, expect: { ...usual.expect, [name]: 100_000 } };
+  const overridden = { ...usual, expect: { ...structuredClone(usual.expect), [name]: 100_000 } };
   const written = load(`${TEXT}expect: { deadline: 100ms }\n`);
   expect(availableTime(written)).not.toEqual(availableTime(usual));
   expect(availableTime(overridden)).toEqual(availableTime(written));
