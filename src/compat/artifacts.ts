@@ -13,7 +13,8 @@ export interface DefaultsMarks {
   readonly hasFittedDefaults?: true;
 }
 
-export function defaultsMarksOf({ nemesis, run: { release } }: Scenario): DefaultsMarks {
+export function defaultsMarksOf({ nemesis, run }: Scenario): DefaultsMarks {
+  const { release } = run;
   const isFitted = release === undefined || formerDefaultsOf(release).phases === undefined;
   return {
     ...(nemesis?.entries.some(({ mayStopOne }) => mayStopOne) && { hasFullMix: true }),

@@ -1,7 +1,7 @@
 import { countBelow } from '../../collections/sorted.js';
 import type { Unit } from '../../text/quantities.js';
 
-export type { Unit };
+export type { Unit } from '../../text/quantities.js';
 
 /**
  * The text that reports show for a statistic whose value is unknown because the run ended before the measured event.
