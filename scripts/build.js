@@ -47,6 +47,8 @@ const together = {
   scenario: [
     ...['version', 'scenario/load', 'scenario/registry-with', 'scenario/text/frame'],
     ...['report/terminal/text', 'report/painter', 'report/label', 'report/reproduce', 'verdicts/verdicts'],
+    // Both the loader of files and the library's plugins need this module.
+    'programs/scenario/named-programs',
     // Code shared by the protocols. Each protocol has a separate chunk, which is loaded when a scenario uses that
     // protocol.
     ...[
