@@ -17,6 +17,7 @@ export type {
   TransactionsDefinition,
 } from '../metrics/measured-protocol.js';
 export type {
+  MeasuredPeriod,
   MeasuredProtocol,
   MeasuredRun,
   Meter,

@@ -25,25 +25,25 @@ function measured(operations: readonly ClientOperation[], episodes: readonly Mea
 
 describe('goodput recovery time', () => {
   it('is zero if service is healthy when the fault ends', () => {
-    expect(measured(answered(0, 20)).aftermath).toEqual([0]);
+    expect(measured(answered(0, 20)).aftermath).toMatchObject([{ value: 0 }]);
   });
 
   it('lasts until responses are timely again', () => {
     const late = answered(5, 11, 200_000);
     const { aftermath: samples, goodput } = measured([...answered(0, 5), ...late, ...answered(11, 20)]);
-    expect(samples).toEqual([4 * second + 10_000]);
+    expect(samples).toMatchObject([{ value: 4 * second + 10_000 }]);
     expect(goodput).toEqual([70]);
   });
 
   it('ends with the last relapse', () => {
     const operations = [...answered(0, 8), ...answered(12, 20)];
-    expect(measured(operations).aftermath).toEqual([5 * second + 10_000]);
+    expect(measured(operations).aftermath).toMatchObject([{ value: 5 * second + 10_000 }]);
   });
 
   it('is censored if goodput never recovers', () => {
     const censored = { value: null, fault: null, observedUs: 9_990_000 };
-    expect(measured([...answered(0, 5), ...answered(5, 20, 200_000)]).aftermath).toEqual([censored]);
-    expect(measured([...answered(0, 14), ...answered(14, 20, 200_000)]).aftermath).toEqual([censored]);
+    expect(measured([...answered(0, 5), ...answered(5, 20, 200_000)]).aftermath).toMatchObject([censored]);
+    expect(measured([...answered(0, 14), ...answered(14, 20, 200_000)]).aftermath).toMatchObject([censored]);
   });
 
   it('has no sample without a finished fault, or with too few operations before or after it', () => {

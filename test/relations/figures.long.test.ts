@@ -28,6 +28,14 @@ const TIMES = [
   'quorum-to-decision-time',
 ];
 
+/** The metrics that are the length of one period. */
+const PERIODS = [
+  ...TIMES.filter((metric) => metric !== 'leaderless-time'),
+  'client-outage',
+  'election-time',
+  'start-up-time',
+];
+
 interface Measured extends Pick<RunResult, 'faults' | 'outages' | 'metrics'> {
   /** The samples of a metric in unscaled milliseconds. A censored sample is infinite. */
   times(metric: string): readonly number[];
@@ -57,7 +65,24 @@ function measured(scenario: Scenario, seed: number, scale: number): Measured {
   const protocol = { ...scenario.protocol, metrics: [...(scenario.protocol.metrics ?? []), recording] };
   const { faults, outages = [], metrics } = runSeed({ ...scenario, protocol }, seed).result;
   const times = (metric: string) => (metrics[metric] ?? []).map(({ value }) => (value ?? Infinity) / 1000 / scale);
-  return { faults, outages, metrics, times, record: records[0]! };
+  return {
+    faults,
+    outages,
+    metrics,
+    times,
+    record: records[0]!,
+    untraced: record ? untracedIn(result, record.trace) : [],
+  };
+}
+
+function untracedIn({ metrics, virtualTimeUs }: RunResult, trace: readonly TraceRow[]): readonly string[] {
+  const events = new Set([0, virtualTimeUs, ...trace.map(({ timeUs }) => timeUs)]);
+  return Object.entries(metrics).flatMap(([metric, samples]) =>
+    samples
+      .flatMap(({ period }) => (period === undefined ? [] : [period.fromUs, period.untilUs]))
+      .filter((timeUs) => !events.has(timeUs))
+      .map((timeUs) => `${metric} at ${timeUs}`),
+  );
 }
 
 const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
@@ -193,3 +218,25 @@ describe.each(cellsWithClients.map((cell) => [cell.name, cell] as const))('the s
     }
   });
 });
+
+describe.each([...new Set([...sampledCells, ...cellsWithClients])].map((cell) => [cell.name, cell] as const))(
+  'the periods of %s',
+  (_name, cell) => {
+    it('give the values of their samples', () => {
+      for (const { metrics } of runsOf(cell)) {
+        for (const metric of PERIODS) {
+          for (const { value, observedUs, period } of metrics[metric] ?? []) {
+            // A failure that ended before it was detected has no time.
+            if (metric === 'detection-time' && value === null && observedUs === undefined) continue;
+            const { fromUs, untilUs, excludedUs = 0 } = period!;
+            expect(untilUs - fromUs - excludedUs, metric).toBe(value ?? observedUs);
+          }
+        }
+      }
+    });
+
+    it('start and end with events of the run', () => {
+      expect(runsOf(cell).flatMap(({ untraced }) => untraced)).toEqual([]);
+    });
+  },
+);

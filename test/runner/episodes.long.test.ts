@@ -116,7 +116,7 @@ describe('detection', () => {
         ({ kind, node, timeUs, suspect }) =>
           kind === 'suspect' && timeUs >= 2_000_000 && suspect === leader.node && !nodes.includes(node!),
       )!;
-      expect(result.metrics['detection-time']).toEqual([{ fault: 0, value: first.timeUs - 2_000_000 }]);
+      expect(result.metrics['detection-time']).toMatchObject([{ fault: 0, value: first.timeUs - 2_000_000 }]);
     }
   });
 });

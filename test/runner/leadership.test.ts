@@ -131,7 +131,8 @@ describe('the loss of leadership is attributed to the fault that caused it', () 
       const successor = record!.trace.find(
         ({ kind, role, timeUs }) => kind === 'role' && role === 'leader' && timeUs > (broke?.timeUs ?? 0),
       );
-      const expected = broke === undefined ? undefined : [{ fault: 0, value: successor!.timeUs - broke.timeUs }];
+      const period = broke && { fromUs: broke.timeUs, untilUs: successor!.timeUs };
+      const expected = period && [{ fault: 0, value: period.untilUs - period.fromUs, period }];
       expect(result.metrics['failover-time']).toEqual(expected);
     }
   });

@@ -3,7 +3,7 @@ import { countBelow } from '../../collections/sorted.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import { AppliedIndexes } from '../../workloads/reported/applied-indexes.js';
 import type { MeasuredEpisode } from '../measured-episode.js';
-import { defineMetrics, type MeasuredRun, type Meter, observedFor, type Sample } from '../metric.js';
+import { defineMetrics, type MeasuredRun, type Meter, periodSample, type Sample } from '../metric.js';
 import { type QuorumClock, quorumClockOf } from '../timeline/quorum-time.js';
 
 export const CATCH_UP_TIME = 'catch-up-time';
@@ -38,8 +38,8 @@ function samplerOf(run: MeasuredRun): (episode: MeasuredEpisode, last: Arrival |
   const clockOf = (nodes: readonly NodeId[]) => entryOf(clocks, nodes.join(), () => quorumClockOf(nodes, run.timeline));
   return ({ id, endUs, nodes }, last) => {
     if (last === undefined || last.timeUs > run.endUs)
-      return observedFor({ value: null, fault: id }, clockOf(nodes)(endUs!, run.endUs));
-    return { value: clockOf([last.node])(endUs!, Math.max(endUs!, last.timeUs)), fault: id };
+      return periodSample(clockOf(nodes)(endUs!, Math.max(endUs!, run.endUs)), id, false);
+    return periodSample(clockOf([last.node])(endUs!, Math.max(endUs!, last.timeUs)), id);
   };
 }
 

@@ -1,5 +1,5 @@
 import type { Microseconds } from '../../sim/message.js';
-import { defineMetrics, type MeasuredRun, observedFor, type Samples } from '../metric.js';
+import { defineMetrics, type MeasuredRun, periodSample, type Samples } from '../metric.js';
 
 /**
  * Service is healthy while its goodput is at least `share` of the baseline. Goodput is measured over the time that
@@ -59,8 +59,9 @@ function recoveryOf({ episodes, service }: MeasuredRun, answers: readonly Micros
   for (let fromUs = overUs; ; fromUs = answers[next]!, next += 1) {
     const untilUs = next === -1 ? undefined : answers[next + enough - 1];
     if (untilUs === undefined) {
-      if (askedUntilUs - fromUs <= usualUs) return [healthyUs - overUs];
-      return [observedFor({ value: null, fault: null }, Math.floor(askedUntilUs - usualUs) - overUs)];
+      if (askedUntilUs - fromUs <= usualUs) return [periodSample({ fromUs: overUs, untilUs: healthyUs }, null)];
+      // The service may have become healthy during the last window, which is too short to show it.
+      return [periodSample({ fromUs: overUs, untilUs: askedUntilUs, excludedUs: Math.ceil(usualUs) }, null, false)];
     }
     if (untilUs - fromUs > usualUs) healthyUs = answers[next]!;
   }

@@ -1,7 +1,9 @@
-import { defineMetrics, type MeasuredRun, observedFor, type Sample, timeSample } from '../metric.js';
+import { defineMetrics, type MeasuredRun, periodSample, type Sample, timeSample } from '../metric.js';
 import type { Incident } from '../timeline/incidents.js';
 import { lengthOf, NEVER } from '../timeline/periods.js';
 import { CATCH_UP_TIME, endedFaults } from './catch-up.js';
+import type { Outage } from './outages.js';
+import type { Service } from './service.js';
 
 export const RECOVERY_TIME = 'recovery-time';
 export const LONGEST_OUTAGE = 'longest-outage';
@@ -52,28 +54,33 @@ export const recovery = defineMetrics(
     },
   },
   () => ({
-    samples: (run) => ({
-      [RECOVERY_TIME]: run.incidents.map(recoveryTimeOf),
-      'recovery-time.leader': run.incidents.filter(({ losesLeader }) => losesLeader).map(recoveryTimeOf),
-      'recovery-time.other': run.incidents.filter(({ losesLeader }) => !losesLeader).map(recoveryTimeOf),
-      unavailability: run.incidents.map(unavailabilityOf),
-      'redundancy-time': redundancyTimesOf(run),
-      'fault-tolerance': run.incidents.map((incident) => toleranceOf(incident, run)),
-    }),
+    samples: (run) => {
+      const { incidents, service } = run;
+      const recoveries = incidents.map((incident) => recoveryTimeOf(incident, service));
+      return {
+        [RECOVERY_TIME]: recoveries,
+        'recovery-time.leader': recoveries.filter((_, index) => incidents[index]!.losesLeader),
+        'recovery-time.other': recoveries.filter((_, index) => !incidents[index]!.losesLeader),
+        unavailability: incidents.map((incident) => unavailabilityOf(incident, service)),
+        'redundancy-time': redundancyTimesOf(run),
+        'fault-tolerance': incidents.map((incident) => toleranceOf(incident, run)),
+      };
+    },
   }),
 );
 
-function recoveryTimeOf({ recovery, unfinished, mainFault }: Incident): Sample {
-  const lengthUs = lengthOf(recovery);
-  return observedFor({ value: unfinished === 'nothing' ? lengthUs : null, fault: mainFault.id }, lengthUs);
+function recoveryTimeOf({ recovery, unaskedUs, unfinished, mainFault }: Incident, service: Service): Sample {
+  const period = { fromUs: recovery.fromUs, untilUs: recovery.untilUs + unaskedUs, excludedUs: unaskedUs };
+  return periodSample(service.untilAnswer(period), mainFault.id, unfinished === 'nothing');
 }
 
-function unavailabilityOf({ longestStallUs, unfinished, mainFault }: Incident): Sample {
-  return observedFor({ value: unfinished === 'outage' ? null : longestStallUs, fault: mainFault.id }, longestStallUs);
+function unavailabilityOf({ longestStall, unfinished, mainFault }: Incident, service: Service): Sample {
+  return periodSample(service.untilAnswer(longestStall), mainFault.id, unfinished !== 'outage');
 }
 
-function toleranceOf({ longestStallUs, downUs, unfinished, mainFault }: Incident, run: MeasuredRun): Sample {
-  const isTolerated = !run.unsafe && unfinished !== 'outage' && Math.max(longestStallUs, downUs) <= run.boundUs;
+function toleranceOf({ longestStall, downUs, unfinished, mainFault }: Incident, run: MeasuredRun): Sample {
+  const longestUs = Math.max(lengthOf(longestStall), downUs);
+  const isTolerated = !run.unsafe && unfinished !== 'outage' && longestUs <= run.boundUs;
   return { value: Number(isTolerated), fault: mainFault.id };
 }
 
@@ -106,15 +113,14 @@ export const outages = defineMetrics(
       outages: () => true,
     },
   },
-  () => ({
-    samples: ({ service, outages: { longest, longestByClient, observed } }) => {
+  ({ world }) => ({
+    samples: ({ service, outages: { measured } }) => {
       if (!service.hasOperations) return {};
-      return {
-        [LONGEST_OUTAGE]: [observedFor({ value: longest, fault: null }, observed.longest)],
-        [CLIENT_OUTAGE]: longestByClient.map((value, index) =>
-          observedFor({ value, fault: null }, observed.longestByClient[index]!),
-        ),
+      const sampleOf = ({ client, fromUs, lengthUs, goesOn }: Outage) => {
+        const period = { fromUs, untilUs: fromUs + lengthUs, ...(client !== null && { client: world.nameOf(client) }) };
+        return periodSample(service.untilAnswer(period), null, !goesOn);
       };
+      return { [LONGEST_OUTAGE]: [sampleOf(measured.ofService)], [CLIENT_OUTAGE]: measured.ofClients.map(sampleOf) };
     },
   }),
 );

@@ -33,6 +33,8 @@ export class Outages {
   readonly longestByClient: readonly (Microseconds | null)[];
   /** The longest observed stall and waits, including those that were still in progress at the end. */
   readonly observed: { readonly longest: Microseconds; readonly longestByClient: readonly Microseconds[] };
+  /** @internal The periods whose lengths `observed` gives. */
+  readonly measured: { readonly ofService: Outage; readonly ofClients: readonly Outage[] };
   /**
    * The longest outage and the longest wait of each client. A client's wait is included only if it still exceeds the
    * threshold after its longest overlap with an outage is subtracted.
@@ -67,11 +69,21 @@ export class Outages {
       return wait?.f === undefined ? worst : { ...worst, operation: wait.f };
     });
     // An earlier period may have been longer than the one that is in progress.
-    const observedOf = ({ goesOn, lengthUs }: Outage, periods: readonly Period[]) =>
-      goesOn ? Math.max(lengthUs, lengthOf(longestOf(periods, measuredFromUs))) : lengthUs;
+    const observedOf = (worst: Outage, periods: readonly Period[]): Outage => {
+      if (!worst.goesOn) return worst;
+      const longest = longestOf(periods, measuredFromUs);
+      const lengthUs = lengthOf(longest);
+      return lengthUs > worst.lengthUs
+        ? { client: worst.client, fromUs: longest.fromUs, lengthUs, goesOn: true }
+        : worst;
+    };
+    this.measured = {
+      ofService: observedOf(ofService, outageStalls),
+      ofClients: ofClients.map((each, index) => observedOf(each, byClient[index]![1])),
+    };
     this.observed = {
-      longest: observedOf(ofService, outageStalls),
-      longestByClient: ofClients.map((each, index) => observedOf(each, byClient[index]![1])),
+      longest: this.measured.ofService.lengthUs,
+      longestByClient: this.measured.ofClients.map(({ lengthUs }) => lengthUs),
     };
     const sampleOf = ({ goesOn, lengthUs }: Outage) => (goesOn ? null : lengthUs);
     this.longest = sampleOf(ofService);

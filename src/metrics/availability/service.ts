@@ -1,5 +1,6 @@
 import type { Microseconds } from '../../sim/message.js';
 import { type ClientOperation, isAnswered } from '../../workloads/history-recorder.js';
+import type { MeasuredPeriod } from '../metric.js';
 import { lengthOf, longestOf, overlapping, type Period } from '../timeline/periods.js';
 import { firstAnswerAmong } from '../timeline/probes.js';
 import type { Fault } from '../timeline/timeline.js';
@@ -18,7 +19,11 @@ export class Service extends DeprecatedService {
   readonly operations: readonly ClientOperation[];
   readonly endUs: Microseconds;
   readonly rule: OutageRule;
-  private readonly known: { waits?: readonly Wait[]; stalls?: readonly Period[] } = {};
+  private readonly known: {
+    waits?: readonly Wait[];
+    stalls?: readonly Period[];
+    idleByEnd?: ReadonlyMap<Microseconds, Microseconds>;
+  } = {};
   private readonly faults: readonly Fault[];
 
   constructor(
@@ -54,6 +59,18 @@ export class Service extends DeprecatedService {
   get stalls(): readonly Period[] {
     this.known.stalls ??= stallsOf(this.waits);
     return this.known.stalls;
+  }
+
+  /**
+   * @internal A wait that leaves out idle time ends before the answer that ended it, and so does a period that ends
+   * with this wait. Returns the period up to that answer, with the same measured length.
+   */
+  untilAnswer(period: MeasuredPeriod): MeasuredPeriod {
+    this.known.idleByEnd ??= new Map(
+      this.waits.filter(({ idleUs }) => idleUs).map(({ untilUs, idleUs }) => [untilUs, idleUs!]),
+    );
+    const idleUs = lengthOf(period) > 0 ? (this.known.idleByEnd.get(period.untilUs) ?? 0) : 0;
+    return { ...period, untilUs: period.untilUs + idleUs, excludedUs: (period.excludedUs ?? 0) + idleUs };
   }
 
   get hasOperations(): boolean {

@@ -24,6 +24,8 @@ export interface Wait extends Period {
   readonly servedUs: Microseconds | null;
   /** False if the operation was served, or could still be served when the run ended. */
   readonly isMissed: boolean;
+  /** @internal The idle time that the wait leaves out. The event that ended the wait is this much later than `untilUs`. */
+  readonly idleUs?: Microseconds;
 }
 
 /**
@@ -31,9 +33,18 @@ export interface Wait extends Period {
  * the time at which that wait ends, or 0 if there is no next operation.
  */
 function through(next: Wait | undefined, endedUs: Microseconds): Microseconds {
-  if (next === undefined) return 0;
-  // If the next operation is served, service may have resumed at any time while the clients were idle.
-  return next.untilUs - (next.isMissed ? 0 : Math.max(0, next.fromUs - endedUs));
+  return next === undefined ? 0 : next.untilUs - idleBefore(next, endedUs);
+}
+
+/** If the next operation is served, service may have resumed at any time while the clients were idle. */
+function idleBefore(next: Wait, endedUs: Microseconds): Microseconds {
+  return next.isMissed ? 0 : Math.max(0, next.fromUs - endedUs);
+}
+
+/** The idle time that a wait leaves out, if one of the next operations has given it its end. */
+function idleWithin(untilUs: Microseconds, endedUs: Microseconds, next: readonly (Wait | undefined)[]): Microseconds {
+  const last = next.find((each) => each !== undefined && through(each, endedUs) === untilUs);
+  return last === undefined ? 0 : idleBefore(last, endedUs) + (last.idleUs ?? 0);
 }
 
 /** Returns one wait per operation. A wait depends on later operations, so the history is read backwards. */
@@ -76,7 +87,9 @@ export function waitsOf(
       ? ownUs
       : Math.max(ownUs, through(nextOfAll, ownUs), through(nextOfClient[client], ownUs), through(nextOfType, ownUs));
     const untilUs = Math.min(longestUs, ofType.servedUs);
-    const wait = { client, f, fromUs: invokedUs, untilUs, isMissed, servedUs: isAnswer && !isMissed ? endedUs : null };
+    const idleUs = untilUs > ownUs ? idleWithin(untilUs, ownUs, [nextOfAll, nextOfClient[client], nextOfType]) : 0;
+    const servedUs = isAnswer && !isMissed ? endedUs : null;
+    const wait = { client, f, fromUs: invokedUs, untilUs, isMissed, servedUs, idleUs };
     if (wait.servedUs !== null) ofType.servedUs = untilUs;
     if (wait.servedUs !== null) clientServedUs[client] = Math.min(wait.servedUs, clientServedUs[client] ?? endUs);
     if (mayAbort && wait.servedUs !== null) nextServedUs.set(f, invokedUs);

@@ -1,4 +1,4 @@
-import { defineMetrics, type MeasuredProtocol, type MeasuredRun } from '../metric.js';
+import { defineMetrics, type MeasuredProtocol, type MeasuredRun, periodSample } from '../metric.js';
 import { isFailover } from '../timeline/vacancies.js';
 
 /** These metrics apply to protocols in which a view service appoints the primary. */
@@ -38,16 +38,16 @@ function samplesOf({ vacancies, service }: MeasuredRun) {
   const completed = vacancies.filter(isFailover).flatMap(({ fault, fromUs, detectedUs, untilUs }) => {
     const answeredUs = service.firstAnswerTo(fromUs, untilUs);
     if (detectedUs > untilUs || answeredUs === null) return [];
+    const id = fault?.id ?? null;
     return {
-      fault: fault?.id ?? null,
-      detection: detectedUs - fromUs,
-      promotion: untilUs - detectedUs,
-      redirect: answeredUs - untilUs,
+      detection: periodSample({ fromUs, untilUs: detectedUs }, id),
+      promotion: periodSample({ fromUs: detectedUs, untilUs }, id),
+      redirect: periodSample({ fromUs: untilUs, untilUs: answeredUs }, id),
     };
   });
   return {
-    'failover-time.detection': completed.map(({ fault, detection }) => ({ value: detection, fault })),
-    'failover-time.promotion': completed.map(({ fault, promotion }) => ({ value: promotion, fault })),
-    'failover-time.redirect': completed.map(({ fault, redirect }) => ({ value: redirect, fault })),
+    'failover-time.detection': completed.map(({ detection }) => detection),
+    'failover-time.promotion': completed.map(({ promotion }) => promotion),
+    'failover-time.redirect': completed.map(({ redirect }) => redirect),
   };
 }

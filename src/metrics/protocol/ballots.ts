@@ -4,7 +4,7 @@ import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 import type { BallotsDefinition } from '../measured-protocol.js';
 import type { MeasuredProtocol } from '../metric.js';
-import { defineMetrics, ifAny, type MeasuredRun, type Meter, type MetricsContext, observedFor } from '../metric.js';
+import { defineMetrics, ifAny, type MeasuredRun, type Meter, type MetricsContext, periodSample } from '../metric.js';
 import { quorumClockOf } from '../timeline/quorum-time.js';
 
 export const BALLOTS_TO_DECIDE = 'ballots-to-decide';
@@ -80,8 +80,8 @@ function timeToDecide(
   { timeline, endUs }: MeasuredRun,
 ) {
   if (firstBallotUs === null || !isMeasurable) return [];
-  const timeUs = quorumClockOf([...proposers], timeline)(firstBallotUs, decidedUs ?? endUs);
-  return [observedFor({ value: decidedUs === null ? null : timeUs, fault: null }, timeUs)];
+  const period = quorumClockOf([...proposers], timeline)(firstBallotUs, decidedUs ?? endUs);
+  return [periodSample(period, null, decidedUs !== null)];
 }
 
 /** Counts ballots until the first decision, and messages per decision. */

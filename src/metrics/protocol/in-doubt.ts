@@ -7,7 +7,7 @@ import {
   type MeasuredProtocol,
   type MeasuredRun,
   type Meter,
-  observedFor,
+  periodSample,
   type Sample,
 } from '../metric.js';
 import type { Fault } from '../timeline/timeline.js';
@@ -105,7 +105,8 @@ class Doubts implements Listener, Meter {
   }
 
   samples({ endUs, timeline, service }: MeasuredRun) {
-    const longestUs = longestOf(this.finished);
+    const longest = longestOf(this.finished);
+    const longestUs = longest?.lengthUs ?? 0;
     const usualUs = Math.min(UNUSUAL_FACTOR * longestUs, service.rule.outageThresholdUs);
     const unfinished = [...this.open.values()]
       .filter(({ node, state }) => state !== 'lost' && !this.world.isDown(node))
@@ -113,7 +114,10 @@ class Doubts implements Listener, Meter {
       .map(({ sinceUs }) => ({ sinceUs, lengthUs: endUs - sinceUs, isFinished: false }));
     const waits = [...this.finished, ...unfinished];
     return {
-      [IN_DOUBT_TIME]: waits.map(({ lengthUs, isFinished }) => sampleOf(lengthUs, isFinished, null)),
+      // A run has thousands of votes, so only the longest wait and the unfinished ones keep their periods.
+      [IN_DOUBT_TIME]: waits.map((wait) =>
+        wait.isFinished && wait !== longest ? wait.lengthUs : sampleOf(wait, wait.isFinished, null),
+      ),
       [LONGEST_DOUBT]: longestDuring(timeline.faults, waits),
     };
   }
@@ -134,16 +138,16 @@ function longestDuring(faults: readonly Fault[], waits: readonly Wait[]): readon
     passed = begun;
     const overlapping = inProgress.concat(sorted.slice(begun, countUpTo(starts, untilUs)));
     const areFinished = overlapping.every(({ isFinished }) => isFinished);
-    return overlapping.length === 0 ? [] : [sampleOf(longestOf(overlapping), areFinished, id)];
+    return overlapping.length === 0 ? [] : [sampleOf(longestOf(overlapping)!, areFinished, id)];
   });
 }
 
-function longestOf(waits: readonly Wait[]): Microseconds {
-  return waits.reduce((most, { lengthUs }) => Math.max(most, lengthUs), 0);
+function longestOf(waits: readonly Wait[]): Wait | undefined {
+  return waits.reduce((longest, wait) => (wait.lengthUs > longest!.lengthUs ? wait : longest), waits[0]);
 }
 
-function sampleOf(lengthUs: Microseconds, isFinished: boolean, fault: number | null): Sample {
-  return observedFor({ value: isFinished ? lengthUs : null, fault }, lengthUs);
+function sampleOf({ sinceUs, lengthUs }: Wait, isFinished: boolean, fault: number | null): Sample {
+  return periodSample({ fromUs: sinceUs, untilUs: sinceUs + lengthUs }, fault, isFinished);
 }
 
 function keyOf(node: NodeId, transaction: string): string {

@@ -17,7 +17,9 @@ export interface Incident {
   readonly losesLeader: boolean;
   /** It is empty if the service was not interrupted. */
   readonly recovery: Period;
-  readonly longestStallUs: Microseconds;
+  /** The time in which nobody asked, which `recovery` leaves out by ending that much earlier. */
+  readonly unaskedUs: Microseconds;
+  readonly longestStall: Period;
   /** The total length of its outages. */
   readonly downUs: Microseconds;
   /** What was still in progress when the clients stopped. The times above are then lower limits. */
@@ -100,7 +102,9 @@ class OpenIncident {
   private readonly steps: Step[] = [];
   private readonly spell: LongestSpell;
   private recovery: Period;
-  private longestStallUs: Microseconds = 0;
+  private longestStall: Period;
+  /** For each end that `resumedAt` has moved, the time that it left out. */
+  private readonly unaskedByEnd = new Map<Microseconds, Microseconds>();
   private downUs: Microseconds = 0;
   /** The end of the last abnormal stall before the first answer, and that of the last outage. */
   private stalledUntilUs: Microseconds | null = null;
@@ -111,6 +115,7 @@ class OpenIncident {
     this.disturbances = disturbances;
     this.spell = new LongestSpell(fromUs);
     this.recovery = { fromUs, untilUs: fromUs };
+    this.longestStall = this.recovery;
   }
 
   lastsUntil(timeUs: Microseconds): boolean {
@@ -152,10 +157,11 @@ class OpenIncident {
     const stall = longestOf(overlapping(this.service.stalls, step.fromUs, watchedUntilUs), fromUs, watchedUntilUs);
     // An outage may start with a later fault than its stall does.
     const asOutages = overlapping(this.disturbances.outages, stall.fromUs, stall.untilUs);
-    const stallUs = lengthOf(asOutages.length === 0 ? stall : longestOf(asOutages, stall.fromUs, stall.untilUs));
+    const counted = asOutages.length === 0 ? stall : longestOf(asOutages, stall.fromUs, stall.untilUs);
     const inOutages = overlapping(this.disturbances.outageStalls, step.fromUs, this.downUntilUs);
-    const outageStallUs = lengthOf(longestOf(inOutages, fromUs, this.downUntilUs));
-    this.longestStallUs = Math.max(this.longestStallUs, stallUs, outageStallUs);
+    const outageStall = longestOf(inOutages, fromUs, this.downUntilUs);
+    for (const each of [counted, outageStall])
+      if (lengthOf(each) > lengthOf(this.longestStall)) this.longestStall = each;
   }
 
   /** The stalls that reach into a step, as far as they belong to this incident and are still abnormal then. */
@@ -177,19 +183,23 @@ class OpenIncident {
     const repairedUs = vacancy?.untilUs ?? fromUs;
     const askedUs = firstStall?.fromUs ?? fromUs;
     const asksLate = askedUs > Math.max(repairedUs, fromUs + outageThresholdUs) && askedUs < untilUs;
-    return asksLate ? repairedUs + (untilUs - askedUs) : untilUs;
+    if (!asksLate) return untilUs;
+    const unaskedUs = askedUs - repairedUs;
+    this.unaskedByEnd.set(untilUs - unaskedUs, unaskedUs);
+    return untilUs - unaskedUs;
   }
 
   /** Returns null if no client tested the service after the fault. */
   finish(): Incident | null {
-    const { steps, recovery, longestStallUs, downUs } = this;
+    const { steps, recovery, longestStall, downUs } = this;
     if (steps[0]!.probe.answer.untilUs === NEVER && lengthOf(recovery) === 0) return null;
     const faults = steps.map(({ fault }) => fault);
     const simultaneous = faults.filter(({ fromUs }) => fromUs <= faults[0]!.fromUs + this.disturbances.limitUs);
     const onLeader = steps.find(({ vacancy }) => vacancy?.isDisabled)?.fault;
     const mainFault = onLeader ?? simultaneous.find(({ disrupts }) => disrupts) ?? faults[0]!;
     const losesLeader = steps.some(({ vacancy }) => vacancy !== undefined);
-    return { faults, mainFault, losesLeader, recovery, longestStallUs, downUs, unfinished: this.unfinished() };
+    const unaskedUs = this.unaskedByEnd.get(recovery.untilUs) ?? 0;
+    return { faults, mainFault, losesLeader, recovery, unaskedUs, longestStall, downUs, unfinished: this.unfinished() };
   }
 
   private unfinished(): Incident['unfinished'] {

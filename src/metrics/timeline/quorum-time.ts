@@ -1,9 +1,10 @@
 import type { Microseconds, NodeId } from '../../sim/message.js';
+import type { MeasuredPeriod } from '../metric.js';
 import { coverageOf, firstEndingAfter } from './periods.js';
 import { hasQuorum } from './reach.js';
 import { periodsIn, type Timeline } from './timeline.js';
 
-export type QuorumClock = (fromUs: Microseconds, untilUs: Microseconds) => Microseconds;
+export type QuorumClock = (fromUs: Microseconds, untilUs: Microseconds) => MeasuredPeriod;
 
 /**
  * Returns a clock that stands still while faults keep all of `nodes` from a majority. The scenario dictates that time, so
@@ -15,6 +16,6 @@ export function quorumClockOf(nodes: readonly NodeId[], timeline: Timeline): Quo
   return (fromUs, untilUs) => {
     // A gap that is still in progress counts, because a system that finishes in it needs no majority.
     const endOfGapsUs = gaps[firstEndingAfter(gaps, untilUs) - 1]?.untilUs ?? fromUs;
-    return untilUs - fromUs - gapTime(fromUs, Math.max(fromUs, endOfGapsUs));
+    return { fromUs, untilUs, excludedUs: gapTime(fromUs, Math.max(fromUs, endOfGapsUs)) };
   };
 }

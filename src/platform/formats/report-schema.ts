@@ -60,17 +60,28 @@ const violation = object(
   ({ atMs, ...rest }) => ({ ...rest, atUs: atMs, status: {} }),
 );
 
+const period = object(
+  { fromMs: time, untilMs: time, excludedMs: v.optional(time), client: v.exactOptional(text) },
+  ({ fromMs, untilMs, excludedMs, ...rest }) => ({
+    fromUs: fromMs,
+    untilUs: untilMs,
+    ...(excludedMs !== undefined && { excludedUs: excludedMs }),
+    ...rest,
+  }),
+);
+
 const sample = v.pipe(
   v.object({
     value: v.nullish(finite),
     valueMs: v.nullish(time),
     observedMs: v.optional(time),
+    period: v.exactOptional(period),
     fault: v.nullable(count),
   }),
   v.check(({ value, valueMs }) => value !== undefined || valueMs !== undefined, 'a sample with a value'),
-  v.transform(({ value, valueMs, observedMs, fault }) => ({
+  v.transform(({ value, valueMs, observedMs, ...rest }) => ({
     value: valueMs ?? value ?? null,
-    fault,
+    ...rest,
     ...(observedMs !== undefined && { observedUs: observedMs }),
   })),
 );

@@ -1,5 +1,13 @@
 import { rethrowIfInternal } from '../../invariants/assert.js';
-import type { MeasuredRun, Meter, MetricsContext, MetricsDefinition, Sample, Samples } from '../../metrics/metric.js';
+import {
+  type MeasuredRun,
+  type Meter,
+  type MetricsContext,
+  type MetricsDefinition,
+  measuredLengthOf,
+  type Sample,
+  type Samples,
+} from '../../metrics/metric.js';
 import { definitionsOf } from '../../metrics/registry.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import { checkListenerMethods } from '../checks/user-listener.js';
@@ -89,8 +97,19 @@ function asSample(given: Samples[number], name: string, unit: string): Sample {
   const { value, fault } = sample;
   if (value === null || (unit === 'ms' ? Number.isSafeInteger(value) : Number.isFinite(value))) {
     // A JavaScript metric may omit `fault`.
-    return (fault as number | null | undefined) === undefined ? { value, fault: null } : sample;
+    return (fault as number | null | undefined) === undefined ? { value, fault: null } : checked(sample, name);
   }
   const expected = unit === 'ms' ? 'whole microseconds' : 'a number';
   throw new DefinitionError(`samples() returns ${String(value)} for '${name}': expected ${expected}, or null`);
+}
+
+/** A sample must have the length of its period. A field `period` of another shape is the metric's own, and is dropped. */
+function checked(sample: Sample, name: string): Sample {
+  if (sample.period === undefined) return sample;
+  const { period, ...rest } = sample;
+  if (period?.fromUs === undefined) return rest;
+  const lengthUs = measuredLengthOf(period);
+  const value = sample.value ?? sample.observedUs;
+  if (lengthUs === value) return sample;
+  throw new DefinitionError(`samples() returns ${String(value)} for '${name}', but its period gives ${lengthUs}`);
 }

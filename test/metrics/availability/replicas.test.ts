@@ -17,8 +17,8 @@ import { fault, runOf, samplesOf } from './measured.js';
 const [a, b] = [0 as NodeId, 1 as NodeId];
 
 describe('the catch-up time after a fault that ends at 200', () => {
-  const censored = [{ fault: 0, value: null, observedUs: 800 }];
-  const took = (value: number) => [{ fault: 0, value }];
+  const censored = [{ fault: 0, value: null, observedUs: 800, period: { fromUs: 200, untilUs: 1000 } }];
+  const took = (value: number) => [{ fault: 0, value, period: { fromUs: 200, untilUs: 200 + value } }];
 
   it.each([
     [150, took(0)],
