@@ -65,24 +65,7 @@ function measured(scenario: Scenario, seed: number, scale: number): Measured {
   const protocol = { ...scenario.protocol, metrics: [...(scenario.protocol.metrics ?? []), recording] };
   const { faults, outages = [], metrics } = runSeed({ ...scenario, protocol }, seed).result;
   const times = (metric: string) => (metrics[metric] ?? []).map(({ value }) => (value ?? Infinity) / 1000 / scale);
-  return {
-    faults,
-    outages,
-    metrics,
-    times,
-    record: records[0]!,
-    untraced: record ? untracedIn(result, record.trace) : [],
-  };
-}
-
-function untracedIn({ metrics, virtualTimeUs }: RunResult, trace: readonly TraceRow[]): readonly string[] {
-  const events = new Set([0, virtualTimeUs, ...trace.map(({ timeUs }) => timeUs)]);
-  return Object.entries(metrics).flatMap(([metric, samples]) =>
-    samples
-      .flatMap(({ period }) => (period === undefined ? [] : [period.fromUs, period.untilUs]))
-      .filter((timeUs) => !events.has(timeUs))
-      .map((timeUs) => `${metric} at ${timeUs}`),
-  );
+  return { faults, outages, metrics, times, record: records[0]! };
 }
 
 const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
@@ -219,24 +202,31 @@ describe.each(cellsWithClients.map((cell) => [cell.name, cell] as const))('the s
   });
 });
 
-describe.each([...new Set([...sampledCells, ...cellsWithClients])].map((cell) => [cell.name, cell] as const))(
-  'the periods of %s',
-  (_name, cell) => {
-    it('give the values of their samples', () => {
-      for (const { metrics } of runsOf(cell)) {
-        for (const metric of PERIODS) {
-          for (const { value, observedUs, period } of metrics[metric] ?? []) {
-            // A failure that ended before it was detected has no time.
-            if (metric === 'detection-time' && value === null && observedUs === undefined) continue;
-            const { fromUs, untilUs, excludedUs = 0 } = period!;
-            expect(untilUs - fromUs - excludedUs, metric).toBe(value ?? observedUs);
-          }
+describe.each([...new Set([...sampledCells, ...cellsWithClients])])('the periods of $name', (cell) => {
+  it('give the values of their samples', () => {
+    for (const { metrics } of runsOf(cell)) {
+      for (const metric of PERIODS) {
+        for (const { value, observedUs, period } of metrics[metric] ?? []) {
+          // A failure that ended before it was detected has no time.
+          if (metric === 'detection-time' && value === null && observedUs === undefined) continue;
+          const { fromUs, untilUs, excludedUs = 0 } = period!;
+          expect(untilUs - fromUs - excludedUs, metric).toBe(value ?? observedUs);
         }
       }
-    });
+    }
+  });
+});
 
-    it('start and end with events of the run', () => {
-      expect(runsOf(cell).flatMap(({ untraced }) => untraced)).toEqual([]);
-    });
-  },
-);
+// A trace costs several times as much as its run, so fewer cells are traced. Light loads leave out the most idle time.
+describe.each([...sampled(cells, 59), ...sampled(lightCells, 11)])('the traced periods of $name', (cell) => {
+  it('start and end with events of the run', () => {
+    const [scenario] = scenariosOf(JSON.stringify(documentOf(cell)));
+    const { result, record } = runSeed(scenario!, SEEDS[0]!, { record: true });
+    const events = new Set([0, result.virtualTimeUs, ...record!.trace.map(({ timeUs }) => timeUs)]);
+    for (const [metric, samples] of Object.entries(result.metrics)) {
+      const ends = samples.flatMap(({ period }) => (period === undefined ? [] : [period.fromUs, period.untilUs]));
+      const untraced = ends.filter((timeUs) => !events.has(timeUs));
+      expect(untraced, metric).toEqual([]);
+    }
+  });
+});
