@@ -105,7 +105,7 @@ function metricsSchema(metrics: readonly Metric[]): JsonSchema {
     ),
   );
   // A protocol file may define its own metrics.
-  const own = { type: 'object', properties: { atMost: {}, atLeast: {} }, additionalProperties: false };
+  const own = { type: 'object', properties: { atMost: {}, atLeast: {}, confidence: {} }, additionalProperties: false };
   const percentiles = metrics.map(({ name }) => [
     `^(${spellings(name).join('|')})\\.(?!(${STATISTICS.join('|')})$)${PERCENTILE_PATTERN}$`,
     reference(`metric-${name}`),
@@ -141,7 +141,7 @@ function boundsSchema({ unit, about }: Metric): JsonSchema {
   return {
     type: 'object',
     description: sentence(about),
-    properties: { atMost: bound, atLeast: bound },
+    properties: { atMost: bound, atLeast: bound, confidence: quantitySchema(SHARE) },
     additionalProperties: false,
   };
 }

@@ -308,6 +308,15 @@ const bounds = {
     severity: 'inconclusive',
     except: { part: 'note' },
   },
+  'percentile-uncertain': {
+    when: 'The [interval of a percentile](metrics.md#confidence-in-a-percentile) has values on both sides of its bound, and no seed fails.',
+    severity: 'note',
+  },
+  'confidence-not-reached': {
+    when: 'The interval of a percentile has values on both sides of a bound that sets `confidence`.',
+    severity: 'inconclusive',
+    except: NOTE_IN_PARTS,
+  },
   'bound-in-doubt': {
     when: 'A bound holds only because of a fixed fault time, a settle phase that splitbrain added, or something unobserved.',
     severity: 'inconclusive',

@@ -46,7 +46,9 @@ describe('merge', () => {
     ['other seeds and a changed scenario', 3, ['--seeds', '9@release', '--set', 'network.loss=3%']],
     ['a planted bug', 2, ['--bug', 'vote-not-persisted']],
   ])('produces the same bytes as an unsharded sweep: %s', (_, of, more) => {
-    const directory = directoryWith({ 'judged.yaml': judged, 'varied.yaml': varied });
+    // The interval of a latency depends on the number of samples in each seed, which a shard does not list.
+    const confident = `${judged}    operation-latency.p50: { atMost: 500ms, confidence: 95% }\n`;
+    const directory = directoryWith({ 'judged.yaml': confident, 'varied.yaml': varied });
     const args = ['judged.yaml', 'varied.yaml', ...more];
     const whole = splitbrain(['run', ...args, '--reporter', 'json=whole.json'], { directory });
     const shards = shardsOf(directory, of, args);

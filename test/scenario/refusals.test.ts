@@ -135,7 +135,7 @@ describe('validation', () => {
     ],
     [
       'expect: { metrics: { availability: { max: 1% } } }',
-      "3:38  unknown bound 'max'. Expected atMost or atLeast. Did you mean 'atMost'?",
+      "3:38  unknown bound 'max'. Expected atMost, atLeast or confidence. Did you mean 'atMost'?",
     ],
     [
       'expect: { metrics: { lost-writes: { atMost: 5ms } } }',

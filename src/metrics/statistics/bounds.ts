@@ -1,9 +1,16 @@
 import type { Bound } from '../../text/quantities.js';
 import { LATENCY } from '../availability/operation-latency.js';
+import { percentOf } from './statistics.js';
 
 /** Returns true if a metric is listed without bounds, so it is reported but not checked. */
 export function isOnlyShown({ atMost, atLeast }: Readonly<Record<'atMost' | 'atLeast', number | null>>): boolean {
   return atMost === null && atLeast === null;
+}
+
+/** The percentage of a statistic that has confidence limits, or null. `p0` and `p100` are extremes, which have none. */
+export function estimatedPercentOf(stat: string | null): number | null {
+  const percent = percentOf(stat ?? '');
+  return percent === 0 || percent === 100 ? null : percent;
 }
 
 /**

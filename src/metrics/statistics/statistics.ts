@@ -65,7 +65,7 @@ function sumOf(counts: Float64Array, length: number): number {
 }
 
 /** The value of the sample with this 1-based rank. */
-function valueAtRank({ values, counts }: CountedValues, rank: number): number {
+export function valueAtRank({ values, counts }: CountedValues, rank: number): number {
   let passed = 0;
   for (let index = 0; index < values.length; index += 1) {
     passed += counts[index]!;

@@ -200,6 +200,15 @@ const diagnostic = v.object({
   subject: v.exactOptional(text),
 });
 
+const interval = v.object({
+  confidence: finite,
+  low: v.nullable(finite),
+  high: v.nullable(finite),
+  effectiveSeeds: count,
+  isDecisive: v.boolean(),
+  seedsNeeded: v.nullable(count),
+});
+
 const expectation = v.object({
   kind: v.optional(v.picklist(['always', 'eventually', 'sometimes', 'never', 'violated', 'metric']), 'always'),
   name: text,
@@ -208,6 +217,7 @@ const expectation = v.object({
   firstSeed: v.nullish(count, null),
   line: v.nullish(count, null),
   examined: v.exactOptional(counts),
+  interval: v.exactOptional(interval),
 });
 
 const place = { name: text, file: text, variant: v.nullable(text) };

@@ -1,4 +1,5 @@
-import type { ScenarioResult } from '../../runner/result.js';
+import type { Diagnostic, ScenarioResult } from '../../runner/result.js';
+import { howToDecide } from '../../runner/sweep/uncertainty.js';
 import { PROGRAM } from '../../text/commands.js';
 import { span } from '../../text/quantities.js';
 import { entryAt, faultInWords } from '../faults-in-words.js';
@@ -29,6 +30,25 @@ export function waitLines(
     return `${what}${where}, up to ${span(longestWaitUs)}`;
   });
   return section(painter.dim('waited'), flow(pieces, ' · ', columns - headingWidth));
+}
+
+export function isUncertainty({ kind }: Diagnostic): boolean {
+  return kind === 'percentile-uncertain';
+}
+
+/** Formats one note in place of those of several scenarios whose seeds are too few for a percentile. */
+export function uncertaintyLines(
+  results: readonly ScenarioResult[],
+  painter: Painter,
+  columns: number,
+): readonly string[] {
+  const intervals = results
+    .flatMap(({ expectations }) => expectations)
+    .flatMap(({ interval }) => (interval?.isDecisive === false ? [interval] : []));
+  const text =
+    `in ${plural(results.length, 'result')}, the seeds are too few for confidence in a bound on a percentile ` +
+    `(see --reporter verbose). ${howToDecide(intervals)}`;
+  return hang(`${glyphOf('inconclusive', painter)} `, wrap(text, columns - 2));
 }
 
 /**

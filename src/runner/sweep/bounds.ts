@@ -1,16 +1,19 @@
+import { entryOf } from '../../collections/maps.js';
 import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import type { Metric, Sample } from '../../metrics/metric.js';
 import { appliesToSamples } from '../../metrics/statistics/bounds.js';
+import { SeedSizes } from '../../metrics/statistics/percentile-interval.js';
 import { SampleCounts } from '../../metrics/statistics/sample-counts.js';
 import type { MetricExpectation } from '../../scenario/scenario.js';
 import { judged } from '../checks/expectations.js';
 import type { RunResult } from '../run-result.js';
 
-/** Records the seed whose sample lies furthest outside the bounds of one expectation. */
+/** Records how the samples of one expectation are spread over the seeds, and which seed lies furthest outside its bounds. */
 export class BoundWatch {
   seedsOutside = 0;
   private readonly worstBy = new Map<string, { readonly seed: number; readonly excess: number }>();
   private readonly firstBy = new Map<string, number>();
+  private readonly sizesBy = new Map<string, SeedSizes>();
   private readonly names: readonly string[];
   readonly expectation: MetricExpectation;
   private readonly unit: Metric['unit'];
@@ -23,9 +26,12 @@ export class BoundWatch {
   }
 
   /** Returns whether the run is surely outside the bounds. See `appliesToSamples` for what is compared. */
-  add({ seed, metrics, latencyRange }: RunResult): boolean {
+  add({ seed, metrics, latencyRange, operations }: RunResult): boolean {
     let isOutside = false;
     for (const name of this.names) {
+      // A stored run has no list of latencies, but each successful operation has contributed one.
+      const size = name === LATENCY ? operations.ok : (metrics[name]?.length ?? 0);
+      entryOf(this.sizesBy, name, () => new SeedSizes()).add(size);
       const ends = name === LATENCY && latencyRange !== null ? [latencyRange.minUs, latencyRange.maxUs] : [];
       const samples: readonly Omit<Sample, 'fault'>[] = [...(metrics[name] ?? []), ...ends.map((value) => ({ value }))];
       const surely = new SampleCounts();
@@ -47,6 +53,11 @@ export class BoundWatch {
   /** @param meaning the metric that the expectation's name resolves to */
   worstSeed(meaning: string | null): number | null {
     return this.worstBy.get(this.nameFor(meaning))?.seed ?? null;
+  }
+
+  /** @internal */
+  effectiveSeeds(meaning: string | null): number {
+    return this.sizesBy.get(this.nameFor(meaning))?.effectiveSeeds ?? 0;
   }
 
   /** @deprecated Use `worstSeed`. */

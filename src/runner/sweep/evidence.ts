@@ -171,6 +171,12 @@ export class Evidence extends CheckTotals {
     return this.bounds[expectation]?.seedsOutside ?? 0;
   }
 
+  /** @internal The number of independent samples that the seeds are worth to a `metrics` expectation. */
+  effectiveSeeds(expectation: number): number {
+    const bound = this.bounds[expectation];
+    return bound?.effectiveSeeds(this.samples.meaningOf(bound.expectation.metric)) ?? 0;
+  }
+
   private addFaults({ faults }: RunResult): void {
     const inThisRun = new Set<string>();
     const waitedInThisRun = new Set<string>();

@@ -1,23 +1,52 @@
-// Reports figures that look good only because the sweep was unlikely to meet the bad case.
+// Reports figures that rest on too few seeds, or on runs that were unlikely to meet the bad case.
 
 import type { FaultEntry, Target } from '../../faults/fault.js';
 import { disrupts } from '../../faults/traits.js';
 import { DETECTION_TIME } from '../../metrics/leadership/detection.js';
+import { metricNamed } from '../../metrics/metric.js';
 import { MISTAKES } from '../../metrics/protocol/detectors.js';
 import { IN_DOUBT_TIME } from '../../metrics/protocol/in-doubt.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { displayLabel } from '../../text/names.js';
 import { limit } from '../../text/quantities.js';
 import { judged } from '../checks/expectations.js';
 import type { ScenarioResult } from '../result.js';
 import type { Fact } from '../verdict/facts.js';
+import { howToDecide, possibleValues, tooFewSeeds } from './uncertainty.js';
 
-type Totals = Pick<ScenarioResult, 'scenario' | 'evidence'>;
+type Totals = Pick<ScenarioResult, 'scenario' | 'seeds' | 'expectations' | 'evidence'>;
 
 /** If this many events are expected, seeing none has a probability of 5 %. */
 const EVENTS_FOR_CONFIDENCE = 3;
 
 export function thinEvidenceOf(totals: Totals): readonly Fact[] {
-  return [...rareMistakes(totals), ...missedDoubt(totals)];
+  return [...rareMistakes(totals), ...missedDoubt(totals), ...uncertainPercentiles(totals)];
+}
+
+/** Returns one note for all the bounds that were judged by a percentile whose interval does not decide them. */
+function uncertainPercentiles({ scenario, seeds, expectations, evidence }: Totals): readonly Fact[] {
+  // More seeds cannot change the verdict of a sweep in which one has failed.
+  if (seeds.failed > 0) return [];
+  const results = expectations.filter(({ kind }) => kind === 'metric');
+  const uncertain = scenario.expect.metrics.flatMap((bound, index) => {
+    const interval = results[index]?.interval;
+    return interval?.isDecisive === false && bound.confidence === undefined ? [{ bound, interval }] : [];
+  });
+  if (uncertain.length === 0) return [];
+  const { bound, interval } = uncertain[0]!;
+  const { unit } = metricNamed(bound.metric, evidence.metrics);
+  const names = uncertain.map((each) => displayLabel(each.bound.name)).join(', ');
+  const subject =
+    uncertain.length === 1
+      ? `the bound on ${names}, which may be ${possibleValues(interval, bound, unit)}`
+      : `the bounds on ${names}`;
+  return [
+    {
+      kind: 'percentile-uncertain',
+      message: `${tooFewSeeds(seeds.run, interval.confidence)} in ${subject}`,
+      remedy: howToDecide(uncertain.map((each) => each.interval)),
+    },
+  ];
 }
 
 /** A few seconds without a false suspicion say nothing about one per hour. */

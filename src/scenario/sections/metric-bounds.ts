@@ -1,5 +1,6 @@
 import { type Metric, metricsIn } from '../../metrics/metric.js';
 import { metricsOf } from '../../metrics/registry.js';
+import { estimatedPercentOf, isOnlyShown } from '../../metrics/statistics/bounds.js';
 import { PERCENTILE_PATTERN } from '../../metrics/statistics/statistics.js';
 import { nearest } from '../../options/nearest.js';
 import { expressedElsewhere, synonymOf } from '../../options/synonyms.js';
@@ -19,11 +20,12 @@ import { nameMeant } from './metric-words.js';
 export const STATISTICS = ['min', 'mean', 'p50', 'p90', 'p99', 'max'] as const;
 /** Matches the name of any statistic, including any percentile. */
 export const STATISTIC_PATTERN = `(?:min|mean|max|${PERCENTILE_PATTERN})`;
+const KEYS = ['atMost', 'atLeast', 'confidence'];
 type Statistic = NonNullable<MetricExpectation['stat']>;
 
 /**
- * Reads `expect.metrics`. Each entry is `name[.stat]: { atMost, atLeast }`, or `{}` to report a metric without checking
- * it.
+ * Reads `expect.metrics`. Each entry is `name[.stat]: { atMost, atLeast, confidence }`, or `{}` to report a metric
+ * without checking it.
  */
 export function readMetrics(
   tree: Tree | null,
@@ -58,11 +60,11 @@ function readMetric(
   );
   if (found === null || map === null) return null;
   for (const { key, keySpan } of map.entries) {
-    if (key === 'atMost' || key === 'atLeast') continue;
+    if (KEYS.includes(key)) continue;
     const bound = alikeBound(key);
     const fixes =
       bound === null ? [] : [{ edits: [renaming(keySpan, key, bound)], words: `'${bound}'`, ...guessIfStrict(key) }];
-    problems.error(keySpan, `unknown bound '${shortened(key)}'`, { expected: 'atMost or atLeast', fixes });
+    problems.error(keySpan, `unknown bound '${shortened(key)}'`, { expected: 'atMost, atLeast or confidence', fixes });
   }
   const [most, least] = [valueAt(map, 'atMost'), valueAt(map, 'atLeast')];
   const atMost = most === null ? null : readBound(most, found.metric, reading);
@@ -73,7 +75,36 @@ function readMetric(
   const { metric, stat } = found;
   const bound = { name, metric: metric.name, stat, atMost, atLeast, position: positionOf(entry.keySpan) };
   warnAboutBound(bound, metric, run, entry.keySpan, problems);
-  return bound;
+  const written = valueAt(map, 'confidence');
+  // A limit that is invalid has its own error.
+  const hasInvalidLimit = isOnlyShown(bound) && (most ?? least) !== null;
+  const confidence = written === null || hasInvalidLimit ? null : readConfidence(written, bound, reading);
+  return confidence === null ? bound : { ...bound, confidence };
+}
+
+/** Only a percentile has limits that hold for every distribution: one rare seed can move a mean or a maximum at will. */
+function readConfidence(tree: Tree, bound: MetricExpectation, { problems }: Reading): number | null {
+  if (estimatedPercentOf(bound.stat) === null) {
+    const percentile = `${displayName(bound.metric)}.${bound.atMost === null && bound.atLeast !== null ? 'p1' : 'p99'}`;
+    problems.error(
+      tree.span,
+      "'confidence' needs a percentile, because no number of seeds limits a mean or an extreme",
+      {
+        suggestion: `Set the bound on a percentile such as '${percentile}', or remove 'confidence'.`,
+      },
+    );
+    return null;
+  }
+  if (isOnlyShown(bound)) {
+    problems.error(tree.span, "'confidence' needs a bound", { suggestion: "Add 'atMost' or 'atLeast'." });
+    return null;
+  }
+  const confidence = readQuantity(tree, SHARE, problems);
+  if (confidence === null || (confidence > 0.5 && confidence < 1)) return confidence;
+  problems.error(tree.span, "'confidence' must be above 50% and below 100%", {
+    expected: 'a level such as 95% or 99%',
+  });
+  return null;
 }
 
 /** A list of names asks for metrics that are reported without a bound. */
@@ -102,7 +133,7 @@ function guessIfStrict(comparison: string): Pick<Fix, 'isGuess' | 'isPartial'> {
 function alikeBound(key: string): string | null {
   if (/^(max|maximum|below|under|lessThan|most|lte?|<=?)$/i.test(key)) return 'atMost';
   if (/^(min|minimum|above|over|moreThan|greaterThan|least|gte?|>=?)$/i.test(key)) return 'atLeast';
-  return nearest(key, ['atMost', 'atLeast']);
+  return nearest(key, KEYS);
 }
 
 /** A metric name may contain a dot, so try the whole key before treating its last part as a statistic. */
