@@ -5,7 +5,7 @@ import { defaultReport } from '../../src/report/terminal/default-report.js';
 import { runSeed } from '../../src/runner/run.js';
 import { Sweep, type SweepSettings } from '../../src/runner/sweep/sweep.js';
 import { trialOf } from '../../src/runner/threshold/trials.js';
-import { scenarioOf } from './scenario-of.js';
+import { scenarioOf, scenariosOf } from './scenario-of.js';
 
 const RUN = 'nodes: 3\nrun: { for: 1s }\n';
 const { result: template } = runSeed(scenarioOf(RUN), 1);
@@ -98,6 +98,15 @@ describe('a bound with confidence', () => {
       '300 ms, but 89 seeds are too few for 99 % confidence: it may be anywhere up to 300 ms. Run about 90 seeds',
     );
     expect(swept(lower, seedsOf(90, took(300))).verdict).toBe('pass');
+  });
+
+  it('shows only its figure in a table of variants, and the reason once', () => {
+    const { result } = swept(BOUND, seedsOf(20, took(300)));
+    const text = `scenario: test\nprotocol: raft\nvariants: { a: {}, b: { nodes: 3 } }\nexpect: { metrics: { ${BOUND} } }`;
+    const variants = scenariosOf(text).map((scenario) => ({ ...result, scenario }));
+    const report = defaultReport(variants, { painter: plainPainter, columns: 200 });
+    expect(report.match(/.*too few.*/g)).toEqual([expect.stringMatching(/in 2 results.*about 59 seeds$/)]);
+    expect(report).toMatch(/◌ 300 ms(?!,)/);
   });
 
   it('is left to the merge in a shard', () => {

@@ -1,5 +1,4 @@
 import type { Diagnostic, ScenarioResult } from '../../runner/result.js';
-import { howToDecide } from '../../runner/sweep/uncertainty.js';
 import { PROGRAM } from '../../text/commands.js';
 import { span } from '../../text/quantities.js';
 import { entryAt, faultInWords } from '../faults-in-words.js';
@@ -42,12 +41,16 @@ export function uncertaintyLines(
   painter: Painter,
   columns: number,
 ): readonly string[] {
-  const intervals = results
+  const needed = results
     .flatMap(({ expectations }) => expectations)
-    .flatMap(({ interval }) => (interval?.isDecisive === false ? [interval] : []));
+    .flatMap(({ interval }) =>
+      interval?.isDecisive === false ? [interval.seedsNeeded ?? Number.POSITIVE_INFINITY] : [],
+    );
+  const most = Math.max(...needed);
+  const remedy = Number.isFinite(most) ? `. Run about ${plural(most, 'seed')}` : '';
   const text =
     `in ${plural(results.length, 'result')}, the seeds are too few for confidence in a bound on a percentile ` +
-    `(see --reporter verbose). ${howToDecide(intervals)}`;
+    `(see --reporter verbose)${remedy}`;
   return hang(`${glyphOf('inconclusive', painter)} `, wrap(text, columns - 2));
 }
 
