@@ -51,7 +51,7 @@ export const VERDICT_GROUPS: Record<keyof typeof rules, Partial<Record<Severity,
     fail: ['A measurement misses its bound.', 'Replay the worst seed.'],
     inconclusive: [
       'The runs did not observe enough to decide a bound.',
-      'Lengthen the run, or vary the time of the fault.',
+      'Lengthen the run, add seeds, or vary the time of the fault.',
     ],
     warning: ['A bound holds, but may not measure what you care about.', 'Bound the metric that the message names.'],
     note: ['A figure needs a qualification.', 'Read it before you quote the figure.'],

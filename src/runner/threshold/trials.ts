@@ -7,6 +7,7 @@ import { latest } from '../../scenario/sections/faults/schedule.js';
 import { displayLabel } from '../../text/names.js';
 import { judged } from '../checks/expectations.js';
 import type { ScenarioResult, Statistics, Verdict } from '../result.js';
+import { seedCount } from '../sweep/wording.js';
 import { inOrder, type Tried } from './search.js';
 import { CUT_SHORT, type Threshold } from './threshold.js';
 
@@ -44,13 +45,15 @@ export function trialOf(find: Find, value: number, result: ScenarioResult): Tria
   };
 }
 
-/** Returns only the first sentence, because the evidence and the remedy apply to one value. */
+/** Returns only the first sentence, because the evidence and most remedies apply to one value. */
 function whyInconclusive({ verdict, expectations, diagnostics }: ScenarioResult): string | undefined {
   if (verdict !== 'inconclusive') return undefined;
   const unmet = expectations.find((each) => each.verdict === verdict);
   const diagnostic = diagnostics.find(({ severity }) => severity === verdict);
   const reason = unmet === undefined ? diagnostic?.message : `${displayLabel(unmet.name)}: ${unmet.detail}`;
-  return reason?.split(/\.(?:\s|$)|\n/)[0];
+  const sentence = reason?.split(/\.(?:\s|$)|\n/)[0];
+  const needed = unmet?.interval?.seedsNeeded ?? null;
+  return needed === null ? sentence : `${sentence}; about ${seedCount(needed)} would decide`;
 }
 
 /** Whether the settle phase can end the fault whose timing is searched, so that a pass says nothing about the value. */
