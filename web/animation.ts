@@ -3,6 +3,7 @@ import { type Actor, type RecordedPicture, valueAt } from '../src/picture/tracks
 import type { ClusterPicture, MessageLabel } from '../src/protocols/kit/picture.js';
 import type { TimelineRow, Tone } from '../src/report/counterexample/timeline.js';
 import type { Figure } from '../src/report/figures/figures.js';
+import type { ShownPeriod } from '../src/report/measured-periods.js';
 import type { Caption } from '../src/report/narration/caption.js';
 import type { Problem } from '../src/scenario/text/problem.js';
 import type { Steered } from './hands-on/steered.js';
@@ -63,6 +64,8 @@ export interface Animation {
   readonly messages: Messages;
   readonly chapters: readonly Chapter[];
   readonly faults: readonly FaultBand[];
+  /** What the metrics measured, in the order of the starts. */
+  readonly periods: readonly ShownPeriod[];
   /** The index that a new entry in the scenario's `faults` would get. */
   readonly nextFault: number;
   readonly violations: readonly AnimationViolation[];

@@ -1,7 +1,7 @@
 import { appendTo } from '../collections/maps.js';
 import { type DescribedEntry, describeFault, faultNoun, onNodes } from '../faults/describe-fault.js';
 import { faultNamed } from '../faults/traits.js';
-import type { FaultEpisode, Intercepted, ScenarioResult, TraceRow } from '../runner/result.js';
+import type { FaultEpisode, Intercepted, Sample, ScenarioResult, TraceRow } from '../runner/result.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { type Bound, instant, span } from '../text/quantities.js';
 import type { Decisive, WeakestCrash } from './results/shrinking.js';
@@ -91,10 +91,11 @@ export function interceptedInWords({ action, delayUs, message, from, to }: Inter
 export function sampleSentence(
   seed: number,
   { verb, nodes, cut, process, startUs }: FaultEpisode & Pick<Decisive, 'cut' | 'process'>,
-  valueUs: number | null,
+  { value, observedUs }: Omit<Sample, 'fault'>,
   bounds: readonly Bound[] = [],
 ): string {
-  const took = valueUs === null ? 'not observed' : span(valueUs, bounds);
+  const unfinished = observedUs ? `at least ${span(observedUs, bounds)}` : 'not observed';
+  const took = value === null ? unfinished : span(value, bounds);
   return `seed ${seed}: ${took} after the ${hitInWords(verb, nodes, cut, process)} at ${instant(startUs)}`;
 }
 

@@ -1,6 +1,15 @@
 import { boundsOn } from '../metrics/statistics/bounds.js';
+import type { StatisticName, Statistics } from '../metrics/statistics/statistics.js';
 import type { ScenarioResult } from '../runner/result.js';
-import { type FigureParts, figure, figureParts } from '../text/quantities.js';
+import {
+  type Bound,
+  type FigureParts,
+  figure,
+  figureParts,
+  joined,
+  lowerLimitParts,
+  missing,
+} from '../text/quantities.js';
 
 type Measured = Pick<ScenarioResult, 'scenario' | 'metrics'>;
 
@@ -9,7 +18,22 @@ export function metricFigure({ scenario, metrics }: Measured, name: string, valu
   return figure(value, metrics[name]?.unit ?? 'count', boundsOn(name, scenario.expect.metrics));
 }
 
-/** Like `metricFigure` for a time, but with the unit apart. */
-export function timeFigureParts({ scenario }: Measured, name: string, milliseconds: number): FigureParts {
-  return figureParts(milliseconds, 'ms', boundsOn(name, scenario.expect.metrics));
+/** Formats a statistic of a metric. One that falls on a censored sample is shown as a lower limit. */
+export function statisticFigure(result: Measured, name: string, which: StatisticName, prefix = 'at least'): string {
+  const statistics = result.metrics[name];
+  if (statistics === undefined) return missing;
+  return joined(statisticParts(statistics, which, boundsOn(name, result.scenario.expect.metrics), prefix));
+}
+
+/** Like `statisticFigure` for any statistics, and with the unit apart. */
+export function statisticParts(
+  statistics: Statistics,
+  which: StatisticName,
+  bounds: readonly Bound[],
+  prefix = 'at least',
+): FigureParts {
+  const { unit, lowerLimits } = statistics;
+  const value = statistics[which];
+  if (value !== Number.POSITIVE_INFINITY) return figureParts(value, unit, bounds);
+  return lowerLimitParts(lowerLimits?.[which] ?? 0, unit, bounds, prefix);
 }

@@ -1,14 +1,18 @@
 import type { ScenarioResult } from '../runner/result.js';
 import { replayCommand, replayFileCommand } from '../text/commands.js';
+import { INLINE_FILE } from '../text/names.js';
 
 /**
  * Returns the shell command that reproduces a seed. This is normally `replay`, but a nondeterministic seed needs a
  * command that compares two runs. For an inline scenario, which has no file, it returns the equivalent
  * `splitbrain/node` call.
+ *
+ * @param window flags that select a part of the timeline, if the command prints one
  */
 export function reproduceCommand(
   { scenario, evidence }: Pick<ScenarioResult, 'scenario' | 'evidence'>,
   seed: number,
+  window: readonly string[] = [],
 ): string {
   if (scenario.artifact !== undefined) return replayFileCommand(scenario.artifact);
   const { file, variant, bug, flags, protocol, options } = scenario;
@@ -18,7 +22,8 @@ export function reproduceCommand(
   const isReal = protocol.keepsRealTime?.(options) === true;
   const command = hasDiverged || isReal ? 'run' : 'replay';
   const extra = [...(isReal ? ['--trace', 'run.ndjson'] : []), ...(hasDiverged ? ['--check-determinism'] : [])];
-  return replayCommand({ file, variant, bug: bug?.name ?? null, flags, isStrict }, seed, command, extra);
+  const whole = replayCommand({ file, variant, bug: bug?.name ?? null, flags, isStrict }, seed, command, extra);
+  return command === 'replay' && file !== INLINE_FILE ? [whole, ...window].join(' ') : whole;
 }
 
 export { quoted, type ReplayTarget, replayCommand, replayFileCommand } from '../text/commands.js';

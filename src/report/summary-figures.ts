@@ -1,8 +1,8 @@
 import type { ScenarioResult } from '../runner/result.js';
 import { printable } from '../text/display.js';
 import { displayLabel } from '../text/names.js';
-import { never, withCommas } from '../text/quantities.js';
-import { metricFigure } from './metric-figures.js';
+import { withCommas } from '../text/quantities.js';
+import { statisticFigure } from './metric-figures.js';
 import { totalOf } from './terminal/figures.js';
 
 /** A figure that sums up a scenario. */
@@ -18,6 +18,7 @@ const USUAL_FIGURES: readonly SummaryFigure[] = [
   statistic('recovery p99', 'recovery-time', 'p99'),
   statistic('available time', 'available-time', 'mean'),
   { title: 'lost writes', metric: 'lost-writes', cell: lostWrites },
+  statistic('failover p99', 'failover-time', 'p99'),
 ];
 
 /**
@@ -47,13 +48,13 @@ function boundCell({ expectations }: ScenarioResult, name: string): string {
   const bound = expectations.find((each) => each.kind === 'metric' && each.name === name);
   // The detail of an inconclusive bound is a sentence, which the scenario's own report has.
   if (bound === undefined || bound.verdict === 'inconclusive') return '';
-  return bound.isCensored ? never : printable(bound.detail);
+  return printable(bound.figure ?? bound.detail);
 }
 
 function statistic(title: string, metric: string, stat: 'p99' | 'mean'): SummaryFigure {
   const cell = (result: ScenarioResult) => {
     const statistics = result.metrics[metric];
-    return statistics?.count ? metricFigure(result, metric, statistics[stat]) : '';
+    return statistics?.count ? statisticFigure(result, metric, stat) : '';
   };
   return { title, metric, cell };
 }

@@ -3,7 +3,7 @@ import type { ScenarioResult, Verdict } from '../runner/result.js';
 import type { Threshold } from '../runner/threshold/threshold.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { displayLabel } from '../text/names.js';
-import { figure, never } from '../text/quantities.js';
+import { figure, lowerLimit } from '../text/quantities.js';
 import type { Painter } from './painter.js';
 import { tableLines } from './terminal/table.js';
 import { plural, printable, wrap } from './terminal/text.js';
@@ -42,13 +42,13 @@ export function thresholdPlot(threshold: Threshold, { expect }: Scenario): Thres
     answer: `${goal} ${path} that passes: ${firstPassing ?? (threshold.decidedBy === null ? 'not known yet' : 'none found')}`,
     reason: [reasonFor(threshold, format), ...whyInconclusive(threshold)].join(' '),
     headings: [path, plotted.name],
-    rows: tried.map(({ value, verdict, cause, figure: measured, isCensored }) => {
+    rows: tried.map(({ value, verdict, cause, figure: measured, isCensored, lowerLimit: least = 0 }) => {
       const ownCause = verdict === 'inconclusive' ? verdict : '';
       const explanation = cause === plotted.name ? ownCause : (cause ?? '');
       return {
         value,
         verdict,
-        figure: isCensored ? never : format(measured),
+        figure: isCensored ? lowerLimit(least, plotted.unit, bounds) : format(measured),
         length: isCensored ? 1 : lengthOf(measured ?? 0),
         remark: value === firstPassing ? '← answer' : explanation,
       };

@@ -2,9 +2,11 @@ import type { ViolationTopics } from '../checkers/property.js';
 import type { Injector } from '../faults/injector.js';
 import { redundantAmong } from '../faults/redundant.js';
 import { latenciesOf, rangeOf } from '../metrics/availability/operation-latency.js';
+import { RECOVERY_TIME } from '../metrics/availability/outage-metrics.js';
 import { Service } from '../metrics/availability/service.js';
 import type { MeasuredRun } from '../metrics/metric.js';
 import { omissionsFor } from '../metrics/omissions.js';
+import { NEVER } from '../metrics/timeline/periods.js';
 import { hostOf } from '../plugin/host-of.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Simulation } from '../sim/simulation.js';
@@ -99,10 +101,24 @@ export function resultOfRun(run: ObservedRun, sealed: SealedResult): RunResult {
     ...(verdict !== 'pass' && { digest: observers.digest.of(observers.history.eventsInTime) }),
     ...(verdict !== 'pass' && loadedCode.size > 0 && { loadedCode: [...loadedCode] }),
     eventually: windowsOf(run),
+    ...(violations.length === 0 && resumptionOf(run, sealed)),
     ...(explanation !== null && { explanation }),
     ...(Object.keys(recoveries).length > 0 && { recoveries }),
     ...(suggested !== null && !violations.some(isExpectedStop) && { mayStop: suggested }),
   };
+}
+
+/** The first answer in the continuation of a run that ended during a recovery. As for `recovery-time`, writes come first. */
+function resumptionOf({ scenario, observers }: ObservedRun, sealed: SealedResult): Pick<RunResult, 'resumedUs'> {
+  if (!sealed.metrics[RECOVERY_TIME]?.some(({ value }) => value === null)) return {};
+  const rule = outageRuleOf(scenario, observers.refusals);
+  const later = observers.history.operations.filter(
+    ({ endedUs }) => endedUs === null || endedUs > sealed.virtualTimeUs,
+  );
+  const writes = later.filter(rule.isWrite);
+  const answers = (writes.length > 0 ? writes : later).filter(rule.isAnswer);
+  const resumedUs = answers.reduce((first, { endedUs }) => Math.min(first, endedUs!), NEVER);
+  return resumedUs === NEVER ? {} : { resumedUs };
 }
 
 /** Collects the facts of the nodes, the checks and the experiments. */

@@ -89,6 +89,8 @@ export interface RunResult {
   readonly explanation?: RunExplanation;
   /** Unusually long periods without a response. Results from earlier versions omit this field. */
   readonly outages?: readonly ClientOutage[];
+  /** If the run ended during a recovery: when its continuation saw the service answer again. */
+  readonly resumedUs?: number;
   /** Probable errors in the protocol's code or definition, such as a misspelled role. Absent if there are none. */
   readonly warnings?: readonly string[];
   /** The warnings and notes about this seed. Absent if there are none. */

@@ -13,8 +13,12 @@ export interface Bound {
 
 /** The placeholder for a statistic that has no samples. */
 export const missing = '–';
-/** The placeholder for an interval that was still in progress at the end of the run. */
-export const never = '∞';
+/** The time until an event that does not occur. */
+export const never = 'never';
+/** Stands for a figure of which not even a lower limit is known. */
+const UNFINISHED = 'unfinished';
+/** Stands for "at least" in a narrow column. */
+export const AT_LEAST = '≥';
 
 /** A double has 15 reliable digits, and a change of unit may cost one of them. */
 const RELIABLE_DIGITS = 14;
@@ -105,6 +109,17 @@ export function perInWords(per: string | undefined): string {
  */
 export function figure(value: number | null, unit: Unit, bounds: readonly Bound[] = []): string {
   return joined(figureParts(value, unit, bounds));
+}
+
+/** Formats the least that a figure can be, such as `at least 3.30 s`. */
+export function lowerLimit(value: number, unit: Unit, bounds: readonly Bound[] = [], prefix = 'at least'): string {
+  return joined(lowerLimitParts(value, unit, bounds, prefix));
+}
+
+export function lowerLimitParts(value: number, unit: Unit, bounds: readonly Bound[], prefix: string): FigureParts {
+  if (value === 0) return { digits: UNFINISHED, suffix: '' };
+  const { digits, suffix } = figureParts(value, unit, bounds);
+  return { digits: Number.isFinite(value) ? `${prefix} ${digits}` : digits, suffix };
 }
 
 /** Formats two values that differ, with enough digits to tell them apart. */
@@ -239,6 +254,6 @@ function decimalsOf(value: number): number {
   return decimals;
 }
 
-function joined({ digits, suffix }: FigureParts): string {
+export function joined({ digits, suffix }: FigureParts): string {
   return suffix === '' ? digits : `${digits} ${suffix}`;
 }

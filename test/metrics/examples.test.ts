@@ -53,7 +53,7 @@ describe('metrics', () => {
 
   it('do not blame the end of the run for a fault that is too short to detect', () => {
     const result = swept({ protocol: 'heartbeat', faults: [{ at: '1s', pause: 'n1', for: '20ms' }] });
-    expect(textOf(result)).toContain('∞ not suspected while the fault lasted');
+    expect(textOf(result)).toMatch(/ never +never\s[\s\S]* {2}not suspected while the fault lasted: /);
   });
 
   it('split the redundancy time into the fault and the catch-up, and print one sample once', () => {

@@ -218,7 +218,7 @@ describe.each([...new Set([...sampledCells, ...cellsWithClients])])('the periods
 });
 
 // A trace costs several times as much as its run, so fewer cells are traced. Light loads leave out the most idle time.
-describe.each([...sampled(cells, 59), ...sampled(lightCells, 11)])('the traced periods of $name', (cell) => {
+describe.each([...sampled(cells, 127), ...sampled(lightCells, 17)])('the traced periods of $name', (cell) => {
   it('start and end with events of the run', () => {
     const [scenario] = scenariosOf(JSON.stringify(documentOf(cell)));
     const { result, record } = runSeed(scenario!, SEEDS[0]!, { record: true });

@@ -42,7 +42,10 @@ describe('a bound that is barely missed', () => {
     ['JUnit', () => junitReport(results)],
     ['GitHub', () => githubReport(results)],
     ['JSON', () => jsonReport(results, { version: '1' })],
-    ['the example', () => sampleSentence(1, { ...run.faults[0]!, cut: [] }, SAMPLE_US, scenario!.expect.metrics)],
+    [
+      'the example',
+      () => sampleSentence(1, { ...run.faults[0]!, cut: [] }, { value: SAMPLE_US }, scenario!.expect.metrics),
+    ],
   ])('never looks met in %s', (_, report) => {
     expect(report()).toContain('1.0002 s');
     expect(report()).not.toMatch(/\b1\.00 s/);

@@ -9,15 +9,23 @@ const point = (label: string, p99: number | null): TrendPoint => ({
 });
 
 it('shows failures, figures and zero-based bars, even with missing or infinite values', () => {
-  const points = [point('a', 200), point('b', null), point('c', Number.POSITIVE_INFINITY), point('d', 100)];
+  const endless = point('c', Number.POSITIVE_INFINITY);
+  const lowerLimits = { min: 1, mean: 2, p50: 100, p90: 300, p99: 300, max: 300 };
+  const censored = { ...endless, statistics: { ...endless.statistics!, censored: 3, lowerLimits } };
+  const points = [point('a', 200), point('b', null), censored, point('d', 100)];
   expect(trendTable('lock', 'recovery-time', points).split('\n')).toEqual([
     'lock  recovery-time',
-    '     failed     p50     p99',
-    `  a    0/20  100 ms  200 ms  ${'█'.repeat(40)}`,
-    '  b    0/20       –       –',
-    `  c    3/20  100 ms       ∞  ${'█'.repeat(40)}`,
-    `  d    0/20  100 ms  100 ms  ${'█'.repeat(20)}`,
+    '     failed     p50              p99',
+    `  a    0/20  100 ms           200 ms  ${'█'.repeat(40)}`,
+    '  b    0/20       –                –',
+    `  c    3/20  100 ms  at least 300 ms  ${'█'.repeat(40)}`,
+    `  d    0/20  100 ms           100 ms  ${'█'.repeat(20)}`,
   ]);
+});
+
+it('tells apart two values that a bound may separate', () => {
+  const text = trendTable('lock', 'recovery-time', [point('a', 109.8), point('b', 110.2)]);
+  expect(text).toMatch(/ 109\.8 ms .*\n.* 110\.2 ms /);
 });
 
 it('distinguishes a slow drift from the noise of single sweeps', () => {

@@ -210,7 +210,7 @@ describe('metrics', () => {
     expect(result.verdict).toBe('inconclusive');
     expect(raft('{ recovery-time.min: { atMost: 500ms } }', { faults }).verdict).toBe('fail');
     expect(result.metrics['recovery-time']).toMatchObject({ count: 3, censored: 3 });
-    expect(result.expectations[0]!.detail).toContain('not observed by the end of the run');
+    expect(result.expectations[0]!.detail).toContain('at least 2 s (3 of 3 samples are unfinished)');
   });
 });
 

@@ -39,7 +39,7 @@ describe('quantities', () => {
     [1203, 'ms', '1.20 s'],
     [75_300, 'ms', '75.3 s'],
     [0, 'ms', '0 ms'],
-    [Number.POSITIVE_INFINITY, 'ms', '∞'],
+    [Number.POSITIVE_INFINITY, 'ms', 'never'],
     [null, 'ms', '–'],
     [0.978, 'share', '97.8 %'],
     [5.91, 'count', '5.9'],

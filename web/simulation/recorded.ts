@@ -21,7 +21,7 @@ export async function unpackRecording(packed: string): Promise<{ run: RecordedRu
 
 /** Builds what the player shows from a trace alone, without simulating anything. */
 export function playRecording(run: RecordedRun, rows: readonly TraceRow[], seed: number): Recorded {
-  const { setting, violations } = run;
+  const { setting, violations, periods = [] } = run;
   const servers = setting.nodes.map(({ name }) => name);
   const others = [...new Set(rows.flatMap(namesIn))].filter((name) => !servers.includes(name));
   const names = [...servers, ...others.sort(byName)];
@@ -30,7 +30,7 @@ export function playRecording(run: RecordedRun, rows: readonly TraceRow[], seed:
   const nodes = tracedNodes(rows, names);
   // The first step is the start of the nodes, even if it left no rows.
   const steps = [...rows.flatMap((row, index) => (startsStep(row) ? [index] : [])), rows.length];
-  const { kept, ...shown } = readingOf(rows, setting, { violations, numberOf, endUs });
+  const { kept, ...shown } = readingOf(rows, setting, { violations, periods, numberOf, endUs });
   const animation = {
     ...shown,
     about: run.about,

@@ -2,6 +2,7 @@ import type { DescribedRow } from '../../src/report/counterexample/counterexampl
 import { timelineRows } from '../../src/report/counterexample/format-timeline.js';
 import { narrate, type Words } from '../../src/report/counterexample/narrate.js';
 import { diagnose } from '../../src/report/diagnosis/index.js';
+import type { ShownPeriod } from '../../src/report/measured-periods.js';
 import { everyStep } from '../../src/report/narration/every-step.js';
 import { lossesIn } from '../../src/report/processes/file-records.js';
 import type { TraceSetting } from '../../src/report/traces/trace-setting.js';
@@ -14,6 +15,7 @@ export interface Kept {
   readonly setting: TraceSetting;
   readonly words: Words;
   readonly violations: readonly RunViolation[];
+  readonly periods: readonly ShownPeriod[];
   readonly isSchedule?: true;
 }
 
@@ -21,9 +23,9 @@ export interface Kept {
  * Returns the rows that `replay` prints. The underlying trace rows are omitted, because they are slow to send to the
  * page.
  */
-export function timelineOf({ rows, words: { leaderRole, notation }, violations }: Kept): readonly ListedRow[] {
+export function timelineOf({ rows, words: { leaderRole, notation }, violations, periods }: Kept): readonly ListedRow[] {
   const hasFiles = rows.some(({ kind, name }) => kind === 'append' && name === 'files');
-  return timelineRows(rows, { leaderRole, notation, violations }).map((shown) => {
+  return timelineRows(rows, { leaderRole, notation, violations, periods }).map((shown) => {
     const { timeUs, node, glyph, tone, text, note, row } = shown as TimelineRow & Partial<DescribedRow>;
     const listed = { timeUs, node, glyph, tone, text, note };
     if (row?.kind === 'console:output') return { ...listed, topic: 'logs' };

@@ -1,6 +1,7 @@
 import { faultNamed } from '../../src/faults/traits.js';
 import { wordsOf } from '../../src/report/counterexample/counterexample.js';
 import { notationOf } from '../../src/report/counterexample/notation.js';
+import type { ShownPeriod } from '../../src/report/measured-periods.js';
 import { captionsOf } from '../../src/report/narration/captions.js';
 import type { TraceSetting } from '../../src/report/traces/trace-setting.js';
 import type { RunViolation, TraceRow } from '../../src/runner/result.js';
@@ -10,13 +11,15 @@ import { answersOf, operationsOf } from './operations.js';
 
 interface Outcome {
   readonly violations: readonly RunViolation[];
+  readonly periods: readonly ShownPeriod[];
   /** The index of each node in `Animation.actors`. */
   readonly numberOf: ReadonlyMap<string, number>;
   readonly endUs: number;
 }
 
 /** Returns the fields of an `Animation` that follow from the trace, whether the run was simulated here or recorded. */
-export function readingOf(rows: readonly TraceRow[], setting: TraceSetting, { violations, numberOf, endUs }: Outcome) {
+export function readingOf(rows: readonly TraceRow[], setting: TraceSetting, outcome: Outcome) {
+  const { violations, periods, numberOf, endUs } = outcome;
   const { protocol } = setting;
   const words = wordsOf(rows, protocol.leaderRole, notationOf(setting));
   return {
@@ -39,7 +42,8 @@ export function readingOf(rows: readonly TraceRow[], setting: TraceSetting, { vi
     })),
     operations: operationsOf(rows, violations, numberOf),
     answers: answersOf(rows, endUs),
-    kept: { rows, setting, words, violations },
+    periods,
+    kept: { rows, setting, words, violations, periods },
   };
 }
 

@@ -20,6 +20,7 @@ import { acceptorsAsText } from '../../report/figures/acceptor-text.js';
 import { type Figure, figuresOf } from '../../report/figures/figures.js';
 import { logsAsText } from '../../report/figures/log-text.js';
 import { defaultReport, diagnose, formatTimeline } from '../../report/index.js';
+import { type ShownPeriod, shownPeriodsOf } from '../../report/measured-periods.js';
 import { formatSummary } from '../../report/narration/summary.js';
 import type { Inspection } from '../../report/results/inspection.js';
 import type { TracePart } from '../../report/traces/trace-format.js';
@@ -96,7 +97,10 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
       return exitCodeOf({ verdict: 'inconclusive', isUnreliable: !common.signal?.aborted });
     }
     printInspection(found, options);
-  } else await present(record?.trace ?? [], scenario, partOf(result.violations), options);
+  } else {
+    const periods = shownPeriodsOf(scenario, result, options.verbose || options.grep !== undefined);
+    await present(record?.trace ?? [], scenario, partOf(result.violations), options, periods);
+  }
   // Print nothing more if the trace was exported to standard output.
   if (options.trace === STANDARD_OUTPUT)
     return exitCodeOf(artifact?.schedule ? result : resultOfSeed(scenario, result));
@@ -122,7 +126,13 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
 }
 
 /** Prints the selected part of a run, or exports it if `--trace` is given. */
-async function present(trace: readonly TraceRow[], setting: TraceSetting, part: TracePart, flags: ReplayFlags) {
+async function present(
+  trace: readonly TraceRow[],
+  setting: TraceSetting,
+  part: TracePart,
+  flags: ReplayFlags,
+  periods: readonly ShownPeriod[] = [],
+) {
   if (flags.trace !== undefined && flags.summary) {
     await writeFigures(flags.trace, figuresOf(trace, setting, { ...part, grep: flags.grep }));
     return;
@@ -139,7 +149,7 @@ async function present(trace: readonly TraceRow[], setting: TraceSetting, part: 
   const { leaderRole } = setting.protocol;
   const text = flags.summary
     ? formatSummary(trace, setting, options)
-    : formatTimeline(trace, { ...options, leaderRole, notation: notationOf(setting) });
+    : formatTimeline(trace, { ...options, periods, leaderRole, notation: notationOf(setting) });
   const isExample = isWorkedExample(setting);
   const showsState = flags.grep === undefined && (flags.summary || isExample);
   const logs = showsState ? logsAsText(trace, setting, part, columnsOf(process.stdout)) : [];

@@ -130,12 +130,13 @@ function explainSample(
   const [worst] = outside.toSorted((a, b) => lengthOf(b) - lengthOf(a));
   const fault = faults.find(({ id }) => id === worst?.fault);
   if (worst === undefined || fault === undefined || unit !== 'ms') return null;
-  const untilUs = Math.min(virtualTimeUs, fault.startUs + lengthOf(worst));
+  const fromUs = Math.min(fault.startUs, worst.period?.fromUs ?? fault.startUs);
+  const untilUs = worst.period?.untilUs ?? Math.min(virtualTimeUs, fault.startUs + lengthOf(worst));
   const start = trace.find((row) => row.kind === 'fault' && row.fault === fault.id);
   const cut = (start?.cut ?? []) as readonly string[][];
   return {
-    timeline: keyEventsBetween(trace, fault.startUs, untilUs, leaderRole),
-    example: sampleSentence(seed, { ...fault, cut, process: start && processOf(start) }, worst.value, [bounds]),
+    timeline: keyEventsBetween(trace, fromUs, untilUs, leaderRole),
+    example: sampleSentence(seed, { ...fault, cut, process: start && processOf(start) }, worst, [bounds]),
   };
 }
 

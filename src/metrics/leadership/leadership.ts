@@ -12,6 +12,7 @@ export const leaderRole = defineMetrics(
   {
     'failover-time': {
       unit: 'ms',
+      mainFigure: { rank: 1.5, statistic: 'p50' },
       about: 'Per change of leader: time from the loss of the old leader until another node is the leader.',
       revision: 4,
       words: ['failover', 'takeover'],

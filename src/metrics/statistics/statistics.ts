@@ -23,7 +23,14 @@ export interface Statistics {
   readonly p90: number | null;
   readonly p99: number | null;
   readonly max: number | null;
+  /**
+   * Set if samples are censored: the least that each statistic can be, given the observed parts of those samples. A
+   * limit is Infinity if no longer run would have seen the event, as for a failure that ended undetected.
+   */
+  readonly lowerLimits?: Readonly<Record<StatisticName, number>>;
 }
+
+export type StatisticName = 'min' | 'mean' | 'p50' | 'p90' | 'p99' | 'max';
 
 /** Distinct sample values in ascending order, with their counts. Infinity represents censored samples. */
 export interface CountedValues {

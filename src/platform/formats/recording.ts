@@ -2,6 +2,7 @@ import { gzipSync } from 'node:zlib';
 import { SHORTEN_RUN, tooLongForPage } from '../../jobs/record.js';
 import { UsageError } from '../../options/usage-error.js';
 import { hostOf } from '../../plugin/host-of.js';
+import { shownPeriodsOf } from '../../report/measured-periods.js';
 import type { Order, ScheduleFile } from '../../report/page/opening.js';
 import { outcomeOfSchedule, outcomeOfSeed } from '../../report/page/outcome.js';
 import { MOST_RECORDED_ROWS, type RecordedRun } from '../../report/page/recorded-run.js';
@@ -41,6 +42,7 @@ export function recordingOf(
     about: scenario.about ?? '',
     ...(schedule ? outcomeOfSchedule(result, checked) : outcomeOfSeed(checked)),
     violations: result.violations,
+    periods: shownPeriodsOf(scenario, result),
     hash: result.hash,
     command: schedule
       ? replayFileCommand(schedule.file)

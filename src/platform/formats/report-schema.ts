@@ -175,14 +175,16 @@ const runFields = v.object({
   eventually: v.array(v.array(v.nullable(time))),
   answers: v.array(finite),
   outages: v.optional(v.array(outage), []),
+  resumedMs: v.optional(time),
   warnings: v.optional(texts),
 });
 
 /** Node states are not stored, and latencies are stored per scenario. */
 const run = v.pipe(
   runFields,
-  v.transform(({ virtualTimeMs, latency, ...rest }): RunResult => {
-    return { ...rest, virtualTimeUs: virtualTimeMs, latencies: new Float64Array(0), latencyRange: latency };
+  v.transform(({ virtualTimeMs, latency, resumedMs, ...rest }): RunResult => {
+    const resumed = resumedMs !== undefined && { resumedUs: resumedMs };
+    return { ...rest, ...resumed, virtualTimeUs: virtualTimeMs, latencies: new Float64Array(0), latencyRange: latency };
   }),
 );
 
@@ -257,6 +259,7 @@ const threshold = v.object({
       cause: v.nullable(text),
       figure: v.nullable(finite),
       isCensored: v.optional(v.boolean()),
+      lowerLimit: v.optional(finite),
       reason: v.optional(text),
     }),
   ),

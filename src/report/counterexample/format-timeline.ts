@@ -1,10 +1,12 @@
 import type { RunViolation, TraceRow } from '../../runner/result.js';
+import type { ShownPeriod } from '../measured-periods.js';
 import type { Painter } from '../painter.js';
 import { printable, stack } from '../terminal/text.js';
 import { collapse } from './collapse.js';
 import { type DescribedRow, describeEvents, describeTrace } from './counterexample.js';
 import { withReasons } from './explained-rows.js';
 import type { Notation } from './notation.js';
+import { periodRows } from './period-rows.js';
 import { inFull, isShortened } from './states.js';
 import { type TimelineRow, timelineTable } from './timeline.js';
 
@@ -29,6 +31,8 @@ export interface TimelineOptions {
   readonly grep?: string;
   /** The violations to show at the times at which they occurred. */
   readonly violations?: readonly RunViolation[];
+  /** @internal The measured periods to show. `grep` selects them by their names. */
+  readonly periods?: readonly ShownPeriod[] | undefined;
 }
 
 /**
@@ -56,10 +60,11 @@ export function timelineRows(
     .flatMap((row) => row.parts?.map((part) => ({ ...row, ...part })) ?? row);
   const shownRows =
     grep !== undefined ? described.filter((row) => says(row, grep)) : verbose ? described : collapse(described);
-  const verdicts = (options.violations ?? [])
-    .map(violationRow)
-    .filter(({ timeUs }) => timeUs >= fromUs && timeUs <= untilUs);
-  return inOrder(shownRows, verdicts);
+  const periods = (options.periods ?? []).filter(({ name }) => name.toLowerCase().includes(grep?.toLowerCase() ?? ''));
+  const findings = [...periodRows(periods, rows), ...(options.violations ?? []).map(violationRow)].filter(
+    ({ timeUs }) => timeUs >= fromUs && timeUs <= untilUs,
+  );
+  return inOrder(shownRows, findings);
 }
 
 /**
@@ -77,10 +82,10 @@ function violationRow({ atUs, property, message }: RunViolation): TimelineRow {
   return { timeUs: atUs, node: null, glyph: '✖', tone: 'bad', text, note: null };
 }
 
-/** Inserts each violation into the timeline after the last row that is not later than the violation. */
-function inOrder(shownRows: readonly TimelineRow[], verdicts: readonly TimelineRow[]): readonly TimelineRow[] {
+/** Inserts each finding into the timeline after the last row that is not later than the finding. */
+function inOrder(shownRows: readonly TimelineRow[], findings: readonly TimelineRow[]): readonly TimelineRow[] {
   const merged: TimelineRow[] = [];
-  const waiting = verdicts.toSorted((a, b) => a.timeUs - b.timeUs);
+  const waiting = findings.toSorted((a, b) => a.timeUs - b.timeUs);
   for (const row of shownRows) {
     while (waiting.length > 0 && waiting[0]!.timeUs < row.timeUs) merged.push(waiting.shift()!);
     merged.push(row);

@@ -1,4 +1,5 @@
 import type { RunViolation, Verdict } from '../../runner/result.js';
+import type { ShownPeriod } from '../measured-periods.js';
 import type { TraceSetting } from '../traces/trace-setting.js';
 
 /** The maximum number of trace rows that a page embeds. */
@@ -14,6 +15,7 @@ export interface RecordedRun {
   readonly verdict: Verdict;
   readonly reasons: readonly string[];
   readonly violations: readonly RunViolation[];
+  readonly periods?: readonly ShownPeriod[];
   /** Empty for a saved trace, which does not state its hash. */
   readonly hash: string;
   readonly command: string;

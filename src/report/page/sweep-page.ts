@@ -4,7 +4,7 @@ import type { Axis } from '../../scenario/scenario.js';
 import { displayLabel, displayName } from '../../text/names.js';
 import { failureBlocks } from '../failure.js';
 import { labelOf } from '../label.js';
-import { metricFigure } from '../metric-figures.js';
+import { statisticFigure } from '../metric-figures.js';
 import { plainPainter } from '../painter.js';
 import type { GateRow } from '../reporters/command-report.js';
 import { gateRows, gateTotals, gateVerdict, partsOf } from '../reporters/gate.js';
@@ -132,14 +132,14 @@ export function sweepPage(
 
 function metricsOf(result: ScenarioResult): readonly MetricPage[] {
   const { metrics, evidence } = result;
-  return Object.entries(metrics).flatMap(([name, { unit, count, p50, p90, p99, max }]) => {
+  return Object.entries(metrics).flatMap(([name, { unit, count, p99 }]) => {
     // Skip metrics that have no samples. Also skip aliases, which would duplicate another metric.
     if (count === 0 || evidence.samples.meaningOf(name) !== name) return [];
     return {
       ...{
         name: displayName(name),
         samples: count,
-        figures: [p50, p90, p99, max].map((value) => metricFigure(result, name, value)),
+        figures: (['p50', 'p90', 'p99', 'max'] as const).map((which) => statisticFigure(result, name, which)),
       },
       p99: Number.isFinite(p99) ? p99 : null,
       bins: unit === 'ms' ? histogramOf(evidence.samples.of(name).counted(), BINS).bins : [],

@@ -2,7 +2,7 @@ import { disrupts, faultOf } from '../../faults/traits.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { episodeInWords } from '../faults-in-words.js';
 
-/** If a scenario has more kinds of fault than this, they are all combined into one group. */
+/** If a scenario has more kinds of fault than this, the default report combines those of its nemesis. */
 const GROUPS_AT_MOST = 3;
 
 /** The faults that share a table. */
@@ -13,8 +13,8 @@ export interface FaultGroup {
   readonly entries: ReadonlySet<string>;
 }
 
-/** Groups the fault entries that have the same description. */
-export function faultGroupsOf(result: ScenarioResult): readonly FaultGroup[] {
+/** Groups the fault entries that have the same description. Different entries of `faults` are never combined. */
+export function faultGroupsOf(result: ScenarioResult, verbose: boolean): readonly FaultGroup[] {
   const byTitle = new Map<string, { episodes: number; entries: Set<string> }>();
   for (const fired of result.evidence.fired.values()) {
     const title = episodeInWords(result, fired);
@@ -24,12 +24,15 @@ export function faultGroupsOf(result: ScenarioResult): readonly FaultGroup[] {
     byTitle.set(title, group);
   }
   const groups = [...byTitle].map(([title, group]) => ({ title, ...group }));
-  return groups.length <= GROUPS_AT_MOST ? groups : [together(groups)];
+  const scripted = groups.filter(({ entries }) => result.scenario.faults.some(({ path }) => entries.has(path)));
+  const random = groups.filter((group) => !scripted.includes(group));
+  const areFew = verbose || groups.length <= GROUPS_AT_MOST || random.length <= 1;
+  return areFew ? groups : [...scripted, together(random)];
 }
 
 function together(groups: readonly FaultGroup[]): FaultGroup {
   return {
-    title: `faults of ${groups.length} kinds`,
+    title: `random faults of ${groups.length} kinds`,
     episodes: groups.reduce((sum, { episodes }) => sum + episodes, 0),
     entries: new Set(groups.flatMap(({ entries }) => [...entries])),
   };

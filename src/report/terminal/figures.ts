@@ -4,10 +4,10 @@ import { estimatedMeanOf, type Metric } from '../../metrics/metric.js';
 import { wilsonInterval } from '../../metrics/statistics/intervals.js';
 import type { ScenarioResult, Statistics } from '../../runner/result.js';
 import { displayName } from '../../text/names.js';
-import { duration, number, perInWords, shareRoundedDown } from '../../text/quantities.js';
-import { metricFigure } from '../metric-figures.js';
+import { AT_LEAST, duration, number, perInWords, shareRoundedDown } from '../../text/quantities.js';
+import { metricFigure, statisticFigure } from '../metric-figures.js';
 import type { Painter } from '../painter.js';
-import { type Column, columnsFor, isAllCensored, supports } from './percentiles.js';
+import { type Column, columnsFor, hasFigures, isAllCensored, supports } from './percentiles.js';
 import { tableLines } from './table.js';
 import { flow, hang, headingWidth, section, widest, withCommas, wrap } from './text.js';
 
@@ -49,9 +49,8 @@ function slowStartUp(result: ScenarioResult): readonly string[] {
   if (statistics?.unit !== 'ms' || statistics.max! * 1000 <= expect.outageThresholdUs) return [];
   // A fault before the first answer prolongs this time, and `available-time` does count the time after that fault.
   if ([...evidence.fired.values()].some(({ firstUs }) => firstUs < statistics.max! * 1000)) return [];
-  return [
-    `${START_UP_TIME} ${statistics.count > 1 ? 'up to ' : ''}${metricFigure(result, START_UP_TIME, statistics.max)}`,
-  ];
+  const isWorst = statistics.count > 1 && statistics.censored === 0;
+  return [`${START_UP_TIME} ${isWorst ? 'up to ' : ''}${statisticFigure(result, START_UP_TIME, 'max')}`];
 }
 
 function leaderChanges({ min, max }: Statistics): string {
@@ -60,7 +59,7 @@ function leaderChanges({ min, max }: Statistics): string {
 }
 
 function meanOf(result: ScenarioResult, name: string): string {
-  return metricFigure(result, name, result.metrics[name]!.mean);
+  return statisticFigure(result, name, 'mean');
 }
 
 function availableTime(result: ScenarioResult): string {
@@ -184,7 +183,7 @@ export function otherMetrics(
   // The parts of a metric, such as `abort-rate.voted-no`, follow it.
   const position = ({ name }: Metric) => listed.findIndex((each) => each.name.split('.')[0] === name.split('.')[0]);
   const all = listed.toSorted((a, b) => position(a) - position(b)).map((metric) => rowOf(metric, result));
-  const rows = all.filter(({ statistics }) => !isAllCensored(statistics));
+  const rows = all.filter(({ statistics }) => hasFigures(statistics));
   const supported = columnsFor(rows.map(({ statistics }) => statistics));
   const areSingle = supported.length === 1;
   const layout = (shown: readonly Column[], showsPer = false) => {
@@ -194,7 +193,7 @@ export function otherMetrics(
     const body = rows.map(({ name, per, statistics, format }) => [
       `  ${name}${showsPer ? per : ''}  `,
       ...(areSingle ? [] : [withCommas(statistics.count)]),
-      ...shown.map((column) => (supports(statistics, column) ? format(statistics[column]) : '')),
+      ...shown.map((column) => (supports(statistics, column) ? format(column) : '')),
     ]);
     return tableLines([head, ...body], { gap: 2, align: ['left', ...headings.map(() => 'right' as const)] });
   };
@@ -216,9 +215,10 @@ export function otherMetrics(
 function rowOf(metric: Metric, result: ScenarioResult) {
   const { name, per } = metric;
   const { metrics } = result;
-  const format = (value: number | null) => metricFigure(result, name, value);
+  const format = (column: Column) => statisticFigure(result, name, column, AT_LEAST);
   const mean = estimatedMeanOf(metric, metrics);
-  const estimate = mean === null || isAllCensored(metrics[name]!) ? '' : `; its mean is about ${format(mean)}`;
+  const estimate =
+    mean === null || isAllCensored(metrics[name]!) ? '' : `; its mean is about ${metricFigure(result, name, mean)}`;
   const statistics = metrics[name]!;
   const { count, censored } = statistics;
   return {

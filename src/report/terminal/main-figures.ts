@@ -3,7 +3,7 @@ import type { Metric } from '../../metrics/metric.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { displayName } from '../../text/names.js';
 import { perInWords } from '../../text/quantities.js';
-import { metricFigure } from '../metric-figures.js';
+import { statisticFigure } from '../metric-figures.js';
 import { otherMetricsOf } from './figures.js';
 
 /** A statistic of a metric that compares variants. */
@@ -36,8 +36,8 @@ export function mainFigureCell(result: ScenarioResult | undefined, { name, stati
   const statistics = result.metrics[name];
   // A fault that misses the leader in most seeds has a median of 0, which would look as if it were always harmless.
   if (statistic === 'p50' && statistics?.p50 === 0 && statistics.max)
-    return `0 to ${metricFigure(result, name, statistics.max)}`;
-  return metricFigure(result, name, statistics?.[statistic] ?? null);
+    return `0 to ${statisticFigure(result, name, 'max')}`;
+  return statisticFigure(result, name, statistic);
 }
 
 /** Says which statistic each figure is, what each rate is per, and how to choose other figures. */

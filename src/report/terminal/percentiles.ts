@@ -17,3 +17,8 @@ export function columnsFor(rows: readonly Statistics[]): readonly Column[] {
 export function isAllCensored({ count, censored }: Statistics): boolean {
   return censored === count;
 }
+
+/** Whether a row has anything to show: a finished sample, or a lower limit. */
+export function hasFigures(statistics: Statistics): boolean {
+  return !isAllCensored(statistics) || (statistics.lowerLimits?.max ?? 0) > 0;
+}

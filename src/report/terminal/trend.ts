@@ -1,5 +1,6 @@
 import type { Statistics } from '../../runner/result.js';
-import { figure } from '../../text/quantities.js';
+import { type Bound, figure, joined, missing } from '../../text/quantities.js';
+import { statisticParts } from '../metric-figures.js';
 import { tableLines } from './table.js';
 import { plural, printable } from './text.js';
 
@@ -54,13 +55,22 @@ function tableOf(title: string, points: readonly TrendPoint[], tail: Tail): stri
     if (value === null || longest === 0) return '';
     return '█'.repeat(Math.round((Math.min(value, longest) / longest) * BAR_COLUMNS));
   };
+  const separators = {
+    p50: separatorsOf(
+      points.map(({ statistics }) => statistics?.p50 ?? null),
+      unit,
+    ),
+    [tail]: separatorsOf(tails, unit),
+  };
+  const cell = (statistics: Statistics | null, which: 'p50' | Tail) =>
+    statistics === null ? missing : joined(statisticParts(statistics, which, separators[which]!));
   const rows = [
     ['', 'failed', 'p50', tail, ''],
     ...points.map(({ label, seeds, statistics }, index) => [
       printable(label),
       `${seeds.failed}/${seeds.run}`,
-      figure(statistics?.p50 ?? null, unit),
-      figure(tails[index]!, unit),
+      cell(statistics, 'p50'),
+      cell(statistics, tail),
       bar(tails[index]!),
     ]),
   ];
@@ -68,10 +78,25 @@ function tableOf(title: string, points: readonly TrendPoint[], tail: Tail): stri
   return [title, ...lines, ...drift(known, unit, tail)].join('\n');
 }
 
+/**
+ * Reports do not store their bounds, and a bound may lie between two values that round alike. Returns limits between
+ * such values, so that they get enough digits to differ.
+ */
+function separatorsOf(values: readonly (number | null)[], unit: Statistics['unit']): readonly Bound[] {
+  const sorted = [...new Set(values.filter((value) => value !== null).filter(Number.isFinite))].sort((a, b) => a - b);
+  return sorted.slice(1).flatMap((higher, index) => {
+    const lower = sorted[index]!;
+    const middle = (lower + higher) / 2;
+    return figure(lower, unit) === figure(higher, unit) ? [{ atLeast: middle, atMost: middle }] : [];
+  });
+}
+
 function drift(values: readonly number[], unit: Statistics['unit'], tail: Tail): readonly string[] {
   if (values.length < LEAST_TO_COMPARE) return [];
   const half = Math.floor(values.length / 2);
   const [before, after] = [medianOf(values.slice(0, half)), medianOf(values.slice(-half))];
+  // A median of lower limits would not show a direction.
+  if (!Number.isFinite(before) || !Number.isFinite(after)) return [];
   const percent = Math.round((after / before - 1) * 100);
   const change = Number.isFinite(percent) ? ` (${percent > 0 ? '+' : ''}${percent} %)` : '';
   const sweeps = `first ${plural(half, 'sweep')}`;

@@ -169,7 +169,9 @@ function rangeOf(lowest: number, highest: number, metric: Metric, bounds: readon
 }
 
 function inWords(value: number, { unit }: Metric, bounds: readonly Bound[]): string {
-  return Number.isFinite(value) ? figure(unit === 'ms' ? value / 1000 : value, unit, bounds) : `∞ (${NOT_REACHED})`;
+  return Number.isFinite(value)
+    ? figure(unit === 'ms' ? value / 1000 : value, unit, bounds)
+    : `unfinished (${NOT_REACHED})`;
 }
 
 function lineOf(bound: MetricExpectation | undefined): number | null {

@@ -11,7 +11,10 @@ import type { RunResult } from '../run-result.js';
 /** Records how the samples of one expectation are spread over the seeds, and which seed lies furthest outside its bounds. */
 export class BoundWatch {
   seedsOutside = 0;
-  private readonly worstBy = new Map<string, { readonly seed: number; readonly excess: number }>();
+  private readonly worstBy = new Map<
+    string,
+    { readonly seed: number; readonly excess: number; readonly sample: Sample }
+  >();
   private readonly firstBy = new Map<string, number>();
   private readonly sizesBy = new Map<string, SeedSizes>();
   private readonly names: readonly string[];
@@ -33,16 +36,17 @@ export class BoundWatch {
       const size = name === LATENCY ? operations.ok : (metrics[name]?.length ?? 0);
       entryOf(this.sizesBy, name, () => new SeedSizes()).add(size);
       const ends = name === LATENCY && latencyRange !== null ? [latencyRange.minUs, latencyRange.maxUs] : [];
-      const samples: readonly Omit<Sample, 'fault'>[] = [...(metrics[name] ?? []), ...ends.map((value) => ({ value }))];
+      const samples: readonly Sample[] = [...(metrics[name] ?? []), ...ends.map((value) => ({ value, fault: null }))];
       const surely = new SampleCounts();
-      for (const { value, observedUs } of samples) {
+      for (const sample of samples) {
+        const { value, observedUs } = sample;
         // A censored sample that may still be within the bounds ranks below every sample that is outside them.
         const isOpen = observedUs !== undefined && observedUs / 1000 <= (this.expectation.atMost ?? -1);
         const excess = isOpen ? Number.MIN_VALUE : excessOf(this.expectation, this.unit, value);
         if (appliesToSamples(this.expectation)) isOutside ||= excess > 0 && !isOpen;
         else surely.add(isOpen ? Math.max(observedUs, (this.expectation.atLeast ?? 0) * 1000) : value);
         if (excess > 0 && !this.firstBy.has(name)) this.firstBy.set(name, seed);
-        if (excess > (this.worstBy.get(name)?.excess ?? 0)) this.worstBy.set(name, { seed, excess });
+        if (excess > (this.worstBy.get(name)?.excess ?? 0)) this.worstBy.set(name, { seed, excess, sample });
       }
       isOutside ||= surely.count > 0 && !judged(this.expectation, surely, this.unit).isMet;
     }
@@ -58,6 +62,11 @@ export class BoundWatch {
   /** @internal */
   effectiveSeeds(meaning: string | null): number {
     return this.sizesBy.get(this.nameFor(meaning))?.effectiveSeeds ?? 0;
+  }
+
+  /** @internal The sample for which `worstSeed` is the worst. */
+  worstSample(meaning: string | null): Sample | null {
+    return this.worstBy.get(this.nameFor(meaning))?.sample ?? null;
   }
 
   /** @deprecated Use `worstSeed`. */

@@ -1,4 +1,5 @@
 import { entryOf } from '../../collections/maps.js';
+import type { Sample } from '../../metrics/metric.js';
 import { type Metric, metricNamed } from '../../metrics/metric.js';
 import { metricsOf } from '../../metrics/registry.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -164,6 +165,12 @@ export class Evidence extends CheckTotals {
   firstOutside(expectation: number): number | null {
     const bound = this.bounds[expectation];
     return bound?.worstSeed(this.samples.meaningOf(bound.expectation.metric)) ?? null;
+  }
+
+  /** @internal The sample of `firstOutside`. */
+  worstSample(expectation: number): Sample | null {
+    const bound = this.bounds[expectation];
+    return bound?.worstSample(this.samples.meaningOf(bound.expectation.metric)) ?? null;
   }
 
   /** @internal The number of seeds that are outside the bounds of a `metrics` expectation. */

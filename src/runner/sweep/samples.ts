@@ -3,13 +3,21 @@ import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
 import { type Metric, NO_FAULT } from '../../metrics/metric.js';
 import { SampleCounts, together } from '../../metrics/statistics/sample-counts.js';
+import type { Statistics } from '../../metrics/statistics/statistics.js';
 import type { RunResult } from '../run-result.js';
+
+interface Resumption {
+  count: number;
+  latestUs: number;
+}
 
 /** The samples of all runs, by metric and fault entry. */
 export class Samples {
   private readonly byMetric = new Map<string, Map<string, SampleCounts>>();
-  /** By metric, the observed parts of the censored samples that have one. */
-  private readonly observedParts = new Map<string, SampleCounts>();
+  /** By metric and fault entry, the observed parts of the censored samples that have one. */
+  private readonly observedParts = new Map<string, Map<string, SampleCounts>>();
+  /** By fault entry, the unfinished recoveries after which the continuation saw an answer, and the latest such answer. */
+  private readonly resumptions = new Map<string, Resumption>();
   /** For each metric alias, the metrics that it can resolve to. */
   private readonly cases: ReadonlyMap<string, readonly string[]>;
 
@@ -18,7 +26,7 @@ export class Samples {
     this.cases = new Map(metrics.flatMap(({ name, firstOf }) => (firstOf === undefined ? [] : [[name, firstOf]])));
   }
 
-  add({ faults, metrics, latencies }: RunResult): void {
+  add({ faults, metrics, latencies, resumedUs }: RunResult): void {
     const entries = new Map(faults.map(({ id, entry }) => [id, entry]));
     for (const [metric, samples] of Object.entries(metrics)) {
       // Skip aliases, because stored results also list their samples under the metric that the alias resolved to.
@@ -27,11 +35,28 @@ export class Samples {
       for (const { value, fault, observedUs } of samples) {
         const entry = fault === null ? NO_FAULT : (entries.get(fault) ?? NO_FAULT);
         entryOf(byEntry, entry, () => new SampleCounts()).add(value);
-        if (value === null && observedUs !== undefined)
-          entryOf(this.observedParts, metric, () => new SampleCounts()).add(observedUs);
+        if (value !== null || observedUs === undefined) continue;
+        const parts = entryOf(this.observedParts, metric, () => new Map<string, SampleCounts>());
+        entryOf(parts, entry, () => new SampleCounts()).add(observedUs);
+        if (metric === RECOVERY_TIME && resumedUs !== undefined) this.addResumption(entry, resumedUs);
       }
     }
     if (latencies.length > 0) this.ofRuns(LATENCY).addMany(latencies);
+  }
+
+  private addResumption(entry: string, timeUs: number): void {
+    const resumption = entryOf(this.resumptions, entry, () => ({ count: 0, latestUs: 0 }));
+    resumption.count += 1;
+    resumption.latestUs = Math.max(resumption.latestUs, timeUs);
+  }
+
+  /** @internal How many unfinished recoveries from some fault entries ended in the continuation, and by when. */
+  resumptionAfter(entries: ReadonlySet<string>): { readonly count: number; readonly latestUs: number } {
+    const own = [...entries].flatMap((entry) => this.resumptions.get(entry) ?? []);
+    return {
+      count: own.reduce((sum, { count }) => sum + count, 0),
+      latestUs: Math.max(0, ...own.map(({ latestUs }) => latestUs)),
+    };
   }
 
   /** Returns the samples of a metric that are not attributed to a fault. */
@@ -67,10 +92,23 @@ export class Samples {
 
   /** Returns the samples of a metric, optionally only those of some fault entries. */
   of(metric: string, entries?: ReadonlySet<string>): SampleCounts {
-    const byEntry = [...(this.byMetric.get(this.meaningOf(metric)) ?? [])];
-    return together(
-      byEntry.filter(([entry]) => entries === undefined || entries.has(entry)).map(([, counts]) => counts),
-    );
+    return selected(this.byMetric.get(this.meaningOf(metric)), entries);
+  }
+
+  /** @internal The statistics of a metric, with their lower limits if samples are censored. */
+  statisticsOf(metric: Metric, entries?: ReadonlySet<string>): Statistics {
+    const statistics = this.of(metric.name, entries).statistics(metric.unit);
+    if (statistics.censored === 0) return statistics;
+    const { min, mean, p50, p90, p99, max } = this.knownPartsOf(metric, entries).statistics(metric.unit);
+    return { ...statistics, lowerLimits: { min: min!, mean: mean!, p50: p50!, p90: p90!, p99: p99!, max: max! } };
+  }
+
+  /**
+   * @internal The lower limits that reports print. A censored sample without an observed part may have any value,
+   * unless the metric says that its event never occurs.
+   */
+  knownPartsOf({ name, afterFault }: Metric, entries?: ReadonlySet<string>): SampleCounts {
+    return this.lowerLimitsOf(name, afterFault?.ifCensored === undefined ? 0 : Number.POSITIVE_INFINITY, entries);
   }
 
   /**
@@ -78,12 +116,12 @@ export class Samples {
    *
    * @param unobserved replaces the censored samples that have no such part
    */
-  lowerLimitsOf(metric: string, unobserved = Number.POSITIVE_INFINITY): SampleCounts {
-    const all = this.of(metric);
+  lowerLimitsOf(metric: string, unobserved = Number.POSITIVE_INFINITY, entries?: ReadonlySet<string>): SampleCounts {
+    const all = this.of(metric, entries);
     // The censored samples are infinite, so they come last.
     const { values, counts } = all.counted();
     if (values.at(-1) !== Number.POSITIVE_INFINITY) return all;
-    const parts = this.observedParts.get(this.meaningOf(metric)) ?? new SampleCounts();
+    const parts = selected(this.observedParts.get(this.meaningOf(metric)), entries);
     const rest = counts.at(-1)! - parts.count;
     const limits = together([parts]);
     limits.addCounted({ values: values.slice(0, -1), counts: counts.slice(0, -1) });
@@ -94,4 +132,9 @@ export class Samples {
   compact(): void {
     for (const byEntry of this.byMetric.values()) for (const counts of byEntry.values()) counts.compact();
   }
+}
+
+function selected(byEntry: ReadonlyMap<string, SampleCounts> | undefined, entries?: ReadonlySet<string>): SampleCounts {
+  const chosen = [...(byEntry ?? [])].filter(([entry]) => entries === undefined || entries.has(entry));
+  return together(chosen.map(([, counts]) => counts));
 }

@@ -126,7 +126,7 @@ export class MemoryStore implements RunStore {
 }
 
 function statisticsByMetric({ metrics, samples }: Evidence): Record<string, Statistics> {
-  const measured = metrics.map(({ name, unit }) => [name, samples.of(name).statistics(unit)] as const);
+  const measured = metrics.map((metric) => [metric.name, samples.statisticsOf(metric)] as const);
   return Object.fromEntries(measured.filter(([, { count }]) => count > 0));
 }
 

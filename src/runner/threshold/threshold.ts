@@ -24,6 +24,8 @@ export type Threshold = {
     readonly cause: string | null;
     readonly figure: number | null;
     readonly isCensored?: boolean | undefined;
+    /** The least that a censored figure can be, if that is known. */
+    readonly lowerLimit?: number | undefined;
     /** Why the value is inconclusive, in one sentence. */
     readonly reason?: string | undefined;
   }[];

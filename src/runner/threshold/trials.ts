@@ -1,5 +1,6 @@
 // Turns the sweeps of a search into its result.
 
+import { metricNamed } from '../../metrics/metric.js';
 import { settingText } from '../../scenario/fields/search-range.js';
 import type { Find } from '../../scenario/find.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -18,17 +19,26 @@ export interface Trial extends Tried {
   readonly verdict: Verdict;
   readonly reason?: string | undefined;
   /** By the name of the expectation. */
-  readonly figures: ReadonlyMap<string, { readonly value: number; readonly unit: Statistics['unit'] }>;
+  readonly figures: ReadonlyMap<string, Figure>;
+}
+
+interface Figure {
+  readonly value: number;
+  readonly unit: Statistics['unit'];
+  /** The least that the value can be, if it is censored. */
+  readonly least?: number;
 }
 
 export function trialOf(find: Find, value: number, result: ScenarioResult): Trial {
   const { verdict, scenario, evidence, metrics, seeds } = result;
-  const figures = new Map<string, { value: number; unit: Statistics['unit'] }>();
+  const figures = new Map<string, Figure>();
   figures.set(FAILING_SEEDS, { value: seeds.failed / seeds.run, unit: 'share' });
   for (const bound of scenario.expect.metrics) {
     const unit = metrics[bound.metric]?.unit;
     if (unit === undefined) continue;
+    const known = evidence.samples.knownPartsOf(metricNamed(bound.metric, evidence.metrics));
     figures.set(displayLabel(bound.name), {
+      least: judged(bound, known, unit).value,
       value: judged(bound, evidence.samples.of(bound.metric), unit).value,
       unit,
     });
@@ -104,10 +114,11 @@ export function thresholdOf(find: Find, trials: readonly Trial[], confirmedBy: T
     tried: trials
       .toSorted((a, b) => a.value - b.value)
       .map((trial) => {
-        const figure = trial.figures.get(name)?.value;
+        const { value: figure, least } = trial.figures.get(name) ?? {};
         const { verdict, cause, reason } = trial;
         const shown = { value: textOf(trial)!, verdict, cause, ...(reason !== undefined && { reason }) };
-        if (figure === Number.POSITIVE_INFINITY) return { ...shown, figure: null, isCensored: true };
+        const limit = Number.isFinite(least) && { lowerLimit: least };
+        if (figure === Number.POSITIVE_INFINITY) return { ...shown, figure: null, isCensored: true, ...limit };
         return { ...shown, figure: Number.isFinite(figure) ? figure! : null };
       }),
   };

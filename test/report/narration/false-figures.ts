@@ -200,7 +200,7 @@ const claims: Readonly<Record<string, Claim>> = {
     },
   ],
   neverCaughtUp: [
-    /∞ .*catch-up-time/g,
+    /Unfinished at the end of the run:[\w\s,.-]*?catch-up-time\s+\d+\s+of/g,
     (seen) => {
       const replicas = seen.facts.scenario.nodes.filter(({ role }) => role !== 'view-service');
       const isAnyDown = replicas.some(({ name }) => !seen.facts.isRunning(seen.facts.trace.length, name));

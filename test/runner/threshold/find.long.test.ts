@@ -73,7 +73,7 @@ it('plots a figure that is never reached as the largest', async () => {
     find: { largest: 'network.latency', in: '1..200ms' },
   });
   expect(text).toMatch(/ 1ms +1 +█{8}\n/);
-  expect(text).toMatch(/ 200ms +∞ +█{16}/);
+  expect(text).toMatch(/ 200ms +(at least \d+|unfinished) +█{16}/);
 });
 
 it('fails if no value passes', async () => {

@@ -204,17 +204,17 @@ describe('a bound', () => {
     [
       { atMost: 30 },
       unfinished,
-      'inconclusive: not observed by the end of the run (1 of 2), as in seed 1',
+      'inconclusive: at least 30 ms (1 of 2 samples are unfinished), as in seed 1',
       'inconclusive',
     ],
-    [{ atMost: 29 }, unfinished, 'fail: not observed by the end of the run (1 of 2)', 'fail'],
-    [{ stat: 'mean', atMost: 20 }, unfinished, 'inconclusive: not observed', 'not-judged'],
+    [{ atMost: 29 }, unfinished, 'fail: at least 30 ms (1 of 2 samples are unfinished)', 'fail'],
+    [{ stat: 'mean', atMost: 20 }, unfinished, 'inconclusive: at least 20 ms', 'not-judged'],
     [{ atMost: 60 }, { ...finished, ...endedEarly }, ENDED_EARLY, 'inconclusive'],
     [{ atMost: 60 }, {}, 'inconclusive: nothing to check: no samples', 'not-judged'],
     [{}, {}, 'not-judged: no samples', 'not-judged'],
     [{}, finished, 'not-judged: 10 ms to 60 ms', 'not-judged'],
     [{ stat: 'mean' }, finished, 'not-judged: 30 ms', 'not-judged'],
-    [{ stat: 'max' }, unfinished, 'not-judged: not observed', 'not-judged'],
+    [{ stat: 'max' }, unfinished, 'not-judged: at least 30 ms', 'not-judged'],
   ])('of %j in a sweep and in a shard (%#)', (fields, run, inSweep, inShard) => {
     expect(textOf(bound(fields), [run])).toContain(inSweep);
     const [result] = resultsOf(bound(fields), [run], { scope: 'part' });

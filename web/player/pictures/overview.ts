@@ -11,6 +11,7 @@ import { drawCurtain, gutter, label, niceStep } from './time-axis.js';
 const pictures = new WeakMap<Animation, { readonly key: string; readonly picture: HTMLCanvasElement }>();
 
 const THROUGHPUT_HEIGHT = 20;
+const PERIOD_HEIGHT = 3;
 
 /** Draws the whole run with one line per node. The image is cached, and only the time cursor is redrawn. */
 function overviewOf(shown: Animation, { pen: target, width, height }: Frame, colours: Theme): HTMLCanvasElement {
@@ -44,6 +45,9 @@ function overviewOf(shown: Animation, { pen: target, width, height }: Frame, col
     pen.globalAlpha = 1;
     label(pen, 'ops', THROUGHPUT_HEIGHT - 6, colours.soft);
   }
+  pen.fillStyle = colours.accent;
+  for (const { fromUs, untilUs } of shown.periods)
+    pen.fillRect(x(fromUs), THROUGHPUT_HEIGHT + 1, Math.max(1, x(untilUs) - x(fromUs)), PERIOD_HEIGHT);
   servers.forEach((actor, index) => {
     const y = top + lane * (index + 0.5);
     const band = { spans: spansOf(shown, actor, colours), y, lane, fromUs: 0, toUs: shown.endUs, x };

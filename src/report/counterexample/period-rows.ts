@@ -1,0 +1,52 @@
+import { groupBy } from '../../collections/maps.js';
+import type { TraceRow } from '../../runner/result.js';
+import { printable } from '../../text/display.js';
+import { instant } from '../../text/quantities.js';
+import { extentInWords, type ShownPeriod } from '../measured-periods.js';
+import { operationInWords } from './narrate.js';
+import type { TimelineRow } from './timeline.js';
+
+/** The verb for each kind of row that ends an operation. */
+const ENDINGS: Readonly<Record<string, string>> = { ok: 'succeeds', fail: 'fails', info: 'is given up' };
+
+/**
+ * Returns a row for the start and the end of each period. A timeline summarises routine operations, so the rows name
+ * the operations that bound a period.
+ */
+export function periodRows(periods: readonly ShownPeriod[], trace: readonly TraceRow[]): readonly TimelineRow[] {
+  if (periods.length === 0) return [];
+  const operations = operationsAt(new Set(periods.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs])), trace);
+  const common = { node: null, tone: 'accent' } as const;
+  const starts = [...groupBy(periods, ({ fromUs }) => fromUs)].map(([timeUs, own]) => {
+    const text = `start of ${own.map(({ name }) => name).join(', ')}`;
+    return { ...common, timeUs, glyph: '┌', text, note: operations.get(timeUs) ?? null };
+  });
+  const ends = periods.map((period) => {
+    const { name, figure, untilUs: timeUs } = period;
+    const note = [extentInWords(period), operations.get(timeUs)].filter((part) => part !== undefined).join('; ');
+    return { ...common, timeUs, glyph: '└', text: `${name} ${figure}`, note };
+  });
+  return [...ends, ...starts];
+}
+
+/** Describes the first invocation or completion at each of some times. */
+function operationsAt(times: ReadonlySet<number>, trace: readonly TraceRow[]): ReadonlyMap<number, string> {
+  const descriptions = new Map<number, string>();
+  const invocations = new Map<unknown, TraceRow>();
+  for (const row of trace) {
+    if (row.kind === 'invoke') invocations.set(row.process, row);
+    if (!times.has(row.timeUs) || descriptions.has(row.timeUs)) continue;
+    const invocation = invocations.get(row.process);
+    const text = invocation === undefined ? null : inWords(row, invocation);
+    if (text !== null) descriptions.set(row.timeUs, printable(text));
+  }
+  return descriptions;
+}
+
+function inWords({ kind, node, refused }: TraceRow, invocation: TraceRow): string | null {
+  const operation = operationInWords(invocation);
+  if (kind === 'invoke') return `${node} invokes ${operation}`;
+  if (!Object.hasOwn(ENDINGS, kind)) return null;
+  const ending = refused === true ? 'is refused' : ENDINGS[kind];
+  return `${node}'s ${operation}, invoked at ${instant(invocation.timeUs)}, ${ending}`;
+}

@@ -1,0 +1,63 @@
+// Selects and words the periods that the metrics of a run have measured.
+import { CLIENT_OUTAGE, LONGEST_OUTAGE } from '../metrics/availability/outage-metrics.js';
+import { START_UP_TIME } from '../metrics/availability/start-up.js';
+import { type MeasuredPeriod, measuredLengthOf, type Sample } from '../metrics/metric.js';
+import { metricsOf } from '../metrics/registry.js';
+import { boundsOn } from '../metrics/statistics/bounds.js';
+import type { RunResult } from '../runner/result.js';
+import type { Scenario } from '../scenario/scenario.js';
+import { printable } from '../text/display.js';
+import { displayName } from '../text/names.js';
+import { instant, lowerLimit, span } from '../text/quantities.js';
+import { isWorkedExample } from './traces/trace-setting.js';
+
+/** A measured period in the form in which timelines and pictures show it. */
+export interface ShownPeriod extends MeasuredPeriod {
+  /** The metric, and the client if the period has one. */
+  readonly name: string;
+  /** The sample's value, such as `308 ms` or `at least 3.30 s`. */
+  readonly figure: string;
+}
+
+/** Every run has these periods, however healthy it is. They matter once they are as long as an outage. */
+const OF_EVERY_RUN: readonly string[] = [START_UP_TIME, LONGEST_OUTAGE, CLIENT_OUTAGE];
+
+/**
+ * Returns the periods of a run in the order of their starts: those of the recovery table, those of the metrics that the
+ * scenario lists, and long outages.
+ *
+ * @param all whether to include the periods of every other metric
+ */
+export function shownPeriodsOf(scenario: Scenario, { metrics }: RunResult, all = false): readonly ShownPeriod[] {
+  // The times of a worked example are those of its script.
+  if (isWorkedExample(scenario)) return [];
+  const { expect, protocol } = scenario;
+  const periods = metricsOf(protocol).flatMap(({ name, afterFault, supersededBy }) => {
+    const isInTable = afterFault !== undefined && supersededBy === undefined;
+    const isWanted = all || isInTable || boundsOn(name, expect.metrics).length > 0;
+    if (!isWanted && !OF_EVERY_RUN.includes(name)) return [];
+    const leastUs = isWanted ? 0 : expect.outageThresholdUs;
+    return (metrics[name] ?? [])
+      .flatMap((sample) => shownPeriodOf(name, sample, scenario) ?? [])
+      .filter((period) => measuredLengthOf(period) > leastUs);
+  });
+  return periods.sort((a, b) => a.fromUs - b.fromUs || a.untilUs - b.untilUs);
+}
+
+/** Returns null if the sample has no period. */
+export function shownPeriodOf(metric: string, { value, period }: Sample, { expect }: Scenario): ShownPeriod | null {
+  if (period === undefined) return null;
+  const bounds = boundsOn(metric, expect.metrics);
+  const lengthUs = measuredLengthOf(period);
+  return {
+    ...period,
+    name: printable(displayName(metric) + (period.client === undefined ? '' : ` of ${period.client}`)),
+    figure: value === null ? lowerLimit(lengthUs / 1_000, 'ms', bounds) : span(lengthUs, bounds),
+  };
+}
+
+/** Such as `from 2.000 s to 2.308 s`, with the time that does not count. */
+export function extentInWords({ fromUs, untilUs, excludedUs }: MeasuredPeriod): string {
+  const extent = `from ${instant(fromUs)} to ${instant(untilUs)}`;
+  return excludedUs === undefined ? extent : `${extent}, less ${span(excludedUs)} that does not count`;
+}

@@ -1,0 +1,41 @@
+// Points from a failed bound to the period that exceeds it most.
+import type { MeasuredPeriod } from '../metrics/metric.js';
+import type { ExpectationResult, ScenarioResult } from '../runner/result.js';
+import { asSeconds } from '../text/written-durations.js';
+import { extentInWords, shownPeriodOf } from './measured-periods.js';
+import { reproduceCommand } from './reproduce.js';
+import { hang, wrap } from './terminal/text.js';
+
+const PERIOD_LABEL = 'Period:    ';
+
+/**
+ * Returns the command that reproduces a failed expectation, which must have a seed. If the worst sample of a bound has a
+ * period, the lines name it, and the command shows that part of the run.
+ *
+ * @param reproduce replaces the command
+ */
+export function reproduceLines(
+  result: ScenarioResult,
+  missed: ExpectationResult,
+  columns: number,
+  reproduce?: (seed: number) => string,
+): readonly string[] {
+  const seed = missed.firstSeed!;
+  const period = worstPeriodOf(result, missed);
+  const command = reproduce?.(seed) ?? reproduceCommand(result, seed, period === null ? [] : windowOf(period));
+  if (period === null) return [`Reproduce: ${command}`];
+  const text = `${period.name} is ${period.figure} in seed ${seed}, ${extentInWords(period)}`;
+  return [...hang(PERIOD_LABEL, wrap(text, columns - PERIOD_LABEL.length)), `Reproduce: ${command}`];
+}
+
+function worstPeriodOf({ scenario, evidence }: ScenarioResult, { kind, name }: ExpectationResult) {
+  const index = kind === 'metric' ? scenario.expect.metrics.findIndex((bound) => bound.name === name) : -1;
+  const sample = evidence.worstSample(index);
+  return sample === null ? null : shownPeriodOf(scenario.expect.metrics[index]!.metric, sample, scenario);
+}
+
+/** The flags of `replay` that select a period, widened to whole milliseconds. */
+function windowOf({ fromUs, untilUs }: MeasuredPeriod): readonly string[] {
+  const [fromMs, untilMs] = [Math.floor(fromUs / 1_000), Math.ceil(untilUs / 1_000)];
+  return ['--from', asSeconds(fromMs * 1_000), '--until', asSeconds(untilMs * 1_000)];
+}
