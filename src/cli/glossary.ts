@@ -56,7 +56,7 @@ export const glossary: Readonly<Record<string, string>> = {
   'planted bug':
     'A deliberate bug in a protocol, enabled with `bug` or `--bug`. A planted bug shows that the checkers catch that kind of bug.',
   variant: 'A named set of overrides in a scenario file. Each variant runs as a separate scenario.',
-  control: 'The same seed without faults. It shows whether the faults are what made an operation stop working.',
+  control: 'The same seed without faults. It shows what the system is meant to do, such as whether a program finishes.',
   'negative control':
     'A scenario that is expected to violate a property (`expect.violated`). Such a scenario passes only if the violation is found.',
   counterexample: 'A run that violates a property, shown as the events that led to the violation.',

@@ -83,7 +83,8 @@ function marksOf({ scenario, observers }: ObservedRun): readonly string[] {
 export function resultOfRun(run: ObservedRun, sealed: SealedResult): RunResult {
   const { scenario, simulation, observers } = run;
   const { judge, liveness } = observers;
-  const violations = judge.violations.map((each) => violationResult(run, each)).sort((a, b) => a.atUs - b.atUs);
+  const inOrder = [...judge.standing].sort((a, b) => a.atUs - b.atUs || a.order - b.order);
+  const violations = inOrder.map((each) => violationResult(run, each));
   const { idle, ...examined } = examinedIn(scenario, simulation, observers, run.episodes);
   const facts = published([...reportedFacts(run, violations, idle), ...idle]);
   const verdict = seedVerdict({ violations, inconclusive: facts.inconclusive });
@@ -100,7 +101,7 @@ export function resultOfRun(run: ObservedRun, sealed: SealedResult): RunResult {
     marks: marksOf(run),
     ...(verdict !== 'pass' && { digest: observers.digest.of(observers.history.eventsInTime) }),
     ...(verdict !== 'pass' && loadedCode.size > 0 && { loadedCode: [...loadedCode] }),
-    eventually: windowsOf(run),
+    eventually: windowsOf(run, violations),
     ...(violations.length === 0 && resumptionOf(run, sealed)),
     ...(explanation !== null && { explanation }),
     ...(Object.keys(recoveries).length > 0 && { recoveries }),
@@ -154,13 +155,16 @@ function isExpectedStop({ kind, expected }: RunViolation): boolean {
   return kind === 'liveness' && expected;
 }
 
-/** Makes the outcomes of the windows agree with the violations, which an experiment may have added or withdrawn. */
-function windowsOf({ scenario, observers: { judge, liveness } }: ObservedRun): RunResult['eventually'] {
+/** A property has a window that is null if, and only if, it is violated in the run or in its continuation. */
+function windowsOf(
+  { scenario, observers: { liveness } }: ObservedRun,
+  violations: readonly RunViolation[],
+): RunResult['eventually'] {
   const names = scenario.expect.eventually.map(({ property }) => property);
   const late = names.filter((_, index) => liveness.outcomes[index]!.includes(null));
   return names.map((name, index) => {
     const outcomes = liveness.outcomes[index]!;
-    if (!judge.violations.some(({ property }) => property === name)) return outcomes.filter((each) => each !== null);
+    if (!violations.some(({ property }) => property === name)) return outcomes.filter((each) => each !== null);
     return late.includes(name) ? outcomes : [...outcomes, null];
   });
 }

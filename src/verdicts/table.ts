@@ -74,16 +74,16 @@ const liveness = {
     severity: 'note',
   },
   'same-in-control': {
-    when: 'Something that has no deadline stops, and it also stops without the faults.',
+    when: 'A running server does not respond to clients, and some server does not in the control either.',
     severity: 'note',
   },
   'always-rejected': {
-    when: 'The servers reject every retry with `fail`, or some operations never work even without the faults.',
+    when: 'The servers reject every retry with `fail` and that is no failure, or some operations never work even in the control.',
     severity: 'warning',
     code: 'protocol',
   },
   'stopped-working': {
-    when: 'Operations stop or a test hangs, and no lasting fault explains it.',
+    when: 'Something stops for good or a test hangs, and nothing excuses it.',
     severity: 'fail',
   },
   'undeclared-stop': {
@@ -169,7 +169,7 @@ const evidence = {
     code: 'nothing-checked',
   },
   'never-served': {
-    when: 'In most seeds of a hunt, no update succeeds, or all operations stop even without faults.',
+    when: 'In most seeds of a hunt, no update succeeds.',
     severity: 'inconclusive',
     code: 'nothing-checked',
   },
@@ -179,7 +179,7 @@ const evidence = {
     code: 'nothing-checked',
   },
   'hardly-served': {
-    when: 'In most seeds of a hunt, fewer than 20 % of the operations get a response, or some stop even without faults.',
+    when: 'In most seeds of a hunt, fewer than 20 % of the operations get a response.',
     severity: 'warning',
     code: 'nothing-checked',
   },

@@ -17,12 +17,13 @@ function outcomeOf(timeout: string, rest: string) {
 describe('the timeout of the clients', () => {
   const lossy = 'network: { loss: 10% }';
 
-  it('is named if correct servers miss the deadline of progress on a lossy network', () => {
-    expect(outcomeOf('5s', lossy)).toEqual({ verdict: 'fail', hasRemark: true });
+  it('is named if correct servers miss a listed deadline of progress on a lossy network', () => {
+    const listed = `${lossy}\nexpect: { eventually: [progress] }`;
+    expect(outcomeOf('5s', listed)).toEqual({ verdict: 'fail', hasRemark: true });
   });
 
   it.each([
-    ['a shorter timeout', '200ms', lossy],
+    ['a shorter timeout', '200ms', `${lossy}\nexpect: { eventually: [progress] }`],
     ['no deadline', '5s', `${lossy}\nexpect: { eventually: [{ progress: true, within: forever }] }`],
   ])('is no problem with %s, as the remedy says', (_remedy, timeout, rest) => {
     expect(outcomeOf(timeout, rest)).toEqual({ verdict: 'pass', hasRemark: false });
@@ -34,28 +35,19 @@ describe('the timeout of the clients', () => {
   });
 });
 
-it('a lost request in the control does not count as a stop, even with a timeout of seconds', () => {
-  const scenario = scenarioOf(`protocol: primary-backup
-clients: { count: 2, rate: 5/s, timeout: 3s }
-network: { loss: 5% }
-faults: [{ at: 2s, crash: primary, for: forever }]
-expect: { eventually: [{ progress: true, within: forever }] }`);
-  // The control of seed 8 loses a retry, and that of seed 65 loses a request to the view service.
-  for (const seed of sized([8, 65], SEEDS)) {
-    const { verdict, facts = [] } = runSeed(scenario, seed).result;
-    expect([seed, verdict, facts.filter(({ kind }) => kind === 'same-in-control')]).toEqual([seed, 'pass', []]);
-  }
-});
-
-it('a run without faults retries for as long as a control does', () => {
-  const scenario = scenarioOf(`protocol: raft
-nodes: 3
-clients: { count: 2, rate: 5/s, timeout: 3s }
-network: { loss: 15% }
-expect: { eventually: [{ progress: true, within: forever }] }`);
-  for (const seed of SEEDS.slice(0, sized(8, 100))) {
-    const { facts = [] } = runSeed(scenario, seed).result;
-    expect([seed, facts.filter(({ kind }) => kind === 'same-in-control')]).toEqual([seed, []]);
+it.each([
+  ['raft', 'nodes: 3\nclients: { count: 3, rate: 5/s, timeout: 5s }\nnetwork: { loss: 10% }\nrun: { for: 1s }'],
+  ['primary-backup', 'clients: { count: 2, rate: 5/s, timeout: 3s }\nnetwork: { loss: 5% }\nrun: { for: 1s }'],
+  [
+    '{ use: raft, electionTimeout: 2500ms..2900ms, heartbeat: 500ms }',
+    'nodes: 3\nclients: { count: 1, rate: 1/s, timeout: 6s }\nnetwork: { loss: 30% }\nrun: { for: 1s }',
+  ],
+])('%s meets the default deadline although lost messages hold up its clients for seconds', (protocol, rest) => {
+  const scenario = scenarioOf(`protocol: ${protocol}\n${rest}`);
+  for (const seed of SEEDS.slice(0, sized(5, 100))) {
+    const { violations, eventually } = runSeed(scenario, seed).result;
+    expect([seed, violations]).toEqual([seed, []]);
+    expect(eventually[0]).toHaveLength(1);
   }
 });
 
@@ -77,7 +69,7 @@ clients: { count: 4, rate: 50/s, timeout: 2s }
 network: { loss: 1% }
 run: { for: 4s }
 faults: [{ at: 1s, crash: coordinator, for: 1s }]
-expect: { eventually: [{ progress: true, within: forever }] }`);
+expect: { eventually: [] }`);
   const { obstacle = '' } = runSeed(scenario, 4).result.explanation ?? {};
   expect(obstacle.includes('stayed in doubt')).toBe(isInDoubt);
 });

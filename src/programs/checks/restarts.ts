@@ -1,7 +1,7 @@
 // A program that fails after every start is running for most of the time, so its state at the end shows nothing.
 
 import type { Continuation } from '../../runner/experiments/continuation.js';
-import { budgetOf, type Wait } from '../../runner/experiments/goal.js';
+import type { Wait } from '../../runner/experiments/goal.js';
 import type { SeedFact } from '../../runner/verdict/seed-facts.js';
 import type { LastFailure } from '../../sim/process/service-manager.js';
 import { instant } from '../../text/quantities.js';
@@ -10,9 +10,9 @@ import { instant } from '../../text/quantities.js';
 const LIFETIMES = 2;
 
 /** Waits until the programs that their restart policy has started again stop failing. */
-export function recentRestarts({ scenario, simulation }: Continuation): Wait | null {
+export function recentRestarts({ simulation, limits }: Continuation): Wait | null {
   const { lastFailures } = simulation.serviceManager;
-  const { recoveryPeriodUs, retriesUs } = budgetOf(scenario);
+  const { recoveryPeriodUs, giveUpUs } = limits;
   const timeOf = ({ atUs }: LastFailure) => atUs - simulation.originUs;
   const isRecent = (failure: LastFailure) =>
     simulation.now() < timeOf(failure) + failure.delayUs + Math.max(recoveryPeriodUs, LIFETIMES * failure.lifetimeUs);
@@ -26,7 +26,7 @@ export function recentRestarts({ scenario, simulation }: Continuation): Wait | n
     return { kind: 'undecided', subject: 'node', property: `restart of ${name}`, message };
   };
   return {
-    limitUs: retriesUs,
+    limitUs: giveUpUs,
     isReached: () => failing().length === 0,
     // A program that has not failed in the whole continuation has recovered, however long it ran before.
     facts: () =>

@@ -1,20 +1,21 @@
 // A test that is still running at the end of a run may need more time, or may hang because of a fault.
 
 import { TESTS } from '../../plugin/check-names.js';
+import { type Answer, promisedObligation } from '../../runner/experiments/answer.js';
 import type { Continuation } from '../../runner/experiments/continuation.js';
-import { budgetOf, type Goal, pursue, type Wait } from '../../runner/experiments/goal.js';
-import { explanationOf } from '../../runner/experiments/stop-wording.js';
+import { type Goal, pursue, type Wait } from '../../runner/experiments/goal.js';
+import { continuedUntil, explanationOf } from '../../runner/experiments/stop-wording.js';
 import type { ProgramEnd } from '../../runner/run-result.js';
 import type { Interruptible } from '../../runner/turns.js';
-import { kindOfStop } from '../../runner/verdict/stops.js';
+import type { Stop } from '../../runner/verdict/judge.js';
 import type { NodeId } from '../../sim/message.js';
 import { instant } from '../../text/quantities.js';
 import { hasFinished, placeOf } from './tests.js';
 
 /** Waits for the tests that had not finished when the run ended. */
-export function* awaitTests(run: Continuation, programs: readonly ProgramEnd[]): Interruptible<void> {
-  const { scenario, simulation, observers } = run;
-  const { retriesUs, waitUs } = budgetOf(scenario);
+export function* awaitTests(run: Continuation, programs: readonly ProgramEnd[]): Interruptible<readonly Answer[]> {
+  const { scenario, simulation } = run;
+  const { giveUpUs, waitUs } = run.limits;
   // A test that is down may still be waiting for the roles that start before it.
   const mayStart = simulation.serviceManager.describeStuck().length > 0;
   const waiting = programs.filter(({ isFinished, endedBy }) => !isFinished && (endedBy === undefined || mayStart));
@@ -24,48 +25,46 @@ export function* awaitTests(run: Continuation, programs: readonly ProgramEnd[]):
   const possible = waiting.filter(
     ({ kind, isLoaded }) => kind === 'test' || (!isLoaded && scenario.clients.count === 0),
   );
-  if (possible.length === 0) return;
+  if (possible.length === 0) return [];
 
   const endUs = simulation.now();
   const isRunning = (node: NodeId) => !hasFinished(simulation, node);
-  yield* pursue(run, finishing(run, known), retriesUs);
+  yield* pursue(run, finishing(run, known), giveUpUs);
   const open = possible.map(idOf).filter(isRunning);
   const control = run.canContinue && open.length > 0 ? yield* run.control() : null;
-  if (control !== null) yield* pursue(control, finishing(control, known.filter(isRunning)), retriesUs);
+  if (control !== null) yield* pursue(control, finishing(control, known.filter(isRunning)), giveUpUs);
   const owed = open.filter((node) => control !== null && hasFinished(control.simulation, node));
   yield* pursue(run, finishing(run, owed), endUs + waitUs - simulation.now());
-  if (simulation.now() === endUs) return;
+  if (simulation.now() === endUs || !run.canContinue) return [];
 
-  const now = instant(simulation.now());
+  const obligation = promisedObligation(TESTS);
   const hanging = owed.find((node) => isRunning(node) && simulation.isUp(node));
-  if (run.canContinue && hanging !== undefined) {
-    const name = simulation.nameOf(hanging);
-    const isDeclared = run.excuses.coversNode('servers', hanging) || run.excuses.coversNode('clients', hanging);
-    const stop = { isDeclared, tolerance: run.tolerance, hasDeadline: true, worksWithoutFaults: true };
-    const message =
-      `${name} hangs: it was still waiting ${placeOf(simulation.programsOf(hanging)[0]!)}, although ` +
-      `the run was continued until ${now}. ${explanationOf(run, stop, known.includes(hanging) ? [] : [{ servers: [name] }])}`;
-    // The program's stack says what it waits for, which its last messages may not.
-    observers.judge.report({
-      kind: kindOfStop(stop),
-      property: TESTS,
-      message,
-      nodes: [hanging],
-      awaitsNoMessage: true,
-    });
-  } else if (run.canContinue && ![...known, ...owed].some(isRunning)) {
+  if (hanging === undefined) {
+    if ([...known, ...owed].some(isRunning)) return [];
+    const now = instant(simulation.now());
     const message = `the tests finished only at about ${now}, after the run had ended. Metrics do not cover that time`;
-    observers.judge.report({ kind: 'needed-more-time', property: TESTS, message });
+    return [{ obligation, outcome: { kind: 'recovered' }, message }];
   }
+  const name = simulation.nameOf(hanging);
+  const isDeclared = run.excuses.coversNode('servers', hanging) || run.excuses.coversNode('clients', hanging);
+  const stop: Stop = { kind: 'stopped', isDeclared, tolerance: run.tolerance };
+  const place = placeOf(simulation.programsOf(hanging)[0]!);
+  const sentences = [
+    `${name} hangs: it was still waiting ${place}, although the run was ${continuedUntil(run)}`,
+    'It finishes without the faults',
+    ...explanationOf(run, obligation, stop, known.includes(hanging) ? [] : [{ servers: [name] }]),
+  ];
+  // The program's stack says what it waits for, which its last messages may not.
+  return [{ obligation, outcome: stop, message: sentences.join('. '), nodes: [hanging], awaitsNoMessage: true }];
 }
 
 /** Waits for the timers that a listed test has left behind, because their callbacks may have assertions. */
-export function pendingTimers({ scenario, simulation }: Continuation): Wait {
+export function pendingTimers({ scenario, simulation, limits }: Continuation): Wait {
   const tests = simulation.servers.filter((node) => scenario.run.tests?.includes(scenario.nodes[node]!.role ?? 'node'));
   const hasTimers = (node: NodeId) =>
     simulation.isUp(node) && hasFinished(simulation, node) && simulation.programsOf(node)[0]?.progress().hasTimers;
   return {
-    limitUs: budgetOf(scenario).retriesUs,
+    limitUs: limits.giveUpUs,
     isReached: () => !tests.some(hasTimers),
     facts(isReached, atUs) {
       if (isReached) return [];

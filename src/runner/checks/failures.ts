@@ -7,6 +7,8 @@ import { causeOfException } from '../../text/causes.js';
 import type { ObservedRun } from '../result-of-run.js';
 import { stackWithinRun } from '../stack.js';
 import { ExampleError } from '../steps/example-error.js';
+import { isUndecided } from '../verdict/seed-facts.js';
+import type { Observers } from './observers.js';
 
 /** Records the exception that has ended a run. */
 export function reportException(error: unknown, run: ObservedRun): void {
@@ -41,9 +43,20 @@ function violationFor(error: unknown, ofProgram: ProgramFailure | null, { simula
   };
 }
 
-/** A server that has met a gap in the simulator is not to blame if it never serves. */
-export function excuseStalls(run: ObservedRun): void {
-  const { violations } = run.observers.judge;
-  const isStalled = violations.length > 0 && violations.every(({ kind }) => kind === 'liveness');
-  if (isStalled && run.observers.hosted?.excuses(violations[0]!)) violations.length = 0;
+/** A server that has met a gap in the simulator is not to blame if it never serves. Returns true if that is the case. */
+export function excuseStall({ judge, hosted }: Observers, stall: Pick<Violation, 'nodes' | 'message'>): boolean {
+  if (!hosted?.excuses(stall)) return false;
+  for (const overdue of [...judge.overdue]) judge.close(overdue);
+  return true;
+}
+
+/** Excuses the missed deadlines of a run that has no other kind of failure. */
+export function excuseMissedDeadlines(observers: Observers): void {
+  const { standing, overdue } = observers.judge;
+  if (overdue.length > 0 && standing.every(({ kind }) => kind === 'liveness'))
+    excuseStall(observers, overdue[0]!.violation);
+}
+
+export function isExcusedByGap({ facts }: Observers['judge']): boolean {
+  return facts.some((fact) => fact.property === NOT_SIMULATED && isUndecided(fact));
 }

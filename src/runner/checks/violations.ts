@@ -7,7 +7,7 @@ import {
 } from '../../checkers/property.js';
 import { rethrowIfInternal } from '../../invariants/assert.js';
 import { customCallbacks, type Listener } from '../../sim/listening/listener.js';
-import type { NodeId } from '../../sim/message.js';
+import type { Microseconds, NodeId } from '../../sim/message.js';
 import { presentable } from '../../sim/plain-data.js';
 import type { Status, World } from '../../sim/world.js';
 import { type FactKind, severityOf } from '../../verdicts/table.js';
@@ -25,6 +25,17 @@ export interface RecordedViolation extends Omit<Violation, 'evidence'> {
   /** This list is empty unless the run is recorded, because only counterexamples use the evidence. */
   readonly evidence: readonly Moment[];
   readonly extent?: Extent;
+  /** Orders the violations that have the same time. */
+  readonly order: number;
+}
+
+/** A check that did not hold in the run. It is a violation unless the continuation gives it another answer. */
+export interface Overdue {
+  readonly violation: RecordedViolation;
+  /** The time by which the check must hold. A default deadline may lie after the end of the run. */
+  readonly dueUs: Microseconds;
+  /** The position of a liveness property in `expect.eventually`. */
+  readonly expectation?: number;
 }
 
 /** The nodes and the evidence are used if the fact fails the seed. */
@@ -90,12 +101,16 @@ interface Watched extends Pick<PropertyContext, 'world' | 'model' | 'leaderRole'
 /** Runs the properties of one run and keeps the first violation of each finding. */
 export class PropertyChecker {
   readonly violations: RecordedViolation[] = [];
+  readonly overdue: Overdue[] = [];
+  /** The safety properties that a later repair can satisfy, so that they are at first only overdue. */
+  repairable: readonly string[] = [];
   /** Everything that has been reported, except for the violations. */
   readonly facts: SeedFact[] = [];
   isCutShort = false;
   /** The listeners that properties and metrics share, by name. */
   private readonly common = new Map<string, Listener>();
   readonly properties: readonly RunningProperty[];
+  private recorded = 0;
   private readonly world: World;
   private readonly isRecorded: boolean;
 
@@ -108,6 +123,15 @@ export class PropertyChecker {
       if (!isBuiltIn(property)) running.user = new UserListener(running.listener, base.inspections ?? (() => 0));
       return running;
     });
+  }
+
+  /** The violations that the run has if it ends now. */
+  get standing(): readonly RecordedViolation[] {
+    const standing = [...this.violations];
+    for (const { violation } of this.overdue) {
+      if (!standing.some((each) => isSameFinding(each, violation))) standing.push(violation);
+    }
+    return standing;
   }
 
   /** The checks that cannot be completed. */
@@ -201,7 +225,18 @@ export class PropertyChecker {
       }
       const topics = stated ?? (running.user === null ? {} : undefined);
       const involved = [...new Set<NodeId>(nodes)];
-      this.record({ property: name, kind: 'safety', nodes: involved, message, topics, atUs, evidence, logIndex });
+      const violation: Violation = {
+        property: name,
+        kind: 'safety',
+        nodes: involved,
+        message,
+        topics,
+        atUs,
+        evidence,
+        logIndex,
+      };
+      if (this.repairable.includes(name)) this.defer(violation, { dueUs: atUs });
+      else this.record(violation);
     };
     // The context is built field by field, because V8 may give a spread copy its own hidden class, which slows every
     // access.
@@ -243,9 +278,20 @@ export class PropertyChecker {
     this.record({ ...fact, kind: 'liveness', nodes, topics, evidence, awaitsNoMessage, atUs: this.world.now() });
   }
 
-  /** Forgets everything that was reported about some checks. */
-  withdraw(names: readonly string[]): void {
-    for (const list of this.reports) remove(list, ({ property }) => names.includes(property));
+  /** Keeps the first miss of each expectation for the continuation. */
+  defer(violation: Violation, due: Omit<Overdue, 'violation'>): void {
+    const isSame = (each: Overdue) => each.expectation === due.expectation && isSameFinding(each.violation, violation);
+    if (!this.overdue.some(isSame)) this.overdue.push({ violation: this.withState(violation), ...due });
+  }
+
+  /** Notes that an overdue check has been answered. */
+  close(overdue: Overdue): void {
+    remove(this.overdue, (each) => each === overdue);
+  }
+
+  /** Records an overdue check as a violation, whose message may say more than was known at its deadline. */
+  confirm({ violation }: Overdue, message: string): void {
+    this.violations.push(message === violation.message ? violation : { ...violation, message });
   }
 
   withdrawInconclusive(names: readonly string[]): void {
@@ -263,7 +309,7 @@ export class PropertyChecker {
 
   /** Repeats the final checks of the history, which has grown since the end of the run. */
   checkHistoryAgain(except: readonly string[] = []): void {
-    const closed = [...except, ...this.violations.map(({ property }) => property)];
+    const closed = [...except, ...this.standing.map(({ property }) => property)];
     const open = this.repeatable.filter(({ name }) => !closed.includes(name));
     const names = open.map(({ name }) => name);
     remove(this.facts, ({ kind, property }) => REPORTED_BY_PROPERTIES.includes(kind) && names.includes(property));
@@ -285,7 +331,7 @@ export class PropertyChecker {
   cutShort(why: string): void {
     this.isCutShort = true;
     for (const { name: property } of this.properties) {
-      if (!this.violations.some((violation) => violation.property === property))
+      if (!this.standing.some((violation) => violation.property === property))
         this.report({ kind: 'undecided', property, message: why });
     }
   }
@@ -293,9 +339,14 @@ export class PropertyChecker {
   /** Records a violation, unless the run already has the same finding. */
   record(violation: Violation): void {
     if (this.violations.some((each) => isSameFinding(each, violation))) return;
+    this.violations.push(this.withState(violation));
+  }
+
+  private withState(violation: Violation): RecordedViolation {
     const status = this.world.servers.map((node) => ({ name: this.world.nameOf(node), status: this.statusOf(node) }));
     const evidence = this.isRecorded ? (violation.evidence?.() ?? []) : [];
-    this.violations.push({ ...violation, status, evidence });
+    this.recorded += 1;
+    return { ...violation, status, evidence, order: this.recorded };
   }
 
   /** A buggy node may also throw from `status()`. */

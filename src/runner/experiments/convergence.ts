@@ -6,19 +6,20 @@ import { nothingLost } from '../../checkers/nothing-lost.js';
 import { nothingSkipped } from '../../checkers/nothing-skipped.js';
 import { instant } from '../../text/quantities.js';
 import type { Interruptible } from '../turns.js';
+import { type Answer, promisedObligation } from './answer.js';
 import type { Continuation } from './continuation.js';
-import { budgetOf, type Wait } from './goal.js';
+import type { Wait } from './goal.js';
 
 export const OF_FINAL_READS = [nothingLost.name, nothingSkipped.name];
 /** The properties that a late repair satisfies. For the others, such as a detector's completeness, the delay is the bug. */
 const CURABLE = [nothingLost.name, converged.name, readsConverge.name];
 
 /** Lets the clients go on with their final reads if a property still lacks one. */
-export function missingFinalReads({ scenario, observers }: Continuation): Wait | null {
+export function missingFinalReads({ scenario, observers, limits }: Continuation): Wait | null {
   const { finaleUs, maelstrom } = scenario.clients;
   const open = OF_FINAL_READS.filter((name) => observers.judge.inconclusive.some(({ property }) => property === name));
   if (open.length === 0 || (finaleUs == null && maelstrom === undefined)) return null;
-  return { limitUs: budgetOf(scenario).retriesUs, isReached: () => observers.judge.wouldHold(open) };
+  return { limitUs: limits.giveUpUs, isReached: () => observers.judge.wouldHold(open) };
 }
 
 /** Whether an update has followed the final reads. A later read may miss it without showing a loss. */
@@ -32,14 +33,13 @@ export function hasNewFinalReads(run: Continuation): boolean {
   return !hasLaterUpdates(run) && ended.some(({ outcome }) => outcome === 'ok');
 }
 
-/** Withdraws the violations of a run if they are all gone after a long wait. */
-export function* awaitRepairs(run: Continuation): Interruptible<void> {
-  const { scenario, simulation } = run;
+/** Answers the overdue checks of a run if they all hold after a long wait. */
+export function* awaitRepairs(run: Continuation): Interruptible<readonly Answer[]> {
+  const { scenario, simulation, endUs } = run;
   const { judge, liveness } = run.observers;
-  const names = judge.violations.map(({ property }) => property);
-  if (names.length === 0 || !names.every((name) => CURABLE.includes(name))) return;
-  const endUs = simulation.now();
-  const { recoveryPeriodUs, waitUs } = budgetOf(scenario);
+  const names = judge.overdue.map(({ violation }) => violation.property);
+  if (names.length === 0 || !names.every((name) => CURABLE.includes(name))) return [];
+  const { recoveryPeriodUs, waitUs } = run.limits;
   yield* run.continueFor(waitUs);
   // Other clients read until the run ends.
   if (scenario.clients.maelstrom !== undefined) {
@@ -48,10 +48,12 @@ export function* awaitRepairs(run: Continuation): Interruptible<void> {
   const lengthUs = Math.max(recoveryPeriodUs, scenario.run.settleUs);
   const endWindows = liveness.openTrialWindows(names, lengthUs);
   yield* run.continueFor(lengthUs);
-  if (!run.canContinue || endWindows().some(({ kind }) => kind !== 'met') || !judge.wouldHold(names)) return;
-  judge.withdraw(names);
-  const message =
-    `slow convergence: ${names[0]} did not hold when the run ended at ${instant(endUs)}, but held at ` +
-    `${instant(simulation.now())}. To make such a delay fail, set run.settle`;
-  judge.report({ kind: 'slow-convergence', property: names[0]!, message });
+  if (!run.canContinue || endWindows().some(({ kind }) => kind !== 'met') || !judge.wouldHold(names)) return [];
+  return judge.overdue.map((overdue) => {
+    const { property } = overdue.violation;
+    const message =
+      `slow convergence: ${property} did not hold when the run ended at ${instant(endUs)}, but held at ` +
+      `${instant(simulation.now())}. To make such a delay fail, set run.settle`;
+    return { obligation: promisedObligation(property), outcome: { kind: 'repaired' }, overdue, message };
+  });
 }

@@ -3,10 +3,10 @@ import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { ClientCommand } from '../../workloads/client.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
 import type { Interruptible } from '../turns.js';
+import { obligationOf } from './answer.js';
 import type { Continuation } from './continuation.js';
-import { budgetOf, pursue } from './goal.js';
+import { pursue } from './goal.js';
 import { includes, isSuccess, type OperationGroup, widestOf } from './operation-groups.js';
-import { questionAbout } from './question.js';
 
 /** Makes the clients try some groups of operations, and tracks which of them have succeeded. */
 export class Retries {
@@ -81,7 +81,7 @@ export class Retries {
   /** A client that always asks its nearest server would never find a new leader, which says nothing about the servers. */
   private firstServer(): NodeId | undefined {
     const { scenario, contacts, draws } = this.run;
-    const isTied = scenario.clients.ask === 'nearest' && questionAbout(progress.name, scenario)?.hasDeadline === false;
+    const isTied = scenario.clients.ask === 'nearest' && obligationOf(progress.name, scenario)?.hasDeadline === false;
     return isTied ? draws.pick([...contacts.servers]) : undefined;
   }
 }
@@ -89,7 +89,7 @@ export class Retries {
 /** Makes a client try an operation as soon as it is free. */
 export function retry(run: Continuation, client: NodeId, command: ClientCommand): void {
   const { simulation, scenario, observers, excuses } = run;
-  const { recoveryPeriodUs } = budgetOf(scenario);
+  const { recoveryPeriodUs } = run.limits;
   // An operation of the run itself must complete, unless it may rightly have stopped. No other may hold up its client.
   const isInTheWay = (operation: ClientOperation) =>
     operation.client === client &&

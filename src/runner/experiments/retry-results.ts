@@ -2,7 +2,6 @@ import type { Microseconds } from '../../sim/message.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
 import type { Continuation } from './continuation.js';
 import { hasLaterUpdates, OF_FINAL_READS } from './convergence.js';
-import { budgetOf } from './goal.js';
 import { endOfFaults, isSuccess, type OperationGroup } from './operation-groups.js';
 
 /** Names the final checks that cannot be repeated after the retries that began at `fromUs`. */
@@ -27,7 +26,7 @@ export function reportUncheckedResults(
 
 /** Returns false if the continuation has only completed the operations that a healthy system had in flight. */
 function hasRecoveredSince(run: Continuation, retried: readonly OperationGroup[], fromUs: Microseconds): boolean {
-  if (run.simulation.now() - fromUs >= budgetOf(run.scenario).recoveryPeriodUs) return true;
+  if (run.simulation.now() - fromUs >= run.limits.recoveryPeriodUs) return true;
   const faultsEndUs = endOfFaults(run);
   return retried.some((group) => {
     const isEarlierSuccess = (each: ClientOperation) => each.endedUs! <= fromUs && isSuccess(run, group, each);

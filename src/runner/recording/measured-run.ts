@@ -52,7 +52,7 @@ export function measuredRunOf(scenario: Scenario, observers: Observers, service:
     outages: new Outages({ service, disturbances, vacancies }),
     boundUs: bound?.withinUs ?? Math.max(usualWithinUs(progress), recoveryAllowanceUs(scenario)),
     attemptUs,
-    unsafe: judge.violations.some(({ kind }) => kind !== 'liveness'),
+    unsafe: judge.standing.some(({ kind }) => kind !== 'liveness'),
   };
 }
 

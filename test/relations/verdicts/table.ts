@@ -42,8 +42,8 @@ function canBeWritten({ kind, check, declaredBy }: Cell): boolean {
   return !OWN.includes(check) && declaredBy !== (isDefault ? 'nobody' : 'protocol');
 }
 
-/** Writes the system, a scenario whose faults expose the mistake, and one without faults that a hunt can start from. */
-export function filesOf(cell: Cell, hasMistake: boolean) {
+/** Returns a scenario whose faults expose the mistake, and one without faults that a hunt can start from. */
+export function documentsOf(cell: Cell, hasMistake: boolean) {
   const { kind, check } = cell;
   const hasClients = livenessProperties.some(({ name, needsClients }) => name === check && needsClients);
   const calm = {
@@ -63,13 +63,19 @@ export function filesOf(cell: Cell, hasMistake: boolean) {
       ...(check === 'strong-completeness' ? [{ at: '1500ms', crash: 'n3', for: 'forever' }] : []),
     ],
   };
+  return { calm, faulty, hasClients };
+}
+
+/** Writes the system and its two scenarios. */
+export function filesOf(cell: Cell, hasMistake: boolean) {
+  const { calm, faulty, hasClients } = documentsOf(cell, hasMistake);
   const directory = project({
     'cell.mjs': `export default ${JSON.stringify({ ...cell, hasMistake, hasClients })};`,
     'calm.yaml': JSON.stringify(calm),
     'faulty.yaml': JSON.stringify(faulty),
   });
   cpSync(fileURLToPath(new URL('beacon', import.meta.url)), directory, { recursive: true });
-  if (kind === 'native') execFileSync('gcc', ['-w', 'beacon.c', '-o', 'beacon'], { cwd: directory });
+  if (cell.kind === 'native') execFileSync('gcc', ['-w', 'beacon.c', '-o', 'beacon'], { cwd: directory });
   return { calm: join(directory, 'calm.yaml'), faulty: join(directory, 'faulty.yaml') };
 }
 

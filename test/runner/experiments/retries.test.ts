@@ -38,7 +38,7 @@ describe('operations that stop for good', () => {
   ])('are named by the widest group that has stopped: %s', (name, extent, matches) => {
     const { result, text, showsContinuation } = run(ignoring(matches), { wanted: NO_DEADLINE });
     expect(result.violations).toMatchObject([{ property: 'progress', extent }]);
-    expect(text).toMatch(new RegExp(`^${name} stopped working. They last worked at 0.*works without the faults`));
+    expect(text).toMatch(new RegExp(`^${name} stopped working. They last worked at 0.*The run was continued`));
     expect(showsContinuation).toBe(true);
   });
 
@@ -55,16 +55,21 @@ describe('operations that stop for good', () => {
     expect(text).toContain('on x1 are all rejected');
   });
 
-  it('are not blamed on the faults if they also stop without them', () => {
+  it.each(['', NO_DEADLINE])('fail if they also stop without the faults, with { %s }', (wanted) => {
     const wearsOut: Behaviour = ({ key, seconds }) => (key === 'x1' && seconds > 1 ? 'ignore' : 'serve');
-    expect(run(wearsOut)).toMatchObject({
-      found: ['progress'],
-      text: expect.stringContaining('No fault is the cause'),
-    });
-    expect(run(wearsOut, { wanted: NO_DEADLINE })).toMatchObject({
-      found: ['same-in-control'],
-      showsContinuation: false,
-    });
+    expect(run(wearsOut, { wanted }).found).toEqual(['progress']);
+  });
+
+  it('fail if a fault broke them before their first success', () => {
+    const tooEarly: Behaviour = ({ key, seconds, hasRestarted }) =>
+      key === 'x1' && (hasRestarted || seconds < 1) ? 'ignore' : 'serve';
+    expect(run(tooEarly).found).toEqual(['progress']);
+  });
+
+  it.each(['read', 'write'])("fail a listed progress if the server rejects every '%s'", (rejected) => {
+    const rejects: Behaviour = ({ hasRestarted, f }) => (hasRestarted && f === rejected ? 'reject' : 'serve');
+    expect(run(rejects, { wanted: 'always: [], eventually: [progress]' }).found).toEqual(['progress']);
+    expect(run(rejects, { wanted: 'always: []' }).found).toEqual(['always-rejected']);
   });
 
   it('have both of their released names in a JSON report if they have never worked', () => {
@@ -141,12 +146,6 @@ describe('implied progress', () => {
   it('gives no warning about a lock that expires a minute after a restart', () => {
     const { found } = implied(({ hasRestarted, seconds }) => (hasRestarted && seconds < 60 ? 'ignore' : 'serve'));
     expect(found).not.toContain('undeclared-stop');
-  });
-
-  it('waits less for operations that also stop without the faults', () => {
-    const continuedUntil = (behaviour: Behaviour) => Number(/until ([\d.]+) s/.exec(implied(behaviour).text)![1]);
-    const afterRestart = continuedUntil(({ hasRestarted }) => (hasRestarted ? 'ignore' : 'serve'));
-    expect(continuedUntil(({ seconds }) => (seconds > 0.5 ? 'ignore' : 'serve'))).toBeLessThan(afterRestart / 2);
   });
 });
 

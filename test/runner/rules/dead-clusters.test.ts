@@ -33,24 +33,7 @@ it('a hunt needs most of its seeds to serve', () => {
   expect(severitiesOf(live, slow, dead)).toEqual(['warning']);
 });
 
-it.each([
-  ['everything', 2, ['inconclusive']],
-  ['everything', 1, []],
-  ['key', 2, ['warning']],
-  [undefined, 2, []],
-] as const)(
-  'a stop of %s that needs no fault, in %i hunted seeds beside a live one, gives %j',
-  (extent, count, wanted) => {
-    const scenario = scenarioOf(FIELDS);
-    const live = runSeed(scenario, 1).result;
-    const fact = { kind: 'same-in-control', property: 'progress', message: '', ...(extent && { extent }) } as const;
-    const tally = new HuntTally(scenario);
-    for (const run of [live, ...Array(count).fill({ ...live, facts: [fact] })]) tally.add(run);
-    expect(tally.diagnostics.map(({ severity }) => severity).filter((each) => each !== 'note')).toEqual(wanted);
-  },
-);
-
-it('a hunt without deadlines or safety properties does not pass a system that stops by itself', () => {
+it('a scenario without deadlines or safety properties fails a system that stops by itself', () => {
   class Exhausted extends Node<Reply> {
     onRequest(client: NodeId, { session, sequence }: Request): void {
       if (this.now() > 500_000) return;
@@ -59,9 +42,5 @@ it('a hunt without deadlines or safety properties does not pass a system that st
   }
   const fields = FIELDS.replace('eventually: []', 'always: [], eventually: [{ progress: true, within: forever }]');
   const scenario = scenarioOf(fields, shardsWith({ node: Exhausted }));
-  const tally = new HuntTally(scenario);
-  tally.add(runSeed(scenario, 1).result);
-  expect(tally.diagnostics.filter(({ severity }) => severity === 'inconclusive')).toMatchObject([
-    { message: expect.stringContaining('operations stopped in 1 of 1 seed, even without the faults') },
-  ]);
+  expect(runSeed(scenario, 1).result.violations).toMatchObject([{ property: 'progress', extent: 'everything' }]);
 });

@@ -5,6 +5,7 @@ import { runSeed } from '../../../src/runner/run.js';
 import { Sweep } from '../../../src/runner/sweep/sweep.js';
 import { loadScenarios } from '../../../src/scenario/index.js';
 import { mayStopLine } from '../../../src/scenario/sections/may-stop.js';
+import { constant } from '../../../src/sim/random/distributions.js';
 import { scenariosOf } from '../scenario-of.js';
 import { shardsWith } from './shards.js';
 
@@ -101,7 +102,7 @@ describe('a lost shard', () => {
 it('suggests no excuse to a reader who cannot change the expectations', () => {
   const scenario = load({ faults: RESTART, options: 'ignores: x3' }).scenarios[0]!;
   const { result } = runSeed({ ...scenario, expect: { ...scenario.expect, areFixed: true } }, 1);
-  expect(result.violations[0]!.message).toMatch(/works without the faults$/);
+  expect(result.violations[0]!.message).toMatch(/continued until [\d.]+ s$/);
 });
 
 describe('a sweep', () => {
@@ -220,12 +221,12 @@ expect: { eventually: [{ all-decided: true, within: forever }] }`)[0]!;
     expect(resultFor('forever').violations[0]!.message).toContain('no running node has learned any decision');
   });
 
-  it('does not blame the faults for a timeout that is shorter than most round trips', () => {
+  it('is reached in the calm phase, although the timeout is shorter than most round trips of the run', () => {
     const scenario = paxos(`protocol: { use: paxos, timeout: 52ms }\nnetwork: { latency: 1..100ms, loss: 10% }
 faults: [{ at: 100ms, partition: halves }]`);
-    const results = Array.from({ length: 60 }, (_, seed) => runSeed(scenario, seed).result);
+    const calm = { ...scenario, expect: { ...scenario.expect, calmLatency: constant(1_000) } };
+    const results = Array.from({ length: 60 }, (_, seed) => runSeed(calm, seed).result);
     expect(results.filter(({ verdict }) => verdict !== 'pass')).toEqual([]);
-    expect(results.flatMap(({ facts = [] }) => facts.map(({ kind }) => kind))).toContain('same-in-control');
   });
 });
 

@@ -72,7 +72,6 @@ describe('a key that stops working', () => {
     const [, time] = /^operations on x2 stopped working. They last worked at ([\d.]+) s/.exec(message)!;
     const last = record!.history.findLast((event) => ['ok', 'fail'].includes(event.type) && event.key === 'x2')!;
     expect(last.timeUs! / 1e6).toBeCloseTo(Number(time), 2);
-    expect(message).toContain('The same seed works without the faults');
     expect(record!.trace.at(-1)!.timeUs).toBeGreaterThan(atUs - 100_000);
   });
 

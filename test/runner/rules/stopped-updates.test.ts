@@ -50,12 +50,12 @@ it.each(['closed', 'open'])('progress fails if only reads get a response, with %
 
 it('a deployment does not excuse what it breaks', () => {
   const more = 'faults: [{ at: 1s, deploy: all, set: { from: 1 }, for: forever }]';
-  expect(violationsOf({ options: 'from: 99', more })).toEqual([expect.stringContaining('The same seed works')]);
+  expect(violationsOf({ options: 'from: 99', more })).toEqual([expect.stringContaining('updates stopped working')]);
 });
 
-it('a permanent fault does not excuse what also stops without it', () => {
+it('a permanent fault does not excuse a stop of all updates if progress is listed', () => {
   const more = 'faults: [{ at: 1s, block: { from: n1, to: n2 }, for: forever }]';
-  expect(violationsOf({ more })).toEqual([expect.stringContaining('No fault is the cause')]);
+  expect(violationsOf({ more })).toEqual([expect.stringContaining('updates stopped working')]);
 });
 
 it.each([

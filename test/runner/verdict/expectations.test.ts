@@ -170,7 +170,6 @@ describe('a liveness property', () => {
     [`${IDLE} no time window`, afterCrash, firing('pause', 'crash')],
     ['pass', forever, {}],
     [`${IDLE} a run in real time`, forever, {}, { protocol: { keepsRealTime: () => true } }],
-    ['not-judged: it also stops without the faults', forever, withFact('same-in-control')],
     ['not-judged: the lasting faults exceed', forever, withFact('may-stop')],
     ['pass', forever, withFact('may-stop'), declared],
     [`${IDLE} no reports`, { ...forever, property: 'safe' }, {}, program],

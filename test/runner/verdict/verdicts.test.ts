@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import type { Diagnostic, ExpectationResult, RunResult, Verdict } from '../../../src/runner/result.js';
 import { deniedWarnings, diagnosticOf, unmetVerdict } from '../../../src/runner/verdict/facts.js';
+import { isExcused, judge, type Obligation, type Outcome, type Stop } from '../../../src/runner/verdict/judge.js';
 import { isPart, scopeOf } from '../../../src/runner/verdict/scope.js';
-import { isExcused, kindOfStop, type StopEvidence } from '../../../src/runner/verdict/stops.js';
 import * as verdicts from '../../../src/verdicts/verdicts.js';
 import { scenarioOf } from '../scenario-of.js';
 
@@ -125,29 +125,41 @@ it('denies warnings, but not notes', () => {
   ]);
 });
 
-it.each<[Partial<StopEvidence>, string]>([
-  [{}, 'stopped-working'],
-  [{ isDeclared: true }, 'may-stop'],
-  [{ tolerance: 'exceeded' }, 'may-stop'],
-  [{ hasDeadline: false }, 'stopped-working'],
-  [{ hasDeadline: false, worksWithoutFaults: false }, 'same-in-control'],
-  [{ isUnconfirmed: true }, 'undeclared-stop'],
-  [{ isRejected: true }, 'always-rejected'],
-  [{ hasNeverWorked: true }, 'stopped-working'],
-  [{ hasNeverWorked: true, worksWithoutFaults: false }, 'always-rejected'],
-  [{ tolerance: 'unknown' }, 'undeclared-stop'],
-  [{ tolerance: 'unknown', worksWithoutFaults: false }, 'stopped-working'],
-  [{ tolerance: 'unknown', isDemanded: true }, 'stopped-working'],
-])('a stop with %j is %s', (given, kind) => {
-  const stop: StopEvidence = {
-    isDeclared: false,
-    tolerance: 'tolerated',
-    hasDeadline: true,
-    worksWithoutFaults: true,
-    ...given,
-  };
-  expect(kindOfStop(stop)).toBe(kind);
-  expect(isExcused(stop)).toBe(kind === 'may-stop' || kind === 'same-in-control');
+const obligationFrom = (source: Obligation['source']): Obligation => ({
+  property: 'progress',
+  source,
+  hasDeadline: true,
+});
+
+it.each<[Obligation['source'], Partial<Stop>, string]>([
+  ['promised', {}, 'stopped-working'],
+  ['implied', {}, 'undeclared-stop'],
+  ['listed', { isDeclared: true }, 'may-stop'],
+  ['listed', { tolerance: 'exceeded' }, 'may-stop'],
+  ['listed', { isUnconfirmed: true, isByDesign: true }, 'same-in-control'],
+  ['listed', { isUnconfirmed: true }, 'undeclared-stop'],
+  ['listed', { isWhole: true, isUnsupported: true }, 'always-rejected'],
+  ['listed', { isRejected: true }, 'always-rejected'],
+  ['promised', { isRejected: true, isWhole: true }, 'always-rejected'],
+  ['listed', { isRejected: true, isWhole: true }, 'stopped-working'],
+  ['listed', { isRejected: true, isWhole: true, tolerance: 'unknown' }, 'always-rejected'],
+  ['listed', { tolerance: 'unknown' }, 'undeclared-stop'],
+  ['promised', { tolerance: 'unknown', isWhole: true }, 'undeclared-stop'],
+  ['listed', { tolerance: 'unknown', isWhole: true }, 'stopped-working'],
+])('a stop of a %s property with %j is %s', (source, given, kind) => {
+  const stop: Stop = { kind: 'stopped', isDeclared: false, tolerance: 'tolerated', ...given };
+  expect(judge(obligationFrom(source), stop)).toBe(kind);
+  expect(isExcused(obligationFrom(source), stop)).toBe(kind === 'may-stop' || kind === 'same-in-control');
+});
+
+it.each<[Obligation['source'], Outcome, string | null]>([
+  ['promised', { kind: 'missed', hasLostOnlyKeys: false }, 'late'],
+  ['promised', { kind: 'missed', hasLostOnlyKeys: true }, null],
+  ['listed', { kind: 'missed', hasLostOnlyKeys: true }, 'late'],
+  ['promised', { kind: 'undecided' }, 'undecided'],
+  ['implied', { kind: 'undecided' }, 'not-covered'],
+])('a %s property with the outcome %j is %s', (source, outcome, kind) => {
+  expect(judge(obligationFrom(source), outcome)).toBe(kind);
 });
 
 it('warnings and notes pass', () => {

@@ -1,0 +1,45 @@
+import { progress } from '../../checkers/liveness/progress.js';
+import { usualWithinUs } from '../../checkers/liveness/property.js';
+import { recoveryAllowanceUs } from '../../scenario/recovery-allowance.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { hasDeadline } from '../../scenario/sections/eventually.js';
+import type { Microseconds } from '../../sim/message.js';
+
+/** The virtual time that the experiments on one seed may take. */
+export interface TimeLimits {
+  /** The time in which a system should recover. */
+  readonly recoveryPeriodUs: Microseconds;
+  /** The time after which something counts as stopped. */
+  readonly giveUpUs: Microseconds;
+  /** The same if nothing says how fast the system should be. */
+  readonly untimedUs: Microseconds;
+  /** The same for something that cannot be retried, such as a test or a background repair. */
+  readonly waitUs: Microseconds;
+}
+
+/** A correct system sometimes needs several recovery periods, for example after split votes. */
+const RECOVERY_PERIODS = 10;
+/** This many recovery periods outlast a lease of a minute. */
+const UNTIMED_RECOVERY_PERIODS = 40;
+/** A hunt's settle phase lasts a few timeouts, which may be much longer than the protocol's definition shows. */
+const UNTIMED_SETTLE_PHASES = 10;
+/** Repairs that run once a minute are common, and TCP waits for up to two minutes between retransmissions. */
+const LEAST_WAIT_US = 150_000_000;
+
+export function timeLimitsOf(scenario: Scenario): TimeLimits {
+  const { expect, clients, run } = scenario;
+  const deadlines = expect.eventually.filter((each) => each.property === progress.name && hasDeadline(each));
+  const recoveryPeriodUs = Math.max(
+    usualWithinUs(progress),
+    recoveryAllowanceUs(scenario),
+    clients.count === 0 ? 0 : clients.timeoutUs,
+    ...deadlines.map(({ withinUs }) => withinUs),
+  );
+  const giveUpUs = RECOVERY_PERIODS * recoveryPeriodUs;
+  const untimedUs = Math.max(
+    UNTIMED_RECOVERY_PERIODS * recoveryPeriodUs,
+    UNTIMED_SETTLE_PHASES * run.settleUs,
+    expect.leastWaitUs ?? 0,
+  );
+  return { recoveryPeriodUs, giveUpUs, untimedUs, waitUs: Math.max(LEAST_WAIT_US, giveUpUs) };
+}
