@@ -98,7 +98,7 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
     }
     printInspection(found, options);
   } else {
-    const periods = shownPeriodsOf(scenario, result, options.verbose || options.grep !== undefined);
+    const periods = shownPeriodsOf(scenario, result, options.grep !== undefined);
     await present(record?.trace ?? [], scenario, partOf(result.violations), options, periods);
   }
   // Print nothing more if the trace was exported to standard output.

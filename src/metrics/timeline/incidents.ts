@@ -20,6 +20,8 @@ export interface Incident {
   /** The time in which nobody asked, which `recovery` leaves out by ending that much earlier. */
   readonly unaskedUs: Microseconds;
   readonly longestStall: Period;
+  /** @deprecated Use `longestStall`. */
+  readonly longestStallUs: Microseconds;
   /** The total length of its outages. */
   readonly downUs: Microseconds;
   /** What was still in progress when the clients stopped. The times above are then lower limits. */
@@ -199,7 +201,18 @@ class OpenIncident {
     const mainFault = onLeader ?? simultaneous.find(({ disrupts }) => disrupts) ?? faults[0]!;
     const losesLeader = steps.some(({ vacancy }) => vacancy !== undefined);
     const unaskedUs = this.unaskedByEnd.get(recovery.untilUs) ?? 0;
-    return { faults, mainFault, losesLeader, recovery, unaskedUs, longestStall, downUs, unfinished: this.unfinished() };
+    const longestStallUs = lengthOf(longestStall);
+    return {
+      faults,
+      mainFault,
+      losesLeader,
+      recovery,
+      unaskedUs,
+      longestStall,
+      longestStallUs,
+      downUs,
+      unfinished: this.unfinished(),
+    };
   }
 
   private unfinished(): Incident['unfinished'] {

@@ -31,7 +31,7 @@ export interface TimelineOptions {
   readonly grep?: string;
   /** The violations to show at the times at which they occurred. */
   readonly violations?: readonly RunViolation[];
-  /** @internal The measured periods to show. `grep` selects them by their names. */
+  /** @internal The measured periods to show. `grep` selects them by the start of their names. */
   readonly periods?: readonly ShownPeriod[] | undefined;
 }
 
@@ -60,7 +60,9 @@ export function timelineRows(
     .flatMap((row) => row.parts?.map((part) => ({ ...row, ...part })) ?? row);
   const shownRows =
     grep !== undefined ? described.filter((row) => says(row, grep)) : verbose ? described : collapse(described);
-  const periods = (options.periods ?? []).filter(({ name }) => name.toLowerCase().includes(grep?.toLowerCase() ?? ''));
+  const periods = (options.periods ?? []).filter(({ name }) =>
+    name.toLowerCase().startsWith(grep?.toLowerCase() ?? ''),
+  );
   const findings = [...periodRows(periods, rows), ...(options.violations ?? []).map(violationRow)].filter(
     ({ timeUs }) => timeUs >= fromUs && timeUs <= untilUs,
   );
