@@ -34,6 +34,13 @@ describe('a project with the tarball and the pinned packages of examples/', () =
   const run = (...args: readonly string[]) =>
     node('node_modules/splitbrain/bin/splitbrain.js', 'run', ...args, '--jobs', '1');
 
+  /** The verdict of each variant. A CSV report has no counterexample, which would take several more runs. */
+  function verdictsOf(...args: readonly string[]): Record<string, string> {
+    const { output } = run(...args, '--reporter', 'csv');
+    const rows = output.matchAll(/^[\w-]+,([\w-]+),,[^,]+,(\w+),/gm);
+    return Object.fromEntries([...rows].map(([, variant, verdict]) => [variant, verdict]));
+  }
+
   it('follows docs/real-software/async.md, which shows the files of examples/shop', () => {
     const page = read('docs/real-software/async.md');
     for (const name of SHOP) expect(page).toContain(read('examples/shop', name));
@@ -46,8 +53,8 @@ describe('a project with the tarball and the pinned packages of examples/', () =
   });
 
   it('shows the bug of aedes, as plain Node does, and its control passes', () => {
-    const { output } = run('aedes', '--seeds', String(sized(2, 10)));
-    expect(output).toMatch(/persistent-session +✖ FAIL.*\nclean-session +✔ PASS/);
+    const verdicts = verdictsOf('aedes', '--seeds', String(sized(2, 10)));
+    expect(verdicts).toEqual({ 'persistent-session': 'fail', 'clean-session': 'pass' });
     if (sized(false, true)) expect(node('aedes/in-node.js', 'clean').code).toBe(0);
     expect(node('aedes/in-node.js').output).toContain('AssertionError [ERR_ASSERTION]: the subscriber received');
   });
@@ -69,12 +76,12 @@ describe('a project with the tarball and the pinned packages of examples/', () =
   });
 
   it.each([
-    ['automerge', 1, /long-partition +✖ FAIL.*\nshort-partition +✔ PASS/, 'control'],
-    ['pouchdb', 2, /default +✖ FAIL.*\nrejections-ignored +✔ PASS/, 'ignored'],
+    ['automerge', 1, { 'long-partition': 'fail', 'short-partition': 'pass' }, 'control'],
+    ['pouchdb', 2, { default: 'fail', 'rejections-ignored': 'pass' }, 'ignored'],
   ])(
     'shows that %s ends its process, as it does in plain Node, and the control passes',
-    (name, seeds, table, control) => {
-      expect(run(name, ...sized(['--seeds', `${seeds}`], [])).output).toMatch(table);
+    (name, seeds, verdicts, control) => {
+      expect(verdictsOf(name, ...sized(['--seeds', `${seeds}`], []))).toEqual(verdicts);
       expect(node(`${name}/in-node.js`)).toMatchObject({ code: 1, output: expect.stringContaining('ECONNRESET') });
       if (sized(false, true)) expect(node(`${name}/in-node.js`, control).code).toBe(0);
     },
@@ -83,8 +90,8 @@ describe('a project with the tarball and the pinned packages of examples/', () =
   const hasPostgres = process.arch === 'x64' && (Boolean(process.env.CI) || existsSync('/usr/lib/postgresql'));
 
   it.runIf(hasPostgres)('leaves a transaction of two real servers in doubt, unless the coordinator recovers it', () => {
-    const { output } = run('postgres/two-phase-commit.yaml', ...sized(['--seed', '1'], []));
-    expect(output).toMatch(/recovers +✔ PASS.*\nforgets +✖ FAIL/);
+    const verdicts = verdictsOf('postgres/two-phase-commit.yaml', ...sized(['--seed', '1'], []));
+    expect(verdicts).toEqual({ recovers: 'pass', forgets: 'fail' });
   });
 
   it.runIf(hasPostgres)('runs the real PostgreSQL as a host of `simulation`', () => {
