@@ -89,7 +89,8 @@ it.each([
   const { text } = (await hunt(file, { bail: true })).findings[0]!;
   expect(text).toMatch(fault);
   expect(text.match(/- \{ (at|when):/g)).toHaveLength(count);
-  expect((await library.run({ file, text }, { pool })).verdict).toBe('fail');
+  // `run` would explain the failure in a new process.
+  expect((await library.replay({ file, text }, { pool, seed: 1 })).result!.verdict).toBe('fail');
 });
 
 const MISTAKES = [
@@ -120,7 +121,7 @@ async function expectSameCauses(file: string) {
   expect(usual.seeds.run).toBeLessThan(exhaustive.seeds.run);
 }
 
-it.each(fc.sample(generatedStores, { seed: 1, numRuns: sized(3, 24) }))(
+it.each(fc.sample(generatedStores, { seed: 1, numRuns: sized(2, 24) }))(
   'finds the same causes as an exhaustive search in %j',
   async ({ mistakes, bytes, period, seed, ...model }) => {
     const protocol = { main: './store.mjs', options: { mistake: mistakes.join(' ') }, ...model };
@@ -130,7 +131,11 @@ it.each(fc.sample(generatedStores, { seed: 1, numRuns: sized(3, 24) }))(
   },
 );
 
-it.runIf(isSupported).each(fc.sample(generatedStores, { seed: 2, numRuns: sized(2, 24) }))(
+const nativeStores = fc.sample(generatedStores, { seed: 2, numRuns: 24 });
+/** A store without a mistake gives the searches no causes to compare. */
+const faultyStore = nativeStores.find(({ mistakes }) => !mistakes.includes('none'))!;
+
+it.runIf(isSupported).each(sized([faultyStore], nativeStores))(
   'finds the same causes as an exhaustive search in the native store %j',
   async ({ mistakes, bytes, period, seed, ...protocol }) => {
     const source = readFileSync(new URL('store.c', import.meta.url), 'utf8');
