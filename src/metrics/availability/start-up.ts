@@ -1,5 +1,5 @@
-import { defineMetrics, timeSample } from '../metric.js';
-import { NEVER } from '../timeline/periods.js';
+import type { Microseconds } from '../../sim/message.js';
+import { defineMetrics, type MeasuredRun, periodSample } from '../metric.js';
 
 export const START_UP_TIME = 'start-up-time';
 
@@ -7,15 +7,29 @@ export const startUp = defineMetrics(
   {
     [START_UP_TIME]: {
       unit: 'ms',
-      about: 'Per run: time until the first answer. The measures of downtime start then, or at an earlier fault.',
+      about:
+        'Per run: time until the first answer, without the wait for a late first request. The measures of downtime start at that answer, or at an earlier fault.',
+      revision: 2,
       words: ['startup', 'boot'],
       isDetail: true,
     },
   },
   () => ({
-    samples({ service, endUs }) {
-      if (!service.hasOperations) return {};
-      return { [START_UP_TIME]: [timeSample({ fromUs: 0, fault: null }, service.firstAnswerTo(0) ?? NEVER, endUs)] };
+    samples(run) {
+      if (!run.service.hasOperations) return {};
+      const answeredUs = run.service.firstAnswerTo(0);
+      const period = { fromUs: 0, untilUs: answeredUs ?? run.endUs, excludedUs: unaskedAtStart(run) };
+      return { [START_UP_TIME]: [periodSample(period, null, answeredUs !== null)] };
     },
   }),
 );
+
+/** The time from the first leader to the first request, if that request comes more than an outage threshold later and is served. */
+export function unaskedAtStart({ service, timeline }: MeasuredRun): Microseconds {
+  const { outageThresholdUs } = service.rule;
+  const askedUs = service.operations[0]?.invokedUs ?? 0;
+  const answeredUs = service.firstAnswerTo(0);
+  const idleUs = askedUs - (timeline.terms[0]?.fromUs ?? 0);
+  const isServed = answeredUs !== null && answeredUs - askedUs <= outageThresholdUs;
+  return isServed && idleUs > outageThresholdUs ? idleUs : 0;
+}

@@ -19,7 +19,7 @@ export const detection = defineMetrics(
       mainFigure: { rank: 4, statistic: 'p50' },
       about:
         'Per loss of the leader: time until the leader is suspected or steps down. A real server suspects the leader when it becomes a candidate. For a failure detector, per server that a fault disables: time until the first observer that trusted it suspects it.',
-      revision: 4,
+      revision: 5,
       words: ['detection', 'detect', 'suspicion', 'mttd'],
       appliesTo: (protocol) =>
         (protocol.leaderRole !== null && hostOf(protocol).isDeclared) ||
@@ -31,7 +31,7 @@ export const detection = defineMetrics(
     [LAST_DETECTION]: {
       unit: 'ms',
       about: 'Per server that a fault disables: time until every observer has suspected it.',
-      revision: 2,
+      revision: 3,
       appliesTo: mayBeDetector,
       afterFault: { about: () => 'last observer suspects', ifCensored: UNDETECTED },
     },

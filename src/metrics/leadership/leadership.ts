@@ -14,7 +14,7 @@ export const leaderRole = defineMetrics(
       unit: 'ms',
       mainFigure: { rank: 1.5, statistic: 'p50' },
       about: 'Per change of leader: time from the loss of the old leader until another node is the leader.',
-      revision: 4,
+      revision: 5,
       words: ['failover', 'takeover'],
       appliesTo: hasFailovers,
       afterFault: { about: (holder) => `new ${holder} elected` },
@@ -29,7 +29,7 @@ export const leaderRole = defineMetrics(
     'leaderless-time': {
       unit: 'ms',
       about: 'Per run: the total length of the vacancies, plus the time until the first leader is elected.',
-      revision: 3,
+      revision: 4,
       appliesTo: (protocol) => protocol.leaderRole !== null,
       isDetail: true,
     },

@@ -38,16 +38,23 @@ export function disturbancesOf(service: Service, faults: readonly Period[], atte
   return { measuredFromUs, limitUs, abnormal: merged(abnormal), outages, outageStalls };
 }
 
-function limitOf({ usefulAnswers }: Service, faults: readonly Period[], attemptUs: Microseconds): Microseconds {
+function limitOf({ usefulAnswers, rule }: Service, faults: readonly Period[], attemptUs: Microseconds): Microseconds {
   const startUpUs = usefulAnswers[0]?.endedUs ?? NEVER;
   const started = usefulAnswers.filter(({ invokedUs }) => invokedUs >= startUpUs);
   const faulty = merged(faults);
   const calm = started.filter(
     ({ invokedUs, endedUs }) => (faulty[firstEndingAfter(faulty, invokedUs)]?.fromUs ?? NEVER) >= endedUs!,
   );
-  if (calm.length > 0) return ABNORMAL_FACTOR * medianLatencyOf(calm);
+  if (calm.length > 0) return ABNORMAL_FACTOR * usualLatencyOf(calm, rule);
   // Faults that last for the whole run are its usual conditions, as long as clients do not time out.
-  return Math.min(attemptUs, ABNORMAL_FACTOR * medianLatencyOf(started));
+  return Math.min(attemptUs, ABNORMAL_FACTOR * usualLatencyOf(started, rule));
+}
+
+/** A local read may be a hundred times quicker than a write, which must not make every write abnormal. */
+function usualLatencyOf(answers: readonly ClientOperation[], rule: Service['rule']): Microseconds {
+  const writes = answers.filter(rule.isWrite);
+  const ofAll = medianLatencyOf(answers);
+  return writes.length === 0 ? ofAll : Math.max(ofAll, medianLatencyOf(writes));
 }
 
 function medianLatencyOf(answers: readonly ClientOperation[]): Microseconds {

@@ -19,19 +19,25 @@ function isDisabled(node: NodeId, state: ClusterState): boolean {
   return state.unheard.size > 0 && !holdsForMajority(state.members, (other) => areLinked(node, other, state));
 }
 
+/** In an even split, no side has a better view than the other, so each observes the other. */
+function cannotObserve(node: NodeId, state: ClusterState): boolean {
+  if (!isDisabled(node, state)) return false;
+  return state.stopped.has(node) || state.members.some((member) => !isDisabled(member, state));
+}
+
 /** Returns the failures that had an observer, in the order of their faults. */
 export function failuresOf(timeline: Timeline, { observers, subjects }: Detectors): readonly Failure[] {
   if (timeline.faults.length === 0) return [];
-  const nodes = [...new Set([...observers, ...subjects])];
-  const disabled = new Map(nodes.map((node) => [node, periodsIn(timeline, (state) => isDisabled(node, state))]));
+  const blind = new Map(observers.map((node) => [node, periodsIn(timeline, (state) => cannotObserve(node, state))]));
   const worksThroughout = (node: NodeId, fromUs: Microseconds, untilUs: Microseconds): boolean => {
-    const periods = disabled.get(node)!;
+    const periods = blind.get(node)!;
     const next = periods[firstEndingAfter(periods, fromUs)];
     return next === undefined || next.fromUs > Math.max(fromUs, untilUs);
   };
   const failures = subjects.flatMap((node) => {
     const byObserver = groupBy(timeline.suspicions.get(node) ?? [], ({ observer }) => observer);
-    return disabled.get(node)!.flatMap(({ fromUs, untilUs }): Failure[] => {
+    const disabled = periodsIn(timeline, (state) => isDisabled(node, state));
+    return disabled.flatMap(({ fromUs, untilUs }): Failure[] => {
       const state = stateAt(timeline, fromUs);
       const fault = faultThatDisables(node, state);
       const members = new Set(state.members);

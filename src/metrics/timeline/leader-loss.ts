@@ -1,6 +1,6 @@
 // Dates the loss of a leader, and its detection.
 import type { Microseconds, NodeId } from '../../sim/message.js';
-import { firstStartingFrom, NEVER, type Period } from './periods.js';
+import { firstStartingFrom, NEVER, overlapping, type Period } from './periods.js';
 import { areLinked, canLead, hears } from './reach.js';
 import { type ClusterState, type Fault, type Suspicion, stateAt, type Term, type Timeline } from './timeline.js';
 import type { LeaderLoss, Vacancy } from './vacancies.js';
@@ -44,6 +44,7 @@ interface Deposition {
   readonly state: ClusterState;
   readonly previous: Vacancy | undefined;
   readonly outageThresholdUs: Microseconds;
+  readonly outages: readonly Period[];
 }
 
 /**
@@ -112,10 +113,15 @@ function unreportedSilence({ leader, successor, state }: Deposition, timeline: T
   return { fromUs: Math.min(latestFirst[neededPeers - 1]!, next?.heardUs ?? nowUs), untilUs: nowUs };
 }
 
-/** The latest fault that acts on the leader, or else one that has just ended, or else the latest active one. */
-function faultAround({ leader, state, outageThresholdUs }: Deposition): Fault | null {
+/** The latest fault that acts on the leader, or else one whose effect has just ended, or else the latest active one. */
+function faultAround({ leader, state, outageThresholdUs, outages }: Deposition): Fault | null {
   const { faults, endedFault, fromUs } = state;
   const onLeader = faults.findLast(({ nodes, disrupts }) => !disrupts && nodes.includes(leader.node));
-  const isRecent = endedFault !== null && fromUs - endedFault.untilUs <= outageThresholdUs;
+  const isRecent = endedFault !== null && fromUs - endOfEffect(endedFault, outages) <= outageThresholdUs;
   return onLeader ?? (isRecent ? endedFault : faults.at(-1)) ?? null;
+}
+
+/** An outage that outlasts a fault, as the backlog of a flood does, is still the effect of that fault. */
+function endOfEffect({ untilUs }: Fault, outages: readonly Period[]): Microseconds {
+  return overlapping(outages, untilUs, untilUs + 1)[0]?.untilUs ?? untilUs;
 }

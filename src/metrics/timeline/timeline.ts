@@ -1,6 +1,7 @@
 // What a run records for its recovery figures. The record holds only facts; the other files of this folder interpret them.
 import { firstIndex } from '../../collections/sorted.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
+import type { Status } from '../../sim/world.js';
 import type { MeasuredEpisode } from '../measured-episode.js';
 import { NEVER, type Period } from './periods.js';
 
@@ -55,6 +56,13 @@ export interface ClusterState {
   readonly endedFault: Fault | null;
 }
 
+/** A mark that a node reached while deciding who leads, and the node's state at that time. */
+export interface AppointerMark {
+  readonly name: string;
+  readonly fromUs: Microseconds;
+  readonly status: Status;
+}
+
 export interface Timeline {
   /** In the order of their starts, which is that of their IDs. */
   readonly faults: readonly Fault[];
@@ -64,6 +72,8 @@ export interface Timeline {
   readonly suspicions: ReadonlyMap<NodeId, readonly Suspicion[]>;
   /** The nodes that appoint the leader, or null if the members elect it. */
   readonly appointers: readonly NodeId[] | null;
+  /** @internal */
+  readonly appointerMarks?: readonly AppointerMark[];
   /** Whether nodes compete for the leader role. Otherwise, several may hold it for good, as coordinators do. */
   readonly isContested: boolean;
   /** Whether a suspicion of the leader is known to stand until it is retracted. Programs may never report trust. */

@@ -31,8 +31,15 @@ export function isUnfinished({ untilUs, fault }: Vacancy): boolean {
   return untilUs === NEVER && fault !== null;
 }
 
-/** Returns the vacancies in order. They do not overlap. */
-export function vacanciesOf(timeline: Timeline, outageThresholdUs: Microseconds): readonly Vacancy[] {
+/**
+ * Returns the vacancies in order. They do not overlap.
+ * @param outages the outages of the service, which help to find the fault that deposed a leader
+ */
+export function vacanciesOf(
+  timeline: Timeline,
+  outageThresholdUs: Microseconds,
+  outages: readonly Period[] = [],
+): readonly Vacancy[] {
   const vacancies: Vacancy[] = [];
   const changes = changesOfLeader(timeline);
   for (const [index, { state, leader: next, isElected }] of changes.entries()) {
@@ -44,7 +51,7 @@ export function vacanciesOf(timeline: Timeline, outageThresholdUs: Microseconds)
     const successor = end?.isElected ? end.leader : null;
     const previous = vacancies.at(-1);
     const loss = canLead(leader.node, state, timeline)
-      ? depositionOf({ leader, successor, state, previous, outageThresholdUs }, timeline)
+      ? depositionOf({ leader, successor, state, previous, outageThresholdUs, outages }, timeline)
       : disablementOf(leader, state, untilUs, timeline);
     if (loss === previous) vacancies.pop();
     vacancies.push({ ...loss, untilUs, successor });

@@ -1,4 +1,5 @@
 import type { Sample } from '../../metrics/metric.js';
+import type { AppointerMark } from '../../metrics/timeline/timeline.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { ProtocolDefinition } from './definition.js';
 
@@ -22,7 +23,7 @@ export interface BlockedCluster {
   readonly outageThresholdUs: Microseconds;
   /** The time until the end of the run. */
   readonly remainingUs: Microseconds;
-  /** How long participants were in doubt about their transactions, in the whole run. */
+  /** The periods of doubt about a transaction that were in progress at this time. */
   readonly timesInDoubt: readonly Sample[];
   nameOf(node: NodeId): string;
   fixedRoleOf(node: NodeId): string | null;
@@ -51,6 +52,8 @@ export interface Obstacles {
   readonly missingNodes: Obstacle;
   /** How long a successor must wait for the lease of a lost leader. */
   readonly leaseUs?: (cluster: BlockedCluster) => Microseconds;
+  /** Why no node replaced a leader that was suspected, as a clause that follows "because". */
+  readonly noSuccessor?: (marks: readonly AppointerMark[]) => string | null;
   /** The leader works, but waits for a node that does not. */
   readonly awaitedNode?: Obstacle;
   /** The nodes and the network work, but the protocol's own state blocks it. */

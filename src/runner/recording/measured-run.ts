@@ -27,11 +27,11 @@ export function measuredRunOf(scenario: Scenario, observers: Observers, service:
   const timeline = recorder!.timeline();
   assertTimeline(timeline);
   const attemptUs = scenario.clients.timeoutUs;
-  const vacancies = vacanciesOf(timeline, service.rule.outageThresholdUs);
-  assertVacancies(vacancies);
-  const failures = failuresOf(timeline, honestDetectorsOf(measurement.context));
   const disturbances = disturbancesOf(service, timeline.faults, attemptUs);
   assertDisturbances(service.stalls, disturbances);
+  const vacancies = vacanciesOf(timeline, service.rule.outageThresholdUs, disturbances.outages);
+  assertVacancies(vacancies);
+  const failures = failuresOf(timeline, honestDetectorsOf(measurement.context));
   const incidents = incidentsOf(timeline.faults, vacancies, service, disturbances);
   assertIncidents(incidents);
   const bound = scenario.expect.eventually.find((each) => each.property === progress.name && hasDeadline(each));

@@ -3,11 +3,13 @@
 
 import { describeFault } from '../../faults/describe-fault.js';
 import { pause } from '../../faults/verbs/pause.js';
+import type { Sample } from '../../metrics/metric.js';
 import { IN_DOUBT_TIME } from '../../metrics/protocol/in-doubt.js';
 import { NEVER } from '../../metrics/timeline/periods.js';
 import { areLinked, hasQuorum } from '../../metrics/timeline/reach.js';
 import { type ClusterState, stateAt } from '../../metrics/timeline/timeline.js';
-import type { BlockedCluster } from '../../protocols/kit/obstacles.js';
+import { isFailover, type Vacancy, vacanciesOf } from '../../metrics/timeline/vacancies.js';
+import type { BlockedCluster, Obstacles } from '../../protocols/kit/obstacles.js';
 import { obstaclesOf } from '../../protocols/obstacles.js';
 import { recoveryTimeoutsOf } from '../../scenario/recovery-allowance.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
@@ -20,6 +22,7 @@ interface Moment extends ObservedRun {
   readonly timeUs: Microseconds;
   readonly state: ClusterState;
   readonly metrics: SealedResult['metrics'];
+  readonly vacancies: readonly Vacancy[];
   readonly isOutage: boolean;
 }
 
@@ -29,16 +32,18 @@ export function obstacleAt(
   run: ObservedRun,
   { metrics }: SealedResult,
 ): string | null {
-  const moment = { ...run, timeUs, isOutage, metrics, state: stateAt(run.observers.recorder!.timeline(), timeUs) };
+  const timeline = run.observers.recorder!.timeline();
+  // A stop may be found in the continuation, whose vacancies no metric has seen.
+  const vacancies = vacanciesOf(timeline, run.scenario.expect.outageThresholdUs);
+  const moment = { ...run, timeUs, isOutage, metrics, vacancies, state: stateAt(timeline, timeUs) };
   const cluster = clusterAt(moment);
   const families = obstaclesOf(cluster);
   const own = (stage: 'missingNodes' | 'awaitedNode' | 'stuckState') =>
     families.map((family) => family[stage]?.(cluster)).find((sentence) => sentence != null);
-  const leaseUs = families.find((family) => family.leaseUs)?.leaseUs?.(cluster) ?? 0;
   return (
     allDown(cluster, moment.state) ??
     own('missingNodes') ??
-    lostLeader(moment, leaseUs) ??
+    lostLeader(moment, cluster, families) ??
     own('awaitedNode') ??
     slowRoundTrips(moment) ??
     own('stuckState') ??
@@ -61,7 +66,7 @@ function clusterAt(moment: Moment): BlockedCluster {
     isIntact: state.stopped.size === 0 && state.unheard.size === 0,
     outageThresholdUs: scenario.expect.outageThresholdUs,
     remainingUs: scenario.run.forUs + scenario.run.settleUs - timeUs,
-    timesInDoubt: moment.metrics[IN_DOUBT_TIME] ?? [],
+    timesInDoubt: (moment.metrics[IN_DOUBT_TIME] ?? []).filter((sample) => isInProgress(sample, timeUs)),
     nameOf: (node) => simulation.nameOf(node),
     fixedRoleOf: (node) => scenario.nodes[node]!.role,
     plays: (node, role) => simulation.plays(node, role),
@@ -73,6 +78,10 @@ function clusterAt(moment: Moment): BlockedCluster {
     troubleOf: (node) => troubleOf(node, moment),
     suspendedAmong: (nodes) => suspendedAmong(nodes, moment),
   };
+}
+
+function isInProgress({ value, period }: Sample, timeUs: Microseconds): boolean {
+  return period !== undefined && period.fromUs <= timeUs && (value === null || timeUs < period.untilUs);
 }
 
 function troubleOf(node: NodeId, { state, episodes }: Moment): string | null {
@@ -107,28 +116,34 @@ function leaderAt({ observers, timeUs }: Moment): NodeId | undefined {
   return isContested ? terms.findLast(({ fromUs }) => fromUs <= timeUs)?.node : undefined;
 }
 
-/** Says how long the steps of the failover took, because any of them may have caused most of the outage. */
-function lostLeader(moment: Moment, leaseUs: Microseconds): string | null {
-  const { observers, simulation, scenario, timeUs } = moment;
-  const leader = leaderAt(moment);
+/** Says how long the steps of the failover took. The times are those of the vacancy, which the metrics measure too. */
+function lostLeader(moment: Moment, cluster: BlockedCluster, families: readonly Obstacles[]): string | null {
+  const { observers, simulation, scenario, timeUs, vacancies } = moment;
+  const { leader } = cluster;
   const trouble = leader === undefined ? null : troubleOf(leader, moment);
-  if (leader === undefined || trouble === null) return null;
-  const { states, terms, suspicions } = observers.recorder!.timeline();
-  const works = (state: ClusterState) => troubleOf(leader, { ...moment, state }) === null;
-  const lostUs = states[states.findLastIndex((state) => state.fromUs <= timeUs && works(state)) + 1]!.fromUs;
-  const backUs = states.find((state) => state.fromUs > timeUs && works(state))?.fromUs ?? NEVER;
-  const next = terms.find(({ fromUs }) => fromUs > timeUs);
+  const vacancy = vacancies.findLast(({ fromUs }) => fromUs <= timeUs);
+  if (trouble === null || vacancy === undefined || vacancy.leader.node !== leader) return null;
+  const { fromUs, untilUs, detectedUs, successor } = vacancy;
   const loss = `the ${scenario.protocol.leaderRole} ${simulation.nameOf(leader)} ${trouble}`;
-  if (next === undefined || next.node === leader || next.fromUs > backUs) {
-    if (backUs !== NEVER) return `${loss} for ${span(backUs - lostUs)}, and no other node took over in that time`;
-    return `${loss}, and no other node took over`;
+  const noticed = vacancy.leader.resignation?.timeUs === detectedUs ? 'stepped down' : 'was suspected';
+  const detection = detectedUs === NEVER ? null : `It ${noticed} after ${span(detectedUs - fromUs)}`;
+  const timeline = observers.recorder!.timeline();
+  const works = (state: ClusterState) => troubleOf(leader, { ...moment, state }) === null;
+  const backUs = timeline.states.find((state) => state.fromUs > timeUs && works(state))?.fromUs ?? NEVER;
+  if (isFailover(vacancy) && untilUs <= backUs) {
+    const takeover = `${simulation.nameOf(successor!.node)} took over after ${span(untilUs - fromUs)}`;
+    if (detection === null) return `${loss}, and ${takeover}`;
+    const leaseUs = families.find((family) => family.leaseUs)?.leaseUs?.(cluster) ?? 0;
+    const wait = leaseUs > detectedUs - fromUs ? `, once the old lease of ${duration(leaseUs)} had expired` : '';
+    return `${loss}. ${detection}, and ${takeover}${wait}`;
   }
-  const takeover = `${simulation.nameOf(next.node)} took over after ${span(next.fromUs - lostUs)}`;
-  const suspectedUs = suspicions.get(leader)?.find(({ fromUs }) => lostUs <= fromUs && fromUs <= next.fromUs)?.fromUs;
-  if (suspectedUs === undefined) return `${loss}, and ${takeover}`;
-  const awaitsLease = leaseUs > suspectedUs - lostUs;
-  const wait = awaitsLease ? `, once the old lease of ${duration(leaseUs)} had expired` : '';
-  return `${loss}. It was suspected after ${span(suspectedUs - lostUs)}, and ${takeover}${wait}`;
+  const absence = backUs === NEVER ? loss : `${loss} for ${span(backUs - fromUs)}`;
+  const meanwhile = backUs === NEVER ? '' : ' in that time';
+  if (detectedUs > backUs || detection === null)
+    return `${absence}, and ${timeline.showsDetection ? 'no node suspected it' : 'no other node took over'}${meanwhile}`;
+  const marks = (timeline.appointerMarks ?? []).filter((mark) => fromUs <= mark.fromUs && mark.fromUs < backUs);
+  const reason = families.find((family) => family.noSuccessor)?.noSuccessor?.(marks) ?? null;
+  return `${absence}. ${detection}, but no other node took over${reason === null ? meanwhile : `, because ${reason}`}`;
 }
 
 function slowRoundTrips({ scenario, episodes, state }: Moment): string | null {

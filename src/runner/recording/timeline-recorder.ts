@@ -5,7 +5,7 @@ import { disrupts, faultOf } from '../../faults/traits.js';
 import { isContested } from '../../metrics/leadership/split-brain.js';
 import type { MeasuredProtocol } from '../../metrics/metric.js';
 import { NEVER } from '../../metrics/timeline/periods.js';
-import type { ClusterState, Fault, Suspicion, Term, Timeline } from '../../metrics/timeline/timeline.js';
+import type { AppointerMark, ClusterState, Fault, Suspicion, Term, Timeline } from '../../metrics/timeline/timeline.js';
 import { hostOf } from '../../plugin/host-of.js';
 import type { FaultEffect, Listener } from '../../sim/listening/listener.js';
 import type { Observations } from '../../sim/listening/observation.js';
@@ -21,6 +21,7 @@ class Receipts implements Listener {
   private readonly world: World;
   private readonly count: number;
   private readonly times: Float64Array;
+  private readonly lastTimeout = { node: -1, timeUs: -1, setUs: 0 };
 
   constructor(world: World) {
     this.world = world;
@@ -30,6 +31,19 @@ class Receipts implements Listener {
 
   onDeliver(from: NodeId, to: NodeId): void {
     if (from < this.count && to < this.count) this.times[to * this.count + from] = this.world.now();
+  }
+
+  onTimeout(node: NodeId, _timer: string, setUs = NEVER): void {
+    this.lastTimeout.node = node;
+    this.lastTimeout.timeUs = this.world.now();
+    this.lastTimeout.setUs = setUs;
+  }
+
+  /** The start of a silence that ends now. A message that did not reset the timer which ends it has not broken it. */
+  silentSince(observer: NodeId, suspect: NodeId): Microseconds {
+    const { node, timeUs, setUs } = this.lastTimeout;
+    const heardUs = this.of(observer)[suspect] ?? Number.NEGATIVE_INFINITY;
+    return node === observer && timeUs === this.world.now() ? Math.min(heardUs, setUs) : heardUs;
   }
 
   of(node: NodeId): Float64Array {
@@ -46,6 +60,7 @@ export class TimelineRecorder implements Listener, FaultWatcher {
   private readonly faults: Open<Fault>[] = [];
   private readonly states: ClusterState[] = [];
   private readonly terms: Term[] = [];
+  private readonly appointerMarks: AppointerMark[] = [];
   private readonly suspicions = new Map<NodeId, Suspicion[]>();
   /** The suspicions that have not ended, by observer and suspect. */
   private readonly standing = new Map<NodeId, Map<NodeId, Open<Suspicion>>>();
@@ -65,9 +80,13 @@ export class TimelineRecorder implements Listener, FaultWatcher {
     return this.receipts === null ? [this] : [this.receipts, this];
   }
 
+  private get appointingRole(): string | undefined {
+    const { singleLeader, appointingRole, singleRoles } = this.protocol;
+    return singleLeader ? (appointingRole ?? singleRoles?.[0]) : undefined;
+  }
+
   timeline(): Timeline {
-    const { world, protocol, faults, states, terms, suspicions } = this;
-    const role = protocol.singleLeader ? (protocol.appointingRole ?? protocol.singleRoles?.[0]) : undefined;
+    const { world, protocol, faults, states, terms, suspicions, appointerMarks, appointingRole: role } = this;
     const appointers = role === undefined ? null : world.servers.filter((node) => world.roleOf(node) === role);
     const showsDetection = protocol.observes === undefined || this.hasCandidates || suspicions.size > 0;
     const retractsSuspicions = protocol.isDetector === true || protocol.retractsSuspicions === true;
@@ -77,6 +96,7 @@ export class TimelineRecorder implements Listener, FaultWatcher {
       terms,
       suspicions,
       appointers,
+      appointerMarks,
       retractsSuspicions,
       isContested: isContested(protocol),
       showsDetection,
@@ -170,7 +190,7 @@ export class TimelineRecorder implements Listener, FaultWatcher {
 
   private noteSuspicion(observer: NodeId, suspect: NodeId): Open<Suspicion> {
     const nowUs = this.world.now();
-    const heardUs = this.receipts?.of(observer)[suspect] ?? Number.NEGATIVE_INFINITY;
+    const heardUs = this.receipts?.silentSince(observer, suspect) ?? Number.NEGATIVE_INFINITY;
     const suspicion = { observer, fromUs: nowUs, untilUs: nowUs, heardUs };
     appendTo(this.suspicions, suspect, suspicion);
     return suspicion;
@@ -188,6 +208,14 @@ export class TimelineRecorder implements Listener, FaultWatcher {
     const suspicion = own?.get(trusted);
     if (suspicion !== undefined) suspicion.untilUs = this.world.now();
     own?.delete(trusted);
+  }
+
+  onMark(node: NodeId, { name }: Observations['mark']): void {
+    if (this.appointingRole === undefined || this.world.roleOf(node) !== this.appointingRole) return;
+    const last = this.appointerMarks.at(-1);
+    // An appointer that is blocked reaches the same mark with every message.
+    if (last?.name === name && last.fromUs >= this.states.at(-1)!.fromUs) return;
+    this.appointerMarks.push({ name, fromUs: this.world.now(), status: this.world.statusOf(node) ?? {} });
   }
 
   onCrash(node: NodeId): void {

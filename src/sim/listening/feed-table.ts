@@ -1,5 +1,5 @@
 import { hashName } from '../hash.js';
-import type { Message, NodeId } from '../message.js';
+import type { Message, Microseconds, NodeId } from '../message.js';
 import { NameTable } from '../name-table.js';
 import {
   type DropReason,
@@ -129,10 +129,10 @@ export class FeedTable implements Feeds {
     for (let index = 0; index < faultEffect.length; index += 1) faultEffect[index]!.onFaultEffect(effect, original);
   }
 
-  onTimeout(node: NodeId, timer: string): void {
+  onTimeout(node: NodeId, timer: string, setUs?: Microseconds): void {
     this.counts.onTimeout += 1;
     const { timeout } = this;
-    for (let index = 0; index < timeout.length; index += 1) timeout[index]!.onTimeout(node, timer);
+    for (let index = 0; index < timeout.length; index += 1) timeout[index]!.onTimeout(node, timer, setUs);
   }
 
   onCell(node: NodeId, name: string, value: unknown): void {

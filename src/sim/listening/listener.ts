@@ -1,5 +1,5 @@
 import { nearest } from '../../options/nearest.js';
-import type { Message, NodeId } from '../message.js';
+import type { Message, Microseconds, NodeId } from '../message.js';
 import { type CustomObservation, type Observation, type Observations, standardKinds } from './observation.js';
 
 type Pascal<S extends string> = S extends `${infer Head}${'-' | ':'}${infer Tail}`
@@ -63,8 +63,11 @@ export interface Feeds {
    * @param original if a Byzantine node is about to send an altered message, the message that it should have sent
    */
   onFaultEffect(effect: FaultEffect, original?: Message): void;
-  /** Called just before a timer's handler runs. */
-  onTimeout(node: NodeId, timer: string): void;
+  /**
+   * Called just before a timer's handler runs.
+   * @param setUs when the timer was last set
+   */
+  onTimeout(node: NodeId, timer: string, setUs?: Microseconds): void;
   /** Called when a cell is written. The write is not yet durable. */
   onCell(node: NodeId, name: string, value: unknown): void;
   /**

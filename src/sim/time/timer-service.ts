@@ -22,6 +22,7 @@ export class TimerService {
     if (core.hashPayloads) core.note(setting(machine.name, name, delayUs, about));
     const timer = this.find(machine, name, about) ?? this.add(machine, name, about);
     timer.active = true;
+    timer.setUs = core.time;
     timer.sequence = core.nextSequence();
     const delay = Math.round(delayUs);
     timer.localDeadline = machine.clock.localAt(core.time) + delay;
@@ -97,7 +98,7 @@ export class TimerService {
     timer.active = false;
     timer.queued = null;
     core.count(event, timer.hash);
-    core.feeds.onTimeout(machine.id, timer.name);
+    core.feeds.onTimeout(machine.id, timer.name, timer.setUs);
     timer.handler ??= handlerOf(machine, timer.method);
     // Delete expired keyed timers, because there may be one for each of thousands of requests.
     if (timer.about !== undefined) machine.timersAbout!.delete(timerKey(timer.name, timer.about));

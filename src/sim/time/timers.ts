@@ -18,6 +18,8 @@ export class Timer {
   /** The value that represents this timer in the trace hash. */
   readonly hash: number;
   active = false;
+  /** When the timer was last set, in virtual time. */
+  setUs: Microseconds = 0;
   /** The expiry time, in virtual time and in the node's local time. */
   deadline: Microseconds = 0;
   localDeadline: Microseconds = 0;

@@ -1,9 +1,11 @@
+import type { AppointerMark } from '../../../metrics/timeline/timeline.js';
 import type { BlockedCluster, Obstacles } from '../../kit/obstacles.js';
 
 /** What blocks a protocol in which a view service appoints the leader. */
 export const viewObstacles: Obstacles = {
   missingNodes: (cluster) => noViewService(cluster) ?? tooFewInSync(cluster),
   leaseUs: ({ options }) => Number(options.lease),
+  noSuccessor,
   awaitedNode: awaitedBackup,
 };
 
@@ -27,6 +29,18 @@ function tooFewInSync(cluster: BlockedCluster): string | null {
   const working = replicas.filter((node) => cluster.troubleOf(node) === null).length;
   if (working === 0 || working >= minInSync) return null;
   return `only ${working} of ${replicas.length} replicas could be in sync, but minInSync is ${minInSync}`;
+}
+
+/** The view service reaches a mark whenever it declines to replace a primary. */
+function noSuccessor(marks: readonly AppointerMark[]): string | null {
+  for (const { name, status } of marks.toReversed()) {
+    if (name === 'too-few-votes') return 'too few replicas had voted for a failover';
+    if (name === 'too-far-behind') return 'every backup lacked more entries than maxLag allows';
+    if (name !== 'no-successor') continue;
+    if (status.acknowledged) return `view ${status.number} had no backup that was known to be alive`;
+    return `it had not acknowledged view ${status.number}, so no backup was known to be up to date`;
+  }
+  return null;
 }
 
 /** The primary could work, but has not yet given up on a backup. */

@@ -10,7 +10,7 @@ class AtomicAgreement extends DecisionChecker {
     const other = entry.decisions.find((each) => each.outcome !== outcome && this.counts(each));
     if (other === undefined || !this.counts(decision)) return;
     const [one, two] = [other, decision].map(
-      (each) => `${this.nameOf(each.node)} ${verb(each)} at ${instant(each.atUs)}`,
+      (each) => `${this.nameOf(each.node)} ${verb(each)} at ${instant(each.madeUs)}`,
     );
     reportViolation(
       this.context,

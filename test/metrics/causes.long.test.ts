@@ -1,0 +1,73 @@
+// A figure or a cause belongs to the period that it describes.
+import { expect, it } from 'vitest';
+import { runSeed } from '../../src/runner/run.js';
+import { span } from '../../src/text/quantities.js';
+import { scenariosOf } from '../runner/scenario-of.js';
+
+function run(text: string, seed = 1) {
+  const { result } = runSeed(scenariosOf(`scenario: a\n${text}`)[0]!, seed);
+  return { ...result, valuesOf: (metric: string) => (result.metrics[metric] ?? []).map(({ value }) => value!) };
+}
+
+it('a coordinator that fails while no participant is in doubt blocks no locks', () => {
+  const { explanation } =
+    run(`protocol: { use: two-phase-commit, voteTimeout: 2s, decisionTimeout: 1s, lockTimeout: 500ms }
+clients: { count: 2, rate: 36/m, keys: 30, timeout: 3s }\nnetwork: { loss: 2% }
+faults: [{ at: 8000..10000ms, kill: coordinator, for: 10000ms }]`);
+  expect(explanation?.obstacle).toContain('could neither start nor decide a transaction');
+});
+
+it('the cause of a failover has the times of detection-time and failover-time', () => {
+  const { explanation, valuesOf } = run(`protocol: { preset: patroni, synchronous_mode: 'on' }
+clients: { count: 3, rate: 20/m, timeout: 3s }\nrun: { for: 100s, settle: 1s }\nexpect: { eventually: [] }
+faults: [{ at: 45s, isolate: primary, clients: true, for: 50s }]`);
+  const [detection, failover] = ['detection-time', 'failover-time'].map((metric) => span(valuesOf(metric)[0]!));
+  expect(detection).not.toBe(failover);
+  expect(explanation?.obstacle).toMatch(`stepped down after ${detection}, and n2 took over after ${failover}`);
+});
+
+it('the cause of a missing failover is the reason of the view service', () => {
+  const { explanation } = run(`protocol: primary-backup\nrun: { for: 8s }
+faults: [{ at: 1s, crash: [n2, n3], for: 1500ms }, { at: 2s, crash: n1, for: 4s }]`);
+  expect(explanation?.obstacle).toMatch(/no other node took over, because view \d+ had no backup/);
+});
+
+it('each half of an even split detects the other within its timeout', () => {
+  const times = run(`protocol: { use: heartbeat, period: 1s, timeout: 3s }\nnodes: 4
+faults: [{ at: 5500ms, partition: [[n1, n2], [n3, n4]], for: 6s }]`).valuesOf('detection-time.last');
+  expect(times).toHaveLength(4);
+  expect(times.every((timeUs) => timeUs >= 2_000_000 && timeUs <= 3_100_000)).toBe(true);
+});
+
+it('no follower detects a lossy leader sooner than its timeout allows', () => {
+  const times = run(
+    `protocol: { use: multi-paxos, leaderTimeout: 400..600ms, heartbeat: 150ms }\nnodes: 3\nclients: { count: 1, rate: 2/s }
+run: { for: 12s, settle: 3s }\nfaults: [{ at: 2..3s, link: { from: leader, to: all }, loss: 50%, for: 8s }]`,
+    2,
+  ).valuesOf('detection-time');
+  expect(times).toHaveLength(3);
+  expect(Math.min(...times)).toBeGreaterThanOrEqual(400_000);
+});
+
+it('the start-up does not include the wait for a late first request', () => {
+  const { valuesOf } = run('protocol: raft\nnodes: 3\nclients: { count: 1, rate: 2/m }\nrun: { for: 90s }');
+  expect(valuesOf('start-up-time')[0]! - valuesOf('first-leader-time')[0]!).toBeLessThan(100_000);
+});
+
+it('an ordinary write is no interruption beside local reads', () => {
+  const { valuesOf } = run(`protocol: { use: raft, electionTimeout: 1..2s, heartbeat: 200ms, reads: lease }\nnodes: 3
+options: { n1: { electionTimeout: 500..600ms } }\nregions: { us: [n1, c1], eu: [n2, n3] }\nnetwork: { latency: 1ms, between: 50ms }
+clients: { count: 1, rate: 5/s, mix: { read: 4, write: 1 } }\nfaults: [{ at: 5s, crash: n3, for: 2s }]`);
+  expect(valuesOf('recovery-time')).toEqual([0]);
+});
+
+it('an election that the backlog of a flood causes belongs to the flood', () => {
+  const { metrics } = run(
+    `protocol: { use: raft, electionTimeout: 2500..5000ms, heartbeat: 250ms, pipeline: true, maxInflight: 2, serviceTime: 2ms }
+nodes: 3\nclients: { count: 2, rate: 5/s, timeout: 2s }\nrun: { for: 30s }
+faults: [{ at: 10s, flood: leader, rate: 2000/s, for: 3s }]`,
+    2,
+  );
+  expect(metrics['failover-time']).toMatchObject([{ fault: 0 }]);
+  expect(metrics['failover-time']![0]!.period!.untilUs).toBeGreaterThan(14_000_000);
+});
