@@ -47,6 +47,8 @@ const GROUPS: readonly (readonly [Laws, readonly string[]])[] = [
       'unavailability',
       'longest-outage',
       'client-outage',
+      'total-outage',
+      'total-outage.per-fault',
       'redundancy-time',
       'decision-time',
       'in-doubt-time',

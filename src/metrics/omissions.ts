@@ -4,7 +4,7 @@
 import { availableTime } from './availability/availability.js';
 import { settlePhaseOmissions } from './availability/fault-phase.js';
 import { LATENCY } from './availability/operation-latency.js';
-import { START_UP_TIME } from './availability/start-up.js';
+import { START_UP_TIME, unaskedAtStart } from './availability/start-up.js';
 import { firstDetectionOf, isCutShort, LAST_DETECTION, lastDetectionOf } from './leadership/detection.js';
 import { unloggedFailovers } from './leadership/unlogged-failovers.js';
 import type { MeasuredRun, MetricsContext, Sample } from './metric.js';
@@ -90,27 +90,12 @@ export const omissions: readonly Omission[] = [
     measure: (_run, _context, samples) => (samples[LAST_DETECTION] ?? []).map(({ value }) => value),
   },
   {
-    name: 'outages-between-faults',
-    metrics: ['recovery-time', 'unavailability'],
-    what: 'leaves out outages that begin when no fault is active',
-    coveredBy: 'longest-outage',
-    isAlwaysReported: true,
-    measure: outagesBetweenFaults,
-  },
-  {
-    name: 'shorter-outages',
-    metrics: ['recovery-time'],
-    what: 'leaves out every outage of an incident except the longest',
-    coveredBy: 'available-time',
-    measure: ({ incidents }) =>
-      incidents.filter(({ downUs, recovery }) => downUs > lengthOf(recovery)).map(({ downUs }) => downUs),
-  },
-  {
-    name: 'before-first-request',
-    metrics: ['recovery-time'],
-    what: 'leaves out the time between a fault and a late first request that meets an outage',
-    remedy: "Raise 'clients.rate', so that a client asks soon after each fault",
-    measure: outagesFromTheirFault,
+    name: 'late-first-request',
+    metrics: [START_UP_TIME],
+    what: 'leaves out the time before a late first request, although no leader shows when the service began to work',
+    remedy: "Raise 'clients.rate'",
+    measure: (run) =>
+      run.timeline.terms.length === 0 && unaskedAtStart(run) > 0 ? [run.service.firstAnswerTo(0)] : [],
   },
   {
     name: 'slow-start-up',
@@ -206,26 +191,6 @@ function endedVacancies({ vacancies }: MeasuredRun): readonly Vacancy[] {
 
 function cutShort(run: MeasuredRun, detectionOf: (failure: Failure) => number): Values {
   return run.failures.filter((failure) => detectionOf(failure) === NEVER && isCutShort(failure, run)).map(lengthOf);
-}
-
-/** The outages after the first fault that begin more than the outage threshold after all faults so far have ended. */
-function outagesBetweenFaults({ timeline: { faults }, outages, service }: MeasuredRun): Values {
-  const faulty = merged(faults);
-  return outages.periods
-    .filter(({ fromUs }) => fromUs > (faults[0]?.fromUs ?? NEVER))
-    .filter(({ fromUs }) => overlapping(faulty, fromUs - service.rule.outageThresholdUs - 1, fromUs + 1).length === 0)
-    .map((outage) => (outage.resumedUs === null ? null : lengthOf(outage)));
-}
-
-/** If the leader stays, nothing shows whether an outage that the first request meets began with the fault. */
-function outagesFromTheirFault({ incidents, outages, service }: MeasuredRun): Values {
-  return incidents.flatMap(({ faults, losesLeader, recovery }) => {
-    const { fromUs } = faults[0]!;
-    const outage = overlapping(outages.periods, fromUs, service.firstAnswerTo(fromUs) ?? fromUs).at(-1);
-    if (losesLeader || outage === undefined) return [];
-    const lengthUs = outage.untilUs - fromUs;
-    return lengthUs > lengthOf(recovery) ? [lengthUs] : [];
-  });
 }
 
 /** A stall that ends only because the clients stop, or turn to their final reads, well before the end of the run. */

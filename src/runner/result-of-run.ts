@@ -4,6 +4,7 @@ import { redundantAmong } from '../faults/redundant.js';
 import { latenciesOf, rangeOf } from '../metrics/availability/operation-latency.js';
 import { RECOVERY_TIME } from '../metrics/availability/outage-metrics.js';
 import { Service } from '../metrics/availability/service.js';
+import { caveatsOf } from '../metrics/caveats/caveats.js';
 import type { MeasuredRun } from '../metrics/metric.js';
 import { omissionsFor } from '../metrics/omissions.js';
 import { NEVER } from '../metrics/timeline/periods.js';
@@ -172,12 +173,17 @@ function windowsOf(
 function measure(
   { scenario, observers: { measurement } }: ObservedRun,
   run: MeasuredRun,
-): Pick<RunResult, 'metrics' | 'omitted'> {
+): Pick<RunResult, 'metrics' | 'omitted' | 'caveats'> {
   const metrics = measurement.samples(run);
   const omitted = omissionsFor(scenario.expect.metrics)
     .map(({ name, measure }) => [name, measure(run, measurement.context, metrics)] as const)
     .filter(([, values]) => values.length > 0);
-  return omitted.length === 0 ? { metrics } : { metrics, omitted: Object.fromEntries(omitted) };
+  const caveats = caveatsOf(run);
+  return {
+    metrics,
+    ...(omitted.length > 0 && { omitted: Object.fromEntries(omitted) }),
+    ...(caveats.length > 0 && { caveats }),
+  };
 }
 
 function violationResult(

@@ -1,4 +1,5 @@
 import type { ViolationTopics } from '../checkers/property.js';
+import type { Caveat } from '../metrics/caveats/caveat.js';
 import type { Sample } from '../metrics/metric.js';
 import type { MayStop } from '../scenario/scenario.js';
 import type { Status } from '../sim/world.js';
@@ -68,6 +69,8 @@ export interface RunResult {
   readonly metrics: Readonly<Record<string, readonly Sample[]>>;
   /** The samples that the metrics leave out, by the kind of omission. Absent if there are none. */
   readonly omitted?: Readonly<Record<string, readonly Sample['value'][]>>;
+  /** What the run's figures cannot express, such as a service that was slow but not down. Absent if there is nothing. */
+  readonly caveats?: readonly Caveat[];
   /** The rerun with shifted faults. Only the first seeds of a sweep have one. */
   readonly shifted?: ShiftedRun;
   /** The samples of `operation-latency` in microseconds, one per successful operation. */

@@ -51,20 +51,9 @@ faults: [${[3, 5, 7].map((at) => `{ at: ${at}s, pause: leader, for: 800ms }`)}]`
     `${slowObserver}\nfaults: [{ at: 1s, crash: n1, for: forever }]`,
     'detection-time: { atMost: 250ms }',
   ],
-  'outages-between-faults': [
-    `protocol: { preset: etcd, heartbeat-interval: 3000, election-timeout: 15000, pre-vote: false }
-clients: { count: 1, rate: 1/s }\nrun: { for: 200s, settle: 1s }\nfaults: [{ at: 60s, isolate: follower, for: 70s }]`,
-    'unavailability.min: { atMost: 1s }',
-  ],
-  'shorter-outages': [
-    `${raft}\n${clients}\nrun: { for: 8s, settle: 1s }
-faults: [{ at: 0s, crash: n3, for: forever }, { at: 1s, deploy: [n1, n2], every: 3s, down: 1500ms, for: forever }]`,
-    'recovery-time: { atMost: 2500ms }',
-  ],
-  'before-first-request': [
-    `protocol: quorum-replication\nnodes: 3\nclients: { count: 1, rate: 10/s, phases: { mixed: 3s, idle: 3s } }
-run: { for: 9s, settle: 1s }\nfaults: [{ at: 3200ms, crash: all, for: 4300ms }]`,
-    'recovery-time: { atMost: 3s }',
+  'late-first-request': [
+    'protocol: quorum-replication\nnodes: 3\nclients: { count: 1, rate: 2/m }\nrun: { for: 90s, settle: 1s }',
+    'start-up-time: { atMost: 2s }',
   ],
   'short-stalls': [
     `${raft}\n${clients}\nrun: { for: 5s, settle: 1s }\nnemesis: [{ crash: all, gap: 350ms, for: 450ms, between: [1s, 5s] }]`,
@@ -101,7 +90,7 @@ describe.each(ofProtocols)('the omission $name', ({ name, what, coveredBy, cause
     const [scenario, bound] = cases[name]!;
     const { verdict, diagnostics } = swept(scenario, bound);
     expect(verdict).toBe(cause ? 'inconclusive' : 'pass');
-    const severity = cause ? 'inconclusive' : name === 'outages-between-faults' ? 'note' : 'warning';
+    const severity = cause ? 'inconclusive' : 'warning';
     expect(diagnostics).toContainEqual(expect.objectContaining({ severity, message: expect.stringContaining(what) }));
     if (coveredBy !== undefined)
       expect(JSON.stringify(swept(scenario, `${bound}, ${coveredBy}: {}`).diagnostics)).not.toContain(what);

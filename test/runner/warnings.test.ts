@@ -122,7 +122,7 @@ describe('a fault without effect', () => {
     [fault('at: 1s, heal: all'), { faults: '[{ at: 500ms, pause: n1 }, { at: 1s, heal: all }]' }],
   ])('is reported for %j but not for %j', (ineffective, effective) => {
     expect(resultOf(ineffective).diagnostics).toMatchObject([{ code: 'no-effect', severity: 'warning' }]);
-    expect(resultOf(effective).diagnostics).toEqual([]);
+    expect(resultOf(effective).diagnostics.filter(({ severity }) => severity !== 'note')).toEqual([]);
   });
 
   it('fails the scenario if warnings are denied, unless other seeds may still show an effect', () => {

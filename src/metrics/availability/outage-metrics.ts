@@ -6,6 +6,7 @@ import type { Outage } from './outages.js';
 import type { Service } from './service.js';
 
 export const RECOVERY_TIME = 'recovery-time';
+export const UNAVAILABILITY = 'unavailability';
 export const LONGEST_OUTAGE = 'longest-outage';
 export const CLIENT_OUTAGE = 'client-outage';
 
@@ -28,7 +29,7 @@ export const recovery = defineMetrics(
       isDetail: true,
     },
     'recovery-time.other': { unit: 'ms', about: 'Recovery time for all other incidents.', revision: 5, isDetail: true },
-    unavailability: {
+    [UNAVAILABILITY]: {
       unit: 'ms',
       about: 'Per incident: its longest stall.',
       revision: 5,
@@ -61,7 +62,7 @@ export const recovery = defineMetrics(
         [RECOVERY_TIME]: recoveries,
         'recovery-time.leader': recoveries.filter((_, index) => incidents[index]!.losesLeader),
         'recovery-time.other': recoveries.filter((_, index) => !incidents[index]!.losesLeader),
-        unavailability: incidents.map((incident) => unavailabilityOf(incident, service)),
+        [UNAVAILABILITY]: incidents.map((incident) => unavailabilityOf(incident, service)),
         'redundancy-time': redundancyTimesOf(run),
         'fault-tolerance': incidents.map((incident) => toleranceOf(incident, run)),
       };

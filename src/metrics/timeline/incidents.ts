@@ -22,6 +22,8 @@ export interface Incident {
   readonly longestStall: Period;
   /** @deprecated Use `longestStall`. */
   readonly longestStallUs: Microseconds;
+  /** @internal Its outages, as far as they lie before the next incident. */
+  readonly outages: readonly Period[];
   /** The total length of its outages. */
   readonly downUs: Microseconds;
   /** What was still in progress when the clients stopped. The times above are then lower limits. */
@@ -107,7 +109,7 @@ class OpenIncident {
   private longestStall: Period;
   /** For each end that `resumedAt` has moved, the time that it left out. */
   private readonly unaskedByEnd = new Map<Microseconds, Microseconds>();
-  private downUs: Microseconds = 0;
+  private readonly outages: Period[] = [];
   /** The end of the last abnormal stall before the first answer, and that of the last outage. */
   private stalledUntilUs: Microseconds | null = null;
   private downUntilUs: Microseconds = 0;
@@ -136,7 +138,7 @@ class OpenIncident {
     const outages = this.partsOf(this.disturbances.outages, step).filter(
       (outage) => outage.fromUs <= step.faultsEndUs + outageThresholdUs,
     );
-    this.downUs += totalOf(clipped(outages, step.fromUs, step.untilUs));
+    for (const part of clipped(outages, step.fromUs, step.untilUs)) this.outages.push(part);
     this.downUntilUs = outages.at(-1)?.untilUs ?? this.downUntilUs;
     const lastStall = abnormal.findLast((stall) => stall.fromUs < step.probe.answer.untilUs);
     this.stalledUntilUs = lastStall?.untilUs ?? this.stalledUntilUs;
@@ -193,13 +195,14 @@ class OpenIncident {
 
   /** Returns null if no client tested the service after the fault. */
   finish(): Incident | null {
-    const { steps, recovery, longestStall, downUs } = this;
+    const { steps, recovery, longestStall, outages } = this;
     if (steps[0]!.probe.answer.untilUs === NEVER && lengthOf(recovery) === 0) return null;
     const faults = steps.map(({ fault }) => fault);
     const simultaneous = faults.filter(({ fromUs }) => fromUs <= faults[0]!.fromUs + this.disturbances.limitUs);
     const onLeader = steps.find(({ vacancy }) => vacancy?.isDisabled)?.fault;
     const mainFault = onLeader ?? simultaneous.find(({ disrupts }) => disrupts) ?? faults[0]!;
     const losesLeader = steps.some(({ vacancy }) => vacancy !== undefined);
+    const downUs = totalOf(outages);
     const unaskedUs = this.unaskedByEnd.get(recovery.untilUs) ?? 0;
     const longestStallUs = lengthOf(longestStall);
     return {
@@ -210,6 +213,7 @@ class OpenIncident {
       unaskedUs,
       longestStall,
       longestStallUs,
+      outages,
       downUs,
       unfinished: this.unfinished(),
     };

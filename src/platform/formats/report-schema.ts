@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { LATENCY } from '../../metrics/availability/operation-latency.js';
+import { CAVEAT_KINDS } from '../../metrics/caveats/caveat.js';
 import type { Comparison } from '../../report/results/comparison.js';
 import type { Diagnostic, RunResult } from '../../runner/result.js';
 import { SUBJECTS, SYMPTOMS } from '../../runner/run-result.js';
@@ -91,6 +92,24 @@ const outage = object(
   ({ fromMs, lengthMs, ...rest }) => ({ ...rest, fromUs: fromMs, lengthUs: lengthMs }),
 );
 
+const caveat = object(
+  {
+    kind: v.picklist(CAVEAT_KINDS),
+    fault: v.nullable(count),
+    fromMs: time,
+    lengthMs: time,
+    partMs: v.optional(time),
+    count: v.optional(count),
+    isEvident: flag,
+  },
+  ({ fromMs, lengthMs, partMs, ...rest }) => ({
+    ...rest,
+    fromUs: fromMs,
+    lengthUs: lengthMs,
+    ...(partMs !== undefined && { partUs: partMs }),
+  }),
+);
+
 const program = v.object({
   node: text,
   role: text,
@@ -153,6 +172,7 @@ const runFields = v.object({
   succeeded: v.optional(counts),
   metrics: v.record(text, v.array(sample)),
   omitted: v.optional(values),
+  caveats: v.optional(v.array(caveat)),
   explanation: v.optional(
     v.object({
       obstacle: v.optional(text),

@@ -135,7 +135,15 @@ function latency(result: ScenarioResult): string {
   const { p50, p99, count } = result.metrics['operation-latency']!;
   const format = (value: number | null) => metricFigure(result, 'operation-latency', value);
   const median = `operation-latency ${format(p50)}`;
-  return supports({ count }, 'p99') ? `${median} (p99 ${format(p99)})` : median;
+  if (!supports({ count }, 'p99')) return median;
+  return `${median} (p99 ${format(p99)}${isTailFromStartUp(result) ? ', in the start-up' : ''})`;
+}
+
+/** Whether the 99th percentile is the latency of an operation that waited for the start-up. */
+function isTailFromStartUp({ evidence, metrics }: ScenarioResult): boolean {
+  const { counted, longest } = evidence.caveats.of('start-up');
+  const { count, p99 } = metrics['operation-latency']!;
+  return longest !== null && counted > count / 100 && p99! * 1_000 <= longest.caveat.lengthUs;
 }
 
 /** A stored report may have no samples of the successor, and then still shows the older metric. */

@@ -11,6 +11,7 @@ import { deniedWarnings, diagnosticOf, type Fact, IN_REASON } from '../verdict/f
 import { isPart } from '../verdict/scope.js';
 import { isUndecided } from '../verdict/seed-facts.js';
 import { blindSpotsOf } from './blind-spots.js';
+import { caveatFacts } from './caveats/facts.js';
 import { isControl, type Swept } from './control-variants.js';
 import { deadlineRemarks } from './deadline-remarks.js';
 import type { FactTally } from './fact-totals.js';
@@ -65,7 +66,13 @@ function factsOf(totals: Totals, { scope, fewerWillDo, swept }: RunConditions): 
     // These facts compare the statistics of a whole sweep.
     ...(isPart(scope)
       ? []
-      : [...misleading(totals), ...blindSpotsOf(totals), ...weakBoundsOf(totals), ...thinEvidenceOf(totals)]),
+      : [
+          ...misleading(totals),
+          ...caveatFacts(totals),
+          ...blindSpotsOf(totals),
+          ...weakBoundsOf(totals),
+          ...thinEvidenceOf(totals),
+        ]),
     ...scenarioWarnings(scenario, swept),
     ...(evidence.warnings ?? []).map((message): Fact => ({ kind: 'probable-mistake', message })),
   ];

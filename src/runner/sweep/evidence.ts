@@ -8,6 +8,7 @@ import type { ClientOutage, RunResult, RunViolation } from '../run-result.js';
 import { BlindSpots } from './blind-spots.js';
 import { BoundWatch } from './bounds.js';
 import { FaultFreeResponses } from './calm.js';
+import { CaveatTotals } from './caveats/totals.js';
 import { CheckTotals } from './check-totals.js';
 import type { ExaminedTotals } from './examined-totals.js';
 import { Explanations } from './explanations.js';
@@ -83,6 +84,8 @@ export class Evidence extends CheckTotals {
   /** @internal */
   readonly blindSpots = new BlindSpots();
   /** @internal */
+  readonly caveats = new CaveatTotals();
+  /** @internal */
   readonly explanations = new Explanations();
   readonly calm = new FaultFreeResponses();
   /** The number of completed operations in each equal time slice, summed over all runs. */
@@ -126,6 +129,7 @@ export class Evidence extends CheckTotals {
     if (run.verdict === 'fail' || missed.length > 0) this.failedOrOutside += 1;
     this.samples.add(run);
     this.blindSpots.add(run);
+    this.caveats.add(run);
     this.calm.add(run);
     for (const outage of run.outages ?? []) {
       const longest = this.outages.get(outage.client)?.outage.lengthUs ?? -1;

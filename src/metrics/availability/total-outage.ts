@@ -1,0 +1,40 @@
+import { defineMetrics, periodSample, type Sample } from '../metric.js';
+import { lengthOf, type Period, totalOf } from '../timeline/periods.js';
+
+export const TOTAL_OUTAGE = 'total-outage';
+export const TOTAL_OUTAGE_PER_FAULT = 'total-outage.per-fault';
+
+export const totalOutage = defineMetrics(
+  {
+    [TOTAL_OUTAGE]: {
+      unit: 'ms',
+      about: 'Per run: the sum of its outages, which is the time that available-time loses.',
+      words: ['total', 'sum'],
+      isDetail: true,
+      outages: ({ client }) => client === null,
+    },
+    [TOTAL_OUTAGE_PER_FAULT]: {
+      unit: 'ms',
+      about: 'Per incident: the sum of its outages.',
+      isDetail: true,
+    },
+  },
+  () => ({
+    samples: ({ service, outages, incidents }) => {
+      if (!service.hasOperations) return {};
+      return {
+        [TOTAL_OUTAGE]: [sumOf(outages.periods, null, outages.longest !== null)],
+        [TOTAL_OUTAGE_PER_FAULT]: incidents.map(({ outages: own, mainFault, unfinished }) =>
+          sumOf(own, mainFault.id, unfinished !== 'outage'),
+        ),
+      };
+    },
+  }),
+);
+
+/** The sample's period reaches from the first outage to the last, and excludes the time in between. */
+function sumOf(outages: readonly Period[], fault: number | null, isFinished: boolean): Sample {
+  if (outages.length === 0) return { value: 0, fault };
+  const whole = { fromUs: outages[0]!.fromUs, untilUs: outages.at(-1)!.untilUs };
+  return periodSample({ ...whole, excludedUs: lengthOf(whole) - totalOf(outages) }, fault, isFinished);
+}

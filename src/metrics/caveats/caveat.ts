@@ -1,0 +1,35 @@
+import type { Microseconds } from '../../sim/message.js';
+
+export const CAVEAT_KINDS = [
+  'slow-service',
+  'few-clients',
+  'several-outages',
+  'background',
+  'rare-requests',
+  'start-up',
+] as const;
+export type CaveatKind = (typeof CAVEAT_KINDS)[number];
+
+/**
+ * Something that a run measured and that one figure cannot express.
+ *
+ * |Kind|`lengthUs`|`partUs`|`count`|
+ * |---|---|---|---|
+ * |`slow-service`|The time for which the service was slow|The longest time without an answer||
+ * |`few-clients`|The time from an incident's first outage to its last||The clients that waited|
+ * |`several-outages`|The sum of an incident's outages||The outages|
+ * |`background`|A stall that began while no fault was active|||
+ * |`rare-requests`|The time after a fault until the service was seen to work|The longest time without a request||
+ * |`start-up`|The longest latency during the start-up|The longest latency after it|The operations that waited|
+ */
+export interface Caveat {
+  readonly kind: CaveatKind;
+  /** The fault of the sample that the caveat qualifies, or null if it qualifies no single sample. */
+  readonly fault: number | null;
+  readonly fromUs: Microseconds;
+  readonly lengthUs: Microseconds;
+  readonly partUs?: Microseconds | undefined;
+  readonly count?: number | undefined;
+  /** True if the run gives reason to read the sample as `lengthUs`, and does not merely fail to exclude that. */
+  readonly isEvident: boolean;
+}

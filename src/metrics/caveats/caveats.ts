@@ -1,0 +1,180 @@
+// Finds the cases in which one figure is not the whole answer. docs/reference/recovery.md describes them.
+import { firstIndex } from '../../collections/sorted.js';
+import type { Microseconds } from '../../sim/message.js';
+import type { ClientOperation } from '../../workloads/history-recorder.js';
+import type { Wait } from '../availability/stalls.js';
+import type { MeasuredRun } from '../metric.js';
+import type { Incident } from '../timeline/incidents.js';
+import {
+  firstStartingFrom,
+  lengthOf,
+  longestOf,
+  merged,
+  NEVER,
+  overlapping,
+  type Period,
+  totalOf,
+} from '../timeline/periods.js';
+import { firstAnswerAmong } from '../timeline/probes.js';
+import type { Caveat } from './caveat.js';
+import { slowPeriodsOf } from './slow.js';
+
+/** A gap between requests matters if it exceeds this fraction of both the measured time and the outage threshold. */
+const NOTABLE_GAP = 0.25;
+
+/** The start-up matters if it makes operations wait this many times longer than any later one. */
+const START_UP_FACTOR = 2;
+
+export function caveatsOf(run: MeasuredRun): readonly Caveat[] {
+  if (!run.service.hasOperations) return [];
+  const slow = slowService(run);
+  const few = fewClients(run);
+  // Each late answer of a slow service may be an outage of its own, and so may each gap between the served clients.
+  const explained = new Set([...slow.filter(({ isEvident }) => isEvident), ...few].map(({ fault }) => fault));
+  const others = [...severalOutages(run), ...rareRequests(run)].filter(({ fault }) => !explained.has(fault));
+  return [...slow, ...few, ...others, ...backgroundStalls(run), ...startUpLatency(run)];
+}
+
+function startOf({ faults }: Incident): Microseconds {
+  return faults[0]!.fromUs;
+}
+
+/** The fault under which the latest incident up to a time is listed. */
+function faultAt(timeUs: Microseconds, { incidents }: MeasuredRun): number | null {
+  const next = firstIndex(incidents.length, (index) => startOf(incidents[index]!) > timeUs);
+  return incidents[next - 1]?.mainFault.id ?? null;
+}
+
+function slowService(run: MeasuredRun): readonly Caveat[] {
+  return slowPeriodsOf(run).map((period) => ({
+    kind: 'slow-service',
+    // The first late operation may have been in flight when the fault struck.
+    fault: faultAt(period.fromUs + run.disturbances.limitUs, run),
+    fromUs: period.fromUs,
+    lengthUs: lengthOf(period),
+    partUs: period.silenceUs,
+    isEvident: period.isThroughout,
+  }));
+}
+
+/** Under a light load, a client that is cut off is often the only one that asks, so its wait counts as an outage. */
+function fewClients({ incidents, service }: MeasuredRun): readonly Caveat[] {
+  if (incidents.every(({ outages }) => outages.length === 0)) return [];
+  const { waits, rule } = service;
+  const byStart = waits.toSorted((a, b) => a.fromUs - b.fromUs);
+  return incidents.flatMap(({ outages, mainFault }): Caveat[] => {
+    if (outages.length === 0) return [];
+    const whole = { fromUs: outages[0]!.fromUs, untilUs: outages.at(-1)!.untilUs };
+    const first = firstStartingFrom(byStart, mainFault.fromUs - rule.outageThresholdUs);
+    const own = byStart.slice(first, firstStartingFrom(byStart, whole.untilUs));
+    const waiting = new Set(own.filter(({ isMissed }) => isMissed).map(({ client }) => client));
+    // A request that is sent just before the end of an outage is served in any case.
+    const isServed = ({ client, fromUs, servedUs }: Wait) =>
+      !waiting.has(client) && fromUs >= whole.fromUs && (servedUs ?? NEVER) < whole.untilUs - rule.outageThresholdUs;
+    const served = new Set(own.filter(isServed).map(({ client }) => client));
+    if (waiting.size === 0 || served.size <= waiting.size) return [];
+    const { fromUs } = whole;
+    return [
+      {
+        kind: 'few-clients',
+        fault: mainFault.id,
+        fromUs,
+        lengthUs: lengthOf(whole),
+        count: waiting.size,
+        isEvident: false,
+      },
+    ];
+  });
+}
+
+/** An outage that reaches into the next incident counts in full, because neither recovery time includes all of it. */
+function severalOutages({ incidents, disturbances, service }: MeasuredRun): readonly Caveat[] {
+  return incidents.flatMap(({ outages: parts, recovery, mainFault }): Caveat[] => {
+    if (parts.length === 0) return [];
+    const { fromUs } = parts[0]!;
+    const outages = overlapping(disturbances.outages, fromUs, parts.at(-1)!.untilUs);
+    const lengthUs = totalOf(outages) - (fromUs - outages[0]!.fromUs);
+    const excessUs = lengthUs - lengthOf(recovery);
+    if (excessUs <= (outages.length > 1 ? 0 : service.rule.outageThresholdUs)) return [];
+    return [{ kind: 'several-outages', fault: mainFault.id, fromUs, lengthUs, count: outages.length, isEvident: true }];
+  });
+}
+
+/**
+ * The stalls that begin more than the outage threshold after all faults so far have ended. An outage after a fault may
+ * be its late effect. Of the other stalls, only the longest is kept.
+ */
+function backgroundStalls(run: MeasuredRun): readonly Caveat[] {
+  const { timeline, disturbances, service } = run;
+  if (timeline.faults.length === 0) return [];
+  const { outageThresholdUs } = service.rule;
+  const faulty = merged(timeline.faults);
+  // A client's first operation has to find the leader.
+  const firstAnswers = new Map(service.usefulAnswers.toReversed().map(({ client, endedUs }) => [client, endedUs!]));
+  const startedUs = Math.min(timeline.faults[0]!.fromUs, Math.max(...firstAnswers.values()));
+  const isCalm = ({ fromUs }: Period) =>
+    fromUs >= startedUs &&
+    overlapping(faulty, fromUs - outageThresholdUs - 1, fromUs + disturbances.limitUs + 1).length === 0;
+  const caveats = disturbances.abnormal.filter(isCalm).map((stall): Caveat => {
+    const fault = faultAt(stall.fromUs, run);
+    const isOutage = overlapping(disturbances.outages, stall.fromUs, stall.untilUs).length > 0;
+    // A stall that a fault prolongs shows only its first part to be independent of that fault.
+    const untilUs = overlapping(faulty, stall.fromUs, stall.untilUs)[0]?.fromUs ?? stall.untilUs;
+    const lengthUs = untilUs - stall.fromUs;
+    return { kind: 'background', fault, fromUs: stall.fromUs, lengthUs, isEvident: isOutage && fault !== null };
+  });
+  const others = caveats.filter(({ isEvident }) => !isEvident).sort((a, b) => b.lengthUs - a.lengthUs);
+  return [...caveats.filter(({ isEvident }) => isEvident), ...others.slice(0, 1)];
+}
+
+/** Only a write shows that the service works, unless the clients never write. A vacancy or an outage shows that it does not. */
+function rareRequests(run: MeasuredRun): readonly Caveat[] {
+  const { incidents, service, vacancies, disturbances, endUs } = run;
+  if (incidents.length === 0) return [];
+  const { isWrite, outageThresholdUs } = service.rule;
+  const hasWrites = service.operations.some(isWrite);
+  const counts = (operation: ClientOperation) => !hasWrites || isWrite(operation);
+  const answers = service.usefulAnswers.filter(counts);
+  const inFlight = service.operations
+    .filter(counts)
+    .map(({ invokedUs, endedUs }) => ({ fromUs: invokedUs, untilUs: endedUs ?? endUs }));
+  const gaps = gapsBetween(
+    merged([...inFlight, ...vacancies, ...disturbances.outages].sort((a, b) => a.fromUs - b.fromUs)),
+  );
+  return incidents.flatMap((incident, index): Caveat[] => {
+    const answeredUs = firstAnswerAmong(answers, incident.faults.at(-1)!.fromUs)?.endedUs ?? NEVER;
+    if (answeredUs === NEVER) return [];
+    const next = incidents[index + 1];
+    const fromUs = startOf(incident);
+    const untilUs = Math.min(answeredUs, next === undefined ? NEVER : startOf(next));
+    // A later interruption has decided the recovery time.
+    if (incident.recovery.untilUs > untilUs) return [];
+    const gap = longestOf(overlapping(gaps, fromUs, untilUs), fromUs, untilUs);
+    const isUninterrupted = lengthOf(incident.recovery) === 0;
+    const leastUs = isUninterrupted ? outageThresholdUs : NOTABLE_GAP * Math.max(untilUs - fromUs, outageThresholdUs);
+    // If the request after the gap meets an outage, the service was probably down during the gap too.
+    const isEvident =
+      gap.untilUs < untilUs && overlapping(disturbances.outages, gap.untilUs, gap.untilUs + 1).length > 0;
+    if (lengthOf(gap) <= (isEvident ? Math.min(leastUs, outageThresholdUs) : leastUs)) return [];
+    const fault = incident.mainFault.id;
+    return [{ kind: 'rare-requests', fault, fromUs, lengthUs: untilUs - fromUs, partUs: lengthOf(gap), isEvident }];
+  });
+}
+
+function gapsBetween(disjoint: readonly Period[]): readonly Period[] {
+  return disjoint.map(({ fromUs }, index) => ({ fromUs: disjoint[index - 1]?.untilUs ?? 0, untilUs: fromUs }));
+}
+
+/** Unlike the measures of downtime, `operation-latency` includes the operations that waited for the start-up. */
+function startUpLatency({ service, disturbances }: MeasuredRun): readonly Caveat[] {
+  const early: Microseconds[] = [];
+  let partUs = 0;
+  for (const { invokedUs, endedUs } of service.usefulAnswers) {
+    if (invokedUs < disturbances.measuredFromUs) early.push(endedUs! - invokedUs);
+    else partUs = Math.max(partUs, endedUs! - invokedUs);
+  }
+  const waited = early.filter((latencyUs) => latencyUs > START_UP_FACTOR * partUs);
+  if (partUs === 0 || waited.length === 0) return [];
+  const lengthUs = waited.reduce((longest, latencyUs) => Math.max(longest, latencyUs));
+  return [{ kind: 'start-up', fault: null, fromUs: 0, lengthUs, partUs, count: waited.length, isEvident: false }];
+}

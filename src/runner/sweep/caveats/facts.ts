@@ -1,0 +1,166 @@
+// Says in one diagnostic why the recovery figures of a sweep are not the whole answer. It is a note, or a warning if a
+// bound holds only by the narrower reading.
+
+import { AVAILABLE_TIME } from '../../../metrics/availability/availability.js';
+import { LATENCY } from '../../../metrics/availability/operation-latency.js';
+import { LONGEST_OUTAGE, RECOVERY_TIME } from '../../../metrics/availability/outage-metrics.js';
+import { TOTAL_OUTAGE, TOTAL_OUTAGE_PER_FAULT } from '../../../metrics/availability/total-outage.js';
+import type { Caveat, CaveatKind } from '../../../metrics/caveats/caveat.js';
+import type { MetricExpectation } from '../../../scenario/scenario.js';
+import { plural, span } from '../../../text/quantities.js';
+import { judged } from '../../checks/expectations.js';
+import type { ScenarioResult } from '../../result.js';
+import type { Fact } from '../../verdict/facts.js';
+import type { CaveatExample, CaveatTally } from './totals.js';
+
+type Totals = Pick<ScenarioResult, 'scenario' | 'evidence'>;
+
+interface Wording {
+  readonly kind: CaveatKind;
+  sentence(caveat: Caveat, totals: Totals): string;
+  /** Whether the caveats deserve a note even if no bound depends on them. */
+  isNotable(tally: CaveatTally, totals: Totals): boolean;
+  /** A scenario that lists one of these metrics measures the case on purpose, and gets no warning. */
+  readonly coveredBy?: readonly string[];
+  readonly remedy?: string;
+}
+
+/** Random arrivals leave a long gap now and then. Gaps matter if they follow this fraction of the faults. */
+const FREQUENT = 1 / 3;
+
+/** A stall resembles a recovery if it is at least this fraction as long. */
+const SIMILAR = 1 / 2;
+
+const WORDINGS: readonly Wording[] = [
+  {
+    kind: 'slow-service',
+    sentence: ({ lengthUs, partUs, isEvident }) =>
+      `The service was slow, not down: no answer for at most ${span(partUs!)}; ${isEvident ? 'slow' : 'slow at times'} for ${span(lengthUs)}`,
+    isNotable: () => true,
+    coveredBy: [`${LATENCY}.during-fault`],
+    remedy: `Add a bound on ${LATENCY}.during-fault`,
+  },
+  {
+    kind: 'few-clients',
+    sentence: ({ count, lengthUs }) =>
+      `Only ${plural(count!, 'client')} waited, for ${span(lengthUs)}. The others were served whenever they asked, but asked so rarely that the gaps count as outages`,
+    isNotable: () => true,
+  },
+  {
+    kind: 'several-outages',
+    sentence: ({ count, lengthUs }) =>
+      count === 1
+        ? `An outage continued into the next incident, and lasted ${span(lengthUs)} in all`
+        : `There were ${plural(count!, 'outage')}, which lasted ${span(lengthUs)} in all`,
+    isNotable: () => true,
+    coveredBy: [TOTAL_OUTAGE, TOTAL_OUTAGE_PER_FAULT, AVAILABLE_TIME],
+    remedy: `Add a bound on ${TOTAL_OUTAGE_PER_FAULT}`,
+  },
+  {
+    kind: 'background',
+    sentence: ({ lengthUs }) => `Clients also waited for up to ${span(lengthUs)} while no fault was active`,
+    isNotable: resemblesRecovery,
+    coveredBy: [LONGEST_OUTAGE],
+    remedy: `Add a bound on ${LONGEST_OUTAGE}`,
+  },
+  {
+    kind: 'rare-requests',
+    sentence: ({ lengthUs, partUs }, totals) =>
+      `The clients asked too rarely to measure it closely: no ${probeOf(totals)} was sent for ${span(partUs!)} of the first ${span(lengthUs)} after the fault`,
+    isNotable: (tally, totals) =>
+      tally.caveats >= FREQUENT * totals.evidence.samples.of(RECOVERY_TIME).count || mayHideMiss(tally, totals),
+    remedy: "Raise 'clients.rate'",
+  },
+];
+
+export function caveatFacts(totals: Totals): readonly Fact[] {
+  return [...recoveryCaveats(totals), ...startUpCaveat(totals)];
+}
+
+function recoveryCaveats(totals: Totals): readonly Fact[] {
+  const { evidence } = totals;
+  const cases = WORDINGS.flatMap((wording) => {
+    const tally = evidence.caveats.of(wording.kind);
+    if (tally.longest === null) return [];
+    const bound = boundInDoubt(wording, tally, totals);
+    if (bound === undefined && !wording.isNotable(tally, totals)) return [];
+    const example = bound === undefined ? tally.longest : tally.longestEvident!;
+    const text = wording.sentence(example.caveat, totals) + placeOf(example, totals);
+    return [{ text, bound, remedy: wording.remedy }];
+  });
+  if (cases.length === 0) return [];
+  const sentences = cases.map(({ text }) => text).join('. ');
+  const { bound, remedy } = cases.find((each) => each.bound !== undefined) ?? {};
+  if (bound !== undefined) {
+    const message = `${bound.name} meets its bound, but is not the whole answer. ${sentences}`;
+    return [{ kind: 'bound-misleads', message, remedy, line: bound.position?.line }];
+  }
+  const figure = evidence.samples.of(RECOVERY_TIME).count > 0 ? RECOVERY_TIME : AVAILABLE_TIME;
+  return [{ kind: 'figure-misleads', message: `${figure} is not the whole answer. ${sentences}` }];
+}
+
+/** A bound that the samples meet, and would miss if they were as long as their evident caveats. */
+function boundInDoubt(
+  { coveredBy = [] }: Wording,
+  { reread }: CaveatTally,
+  totals: Totals,
+): MetricExpectation | undefined {
+  if (totals.scenario.expect.metrics.some(({ metric }) => coveredBy.includes(metric))) return undefined;
+  return metBounds(totals).find(
+    (bound) => reread.has(bound.metric) && judged(bound, reread.get(bound.metric)!, 'ms').tooHigh,
+  );
+}
+
+function metBounds({ scenario, evidence }: Totals): readonly MetricExpectation[] {
+  return scenario.expect.metrics.filter((bound) => {
+    const samples = evidence.samples.of(bound.metric);
+    return bound.atMost !== null && samples.count > 0 && judged(bound, samples, 'ms').isMet;
+  });
+}
+
+/** Whether the service was first seen to work later than a bound allows. */
+function mayHideMiss({ longest }: CaveatTally, totals: Totals): boolean {
+  const longestMs = longest!.caveat.lengthUs / 1_000;
+  return metBounds(totals).some(({ metric, atMost }) => metric === RECOVERY_TIME && longestMs > atMost!);
+}
+
+function resemblesRecovery({ longest }: CaveatTally, { scenario, evidence }: Totals): boolean {
+  const { lengthUs } = longest!.caveat;
+  const shortestUs = evidence.samples
+    .of(RECOVERY_TIME)
+    .counted()
+    .values.find((value) => value > 0);
+  return shortestUs === undefined ? lengthUs > scenario.expect.outageThresholdUs : lengthUs >= SIMILAR * shortestUs;
+}
+
+function probeOf({ scenario }: Totals): string {
+  const operations = Object.values(scenario.clients.workload?.model.operations ?? {});
+  return operations.some(({ readOnly }) => !readOnly) ? 'write' : 'request';
+}
+
+function placeOf({ caveat, seed, entry }: CaveatExample, { evidence }: Totals): string {
+  const namesEntry = entry !== undefined && evidence.fired.size > 1 && caveat.kind !== 'background';
+  const parts = [
+    ...(namesEntry ? [entry] : []),
+    ...(evidence.runs > 1 ? [`seed ${seed}`] : []),
+    `from ${span(caveat.fromUs)}`,
+  ];
+  return ` (${parts.join(', ')})`;
+}
+
+function startUpCaveat({ scenario, evidence }: Totals): readonly Fact[] {
+  const { longest, longestPartUs } = evidence.caveats.of('start-up');
+  if (longest === null) return [];
+  const isExplained = (bound: MetricExpectation) =>
+    bound.metric === LATENCY &&
+    bound.atMost !== null &&
+    longestPartUs <= bound.atMost * 1_000 &&
+    judged(bound, evidence.samples.of(LATENCY), 'ms').tooHigh;
+  const bound = scenario.expect.metrics.find(isExplained);
+  if (bound === undefined) return [];
+  const { lengthUs, partUs } = longest.caveat;
+  const message =
+    `${bound.name} includes the operations that waited for the start-up. In seed ${longest.seed}, ` +
+    `those took up to ${span(lengthUs)}, and later ones at most ${span(partUs!)}`;
+  return [{ kind: 'figure-misleads', message, line: bound.position?.line }];
+}

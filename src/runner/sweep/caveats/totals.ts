@@ -1,0 +1,70 @@
+import { entryOf } from '../../../collections/maps.js';
+import { RECOVERY_TIME, UNAVAILABILITY } from '../../../metrics/availability/outage-metrics.js';
+import { CAVEAT_KINDS, type Caveat, type CaveatKind } from '../../../metrics/caveats/caveat.js';
+import { SampleCounts } from '../../../metrics/statistics/sample-counts.js';
+import type { RunResult } from '../../run-result.js';
+
+/** The metrics whose samples each kind of caveat can put in doubt. */
+const QUALIFIED: Readonly<Record<CaveatKind, readonly string[]>> = {
+  'slow-service': [RECOVERY_TIME],
+  'few-clients': [],
+  'several-outages': [RECOVERY_TIME],
+  background: [RECOVERY_TIME, UNAVAILABILITY],
+  'rare-requests': [RECOVERY_TIME],
+  'start-up': [],
+};
+
+export interface CaveatExample {
+  readonly caveat: Caveat;
+  readonly seed: number;
+  /** The entry of the scenario that injected the caveat's fault. */
+  readonly entry: string | undefined;
+}
+
+/** The caveats of one kind in a sweep. */
+export class CaveatTally {
+  /** The number of caveats, and the sum of their counts. */
+  caveats = 0;
+  counted = 0;
+  longestPartUs = 0;
+  longest: CaveatExample | null = null;
+  longestEvident: CaveatExample | null = null;
+  /** By metric, its samples if each were as long as its evident caveats. */
+  readonly reread = new Map<string, SampleCounts>();
+
+  add(own: readonly Caveat[], { seed, faults, metrics }: RunResult, kind: CaveatKind): void {
+    const evidentUs = new Map<number | null, number>();
+    for (const caveat of own) {
+      const { fault, lengthUs, partUs = 0, count = 0, isEvident } = caveat;
+      const exceeds = (other: CaveatExample | null) => other === null || lengthUs > other.caveat.lengthUs;
+      const example = () => ({ caveat, seed, entry: faults.find(({ id }) => id === fault)?.entry });
+      this.caveats += 1;
+      this.counted += count;
+      this.longestPartUs = Math.max(this.longestPartUs, partUs);
+      if (exceeds(this.longest)) this.longest = example();
+      if (isEvident && exceeds(this.longestEvident)) this.longestEvident = example();
+      if (isEvident) evidentUs.set(fault, Math.max(lengthUs, evidentUs.get(fault) ?? 0));
+    }
+    for (const metric of QUALIFIED[kind]) {
+      for (const { value, fault } of metrics[metric] ?? []) {
+        const counts = entryOf(this.reread, metric, () => new SampleCounts());
+        counts.add(value === null ? null : Math.max(value, evidentUs.get(fault) ?? 0));
+      }
+    }
+  }
+}
+
+export class CaveatTotals {
+  private readonly tallies = new Map<CaveatKind, CaveatTally>();
+
+  of(kind: CaveatKind): CaveatTally {
+    return entryOf(this.tallies, kind, () => new CaveatTally());
+  }
+
+  add(run: RunResult): void {
+    for (const kind of CAVEAT_KINDS) {
+      const own = (run.caveats ?? []).filter((caveat) => caveat.kind === kind);
+      this.of(kind).add(own, run, kind);
+    }
+  }
+}
