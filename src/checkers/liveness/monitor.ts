@@ -7,6 +7,8 @@ export interface Window {
   readonly id: number;
   readonly fromUs: Microseconds;
   readonly toUs: Microseconds;
+  /** @internal True if the start of a fault has opened the window. */
+  readonly beginsWithFault?: boolean;
 }
 
 /**
