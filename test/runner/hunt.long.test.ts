@@ -365,9 +365,11 @@ describe('generator 1', () => {
       const generator = generatorOf({ protocol: { use: name } }, '1', 1);
       return firstSeeds(10).map((seed) => generator.of(seed).document);
     });
-    // An expectation without a deadline does not change a run.
-    const timed = (key: string, value: { within?: string }[]) =>
-      key === 'eventually' ? value.filter(({ within }) => within !== 'forever') : value;
+    // An expectation without a deadline does not change a run, and neither does the timing of the continuation.
+    const timed = (key: string, value: { within?: string }[]) => {
+      if (['implied', 'calmLatency', 'calmSync'].includes(key)) return undefined;
+      return key === 'eventually' ? value.filter(({ within }) => within !== 'forever') : value;
+    };
     expect(createHash('sha256').update(JSON.stringify(documents, timed)).digest('hex').slice(0, 16)).toBe(
       '6c762fa9d894fce5',
     );
