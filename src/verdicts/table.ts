@@ -136,7 +136,7 @@ const evidence = {
     code: 'nothing-checked',
   },
   'not-covered': {
-    when: 'A check that splitbrain chose examines nothing or leaves something out, or a named nemesis spares a role.',
+    when: 'A check that splitbrain chose examines nothing or leaves something out, a list in `expect` omits a guaranteed property, or a named nemesis spares a role.',
     severity: 'note',
     code: 'nothing-checked',
   },
@@ -368,6 +368,9 @@ export const EXCUSES: readonly FactKind[] = ['may-stop', 'same-in-control', 'res
 
 /** The warnings that show a defect whichever scenario had them, even one that a hunt has generated. */
 export const STOP_WARNINGS: readonly FactKind[] = ['always-rejected', 'undeclared-stop'];
+
+/** The facts about something that has stopped for good, although its seed passes. */
+export const STOPS: readonly FactKind[] = ['may-stop', 'same-in-control', ...STOP_WARNINGS];
 
 export function severityOf(kind: FactKind, covered: Scope = 'whole'): Severity {
   const { severity, except }: Row = table[kind];

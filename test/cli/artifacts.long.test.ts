@@ -131,7 +131,7 @@ describe('the artifact of a failing seed', () => {
     writeFileSync(join(directory, 'forgetful.yaml'), forgetful);
     writeFileSync(join(directory, 'splitbrain-failures'), 'in the way');
     const { code, stdout, stderr } = splitbrain(['run', 'forgetful.yaml'], { directory });
-    expect(stderr).toContain('warning: Cannot write splitbrain-failures: it is a file');
+    expect(stderr).toContain('note: Cannot write splitbrain-failures: it is a file');
     expect(stdout).not.toContain('Artifact:');
     expect(code).toBe(1);
     mkdirSync(join(directory, 'empty'));

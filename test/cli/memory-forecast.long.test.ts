@@ -11,7 +11,7 @@ function told(duration: string): readonly string[] {
 describe('a run that will not fit into memory', () => {
   it('gets a warning in advance, with the required memory, the limit and a remedy', () => {
     expect(told('10h')).toEqual([
-      "warning: long: a run of 18.0 million operations needs about 11.7 GB, and this process may use 4.0 GB. Shorten 'run.for', " +
+      "note: long: a run of 18.0 million operations needs about 11.7 GB, and this process may use 4.0 GB. Shorten 'run.for', " +
         "lower 'clients.rate', or allow more with NODE_OPTIONS=--max-old-space-size=13000.",
     ]);
   });

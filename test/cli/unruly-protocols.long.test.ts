@@ -117,7 +117,7 @@ describe('a protocol file that', () => {
       environment: IMPATIENT,
     });
     expect(stdout).toMatch(/FAIL {2}unruly.*no luck.*Artifact: {2}splitbrain-failures.unruly-1.json/s);
-    expect(stderr).toMatch(/^warning: unruly: the trace of seed 1 is missing: a handler /);
+    expect(stderr).toMatch(/^note: unruly: the trace of seed 1 is missing: a handler /);
     expect(code).toBe(1);
   });
 

@@ -167,7 +167,7 @@ describe('nothing selected', () => {
     for (const command of ['run', 'validate']) {
       const { code, stdout, stderr } = splitbrain([command, 'smal*.yml', 'small.yaml'], { directory });
       expect([code, stdout]).toEqual([4, expect.stringMatching(/PASS|VALID/)]);
-      expect(stderr).toContain('warning: No scenario file (*.yaml, *.yml) in smal*.yml.');
+      expect(stderr).toContain('note: No scenario file (*.yaml, *.yml) in smal*.yml.');
       if (command === 'run') expect(stdout).toMatch(/INCONCLUSIVE .*1 passed; no scenario file in smal\*\.yml\n$/);
     }
   });

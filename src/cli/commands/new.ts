@@ -54,7 +54,7 @@ export async function newCommand(name: string, options: NewOptions): Promise<Exi
 
 /** The files are still written, because they may be meant for another machine. */
 function warnOfPlatform(problem: string | null): void {
-  if (problem !== null) warn(`warning: this scenario cannot run on this machine, because ${problem}.`);
+  if (problem !== null) warn(`note: this scenario cannot run on this machine, because ${problem}.`);
 }
 
 function systemNamed(name: string): SystemDefinition {

@@ -18,11 +18,10 @@ export function withCoverage(flags: RunFlags, command: (pool: WorkerPool) => Pro
     pool.measuresCoverage = true;
     const code = await command(pool);
     const { counts, problems } = await WorkerPool.takeCoverage(pool);
-    for (const problem of new Set(problems)) warn(`warning: the coverage is incomplete: ${problem}`);
+    for (const problem of new Set(problems)) warn(`note: the coverage is incomplete: ${problem}`);
     const files = byFile(counts);
     const show = isOutputForPeople(flags) ? print : warn;
-    if (files.length === 0)
-      warn('warning: --coverage measured nothing. It applies to protocol files and async programs.');
+    if (files.length === 0) warn('note: --coverage measured nothing. It applies to protocol files and async programs.');
     else show(['', 'Coverage', ...files.flatMap((each) => coverageLines(each, columnsOf(process.stdout)))].join('\n'));
     const shard = shardOf(flags.shard);
     const path = `${DIRECTORY}/lcov${shard === null ? '' : `-${shard.index}`}.info`;

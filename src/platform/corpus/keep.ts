@@ -26,7 +26,7 @@ export async function keepFailures(
     const subject = subjects.find((each) => each.scenario === scenario)!;
     const name = names.get(scenario)!;
     const failure = `seed ${seed} of ${labelOf(scenario)}`;
-    const notKept = (reason: string) => onWarning(`warning: ${failure} was not kept in ${corpus.directory}: ${reason}`);
+    const notKept = (reason: string) => onWarning(`note: ${failure} was not kept in ${corpus.directory}: ${reason}`);
     try {
       const options = {
         timeBudget: SHRINK_BUDGET,

@@ -52,7 +52,7 @@ export class ArtifactKeeper {
           this.written.add(path);
         } catch (error) {
           if (!(error instanceof OutputError)) throw error;
-          if (!warnings.has(error.message)) this.onWarning?.(`warning: ${error.message}`);
+          if (!warnings.has(error.message)) this.onWarning?.(`note: ${error.message}`);
           warnings.add(error.message);
         }
       }

@@ -220,6 +220,7 @@ const diagnostic = v.object({
   line: v.nullable(count),
   kind: v.exactOptional(text),
   subject: v.exactOptional(text),
+  seed: v.exactOptional(count),
 });
 
 const interval = v.object({

@@ -87,7 +87,7 @@ async function runOfArtifact(file: string, options: SeedChoice, command: string)
   const { protocol } = subject.scenario;
   if (hostOf(protocol).runsExecutables && !existsSync(source.file))
     options.onWarning?.(
-      `warning: ${resolve(source.file)} does not exist, so its programs may be missing too. ` +
+      `note: ${resolve(source.file)} does not exist, so its programs may be missing too. ` +
         `Run this command in the directory that has ${artifact.source.file}.`,
     );
   for (const warning of [...changedBinaries(artifact.binaries, protocol), ...changedMachine(artifact.native, protocol)])

@@ -52,7 +52,7 @@ export function applyFilter(
       [`No scenario matches ${flags.join(' ')} (searched ${scenarios.length} in total).`, ...unknown].join('\n'),
     );
   }
-  for (const text of unknown) onWarning?.(`warning: ${text}`);
+  for (const text of unknown) onWarning?.(`note: ${text}`);
   return matching;
 }
 

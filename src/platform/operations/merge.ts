@@ -141,7 +141,7 @@ async function warnOfOtherCode(subjects: readonly Subject[], { identities }: Ori
     const ran = identities.get(subject.scenario)?.protocol;
     if (ran != null && ran !== (await identityOf(subject)).protocol) files.add(subject.source.file);
   }
-  for (const file of files) onWarning?.(`warning: the protocol code of ${file} has changed since the shards ran.`);
+  for (const file of files) onWarning?.(`note: the protocol code of ${file} has changed since the shards ran.`);
 }
 
 interface Gathered {

@@ -65,7 +65,7 @@ export function run(inputs: ScenarioInput | readonly ScenarioInput[], options: R
       onRun: ({ name, variant }, each) => onRun?.(each, { name, variant }),
     });
     if (divergence !== null) onWarning?.(divergence);
-    for (const place of selection.emptyPaths) onWarning?.(`warning: ${nothingIn(place)}`);
+    for (const place of selection.emptyPaths) onWarning?.(`note: ${nothingIn(place)}`);
     const report = await reportOf(results, { ...options, selection, strict, pool, stop });
     return {
       ...report,

@@ -36,7 +36,7 @@ export async function validate(
   const paths = all.filter((input) => typeof input === 'string');
   const found = paths.length > 0 ? findFiles(paths) : { files: [], emptyPaths: [], mistakes: [], missing: [] };
   const files = found.mistakes.map((error, index) => unreadable(found.missing[index]!, error, options));
-  for (const place of found.emptyPaths) options.onWarning?.(`warning: ${nothingIn(place)}`);
+  for (const place of found.emptyPaths) options.onWarning?.(`note: ${nothingIn(place)}`);
   const wanted = [...found.files, ...all.filter((each) => typeof each !== 'string')];
   for (const { file, source } of readSources(wanted, parseChanges(options).overrides)) {
     if (source instanceof UsageError) files.push(unreadable(file, source, options));

@@ -20,7 +20,7 @@ export function forecastMemory(scenarios: readonly Scenario[], heapBytes: number
     if (needed <= heapBytes) return [];
     const megabytes = Math.ceil(needed / 2 ** 20 / 1000) * 1000;
     return [
-      `warning: ${labelOf(scenario)}: a run of ${millions(operations, 1)} operations needs about ${inGigabytes(needed)}, ` +
+      `note: ${labelOf(scenario)}: a run of ${millions(operations, 1)} operations needs about ${inGigabytes(needed)}, ` +
         `and this process may use ${inGigabytes(heapBytes)}. Shorten 'run.for', lower 'clients.rate', or allow more with ` +
         `NODE_OPTIONS=--max-old-space-size=${megabytes}.`,
     ];

@@ -30,7 +30,7 @@ export async function recordForReport(
       const seed = seedsToWatch(result)[0]?.seed;
       if (seed === undefined || signal.aborted || recordings.size === MOST_RECORDINGS) continue;
       const skip = (why: string) =>
-        onWarning?.(`warning: ${labelOf(scenario)}: the report cannot play seed ${seed}. ${why}`);
+        onWarning?.(`note: ${labelOf(scenario)}: the report cannot play seed ${seed}. ${why}`);
       if (scenario.protocol.keepsRealTime?.(scenario.options) === true) {
         skip('A run in real time cannot be repeated. Record one with run --seed N --trace FILE, then use view FILE.');
         continue;

@@ -208,7 +208,7 @@ class SweepRun {
   }
 
   private warnOnce(scenario: Scenario, warning: string): void {
-    if (!this.warned.has(scenario)) this.plan.onWarning?.(`warning: ${scenario.name}: ${warning}.`);
+    if (!this.warned.has(scenario)) this.plan.onWarning?.(`note: ${scenario.name}: ${warning}.`);
     this.warned.add(scenario);
   }
 

@@ -120,14 +120,16 @@ const diagnosticNames: Readonly<Record<Diagnostic['code'], string>> = {
 };
 
 /** Reports warnings and notes as skipped test cases, which CI services display without failing the build. */
-function diagnosticCases({ scenario: { file }, diagnostics }: ScenarioResult): readonly ReportCase[] {
-  return diagnostics.map((diagnostic) => {
-    const { code, severity, line } = diagnostic;
+function diagnosticCases(result: ScenarioResult): readonly ReportCase[] {
+  const { file } = result.scenario;
+  return result.diagnostics.map((diagnostic) => {
+    const { code, severity, line, seed } = diagnostic;
+    const place = line === null ? file : `${file}:${line}`;
     return {
       name: diagnosticNames[code],
       verdict: severity === 'warning' || severity === 'note' ? 'not-judged' : severity,
       message: diagnosticText(diagnostic),
-      text: line === null ? file : `${file}:${line}`,
+      text: seed === undefined ? place : `${place}\nReproduce: ${reproduceCommand(result, seed)}`,
     };
   });
 }

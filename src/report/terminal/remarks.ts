@@ -3,6 +3,7 @@ import { PROGRAM } from '../../text/commands.js';
 import { span } from '../../text/quantities.js';
 import { entryAt, faultInWords } from '../faults-in-words.js';
 import type { Painter } from '../painter.js';
+import { reproduceCommand } from '../reproduce.js';
 import { flow, hang, headingWidth, plural, printable, section, withCommas, wrap } from './text.js';
 import { diagnosticText, glyphOf } from './verdict.js';
 
@@ -58,8 +59,8 @@ export function uncertaintyLines(
  * Formats the diagnostics of a scenario. The diagnostic about seeds that did not run is omitted, because the verdict
  * line already shows their number.
  */
-export function warningLines({ diagnostics }: ScenarioResult, painter: Painter, columns: number): readonly string[] {
-  return diagnostics
+export function warningLines(result: ScenarioResult, painter: Painter, columns: number): readonly string[] {
+  return result.diagnostics
     .filter(({ code }) => code !== 'seeds-not-run')
     .flatMap((diagnostic) => {
       const glyph = glyphOf(diagnostic.severity === 'fail' ? 'fail' : 'inconclusive', painter);
@@ -71,6 +72,7 @@ export function warningLines({ diagnostics }: ScenarioResult, painter: Painter, 
         if (text.startsWith(PROGRAM)) return [text];
         return wrap(text, columns - 2 - indent.length).map((line) => indent + line);
       });
-      return hang(`${glyph} `, lines);
+      const { seed } = diagnostic;
+      return hang(`${glyph} `, seed === undefined ? lines : [...lines, `Reproduce: ${reproduceCommand(result, seed)}`]);
     });
 }

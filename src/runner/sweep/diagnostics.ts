@@ -8,7 +8,7 @@ import { plural, withCommas } from '../../text/quantities.js';
 import type { Scope } from '../../verdicts/table.js';
 import type { Diagnostic, ScenarioResult } from '../result.js';
 import { deniedWarnings, diagnosticOf, type Fact, IN_REASON } from '../verdict/facts.js';
-import { isPart } from '../verdict/scope.js';
+import { isPart, SHRUNK_SUFFIX } from '../verdict/scope.js';
 import { isUndecided } from '../verdict/seed-facts.js';
 import { blindSpotsOf } from './blind-spots.js';
 import { caveatFacts } from './caveats/facts.js';
@@ -16,6 +16,7 @@ import { isControl, type Swept } from './control-variants.js';
 import { deadlineRemarks } from './deadline-remarks.js';
 import type { FactTally } from './fact-totals.js';
 import { idleFaults } from './idle-faults.js';
+import { leftOutChecks } from './left-out.js';
 import { missingEvidence } from './missing-evidence.js';
 import { thinEvidenceOf } from './thin-evidence.js';
 import { weakBoundsOf } from './weak-bounds.js';
@@ -60,6 +61,8 @@ function factsOf(totals: Totals, { scope, fewerWillDo, swept }: RunConditions): 
     ...evidence.examined.tests.facts(scenario),
     ...withoutEvidence(totals, hasVerdict),
     ...turnedOff(totals),
+    // Shrinking keeps only the violated property.
+    ...(scenario.name.endsWith(SHRUNK_SUFFIX) ? [] : leftOutChecks(scenario.expect)),
     ...lostRoles(totals),
     ...weakerReads(totals),
     ...deadlineRemarks(scenario, evidence.firstFailure?.violation.property),

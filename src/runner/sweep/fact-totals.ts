@@ -1,7 +1,7 @@
 import { entryOf } from '../../collections/maps.js';
 import { currentKind } from '../../compat/fact-kinds.js';
 import { withWarnings } from '../../sim/warnings.js';
-import type { FactKind } from '../../verdicts/table.js';
+import { type FactKind, STOPS } from '../../verdicts/table.js';
 import type { RunFact, RunResult } from '../run-result.js';
 import type { Fact, RemarkKind } from '../verdict/facts.js';
 import { factsOf, isCodeWarning, isUndecided, type SeedFact } from '../verdict/seed-facts.js';
@@ -51,18 +51,29 @@ export class FactTotals {
     return QUALIFYING.some((kind) => this.has({ kind, property }));
   }
 
-  /** The warnings and notes that a report lists with their seeds. */
+  /** The warnings and notes that a report lists with their seeds. A stop names a seed to replay. */
   get facts(): readonly Fact[] {
-    return this.factsIn(whichSeeds);
+    return this.remarks.map((tally) => {
+      const { kind, property, first } = tally;
+      return { ...remarkOf(tally, whichSeeds), ...(STOPS.includes(kind) && { check: property, stopSeed: first! }) };
+    });
   }
 
   /** @internal */
   factsIn(which: typeof whichSeeds): readonly (Fact & { readonly kind: FactKind })[] {
-    const remarks = this.where((fact) => !isUndecided(fact) && fact.kind !== 'idle-in-seed');
-    return remarks.map(({ kind, why, seeds, first }) => {
-      return { kind: kind as RemarkKind & FactKind, message: `in ${which({ seeds, lowest: first })}: ${why}` };
-    });
+    return this.remarks.map((tally) => remarkOf(tally, which));
   }
+
+  private get remarks(): readonly FactTally[] {
+    return this.where((fact) => !isUndecided(fact) && fact.kind !== 'idle-in-seed');
+  }
+}
+
+function remarkOf(
+  { kind, why, seeds, first }: FactTally,
+  which: typeof whichSeeds,
+): Fact & { readonly kind: FactKind } {
+  return { kind: kind as RemarkKind & FactKind, message: `in ${which({ seeds, lowest: first })}: ${why}` };
 }
 
 export function byName(tallies: readonly FactTally[]): Map<string, FactTally> {

@@ -18,6 +18,8 @@ interface Observed {
   readonly code?: Diagnostic['code'];
   /** The name of the check that the fact concerns, if it concerns only one. */
   readonly check?: string | undefined;
+  /** The first seed that shows a stop. */
+  readonly stopSeed?: number | undefined;
 }
 
 /** Something that a run or a sweep has shown. A fact that makes a result inconclusive must have a remedy. */
@@ -42,6 +44,7 @@ export function diagnosticOf(fact: Fact, scope: Scope = 'whole'): Diagnostic {
     line: fact.line ?? null,
     kind,
     ...(fact.check !== undefined && { subject: fact.check }),
+    ...(fact.stopSeed !== undefined && { seed: fact.stopSeed }),
   };
 }
 

@@ -209,7 +209,7 @@ async function keep(
     return path;
   } catch (error) {
     if (!(error instanceof OutputError)) throw error;
-    onWarning?.(`warning: ${error.message}`);
+    onWarning?.(`note: ${error.message}`);
     return null;
   }
 }

@@ -63,7 +63,7 @@ export function changedMachine(recorded: NativeRecord | undefined, protocol: Pro
     now.searchPath !== recorded.searchPath &&
       `this run was recorded with PATH=${recorded.searchPath}, which is now ${now.searchPath}`,
   ];
-  return differences.flatMap((text) => (text ? `warning: ${printable(text)}. The seed may give a different run.` : []));
+  return differences.flatMap((text) => (text ? `note: ${printable(text)}. The seed may give a different run.` : []));
 }
 
 /** Returns a warning for each binary that differs from the one with which a run was recorded. */
@@ -73,7 +73,7 @@ export function changedBinaries(recorded: Binaries | undefined, protocol: Protoc
   );
   return changed.map(
     ([name, digest]) =>
-      `warning: ${/\.\w+$/.test(name) ? 'the file' : 'the binary of'} '${name}' has changed since this run was recorded (${recorded![name]}, now ${digest}). ` +
+      `note: ${/\.\w+$/.test(name) ? 'the file' : 'the binary of'} '${name}' has changed since this run was recorded (${recorded![name]}, now ${digest}). ` +
       (known.get(protocol.node)!.isBuilt(name)
         ? 'A different program or Go version gives a different run for the same seed.'
         : 'The seed may give a different run.'),

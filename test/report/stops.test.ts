@@ -1,0 +1,60 @@
+// What a report says about stops that do not fail, and about checks that a list has left out.
+import { describe, expect, it } from 'vitest';
+import { plainPainter } from '../../src/report/painter.js';
+import { defaultReport } from '../../src/report/terminal/default-report.js';
+import { runSeed } from '../../src/runner/run.js';
+import { Sweep } from '../../src/runner/sweep/sweep.js';
+import type { Scenario } from '../../src/scenario/scenario.js';
+import { damagedStore } from '../runner/experiments/damaged-store.js';
+import { scenarioOf, scenariosOf } from '../runner/scenario-of.js';
+
+function sweepOf(scenario: Scenario, denyWarnings = false) {
+  const sweep = new Sweep(scenario, { seedsArePartial: false, denyWarnings });
+  sweep.add(runSeed(scenario, 7).result);
+  return sweep.finish();
+}
+
+describe('a stop that is no failure', () => {
+  const rejectsKey = damagedStore(({ hasRestarted, key }) => (hasRestarted && key === 'x1' ? 'reject' : 'serve'));
+
+  it.each([
+    ['a warning', '', false, /PASS .*; progress stopped for good in seed 7$/m],
+    ['a denied warning', '', true, /FAIL .*; progress stopped for good in seed 7$/m],
+    ['a note', 'mayStop: { keys: x1 }', true, /PASS .*; progress stopped for good in seed 7, which is excused$/m],
+  ])('is in the verdict line and can be replayed, as %s', (_, wanted, denyWarnings, headline) => {
+    const text = `clients: { count: 2, rate: 10/s, keys: 2 }\nrun: { for: 2s, seeds: 7..7 }
+faults: [{ at: 1s, restart: n1 }]\nexpect: { always: [], ${wanted} }`;
+    const result = sweepOf(scenarioOf(text, rejectsKey), denyWarnings);
+    for (const quiet of [false, true]) {
+      const report = defaultReport([result], { painter: plainPainter, columns: 120, quiet });
+      expect(report).toMatch(headline);
+      expect(report).toMatch(/Reproduce: .*splitbrain replay test.yaml --seed 7$/m);
+    }
+  });
+});
+
+describe('a list of checks', () => {
+  function notesOn(wanted: string, name = 'listed') {
+    const text = `scenario: ${name}\nprotocol: raft\nnodes: 3\nclients: { count: 1, rate: 5/s }
+run: { for: 500ms, settle: 2s, seeds: 7..7 }\nexpect: { ${wanted} }`;
+    const notes = sweepOf(scenariosOf(text)[0]!).diagnostics.filter(({ message }) => message.includes('leaves out'));
+    return notes.map(({ severity, message }) => `${severity}: ${message}`);
+  }
+
+  it.each([
+    ['always: [election-safety]', /^note: 'expect.always' leaves out \d+ properties, such as .* add 'all'/],
+    ['eventually: [leader]', /^note: 'expect.eventually' leaves out progress, so a stop is only a warning/],
+    ['eventually: [leader], implied: []', /^note: 'expect.eventually' leaves out progress, so a stop is not reported/],
+  ])('gets a note for %s', (wanted, note) => {
+    expect(notesOn(wanted)).toEqual([expect.stringMatching(note)]);
+  });
+
+  it.each(['', 'always: [all, election-safety]', 'always: [], eventually: []', 'eventually: [progress, leader]'])(
+    'gets no note for { %s }',
+    (wanted) => expect(notesOn(wanted)).toEqual([]),
+  );
+
+  it('gets no note in a shrunk scenario', () => {
+    expect(notesOn('always: [election-safety]', 'listed-shrunk')).toEqual([]);
+  });
+});
