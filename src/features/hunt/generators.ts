@@ -14,6 +14,12 @@ export interface GeneratorVersion {
   readonly usesObservations: boolean;
   /** It measures what the nodes cost, and gives costly ones a lighter load; see `programs/cost.ts`. */
   readonly fitsCost: boolean;
+  /** Its probe waits until every kind of operation works again, and compares an outage with the nodes' timers. */
+  readonly confirmsRecovery: boolean;
+  /** It aims no fault at a message or a stored value that the definition omits, because such a scenario is invalid. */
+  readonly needsDeclaredNames: boolean;
+  /** It gives some turns to replicas that differ in distance and disk speed. */
+  readonly variesReplicas: boolean;
 }
 
 const ONE: GeneratorVersion = {
@@ -24,6 +30,9 @@ const ONE: GeneratorVersion = {
   replacesNamedNemesis: false,
   usesObservations: false,
   fitsCost: false,
+  confirmsRecovery: false,
+  needsDeclaredNames: false,
+  variesReplicas: false,
 };
 const TWO: GeneratorVersion = { ...ONE, about: 'adds recurring faults', probes: true };
 const THREE: GeneratorVersion = {
@@ -35,7 +44,21 @@ const THREE: GeneratorVersion = {
 };
 const FOUR: GeneratorVersion = { ...THREE, about: "aims at servers' observations", usesObservations: true };
 const FIVE: GeneratorVersion = { ...FOUR, about: 'lightens the load on costly libraries', fitsCost: true };
+const SIX: GeneratorVersion = {
+  ...FIVE,
+  about: 'adds unequal replicas',
+  confirmsRecovery: true,
+  needsDeclaredNames: true,
+  variesReplicas: true,
+};
 
-export const GENERATORS: Readonly<Record<number, GeneratorVersion>> = { 1: ONE, 2: TWO, 3: THREE, 4: FOUR, 5: FIVE };
+export const GENERATORS: Readonly<Record<number, GeneratorVersion>> = {
+  1: ONE,
+  2: TWO,
+  3: THREE,
+  4: FOUR,
+  5: FIVE,
+  6: SIX,
+};
 
-export const DEFAULT_GENERATOR = 5;
+export const DEFAULT_GENERATOR = 6;

@@ -97,6 +97,13 @@ export const persistentClients: ClientPattern = (context) => {
   };
 };
 
+/** Like `persistentClients`, but so frequent that a write is nearly always in flight. */
+export const constantClients: ClientPattern = (context) => ({
+  ...persistentClients(context),
+  count: 3,
+  rate: context.time.rate(4, 7),
+});
+
 /** Clients that read often and write rarely, so that a briefly isolated node misses no writes. */
 export const rareWriters: ClientPattern = (context) => {
   const { draws, time } = context;

@@ -275,6 +275,12 @@ export const stalledDisks: Pattern = (context) => {
   return [{ disk: anyServer(context), stall: true, every: time.random(1, 4), for: time.range(0.1, 2), max: 1 }];
 };
 
+/** Gives one replica a slower disk than the others, from the start until the faults end. */
+export const slowerDisk: Pattern = ({ draws, time, protocol, replicas }) => {
+  if (protocol.disk.length === 0) return [];
+  return [{ at: '0s', disk: draws.pick(replicas), sync: time.ofHardware.random(0.02, 0.08) }];
+};
+
 /** Makes one node Byzantine from the start, before other faults can reach the protocol's limit on faulty nodes. */
 export const byzantineNodes: Pattern = ({ draws, time, protocol: { lies = {} } }) => {
   const names = Object.keys(lies);

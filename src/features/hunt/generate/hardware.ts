@@ -76,3 +76,25 @@ export function reliableHardware(draws: Draws): Hardware {
     : { network: { latency: '1..5ms' } };
   return { sections, delay: 0 };
 }
+
+/** The range of the one-way latency to a far replica, in timeouts. A round trip stays well below any timeout. */
+const FAR_LATENCY = [0.06, 0.1] as const;
+/** How much longer an operation takes if it needs two round trips to a far replica, in timeouts. */
+export const FAR_DELAY = 4 * FAR_LATENCY[1];
+
+/** Returns the rules of `network.links` that move one replica away from the other servers. */
+export function farReplicaLinks(
+  draws: Draws,
+  time: Timing,
+  replicas: readonly string[],
+  servers: readonly string[],
+): readonly Document[] {
+  const far = draws.pick(replicas);
+  const others = servers.filter((server) => server !== far);
+  const least = draws.logBetween(...FAR_LATENCY);
+  const latency = time.range(least, 1.2 * least);
+  return [
+    { from: far, to: others, latency },
+    { from: others, to: far, latency },
+  ];
+}

@@ -4,6 +4,7 @@ import type { Job } from '../../../jobs/job.js';
 import { hostOf } from '../../../plugin/host-of.js';
 import { isReported } from '../../../programs/shared/observations/kinds.js';
 import type { PersistentFault } from '../../../protocols/kit/definition.js';
+import { outageRuleOf } from '../../../runner/recording/outage-rule.js';
 import { replicasOf } from '../../../runner/replicas.js';
 import { Run } from '../../../runner/run.js';
 import { EVENTS_A_TURN, type Interruptible } from '../../../runner/turns.js';
@@ -12,8 +13,10 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import type { Listener } from '../../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../../sim/message.js';
 import type { Simulation } from '../../../sim/simulation.js';
+import type { ClientOperation } from '../../../workloads/history-recorder.js';
 import { BaseScenario } from './base-scenario.js';
-import { DEFAULT_PROFILE, type Profile, probedNodes } from './profile.js';
+import { OpenOperations } from './checks/open-operations.js';
+import { DEFAULT_PROFILE, type Profile, probedNodes, withDeclaredNames } from './profile.js';
 import { CostWatch } from './programs/cost.js';
 import { ProgramWatch } from './programs/observations.js';
 
@@ -32,6 +35,8 @@ const SHORTEST_TIMEOUT_US = 10_000;
 const SHORTEST_OUTAGE_US = 400_000;
 /** The number of timeouts after which a cluster counts as stalled. */
 const STALL_TIMEOUTS = 8;
+/** A timeout may be counted in the ticks of a shorter timer, as in etcd, whose elections start after 10 to 20 ticks. */
+const MOST_TICKS = 20;
 const MOST_CRASHES = 3;
 const CLIENTS = { count: 3, rate: '20/s', timeout: '200ms', ask: 'any' } as const;
 /** The clients of costly nodes. At a lower rate, the pause between two operations would look like an outage. */
@@ -78,16 +83,20 @@ function* observe(base: BaseScenario, load: Document, stopsIfCostly: boolean): I
     expect: { always: [], eventually: [] },
   }).scenarios;
   if (scenario === undefined) return DEFAULT_PROFILE;
-  const { isDeclared, hasTests, usesDrivers } = hostOf(protocol);
+  const { isDeclared, hasTests, usesDrivers, runsExecutables } = hostOf(protocol);
   const { run } = base.scenario;
   const watch = base.generator.fitsPrograms && !isDeclared ? new ProgramWatch({ nodes: scenario.nodes, run }) : null;
   const observed = new Probe(scenario, watch, watch !== null && hasTests ? run.forUs + run.settleUs : null);
+  // The clients of an executable give up operations in every failover, and waiting for each of them is too costly.
+  if (base.generator.confirmsRecovery && !runsExecutables)
+    observed.operations = new OpenOperations(outageRuleOf(scenario));
   if (stopsIfCostly) observed.costWatch = new CostWatch();
   if (base.generator.usesObservations) observed.observable = protocol.observes?.filter((kind) => kind !== 'mark') ?? [];
   try {
     const profile = yield* observed.profile();
     const cost = observed.costWatch?.cost;
     if (cost !== undefined) return { ...DEFAULT_PROFILE, cost };
+    if (base.generator.needsDeclaredNames && isDeclared) return withDeclaredNames(profile, protocol);
     const { eventsPerSecond, reported, usesReports } = observed;
     const hasSteps = reported.size > 0 && (usesDrivers || usesReports);
     if (watch === null || (!hasTests && !hasSteps && watch.seen.writers.length === 0)) return profile;
@@ -114,6 +123,8 @@ class Probe {
   observable: readonly string[] = [];
   readonly reported = new Set<string>();
   costWatch: CostWatch | null = null;
+  /** Null if any responses count as a recovery. */
+  operations: OpenOperations | null = null;
   private readonly scenario: Scenario;
   private readonly idleUs: Microseconds | null;
   private readonly run: Run;
@@ -124,7 +135,8 @@ class Probe {
   private missing: Profile['missing'];
   private sinceUs = 0;
   private reactions: Reactions = {};
-  private readonly invokedUs = new Map<NodeId, Microseconds>();
+  /** The latest operation of each client. */
+  private readonly invoked = new Map<NodeId, ClientOperation>();
   /** The number of operations that each client began and completed since the latest fault. */
   private readonly completed = new Map<NodeId, number>();
   private readonly responsesUs: Microseconds[] = [];
@@ -238,7 +250,7 @@ class Probe {
           : LONGEST_WAIT_US;
       const recovers = yield* this.waitUntil(isOver, limitUs);
       const { leaderUs, suspicionUs = 0, responseUs = 0 } = this.reactions;
-      const outageUs = responseUs < SHORTEST_OUTAGE_US ? 0 : responseUs;
+      const outageUs = this.showsTimeout(responseUs, recovers) ? responseUs : 0;
       reactionUs = Math.max(reactionUs, leaderUs ?? Math.max(outageUs, isDetector ? suspicionUs : 0));
       if (!recovers && hasCrashed && !this.run.hasFailed) {
         if (isElected && leaderUs === undefined) this.missing = 'successor';
@@ -270,9 +282,19 @@ class Probe {
         break;
       }
       const { leaderUs = 0, responseUs = 0 } = this.reactions;
-      reactionUs = Math.max(reactionUs, leaderUs, responseUs < SHORTEST_OUTAGE_US ? 0 : responseUs);
+      reactionUs = Math.max(reactionUs, leaderUs, this.showsTimeout(responseUs, true) ? responseUs : 0);
     }
     return { reactionUs, recovers: false };
+  }
+
+  /** Whether the length of an outage reflects a timeout of the servers, and not that of the clients. */
+  private showsTimeout(outageUs: Microseconds, recovers: boolean): boolean {
+    if (outageUs < SHORTEST_OUTAGE_US) return false;
+    if (this.operations === null) return true;
+    // A client that gives up a blocked operation may get a response to its next one, although no server has reacted.
+    const longestTimerUs = Math.max(0, ...this.timerDelays.values());
+    const outlastsTimers = outageUs > MOST_TICKS * longestTimerUs;
+    return recovers && !(this.operations.hasGivenUp && outlastsTimers);
   }
 
   /** Returns the kinds of link failure at the leader during which every client gets responses. */
@@ -322,6 +344,7 @@ class Probe {
 
   /** Several operations are required, because a cluster may serve reads while it cannot serve writes. */
   private get allClientsProgress(): boolean {
+    if (this.operations?.haveRecovered === false) return false;
     return this.simulation.clients.every((client) => (this.completed.get(client) ?? 0) >= 3);
   }
 
@@ -340,6 +363,7 @@ class Probe {
     this.sinceUs = this.simulation.now();
     this.reactions = {};
     this.completed.clear();
+    this.operations?.noteFault();
     this.recent = [];
     this.restarted = null;
     this.isRunning &&= this.run.intervene(this.sinceUs, fault);
@@ -402,8 +426,11 @@ class Probe {
     const note = (names: Map<string, boolean>, name: string) => void names.set(name, names.get(name) || this.isHealthy);
     const onWrite = (_node: NodeId, name: string) => note(this.writes, name);
     let sender: NodeId | null = null;
-    const onResponse = (client: NodeId) => {
-      const invokedUs = this.invokedUs.get(client)!;
+    const onEnd = (client: NodeId, outcome: ClientOperation['outcome']) =>
+      this.operations?.noteEnd({ ...this.invoked.get(client)!, outcome, endedUs: this.simulation.now() });
+    const onResponse = (client: NodeId, outcome: 'ok' | 'fail') => {
+      const { invokedUs } = this.invoked.get(client)!;
+      onEnd(client, outcome);
       this.costWatch?.noteResponse();
       if (this.isHealthy) this.responsesUs.push(this.simulation.now() - invokedUs);
       if (invokedUs < this.sinceUs) return;
@@ -445,16 +472,20 @@ class Probe {
       onSuspect: () => {
         this.reactions.suspicionUs ??= elapsedUs();
       },
-      onInvoke: (client) => void this.invokedUs.set(client, this.simulation.now()),
+      onInvoke: (client, invocation) => {
+        const invokedUs = this.simulation.now();
+        this.invoked.set(client, { ...invocation, client, invokedUs, outcome: null, endedUs: null });
+      },
       onDeliver: (from, _to, { type }) => {
         sender = from;
         this.delivered = type;
       },
       onOk: (client) => {
         if (this.isHealthy && sender !== null) this.responders.add(sender);
-        onResponse(client);
+        onResponse(client, 'ok');
       },
-      onFail: onResponse,
+      onFail: (client) => onResponse(client, 'fail'),
+      onInfo: (client) => onEnd(client, 'info'),
     };
   }
 }

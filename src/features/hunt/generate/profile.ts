@@ -66,3 +66,18 @@ export const DEFAULT_PROFILE: Profile = {
 export function probedNodes({ tolerates, nodes }: ProtocolDefinition): number {
   return tolerates === undefined ? 3 : nodes;
 }
+
+/** Omits the messages and stored values that a trigger cannot name, because the definition does not list them. */
+export function withDeclaredNames(profile: Profile, { receives, disk }: ProtocolDefinition): Profile {
+  const types = Object.keys(receives);
+  const among = ({ frequent, rare }: Occurrences, declared: readonly string[]): Occurrences => ({
+    frequent: frequent.filter((name) => declared.includes(name)),
+    rare: rare.filter((name) => declared.includes(name)),
+  });
+  return {
+    ...profile,
+    messages: among(profile.messages, types),
+    votes: profile.votes.filter((type) => types.includes(type)),
+    writes: among(profile.writes, disk),
+  };
+}

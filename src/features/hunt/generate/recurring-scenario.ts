@@ -8,7 +8,7 @@ import type { Draws } from '../../../sim/random/draws.js';
 import type { BaseScenario } from './base-scenario.js';
 import { countsTowardsLimit, isOperatorCommand, isScripted, isTolerated, mayExceedLimit } from './fault-entries.js';
 import { clientClockJumps } from './fault-patterns.js';
-import { randomHardware, reliableHardware, slowDisks } from './hardware.js';
+import { FAR_DELAY, farReplicaLinks, randomHardware, reliableHardware, slowDisks } from './hardware.js';
 import { RECOVERY } from './liveness.js';
 import { oneOffFaults } from './one-off-faults.js';
 import { decidesOnce, nodesWith } from './one-off-scenario.js';
@@ -60,8 +60,8 @@ export function recurringScenario(draws: Draws, plan: RecurringPlan): Document {
     : isReliable
       ? reliableHardware(draws)
       : randomHardware(draws, time.ofHardware, protocol, profile);
-  const response =
-    profile.responseUs / profile.timeoutUs + hardware.delay * (time.ofHardware.timeoutUs / time.timeoutUs);
+  const delay = hardware.delay + (strategy.hasFarReplica ? FAR_DELAY : 0);
+  const response = profile.responseUs / profile.timeoutUs + delay * (time.ofHardware.timeoutUs / time.timeoutUs);
   const clients = base.generatesClients ? draws.weighted(strategy.clients)({ draws, time, base, response }) : null;
   const environment = base.complete({
     protocol: options,
@@ -96,7 +96,8 @@ export function recurringScenario(draws: Draws, plan: RecurringPlan): Document {
         canTakeEffect(entry, profile, servers.length),
     );
   const entries = profile.programs === undefined ? drawn : forPrograms(drawn, context, strategy, budget);
-  const document = pinClients(spreadClients(environment, entries, context, plan), context.replicas, base);
+  const placed = pinClients(spreadClients(environment, entries, context, plan), context.replicas, base);
+  const document = strategy.hasFarReplica ? withFarReplica(placed, context, base) : placed;
   return strategy.liveness === 'persistent'
     ? withPersistentFaults(document, entries, context, plan)
     : withFaults(document, entries, plan);
@@ -210,6 +211,16 @@ function pinClients(document: Document, replicas: readonly string[], base: BaseS
     return { from: `c${index + 1}`, to: replicas[index % replicas.length], latency: '100..500us' };
   });
   return { ...document, network: { ...(document.network as Document), links } };
+}
+
+/** If the user has placed the nodes, they keep their distances. */
+function withFarReplica(document: Document, { draws, time, replicas }: PatternContext, base: BaseScenario): Document {
+  const isPlaced =
+    base.fixed.regions !== undefined || ['links', 'latency'].some((field) => base.sets('network', field));
+  if (isPlaced || replicas.length < 2) return document;
+  const network = document.network as { readonly links?: readonly Document[] };
+  const far = farReplicaLinks(draws, time.ofHardware, replicas, base.serversOf(document));
+  return { ...document, network: { ...network, links: [...(network.links ?? []), ...far] } };
 }
 
 function scaledOneOffFaults(

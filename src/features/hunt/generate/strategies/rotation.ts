@@ -67,6 +67,16 @@ export function withInsertions(index: number, protocol: ProtocolDefinition): str
   return inserted(index, INSERTION_PERIOD, supported);
 }
 
+const UNEQUAL = [strategies.unequalFailover, strategies.unequalChurn];
+/** The period shares no factor with the other periods, so every kind of scenario still gets its turns. */
+const UNEQUAL_PERIOD = 11;
+
+/** Returns the kind of scenario that replaces a turn from generator 6 on, or null if the turn stays as it was. */
+export function withUnequalReplicas(index: number): strategies.Strategy | null {
+  const isReplaced = (index + 1) % UNEQUAL_PERIOD === 0;
+  return isReplaced ? UNEQUAL[Math.floor(index / UNEQUAL_PERIOD) % UNEQUAL.length]! : null;
+}
+
 /** Gives the last turn of each period to the next of some kinds of scenario, and renumbers the other turns. */
 export function inserted(
   index: number,

@@ -18,6 +18,8 @@ export interface Strategy {
   /** Set if the strategy needs many operations to complete, which slow links and disks would prevent. */
   readonly prefersFastHardware?: true;
   readonly hasSlowDisks?: true;
+  /** Set if one replica is farther from the other servers than they are from each other. */
+  readonly hasFarReplica?: true;
   /**
    * Restricts the options that most scenarios vary. `modes` varies only flags and choices. `limits` varies only counts,
    * and sets them to their minimum. Neither changes the timeouts, on which the timing of the faults is based.
