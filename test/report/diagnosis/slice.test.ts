@@ -32,6 +32,18 @@ const wrongDecision: RunViolation = {
   message: 'n2 decided 7, which nobody proposed.',
 };
 
+it('shows the write that removed a disputed entry, and no truncation after that entry', () => {
+  const trace = [
+    row(100, 'n3', 'timeout', { timer: 'Tidy' }),
+    row(100, 'n3', 'truncate', { name: 'log', length: 2 }),
+    row(200, 'n3', 'timeout', { timer: 'Tidy' }),
+    row(200, 'n3', 'truncate', { name: 'log', length: 1 }),
+    ...decision.slice(2),
+  ];
+  const rows = told(trace, { ...wrongDecision, topics: { indexes: [2] } });
+  expect(rows.filter((text) => text.includes('truncates'))).toEqual(['n3 truncates log to entry 1']);
+});
+
 describe('the diagram of a failed assertion in a program', () => {
   const request = (at: number) =>
     row(1_000 * at, 'n1', 'deliver', {
