@@ -34,6 +34,10 @@ export const options = {
     '--coverage',
     'list the code of your protocol or async program that no seed executed, and write an lcov file',
   ],
+  huntSeeds: [
+    '--hunt-seeds <n>',
+    'with --hunt, the number of seeds for each configuration (default: a budget of work)',
+  ],
   hunt: ['--hunt', 'also hunt each distinct configuration with fixed seeds, and include the result in the reports'],
   baseline: [
     '--baseline <report>',

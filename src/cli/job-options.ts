@@ -16,7 +16,7 @@ interface JobRule {
 const JOBS: Readonly<Record<CiJob, JobRule>> = {
   run: { command: 'run' },
   // These options need the results of all shards.
-  shard: { command: 'run', leaves: ['--hunt', '--baseline', '--tolerance', '--keep'] },
+  shard: { command: 'run', leaves: ['--hunt', '--hunt-seeds', '--baseline', '--tolerance', '--keep'] },
   merge: { command: 'merge' },
   // This job has its own duration, which the limits of a sweep must not shorten.
   hunt: { command: 'hunt', leaves: ['--seeds', '--time-budget'], renames: new Map([['--keep', '--corpus']]) },

@@ -102,6 +102,8 @@ export interface RunResult {
   readonly impliedOutcomes?: RunResult['eventually'];
   /** @internal In a hunt, the properties that had something to examine. */
   readonly exercised?: readonly string[];
+  /** @internal In a hunt, set if the run is of the shorter version of its scenario. */
+  readonly isScreening?: true;
   /** The value of `expect.mayStop` that would accept what has stopped in this seed. Absent if none is needed. */
   readonly mayStop?: MayStop;
   /** @deprecated Never set. Look for `slow-convergence` in `facts`. */

@@ -366,11 +366,8 @@ export type FactKind = keyof typeof table;
 /** The notes that excuse a failure. Every command shows them, even if it omits other notes. */
 export const EXCUSES: readonly FactKind[] = ['may-stop', 'same-in-control', 'restarted', 'excused-exit'];
 
-/** The warnings that show a defect whichever scenario had them, even one that a hunt has generated. */
-export const STOP_WARNINGS: readonly FactKind[] = ['always-rejected', 'undeclared-stop'];
-
-/** The facts about something that has stopped for good, although its seed passes. */
-export const STOPS: readonly FactKind[] = ['may-stop', 'same-in-control', ...STOP_WARNINGS];
+/** The facts about something that has stopped for good without failing its seed, the most severe first. */
+export const STOPS: readonly FactKind[] = ['undeclared-stop', 'always-rejected', 'same-in-control', 'may-stop'];
 
 export function severityOf(kind: FactKind, covered: Scope = 'whole'): Severity {
   const { severity, except }: Row = table[kind];

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { protocols } from '../../src/protocols/registry.js';
 import { version } from '../../src/version.js';
 import { sized } from '../size.js';
-import { directoryWith, root, splitbrain, temporaryDirectory } from './binary.js';
+import { root, splitbrain, temporaryDirectory } from './binary.js';
 
 const text = readFileSync(join(root, 'README.md'), 'utf8');
 const block = (language: string) => new RegExp(`^\`\`\`${language}\\n(.*?)^\`\`\``, 'ms').exec(text)![1]!;
@@ -20,14 +20,14 @@ describe('the README', () => {
   });
 
   it('has a gate that passes Paxos, and stops each of its planted bugs', () => {
-    const gate = [.../`(run \S+ --hunt)`/.exec(text)![1]!.split(' '), '--bail', '--quiet'];
+    const gate = [.../`(run \S+ --hunt --hunt-seeds \d+)`/.exec(text)![1]!.split(' '), '--bail', '--quiet'];
     const directory = temporaryDirectory();
     expect(splitbrain(gate, { directory }).code).toBe(0);
     // A hunt of one seed is the start of the whole hunt, so whatever it stops, the whole gate stops too.
-    const shortened = sized([directoryWith({ 'splitbrain.yaml': 'hunt: { seeds: 1 }\n' })], []);
+    const shortened = sized([[...gate, '--hunt-seeds', '1']], []);
     for (const { name } of protocols.find((each) => each.name === 'paxos')!.bugs) {
-      const stopsIn = (place: string) => splitbrain([...gate, '--bug', name], { directory: place }).code === 1;
-      expect([...shortened, directory].some(stopsIn), name).toBe(true);
+      const stopsIn = (command: string[]) => splitbrain([...command, '--bug', name], { directory }).code === 1;
+      expect([...shortened, gate].some(stopsIn), name).toBe(true);
     }
   });
 

@@ -15,7 +15,7 @@ it('keeps a new failure once, reports its fix, and reports a regression everywhe
 
   writeLock(directory, 'alwaysGrants');
   expect(run()).toMatchObject({ code: 1, stderr: expect.stringContaining(`✖ NEW    ${kept}`) });
-  expect(read(kept)).toContain('A minimal run that violates one-holder.');
+  expect(read(kept)).toContain('A shrunk run that violates one-holder.');
   expect(run().stderr).toContain('nothing new to keep');
   expect(readdirSync(join(directory, 'old'))).toEqual(['lock-one-holder.original', 'lock-one-holder.yaml']);
 

@@ -41,6 +41,20 @@ describe('the report of a hunt', () => {
     expect(text(1)).not.toContain('never reached');
   });
 
+  it('says how frequent a failure it would have seen, only if none occurred', () => {
+    const text = (verdict: HuntResult['verdict']) => {
+      const result: HuntResult = {
+        ...{ name: 'test', target: 'raft', verdict, isUnreliable: false, generatedScenarios: 300 },
+        seeds: { run: 1200, passed: 1200, failed: 0, inconclusive: 0, lost: 0, earlier: 0 },
+        evidence: { virtualTimeMs: 1, operations: { invoked: 0, succeeded: 0 }, faults: {} },
+        ...{ failures: {}, findings: [], regressions: [], diagnostics: [], unreachedMarks: [] },
+      };
+      return huntText(result, plainPainter, 200);
+    };
+    expect(text('pass')).toContain('a failure that occurs in 1 of 100 generated scenarios');
+    expect(text('inconclusive')).not.toContain('a failure that');
+  });
+
   it.each([
     ['network: { latency: 5ms, loss: 0% }', 'no fault'],
     ['network: { duplicate: 1.1% }', 'message duplication'],

@@ -89,6 +89,64 @@ expect: { ${checked} }
   },
 );
 
+function shrunk(text: string, seed: number, limits: { readonly maxRuns?: number; readonly isBudgeted?: boolean }) {
+  const source = { file: 'shrunk.yaml', text, registry: defaultRegistry() };
+  const scenario = loadScenarios(source).scenarios[0]!;
+  const search = new ShrinkSearch({
+    ...source,
+    document: documentOf(source)!,
+    scenario,
+    seed,
+    strict: false,
+    ...limits,
+  });
+  search.run();
+  return search.found!;
+}
+
+const LOST_WRITES = `scenario: lost
+protocol: raft
+nodes: 3
+clients: { count: 1, rate: 20/s, keys: 1, workload: counter }
+run: { for: 4s, settle: 0s }
+faults:
+  - { at: 1us, block: { from: n1, to: n2 }, for: 1ms }
+  - { at: 100ms, disk: all, lying-sync: true }
+  - { at: 600ms, crash: all, for: 10ms }
+  - { at: 3s, crash: n1, for: 10ms }
+expect: { always: [linearizable], eventually: [] }
+`;
+
+it('first removes the faults after the violation and those without an effect', () => {
+  const { after } = shrunk(LOST_WRITES, 1, { maxRuns: 4, isBudgeted: true });
+  expect(after.result.faults.map(({ verb }) => verb)).toEqual(['disk', 'crash']);
+});
+
+it('keeps the metrics of the result, although candidates run without them', () => {
+  const { before, after } = shrunk(LOST_WRITES, 1, { maxRuns: 8 });
+  const [kept] = loadScenarios({
+    file: 'a.yaml',
+    text: JSON.stringify(after.document),
+    registry: defaultRegistry(),
+  }).scenarios;
+  expect(after.result.events).toBeLessThan(before.result.events);
+  expect(after.result).toEqual(runSeed(kept!, after.seed).result);
+});
+
+it('removes a disturbance without which only a few seeds of a hundred fail', () => {
+  const text = `scenario: figure-8
+protocol: { use: raft, batch: 1 }
+bug: commits-earlier-terms
+nodes: 4
+clients: { count: 3, workload: counter, rate: 5/s }
+network: { duplicate: 2.5% }
+run: { for: 500ms, settle: 0s }
+faults: [{ at: 220ms, restart: n4 }]
+expect: { always: [committed-is-durable], eventually: [] }
+`;
+  expect(shrunk(text, 3, {}).after.document.network).toBeUndefined();
+});
+
 it('removes an uneventful start, and clients that links name', () => {
   const text = `scenario: late
 protocol: raft

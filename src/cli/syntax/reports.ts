@@ -12,6 +12,7 @@ export function addMerge(program: Command, answer: Answer): void {
     )
     .option('--run-id <text>', 'reject shard reports that do not have this id, such as reports from an earlier run')
     .option(...options.hunt)
+    .option(...options.huntSeeds)
     .option(...options.baseline)
     .option(...options.tolerance)
     .option(...options.reporter)

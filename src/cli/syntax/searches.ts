@@ -44,7 +44,7 @@ export function addExplore(program: Command, answer: Answer): void {
 export function addHunt(program: Command, answer: Answer): void {
   const command = program
     .command('hunt')
-    .description('Fuzz a protocol with generated scenarios, and shrink each failure to a minimal scenario.')
+    .description('Fuzz a protocol with generated scenarios, and shrink each failure to a small scenario.')
     .argument(
       '[targets...]',
       'a protocol name or file, one scenario whose fields stay fixed, or several scenarios (default: those in splitbrain.yaml)',

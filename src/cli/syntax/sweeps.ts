@@ -23,6 +23,7 @@ export function addRun(program: Command, answer: Answer): void {
     .option(...options.reporter)
     .option(...options.outputDir)
     .option(...options.hunt)
+    .option(...options.huntSeeds)
     .option(...options.baseline)
     .option(...options.tolerance)
     .addOption(new Option(...options.coverage).conflicts('watch'))

@@ -1,4 +1,5 @@
 import { groupBy } from '../../collections/maps.js';
+import { forbiddenMarkOf } from '../../jobs/shrink/forbidden-marks.js';
 import { type Painter, plainPainter } from '../../report/painter.js';
 import type { CommandReport, GateRow, ReportCase, ReportSuite } from '../../report/reporters/command-report.js';
 import { byVerdict, gateLines } from '../../report/reporters/gate.js';
@@ -6,15 +7,19 @@ import { codeColumns, escaped, fenced, folded } from '../../report/reporters/mar
 import { quoted } from '../../report/reproduce.js';
 import { hang, left, plural, printable, stack, widest, withCommas, wrap } from '../../report/terminal/text.js';
 import { diagnosticText, glyphOf } from '../../report/terminal/verdict.js';
+import type { Diagnostic } from '../../runner/result.js';
 import { duration } from '../../text/quantities.js';
 import { findingOf, seedsVerdict } from '../../verdicts/verdicts.js';
-import type { CrashPointKind, Finding, HuntEvidence, HuntResult, Regression } from './generate/result.js';
+import type { CrashPointKind, Finding, HuntEvidence, HuntResult, Regression, StopFinding } from './generate/result.js';
 
 const REGRESSION_OUTCOMES = {
   pass: 'no longer fails',
   fail: 'still fails',
   inconclusive: 'could not be checked',
 } as const;
+
+/** If n trials pass, a failure with a probability of 3/n would have occurred with 95 % confidence (the rule of three). */
+const RULE_OF_THREE = 3;
 
 /** Converts the result of `hunt` to the format that reporters accept. */
 export function huntReport(result: HuntResult): CommandReport {
@@ -35,9 +40,9 @@ export function huntText(result: HuntResult, painter: Painter, columns: number):
   const name = plural(result.configurations.length, 'configuration');
   return stack([
     ...detailBlocks(result, painter, columns),
+    result.verdict === 'pass' ? evidenceLines(result, columns) : [],
     gateLines(rowsOf(result).toSorted(byVerdict), painter, columns),
     [headline({ ...result, name }, painter)],
-    result.verdict === 'pass' ? evidenceLines(result, columns) : [],
   ]);
 }
 
@@ -66,13 +71,35 @@ function outcomeOf({ verdict, text }: Regression): string {
 
 function reasonOf(result: HuntResult): string {
   const { verdict, failures, diagnostics, seeds } = result;
-  const warnings = diagnostics.filter(({ severity }) => severity === 'warning').length;
   if (verdict === 'pass') {
-    const caveat = warnings === 0 ? '' : `, but ${plural(warnings, 'warning')}`;
-    return `nothing found in ${plural(seeds.run, 'seed')}${caveat}`;
+    const warnings = warningsOf(result);
+    const caveat = warnings === 0 ? '' : `, with ${plural(warnings, 'warning')}`;
+    return `${outcomeOfPass(result)} in ${plural(seeds.run, 'seed')}${caveat}`;
   }
   if (seeds.failed > 0) return `violates ${Object.keys(failures).join(', ')}`;
   return diagnostics.find(({ severity }) => severity === verdict)?.message ?? scopeOf(result);
+}
+
+function diagnosticsOf({ diagnostics, configurations = [] }: HuntResult): readonly Diagnostic[] {
+  return [...diagnostics, ...configurations.flatMap((each) => each.diagnostics)];
+}
+
+function warningsOf(result: HuntResult): number {
+  return diagnosticsOf(result).filter(({ severity }) => severity === 'warning').length;
+}
+
+/** What a hunt has found if no seed has failed. */
+function outcomeOfPass(result: HuntResult): string {
+  const { stops = [] } = result;
+  if (stops.some(({ severity }) => severity !== 'note')) return 'stop found';
+  if (stops.length > 0) return 'excused stop found';
+  const hasRemark = diagnosticsOf(result).some((each) => each.severity === 'warning' || isAcceptedFinding(each));
+  return hasRemark ? 'no failure' : 'nothing found';
+}
+
+/** Whether a note is about a known finding, or about a mark that only some scenario forbids. */
+function isAcceptedFinding({ code, subject = '' }: Diagnostic): boolean {
+  return code === 'known-finding' || forbiddenMarkOf(subject) !== null;
 }
 
 /** The configurations that need more than a row. */
@@ -94,9 +121,11 @@ function checkedTexts(result: HuntResult): readonly string[] {
   const notable = notableIn(result);
   return (result.configurations ?? [])
     .filter((each) => !notable.includes(each))
-    .flatMap(({ name, evidence }) => {
-      const checks = evidence && checksText(evidence);
-      return checks ? `the hunt of ${name} checked ${checks}` : [];
+    .flatMap((each) => {
+      const checks = each.evidence && checksText(each.evidence);
+      const detected = detectableText(each);
+      const power = detected === null ? '' : `. It would have seen ${detected}`;
+      return checks ? `the hunt of ${each.name} checked ${checks}${power}` : [];
     });
 }
 
@@ -109,11 +138,14 @@ function detailsMarkdown(result: HuntResult): string {
   const searches = notableIn(result).flatMap((each) => {
     const [first] = each.findings;
     const report = fenced(searchText(each, plainPainter, codeColumns));
-    if (first === undefined) return [folded(`Notes on the hunt of ${each.name}`, [report])];
+    const scenarios = [...each.findings, ...(each.stops ?? [])].map(({ file, text }) =>
+      folded(`Scenario ${file ?? '(not saved)'}`, [fenced(text.trimEnd())]),
+    );
+    if (first === undefined) return [folded(`Notes on the hunt of ${each.name}`, [report]), ...scenarios];
     return [
       `**hunt of ${escaped(each.name)}**: ${escaped(first.message.split('\n')[0]!)}`,
       folded('Counterexample', [report]),
-      ...each.findings.map(({ file, text }) => folded(`Scenario ${file ?? '(not saved)'}`, [fenced(text.trimEnd())])),
+      ...scenarios,
     ];
   });
   const failing = result.regressions.filter(({ verdict }) => verdict !== 'pass');
@@ -136,6 +168,7 @@ function searchText(result: HuntResult, painter: Painter, columns: number): stri
     diagnostics.flatMap((each) => hang('◌ ', wrap(diagnosticText(each), columns - 2))),
     unreachedMarks.length === 0 ? [] : wrap(printable(`never reached: ${unreachedMarks.join(', ')}`), columns),
     ...regressions.filter(({ verdict }) => verdict !== 'pass').map(({ text }) => text.split('\n')),
+    ...(result.stops ?? []).map((stop) => stopLines(stop, columns)),
     ...findings.map(counterexampleLines),
     findingLines(result, columns),
     windowLines(result),
@@ -147,19 +180,26 @@ function searchText(result: HuntResult, painter: Painter, columns: number): stri
 
 function headline(result: HuntResult, painter: Painter): string {
   const { name, verdict, seeds, regressions } = result;
-  const word = { pass: 'NOTHING FOUND', inconclusive: 'INCONCLUSIVE', fail: seeds.failed > 0 ? 'FOUND' : 'FAIL' }[
-    verdict
-  ];
+  const words = {
+    pass: outcomeOfPass(result),
+    inconclusive: 'inconclusive',
+    fail: seeds.failed > 0 ? 'found' : 'fail',
+  };
+  const word = words[verdict].toUpperCase();
+  const hasWarning = verdict === 'pass' && warningsOf(result) > 0;
+  const glyph = hasWarning ? painter.warn('◌') : glyphOf(verdict, painter);
   const failing = regressions.filter((each) => each.verdict === 'fail').length;
   const kept = failing === 0 ? '' : `; ${plural(failing, 'kept regression')} ${failing === 1 ? 'fails' : 'fail'}`;
-  return `${glyphOf(verdict, painter)} ${word}  ${name}  ${scopeOf(result)}${kept}`;
+  return `${glyph} ${word}  ${name}  ${scopeOf(result)}${kept}`;
 }
 
 /** Shows what a hunt without findings has exercised. */
-function evidenceLines({ evidence, seeds }: HuntResult, columns: number): readonly string[] {
+function evidenceLines(result: HuntResult, columns: number): readonly string[] {
+  const { evidence, seeds } = result;
   if (evidence === undefined || seeds.run === 0) return [];
   const { virtualTimeMs, operations, faults, timeout } = evidence;
   const checks = checksText(evidence);
+  const detected = detectableText(result);
   const covered = Object.entries(evidence.recoveries ?? {}).map(([name, count]) => `${name} ${withCommas(count)}`);
   const byCount = Object.entries(faults).sort(([one, a], [other, b]) => b - a || (one < other ? -1 : 1));
   const rows = [
@@ -174,8 +214,32 @@ function evidenceLines({ evidence, seeds }: HuntResult, columns: number): readon
     ...(covered.length === 0 ? [] : [['covered', covered.join(', ')] as const]),
     ...(timeout === undefined ? [] : [['timeout', timeoutText(timeout)] as const]),
     ...(checks === null ? [] : [['checked', checks] as const]),
+    ...(detected === null ? [] : [['detectable', detected] as const]),
   ] as const;
   return rows.flatMap(([label, text]) => hang(left(label, 12), wrap(printable(text), columns - 12)));
+}
+
+/** The seeds of one scenario tend to fail together, so only the scenarios count as independent trials. */
+function detectableText({ verdict, generatedScenarios, crashPoints, configurations }: HuntResult): string | null {
+  if (verdict !== 'pass' || crashPoints !== undefined || configurations !== undefined) return null;
+  const period = Math.floor(generatedScenarios / RULE_OF_THREE);
+  if (period < 2) return 'only a failure that occurs in most generated scenarios';
+  return `a failure that occurs in 1 of ${withCommas(period)} generated scenarios, with 95 % confidence`;
+}
+
+/** A scenario that was not saved is printed in full so that it is not lost. */
+function stopLines(stop: StopFinding, columns: number): readonly string[] {
+  const { file, needs, isShrunk, text } = stop;
+  const summary = `${stopName(stop)}, first in seed ${stop.seed}${isShrunk ? '' : ', not shrunk'}`;
+  return [
+    ...wrap(printable(summary), columns),
+    ...wrap(`reproduces with ${needs}`, columns - 2).map((line) => `  ${line}`),
+    ...(file === null ? ['', ...text.trimEnd().split('\n')] : [`Reproduce: splitbrain replay ${quoted(file)}`]),
+  ];
+}
+
+function stopName({ property, severity }: StopFinding): string {
+  return `${property} stops${severity === 'note' ? ' with an excuse' : ''}`;
 }
 
 function timeoutText({ ms, isAssumed }: NonNullable<HuntEvidence['timeout']>): string {
@@ -281,12 +345,12 @@ function searchSuites(result: HuntResult): readonly ReportSuite[] {
   if (configurations === undefined) return [searchSuite(result)];
   return [
     ...configurations.map((each) => searchSuite({ ...each, name: `hunt of ${each.name}` })),
-    ...(diagnostics.length === 0 ? [] : [searchSuite({ ...result, findings: [] })]),
+    ...(diagnostics.length === 0 ? [] : [searchSuite({ ...result, findings: [], stops: [] })]),
   ];
 }
 
 function searchSuite(result: HuntResult): ReportSuite {
-  const { name, target, seeds, findings, diagnostics } = result;
+  const { name, target, seeds, findings, stops = [], diagnostics } = result;
   const verdict = seedsVerdict(seeds);
   const cases: readonly ReportCase[] = [
     { name: 'every seed', verdict, message: scopeOf(result), text: '' },
@@ -296,6 +360,15 @@ function searchSuite(result: HuntResult): ReportSuite {
         verdict: property === 'lost-seed' ? 'inconclusive' : 'fail',
         message,
         text: file === null ? text : `Reproduce: ${commandFor(file)}`,
+      };
+    }),
+    ...stops.map((stop): ReportCase => {
+      const { severity, message, file, text } = stop;
+      return {
+        name: stopName(stop),
+        verdict: severity === 'fail' ? 'fail' : 'not-judged',
+        message,
+        text: file === null ? text : `Reproduce: splitbrain replay ${quoted(file)}`,
       };
     }),
     ...diagnostics.map((each): ReportCase => {

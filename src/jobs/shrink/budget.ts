@@ -14,6 +14,7 @@ export class WorkBudget {
   private spent: number;
   private spentAtGain = 0;
   private stageLimit: number;
+  private isReleased = false;
 
   constructor(failing: RunResult) {
     this.total = BUDGET_RUNS * Math.max(LEAST_RUN_WORK, workOf(failing));
@@ -23,13 +24,18 @@ export class WorkBudget {
   }
 
   get isStageOver(): boolean {
-    return this.spent >= Math.min(this.stageLimit, this.spentAtGain + PATIENCE * this.total);
+    return !this.isReleased && this.spent >= Math.min(this.stageLimit, this.spentAtGain + PATIENCE * this.total);
   }
 
   /** Starts a stage that may spend this fraction of the remaining budget. */
   startStage(fraction: number): void {
     this.stageLimit = this.spent + fraction * (this.total - this.spent);
     this.noteGain();
+  }
+
+  /** Lifts the limit, for a last step that needs only a few runs. */
+  release(): void {
+    this.isReleased = true;
   }
 
   charge(run: RunResult): void {

@@ -9,6 +9,8 @@ export type Pass = (failing: Failing) => Iterable<Document>;
 
 export type Fields = Readonly<Record<string, unknown>>;
 
+const DISTURBANCES = ['loss', 'duplicate', 'corrupt'];
+
 /** The shrinking passes. Passes that make later runs cheaper come first. */
 export const passes: readonly Pass[] = [
   earlierEnd,
@@ -110,6 +112,19 @@ export function cutAtViolation({ document, violation, result }: Failing): Docume
   return ending({ ...document, faults }, Math.min(length, soon), Math.max(0, soon - length));
 }
 
+/**
+ * Removes what the run itself shows to be needless: everything after the violation, and the faults without an effect.
+ * These candidates nearly always fail with the same seed.
+ */
+export function* knownReductions(failing: Failing): Generator<Document> {
+  const { document, result } = failing;
+  const cut = cutAtViolation(failing);
+  if (cut !== null) yield cut;
+  const effective = new Set(result.faults.filter(({ noEffect }) => !noEffect).map(({ entry }) => entry));
+  const faults = faultsOf(document).filter((_, index) => effective.has(`faults[${index}]`));
+  if (faults.length < faultsOf(document).length) yield { ...document, faults };
+}
+
 /** Ends the run soon after the violation, and removes later faults. */
 export function* earlierEnd(failing: Failing): Generator<Document> {
   const { document } = failing;
@@ -158,7 +173,7 @@ function* fewerNodes(failing: Failing): Generator<Document> {
   const { document } = failing;
   const { nodes } = document;
   if (typeof nodes === 'number') {
-    const first = fieldsOf(document.protocol).firstNode === 'n0' ? 0 : 1;
+    const first = firstNodeOf(document);
     for (let fewer = 1; fewer < nodes; fewer += 1) {
       const gone = new Set(Array.from({ length: nodes - fewer }, (_, index) => `n${fewer + first + index}`));
       yield { ...withoutNodes(document, gone), nodes: fewer };
@@ -236,11 +251,33 @@ function* calmerWorld({ document }: Failing): Generator<Document> {
     if (document[field] !== undefined) yield without(document, field);
   const network = fieldsOf(document.network);
   for (const key of Object.keys(network)) yield { ...document, network: without(network, key) };
-  for (const key of ['loss', 'duplicate', 'corrupt']) {
+  for (const key of DISTURBANCES) {
     const [, percent] = /^(\d+(?:\.\d+)?)%$/.exec(String(network[key])) ?? [];
     const half = Math.round(Number(percent) * 5) / 10;
     if (half >= 0.5) yield { ...document, network: { ...network, [key]: `${half}%` } };
   }
+}
+
+/** The reductions that spare a reader the most: one node fewer, or a network without one of its disturbances. */
+export function* simplerSetting(failing: Failing): Generator<Document> {
+  const { document } = failing;
+  const network = fieldsOf(document.network);
+  for (const key of DISTURBANCES) if (network[key] !== undefined) yield { ...document, network: without(network, key) };
+  yield* [...fewerNodes({ ...failing, document: sparingLastNode(document) })].slice(-1);
+}
+
+/** Moves the faults of the last node to a node that has none, so that they remain if the cluster loses that node. */
+function sparingLastNode(document: Document): Document {
+  const { nodes } = document;
+  if (typeof nodes !== 'number') return document;
+  const names = Array.from({ length: nodes }, (_, index) => `"n${firstNodeOf(document) + index}"`);
+  const faults = JSON.stringify(faultsOf(document));
+  const spare = names.find((name) => !faults.includes(name));
+  return spare === undefined ? document : { ...document, faults: JSON.parse(faults.replaceAll(names.at(-1)!, spare)) };
+}
+
+function firstNodeOf({ protocol }: Document): number {
+  return fieldsOf(protocol).firstNode === 'n0' ? 0 : 1;
 }
 
 function* usualOptions(failing: Failing): Generator<Document> {

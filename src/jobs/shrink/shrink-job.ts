@@ -1,7 +1,7 @@
 import { inspectWindows } from '../../programs/jobs/windows.js';
 import { fileWindowsIn } from '../../programs/report/find-windows.js';
 import { shrunkComment } from '../../report/counterexample/shrunk.js';
-import type { Shrunk } from '../../report/results/shrinking.js';
+import type { Shrunk, StopName } from '../../report/results/shrinking.js';
 import { runSeedInterruptibly } from '../../runner/run.js';
 import { SHRUNK_SUFFIX } from '../../runner/verdict/scope.js';
 import { type Document, loadScenarios } from '../../scenario/index.js';
@@ -14,15 +14,16 @@ export interface ShrinkInput {
   readonly strict: boolean;
   readonly maxRuns: number;
   readonly isBudgeted?: boolean | undefined;
+  readonly stop?: StopName | undefined;
 }
 
 /** Shrinks a failing seed. Yields each smaller failing scenario; returns null if the seed does not fail. */
 export const shrinkJob: Job<ShrinkInput, Shrunk, Shrunk | null> = function* (
   { scenario, document, registry },
-  { seed, strict, maxRuns, isBudgeted },
+  { seed, strict, maxRuns, isBudgeted, stop },
   control,
 ) {
-  const plan = { document, scenario, seed, strict, registry, file: scenario.file, maxRuns, isBudgeted };
+  const plan = { document, scenario, seed, strict, registry, file: scenario.file, maxRuns, isBudgeted, stop };
   const search = new ShrinkSearch(plan);
   let latest: Shrunk | null = null;
   for (const turn of search.steps()) {
@@ -46,11 +47,12 @@ export interface DescribeInput {
 }
 
 /** Returns the shrunk scenario with a new name. */
-export function shrunkDocument(name: string, { after: { document, violation }, end }: Shrunk): Document {
+export function shrunkDocument(name: string, { after: { document, violation }, end, stop }: Shrunk): Document {
   const { scenario: _name, about: _about, faults, ...rest } = document;
+  const outcome = stop === undefined ? `that violates ${violation.property}` : `in which ${stop.property} stops`;
   return {
     scenario: name.endsWith(SHRUNK_SUFFIX) ? name : name + SHRUNK_SUFFIX,
-    about: `A ${end === 'minimal' ? 'minimal' : 'partly shrunk'} run that violates ${violation.property}.`,
+    about: `A ${end === 'minimal' ? 'shrunk' : 'partly shrunk'} run ${outcome}.`,
     ...rest,
     ...(Array.isArray(faults) && faults.length > 0 ? { faults } : {}),
   };

@@ -1,4 +1,4 @@
-import type { Failing } from '../../report/results/shrinking.js';
+import type { Failing, StopName } from '../../report/results/shrinking.js';
 import type { RunViolation, Verdict } from '../../runner/result.js';
 import { runSeedInterruptibly } from '../../runner/run.js';
 import type { Extent } from '../../runner/run-result.js';
@@ -8,6 +8,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { hasDeadline } from '../../scenario/sections/eventually.js';
 import type { WorkBudget } from './budget.js';
 import { violationsOf } from './forbidden-marks.js';
+import { stopsAsViolations } from './stops.js';
 
 /** The violation that a smaller scenario must reproduce. */
 export interface Wanted {
@@ -19,6 +20,8 @@ export interface Wanted {
 
 export interface TrialPlan {
   readonly wanted: Wanted;
+  /** Set if a candidate must reproduce this stop instead of a violation. */
+  readonly stop?: StopName | undefined;
   /** The path of the original scenario, from which its protocol file is resolved. */
   readonly file: string;
   readonly registry: Registry;
@@ -28,6 +31,8 @@ export interface TrialPlan {
   readonly budget?: WorkBudget | null;
   /** The linearizability checker's budget, if not the usual one. */
   readonly searchBudget?: number | undefined;
+  /** Whether the candidates have metrics, which no search reads. */
+  readonly isMeasured?: boolean;
 }
 
 interface Outcome {
@@ -56,7 +61,7 @@ export class Trial {
 
   /** Returns the first seed that reproduces the violation, or null if none does or the document is invalid. */
   *attempt(document: Document, seeds: readonly number[]): Interruptible<Failing | null> {
-    const { file, registry, strict, searchBudget } = this.plan;
+    const { file, registry, strict, searchBudget, stop, isMeasured = false } = this.plan;
     const text = JSON.stringify(document);
     let scenario: Scenario | null = null;
     for (const seed of seeds) {
@@ -69,9 +74,15 @@ export class Trial {
       this.runs += 1;
       // Notify the watchdog that handlers run next. The previous run ended in the checking phase.
       yield 'events';
-      const { result } = yield* runSeedInterruptibly(scenario, seed, { strict, searchBudget });
+      const { result } = yield* runSeedInterruptibly(scenario, seed, {
+        strict,
+        searchBudget,
+        withoutMetrics: !isMeasured,
+      });
       this.plan.budget?.charge(result);
-      const violation = violationsOf(result, scenario).find((each) => this.isWanted(each));
+      const violations =
+        stop === undefined ? violationsOf(result, scenario) : stopsAsViolations(result, scenario, stop);
+      const violation = violations.find((each) => this.isWanted(each));
       if (violation !== undefined) return { document, seed, result, violation };
       const unsafe = result.violations.find(({ kind, expected }) => kind === 'safety' && !expected);
       this.outcomes.set(key, { verdict: result.verdict, violated: unsafe?.property });

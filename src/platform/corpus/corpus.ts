@@ -79,21 +79,38 @@ export class Corpus {
    * @throws OutputError if the file cannot be written
    */
   async add(candidate: Candidate, plan: RerunPlan): Promise<{ readonly file: string; readonly isKnown: boolean }> {
-    const stemOf = (name: string) => `${name}-${candidate.property}`.replace(/[^\w.-]+/g, '-');
+    const stemOf = (name: string) => safeStem(`${name}-${candidate.property}`);
     const stem = stemOf(candidate.name);
     const stems = [stem, stemOf(candidate.alias ?? candidate.name)];
     const related = this.files().filter((name) => stems.includes(name.replace(/(\.\d+)?\.yaml$/, '')));
     for (const file of related.map((name) => this.pathOf(name))) {
       if (await this.reproduces(file, candidate, plan)) return { file, isKnown: true };
     }
+    return { file: this.addNumbered(stem, candidate.text), isKnown: false };
+  }
+
+  /**
+   * Saves a scenario that does not fail, unless a file of that name has the same text.
+   *
+   * @throws OutputError if the file cannot be written
+   */
+  addPassing(name: string, text: string): string {
+    const stem = safeStem(name);
+    const related = this.files().filter((each) => each.startsWith(`${stem}.`));
+    return (
+      related.map((each) => this.pathOf(each)).find((file) => readText(file) === text) ?? this.addNumbered(stem, text)
+    );
+  }
+
+  private addNumbered(stem: string, text: string): string {
     makeDirectory(this.directory);
     for (let number = 1; ; number += 1) {
       const file = this.pathOf(`${stem}${number === 1 ? '' : `.${number}`}.yaml`);
       // An original whose shrunk scenario was deleted belongs to another failure.
       if (existsSync(originalPathOf(file))) continue;
       try {
-        writeNewFile(file, candidate.text);
-        return { file, isKnown: false };
+        writeNewFile(file, text);
+        return file;
       } catch (error) {
         // Creating the file without first checking whether it exists avoids a race between hunts that share the corpus.
         if (!(error instanceof OutputError) || !existsSync(file)) throw error;
@@ -151,4 +168,8 @@ export class Corpus {
       .filter((name) => /\.ya?ml$/i.test(name))
       .sort();
   }
+}
+
+function safeStem(name: string): string {
+  return name.replace(/[^\w.-]+/g, '-');
 }

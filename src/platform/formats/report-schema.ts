@@ -327,6 +327,12 @@ const finding = v.object({
   counterexample: v.nullable(text),
 });
 
+const stopFinding = v.object({
+  ...v.pick(finding, ['property', 'message', 'seed', 'needs', 'text', 'isShrunk', 'file']).entries,
+  kind: text,
+  severity: diagnostic.entries.severity,
+});
+
 const search = v.object({
   name: text,
   target: text,
@@ -360,6 +366,7 @@ const search = v.object({
   causes: v.exactOptional(counts),
   windows: v.exactOptional(counts),
   findings: v.array(finding),
+  stops: v.optional(v.array(stopFinding)),
   regressions: v.array(v.object({ file: text, verdict, bug: v.nullable(text), text })),
   diagnostics: v.array(diagnostic),
   unreachedMarks: v.array(text),

@@ -6,7 +6,7 @@ import { UsageError } from '../../options/usage-error.js';
 import { hostOf } from '../../plugin/host-of.js';
 import { asyncProgramsOf } from '../../programs/scenario/named-programs.js';
 import { shrunkComment, shrunkLines } from '../../report/counterexample/shrunk.js';
-import type { Shrunk } from '../../report/results/shrinking.js';
+import type { Shrunk, StopName } from '../../report/results/shrinking.js';
 import { customProtocolPath } from '../../scenario/load.js';
 import { type Document, writeDocument } from '../../scenario/text/document.js';
 import { forwardSlashes } from '../files/files.js';
@@ -60,7 +60,8 @@ const FIRST_RUN_GRACE_MS = 5000;
 const DEFAULT_RUNS = { inProcess: 3000, programs: 200 } as const;
 
 /**
- * Reduces a failing seed to a small scenario that violates the same property.
+ * Reduces a failing seed to a small scenario that violates the same property. A seed that only has a warning about
+ * a stop keeps that warning.
  *
  * @param input a scenario (with the option `seed`) or the path of an artifact
  * @throws UsageError if the seed does not fail
@@ -76,6 +77,8 @@ interface ShrinkRunOptions extends Pick<ShrinkOptions, 'maxRuns' | 'timeBudget' 
   readonly drawnBy?: string;
   /** Limits the simulated work, and ends the search when it no longer gains. */
   readonly isBudgeted?: boolean;
+  /** The stop to keep, instead of a violation. */
+  readonly stop?: StopName | undefined;
 }
 
 /** Shrinks a run that has already been loaded. */
@@ -105,7 +108,7 @@ export async function shrinkRun(
 async function search(
   { subject, seed, strict }: Omit<OneRun, 'artifact'>,
   pool: WorkerPool,
-  { maxRuns: given, timeBudget, signal, onProgress, isBudgeted }: ShrinkRunOptions,
+  { maxRuns: given, timeBudget, signal, onProgress, isBudgeted, stop: wanted }: ShrinkRunOptions,
 ): Promise<Pick<ShrinkResult, 'stopped' | 'lost'> & { readonly best: Shrunk | null }> {
   const usual = hostOf(subject.scenario.protocol).runsExecutables ? DEFAULT_RUNS.programs : DEFAULT_RUNS.inProcess;
   const maxRuns = atLeastOne(String(given ?? usual), '--max-runs');
@@ -119,7 +122,7 @@ async function search(
     onProgress?.(shrunk);
   };
   try {
-    const input = { seed, strict, maxRuns, isBudgeted };
+    const input = { seed, strict, maxRuns, isBudgeted, stop: wanted };
     const end = await pool.run('shrink', subject, input, { signal: stop.signal, onUpdate });
     if (end.kind === 'done') return { best: end.result, stopped: null, lost: null };
     return {

@@ -19,7 +19,7 @@ import { notationOf } from './notation.js';
 const commentColumns = 110;
 
 const endings: Readonly<Record<Shrunk['end'], (runs: string) => string>> = {
-  minimal: (runs) => `Nothing more can be removed (${runs} tried).`,
+  minimal: (runs) => `No smaller scenario was found in ${runs}.`,
   'run-limit': (runs) => `The limit of ${runs} was reached. More runs may give a smaller scenario.`,
   'time-up': (runs) => `The time limit was reached after ${runs}. More time may give a smaller scenario.`,
   interrupted: (runs) => `Interrupted after ${runs}. More time may give a smaller scenario.`,
@@ -67,7 +67,7 @@ function sizesOf({ document, result, violation }: Failing): Readonly<Record<stri
 /** Builds the header comment of a shrunk scenario file, which describes the violation and how it arose. */
 export function shrunkComment(
   scenario: Scenario,
-  { before, after, decisive, end, runs }: Shrunk,
+  { before, after, decisive, end, runs, stop }: Shrunk,
   trace: readonly TraceRow[],
   { strict, drawnBy }: { readonly strict: boolean; readonly drawnBy: string | null },
   windows: readonly FileWindow[] = [],
@@ -89,8 +89,9 @@ export function shrunkComment(
   ];
   const origin =
     drawnBy === null ? `Shrunk from ${scenario.file}, ${labelOf(scenario)}` : `Found by ${printable(drawnBy)}`;
+  const outcome = stop === undefined ? `It violates ${property}` : `In this run, ${property} stops`;
   return [
-    `${origin}, seed ${before.seed}. It violates ${property}${strict ? ' with --strict' : ''}:`,
+    `${origin}, seed ${before.seed}. ${outcome}${strict ? ' with --strict' : ''}:`,
     ...wrap(printable(message.split('\n')[0]!), commentColumns),
     ...(after.seed === before.seed
       ? []

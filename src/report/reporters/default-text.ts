@@ -24,8 +24,8 @@ export const usual: Reporter = {
 export function textFor(results: readonly ScenarioResult[], context: ReportContext, verbose: boolean): string {
   const { painter, columns, quiet, failureOf, skipped, unmatched, shard } = context;
   const parts = partsOf(context);
-  if (parts.length > 0 && [...results, ...parts].some(({ verdict }) => verdict !== 'pass'))
-    return failedGateText(results, context, verbose);
+  const hasFailedPart = parts.length > 0 && [...results, ...parts].some(({ verdict }) => verdict !== 'pass');
+  if (context.hunt !== undefined || hasFailedPart) return gateText(results, context, verbose);
   const isShard = shard !== null;
   const report = defaultReport(results, { painter, columns, quiet, verbose, failureOf, skipped, unmatched, isShard });
   const shown = parts.filter(({ hasFindings }) => !quiet || hasFindings);
@@ -36,7 +36,7 @@ export function textFor(results: readonly ScenarioResult[], context: ReportConte
 }
 
 /** Prints the details first, so that the end of a CI log shows one verdict for each scenario. */
-function failedGateText(results: readonly ScenarioResult[], context: ReportContext, verbose: boolean): string {
+function gateText(results: readonly ScenarioResult[], context: ReportContext, verbose: boolean): string {
   const { painter, columns, quiet, failureOf, skipped = [] } = context;
   const ownLines = (result: ScenarioResult) => {
     if (verbose || result.verdict !== 'pass')

@@ -1,5 +1,6 @@
 import type { FaultEpisode, Intercepted, RunResult, RunViolation } from '../../runner/result.js';
 import type { Document } from '../../scenario/index.js';
+import type { FactKind } from '../../verdicts/table.js';
 
 /** The single fault that a failure depends on. The run passes if this fault is removed. */
 export interface Decisive extends FaultEpisode {
@@ -28,7 +29,15 @@ export interface Failing {
   readonly violation: RunViolation;
 }
 
+/** Identifies a stop that does not fail its seed: its row in the table of verdicts, and the property that stops. */
+export interface StopName {
+  readonly kind: FactKind;
+  readonly property: string;
+}
+
 export interface Shrunk {
+  /** Set if the run has no violation. Each `violation` then describes this stop. */
+  readonly stop?: StopName | undefined;
   readonly before: Failing;
   readonly after: Failing;
   /** @internal The original scenario with only the violated property, if it still fails in that form. */

@@ -38,19 +38,74 @@ it('fails a sweep until the finding is fixed, and stores no position', () => {
   expect(readdirSync(join(directory, 'corpus'))).toEqual(['store-linearizable.original', 'store-linearizable.yaml']);
 });
 
+/** A protocol without properties, whose only leader does not return from a restart. */
+const ABDICATING = `import { defineProtocol, Node } from 'splitbrain';
+class Member extends Node {
+  starts = this.disk.cell('starts', 0);
+  onStart() {
+    this.starts.value += 1;
+    this.becomes(this.id === 0 && this.starts.value === 1 ? 'leader' : 'follower', { epoch: 0 });
+  }
+}
+export default defineProtocol({
+  name: 'store', about: 'Loses its leader.', node: Member, nodes: 3, receives: {}, timers: {}, disk: ['starts'],
+  heldRoles: ['leader', 'follower'], leaderRole: 'leader',
+});
+`;
+
 it('fails with --deny-warnings if the hunt warns about a stop, also when the shards had that flag', () => {
-  const silentAfterRestart = store({ isDurable: true }).replace(
-    'const id =',
-    'if (this.hasRecovered) return; const id =',
-  );
   const { cli } = project({
-    'store.js': silentAfterRestart,
-    'splitbrain.yaml': 'scenarios: [tests]\njobs: 1\nhunt: { seeds: 4 }\n',
+    'store.js': ABDICATING,
+    'tests/a.yaml': `${calmScenario('../store.js')}expect: { always: [] }\n`,
+    'splitbrain.yaml': 'scenarios: [tests]\njobs: 1\nhunt: { seeds: 8 }\n',
   });
-  expect(cli('run --hunt')).toMatchObject({ code: 0, stdout: expect.stringMatching(/4 seeds, but \d warning/) });
+  expect(cli('run --hunt')).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/stop found in 8 seeds, with \d warning/),
+  });
   expect(cli('run --hunt --deny-warnings').code).toBe(1);
   expect(cli('run --deny-warnings --shard 1/1 --reporter json=1.json').code).toBe(0);
   expect(cli('merge 1.json --hunt').code).toBe(1);
+});
+
+it('gives a stop that is only a warning a headline, a shrunk file and a command, also when shards are merged', () => {
+  const { cli, json, directory } = project({ 'store.js': ABDICATING });
+  const { code, stdout } = cli(
+    'hunt ./store.js --seeds 8 --jobs 1 --shard 1/1 --reporter default --reporter json=1.json',
+  );
+  expect([code, stdout]).toEqual([0, expect.stringMatching(/^◌ STOP FOUND/)]);
+  expect(stdout).toContain('leader in 8 seeds');
+  expect(stdout).not.toContain('nothing is checked');
+  const [, command] = /^Reproduce: splitbrain (.*)$/m.exec(stdout)!;
+  expect(cli(command!).stdout).toContain('no node is leader');
+  const [stop] = (json('merge 1.json') as HuntResult).stops!;
+  expect(stop).toMatchObject({ property: 'leader', severity: 'warning', isShrunk: true, needs: 'crash' });
+  expect(cli(`shrink ${stop!.file} --max-runs 5 -o smaller.yaml`).code).toBe(0);
+  expect(readFileSync(join(directory, 'smaller.yaml'), 'utf8')).toContain('in which leader stops');
+});
+
+it('prints the verdict of a passing gate once and last, and calls a note what --deny-warnings accepts', () => {
+  const { cli } = project({
+    'store.js': store({ isDurable: true })
+      .replace('this.hasRecovered = true', "this.mark('recovered')")
+      .replace('timers: {},', "timers: {}, marks: { recovered: 'A restart.' },"),
+    'tests/a.yaml': `${calmScenario('../store.js')}expect: { never: [recovered] }\n`,
+  });
+  const { code, stdout } = cli('run --hunt --hunt-seeds 4 --deny-warnings');
+  expect([code, stdout]).toEqual([0, expect.stringContaining("◌ the hunt reached the mark 'recovered'")]);
+  expect(stdout).not.toContain('warning');
+  expect(stdout).toMatch(/hunt of store +no failure in 4 seeds\n✔ PASS +calm .*\n\n✔ PASS +2 passed\n$/);
+  expect(cli('run --hunt-seeds 4')).toMatchObject({ code: 2, stderr: expect.stringContaining('requires --hunt') });
+});
+
+it('denies a warning of a hunt that is not about a stop, also in a stored report', () => {
+  const { cli } = project({
+    'store.js': store({ isDurable: true }).replace("promises: () => ['linearizable']", 'promises: () => []'),
+    'tests/a.yaml': `${calmScenario('../store.js')}expect: { eventually: [{ progress: true, within: forever }] }\n`,
+  });
+  const { code, stdout } = cli('run --hunt --hunt-seeds 4 --reporter default --reporter json=report.json');
+  expect([code, stdout]).toEqual([0, expect.stringContaining('no failure in 4 seeds, with 1 warning')]);
+  expect(cli('merge report.json --deny-warnings').stdout).toMatch(/✖ FAIL +hunt of store/);
 });
 
 it('takes a directory of bundled scenarios', () => {

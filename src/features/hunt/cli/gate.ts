@@ -17,10 +17,13 @@ import { huntReport } from '../report.js';
 export async function prepareHunt(
   { selection, changes, strict, pool }: SweepContext,
   flags: ProjectFlags &
-    Pick<HuntOptions, 'outputDir' | 'onWarning' | 'painter'> & { readonly denyWarnings?: boolean | undefined },
+    Pick<HuntOptions, 'outputDir' | 'onWarning' | 'painter' | 'denyWarnings'> & {
+      readonly huntSeeds?: string | undefined;
+    },
 ): Promise<(signal: AbortSignal) => Promise<CommandReport>> {
   const { outputDir, onWarning, painter } = flags;
-  const { scenarios, seeds, corpus } = (await projectOf(flags)).hunt ?? {};
+  const { scenarios, seeds: usualSeeds, corpus } = (await projectOf(flags)).hunt ?? {};
+  const seeds = flags.huntSeeds ?? usualSeeds;
   // The sweep itself reports the arguments that match no file.
   const hunted = scenarios
     ? forSweep(await selectScenarios(scenarios, changes, { painter }), null)
@@ -28,7 +31,7 @@ export async function prepareHunt(
   const fixed = { seeds, corpus, strict, pool, outputDir, onWarning, resume: false, bail: true, writeArtifacts: true };
   return async (signal) => {
     const { result } = await withHuntProgress((onProgress) => {
-      const options = { ...fixed, deniesStops: flags.denyWarnings, signal, onProgress };
+      const options = { ...fixed, denyWarnings: flags.denyWarnings, signal, onProgress };
       return afterRegressions([], options, (plan) => huntSelection(hunted, plan, options));
     });
     return huntReport(result);

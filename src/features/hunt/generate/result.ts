@@ -55,6 +55,15 @@ export interface Finding {
   readonly counterexample: string | null;
 }
 
+/** Something that has stopped for good without failing its seed, with a scenario that reproduces it. */
+export interface StopFinding
+  extends Pick<Finding, 'property' | 'message' | 'seed' | 'needs' | 'text' | 'isShrunk' | 'file'> {
+  /** The name of its row in the table of verdicts, such as `undeclared-stop`. */
+  readonly kind: string;
+  /** That of the diagnostic which reports the stop. A denied warning has `fail`. */
+  readonly severity: Diagnostic['severity'];
+}
+
 /** The result of a scenario that was kept in the corpus. */
 export interface Regression {
   readonly file: string;
@@ -125,6 +134,8 @@ export interface HuntResult {
   /** With `--crash-points`: the number of failing runs in each window, by the entry of `expect.known` that accepts it. */
   readonly windows?: Readonly<Record<string, number>>;
   readonly findings: readonly Finding[];
+  /** One scenario for each property and kind of stop that fails no seed. Omitted if there is none. */
+  readonly stops?: readonly StopFinding[] | undefined;
   readonly regressions: readonly Regression[];
   readonly diagnostics: readonly Diagnostic[];
   /** The coverage marks that no seed has reached, either in this hunt or in earlier hunts with the same corpus. */

@@ -3,7 +3,7 @@ import { UsageError } from '../../../options/usage-error.js';
 import { SEEDS_PER_SCENARIO } from './result.js';
 
 /** A seed count larger than any hunt will reach. */
-const ENDLESS = 1_000_000_000;
+export const ENDLESS = 1_000_000_000;
 
 /**
  * Returns the seeds of one shard of a hunt, as an `offset` and a `count`. A hunt with a fixed number of seeds is split

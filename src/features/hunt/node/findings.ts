@@ -13,6 +13,7 @@ import { movedTo, shrinkRun } from '../../../platform/operations/shrink.js';
 import type { WorkerPool } from '../../../platform/pool/pool.js';
 import { Stop } from '../../../platform/pool/stop.js';
 import { continueCommand } from '../../../report/counterexample/shrunk.js';
+import type { StopName } from '../../../report/results/shrinking.js';
 import type { RunResult } from '../../../runner/result.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { type Document, writeDocument } from '../../../scenario/text/document.js';
@@ -57,6 +58,13 @@ export interface Draft extends Failure {
   readonly artifact: string | null;
   /** Returns the report of the artifact's run. A draft that has this function is always explained. */
   describe?(): Promise<string>;
+}
+
+interface Shrinking {
+  readonly budgetMs: number;
+  /** A path in the directory in which the scenario will be saved. */
+  readonly output: string | undefined;
+  readonly stop?: StopName;
 }
 
 export interface SavedFindings {
@@ -122,14 +130,26 @@ export async function saveDrafts(drafts: readonly Draft[], plan: SavingPlan): Pr
 }
 
 async function draftOf(failure: Failure, budgetMs: number, plan: FindingsPlan): Promise<Draft> {
-  const { seed, run } = failure;
-  const { corpus, strict, signal } = plan;
-  const { subject, document } = generatedFor(seed, plan);
-  const { scenario } = subject;
-  const output = corpus?.accepts(subject) ? corpus.pathOf(`${scenario.name}.yaml`) : undefined;
+  const { run } = failure;
+  const { corpus, subject } = plan;
+  const output = corpus?.accepts(subject) ? corpus.pathOf(`${subject.scenario.name}.yaml`) : undefined;
   // The artifact is saved first, so that the failure is not lost if this process is killed while shrinking.
   const artifact = run !== null ? await saveArtifact(run, plan) : null;
+  return { ...(await shrunkDraft(failure, { budgetMs, output }, plan)), artifact };
+}
+
+/** Shrinks a failure or a stop. If time is short, the draft has the whole generated scenario. */
+export async function shrunkDraft(
+  failure: Failure,
+  { budgetMs, output, stop }: Shrinking,
+  plan: FindingsPlan,
+): Promise<Omit<Draft, 'artifact'>> {
+  const { seed, run } = failure;
+  const { strict, signal } = plan;
+  const { subject, document } = generatedFor(seed, plan, stop !== undefined && run?.isScreening);
+  const { scenario } = subject;
   const options = {
+    stop,
     timeBudget: Number.isFinite(budgetMs) ? budgetMs : undefined,
     output,
     signal,
@@ -163,13 +183,18 @@ async function draftOf(failure: Failure, budgetMs: number, plan: FindingsPlan): 
     cutOffAfter,
     isShrunk: shrunk !== null,
     signature: signatureOf(text),
-    artifact,
     ...(shrunk && { original: { subject, shrunk } }),
   };
 }
 
-function generatedFor(seed: number, plan: FindingsPlan): { readonly subject: Subject; readonly document: Document } {
-  const { scenario, document } = generatorOf(plan.subject, plan.settings).of(seed);
+function generatedFor(
+  seed: number,
+  plan: FindingsPlan,
+  isScreening = false,
+): { readonly subject: Subject; readonly document: Document } {
+  const generated = generatorOf(plan.subject, plan.settings).of(seed);
+  const scenario = isScreening ? generated.screening! : generated.scenario;
+  const document = isScreening ? generated.screeningDocument! : generated.document;
   return { subject: derivedSubject(scenario, document, plan), document };
 }
 
@@ -265,7 +290,7 @@ async function saveOriginal(file: string, original: Original, plan: SavingPlan):
 /**
  * An error while shrinking or saving a finding is reported only as a warning, so that the finding itself is not lost.
  */
-function warn(error: unknown, { onWarning }: SavingPlan): null {
+export function warn(error: unknown, { onWarning }: SavingPlan): null {
   if (!(error instanceof OutputError || error instanceof UsageError)) throw error;
   onWarning?.(`warning: ${error.message}`);
   return null;

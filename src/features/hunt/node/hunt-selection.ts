@@ -9,12 +9,16 @@ import { diagnosticOf } from '../../../runner/verdict/facts.js';
 import { commandVerdict, verdictOfFact, worstVerdict } from '../../../verdicts/verdicts.js';
 import type { HuntResult } from '../generate/result.js';
 import { configurationsOf } from './configurations.js';
+import { withDeniedWarnings } from './denied-warnings.js';
 import { type HuntOutcome, type HuntPlan, huntSubject } from './hunt-subject.js';
 import { type HuntOptions, limitsOf } from './options.js';
+import { stopsField } from './stops.js';
 import { totalsOf } from './totals.js';
 
-/** The default number of seeds for each configuration. A seed of a real server or a costly library takes seconds. */
+/** The least number of seeds for each configuration. A seed of a real server or a costly library takes seconds. */
 const DEFAULT_SEEDS = { usual: 1000, costly: 40 } as const;
+/** The work that the configurations share by default. It takes a small protocol about a CPU minute. */
+const DEFAULT_WORK = 20_000_000;
 
 /** Reruns the scenarios in the corpus, then runs a hunt, and combines the two results. */
 export async function afterRegressions(
@@ -39,7 +43,8 @@ export async function afterRegressions(
         text: attempt ? attemptText(attempt) : texts[index]!,
       };
     });
-    const { result, ...ending } = await search(plan);
+    const { result: found, ...ending } = await search(plan);
+    const result = (options.denyWarnings ?? options.deniesStops) ? withDeniedWarnings(found) : found;
     const { verdict, isUnreliable } = commandVerdict([result, ...kept.results]);
     return {
       ...ending,
@@ -62,7 +67,9 @@ export async function huntSelection(selection: Selection, plan: HuntPlan, option
     const sharers = seeds === undefined ? hunted.length - index : 1;
     const budgetMs = Math.max(0, untilMs - performance.now()) / sharers;
     const ifCostly = () => limitsOf({ ...options, seeds: hasDefaultSeeds ? DEFAULT_SEEDS.costly : seeds });
-    const limits = { ...limitsOf({ ...options, seeds }), budgetMs, ifCostly };
+    // A shard cannot know how much work the seeds of the other shards take.
+    const work = hasDefaultSeeds && options.shard === undefined ? DEFAULT_WORK / hunted.length : undefined;
+    const limits = { ...limitsOf({ ...options, seeds }), budgetMs, work, ifCostly };
     const outcome = await huntSubject(subject, subject.source.file, limits, { ...plan, sources }, options);
     const { planned = limits.count } = outcome;
     const isCutShort = seeds !== undefined && outcome.stopped !== null && outcome.result.seeds.run < planned;
@@ -82,6 +89,7 @@ export async function huntSelection(selection: Selection, plan: HuntPlan, option
     target: plan.targets.join(' '),
     ...totalsOf(configurations),
     findings: configurations.flatMap(({ findings }) => findings),
+    ...stopsField(configurations.flatMap(({ stops = [] }) => stops)),
     regressions: [],
     diagnostics: [],
     unreachedMarks: [],

@@ -22,13 +22,16 @@ import { hasCostlySeeds } from '../generate/programs/cost.js';
 import { uncheckedWarning } from '../generate/programs/coverage.js';
 import { type HuntResult, SEEDS_PER_SCENARIO, seedsPerScenario } from '../generate/result.js';
 import type { GeneratorSettings } from '../generate/scenario-generator.js';
+import { ENDLESS } from '../generate/shards.js';
 import { type Failure, HuntTally } from '../generate/tally.js';
 import { GENERATORS } from '../generators.js';
 import { calibrationFacts, timeoutOf } from './calibration.js';
 import { type FindingsPlan, findingsOf, type SavingPlan, saveArtifact, worthShrinking } from './findings.js';
 import { readPosition, START, savePosition } from './hunt-state.js';
 import { generatorFlagsOf, generatorVersionOf, type HuntLimits, type HuntOptions, positionKeyOf } from './options.js';
+import { SeedBudget } from './seed-budget.js';
 import { droppedExpectations } from './shared-expectations.js';
+import { stopFindingsOf, stopsField } from './stops.js';
 
 /**
  * The fraction of the time budget that is reserved for shrinking once a seed has failed, and the minimum reserved time.
@@ -82,10 +85,11 @@ export async function huntSubject(
   const soonMs = performance.now() + SHRINKING.leastMs;
   const untilMs = signal?.aborted ? soonMs : Math.max(soonMs, endMs);
   const { seeds } = tally;
-  const progress = { scenario: subject.scenario.name, done: seeds.run, failed: chosen.length };
-  if (chosen.length > 0) options.onProgress?.({ phase: 'shrink', ...progress, leftMs: timeUntil(untilMs) });
+  const progress = { scenario: subject.scenario.name, done: seeds.run, failed: chosen.length + tally.stops.size };
+  if (progress.failed > 0) options.onProgress?.({ phase: 'shrink', ...progress, leftMs: timeUntil(untilMs) });
   const saving: FindingsPlan = { ...savingPlanOf(subject, plan, options), settings, untilMs };
   const { findings, areSaved } = await findingsOf(chosen, saving);
+  const stops = await stopFindingsOf(tally.stops.values(), saving);
   const undecided = tally.firstUndecided && (await saveArtifact(tally.firstUndecided, saving));
   const tried = seeds.run + lost.length;
   const marks = [...before.marks, ...tally.marks];
@@ -108,6 +112,7 @@ export async function huntSubject(
     evidence: { ...tally.evidence, checks: checks.counts, ...timeoutOf(settings.profile) },
     ...failureCountsOf(failures),
     findings,
+    ...stopsField(stops),
     regressions: [],
     diagnostics: subject.isDerived ? diagnostics.map((each) => ({ ...each, line: null })) : diagnostics,
     unreachedMarks: Object.keys(subject.scenario.protocol.marks).filter((mark) => tried > 0 && !marks.includes(mark)),
@@ -126,7 +131,6 @@ async function search(
   const { name = '1', signal, onProgress, onWarning } = options;
   const { maxFailures, budgetMs } = limits;
   const tally = new HuntTally(subject.scenario, subject.document);
-  tally.deniesStops = options.deniesStops ?? false;
   const checks = new ExercisedChecks(subject.scenario);
   const untilMs = performance.now() + budgetMs;
   const reserveMs = Math.max(budgetMs * SHRINKING.fraction, Math.min(budgetMs / 2, SHRINKING.leastMs));
@@ -135,7 +139,9 @@ async function search(
   const searching = new Stop(undefined, isTimed ? budgetMs - reserveMs : null);
   const hasOwnLimit = options.bail || options.maxFailures !== undefined;
   const skipsRepeats = () => !hasOwnLimit && hasCostlySeeds(subject.scenario.protocol, tally.profile);
-  const isFull = () => (skipsRepeats() ? tally.distinctFailures : tally.failures.length) >= maxFailures;
+  let budget: SeedBudget | null = null;
+  const hasEnoughFailures = () => (skipsRepeats() ? tally.distinctFailures : tally.failures.length) >= maxFailures;
+  const isFull = () => hasEnoughFailures() || budget?.isSpent === true;
   const stopIfDue = () => {
     if (isFull() || (tally.failures.length > 0 && searching.reason !== null)) stop.expire();
   };
@@ -156,7 +162,9 @@ async function search(
     const areCostly = hasCostlySeeds(subject.scenario.protocol, settings.profile);
     const { offset, count: planned } = (areCostly && limits.ifCostly?.()) || limits;
     const first = offset + next;
-    const sweep = { subject, seeds: { ranges: [{ first, last: first + planned - 1 }], partial: true } };
+    if (limits.work !== undefined && !areCostly) budget = new SeedBudget(planned, limits.work);
+    const count = budget === null ? planned : ENDLESS;
+    const sweep = { subject, seeds: { ranges: [{ first, last: first + count - 1 }], partial: true } };
     const outcome = await runScenarios([sweep], {
       stop,
       pool,
@@ -173,6 +181,7 @@ async function search(
         if (isFull()) return;
         tally.add(run);
         checks.add(run);
+        budget?.charge(run);
         const failure = tally.failures.find(({ seed }) => seed === run.seed);
         onProgress?.({
           phase: 'search',

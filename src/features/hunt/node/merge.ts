@@ -7,9 +7,10 @@ import { plainPainter } from '../../../report/painter.js';
 import type { Diagnostic } from '../../../runner/result.js';
 import { diagnosticOf } from '../../../runner/verdict/facts.js';
 import { worstVerdict } from '../../../verdicts/verdicts.js';
-import type { Finding, HuntResult } from '../generate/result.js';
+import type { Finding, HuntResult, StopFinding } from '../generate/result.js';
 import { huntText } from '../report.js';
 import { distinctFindings } from './distinct-findings.js';
+import { distinctStops, stopsField } from './stops.js';
 import { totalsOf } from './totals.js';
 
 type HuntShard = ReturnType<typeof readHuntShard>;
@@ -47,6 +48,10 @@ function merged(shards: readonly HuntResult[], interrupted: readonly Diagnostic[
     findings:
       configurations?.flatMap(({ findings }) => findings) ??
       distinctFindings(shards.flatMap(({ findings }) => findings)).map(asFoundHere),
+    ...stopsField(
+      configurations?.flatMap(({ stops = [] }) => stops) ??
+        distinctStops(shards.flatMap(({ stops = [] }) => stops)).map(stopAsFoundHere),
+    ),
     regressions: firstOfEach(regressions, (a, b) => a.file === b.file && a.verdict === b.verdict),
     diagnostics: firstOfEach(diagnostics, (a, b) => a.message === b.message),
     unreachedMarks: unreachedMarks.filter((mark) => shards.every((shard) => shard.unreachedMarks.includes(mark))),
@@ -74,8 +79,12 @@ function asFoundHere(finding: Finding): Finding {
   return { ...finding, file: null, counterexample: null };
 }
 
+function stopAsFoundHere(stop: StopFinding): StopFinding {
+  return stop.file === null || isSaved(stop.file, stop) ? stop : { ...stop, file: null };
+}
+
 /** Shards that do not share a directory can use the same file name for different findings. */
-function isSaved(file: string, { text }: Finding): boolean {
+function isSaved(file: string, { text }: Pick<Finding, 'text'>): boolean {
   try {
     const content = readFileSync(file, 'utf8');
     // The contents of an artifact need not be compared, because its file name contains its seed.

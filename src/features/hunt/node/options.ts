@@ -14,7 +14,7 @@ import { DEFAULT_GENERATOR, GENERATORS } from '../generators.js';
 export interface HuntOptions extends CommonOptions, OutputOptions, FilterOptions {
   /** The wall-clock limit, including shrinking. Default: one minute, or no limit if `seeds` is given. */
   readonly timeBudget?: TimeBudget | undefined;
-  /** The number of seeds for each configuration, across all shards. */
+  /** The number of seeds for each configuration, across all shards. Default for several scenarios: a budget of work. */
   readonly seeds?: number | string | undefined;
   /** The shard to run, in the same format as for `run`. No two shards run the same seed. */
   readonly shard?: string | undefined;
@@ -39,7 +39,9 @@ export interface HuntOptions extends CommonOptions, OutputOptions, FilterOptions
   readonly resume?: boolean | undefined;
   /** Writes failing seeds to `outputDir`. If there is no corpus, the findings are written there too. */
   readonly writeArtifacts?: boolean | undefined;
-  /** @internal Set by `--deny-warnings` of the gate. Its other warnings concern scenarios that the user did not write. */
+  /** Makes every warning a failure. */
+  readonly denyWarnings?: boolean | undefined;
+  /** @internal An earlier name of `denyWarnings`. */
   readonly deniesStops?: boolean | undefined;
   /** Stops at the first failing seed. */
   readonly bail?: boolean | undefined;
@@ -81,6 +83,8 @@ export function generatorVersionOf({ generator = DEFAULT_GENERATOR }: HuntOption
 }
 
 export type HuntLimits = ReturnType<typeof limitsOf> & {
+  /** If set, the hunt goes on after `count` seeds, until its seeds have done this much work. Costly seeds never do. */
+  readonly work?: number | undefined;
   /** The seeds to run instead if the probe shows that they are costly. */
   readonly ifCostly?: () => { readonly offset: number; readonly count: number };
 };

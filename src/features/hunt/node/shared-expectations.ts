@@ -52,7 +52,9 @@ export function droppedExpectations(sources: readonly Subject[], reached: Readon
   );
   const marks = [...groupBy(ambiguous, ({ mark }) => mark)].map(
     ([mark, entries]): Fact => ({
-      kind: 'probable-mistake',
+      // The mark may describe only its own scenario, so it must not fail a gate that denies warnings.
+      kind: 'remark',
+      check: `never ${mark}`,
       message: `the hunt reached the mark '${mark}', which is forbidden by the scenario ${entries.map(({ label }) => label).join(', ')}`,
       remedy:
         `If no fault may cause it, write { mark: ${mark}, in: every-scenario } under 'never'. ` +

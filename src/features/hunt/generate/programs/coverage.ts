@@ -5,7 +5,7 @@ import type { Scenario } from '../../../../scenario/scenario.js';
 import type { Profile } from '../profile.js';
 import { survivesDiskErrors } from './storage.js';
 
-/** Returns a warning if a hunt of executables is about to run without a safety property or a test, and null otherwise. */
+/** Returns a note if a hunt of executables is about to run without a safety property or a test, and null otherwise. */
 export function uncheckedWarning(
   { name, protocol, expect, clients, run }: Scenario,
   profile: Profile | null = null,
@@ -18,7 +18,7 @@ export function uncheckedWarning(
   if (profile?.programs?.observed?.some((kind) => kind !== 'role')) return null;
   if (!runsExecutables || mayHaveTest || hasProperty || expect.never.length > 0 || expect.isUnchecked) return null;
   return (
-    `warning: ${name}: no safety property is checked, so this hunt can find only exits, failed assertions and hangs. ` +
+    `note: ${name}: no safety property is checked, so this hunt can find only exits, failed assertions and hangs. ` +
     "List properties under 'expect.always', or set it to [] to confirm this."
   );
 }

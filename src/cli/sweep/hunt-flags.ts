@@ -1,0 +1,9 @@
+import { atLeastOne } from '../../jobs/seeds/seeds.js';
+import { UsageError } from '../../options/usage-error.js';
+
+/** Refuses a wrong `--hunt-seeds` at once, because the hunt starts only after the sweep. */
+export function checkHuntSeeds({ hunt, huntSeeds }: { readonly hunt?: true; readonly huntSeeds?: string }): void {
+  if (huntSeeds === undefined) return;
+  if (!hunt) throw new UsageError('--hunt-seeds requires --hunt.');
+  atLeastOne(huntSeeds, '--hunt-seeds');
+}

@@ -1,0 +1,115 @@
+import { describe, expect, it } from 'vitest';
+import { defineProtocol, Node, type NodeId, type Reply, type Request } from '../../src/api/index.js';
+import { BaseScenario } from '../../src/features/hunt/generate/base-scenario.js';
+import { probe } from '../../src/features/hunt/generate/probe.js';
+import { DEFAULT_PROFILE } from '../../src/features/hunt/generate/profile.js';
+import { SEEDS_PER_SCENARIO } from '../../src/features/hunt/generate/result.js';
+import { ScenarioGenerator } from '../../src/features/hunt/generate/scenario-generator.js';
+import { DEFAULT_GENERATOR } from '../../src/features/hunt/generators.js';
+import { SeedBudget } from '../../src/features/hunt/node/seed-budget.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { withoutPause } from '../../src/runner/turns.js';
+import { registryWith } from '../../src/scenario/registry-with.js';
+
+type Beat = { readonly type: 'Beat' };
+const BEAT_US = 60_000;
+
+/**
+ * Probes servers whose only timer is a heartbeat, which their definition omits. They respond once they have
+ * heard from every peer. If a peer stays silent, they respond only to the requests that `blocks` does not select.
+ */
+function profileOf(blocks: (request: Request, silentUs: number) => boolean, version: number) {
+  class Server extends Node<Beat | Reply> {
+    readonly heardUs = new Map<NodeId, number>();
+    /** The latest request of each client. */
+    readonly waiting = new Map<NodeId, { readonly request: Request; readonly atUs: number }>();
+    override onStart() {
+      this.onBeatTimeout();
+    }
+    onBeatTimeout() {
+      for (const peer of this.peers) this.send(peer, { type: 'Beat' });
+      this.setTimer('Beat', BEAT_US);
+    }
+    onRequest(client: NodeId, request: Request) {
+      this.waiting.set(client, { request, atUs: this.now() });
+    }
+    onBeat(from: NodeId) {
+      this.heardUs.set(from, this.now());
+      const allHeardUs = Math.min(...this.heardUs.values());
+      const silentUs = this.now() - allHeardUs;
+      for (const [client, { request, atUs }] of this.waiting) {
+        const mayRespond = allHeardUs > atUs || (silentUs > 2 * BEAT_US && !blocks(request, silentUs));
+        if (!mayRespond) continue;
+        const { session, sequence } = request;
+        this.send(client, { type: 'Reply', session, sequence, result: { outcome: 'ok', value: null } });
+        this.waiting.delete(client);
+      }
+    }
+  }
+  const protocol = defineProtocol<Request, 'Beat'>({
+    name: 'blocking',
+    about: 'Blocks some requests while a server is down.',
+    nodes: 3,
+    node: Server,
+    receives: { Request: true },
+    timers: { Beat: true },
+    workloads: ['register'],
+  });
+  const fixed = { scenario: 'probed', protocol: 'blocking' };
+  return withoutPause(probe(new BaseScenario(fixed, 'probed.yaml', registryWith([protocol]), version)));
+}
+
+describe('the probe of a hunt', () => {
+  const blocksReads = ({ operation }: Request) => operation.f === 'read';
+
+  it('does not take a crash for tolerated while one type of operation stays blocked', () => {
+    expect(profileOf(blocksReads, 5).progressDespite).toEqual(['minority-down']);
+    expect(profileOf(blocksReads, DEFAULT_GENERATOR)).toMatchObject({ progressDespite: [], isAssumed: true });
+  });
+
+  it("does not take the clients' patience for a timeout of the servers", () => {
+    // A client that gives up an operation starts a new session.
+    const blocksFirstSessions = ({ session }: Request) => session < 3;
+    expect(profileOf(blocksFirstSessions, 5).timeoutUs).toBeGreaterThan(2_000_000);
+    expect(profileOf(blocksFirstSessions, DEFAULT_GENERATOR)).toMatchObject({
+      timeoutUs: 125_000,
+      progressDespite: ['minority-down'],
+    });
+  });
+
+  it('measures a timeout that servers count in the ticks of a shorter timer', () => {
+    const { timeoutUs } = profileOf((_, silentUs) => silentUs < 30 * BEAT_US, DEFAULT_GENERATOR);
+    expect(timeoutUs / BEAT_US).toBeCloseTo(30, -1);
+  });
+
+  it('omits the messages that no trigger can name', () => {
+    expect([5, DEFAULT_GENERATOR].map((version) => profileOf(() => false, version).messages.frequent)).toEqual([
+      ['Beat'],
+      [],
+    ]);
+  });
+});
+
+it('gives one scenario in eleven a far replica from generator 6 on, and keeps the others', () => {
+  const [before, after] = [5, 6].map((version) => {
+    const base = new BaseScenario({ scenario: 'hunt', protocol: 'raft' }, 'hunt.yaml', defaultRegistry(), version);
+    const generator = new ScenarioGenerator(base, { name: '1', profile: DEFAULT_PROFILE });
+    return Array.from({ length: 22 }, (_, index) => generator.of(1 + index * SEEDS_PER_SCENARIO));
+  });
+  const changed = after!.filter(
+    ({ document }, index) => JSON.stringify(document) !== JSON.stringify(before![index]!.document),
+  );
+  expect(changed.map(({ kind }) => kind)).toEqual(['unequal-failover', 'unequal-churn']);
+  expect(changed).toMatchObject(changed.map(() => ({ document: { network: { links: [{}, {}] } } })));
+  expect(changed.flatMap(({ scenario }) => scenario.faults.map(({ verb }) => verb))).toContain('disk');
+});
+
+it.each([
+  ['work', 9_400, 12],
+  ['least seeds', 1_000_000, 8],
+])('ends the default hunt of the gate after its %s, with a whole scenario', (_, work, expected) => {
+  const budget = new SeedBudget(8, 100_000);
+  let seeds = 0;
+  for (; !budget.isSpent; seeds += 1) budget.charge({ events: 1, work });
+  expect(seeds).toBe(expected);
+});
