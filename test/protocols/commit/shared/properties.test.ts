@@ -86,6 +86,10 @@ class Story {
     return this.tell('onSend', id(node), id(1), { type: 'Decision', transaction, outcome });
   }
 
+  unlock(node: number, transaction = 't'): this {
+    return this.tell('onTransactionUnlocked', id(node), { transaction });
+  }
+
   access(transaction: string, account: string, mode: 'read' | 'write'): this {
     return this.tell('onTransactionAccessed', id(1), { transaction, account, mode });
   }
@@ -129,6 +133,22 @@ describe('ac1-agreement', () => {
     expect(unsynced().announce(1, 'abort').crash(1).decide(2, 'commit').said).toHaveLength(1);
     expect(unsynced().vote(1, 'no').crash(1).decide(2, 'commit').said).toHaveLength(1);
     expect(unsynced().undone(1).crash(1).decide(2, 'commit').said).toHaveLength(1);
+  });
+
+  it('counts an unforced decision once a participant that voted yes releases its locks', () => {
+    const aborted = () => story().vote(1, 'yes').decide(1, 'abort', { durable: false });
+    expect(aborted().decide(2, 'commit').said).toEqual([]);
+    expect(aborted().unlock(1).decide(2, 'commit').said).toHaveLength(1);
+    expect(aborted().decide(2, 'commit').unlock(1).said).toHaveLength(1);
+    expect(aborted().unlock(1).crash(1).decide(2, 'commit').said).toHaveLength(1);
+    expect(aborted().unlock(1).crash(1).decide(1, 'abort').decide(2, 'abort').said).toEqual([]);
+  });
+
+  it('does not count a forced decision that a crash loses, even if the locks were released', () => {
+    const decided = () => story().vote(1, 'yes').decide(1, 'commit', { durable: false });
+    const unlocked = () => decided().tell('onAppend', id(1), 'log', 1, {}, true).unlock(1);
+    expect(unlocked().crash(1).decide(2, 'abort').said).toEqual([]);
+    expect(unlocked().sync(1).decide(2, 'abort').said).toHaveLength(1);
   });
 
   it('ignores read-only participants', () => {

@@ -3,7 +3,7 @@ import type { Hears } from '../../../../sim/listening/listener.js';
 import type { Decided } from '../observations.js';
 import { type FirmDecision, Ledger } from './ledger.js';
 
-/** Base class for properties that check each decision in order, as soon as it is durable or has been communicated. */
+/** Base class for properties that check each decision in order, as soon as it is firm (see `Ledger`). */
 export abstract class DecisionChecker implements Hears<'transaction:decided', Decided> {
   protected readonly context: PropertyContext;
   protected readonly ledger: Ledger;
@@ -36,7 +36,7 @@ export abstract class DecisionChecker implements Hears<'transaction:decided', De
     this.catchUp();
   }
 
-  /** Checks the decisions that have become durable or been sent to another node since the last call. */
+  /** Checks the decisions that have become firm since the last call. */
   catchUp(): void {
     const { decisions } = this.ledger;
     while (this.checked < decisions.length) {

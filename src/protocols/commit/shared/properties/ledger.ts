@@ -5,10 +5,10 @@ import type { Hears, Listener } from '../../../../sim/listening/listener.js';
 import type { Message, Microseconds, NodeId } from '../../../../sim/message.js';
 import type { World } from '../../../../sim/world.js';
 import type { CommitMessage, Outcome, TransactionId, Vote } from '../messages.js';
-import type { Decided } from '../observations.js';
+import type { Decided, OfTransaction } from '../observations.js';
 
 /**
- * A node's decision on a transaction, once the decision is durable or has been communicated. Other nodes can rely on
+ * A node's decision on a transaction, once the decision is durable or the node has acted on it. Other nodes can rely on
  * such a decision.
  */
 export interface FirmDecision {
@@ -38,30 +38,34 @@ export interface LedgerEntry {
   isCommitted: boolean;
 }
 
-/** Receives decisions in the order in which they become durable or are announced. */
+/** Receives decisions in the order in which they become firm. */
 interface DecisionListener {
   catchUp(): void;
 }
 
-/** A decision whose log record is not durable yet. The record is at or before `index` in the log. */
+/** A decision that becomes firm, at the latest, when the node's log is durable up to `index`. */
 interface PendingDecision {
   readonly transaction: TransactionId;
   readonly outcome: Outcome;
-  readonly index: number;
+  index: number;
   readonly madeUs: Microseconds;
 }
 
 /**
  * Records the participants, votes and decisions of every transaction. A decision is called firm once its log record is
- * durable or the node has communicated it. An aborting transaction releases its locks before the abort is durable.
- * Releasing the locks early is safe, because the next writer forces a log record that comes after the abort record.
+ * durable or the node has acted on it. A node acts by communicating the decision, or by releasing the locks that its
+ * yes vote promised to hold.
  */
-export class Ledger implements Listener, Hears<'transaction:decided', Decided> {
+export class Ledger
+  implements Listener, Hears<'transaction:decided', Decided>, Hears<'transaction:unlocked', OfTransaction>
+{
   readonly decisions: FirmDecision[] = [];
   private readonly world: World;
   private readonly entries = new Map<TransactionId, LedgerEntry>();
-  /** Each node's decisions that are neither durable nor announced yet. */
+  /** Each node's decisions that are not firm yet. */
   private readonly pending: PendingDecision[][];
+  /** The index of the last record that each node has forced to its log since it started. */
+  private readonly lastForced: number[] = [];
   /** Cached log handles, indexed by node. */
   private readonly logs: Log<unknown>[] = [];
   private readonly listeners: DecisionListener[] = [];
@@ -73,7 +77,7 @@ export class Ledger implements Listener, Hears<'transaction:decided', Decided> {
     this.pending = eachOf(world.servers, () => []);
   }
 
-  /** Subscribes a listener to decisions at the moment when they are sent in a message or synced to disk. */
+  /** Subscribes a listener to decisions at the moment when they become firm. */
   subscribe(listener: DecisionListener): void {
     this.listeners.push(listener);
   }
@@ -156,6 +160,23 @@ export class Ledger implements Listener, Hears<'transaction:decided', Decided> {
     else this.pending[node]!.push({ transaction, outcome, index: length, madeUs: this.world.now() });
   }
 
+  onAppend(node: NodeId, log: string, index: number, _record: unknown, forced = true): void {
+    if (forced && log === 'log') this.lastForced[node] = index;
+  }
+
+  /**
+   * An unforced decision record becomes durable only with a later write, which may never come. A participant that
+   * releases its locks does not wait for that record, so neither does the ledger. It still waits for forced records,
+   * because they hold back the node's messages, and a crash before then leaves no trace of the decision.
+   */
+  onTransactionUnlocked(node: NodeId, { transaction }: OfTransaction): void {
+    const made = this.pending[node]?.find((decision) => decision.transaction === transaction);
+    if (made === undefined || this.entryOf(transaction).votes[node] !== 'yes') return;
+    made.index = this.lastForced[node] ?? 0;
+    this.settle(node);
+    this.notify();
+  }
+
   onDurable(node: NodeId): void {
     this.settle(node);
     this.notify();
@@ -165,15 +186,16 @@ export class Ledger implements Listener, Hears<'transaction:decided', Decided> {
     const pending = this.pending[node];
     if (pending === undefined || pending.length === 0) return;
     const { survivingLength } = this.logOf(node);
-    while (pending.length > 0 && pending[0]!.index <= survivingLength) {
-      const { transaction, outcome, madeUs } = pending.shift()!;
-      this.confirm(node, transaction, outcome, madeUs);
+    this.pending[node] = pending.filter(({ index }) => index > survivingLength);
+    for (const { transaction, outcome, index, madeUs } of pending) {
+      if (index <= survivingLength) this.confirm(node, transaction, outcome, madeUs);
     }
   }
 
-  /** A decision that was not durable at the time of the crash does not count. */
+  /** A decision that was not firm at the time of the crash does not count. */
   onCrash(node: NodeId): void {
     this.settle(node);
+    this.lastForced[node] = 0;
     if (this.pending[node] !== undefined) this.pending[node] = [];
   }
 
