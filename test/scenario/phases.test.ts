@@ -68,6 +68,12 @@ describe('a default deadline that lies after the end of the run', () => {
   });
 });
 
+/** No replica can ever join, so a later fault would not help. */
+const UNREACHABLE_BACKUPS = `protocol: primary-backup
+network: { links: [{ from: n1, to: [n2, n3], loss: 100% }] }
+clients: { count: 1, rate: 2/s }
+run: { for: 6s }`;
+
 it.each([
   [SLOW_RAFT, 'at: 500ms, crash: leader', true],
   [SLOW_RAFT, 'at: 500ms, crash: n1', true],
@@ -75,6 +81,7 @@ it.each([
   [SLOW_RAFT, 'at: 5s, crash: leader', false],
   [SLOW_BACKUPS, 'at: 1500ms, crash: primary', true],
   [SLOW_BACKUPS, 'at: 6s, crash: primary', false],
+  [UNREACHABLE_BACKUPS, 'at: 3s, crash: primary', false],
 ])('a run says whether its fault struck before the cluster had formed: %j, %s', (text, fault, isEarly) => {
   for (const { facts = [] } of runsOf(`${text}\nfaults: [{ ${fault}, for: 2s }]`, 3))
     expect(facts.some(({ kind }) => kind === 'early-fault')).toBe(isEarly);

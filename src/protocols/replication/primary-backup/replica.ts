@@ -57,6 +57,8 @@ export class Replica
   protected announced = 0;
   /** The log length when this replica became primary. That prefix contains all previously acknowledged updates. */
   protected lengthAtStart = 0;
+  /** The commit index when this replica began to serve in the current view. */
+  private committedBeforeView = 0;
 
   /** For the SWIM detector, the targets of indirect pings whose replies must be forwarded to the view service. */
   protected asked = new Set<NodeId>();
@@ -188,6 +190,7 @@ export class Replica
     const isNewView = this.announced !== this.viewNumber.value;
     if (!wasPrimary || isNewView) {
       this.announced = this.viewNumber.value;
+      this.committedBeforeView = this.committed;
       this.becomes('primary', { epoch: this.viewNumber.value });
     }
     const others = [...this.backups, ...this.joining];
@@ -383,7 +386,7 @@ export class Replica
 
   // === Reports to the view service ===================================================================================
 
-  /** Returns true if this replica is the primary and every backup in the view has all committed updates. */
+  /** Returns true if this replica is the primary and every backup in the view has caught up. */
   protected mayAcknowledge(): boolean {
     if (!this.isServing) return false;
     return this.options.mode === 'asynchronous' || this.backups.every((backup) => this.isSynced(backup));
@@ -391,7 +394,7 @@ export class Replica
 
   /**
    * Returns the joining replicas that are at most one batch behind. The primary acknowledges the view that adds them
-   * only after they have fully caught up.
+   * only after they have caught up.
    */
   protected syncedJoiners(): readonly NodeId[] {
     if (!this.isServing) return [];
@@ -404,7 +407,23 @@ export class Replica
 
   protected isSynced(other: NodeId): boolean {
     const follower = this.followers.get(other);
-    return follower !== undefined && follower.transfer === null && follower.agreed && follower.match >= this.mustBeHeld;
+    if (follower === undefined || follower.transfer !== null || !follower.agreed) return false;
+    return follower.match >= this.catchUpTarget;
+  }
+
+  /**
+   * The log length that each backup must reach before the primary acknowledges the view. In synchronous mode, the
+   * commit index waits for every backup. In semi-synchronous mode, the faster backups keep advancing it, so a slower
+   * backup might never reach it. The target is therefore fixed when the view begins.
+   *
+   * A fixed target is safe. A failover hears from the old primary, or from all but `acks` - 1 backups of the view, so it
+   * finds every update that `acks` of these backups store. An update that was committed before the view is within the
+   * target, so all backups store it. An update that is committed during the view is on `acks` of them, because
+   * `advance` counts only the backups of the current view.
+   */
+  private get catchUpTarget(): number {
+    if (this.options.mode !== 'semi-synchronous') return this.mustBeHeld;
+    return Math.max(this.committedBeforeView, this.lengthAtStart);
   }
 
   /**
