@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { load, runsOf, violationsOf } from '../../../presets/run.js';
 import { hardCase } from '../../../runner/scenario-of.js';
@@ -27,6 +28,29 @@ describe('the plain heartbeat detector', () => {
     const { length } = suspicionTimes(1, plain(timeout), `network: { ${network} }`, `run: { for: ${periods}s }`);
     const predicted = 2 * periods * probability;
     expect(Math.abs(length - predicted)).toBeLessThan(3 * Math.sqrt(predicted));
+  });
+
+  it.each([
+    { options: '2500ms', formula: 0.8 * 0.2 ** 2 },
+    { options: '3s', formula: (0.8 * (0.2 ** 2 + 0.2 ** 3)) / 2 },
+    { options: '3500ms', formula: 0.8 * 0.2 ** 3 },
+    { options: '2500ms, mode: ping', formula: 0.64 * 0.36 ** 2 },
+  ])('errs at the rate that the manual gives for timeout: $options', ({ options, formula }) => {
+    const page = readFileSync(new URL('../../../../docs/protocols/heartbeat.md', import.meta.url), 'utf8');
+    expect(page).toContain(`|\`timeout: ${options}\`|${formula.toPrecision(2)}|`);
+    const periods = 4000;
+    const { length } = suspicionTimes(1, plain(options), 'network: { loss: 20% }', `run: { for: ${periods}s }`);
+    const predicted = 2 * periods * formula;
+    expect(Math.abs(length - predicted)).toBeLessThan(3 * Math.sqrt(predicted));
+  });
+
+  it.each([
+    { mode: 'push', latency: '1..490ms', isAccurate: true },
+    { mode: 'ping', latency: '1..245ms', isAccurate: true },
+    { mode: 'ping', latency: '1..490ms', isAccurate: false },
+  ])('needs an exchange shorter than timeout − period: $mode with $latency', ({ mode, latency, isAccurate }) => {
+    const lines = [plain(`1500ms, mode: ${mode}`), `network: { latency: ${latency} }`, 'run: { for: 300s }'];
+    expect(suspicionTimes(1, ...lines).length === 0).toBe(isAccurate);
   });
 
   it('needs no synchronised clocks', () => {
