@@ -14,6 +14,8 @@ import { type JsonSchema, quantityDefinitions, spreadSchema } from './leaf-schem
 import { mapSchema, type SpecialSchemas } from './map-schema.js';
 import { programDefinitions, programSchemas } from './program-schema.js';
 
+const SERVER_LIST = { type: 'array', items: { type: 'string' }, minItems: 1 } as const;
+
 /** Returns the JSON Schema for scenario files, which editors use for completion and documentation. */
 export function scenarioSchema(registry: Registry): JsonSchema {
   const specials: SpecialSchemas = {
@@ -84,7 +86,13 @@ function plainSchemas({ protocols, workloads }: Registry): SpecialSchemas {
       type: 'object',
       additionalProperties: { anyOf: [{ type: 'string' }, { type: 'array', items: { type: 'string' }, minItems: 1 }] },
     },
-    servers: { anyOf: [{ enum: ASKED }, { type: 'array', items: { type: 'string' }, minItems: 1 }] },
+    servers: {
+      anyOf: [
+        { enum: ASKED },
+        SERVER_LIST,
+        { type: 'object', properties: { any: SERVER_LIST }, required: ['any'], additionalProperties: false },
+      ],
+    },
     'node-options': { type: 'object', additionalProperties: { type: 'object' } },
     'region-latencies': {
       anyOf: [

@@ -159,7 +159,7 @@ const SPECIAL_EXAMPLES: Readonly<Record<Exclude<SpecialName, ProgramValue>, stri
   node: '`n2`',
   process: 'a name such as `postgres`',
   addresses: '`{ n2: n4 }`',
-  servers: '`sticky`, `any`, `nearest`, or `[n1, n2]`',
+  servers: '`sticky`, `any`, `nearest`, `[n1, n2]`, or `{ any: [n1, n2] }`',
   seeds: '`1..200`',
   roles: 'a role, or a list of roles',
   'number-or-any': '`2`, or `any`',

@@ -146,6 +146,7 @@ function reportedFacts(
     ...judge.facts.filter((fact) => !(isUndecided(fact) && needsNoVerdict(fact.property))),
     ...ignoredResponses(observers),
     ...observers.formation.facts,
+    ...(observers.redirects?.facts ?? []),
     ...[...definition.warnings(), ...liveness.warnings].map(codeWarning),
     ...ignoredVerdicts,
     ...simulation.warnings.map(codeWarning),

@@ -31,6 +31,7 @@ import { DecisionWatch } from './decision-watch.js';
 import { DefinitionWatch } from './definition-watch.js';
 import { FormationWatch } from './formation-watch.js';
 import { ignoringByzantine } from './ignoring-byzantine.js';
+import { RedirectWatch } from './redirect-watch.js';
 import { PropertyChecker } from './violations.js';
 
 /** All observers of a run. */
@@ -52,6 +53,7 @@ export interface Observers {
   readonly recoveries: RecoveryCounts | null;
   readonly decision: DecisionWatch;
   readonly formation: FormationWatch;
+  readonly redirects: RedirectWatch | null;
   readonly definition: DefinitionWatch;
   readonly worldMarks: WorldMarks;
   readonly effects: EffectWatch;
@@ -152,6 +154,8 @@ export function observersOf(
   if (decidesOnce(protocol)) listeners.push(decision);
   const formation = new FormationWatch(world, scenario);
   listeners.push(formation);
+  const redirects = RedirectWatch.of(world, scenario);
+  if (redirects !== null) listeners.push(redirects);
   if (trace !== null) listeners.unshift(trace);
   // `permanentFailures` must be notified first, because the other watchers query it.
   const watchers = [
@@ -181,6 +185,7 @@ export function observersOf(
     recoveries,
     decision,
     formation,
+    redirects,
     definition,
     worldMarks,
     effects,
