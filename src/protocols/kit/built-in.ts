@@ -1,4 +1,5 @@
 import { builtIn } from '../../checkers/property.js';
+import type { Fields } from '../../options/fields.js';
 import { hostOf } from '../../plugin/host-of.js';
 import type { Message } from '../../sim/message.js';
 import { defineProtocol } from './define.js';
@@ -6,6 +7,8 @@ import type { NodeClass, ProtocolDefinition, ProtocolSource } from './definition
 
 /** The symbol is registered because a protocol file may import a different copy of splitbrain. */
 const BUILT_IN = Symbol.for('splitbrain.builtIn');
+/** The options of a built-in node class, which its subclasses inherit. */
+const OPTIONS = Symbol.for('splitbrain.builtInOptions');
 
 /**
  * Defines a protocol that comes with splitbrain. Its nodes must never modify a message or a stored value, because the
@@ -15,7 +18,10 @@ export function defineBuiltInProtocol<Received extends Message, TimerName extend
   source: ProtocolSource<Received, TimerName>,
 ): ProtocolDefinition {
   const protocol = defineProtocol(source);
-  for (const code of nodeClassesOf(protocol)) Object.defineProperty(code, BUILT_IN, { value: true });
+  for (const code of nodeClassesOf(protocol)) {
+    Object.defineProperty(code, BUILT_IN, { value: true });
+    Object.defineProperty(code, OPTIONS, { value: protocol.options, configurable: true });
+  }
   builtIn([...protocol.properties, ...Object.values(protocol.monitors ?? {})]);
   return protocol;
 }
@@ -38,6 +44,11 @@ export function hasBuiltInNodes(protocol: ProtocolDefinition): boolean {
 /** Returns true for a built-in node class and for its subclasses. */
 export function inheritsBuiltIn(code: NodeClass): boolean {
   return BUILT_IN in code;
+}
+
+/** Returns the options that the built-in code in a protocol's nodes reads, as the built-in protocol declares them. */
+export function builtInOptionsOf(protocol: ProtocolDefinition): Fields {
+  return Object.assign({}, ...nodeClassesOf(protocol).map((code) => Reflect.get(code, OPTIONS)));
 }
 
 function nodeClassesOf({ node, bugs, services = {} }: ProtocolDefinition): readonly NodeClass[] {

@@ -8,6 +8,7 @@ const textbook = {
   about:
     'follow Figure 2 exactly: a new leader appends no no-op, nextIndex steps back by one for each rejected probe, and ' +
     '`preVote` and `checkQuorum` are off unless they are set',
+  since: '0.8.0',
   implies: { preVote: false, checkQuorum: false },
 } as const;
 
@@ -42,6 +43,7 @@ export const raftOptions = {
   },
   quorumTimeout: {
     kind: 'duration',
+    since: '0.8.0',
     default: null,
     positive: true,
     about:

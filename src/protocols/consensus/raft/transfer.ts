@@ -1,4 +1,5 @@
 import type { NodeId } from '../../../sim/message.js';
+import { addedOption } from '../../kit/added-options.js';
 import { Feature } from './feature.js';
 import type { TimeoutNow } from './messages.js';
 
@@ -25,7 +26,7 @@ export class Transfer extends Feature {
     const { raft } = this;
     if (this.isUnderWay || !raft.others.includes(to) || !raft.checkQuorum.isInTouch(to)) return;
     this.successor = to;
-    this.host.setTimer('Transfer', this.options.quorumTimeout ?? raft.electionTimeout.max);
+    this.host.setTimer('Transfer', addedOption(this.options, 'quorumTimeout') ?? raft.electionTimeout.max);
     this.continueWith(to);
   }
 

@@ -1,6 +1,7 @@
 import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
 import { Node } from '../../../sim/node.js';
 import type { Status } from '../../../sim/world.js';
+import { addedOption } from '../../kit/added-options.js';
 import { Suspicions } from '../shared/suspicions.js';
 import type { Heartbeat, HeartbeatMessage, Ping, PingAck } from './messages.js';
 import type { HeartbeatOptions } from './options.js';
@@ -23,7 +24,9 @@ export class HeartbeatDetector
   /** The number of the next freshness point to check. */
   protected due = 0;
   private readonly timeouts =
-    this.options.timeout == null ? null : new RestartingTimeouts(this.host, this.suspicions, this.timeout());
+    addedOption(this.options, 'timeout') == null
+      ? null
+      : new RestartingTimeouts(this.host, this.suspicions, this.timeout());
 
   /**
    * Monitoring begins with the first heartbeat that is due after startup, because earlier ones may have been missed.
@@ -77,7 +80,7 @@ export class HeartbeatDetector
   }
 
   protected timeout(): Microseconds {
-    return this.options.timeout!;
+    return addedOption(this.options, 'timeout')!;
   }
 
   protected shift(): Microseconds {

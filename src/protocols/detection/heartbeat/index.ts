@@ -1,5 +1,6 @@
 import { eventualStrongAccuracy } from '../../../checkers/liveness/eventual-strong-accuracy.js';
 import { strongCompleteness } from '../../../checkers/liveness/strong-completeness.js';
+import { addedOption } from '../../kit/added-options.js';
 import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import type { Surroundings } from '../../kit/definition.js';
 import { detectorPicture } from '../shared/picture.js';
@@ -11,12 +12,18 @@ import { heartbeatNarrator } from './narrator.js';
 import { DEFAULT_SHIFT_MS, type HeartbeatOptions, heartbeatOptions } from './options.js';
 import { heartbeatExplainers } from './reasons.js';
 
+/** The timeout of the plain detector, or null for NFD-S. */
+function timeoutOf(options: Readonly<Record<string, unknown>>): number | null {
+  return addedOption(options as HeartbeatOptions, 'timeout');
+}
+
 /**
  * A heartbeat that misses its deadline (freshness point) clears the suspicion of its sender only until the next
  * deadline. A heartbeat that also misses the next deadline does not clear the suspicion at all.
  */
 function warningsFor(options: Readonly<Record<string, unknown>>, { latency }: Surroundings): readonly string[] {
-  const { period, shift, mode, timeout } = options as HeartbeatOptions;
+  const { period, shift, mode } = options as HeartbeatOptions;
+  const timeout = timeoutOf(options);
   if (timeout != null)
     return timeout > period
       ? []
@@ -27,15 +34,15 @@ function warningsFor(options: Readonly<Record<string, unknown>>, { latency }: Su
   return [`'shift' is shorter than the fastest ${what} in this scenario, so every node will be suspected ${howOften}`];
 }
 
-function ineffectiveOptions({ timeout, shift }: Readonly<Record<string, unknown>>): readonly string[] {
-  const setsBoth = timeout != null && shift !== DEFAULT_SHIFT_MS * 1000;
+function ineffectiveOptions(options: Readonly<Record<string, unknown>>): readonly string[] {
+  const setsBoth = timeoutOf(options) != null && options.shift !== DEFAULT_SHIFT_MS * 1000;
   return setsBoth ? ["'shift' has no effect here, because 'timeout' selects the plain detector"] : [];
 }
 
 /** The worst detection time, and one more period for the delay of a message. */
 function recoversWithinUs(options: Readonly<Record<string, unknown>>): number {
-  const { period, shift, timeout } = options as HeartbeatOptions;
-  return (timeout ?? period + shift) + period;
+  const { period, shift } = options as HeartbeatOptions;
+  return (timeoutOf(options) ?? period + shift) + period;
 }
 
 export const heartbeat = defineBuiltInProtocol<HeartbeatMessage, 'Beat' | 'Freshness'>({
@@ -64,7 +71,7 @@ export const heartbeat = defineBuiltInProtocol<HeartbeatMessage, 'Beat' | 'Fresh
   recoversWithinUs,
   survives: ['crash', 'restart', 'pause', 'partition', 'isolate', 'block', 'heal', 'link', 'message'],
   // Only NFD-S in push mode needs synchronised clocks.
-  survivesToo: ({ mode, timeout }) => (mode === 'ping' || timeout != null ? ['clock'] : []),
+  survivesToo: (options) => (options.mode === 'ping' || timeoutOf(options) != null ? ['clock'] : []),
   picture: { ...detectorPicture, narrators: () => [heartbeatNarrator()], explainers: heartbeatExplainers },
   bugs: heartbeatBugs,
 });

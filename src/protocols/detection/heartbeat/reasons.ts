@@ -1,3 +1,4 @@
+import { addedOption } from '../../kit/added-options.js';
 import {
   type Explainer,
   type ExplainerContext,
@@ -63,7 +64,7 @@ class MonitorReasons {
 
   private settings(): string {
     const { options, span } = this.context;
-    const limit = options.timeout == null ? 'shift' : 'timeout';
+    const limit = addedOption(options, 'timeout') == null ? 'shift' : 'timeout';
     return `configured period ${span(Number(options.period))}, ${limit} ${span(Number(options[limit]))}`;
   }
 }

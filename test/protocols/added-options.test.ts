@@ -1,0 +1,71 @@
+import { describe, expect, it } from 'vitest';
+import type { Field } from '../../src/options/fields.js';
+import { defineProtocol } from '../../src/protocols/kit/define.js';
+import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
+import { protocols } from '../../src/protocols/registry.js';
+import { runSeed } from '../../src/runner/run.js';
+import { scenarioOf } from '../runner/scenario-of.js';
+
+/** The number of options that each protocol had in 0.7.0. These numbers never change, because later options have `since`. */
+const ORIGINAL_OPTIONS: Readonly<Record<string, number>> = {
+  raft: 17,
+  paxos: 8,
+  'multi-paxos': 10,
+  zab: 8,
+  'two-phase-commit': 9,
+  'three-phase-commit': 4,
+  'primary-backup': 29,
+  'chain-replication': 5,
+  'quorum-replication': 6,
+  'multi-primary': 5,
+  'hash-ring': 8,
+  pbft: 3,
+  'byzantine-generals': 4,
+  diagnosis: 4,
+  checkpointing: 5,
+  heartbeat: 3,
+  'phi-accrual': 5,
+  swim: 10,
+  'load-balancer': 14,
+};
+
+const added = protocols.flatMap((protocol) =>
+  Object.entries(protocol.options)
+    .filter(([, { since }]) => since !== undefined)
+    .map(([name, field]) => ({ title: `${protocol.name} ${name}`, protocol, name, field })),
+);
+
+function derived(protocol: ProtocolDefinition, name: string, field: Field): ProtocolDefinition {
+  return defineProtocol({
+    ...protocol,
+    name: 'mine',
+    bugs: [],
+    options: { ...protocol.options, [name]: field },
+  } as never);
+}
+
+function scenarioWith(protocol: ProtocolDefinition) {
+  return scenarioOf('run: { for: 1s, settle: 1s }\nfaults: [{ at: 500ms, crash: any, for: 300ms }]', protocol);
+}
+
+function hashOf(protocol: ProtocolDefinition): string {
+  return runSeed(scenarioWith(protocol), 1).result.hash;
+}
+
+it.each(protocols)('every option that $name has gained since 0.7.0 names its release', ({ name, options }) => {
+  expect(Object.values(options).filter(({ since }) => since === undefined)).toHaveLength(ORIGINAL_OPTIONS[name]!);
+});
+
+describe.each(added)('the added option $title', ({ protocol, name, field }) => {
+  const own = derived(protocol, name, { kind: 'count', about: 'an unrelated option', default: 7000 });
+
+  it("does not capture a derived protocol's option of the same name", () => {
+    expect(scenarioWith(own).options[name]).toBe(7000);
+    expect(hashOf(own)).toBe(hashOf(derived(protocol, name, field)));
+  });
+
+  it('still applies if a derived protocol only changes its default', () => {
+    const changed = { ...field, default: field.kind === 'flag' ? !field.default : '110ms' } as Field;
+    expect(hashOf(derived(protocol, name, changed))).not.toBe(hashOf(own));
+  });
+});
