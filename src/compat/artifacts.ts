@@ -11,20 +11,27 @@ export interface DefaultsMarks {
   readonly hasFullMix?: true;
   /** Set if the phases and the deadlines have the defaults that they have had since 0.8.0. */
   readonly hasFittedDefaults?: true;
+  /** Set if a preset derives its options after the scenario's overrides, as it has since 0.9.0. */
+  readonly derivesAfterOverrides?: true;
 }
 
 export function defaultsMarksOf({ nemesis, run }: Scenario): DefaultsMarks {
   const { release } = run;
-  const isFitted = release === undefined || formerDefaultsOf(release).phases === undefined;
+  const former = release === undefined ? {} : formerDefaultsOf(release);
   return {
     ...(nemesis?.entries.some(({ mayStopOne }) => mayStopOne) && { hasFullMix: true }),
-    ...(isFitted && { hasFittedDefaults: true }),
+    ...(former.phases === undefined && { hasFittedDefaults: true }),
+    ...(former.derivesAfterOverrides === undefined && { derivesAfterOverrides: true }),
   };
 }
 
 /** Returns a release that has the marked defaults, or undefined if they are those of this release. */
-export function releaseWith({ hasFullMix, hasFittedDefaults }: DefaultsMarks): string | undefined {
-  if (hasFittedDefaults) return undefined;
+export function releaseWith({
+  hasFullMix,
+  hasFittedDefaults,
+  derivesAfterOverrides,
+}: DefaultsMarks): string | undefined {
+  if (hasFittedDefaults) return derivesAfterOverrides ? undefined : '0.8.0';
   return hasFullMix ? '0.7.0' : '0.4.0';
 }
 

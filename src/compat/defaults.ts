@@ -7,8 +7,12 @@ import type { Microseconds } from '../sim/message.js';
 const FOR_US = 10_000_000;
 const SETTLE_US = 3_000_000;
 
+/** A preset derived its options from the product's settings alone. */
+const UNTIL_0_8: Partial<Defaults> = { derivesAfterOverrides: false };
+
 /** Only presets, systems and faults with a late start lengthened the phases, and no deadline outlasted the run. */
 const UNTIL_0_7: Partial<Defaults> = {
+  ...UNTIL_0_8,
   choice: (chosen) => chosen,
   phases: unfittedPhases,
   settleWindow: ({ usualUs, allowanceUs }, run) => ({
@@ -31,6 +35,7 @@ const UNTIL_0_4: Partial<Defaults> = {
 const FORMER_DEFAULTS: readonly (readonly [releases: RegExp, defaults: Partial<Defaults>])[] = [
   [/^0\.[0-4]\./, UNTIL_0_4],
   [/^0\.[5-7]\./, UNTIL_0_7],
+  [/^0\.8\./, UNTIL_0_8],
 ];
 
 /** Returns the defaults in which a release differs from this one. */

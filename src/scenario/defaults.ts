@@ -23,6 +23,8 @@ export interface Defaults {
   /** The time limit of a liveness property that has no `within`, and that counts from the start of the settle phase. */
   settleWindow(demands: WindowDemands, run: Scenario['run']): Window;
   presetOptions(preset: Preset, options: PresetOptions): PresetOptions;
+  /** Whether the options that a preset derives follow the options that the scenario overrides. */
+  readonly derivesAfterOverrides: boolean;
   /** Completes the definition of a user's protocol. */
   customProtocol(defined: ProtocolDefinition): ProtocolDefinition;
   /** Completes an entry of a named nemesis. */
@@ -42,6 +44,7 @@ const CURRENT: Defaults = {
   phases: phasesOf,
   settleWindow,
   presetOptions: (_, options) => options,
+  derivesAfterOverrides: true,
   customProtocol: (defined) => defined,
   mixEntry: (entry) => ({ ...entry, mayStopOne: true }),
 };

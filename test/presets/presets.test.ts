@@ -1,4 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { defaultsMarksOf, releaseWith } from '../../src/compat/artifacts.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { loadScenarios } from '../../src/scenario/index.js';
 import { load, runsOf, scenarioOf } from './run.js';
 
 describe('a preset', () => {
@@ -20,6 +23,45 @@ describe('a preset', () => {
       uncleanElection: false,
       demoteAfter: 20_000_000,
     });
+  });
+
+  it.each([
+    ['etcd', 'election-timeout: 6000', 'electionTimeout: 6..12s'],
+    ['consul', 'raft_multiplier: 1', 'electionTimeout: 1..2s'],
+    ['patroni', 'loop_wait: 2', 'pingInterval: 2s'],
+    ['patroni', 'synchronous_mode: on', 'mode: synchronous'],
+    ['patroni', 'synchronous_mode: quorum', 'mode: semi-synchronous'],
+  ])('%s derives the same options from %s as from the override %s', (name, setting, override) => {
+    const expected = scenarioOf(`protocol: { preset: ${name}, ${setting} }`).options;
+    expect(scenarioOf(`protocol: { preset: ${name}, ${override} }`).options).toEqual(expected);
+    const { options, nodeOptions } = scenarioOf(`protocol: { preset: ${name} }\noptions: { n2: { ${override} } }`);
+    expect({ ...options, ...nodeOptions!.n2 }).toEqual(expected);
+  });
+
+  it('derives options for a deployment', () => {
+    const deploy = 'faults: [{ at: 1s, deploy: all, set: { electionTimeout: 6..12s } }]';
+    expect(JSON.stringify(scenarioOf(`protocol: { preset: etcd }\n${deploy}`).faults)).toContain(
+      '"quorumTimeout":6000000',
+    );
+  });
+
+  it('never derives an option that the scenario sets', () => {
+    const { options, nodeOptions } = scenarioOf(
+      'protocol: { preset: etcd, electionTimeout: 6..12s, quorumTimeout: 2s }\noptions: { n2: { electionTimeout: 3..6s } }',
+    );
+    expect(options.quorumTimeout).toBe(2_000_000);
+    expect(nodeOptions!.n2).not.toHaveProperty('quorumTimeout');
+  });
+
+  it.each([
+    [undefined, 6_000_000],
+    ['0.8.0', 1_000_000],
+    ['0.7.0', null],
+  ])('keeps the derived options of the release %s in an artifact', (release, quorumTimeout) => {
+    const text = 'scenario: test\nprotocol: { preset: etcd, electionTimeout: 6..12s }';
+    const loadAs = (release: string | undefined) =>
+      loadScenarios({ file: 'test.yaml', text, registry: defaultRegistry(), release }).scenarios[0]!;
+    expect(loadAs(releaseWith(defaultsMarksOf(loadAs(release)))).options.quorumTimeout).toBe(quorumTimeout);
   });
 
   it.each(['etcd', 'zookeeper', 'consul', 'patroni'])(

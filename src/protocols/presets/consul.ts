@@ -1,6 +1,7 @@
-import { definePreset } from './preset.js';
+import { definePreset, shortestOf } from './preset.js';
 
 const DEFAULT_MULTIPLIER = 5;
+const HEARTBEATS_PER_TIMEOUT = 10;
 
 /**
  * Sources: `DefaultRaftMultiplier` and `MaxRaftMultiplier` in Consul's config.go; `DefaultConfig`, `randomTimeout` and the heartbeat
@@ -41,11 +42,16 @@ export const consul = definePreset({
     const timeout = 1000 * (raft_multiplier || DEFAULT_MULTIPLIER);
     return {
       electionTimeout: `${timeout}..${2 * timeout}ms`,
-      heartbeat: `${timeout / 10}ms`,
       preVote: !raft_prevote_disabled,
       transferOnStop: leave_on_terminate,
       leaderCheck: 'periodic',
       failoverOnDisconnect: false,
     };
+  },
+  derived: {
+    heartbeat: {
+      from: ['electionTimeout'],
+      value: ({ electionTimeout }) => `${Math.ceil(shortestOf(electionTimeout) / HEARTBEATS_PER_TIMEOUT)}us`,
+    },
   },
 });

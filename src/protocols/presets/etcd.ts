@@ -1,4 +1,4 @@
-import { definePreset } from './preset.js';
+import { definePreset, shortestOf } from './preset.js';
 
 /** Sources: `etcd --help`, `Validate` in etcd's embed/config.go, and `resetRandomizedElectionTimeout` in etcd-io/raft. */
 export const etcd = definePreset({
@@ -38,12 +38,14 @@ export const etcd = definePreset({
     return {
       electionTimeout: `${timeout}..${2 * timeout}ms`,
       heartbeat: `${heartbeat}ms`,
-      // A leader does not randomise its timeout.
-      quorumTimeout: `${timeout}ms`,
       preVote,
       reads: 'read-index',
       failoverOnDisconnect: false,
     };
+  },
+  derived: {
+    // A leader does not randomise its timeout.
+    quorumTimeout: { from: ['electionTimeout'], value: ({ electionTimeout }) => `${shortestOf(electionTimeout)}us` },
   },
   whyInvalid: ({ 'heartbeat-interval': heartbeat, 'election-timeout': election }) =>
     election >= 5 * heartbeat

@@ -1,6 +1,7 @@
 import { definePreset } from './preset.js';
 
 const DAY = 86_400;
+const SECOND_US = 1_000_000;
 /** This limit exceeds the number of standbys in any scenario, so every standby receives updates. */
 const ALL_STANDBYS = 1000;
 /** These keys occur in a member's own file, but not in the dynamic configuration that `patronictl show-config` prints. */
@@ -53,27 +54,35 @@ export const patroni = definePreset({
     !key.includes('.') && keys.some((other) => MEMBER_KEYS.test(other))
       ? "in a member's own file, Patroni reads this setting only under 'bootstrap.dcs'"
       : null,
-  options({ ttl, loop_wait, retry_timeout, synchronous_mode, synchronous_mode_strict, synchronous_node_count }) {
+  options({ ttl, loop_wait, synchronous_mode, synchronous_mode_strict, synchronous_node_count }) {
     const isQuorum = synchronous_mode === 'quorum';
     const isSynchronous = synchronous_mode === 'on' || synchronous_mode === 'true';
     return {
       mode: isQuorum ? 'semi-synchronous' : isSynchronous ? 'synchronous' : 'asynchronous',
-      backups: isSynchronous ? synchronous_node_count : ALL_STANDBYS,
       acks: synchronous_node_count,
       minInSync: synchronous_mode_strict ? 2 : 1,
-      // In asynchronous mode, Patroni may promote any standby, even one that is out of date.
-      uncleanElection: !isQuorum && !isSynchronous,
-      spareRole: isSynchronous,
-      // In each iteration of its main loop, Patroni chooses the synchronous standbys among the connected standbys,
-      // which pg_stat_replication lists.
-      dropDisconnected: isSynchronous || isQuorum,
       pingInterval: `${loop_wait}s`,
       deadAfter: `${ttl}s`,
-      demoteAfter: `${loop_wait + retry_timeout}s`,
       watch: true,
       viewElectionTimeout: '1..2s',
       failoverOnDisconnect: false,
     };
+  },
+  derived: {
+    backups: {
+      from: ['mode'],
+      value: ({ mode }, { synchronous_node_count }) => (mode === 'synchronous' ? synchronous_node_count : ALL_STANDBYS),
+    },
+    // In asynchronous mode, Patroni may promote any standby, even one that is out of date.
+    uncleanElection: { from: ['mode'], value: ({ mode }) => mode === 'asynchronous' },
+    spareRole: { from: ['mode'], value: ({ mode }) => mode === 'synchronous' },
+    // In each iteration of its main loop, Patroni chooses the synchronous standbys among the connected standbys,
+    // which pg_stat_replication lists.
+    dropDisconnected: { from: ['mode'], value: ({ mode }) => mode !== 'asynchronous' },
+    demoteAfter: {
+      from: ['pingInterval'],
+      value: ({ pingInterval }, { retry_timeout }) => `${(pingInterval as number) + retry_timeout * SECOND_US}us`,
+    },
   },
   adjusted(settings) {
     const ttl = Math.max(20, settings.ttl);

@@ -1,4 +1,15 @@
 import type { Fields, ValuesOf } from '../../options/fields.js';
+import type { Distribution } from '../../sim/random/distribution.js';
+
+/** The value of an option, written as in a scenario file. */
+type Written = string | number | boolean;
+
+/** An option whose value follows from other options. */
+interface Derived<Settings extends Fields> {
+  /** The options that `value` reads. None of them may be derived itself. */
+  readonly from: readonly string[];
+  value(options: Readonly<Record<string, unknown>>, settings: ValuesOf<Settings>): Written;
+}
 
 /** A product's settings, translated to the options of a built-in protocol. */
 export interface Preset<Settings extends Fields = Fields> {
@@ -24,8 +35,10 @@ export interface Preset<Settings extends Fields = Fields> {
   readonly redirect?: string;
   /** Some products correct invalid settings instead of rejecting them. Returns the corrected values. */
   adjusted?(settings: ValuesOf<Settings>): Partial<ValuesOf<Settings>>;
-  /** Options of the protocol, written as in a scenario file. */
-  options(settings: ValuesOf<Settings>): Readonly<Record<string, string | number | boolean>>;
+  /** The options of the protocol that stand for the settings, or are constant. */
+  options(settings: ValuesOf<Settings>): Readonly<Record<string, Written>>;
+  /** The options that depend on other options. They are computed after the scenario has overridden those. */
+  readonly derived?: Readonly<Record<string, Derived<Settings>>>;
   /** Says how the product's default reads are weaker than those of the model. */
   readonly weakerReads?: string;
   /** Returns the reason why the product rejects these settings, or null if it accepts them. */
@@ -37,6 +50,11 @@ export const PRESET_NODES = 3;
 
 export function definePreset<const Settings extends Fields>(preset: Preset<Settings>): Preset {
   return preset as unknown as Preset;
+}
+
+/** Returns the lower end of a randomised timeout in microseconds. The result is positive, as a timeout must be. */
+export function shortestOf(timeout: unknown): number {
+  return Math.max(1, (timeout as Distribution).min);
 }
 
 export function withoutSection({ section }: Preset, key: string): string {

@@ -25,7 +25,10 @@ export type ProtocolChoice = Pick<
   | 'systems'
   | 'software'
   | 'recoveryUs'
->;
+> & {
+  /** @internal Returns the options that a preset derives anew if a node or a deployment overrides these. */
+  readonly derivedFrom?: (changes: Readonly<Record<string, unknown>>) => Readonly<Record<string, unknown>>;
+};
 
 /** A real product as one scenario has configured it. Its host adds the fields that only the host reads. */
 export interface SystemInUse {
@@ -43,6 +46,8 @@ export interface ServerPlan {
 
 /** The participants of a scenario, which faults and expectations can refer to. */
 export interface Cast extends Pick<ProtocolChoice, 'roleOptions'> {
+  /** @internal */
+  readonly derivedFrom?: ProtocolChoice['derivedFrom'];
   readonly protocol: ProtocolDefinition;
   /** The parsed values of the protocol's options. */
   readonly options: Readonly<Record<string, unknown>>;

@@ -2,12 +2,11 @@ import type { Field, Fields, ValuesOf } from '../../options/fields.js';
 import { nearest } from '../../options/nearest.js';
 import { findPreset, presets } from '../../protocols/presets/index.js';
 import { kindOfKey, type Preset, settingAt, withoutSection } from '../../protocols/presets/preset.js';
-import { defaultsOf } from '../defaults.js';
 import { offering, removing } from '../fixes/fix.js';
 import { findProtocol } from '../registry.js';
 import { flattened } from '../text/config-files.js';
 import { didYouMean, type Problems } from '../text/problem.js';
-import { checkKeys, listed, readSection, unknownName } from '../text/section.js';
+import { checkKeys, listed, readGiven, readSection, unknownName } from '../text/section.js';
 import {
   described,
   entryOf,
@@ -19,6 +18,7 @@ import {
   valueAt,
 } from '../text/tree.js';
 import type { ProtocolChoice, Reading } from './cast.js';
+import { presetOptions } from './preset-options.js';
 
 /** Reads `protocol: { preset: etcd, election-timeout: 1000 }`. Options of the underlying protocol override those of the preset. */
 export function readPreset(tree: MapTree, name: Tree, { problems, registry, release }: Reading): ProtocolChoice | null {
@@ -55,13 +55,16 @@ export function readPreset(tree: MapTree, name: Tree, { problems, registry, rele
   const why = problems.errors.length > errors ? null : (preset.whyInvalid?.(settings) ?? null);
   if (why !== null) problems.error(tree.span, why, { suggestion: `${preset.name} has the same rule.` });
   const isValid = why === null && problems.errors.length === errors;
-  const defaults = isValid ? defaultsOf(release).presetOptions(preset, preset.options(settings)) : {};
-
-  const fields = Object.entries(protocol.options).map(
-    ([key, field]) => [key, { ...field, default: defaults[key] ?? field.default } as Field] as const,
-  );
-  const overrides = { ...tree, entries: tree.entries.filter(isOption) };
-  return { protocol, options: readSection(overrides, Object.fromEntries(fields), what, problems), preset: preset.name };
+  const overrides = readGiven({ ...tree, entries: tree.entries.filter(isOption) }, protocol.options, what, problems);
+  if (!isValid) {
+    const options = { ...readSection(null, protocol.options, what, problems), ...overrides };
+    return { protocol, options, preset: preset.name };
+  }
+  return {
+    protocol,
+    ...presetOptions({ preset, settings, fields: protocol.options }, overrides, release),
+    preset: preset.name,
+  };
 }
 
 /** The keys of `config`, or null if there is none. The loader has already replaced a path with the keys of its file. */

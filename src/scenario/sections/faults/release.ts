@@ -22,7 +22,7 @@ export function readPart(
   if (cast === null) return null;
   switch (special) {
     case 'options':
-      return readOptions(tree, cast, context);
+      return withDerived(readOptions(tree, cast, context), cast);
     case 'bug':
       return readBug(tree, cast, context);
     case 'node':
@@ -42,6 +42,10 @@ export function readPart(
       );
     }
   }
+}
+
+function withDerived<Options extends Readonly<Record<string, unknown>> | null>(options: Options, cast: Cast): Options {
+  return options && { ...cast.derivedFrom?.(options), ...options };
 }
 
 /** Reads protocol options without applying defaults. */
@@ -101,7 +105,7 @@ export function readNodeOptions(
     );
     for (const name of members) nodes[name] = { ...nodes[name], ...options };
   }
-  return nodes;
+  return Object.fromEntries(Object.entries(nodes).map(([name, options]) => [name, withDerived(options, cast)]));
 }
 
 function readNode(tree: Tree, cast: Cast, reading: Reading): string | null {
