@@ -105,6 +105,21 @@ it('gives one scenario in eleven a far replica from generator 6 on, and keeps th
 });
 
 it.each([
+  ['link-cut', ['n1', 'n2', 'n3']],
+  ['minority-down', undefined],
+] as const)('lets servers be silent only behind a lasting cut that the probe found tolerable: %s', (kind, servers) => {
+  const { progressDespite: _declared, ...raft } = defaultRegistry().protocols.find(({ name }) => name === 'raft')!;
+  const base = new BaseScenario({ scenario: 'hunt', protocol: 'raft' }, 'hunt.yaml', registryWith([raft]), 6);
+  const generator = new ScenarioGenerator(base, {
+    name: '1',
+    profile: { ...DEFAULT_PROFILE, progressDespite: [kind] },
+  });
+  const { scenario } = generator.of(1 + 10 * SEEDS_PER_SCENARIO);
+  expect(scenario.faults.at(-1)).toMatchObject({ lasts: 'forever' });
+  expect(scenario.expect.mayStop?.servers).toEqual(servers);
+});
+
+it.each([
   ['work', 9_400, 12],
   ['least seeds', 1_000_000, 8],
 ])('ends the default hunt of the gate after its %s, with a whole scenario', (_, work, expected) => {

@@ -20,6 +20,7 @@ export interface Signature {
    */
   readonly needs: string;
   readonly faults: number;
+  readonly hasEndlessFault: boolean;
 }
 
 const NETWORK = { loss: 'message loss', duplicate: 'message duplication', corrupt: 'message corruption' };
@@ -46,6 +47,7 @@ export function signatureOf(text: string): Signature {
     kind: listed(verbs, options) || (document.nemesis ? 'random faults' : 'no fault'),
     needs: listed([...verbs, ...disturbancesOf(document)], options) || 'no fault',
     faults: faults.length,
+    hasEndlessFault: entries.some((fault) => fault.for === 'forever'),
   };
 }
 

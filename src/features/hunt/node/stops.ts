@@ -32,7 +32,8 @@ async function findingOfStop(stop: FirstStop, budgetMs: number, plan: FindingsPl
     stop: { kind, property },
   };
   const { message, text, isShrunk, signature } = await shrunkDraft(stop, shrinking, plan);
-  const finding = { kind, severity, property, message, seed, needs: signature.needs, text, isShrunk };
+  const needs = signature.hasEndlessFault ? `${signature.needs} · a fault that never ends` : signature.needs;
+  const finding = { kind, severity, property, message, seed, needs, text, isShrunk };
   try {
     return { ...finding, file: directory?.addPassing(`${name}-${property}-stops`, text) ?? null };
   } catch (error) {
