@@ -97,19 +97,16 @@ function asSample(given: Samples[number], name: string, unit: string): Sample {
   const { value, fault } = sample;
   if (value === null || (unit === 'ms' ? Number.isSafeInteger(value) : Number.isFinite(value))) {
     // A JavaScript metric may omit `fault`.
-    return (fault as number | null | undefined) === undefined ? { value, fault: null } : checked(sample, name);
+    return (fault as number | null | undefined) === undefined ? { value, fault: null } : withValidPeriod(sample);
   }
   const expected = unit === 'ms' ? 'whole microseconds' : 'a number';
   throw new DefinitionError(`samples() returns ${String(value)} for '${name}': expected ${expected}, or null`);
 }
 
-/** A sample must have the length of its period. A field `period` of another shape is the metric's own, and is dropped. */
-function checked(sample: Sample, name: string): Sample {
-  if (sample.period === undefined) return sample;
+/** A metric may have a field `period` of its own, which is dropped unless it gives the sample's value. */
+function withValidPeriod(sample: Sample): Sample {
   const { period, ...rest } = sample;
-  if (period?.fromUs === undefined) return rest;
-  const lengthUs = measuredLengthOf(period);
-  const value = sample.value ?? sample.observedUs;
-  if (lengthUs === value) return sample;
-  throw new DefinitionError(`samples() returns ${String(value)} for '${name}', but its period gives ${lengthUs}`);
+  if (period === undefined) return sample;
+  const isValid = period !== null && measuredLengthOf(period) === (sample.value ?? sample.observedUs);
+  return isValid ? sample : rest;
 }

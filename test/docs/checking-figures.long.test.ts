@@ -4,11 +4,11 @@ import { expect, it } from 'vitest';
 import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { layOut, page, withRealOutput } from './excerpts.js';
 
-const PAGE = 'reference/recovery.md';
+const PAGE = 'reference/checking-figures.md';
 const FIGURES = ['detection-time', 'failover-time', 'recovery-time', 'unavailability', 'catch-up-time'];
 
-// To refresh the output on the page: `npx vitest run test/docs/recovery.long.test.ts -u`.
-it('the script in docs/reference/recovery.md gets the figures of the report from the trace', async () => {
+// To refresh the output on the page: `npx vitest run test/docs/checking-figures.long.test.ts -u`.
+it('the script in docs/reference/checking-figures.md gets the figures of the report from the trace', async () => {
   const directory = temporaryDirectory();
   layOut(page(PAGE), directory);
   const actual = withRealOutput(page(PAGE), directory, ([program, ...args]) => {
