@@ -71,3 +71,23 @@ faults: [{ at: 10s, flood: leader, rate: 2000/s, for: 3s }]`,
   expect(metrics['failover-time']).toMatchObject([{ fault: 0 }]);
   expect(metrics['failover-time']![0]!.period!.untilUs).toBeGreaterThan(14_000_000);
 });
+
+it('the recovery after a failover reaches the first answer, also if loss makes such waits common', () => {
+  const { valuesOf } = run(`protocol: multi-paxos\nclients: { count: 3, rate: 10/s }\nrun: { for: 6s, settle: 1s }
+network: { loss: 20% }\nfaults: [{ at: 4s, crash: leader, for: 2s }]`);
+  expect(valuesOf('recovery-time')[0]).toBeGreaterThanOrEqual(valuesOf('unavailability')[0]!);
+});
+
+it('the healthy time between two failovers during a rollout is no part of a recovery', () => {
+  const { valuesOf } =
+    run(`protocol: { preset: consul }\nnodes: 5\nclients: { count: 3, rate: 2/s, timeout: 1s }\nrun: { for: 70s }
+faults: [{ at: 20s, deploy: all, graceful: true, every: 8s, down: 4s, for: forever }, { at: 30s, isolate: leader, for: 20s }]`);
+  expect(valuesOf('failover-time')).toHaveLength(2);
+  expect(Math.max(...valuesOf('recovery-time'))).toBeLessThan(valuesOf('longest-outage')[0]! + 1_000_000);
+});
+
+it('an outage that two faults prolong in turn has both causes', () => {
+  const { explanation } = run(`protocol: two-phase-commit\nclients: { count: 3, rate: 10/s }\nrun: { for: 10s }
+faults: [{ at: 2s, crash: coordinator, for: 2s }, { at: 3500ms, crash: participant1, for: 5s }]`);
+  expect(explanation?.obstacle).toMatch(/^coordinator1 was down.*Later, participant1 was down/);
+});

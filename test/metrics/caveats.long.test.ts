@@ -106,3 +106,9 @@ it('a latency bound that only the start-up breaks says so', () => {
   const { diagnostics } = swept(`${raft}\n${writers('5/s')}\nrun: { for: 4s }`, 'operation-latency: { atMost: 200ms }');
   expect(diagnostics.map(({ message }) => message).join()).toContain('waited for the start-up');
 });
+
+it('a recovery that began with an earlier fault says how much of it follows its own fault', () => {
+  const { caveat } = swept(`${raft}\n${writers('5/s')}\nrun: { for: 14s }
+faults: [{ at: 4s, link: { from: all, to: all }, delay: 100ms, for: 8s }, { at: 9s, crash: leader, for: 4s }]`);
+  expect(caveat?.message).toMatch(/earlier fault: [45][.\d]* s lie before/);
+});

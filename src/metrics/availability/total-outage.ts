@@ -1,5 +1,6 @@
 import { defineMetrics, periodSample, type Sample } from '../metric.js';
 import { lengthOf, type Period, totalOf } from '../timeline/periods.js';
+import type { Service } from './service.js';
 
 export const TOTAL_OUTAGE = 'total-outage';
 export const TOTAL_OUTAGE_PER_FAULT = 'total-outage.per-fault';
@@ -23,9 +24,9 @@ export const totalOutage = defineMetrics(
     samples: ({ service, outages, incidents }) => {
       if (!service.hasOperations) return {};
       return {
-        [TOTAL_OUTAGE]: [sumOf(outages.periods, null, outages.longest !== null)],
+        [TOTAL_OUTAGE]: [sumOf(outages.periods, null, outages.longest !== null, service)],
         [TOTAL_OUTAGE_PER_FAULT]: incidents.map(({ outages: own, mainFault, unfinished }) =>
-          sumOf(own, mainFault.id, unfinished !== 'outage'),
+          sumOf(own, mainFault.id, unfinished !== 'outage', service),
         ),
       };
     },
@@ -33,8 +34,12 @@ export const totalOutage = defineMetrics(
 );
 
 /** The sample's period reaches from the first outage to the last, and excludes the time in between. */
-function sumOf(outages: readonly Period[], fault: number | null, isFinished: boolean): Sample {
+function sumOf(outages: readonly Period[], fault: number | null, isFinished: boolean, service: Service): Sample {
   if (outages.length === 0) return { value: 0, fault };
   const whole = { fromUs: outages[0]!.fromUs, untilUs: outages.at(-1)!.untilUs };
-  return periodSample({ ...whole, excludedUs: lengthOf(whole) - totalOf(outages) }, fault, isFinished);
+  return periodSample(
+    service.untilAnswer({ ...whole, excludedUs: lengthOf(whole) - totalOf(outages) }),
+    fault,
+    isFinished,
+  );
 }

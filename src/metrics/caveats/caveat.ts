@@ -2,6 +2,7 @@ import type { Microseconds } from '../../sim/message.js';
 
 export const CAVEAT_KINDS = [
   'slow-service',
+  'overlap',
   'few-clients',
   'several-outages',
   'background',
@@ -16,6 +17,7 @@ export type CaveatKind = (typeof CAVEAT_KINDS)[number];
  * |Kind|`lengthUs`|`partUs`|`count`|
  * |---|---|---|---|
  * |`slow-service`|The time for which the service was slow|The longest time without an answer||
+ * |`overlap`|The part of a recovery before its fault began|The part after it||
  * |`few-clients`|The time from an incident's first outage to its last||The clients that waited|
  * |`several-outages`|The sum of an incident's outages||The outages|
  * |`background`|A stall that began while no fault was active|||
@@ -26,6 +28,8 @@ export interface Caveat {
   readonly kind: CaveatKind;
   /** The fault of the sample that the caveat qualifies, or null if it qualifies no single sample. */
   readonly fault: number | null;
+  /** For `overlap`, the fault that shares that sample. */
+  readonly otherFault?: number | undefined;
   readonly fromUs: Microseconds;
   readonly lengthUs: Microseconds;
   readonly partUs?: Microseconds | undefined;

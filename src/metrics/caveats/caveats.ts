@@ -16,6 +16,7 @@ import {
   totalOf,
 } from '../timeline/periods.js';
 import { firstAnswerAmong } from '../timeline/probes.js';
+import { stateAt } from '../timeline/timeline.js';
 import type { Caveat } from './caveat.js';
 import { slowPeriodsOf } from './slow.js';
 
@@ -32,7 +33,7 @@ export function caveatsOf(run: MeasuredRun): readonly Caveat[] {
   // Each late answer of a slow service may be an outage of its own, and so may each gap between the served clients.
   const explained = new Set([...slow.filter(({ isEvident }) => isEvident), ...few].map(({ fault }) => fault));
   const others = [...severalOutages(run), ...rareRequests(run)].filter(({ fault }) => !explained.has(fault));
-  return [...slow, ...few, ...others, ...backgroundStalls(run), ...startUpLatency(run)];
+  return [...slow, ...overlaps(run), ...few, ...others, ...backgroundStalls(run), ...startUpLatency(run)];
 }
 
 function startOf({ faults }: Incident): Microseconds {
@@ -55,6 +56,22 @@ function slowService(run: MeasuredRun): readonly Caveat[] {
     partUs: period.silenceUs,
     isEvident: period.isThroughout,
   }));
+}
+
+/** An incident is listed under one fault, but any other that is active may have caused its interruptions. */
+function overlaps({ incidents, timeline }: MeasuredRun): readonly Caveat[] {
+  return incidents.flatMap(({ faults, mainFault, recovery }) => {
+    if (mainFault.isRandom || lengthOf(recovery) === 0) return [];
+    const active = new Set([...faults, ...stateAt(timeline, faults[0]!.fromUs).faults]);
+    const others = [...active].filter(
+      (each) => each !== mainFault && (each.disrupts || each.degrades || each.isRollout),
+    );
+    const splitUs = Math.min(Math.max(mainFault.fromUs, recovery.fromUs), recovery.untilUs);
+    const parts = { fromUs: recovery.fromUs, lengthUs: splitUs - recovery.fromUs, partUs: recovery.untilUs - splitUs };
+    return others.map(
+      ({ id }): Caveat => ({ kind: 'overlap', fault: mainFault.id, otherFault: id, ...parts, isEvident: false }),
+    );
+  });
 }
 
 /** Under a light load, a client that is cut off is often the only one that asks, so its wait counts as an outage. */

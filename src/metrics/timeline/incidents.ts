@@ -76,7 +76,7 @@ function stepsOf(faults: readonly Fault[], vacancies: readonly Vacancy[], servic
     if (fault.degrades) degradedUntilUs = Math.max(degradedUntilUs, fault.untilUs);
     if (fault.mayDisrupt) degradedUntilUs = Math.max(degradedUntilUs, fromUs + service.rule.outageThresholdUs);
     // An answer from a leader that is about to be replaced does not show that the trouble is over.
-    if (vacancy?.successor && probe.answer.untilUs < vacancy.untilUs)
+    if (vacancy?.successor && !fault.isRollout && probe.answer.untilUs < vacancy.untilUs)
       degradedUntilUs = Math.max(degradedUntilUs, probeFrom(vacancy.untilUs).answer.untilUs);
     const untilUs = faults[index + 1]?.fromUs ?? service.endUs;
     const leaderless = overlapping(leaderlessPeriods, fromUs, untilUs);
@@ -140,11 +140,14 @@ class OpenIncident {
     );
     for (const part of clipped(outages, step.fromUs, step.untilUs)) this.outages.push(part);
     this.downUntilUs = outages.at(-1)?.untilUs ?? this.downUntilUs;
-    const lastStall = abnormal.findLast((stall) => stall.fromUs < step.probe.answer.untilUs);
+    const leaderless = step.leaderless.map((period) => partOf(period, fromUs, step.untilUs));
+    const stalls = abnormal.some((stall) => stall.fromUs < step.probe.answer.untilUs)
+      ? abnormal
+      : this.stallsForLeader(step);
+    const lastStall = stalls.findLast((stall) => stall.fromUs < step.probe.answer.untilUs);
     this.stalledUntilUs = lastStall?.untilUs ?? this.stalledUntilUs;
 
-    const untilUs = Math.max(this.resumedAt(step, abnormal[0]), this.recovery.untilUs);
-    const leaderless = step.leaderless.map((period) => partOf(period, fromUs, step.untilUs));
+    const untilUs = Math.max(this.resumedAt(step, stalls[0]), this.recovery.untilUs);
     // Each restart of a rollout may interrupt the service, long after the first answer and for less than the threshold.
     const restarts = abnormal.filter((stall) => stall.fromUs < step.rolloutEndUs);
     const plain = longestJoined([{ fromUs, untilUs }, ...leaderless, ...outages, ...restarts]);
@@ -173,6 +176,13 @@ class OpenIncident {
     return overlapping(stalls, step.fromUs, step.untilUs)
       .map((stall) => partOf(stall, this.recovery.fromUs, step.untilUs))
       .filter((part) => lengthOf(part) > this.disturbances.limitUs);
+  }
+
+  /** A wait for a new leader is an interruption even if operations often take as long, as they do on a lossy network. */
+  private stallsForLeader({ leaderless: [first], probe, untilUs }: Step): readonly Period[] {
+    if (first === undefined || first.fromUs >= probe.answer.untilUs) return [];
+    const stalls = overlapping(this.service.stalls, first.fromUs, first.untilUs);
+    return stalls.map((stall) => partOf(stall, this.recovery.fromUs, untilUs));
   }
 
   /** The first answer, without the time in which nobody asked for it. */

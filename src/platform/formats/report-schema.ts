@@ -95,6 +95,7 @@ const outage = object(
 const caveat = object(
   {
     kind: v.picklist(CAVEAT_KINDS),
+    otherFault: v.optional(count),
     fault: v.nullable(count),
     fromMs: time,
     lengthMs: time,

@@ -1,9 +1,10 @@
 import { ballotsBeforeDecision } from '../../metrics/protocol/ballots.js';
-import { stateAt } from '../../metrics/timeline/timeline.js';
+import { lengthOf, longestOf } from '../../metrics/timeline/periods.js';
+import { type ClusterState, periodsIn, stateAt } from '../../metrics/timeline/timeline.js';
 import type { Microseconds } from '../../sim/message.js';
 import { toleranceOf } from '../liveness/lasting-faults.js';
 import type { ObservedRun, SealedResult } from '../result-of-run.js';
-import type { RunExplanation, RunViolation } from '../run-result.js';
+import type { ClientOutage, RunExplanation, RunViolation } from '../run-result.js';
 import { obstacleAt } from './obstacle.js';
 
 /** More pairs than this say only that the detector errs everywhere. */
@@ -21,8 +22,8 @@ export function explanationOf(
   if (run.observers.recorder === null) return null;
   const stall = violations.find(({ kind, expected }) => kind === 'liveness' && !expected);
   const outage = sealed.outages?.find(({ client }) => client === null);
-  const timeUs = stall?.atUs ?? (outage && outage.fromUs + outage.lengthUs * EARLY_IN_OUTAGE);
-  const obstacle = timeUs === undefined ? null : obstacleAt(timeUs, stall === undefined, run, sealed);
+  const obstacle =
+    (stall ? obstacleAt(stall.atUs, false, run, sealed) : outage && causesOf(outage, run, sealed)) ?? null;
   const falseSuspicions = run.scenario.protocol.isDetector ? falseSuspicionsOf(run, sealed) : [];
   const lateDecisionUs = lateDecisionOf(run);
   const explanation = {
@@ -32,6 +33,21 @@ export function explanationOf(
     ...(falseSuspicions.length > 0 && { falseSuspicions }),
   };
   return Object.keys(explanation).length === 0 ? null : explanation;
+}
+
+/** Overlapping faults may prolong an outage one after the other, so the cause is sought again after they have changed. */
+function causesOf({ fromUs, lengthUs }: ClientOutage, run: ObservedRun, sealed: SealedResult): string | null {
+  const earlyUs = fromUs + lengthUs * EARLY_IN_OUTAGE;
+  const first = obstacleAt(earlyUs, true, run, sealed);
+  const timeline = run.observers.recorder!.timeline();
+  const early = stateAt(timeline, earlyUs).faults;
+  const hasChanged = ({ faults }: ClusterState) =>
+    faults.length > 0 && (faults.length !== early.length || faults.some((fault) => !early.includes(fault)));
+  const later = longestOf(periodsIn(timeline, hasChanged), earlyUs, fromUs + lengthUs);
+  if (lengthOf(later) < lengthUs * EARLY_IN_OUTAGE) return first;
+  const second = obstacleAt(later.fromUs + lengthOf(later) / 2, true, run, sealed);
+  if (first === null || second === null || first === second) return first ?? second;
+  return `${first}. Later, ${second}`;
 }
 
 /** The metrics count from the first ballot, so they do not show that no proposer started for a long time. */

@@ -5,7 +5,7 @@ import { describeFault } from '../../faults/describe-fault.js';
 import { pause } from '../../faults/verbs/pause.js';
 import type { Sample } from '../../metrics/metric.js';
 import { IN_DOUBT_TIME } from '../../metrics/protocol/in-doubt.js';
-import { NEVER } from '../../metrics/timeline/periods.js';
+import { NEVER, overlapping } from '../../metrics/timeline/periods.js';
 import { areLinked, hasQuorum } from '../../metrics/timeline/reach.js';
 import { type ClusterState, stateAt } from '../../metrics/timeline/timeline.js';
 import { isFailover, type Vacancy, vacanciesOf } from '../../metrics/timeline/vacancies.js';
@@ -170,11 +170,15 @@ function slowRoundTrips({ scenario, episodes, state }: Moment): string | null {
 }
 
 /** If nothing has stopped, what remains is whatever slows the servers or loses their messages. */
-function degradation({ scenario, episodes, state, isOutage }: Moment): string | null {
+function degradation({ scenario, episodes, state, isOutage, vacancies, timeUs }: Moment): string | null {
   if (!isOutage || state.stopped.size > 0 || state.unheard.size > 0) return null;
   if (state.faults.some(({ degrades, isRollout }) => !degrades && !isRollout)) return null;
   const faults = [...new Set(state.faults.map(({ id }) => describeFault(episodes[id]!.entry)))];
   const { loss } = scenario.network;
-  if (faults.length > 0) return `every server was up, but the ${faults.join(' and the ')} slowed the service`;
+  const isLeaderless = overlapping(vacancies, timeUs, timeUs + 1).length > 0;
+  const effect = isLeaderless
+    ? `left the cluster without a working ${scenario.protocol.leaderRole}`
+    : 'slowed the service';
+  if (faults.length > 0) return `every server was up, but the ${faults.join(' and the ')} ${effect}`;
   return loss > 0 ? `no fault was active, but network.loss is ${limit(loss, 'share')}` : null;
 }

@@ -66,12 +66,13 @@ function factsOf(totals: Totals, { scope, fewerWillDo, swept }: RunConditions): 
     ...lostRoles(totals),
     ...weakerReads(totals),
     ...deadlineRemarks(scenario, evidence.firstFailure?.violation.property),
+    ...(scope === 'part' ? [] : caveatFacts(totals)),
     // These facts compare the statistics of a whole sweep.
     ...(isPart(scope)
       ? []
       : [
           ...misleading(totals),
-          ...caveatFacts(totals),
+
           ...blindSpotsOf(totals),
           ...weakBoundsOf(totals),
           ...thinEvidenceOf(totals),

@@ -28,17 +28,28 @@ interface Wording {
 /** Random arrivals leave a long gap now and then. Gaps matter if they follow this fraction of the faults. */
 const FREQUENT = 1 / 3;
 
-/** A stall resembles a recovery if it is at least this fraction as long. */
+/** An outage resembles a recovery if it is at least this fraction as long. A shorter stall must be as long. */
 const SIMILAR = 1 / 2;
+
+/** Stalls without a fault matter if this fraction of the seeds have one that resembles a recovery. */
+const RECURRENT = 0.1;
+
+/** A slow service was also down if it gave no answer for more than this fraction of the time. */
+const LONG_SILENCE = 1 / 4;
 
 const WORDINGS: readonly Wording[] = [
   {
     kind: 'slow-service',
-    sentence: ({ lengthUs, partUs, isEvident }) =>
-      `The service was slow, not down: no answer for at most ${span(partUs!)}; ${isEvident ? 'slow' : 'slow at times'} for ${span(lengthUs)}`,
+    sentence: slowSentence,
     isNotable: () => true,
     coveredBy: [`${LATENCY}.during-fault`],
     remedy: `Add a bound on ${LATENCY}.during-fault`,
+  },
+  {
+    kind: 'overlap',
+    sentence: ({ lengthUs, partUs }) =>
+      `It starts with an earlier fault: ${span(lengthUs)} lie before the fault under which it is listed, and ${span(partUs!)} after it`,
+    isNotable: ({ longest }, { scenario }) => longest!.caveat.lengthUs > scenario.expect.outageThresholdUs,
   },
   {
     kind: 'few-clients',
@@ -66,12 +77,19 @@ const WORDINGS: readonly Wording[] = [
   {
     kind: 'rare-requests',
     sentence: ({ lengthUs, partUs }, totals) =>
-      `The clients asked too rarely to measure it closely: no ${probeOf(totals)} was sent for ${span(partUs!)} of the first ${span(lengthUs)} after the fault`,
+      `The clients asked too rarely to measure downtime closely: no ${probeOf(totals)} was sent for ${span(partUs!)} of the first ${span(lengthUs)} after the fault`,
     isNotable: (tally, totals) =>
-      tally.caveats >= FREQUENT * totals.evidence.samples.of(RECOVERY_TIME).count || mayHideMiss(tally, totals),
+      tally.lengths.count >= FREQUENT * totals.evidence.samples.of(RECOVERY_TIME).count || mayHideMiss(tally, totals),
     remedy: "Raise 'clients.rate'",
   },
 ];
+
+function slowSentence({ lengthUs, partUs, isEvident }: Caveat): string {
+  const extent = `slow${isEvident ? '' : ' at times'} for ${span(lengthUs)}`;
+  return partUs! > LONG_SILENCE * lengthUs
+    ? `The service was ${extent}, and gave no answer for ${span(partUs!)} of that time`
+    : `The service was slow, not down: no answer for at most ${span(partUs!)}; ${extent}`;
+}
 
 export function caveatFacts(totals: Totals): readonly Fact[] {
   return [...recoveryCaveats(totals), ...startUpCaveat(totals)];
@@ -124,13 +142,15 @@ function mayHideMiss({ longest }: CaveatTally, totals: Totals): boolean {
   return metBounds(totals).some(({ metric, atMost }) => metric === RECOVERY_TIME && longestMs > atMost!);
 }
 
-function resemblesRecovery({ longest }: CaveatTally, { scenario, evidence }: Totals): boolean {
-  const { lengthUs } = longest!.caveat;
-  const shortestUs = evidence.samples
-    .of(RECOVERY_TIME)
-    .counted()
-    .values.find((value) => value > 0);
-  return shortestUs === undefined ? lengthUs > scenario.expect.outageThresholdUs : lengthUs >= SIMILAR * shortestUs;
+function resemblesRecovery({ lengths, longest }: CaveatTally, { scenario, evidence }: Totals): boolean {
+  const { values } = evidence.samples.of(RECOVERY_TIME).counted();
+  const interruptions = values.filter((value) => value > 0);
+  const isOutage = longest!.caveat.lengthUs > scenario.expect.outageThresholdUs;
+  if (interruptions.length === 0) return isOutage;
+  const leastUs = (isOutage ? SIMILAR : 1) * interruptions[Math.floor((interruptions.length - 1) / 2)]!;
+  const stalls = lengths.counted();
+  const similar = stalls.counts.reduce((sum, count, index) => sum + (stalls.values[index]! >= leastUs ? count : 0), 0);
+  return similar >= (isOutage ? 1 : RECURRENT * evidence.runs);
 }
 
 function probeOf({ scenario }: Totals): string {

@@ -7,6 +7,7 @@ import type { RunResult } from '../../run-result.js';
 /** The metrics whose samples each kind of caveat can put in doubt. */
 const QUALIFIED: Readonly<Record<CaveatKind, readonly string[]>> = {
   'slow-service': [RECOVERY_TIME],
+  overlap: [],
   'few-clients': [],
   'several-outages': [RECOVERY_TIME],
   background: [RECOVERY_TIME, UNAVAILABILITY],
@@ -23,8 +24,8 @@ export interface CaveatExample {
 
 /** The caveats of one kind in a sweep. */
 export class CaveatTally {
-  /** The number of caveats, and the sum of their counts. */
-  caveats = 0;
+  readonly lengths = new SampleCounts();
+  /** The sum of the caveats' counts. */
   counted = 0;
   longestPartUs = 0;
   longest: CaveatExample | null = null;
@@ -38,7 +39,7 @@ export class CaveatTally {
       const { fault, lengthUs, partUs = 0, count = 0, isEvident } = caveat;
       const exceeds = (other: CaveatExample | null) => other === null || lengthUs > other.caveat.lengthUs;
       const example = () => ({ caveat, seed, entry: faults.find(({ id }) => id === fault)?.entry });
-      this.caveats += 1;
+      this.lengths.add(lengthUs);
       this.counted += count;
       this.longestPartUs = Math.max(this.longestPartUs, partUs);
       if (exceeds(this.longest)) this.longest = example();
@@ -56,15 +57,29 @@ export class CaveatTally {
 
 export class CaveatTotals {
   private readonly tallies = new Map<CaveatKind, CaveatTally>();
+  /** For each entry under which incidents are listed, the other entries whose faults were active in them. */
+  readonly sharedWith = new Map<string, Set<string>>();
 
   of(kind: CaveatKind): CaveatTally {
     return entryOf(this.tallies, kind, () => new CaveatTally());
   }
 
   add(run: RunResult): void {
+    this.addOverlaps(run);
     for (const kind of CAVEAT_KINDS) {
       const own = (run.caveats ?? []).filter((caveat) => caveat.kind === kind);
       this.of(kind).add(own, run, kind);
+    }
+  }
+
+  private addOverlaps({ caveats = [], faults }: RunResult): void {
+    const overlaps = caveats.filter(({ otherFault }) => otherFault !== undefined);
+    if (overlaps.length === 0) return;
+    const entries = new Map<unknown, string>(faults.map(({ id, entry }) => [id, entry]));
+    for (const { fault, otherFault } of overlaps) {
+      const [main, other] = [entries.get(fault), entries.get(otherFault)];
+      if (main !== undefined && other !== undefined && main !== other)
+        entryOf(this.sharedWith, main, () => new Set()).add(other);
     }
   }
 }
