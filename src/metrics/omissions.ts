@@ -5,6 +5,7 @@ import { availableTime } from './availability/availability.js';
 import { settlePhaseOmissions } from './availability/fault-phase.js';
 import { LATENCY } from './availability/operation-latency.js';
 import { START_UP_TIME, unaskedAtStart } from './availability/start-up.js';
+import { TOTAL_OUTAGE } from './availability/total-outage.js';
 import { firstDetectionOf, isCutShort, LAST_DETECTION, lastDetectionOf } from './leadership/detection.js';
 import { unloggedFailovers } from './leadership/unlogged-failovers.js';
 import type { MeasuredRun, MetricsContext, Sample } from './metric.js';
@@ -49,6 +50,11 @@ const CUT_SHORT = {
   cause: 'unobserved',
 } as const;
 
+const UNASKED_VACANCY = {
+  what: 'leaves out time without a leader in which no client was waiting',
+  remedy: "Raise 'clients.rate'",
+} as const;
+
 export const omissions: readonly Omission[] = [
   {
     name: 'same-leader',
@@ -88,6 +94,25 @@ export const omissions: readonly Omission[] = [
     what: 'leaves out every observer except the first',
     coveredBy: LAST_DETECTION,
     measure: (_run, _context, samples) => (samples[LAST_DETECTION] ?? []).map(({ value }) => value),
+  },
+  {
+    name: 'unasked-vacancy',
+    metrics: ['longest-outage', 'unavailability'],
+    ...UNASKED_VACANCY,
+    measure: (run) => withVacancies(run).map(lengthOf),
+  },
+  {
+    name: 'unasked-vacancy-total',
+    metrics: [TOTAL_OUTAGE],
+    ...UNASKED_VACANCY,
+    measure: (run) => ofAny(withVacancies(run), totalOf),
+  },
+  {
+    name: 'unasked-vacancy-time',
+    metrics: ['available-time'],
+    ...UNASKED_VACANCY,
+    isAlwaysReported: true,
+    measure: (run) => ofAny(withVacancies(run), (down) => availableTime(run, down)),
   },
   {
     name: 'late-first-request',
@@ -183,6 +208,20 @@ function withShortStalls(run: MeasuredRun): Values {
   return totalOf(down) - totalOf(disturbances.outages) > service.rule.outageThresholdUs
     ? [availableTime(run, down)]
     : [];
+}
+
+/** The outages, joined with the vacancies that interrupt the service. It is empty unless that adds more than an outage threshold. */
+function withVacancies({ incidents, disturbances: { outages }, service }: MeasuredRun): readonly Period[] {
+  const { outageThresholdUs } = service.rule;
+  const vacancies = incidents
+    .flatMap(({ leaderless }) => leaderless)
+    .filter((each) => lengthOf(each) > outageThresholdUs);
+  const down = merged([...outages, ...vacancies].sort((a, b) => a.fromUs - b.fromUs));
+  return totalOf(down) - totalOf(outages) > outageThresholdUs ? down : [];
+}
+
+function ofAny(periods: readonly Period[], figureOf: (periods: readonly Period[]) => number): Values {
+  return periods.length === 0 ? [] : [figureOf(periods)];
 }
 
 function endedVacancies({ vacancies }: MeasuredRun): readonly Vacancy[] {

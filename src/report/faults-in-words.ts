@@ -1,6 +1,7 @@
 import { appendTo } from '../collections/maps.js';
 import { type DescribedEntry, describeFault, faultNoun, onNodes } from '../faults/describe-fault.js';
 import { faultNamed } from '../faults/traits.js';
+import { lengthOf } from '../metrics/timeline/periods.js';
 import type { FaultEpisode, Intercepted, Sample, ScenarioResult, TraceRow } from '../runner/result.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { type Bound, instant, span } from '../text/quantities.js';
@@ -87,16 +88,21 @@ export function interceptedInWords({ action, delayUs, message, from, to }: Inter
   return printable(`${noun} of ${message.type} from ${from} to ${to}`);
 }
 
+/** A period does not start with its fault if the two are more than this fraction of its length apart. */
+const ELSEWHERE = 0.25;
+
 /** Describes an out-of-bounds sample, such as `seed 17: 612 ms after the crash of n2 at 3.100 s`. */
 export function sampleSentence(
   seed: number,
   { verb, nodes, cut, process, startUs }: FaultEpisode & Pick<Decisive, 'cut' | 'process'>,
-  { value, observedUs }: Omit<Sample, 'fault'>,
+  { value, observedUs, period }: Omit<Sample, 'fault'>,
   bounds: readonly Bound[] = [],
 ): string {
   const unfinished = observedUs ? `at least ${span(observedUs, bounds)}` : 'not observed';
   const took = value === null ? unfinished : span(value, bounds);
-  return `seed ${seed}: ${took} after the ${hitInWords(verb, nodes, cut, process)} at ${instant(startUs)}`;
+  const fault = `the ${hitInWords(verb, nodes, cut, process)} at ${instant(startUs)}`;
+  const startsElsewhere = period !== undefined && Math.abs(period.fromUs - startUs) > ELSEWHERE * lengthOf(period);
+  return `seed ${seed}: ${took} ${startsElsewhere ? `from ${instant(period.fromUs)}, listed under` : 'after'} ${fault}`;
 }
 
 /** Describes where a run reached a forbidden coverage mark, as in `seed 17: n2 reaches split-vote at 3.100 s`. */

@@ -22,6 +22,8 @@ const raft = 'protocol: raft\nnodes: 3';
 const clients = 'clients: { count: 2, rate: 10/s }';
 const stopping = 'clients: { count: 2, rate: 10/s, until: settle, retry: { attempts: 2 } }';
 const unobserved = `${raft}\n${stopping}\nrun: { for: 3s, settle: 5s }\nfaults: [{ at: 2500ms, crash: [n1, n2], for: forever }]`;
+const rarelyAsked = `${raft}\nclients: { count: 1, rate: 5/s, phases: { mixed: 4s, idle: 8s } }
+run: { for: 15s, settle: 1s }\nfaults: [{ at: 4500ms, crash: [n1, n2, n3], for: 10s }]`;
 const slowObserver = `protocol: heartbeat\nnodes: 3\nrun: { for: 6s, settle: 1s }\noptions: { n3: { shift: 3s } }`;
 
 const slowLink = `protocol: primary-backup\nnodes: 2\nclients: { count: 1, rate: 50/s, mix: { write: 1 } }\nrun: { for: 2s }
@@ -51,6 +53,9 @@ faults: [${[3, 5, 7].map((at) => `{ at: ${at}s, pause: leader, for: 800ms }`)}]`
     `${slowObserver}\nfaults: [{ at: 1s, crash: n1, for: forever }]`,
     'detection-time: { atMost: 250ms }',
   ],
+  'unasked-vacancy': [rarelyAsked, 'longest-outage: { atMost: 9s }'],
+  'unasked-vacancy-total': [rarelyAsked, 'total-outage: { atMost: 9s }'],
+  'unasked-vacancy-time': [rarelyAsked, 'available-time: { atLeast: 70% }'],
   'late-first-request': [
     'protocol: quorum-replication\nnodes: 3\nclients: { count: 1, rate: 2/m }\nrun: { for: 90s, settle: 1s }',
     'start-up-time: { atMost: 2s }',

@@ -91,3 +91,10 @@ it('an outage that two faults prolong in turn has both causes', () => {
 faults: [{ at: 2s, crash: coordinator, for: 2s }, { at: 3500ms, crash: participant1, for: 5s }]`);
   expect(explanation?.obstacle).toMatch(/^coordinator1 was down.*Later, participant1 was down/);
 });
+
+it('an outage that outlasts a quick failover is put down to the timeout of the clients', () => {
+  const { explanation } =
+    run(`protocol: raft\nnodes: 3\nclients: { count: 2, rate: 20/s, timeout: 2s }\nrun: { for: 6s }
+faults: [{ at: 3s, pause: leader, for: 3s }]`);
+  expect(explanation?.obstacle).toMatch(/took over after \d+ ms, but .* clients.timeout, which is 2 s/);
+});

@@ -40,13 +40,19 @@ describe('a slow service', () => {
       expect(slow.partUs! / 1e3).toBeGreaterThan(300);
       expect(slow.partUs! / 1e3).toBeLessThan(400);
     }
-    expect(caveat).toMatchObject({ severity: 'note', message: expect.stringContaining('slow, not down') });
+    expect(caveat).toMatchObject({ severity: 'note', message: expect.stringContaining('The service was slow for') });
   });
 
   it('cannot meet a bound on recovery-time silently because the load is light', () => {
     const text = `${raft}\n${writers('20/m')}\n${slowLinks}`;
     expect(swept(text, 'recovery-time: { atMost: 5s }').caveat?.severity).toBe('warning');
     expect(swept(text, 'recovery-time: { atMost: 25s }').caveat?.severity).toBe('note');
+  });
+
+  it('is said to fail if the clients give up', () => {
+    const { caveat } = swept(`protocol: quorum-replication\nnodes: 3\nrun: { for: 8s }
+clients: { count: 2, rate: 5/s, retry: { attempts: 1 } }\nfaults: [{ at: 2s, link: { from: all, to: all }, loss: 40%, for: 5s }]`);
+    expect(caveat?.message).toMatch(/the service failed \d+ of \d+ operations/);
   });
 
   it('is not claimed while only reads are answered', () => {

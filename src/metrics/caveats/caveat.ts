@@ -16,7 +16,7 @@ export type CaveatKind = (typeof CAVEAT_KINDS)[number];
  *
  * |Kind|`lengthUs`|`partUs`|`count`|
  * |---|---|---|---|
- * |`slow-service`|The time for which the service was slow|The longest time without an answer||
+ * |`slow-service`|The time for which the service was slow|The longest time without an answer|The operations that failed|
  * |`overlap`|The part of a recovery before its fault began|The part after it||
  * |`few-clients`|The time from an incident's first outage to its last||The clients that waited|
  * |`several-outages`|The sum of an incident's outages||The outages|
@@ -34,6 +34,8 @@ export interface Caveat {
   readonly lengthUs: Microseconds;
   readonly partUs?: Microseconds | undefined;
   readonly count?: number | undefined;
+  /** For `slow-service`, the number of operations in the period. */
+  readonly outOf?: number | undefined;
   /** True if the run gives reason to read the sample as `lengthUs`, and does not merely fail to exclude that. */
   readonly isEvident: boolean;
 }

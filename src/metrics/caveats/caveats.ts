@@ -54,6 +54,8 @@ function slowService(run: MeasuredRun): readonly Caveat[] {
     fromUs: period.fromUs,
     lengthUs: lengthOf(period),
     partUs: period.silenceUs,
+    count: period.unanswered,
+    outOf: period.operations,
     isEvident: period.isThroughout,
   }));
 }

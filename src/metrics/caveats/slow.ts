@@ -10,6 +10,9 @@ import { lengthOf, merged, overlapping, type Period } from '../timeline/periods.
 export interface SlowPeriod extends Period {
   /** The longest time for which operations waited while none like them was answered. */
   readonly silenceUs: Microseconds;
+  /** The operations that were invoked in the period, and those of them that ended without an answer. */
+  readonly operations: number;
+  readonly unanswered: number;
   /** Whether most operations were late. */
   readonly isThroughout: boolean;
 }
@@ -34,8 +37,7 @@ export function slowPeriodsOf(run: MeasuredRun): readonly SlowPeriod[] {
   const windows = joined([...degraded, ...disturbances.outages]);
   if (windows.length === 0) return [];
   const isLate = (operation: ClientOperation): boolean =>
-    latencyOf(operation, service) > disturbances.limitUs ||
-    (operation.outcome !== null && !service.rule.isAnswer(operation));
+    latencyOf(operation, service) > disturbances.limitUs || hasFailed(operation, service);
   const disturbed = joined([...timeline.faults, ...disturbances.outages]);
   const classes = [true, false].map((isWrite): OperationClass => {
     const belongs = (operation: ClientOperation) => service.rule.isWrite(operation) === isWrite;
@@ -75,7 +77,15 @@ function slowPeriodIn(
   const meanLatencyUs = late.reduce((sum, each) => sum + latencyOf(each, service), 0) / late.length;
   // Otherwise the late operations have all waited for the end of one outage.
   if (untilUs - fromUs < CLEAR_FACTOR * Math.max(silenceUs, meanLatencyUs)) return null;
-  return { fromUs, untilUs, silenceUs, isThroughout: slow.some(({ fraction }) => fraction > 1 / 2) };
+  const operations = invokedIn({ fromUs, untilUs }, service.operations);
+  return {
+    fromUs,
+    untilUs,
+    silenceUs,
+    operations: operations.length,
+    unanswered: operations.filter((each) => hasFailed(each, service)).length,
+    isThroughout: slow.some(({ fraction }) => fraction > 1 / 2),
+  };
 }
 
 /** An operation without an answer waits until another one of its class gets one. */
@@ -101,6 +111,10 @@ function invokedIn({ fromUs, untilUs }: Period, operations: readonly ClientOpera
   const firstFrom = (timeUs: Microseconds) =>
     firstIndex(operations.length, (index) => operations[index]!.invokedUs >= timeUs);
   return operations.slice(firstFrom(fromUs), firstFrom(untilUs));
+}
+
+function hasFailed(operation: ClientOperation, { rule }: Service): boolean {
+  return operation.outcome !== null && !rule.isAnswer(operation);
 }
 
 function latencyOf({ invokedUs, endedUs }: ClientOperation, { endUs }: Service): Microseconds {

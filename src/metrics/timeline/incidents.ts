@@ -24,6 +24,8 @@ export interface Incident {
   readonly longestStallUs: Microseconds;
   /** @internal Its outages, as far as they lie before the next incident. */
   readonly outages: readonly Period[];
+  /** @internal The vacancies that interrupt the service during the incident. */
+  readonly leaderless: readonly Period[];
   /** The total length of its outages. */
   readonly downUs: Microseconds;
   /** What was still in progress when the clients stopped. The times above are then lower limits. */
@@ -224,6 +226,7 @@ class OpenIncident {
       longestStall,
       longestStallUs,
       outages,
+      leaderless: steps.flatMap((step) => step.leaderless),
       downUs,
       unfinished: this.unfinished(),
     };

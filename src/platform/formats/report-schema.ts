@@ -101,6 +101,7 @@ const caveat = object(
     lengthMs: time,
     partMs: v.optional(time),
     count: v.optional(count),
+    outOf: v.optional(count),
     isEvident: flag,
   },
   ({ fromMs, lengthMs, partMs, ...rest }) => ({

@@ -5,7 +5,7 @@ import { describeFault } from '../../faults/describe-fault.js';
 import { pause } from '../../faults/verbs/pause.js';
 import type { Sample } from '../../metrics/metric.js';
 import { IN_DOUBT_TIME } from '../../metrics/protocol/in-doubt.js';
-import { NEVER, overlapping } from '../../metrics/timeline/periods.js';
+import { lengthOf, NEVER, overlapping } from '../../metrics/timeline/periods.js';
 import { areLinked, hasQuorum } from '../../metrics/timeline/reach.js';
 import { type ClusterState, stateAt } from '../../metrics/timeline/timeline.js';
 import { isFailover, type Vacancy, vacanciesOf } from '../../metrics/timeline/vacancies.js';
@@ -45,6 +45,7 @@ export function obstacleAt(
     own('missingNodes') ??
     lostLeader(moment, cluster, families) ??
     own('awaitedNode') ??
+    clientTimeout(moment) ??
     slowRoundTrips(moment) ??
     own('stuckState') ??
     degradation(moment)
@@ -144,6 +145,21 @@ function lostLeader(moment: Moment, cluster: BlockedCluster, families: readonly 
   const marks = (timeline.appointerMarks ?? []).filter((mark) => fromUs <= mark.fromUs && mark.fromUs < backUs);
   const reason = families.find((family) => family.noSuccessor)?.noSuccessor?.(marks) ?? null;
   return `${absence}. ${detection}, but no other node took over${reason === null ? meanwhile : `, because ${reason}`}`;
+}
+
+/** A quick failover does not help the clients whose requests the old leader still holds. */
+function clientTimeout({ scenario, simulation, vacancies, state, timeUs, isOutage }: Moment): string | null {
+  const { clients, protocol } = scenario;
+  const vacancy = vacancies.findLast(({ untilUs }) => untilUs <= timeUs);
+  if (!isOutage || vacancy === undefined || !isFailover(vacancy) || timeUs - vacancy.fromUs >= clients.timeoutUs)
+    return null;
+  const successor = vacancy.successor!.node;
+  const isHindered = state.faults.some(
+    ({ degrades, nodes }) => degrades && (nodes.length === 0 || nodes.includes(successor)),
+  );
+  if (isHindered || clients.from !== undefined || clients.hedgeUs != null) return null;
+  const takeover = `${simulation.nameOf(successor)} took over after ${span(lengthOf(vacancy))}`;
+  return `${takeover}, but a client that has asked the old ${protocol.leaderRole} waits for clients.timeout, which is ${duration(clients.timeoutUs)}`;
 }
 
 function slowRoundTrips({ scenario, episodes, state }: Moment): string | null {

@@ -67,6 +67,7 @@ function factsOf(totals: Totals, { scope, fewerWillDo, swept }: RunConditions): 
     ...weakerReads(totals),
     ...deadlineRemarks(scenario, evidence.firstFailure?.violation.property),
     ...(scope === 'part' ? [] : caveatFacts(totals)),
+    ...(scope === 'selected-seed' ? blindSpotsOf(totals).filter(({ kind }) => kind === 'bound-misleads') : []),
     // These facts compare the statistics of a whole sweep.
     ...(isPart(scope)
       ? []

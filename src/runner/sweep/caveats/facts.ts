@@ -7,7 +7,7 @@ import { LONGEST_OUTAGE, RECOVERY_TIME } from '../../../metrics/availability/out
 import { TOTAL_OUTAGE, TOTAL_OUTAGE_PER_FAULT } from '../../../metrics/availability/total-outage.js';
 import type { Caveat, CaveatKind } from '../../../metrics/caveats/caveat.js';
 import type { MetricExpectation } from '../../../scenario/scenario.js';
-import { plural, span } from '../../../text/quantities.js';
+import { plural, span, withCommas } from '../../../text/quantities.js';
 import { judged } from '../../checks/expectations.js';
 import type { ScenarioResult } from '../../result.js';
 import type { Fact } from '../../verdict/facts.js';
@@ -17,7 +17,7 @@ type Totals = Pick<ScenarioResult, 'scenario' | 'evidence'>;
 
 interface Wording {
   readonly kind: CaveatKind;
-  sentence(caveat: Caveat, totals: Totals): string;
+  sentence(caveat: Caveat): string;
   /** Whether the caveats deserve a note even if no bound depends on them. */
   isNotable(tally: CaveatTally, totals: Totals): boolean;
   /** A scenario that lists one of these metrics measures the case on purpose, and gets no warning. */
@@ -34,8 +34,8 @@ const SIMILAR = 1 / 2;
 /** Stalls without a fault matter if this fraction of the seeds have one that resembles a recovery. */
 const RECURRENT = 0.1;
 
-/** A slow service was also down if it gave no answer for more than this fraction of the time. */
-const LONG_SILENCE = 1 / 4;
+/** A service is described as failing, and not as slow, if more than this fraction of the operations got no answer. */
+const MANY_FAILURES = 0.1;
 
 const WORDINGS: readonly Wording[] = [
   {
@@ -76,19 +76,19 @@ const WORDINGS: readonly Wording[] = [
   },
   {
     kind: 'rare-requests',
-    sentence: ({ lengthUs, partUs }, totals) =>
-      `The clients asked too rarely to measure downtime closely: no ${probeOf(totals)} was sent for ${span(partUs!)} of the first ${span(lengthUs)} after the fault`,
+    sentence: ({ lengthUs, partUs }) =>
+      `The clients asked too rarely to measure downtime closely: for ${span(partUs!)} of the first ${span(lengthUs)} after the fault, nothing showed whether the service worked`,
     isNotable: (tally, totals) =>
       tally.lengths.count >= FREQUENT * totals.evidence.samples.of(RECOVERY_TIME).count || mayHideMiss(tally, totals),
     remedy: "Raise 'clients.rate'",
   },
 ];
 
-function slowSentence({ lengthUs, partUs, isEvident }: Caveat): string {
-  const extent = `slow${isEvident ? '' : ' at times'} for ${span(lengthUs)}`;
-  return partUs! > LONG_SILENCE * lengthUs
-    ? `The service was ${extent}, and gave no answer for ${span(partUs!)} of that time`
-    : `The service was slow, not down: no answer for at most ${span(partUs!)}; ${extent}`;
+function slowSentence({ lengthUs, partUs, count = 0, outOf = 0, isEvident }: Caveat): string {
+  const silence = `no answer for at most ${span(partUs!)}`;
+  if (count > MANY_FAILURES * outOf)
+    return `For ${span(lengthUs)}, the service failed ${withCommas(count)} of ${plural(outOf, 'operation')}, with ${silence}`;
+  return `The service was slow${isEvident ? '' : ' at times'} for ${span(lengthUs)}, with ${silence}`;
 }
 
 export function caveatFacts(totals: Totals): readonly Fact[] {
@@ -103,7 +103,7 @@ function recoveryCaveats(totals: Totals): readonly Fact[] {
     const bound = boundInDoubt(wording, tally, totals);
     if (bound === undefined && !wording.isNotable(tally, totals)) return [];
     const example = bound === undefined ? tally.longest : tally.longestEvident!;
-    const text = wording.sentence(example.caveat, totals) + placeOf(example, totals);
+    const text = wording.sentence(example.caveat) + placeOf(example, totals);
     return [{ text, bound, remedy: wording.remedy }];
   });
   if (cases.length === 0) return [];
@@ -151,11 +151,6 @@ function resemblesRecovery({ lengths, longest }: CaveatTally, { scenario, eviden
   const stalls = lengths.counted();
   const similar = stalls.counts.reduce((sum, count, index) => sum + (stalls.values[index]! >= leastUs ? count : 0), 0);
   return similar >= (isOutage ? 1 : RECURRENT * evidence.runs);
-}
-
-function probeOf({ scenario }: Totals): string {
-  const operations = Object.values(scenario.clients.workload?.model.operations ?? {});
-  return operations.some(({ readOnly }) => !readOnly) ? 'write' : 'request';
 }
 
 function placeOf({ caveat, seed, entry }: CaveatExample, { evidence }: Totals): string {

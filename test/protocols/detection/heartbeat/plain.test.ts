@@ -79,7 +79,7 @@ describe('the plain heartbeat detector', () => {
     const text = `${plain('3s')}\nexpect: { eventually: [{ eventual-strong-accuracy: true, within: forever }] }`;
     const timesMetIn = (scenario: string) => runsOf(scenario, 1)[0]!.eventually[0];
     expect(timesMetIn(text)).toEqual([expect.any(Number)]);
-    expect(timesMetIn(`${text}\nbug: timeout-too-short`)).toEqual([]);
+    expect(timesMetIn(`${text}\nbug: timeout-too-short`)).toEqual([null]);
   });
 
   it.each([
