@@ -18,6 +18,7 @@ import { endsAtKnownFinding, isExpected, isKnown } from './checks/findings.js';
 import { asksFor, type Observers } from './checks/observers.js';
 import type { PropertyChecker } from './checks/violations.js';
 import { explanationOf } from './recording/explanation.js';
+import { leadersIn } from './recording/leaders.js';
 import { measuredRunOf } from './recording/measured-run.js';
 import { NodeNames } from './recording/node-names.js';
 import { outageRuleOf } from './recording/outage-rule.js';
@@ -174,16 +175,18 @@ function windowsOf(
 function measure(
   { scenario, observers: { measurement } }: ObservedRun,
   run: MeasuredRun,
-): Pick<RunResult, 'metrics' | 'omitted' | 'caveats'> {
+): Pick<RunResult, 'metrics' | 'omitted' | 'caveats' | 'leaders'> {
   const metrics = measurement.samples(run);
   const omitted = omissionsFor(scenario.expect.metrics)
     .map(({ name, measure }) => [name, measure(run, measurement.context, metrics)] as const)
     .filter(([, values]) => values.length > 0);
   const caveats = caveatsOf(run);
+  const leaders = leadersIn(scenario, run.timeline.terms);
   return {
     metrics,
     ...(omitted.length > 0 && { omitted: Object.fromEntries(omitted) }),
     ...(caveats.length > 0 && { caveats }),
+    ...(leaders !== null && { leaders }),
   };
 }
 

@@ -94,6 +94,8 @@ export interface RunResult {
   readonly outages?: readonly ClientOutage[];
   /** If the run ended during a recovery: when its continuation saw the service answer again. */
   readonly resumedUs?: number;
+  /** If the scenario has `regions` or `options` for single nodes: how often each node took over as the leader. */
+  readonly leaders?: Readonly<Record<string, number>>;
   /** Probable errors in the protocol's code or definition, such as a misspelled role. Absent if there are none. */
   readonly warnings?: readonly string[];
   /** The warnings and notes about this seed. Absent if there are none. */

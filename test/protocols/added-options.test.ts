@@ -4,7 +4,7 @@ import { defineProtocol } from '../../src/protocols/kit/define.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { runSeed } from '../../src/runner/run.js';
-import { scenarioOf } from '../runner/scenario-of.js';
+import { scenariosOf } from '../runner/scenario-of.js';
 
 /** The number of options that each protocol had in 0.7.0. These numbers never change, because later options have `since`. */
 const ORIGINAL_OPTIONS: Readonly<Record<string, number>> = {
@@ -44,12 +44,28 @@ function derived(protocol: ProtocolDefinition, name: string, field: Field): Prot
   } as never);
 }
 
-function scenarioWith(protocol: ProtocolDefinition) {
-  return scenarioOf('run: { for: 1s, settle: 1s }\nfaults: [{ at: 500ms, crash: any, for: 300ms }]', protocol);
-}
+/** A default that changes the run, for each option that is not a flag or a duration. */
+const CHANGED: Readonly<Record<string, string | number>> = {
+  decisionRetries: 0,
+  snapshotSize: '100KB',
+  trailingEntries: 1000,
+  priority: 0,
+};
 
-function hashOf(protocol: ProtocolDefinition): string {
-  return runSeed(scenarioWith(protocol), 1).result.hash;
+/** The options and faults without which some added options have no effect. */
+const CONDITIONS: Readonly<Record<string, { readonly options?: string; readonly fault?: string }>> = {
+  raft: { options: 'snapshotEvery: 2', fault: '{ at: 300ms, crash: n5, for: 700ms }' },
+  'primary-backup': { fault: '{ at: 300ms, crash: n1, for: 700ms }' },
+  'two-phase-commit': { fault: '{ when: { send: DecisionAck }, message: drop }' },
+};
+
+function scenarioWith(protocol: ProtocolDefinition, base: string) {
+  const { options = '', fault = '' } = CONDITIONS[base] ?? {};
+  const text = `scenario: test
+protocol: { use: ./test.js, ${options} }
+run: { for: 1s, settle: 1s }
+faults: [{ at: 500ms, crash: any, for: 300ms }, ${fault}]`;
+  return scenariosOf(text, protocol)[0]!;
 }
 
 it.each(protocols)('every option that $name has gained since 0.7.0 names its release', ({ name, options }) => {
@@ -58,14 +74,15 @@ it.each(protocols)('every option that $name has gained since 0.7.0 names its rel
 
 describe.each(added)('the added option $title', ({ protocol, name, field }) => {
   const own = derived(protocol, name, { kind: 'count', about: 'an unrelated option', default: 7000 });
+  const hashOf = (mine: ProtocolDefinition) => runSeed(scenarioWith(mine, protocol.name), 1).result.hash;
 
   it("does not capture a derived protocol's option of the same name", () => {
-    expect(scenarioWith(own).options[name]).toBe(7000);
+    expect(scenarioWith(own, protocol.name).options[name]).toBe(7000);
     expect(hashOf(own)).toBe(hashOf(derived(protocol, name, field)));
   });
 
   it('still applies if a derived protocol only changes its default', () => {
-    const changed = { ...field, default: field.kind === 'flag' ? !field.default : '110ms' } as Field;
+    const changed = { ...field, default: field.kind === 'flag' ? !field.default : (CHANGED[name] ?? '110ms') } as Field;
     expect(hashOf(derived(protocol, name, changed))).not.toBe(hashOf(own));
   });
 });

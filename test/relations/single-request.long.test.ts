@@ -34,6 +34,12 @@ const SCRIPTS: Readonly<Record<string, Script>> = {
   },
   'presumes-abort-after-commit': { steps: `${DECISION_LOST}, restart coordinator1` },
   'does-not-resend': { steps: `${DECISION_LOST}, restart coordinator1` },
+  'forgets-abandoned-decision': {
+    options: 'decisionRetries: 0, cooperative: false',
+    steps: `${TRANSFER}, flush except Decision, deliver coordinator1 participant1 Decision, drop, fire coordinator1 Decision`,
+    // Without a restart, the correct coordinator leaves a participant in doubt.
+    rest: 'faults: [{ at: 1500ms, restart: coordinator }]',
+  },
   'yes-not-forced': { steps: TRANSFER },
   'aborts-redone': {
     options: 'presumed: nothing',
@@ -50,6 +56,15 @@ const SCRIPTS: Readonly<Record<string, Script>> = {
     steps:
       'flush, fire n1 Report, flush, fire n1 Report, deliver n1 view1 Ping, cut n1 view1, cut n1 n2, ' +
       'request c1 n1 write, wait 20ms, crash n1',
+  },
+  'priority-before-position': {
+    options: 'mode: semi-synchronous',
+    steps: 'wait 200ms, cut n1 n3, request c1 n1 write, wait 50ms, crash n1',
+    rest: 'options: { n2: { priority: 50 } }',
+  },
+  'witness-grants-any-log': {
+    steps: 'cut n1 n2, fire n1 Election, flush, crash n1',
+    rest: 'options: { n3: { witness: true } }',
   },
   'stops-at-earlier-term': {
     steps: 'fire n1 Election, flush except AppendEntriesReply, crash n1',

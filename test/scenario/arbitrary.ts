@@ -78,11 +78,12 @@ function drawFor(leaf: Leaf | Field): Text {
 
 /**
  * The Raft options that keep runs short. Raft waits for its longest election timeout, so that must be bounded. Tiny
- * snapshot chunks are tested elsewhere.
+ * snapshot chunks, large snapshots and servers that put off elections are tested elsewhere.
  */
+const SLOW_OPTIONS = ['snapshotChunk', 'snapshotSize', 'snapshotInstall', 'trailingEntries', 'priority', 'witness'];
 const options = Object.fromEntries(
   Object.entries(raft.options)
-    .filter(([name]) => name !== 'snapshotChunk')
+    .filter(([name]) => !SLOW_OPTIONS.includes(name))
     .map(([name, field]) => [name, field.kind === 'durations' ? { ...field, kind: 'duration' } : field]),
 ) as Shapes;
 
@@ -159,7 +160,7 @@ function verbOf(definition: FaultDefinition, nodes: number, timing: Shapes = {})
 
 const parts: Readonly<Record<keyof NamedParts, Text>> = {
   options: mapOf(options, ['heartbeat']),
-  bug: fc.constantFrom(...raft.bugs.map(({ name }) => name)),
+  bug: fc.constantFrom(...raft.bugs.map(({ name }) => name).filter((name) => !name.startsWith('witness'))),
   node: fc.constant('n1'),
   command: fc.constant('sync'),
   process: fc.constant('postgres'),

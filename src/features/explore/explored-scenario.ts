@@ -13,7 +13,9 @@ import { outcomePlanOf } from './goals/outcome-plan.js';
  * controls faults and timing.
  */
 export function exploredScenario(scenario: Scenario, { commands: explored, changes = [] }: ExplorePlan): Scenario {
-  const { clients, run, disk, network, nodes } = scenario;
+  const { clients, run, disk, nodes } = scenario;
+  // The search chooses the order of deliveries, so messages do not queue on a link.
+  const { bandwidth: _bandwidth, ...network } = scenario.network;
   const added = changes.filter(({ change, node }) => change === 'add' && !nodes.some(({ name }) => name === node));
   const never = constant(0);
   const stepClients = clientsIn(scenario.steps);

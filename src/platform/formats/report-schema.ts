@@ -198,6 +198,7 @@ const runFields = v.object({
   answers: v.array(finite),
   outages: v.optional(v.array(outage), []),
   resumedMs: v.optional(time),
+  leaders: v.optional(counts),
   warnings: v.optional(texts),
 });
 

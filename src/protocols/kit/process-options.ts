@@ -32,3 +32,18 @@ export function applyServiceTime(host: Host, types: readonly string[] = ['Reques
 export function serviceNeedsTime({ serviceTime }: Readonly<Record<string, unknown>>): string | null {
   return serviceTime == null ? null : "'serviceTime' makes requests take time";
 }
+
+/** The priority of a node that has not been given a lower one. */
+export const HIGHEST_PRIORITY = 100;
+/** The priority of a node that never takes over. */
+export const NO_PRIORITY = 0;
+
+/** The parts of the option `priority` that all protocols share. */
+export const priorityOption = {
+  kind: 'count',
+  since: '0.9.0',
+  default: HIGHEST_PRIORITY,
+  atLeast: NO_PRIORITY,
+  atMost: HIGHEST_PRIORITY,
+  about: 'how much a node is preferred as the leader, from 0 (never) to 100; set it for single nodes under `options`',
+} as const satisfies Fields[string];

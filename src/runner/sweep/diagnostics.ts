@@ -77,6 +77,7 @@ function factsOf(totals: Totals, { scope, fewerWillDo, swept }: RunConditions): 
           ...blindSpotsOf(totals),
           ...weakBoundsOf(totals),
           ...thinEvidenceOf(totals),
+          ...whoLed(totals),
         ]),
     ...scenarioWarnings(scenario, swept),
     ...(evidence.warnings ?? []).map((message): Fact => ({ kind: 'probable-mistake', message })),
@@ -100,6 +101,13 @@ function realTime({ scenario: { protocol, options } }: Totals): readonly Fact[] 
 function weakerReads({ scenario: { preset, clients } }: Totals): readonly Fact[] {
   const message = findPreset(preset ?? '')?.weakerReads;
   return message === undefined || clients.count === 0 ? [] : [{ kind: 'remark', message }];
+}
+
+function whoLed({ scenario: { protocol, nodes }, evidence: { leaders } }: Totals): readonly Fact[] {
+  const led = nodes.filter(({ name }) => leaders.has(name));
+  if (led.length === 0) return [];
+  const counts = led.map(({ name }) => `${name} ${plural(leaders.get(name)!, 'time', 'times')}`);
+  return [{ kind: 'remark', message: `these nodes became the ${protocol.leaderRole}: ${counts.join(', ')}` }];
 }
 
 function lostRoles({ scenario: { expect } }: Totals): readonly Fact[] {

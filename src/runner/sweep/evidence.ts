@@ -87,6 +87,8 @@ export class Evidence extends CheckTotals {
   readonly caveats = new CaveatTotals();
   /** @internal */
   readonly explanations = new Explanations();
+  /** @internal How often each node took over as the leader, if the nodes differ. */
+  readonly leaders = new Map<string, number>();
   readonly calm = new FaultFreeResponses();
   /** The number of completed operations in each equal time slice, summed over all runs. */
   readonly answers: number[] = [];
@@ -131,6 +133,9 @@ export class Evidence extends CheckTotals {
     this.blindSpots.add(run);
     this.caveats.add(run);
     this.calm.add(run);
+    for (const [node, count] of Object.entries(run.leaders ?? {})) {
+      this.leaders.set(node, (this.leaders.get(node) ?? 0) + count);
+    }
     for (const outage of run.outages ?? []) {
       const longest = this.outages.get(outage.client)?.outage.lengthUs ?? -1;
       if (outage.lengthUs > longest) this.outages.set(outage.client, { outage, seed });

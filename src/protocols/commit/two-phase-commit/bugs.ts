@@ -61,6 +61,15 @@ class DoesNotResend extends TwoPhaseCoordinator {
   }
 }
 
+/** Deletes a decision when its retries run out, so the transaction is later presumed to have aborted. */
+class ForgetsAbandonedDecision extends TwoPhaseCoordinator {
+  protected override abandonDecision(transaction: Transaction): void {
+    super.abandonDecision(transaction);
+    this.forget(transaction);
+    this.outcomes.delete(transaction.transaction);
+  }
+}
+
 /** Expects votes in the order in which it requested them, and treats an out-of-order vote as a no vote. */
 class AbortsOnReorderedVotes extends TwoPhaseCoordinator {
   protected override voted(transaction: Transaction, vote: Vote['vote']): void {
@@ -142,5 +151,15 @@ export const twoPhaseBugs: readonly BugDefinition[] = [
     source: `${textbook} 6.4. Recovery redoes the writes of committed transactions.`,
     caughtBy: 'conservation',
     node: { participant: RecoverySkipsRedo },
+  },
+  {
+    name: 'forgets-abandoned-decision',
+    about:
+      'If `decisionRetries` is set, the coordinator deletes a commit when the retries run out, and then presumes that the transaction aborted.',
+    source:
+      'Mohan, Lindsay & Obermarck 1986, section 3. The coordinator may forget a commit only after all participants have acknowledged it.',
+    caughtBy: 'ac4-stability',
+    shownBy: 'retries-run-out',
+    node: { coordinator: ForgetsAbandonedDecision },
   },
 ];

@@ -4,6 +4,7 @@ import { Coordinator } from '../shared/coordinator.js';
 import type { Decision, DecisionAck, DecisionRequest, Executed, Outcome, Vote } from '../shared/messages.js';
 import type { CoordinatorWait, Transaction } from '../shared/transaction.js';
 import type { TwoPhaseOptions } from './options.js';
+import { RetryLimit } from './retry-limit.js';
 
 /**
  * The coordinator of two-phase commit, which commits as soon as all participants have voted yes (Gray & Lamport 2006,
@@ -13,6 +14,8 @@ export class TwoPhaseCoordinator
   extends Coordinator<TwoPhaseOptions>
   implements Handlers<Executed | Vote | Decision | DecisionAck | DecisionRequest | Request>, Timeouts<CoordinatorWait>
 {
+  private readonly decisionRetryLimit: RetryLimit | null = RetryLimit.of(this.options);
+
   protected override get forcesAborts(): boolean {
     return this.options.presumed === 'nothing';
   }
@@ -74,7 +77,24 @@ export class TwoPhaseCoordinator
   }
 
   protected override decisionIsLate(transaction: Transaction): void {
-    this.resend(transaction);
+    this.decisionRetryLimit?.noteTimeout(transaction.transaction);
+    if (this.decisionRetryLimit?.isExceededBy(transaction.transaction)) this.abandonDecision(transaction);
+    else this.resend(transaction);
+  }
+
+  /** The decision stays in the log, because a coordinator without a record would presume an abort. */
+  protected abandonDecision(_transaction: Transaction): void {
+    this.mark('decision-abandoned');
+  }
+
+  /** A coordinator does not answer for a transaction that it has abandoned. */
+  override onDecisionRequest(from: NodeId, request: DecisionRequest): void {
+    if (!this.decisionRetryLimit?.isExceededBy(request.transaction)) super.onDecisionRequest(from, request);
+  }
+
+  protected override forget(transaction: Transaction): void {
+    super.forget(transaction);
+    this.decisionRetryLimit?.forget(transaction.transaction);
   }
 
   /** No reply is needed, because the participant receives the decision once it is made. */

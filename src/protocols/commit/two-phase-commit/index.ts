@@ -58,6 +58,7 @@ export const twoPhaseCommit = defineBuiltInProtocol<
   options: twoPhaseOptions,
   warnings: warningsFor,
   ineffectiveOptions,
+  notFuzzed: ['decisionRetries', 'decision-abandoned'],
   receives: {
     Execute: true,
     Executed: true,
@@ -74,6 +75,8 @@ export const twoPhaseCommit = defineBuiltInProtocol<
     'resolved-by-peer': 'an in-doubt participant learned the outcome from another participant',
     'read-only-vote': 'a read-only participant left the protocol after voting',
     'one-phase': 'a coordinator delegated the decision to the only participant',
+    'decision-abandoned':
+      'a coordinator used up `decisionRetries` before every participant had acknowledged its decision',
   },
   properties: [
     agreement,

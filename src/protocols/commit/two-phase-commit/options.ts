@@ -35,6 +35,14 @@ export const twoPhaseOptions = {
     default: false,
     about: 'if a transaction has only one participant, delegate the decision to that participant (one-phase commit)',
   },
+  decisionRetries: {
+    kind: 'count',
+    since: '0.9.0',
+    default: null,
+    atLeast: 0,
+    about:
+      'how often a coordinator resends a decision before it abandons the transaction until its next restart; by default, there is no limit',
+  },
 } as const satisfies Fields;
 
 export type TwoPhaseOptions = ValuesOf<typeof twoPhaseOptions> & ReplicatedOptions;

@@ -1,4 +1,5 @@
 import { Feature } from './feature.js';
+import { mayLead } from './priority.js';
 
 /** Handles the `stop` fault. A leader transfers leadership before it exits (thesis, section 3.10). */
 export class GracefulStop extends Feature {
@@ -9,7 +10,7 @@ export class GracefulStop extends Feature {
     this.isStopping = true;
     if (raft.role === 'leader' && this.options.transferOnStop) {
       const [successor] = raft.others
-        .filter((other) => raft.checkQuorum.isInTouch(other))
+        .filter((other) => raft.checkQuorum.isInTouch(other) && mayLead(raft.progress[other]!))
         .sort(
           (a, b) =>
             raft.progress[b]!.matchIndex - raft.progress[a]!.matchIndex ||

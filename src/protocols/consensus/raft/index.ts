@@ -6,6 +6,7 @@ import { stateMachineSafety } from '../../../checkers/state-machine-safety.js';
 import type { Request } from '../../../models/client.js';
 import type { Reconfigure } from '../../../sim/membership.js';
 import type { Message } from '../../../sim/message.js';
+import { addedOption } from '../../kit/added-options.js';
 import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import { crashRecovery } from '../../kit/crash-recovery.js';
 import type { Surroundings } from '../../kit/definition.js';
@@ -13,6 +14,7 @@ import { fixedTimeoutWarnings } from '../../kit/fixed-timeout.js';
 import { serviceNeedsTime } from '../../kit/process-options.js';
 import { raftBugs } from './bugs/index.js';
 import { raftExamples } from './examples.js';
+import { largeSnapshotWarnings } from './large-snapshots.js';
 import type { AppendEntries, RaftMessage } from './messages.js';
 import { type RaftOptions, raftOptions } from './options.js';
 import { raftPicture } from './picture.js';
@@ -37,6 +39,12 @@ function warningsFor(options: Readonly<Record<string, unknown>>, { nodes }: Surr
     ...fixed,
     "'heartbeat' is not shorter than 'electionTimeout', so followers will start elections between heartbeats",
   ];
+}
+
+function whyTimeIsNeeded(options: Readonly<Record<string, unknown>>): ReturnType<typeof serviceNeedsTime> {
+  if (options.reads === 'lease') return 'leases rely on bounded clock drift';
+  if (addedOption(options, 'snapshotInstall')) return "'snapshotInstall' relies on a clock";
+  return serviceNeedsTime(options);
 }
 
 export const raft = defineBuiltInProtocol<RaftMessage | Reconfigure | Request, RaftTimer>({
@@ -65,9 +73,18 @@ export const raft = defineBuiltInProtocol<RaftMessage | Reconfigure | Request, R
   timers: { Election: true, Heartbeat: true, Quorum: true, Transfer: true, CatchUp: true },
   // By default, model checking covers two competing elections. The remaining timers are explored only on request.
   exploredTimers: { Heartbeat: 1, Quorum: 0, Transfer: 0, CatchUp: 0 },
-  needsTime: (options) =>
-    options.reads === 'lease' ? 'leases rely on bounded clock drift' : serviceNeedsTime(options),
-  notFuzzed: ['textbook', 'transferOnStop', 'quorumTimeout'],
+  needsTime: whyTimeIsNeeded,
+  notFuzzed: [
+    'textbook',
+    'transferOnStop',
+    'quorumTimeout',
+    'snapshotSize',
+    'snapshotInstall',
+    'trailingEntries',
+    'snapshot-outdated',
+    'priority',
+    'witness',
+  ],
   notInGenerator1: ['leaderCheck', 'failoverOnDisconnect', 'serviceTime'],
   idleMessages: ({ heartbeat }, nodes) => (2 * (nodes - 1) * 1_000_000) / (heartbeat as number),
   isHeartbeat: (message: Message, type = message.type) =>
@@ -88,6 +105,8 @@ export const raft = defineBuiltInProtocol<RaftMessage | Reconfigure | Request, R
     'lease-read': 'a leader served a read under its lease, without contacting the followers',
     'snapshot-taken': 'a server compacted the applied part of its log into a snapshot',
     'snapshot-installed': 'a lagging follower installed a snapshot from the leader',
+    'snapshot-outdated':
+      'a follower installed a snapshot, but `trailingEntries` had not retained the entries that follow it',
     'log-mismatch': 'a follower rejected AppendEntries because its log did not contain the preceding entry',
     'log-truncated': "a follower deleted entries that conflicted with the leader's log",
     'earlier-term-committed': 'entries from earlier terms were committed along with an entry from the current term',
@@ -115,7 +134,10 @@ export const raft = defineBuiltInProtocol<RaftMessage | Reconfigure | Request, R
     exactlyOnce,
   ],
   liveness: [progress],
-  warnings: warningsFor,
+  warnings: (options, surroundings) => [
+    ...warningsFor(options, surroundings),
+    ...largeSnapshotWarnings(options as unknown as RaftOptions),
+  ],
   survives: [...crashRecovery, 'reconfigure'],
   // Unless both PreVote and CheckQuorum are enabled, a partly connected server can hold on to leadership or keep
   // disrupting the leader.

@@ -2,6 +2,7 @@ import { isReflectedIn, type Reconfigure } from '../../../sim/membership.js';
 import type { Microseconds, NodeId } from '../../../sim/message.js';
 import { Feature } from './feature.js';
 import type { AppendEntriesReply, Entry } from './messages.js';
+import { mayLead } from './priority.js';
 import { newProgress } from './progress.js';
 
 /** The cluster membership that takes effect at a log index. */
@@ -318,11 +319,12 @@ export class MembershipChanges extends Feature {
     if (this.options.handOver && next !== null) this.raft.transfer.handOver(next);
   }
 
-  /** Returns the other member with the highest matchIndex, or null if there are no other members. */
+  /** Returns the other member with the highest matchIndex, or null if no other member may lead. */
   private mostUpToDate(): NodeId | null {
     const { others, progress } = this.raft;
     let best: NodeId | null = null;
     for (const other of others) {
+      if (!mayLead(progress[other]!)) continue;
       if (best === null || progress[other]!.matchIndex > progress[best]!.matchIndex) best = other;
     }
     return best;

@@ -90,6 +90,9 @@ export interface AppendEntriesReply {
   readonly index: number;
   /** The heartbeat round copied from the request, or 0 if the request came from an earlier term. */
   readonly round: number;
+  /** The sender's priority, unless it is the highest. */
+  readonly priority?: number;
+  readonly isWitness?: true;
 }
 
 export interface InstallSnapshot {
@@ -103,6 +106,8 @@ export interface InstallSnapshot {
   /** Offset of this chunk in the serialised snapshot. */
   readonly offset: number;
   readonly data: string;
+  /** With `snapshotSize`, the bytes of this chunk that `data` leaves out. */
+  readonly $padding?: number;
   readonly done: boolean;
   readonly round: number;
 }

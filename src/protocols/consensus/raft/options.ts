@@ -1,5 +1,5 @@
 import type { Fields, ValuesOf } from '../../../options/fields.js';
-import { disconnectOption, serviceTimeOption } from '../../kit/process-options.js';
+import { disconnectOption, priorityOption, serviceTimeOption } from '../../kit/process-options.js';
 import type { ReplicatedOptions } from '../../kit/state-machine.js';
 
 const textbook = {
@@ -86,7 +86,28 @@ export const raftOptions = {
     kind: 'count',
     default: 4096,
     atLeast: 1,
-    about: 'maximum size of the snapshot chunk in one InstallSnapshot message, in characters',
+    about:
+      'maximum size of the snapshot chunk in one InstallSnapshot message, in characters or, with `snapshotSize`, in bytes',
+  },
+  snapshotSize: {
+    kind: 'size',
+    since: '0.9.0',
+    default: null,
+    about: 'size of a snapshot on the network; by default, it is the length of the simulated state',
+  },
+  snapshotInstall: {
+    kind: 'duration',
+    since: '0.9.0',
+    default: null,
+    about: 'time that a follower needs to install a snapshot after it has received the last chunk',
+  },
+  trailingEntries: {
+    kind: 'count',
+    since: '0.9.0',
+    default: null,
+    atLeast: 0,
+    about:
+      'number of entries that a server retains before a new snapshot; by default, a leader retains all that its reachable followers need',
   },
   handOver: {
     kind: 'flag',
@@ -121,6 +142,13 @@ export const raftOptions = {
     kind: 'flag',
     default: true,
     about: 'make a leader transfer leadership when a `stop` fault ends it',
+  },
+  priority: priorityOption,
+  witness: {
+    kind: 'flag',
+    since: '0.9.0',
+    default: false,
+    about: 'make a server vote and acknowledge entries, but never lead; set it for single nodes under `options`',
   },
   textbook,
   ...disconnectOption,

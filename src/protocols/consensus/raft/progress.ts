@@ -1,4 +1,5 @@
 import type { Microseconds } from '../../../sim/message.js';
+import type { Outgoing } from './large-snapshots.js';
 
 /**
  * The leader's replication state for one server (Figure 2, "Volatile state on leaders"). In the leader's own record,
@@ -20,6 +21,12 @@ export interface Progress {
   answeredRound: number;
   /** Offset of the next snapshot chunk to send to the server. */
   snapshotOffset: number;
+  /** @internal The transfer of a large snapshot, if one is in progress. */
+  outgoing?: Outgoing | undefined;
+  /** The priority that the server has reported, if it is not the highest. */
+  priority?: number | undefined;
+  /** True if the server has reported that it is a witness. */
+  isWitness?: boolean;
 
   // The remaining fields are used only for pipelining.
   /** The last index of each pipelined AppendEntries request that is still unacknowledged. */

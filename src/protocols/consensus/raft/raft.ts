@@ -1,8 +1,8 @@
-import type { Request } from '../../../models/client.js';
+import type { Reply, Request } from '../../../models/client.js';
 import type { Reconfigure } from '../../../sim/membership.js';
 import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
 import type { Status } from '../../../sim/world.js';
-import { applyServiceTime } from '../../kit/process-options.js';
+import { applyServiceTime, HIGHEST_PRIORITY } from '../../kit/process-options.js';
 import { BasicRaft } from './basic-raft.js';
 import { CheckQuorum } from './check-quorum.js';
 import { Disconnects } from './disconnects.js';
@@ -23,6 +23,7 @@ import type {
 import { PeriodicCheck } from './periodic-check.js';
 import { Pipeline } from './pipeline.js';
 import { PreVotes } from './pre-vote.js';
+import { LowPriority, notePriority, priorityOf } from './priority.js';
 import { Reads } from './reads.js';
 import { Snapshots } from './snapshots.js';
 import { Transfer } from './transfer.js';
@@ -54,6 +55,9 @@ export class Raft extends BasicRaft implements Handlers<RaftMessage | Reconfigur
   readonly gracefulStop = new GracefulStop(this);
   /** Detects a silent leader as hashicorp/raft does. */
   readonly periodicCheck = new PeriodicCheck(this);
+  /** Leaves leadership to other servers. It is null on a server of the highest priority. */
+  readonly loweredPriority: LowPriority | null =
+    priorityOf(this.options) < HIGHEST_PRIORITY ? new LowPriority(this) : null;
 
   // === All servers ===========================================================================================================
 
@@ -99,7 +103,8 @@ export class Raft extends BasicRaft implements Handlers<RaftMessage | Reconfigur
   }
 
   override standForElection(): void {
-    if (this.preVotes.areNeeded()) this.preVotes.collect();
+    if (this.loweredPriority?.skipsElection()) this.resetElectionTimer();
+    else if (this.preVotes.areNeeded()) this.preVotes.collect();
     else super.standForElection();
   }
 
@@ -122,6 +127,7 @@ export class Raft extends BasicRaft implements Handlers<RaftMessage | Reconfigur
     this.reads.startLeading();
     super.becomeLeader();
     this.checkQuorum.startLeading();
+    this.loweredPriority?.startLeading();
   }
 
   override stepDown(): void {
@@ -196,6 +202,7 @@ export class Raft extends BasicRaft implements Handlers<RaftMessage | Reconfigur
   override follow(leader: NodeId): void {
     super.follow(leader);
     this.preVotes.stopCollecting();
+    this.loweredPriority?.noteLeader();
   }
 
   /** Entries covered by a snapshot are committed, so they match the log of every leader. */
@@ -209,8 +216,10 @@ export class Raft extends BasicRaft implements Handlers<RaftMessage | Reconfigur
   // === Leaders: replies ==============================================================================================
 
   override onAppendEntriesReply(from: NodeId, reply: AppendEntriesReply): void {
+    if (this.role === 'leader') notePriority(this.progress[from]!, reply);
     super.onAppendEntriesReply(from, reply);
     this.membership.noteAnswer(from, reply);
+    if (this.role === 'leader') this.loweredPriority?.considerHandover(from);
   }
 
   override heardFrom(server: NodeId, round: number): void {
@@ -233,6 +242,10 @@ export class Raft extends BasicRaft implements Handlers<RaftMessage | Reconfigur
   }
 
   // === Messages and timeouts of the extensions =======================================================================
+
+  override send(to: NodeId, message: RaftMessage | Reply): void {
+    this.host.send(to, this.loweredPriority?.withPriority(message) ?? message);
+  }
 
   onPreVote(from: NodeId, message: PreVote): void {
     this.preVotes.onPreVote(from, message);

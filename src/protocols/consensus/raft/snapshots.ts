@@ -1,5 +1,6 @@
-import type { NodeId } from '../../../sim/message.js';
+import type { Microseconds, NodeId } from '../../../sim/message.js';
 import { Feature } from './feature.js';
+import { hasLargeSnapshots, LargeSnapshots } from './large-snapshots.js';
 import { withLearners } from './membership.js';
 import type { InstallSnapshot, InstallSnapshotReply, Snapshot } from './messages.js';
 
@@ -12,6 +13,10 @@ interface Incoming {
   readonly term: number;
   readonly lastIndex: number;
   readonly text: string;
+  /** The offset of the next chunk, which exceeds the length of `text` if the chunks are padded. */
+  readonly offset: number;
+  /** Set after the last chunk, to the time at which the installation ends. */
+  readonly installedAt?: Microseconds;
 }
 
 /** Log compaction, and snapshot transfer to followers that need compacted entries (§7, Figure 13). */
@@ -20,6 +25,9 @@ export class Snapshots extends Feature {
   readonly latest = this.host.disk.cell<Snapshot | null>('snapshot', null);
   /** The snapshot that this follower is currently receiving. */
   private incoming: Incoming | null = null;
+  private readonly large: LargeSnapshots | null = hasLargeSnapshots(this.options)
+    ? new LargeSnapshots(this.raft)
+    : null;
 
   /**
    * Restores the snapshot after a restart. A crash may have persisted the snapshot but not the corresponding log
@@ -55,7 +63,7 @@ export class Snapshots extends Feature {
 
   private take(): void {
     const { raft } = this;
-    if (raft.recipients.some((recipient) => this.isBeingSentTo(recipient))) return;
+    if (!this.large?.limitsLog && raft.recipients.some((recipient) => this.isBeingSentTo(recipient))) return;
     this.host.mark('snapshot-taken');
     this.latest.value = {
       lastIndex: raft.machine.applied,
@@ -64,7 +72,8 @@ export class Snapshots extends Feature {
       members: raft.membership.committed.members,
       ...withLearners(raft.membership.committed.learners),
     };
-    raft.log.compact(Math.min(raft.machine.applied + 1, this.firstNeeded()));
+    const { applied } = raft.machine;
+    raft.log.compact(this.large?.firstRetained(applied) ?? Math.min(applied + 1, this.firstNeeded()));
   }
 
   /**
@@ -108,10 +117,15 @@ export class Snapshots extends Feature {
   sendPiece(follower: NodeId): void {
     const { raft } = this;
     const progress = raft.progress[follower]!;
-    const { lastIndex, lastTerm, state, members, learners } = this.latest.value!;
+    const { large } = this;
+    const chunk = large?.awaitsChunk(follower) ? 0 : this.options.snapshotChunk;
+    const { lastIndex, lastTerm, state, members, learners } = large?.beginMessage(follower) ?? this.latest.value!;
     const text = JSON.stringify(state);
-    const offset = Math.min(progress.snapshotOffset, text.length);
-    const data = text.slice(offset, offset + this.options.snapshotChunk);
+    const size = large?.sizeFor(follower, text.length) ?? text.length;
+    const offset = Math.min(progress.snapshotOffset, size);
+    const end = Math.min(offset + chunk, size);
+    const data = text.slice(offset, end);
+    const padding = end - offset - data.length;
     progress.unanswered += 1;
     raft.send(follower, {
       type: 'InstallSnapshot',
@@ -122,16 +136,19 @@ export class Snapshots extends Feature {
       ...withLearners(learners),
       offset,
       data,
-      done: offset + data.length === text.length,
+      ...(padding > 0 && { $padding: padding }),
+      done: end === size,
       round: raft.round,
     });
   }
 
-  onInstallSnapshotReply(from: NodeId, { term, lastIndex, offset, round }: InstallSnapshotReply): void {
+  onInstallSnapshotReply(from: NodeId, reply: InstallSnapshotReply): void {
     const { raft } = this;
+    const { term, lastIndex, offset, round } = reply;
     raft.adoptTerm(term);
     if (raft.role !== 'leader' || term < raft.currentTerm.value) return;
     raft.heardFrom(from, round);
+    this.large?.noteReply(from, reply);
     if (!this.advancesTransfer(from, lastIndex, offset)) return;
     raft.progress[from]!.unanswered = 0;
     raft.sendNext(from);
@@ -142,10 +159,13 @@ export class Snapshots extends Feature {
     const progress = this.raft.progress[follower]!;
     if (offset === null) {
       progress.snapshotOffset = 0;
-      return this.raft.advanceMatchIndex(follower, lastIndex);
+      const isNews = this.raft.advanceMatchIndex(follower, lastIndex);
+      if (isNews && this.large?.limitsLog && this.isNeededBy(follower)) this.host.mark('snapshot-outdated');
+      return isNews;
     }
     // A newer snapshot may have replaced the one that was being sent.
-    const next = lastIndex === this.latest.value?.lastIndex ? offset : 0;
+    const sent = progress.outgoing?.snapshot ?? this.latest.value;
+    const next = lastIndex === sent?.lastIndex ? offset : 0;
     if (next === progress.snapshotOffset) return false;
     progress.snapshotOffset = next;
     return true;
@@ -184,24 +204,23 @@ export class Snapshots extends Feature {
     return lastIndex <= this.raft.commitIndex;
   }
 
-  /** Stores a chunk and returns the offset of the next one, or null if the snapshot is complete. */
-  private receive({
-    term,
-    lastIndex,
-    lastTerm,
-    members,
-    learners,
-    offset,
-    data,
-    done,
-  }: InstallSnapshot): number | null {
+  /**
+   * Stores a chunk and returns the offset of the next one, or null if the snapshot is installed. A slow installation ends
+   * with the first heartbeat after its time has passed.
+   */
+  private receive(message: InstallSnapshot): number | null {
+    const { term, lastIndex, lastTerm, members, learners, offset, data, done, $padding = 0 } = message;
     const { incoming } = this;
-    const before = incoming?.term === term && incoming.lastIndex === lastIndex ? incoming.text : '';
-    if (offset !== before.length) return before.length;
-    const text = before + data;
-    if (!done) {
-      this.incoming = { term, lastIndex, text };
-      return text.length;
+    const isContinued = incoming?.term === term && incoming.lastIndex === lastIndex;
+    const before: Incoming = isContinued ? incoming : { term, lastIndex, text: '', offset: 0 };
+    if (offset !== before.offset) return before.offset;
+    const text = before.text + data;
+    const next = offset + data.length + $padding;
+    const installedAt = done ? (before.installedAt ?? this.large?.installedAt()) : undefined;
+    const isInstalling = installedAt !== undefined && this.host.now() < installedAt;
+    if (!done || isInstalling) {
+      this.incoming = { term, lastIndex, text, offset: next, ...(isInstalling && { installedAt }) };
+      return next;
     }
     this.incoming = null;
     this.install({ lastIndex, lastTerm, state: JSON.parse(text), members, ...withLearners(learners) });

@@ -2,6 +2,7 @@ import type { NodeId } from '../../../sim/message.js';
 import { addedOption } from '../../kit/added-options.js';
 import { Feature } from './feature.js';
 import type { TimeoutNow } from './messages.js';
+import { mayLead } from './priority.js';
 
 /**
  * Leadership transfer (thesis, section 3.10). The leader brings the target up to date and then instructs it to start an
@@ -25,6 +26,7 @@ export class Transfer extends Feature {
   begin(to: NodeId): void {
     const { raft } = this;
     if (this.isUnderWay || !raft.others.includes(to) || !raft.checkQuorum.isInTouch(to)) return;
+    if (!mayLead(raft.progress[to]!)) return;
     this.successor = to;
     this.host.setTimer('Transfer', addedOption(this.options, 'quorumTimeout') ?? raft.electionTimeout.max);
     this.continueWith(to);
@@ -60,6 +62,7 @@ export class Transfer extends Feature {
   onTimeoutNow({ term }: TimeoutNow): void {
     const { raft } = this;
     if (term < raft.currentTerm.value || raft.role !== 'follower' || !raft.isMember) return;
+    if (raft.loweredPriority?.neverLeads) return;
     raft.adoptTerm(term);
     raft.becomeCandidate(true);
   }

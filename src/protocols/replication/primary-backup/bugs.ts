@@ -45,6 +45,15 @@ class TransferNotAtomic extends Replica {
   }
 }
 
+/** If the priorities differ, promotes the candidate of the highest priority without comparing logs. */
+class PriorityBeforePosition extends ViewService {
+  protected override bestOf(candidates: readonly NodeId[]): NodeId | null {
+    const { replicaPriorities: priorities } = this;
+    const highest = Math.max(...candidates.map((replica) => priorities.of(replica)));
+    return super.bestOf(candidates.filter((replica) => priorities.of(replica) === highest));
+  }
+}
+
 const replicaOnly = (replica: typeof Replica) => ({ replica, 'view-service': ViewService });
 const serviceOnly = (service: typeof ViewService) => ({ replica: Replica, 'view-service': service });
 
@@ -87,5 +96,14 @@ export const primaryBackupBugs: readonly BugDefinition[] = [
       'Budhiraja, Marzullo, Schneider & Toueg 1993. A new backup starts from the state at a single point in the sequence of updates.',
     caughtBy: 'state-machine-safety',
     node: replicaOnly(TransferNotAtomic),
+  },
+  {
+    name: 'priority-before-position',
+    about: 'If `priority` is set, the view service promotes the preferred backup even if another one has more updates.',
+    source:
+      'Budhiraja, Marzullo, Schneider & Toueg 1993. A new primary must have every update that a client has seen acknowledged.',
+    caughtBy: 'promote-only-current',
+    shownBy: 'priorities',
+    node: serviceOnly(PriorityBeforePosition),
   },
 ];

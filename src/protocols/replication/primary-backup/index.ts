@@ -141,6 +141,7 @@ export const primaryBackup = defineBuiltInProtocol<
   notFuzzed: [
     ...['minReplicas', 'replicaTimeout', 'maxLag', 'voting', 'witnesses', 'spareRole', 'dropDisconnected'],
     ...['spare', 'witness', 'Beacon', 'PrimaryLost', 'Reconfigure', 'too-few-votes', 'too-far-behind'],
+    ...['priority', 'none-promotable'],
   ],
   notInGenerator1: [
     'minInSync',
@@ -172,6 +173,8 @@ export const primaryBackup = defineBuiltInProtocol<
     'primary-demoted-itself': 'a primary stopped serving because the view service did not respond within `demoteAfter`',
     'too-few-in-sync': 'a primary rejected a request because of `minInSync` or `minReplicas`',
     'too-few-votes': 'the view service suspected the primary, but too few replicas had lost contact with it',
+    'none-promotable':
+      'the view service promoted no replica, because only replicas with priority 0 were known to be up to date',
     'too-far-behind': 'the best successor was not promoted because it was more than `maxLag` entries behind',
     'unclean-election':
       'the view service allowed out-of-date replicas to be promoted because no in-sync backup was available',

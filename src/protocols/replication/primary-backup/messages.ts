@@ -30,6 +30,8 @@ export interface Ping {
   readonly successor?: NodeId;
   /** The backups whose connections to the primary have closed. */
   readonly disconnected?: readonly NodeId[];
+  /** The sender's priority, unless it is the highest. */
+  readonly priority?: number;
 }
 
 /** With `voting`, the primary's heartbeat to all other replicas. */

@@ -36,6 +36,7 @@ function noSuccessor(marks: readonly AppointerMark[]): string | null {
   for (const { name, status } of marks.toReversed()) {
     if (name === 'too-few-votes') return 'too few replicas had voted for a failover';
     if (name === 'too-far-behind') return 'every backup lacked more entries than maxLag allows';
+    if (name === 'none-promotable') return 'only replicas with priority 0 were known to be up to date';
     if (name !== 'no-successor') continue;
     if (status.acknowledged) return `view ${status.number} had no backup that was known to be alive`;
     return `it had not acknowledged view ${status.number}, so no backup was known to be up to date`;

@@ -1,5 +1,5 @@
 import type { Fields, ValuesOf } from '../../../options/fields.js';
-import { disconnectOption, serviceTimeOption } from '../../kit/process-options.js';
+import { disconnectOption, priorityOption, serviceTimeOption } from '../../kit/process-options.js';
 import type { ReplicatedOptions } from '../../kit/state-machine.js';
 
 export const primaryBackupOptions = {
@@ -166,6 +166,7 @@ export const primaryBackupOptions = {
     about: 'election timeout of the view service, if it is replicated on more than one node',
     delaysRecovery: true,
   },
+  priority: priorityOption,
   ...disconnectOption,
   ...serviceTimeOption,
 } as const satisfies Fields;

@@ -8,6 +8,7 @@ import { Backup } from './backup.js';
 import { Connections } from './connections.js';
 import { GracefulStop } from './graceful-stop.js';
 import type { Beacon, PingAck, PingRequest, Position, Replicate, ReplicateAck, Transfer, View } from './messages.js';
+import { reportedPriority } from './priority.js';
 import { SelfDemotion } from './self-demotion.js';
 import { Switchover } from './switchover.js';
 import { isWitness, Voter } from './voting.js';
@@ -155,6 +156,7 @@ export class Replica
         ...(this.gracefulStop.isLeaving ? { leaving: true } : {}),
         ...(successor === null ? {} : { successor }),
         ...(disconnected.length === 0 ? {} : { disconnected }),
+        ...reportedPriority(this.options),
       });
     }
   }

@@ -2,6 +2,7 @@ import type { Request } from '../../../models/client.js';
 import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
 import type { Status } from '../../../sim/world.js';
 import type { Ping, PingAck, Position, PrimaryLost, View, ViewState, ViewSync, ViewSyncAck } from './messages.js';
+import { Priorities } from './priority.js';
 import { ReplicaWatch } from './replica-watch.js';
 import { uncleanView } from './unclean-election.js';
 import { type ReplicatedService, ViewReplication } from './view-replication.js';
@@ -46,6 +47,7 @@ export class ViewService
     this.nodesOf('view-service').length > 1 ? new ViewReplication(this.host, this) : null;
   private readonly watch = new Watch();
   private readonly votes = new Votes(this.host);
+  protected readonly replicaPriorities: Priorities = new Priorities();
 
   override onStart(): void {
     if (this.replication === null) this.activate();
@@ -90,6 +92,7 @@ export class ViewService
     if (leaving === true) this.noteLeaving(from, sentUs);
     else this.heardOf(from, sentUs);
     this.reports.set(from, { view, position, synced });
+    this.replicaPriorities.note(from, ping);
     const current = this.view.value;
     if (acknowledges && from === current.primary && view === current.number && !current.acknowledged) {
       this.view.value = { ...current, acknowledged: true };
@@ -107,7 +110,8 @@ export class ViewService
     for (const backup of disconnected) this.arrivals.suspicions.suspect(backup);
     const isEligible =
       successor !== undefined && this.view.value.backups.includes(successor) && this.isAlive(successor);
-    if (isEligible && this.mayChangeView()) this.depose(primary, successor);
+    if (isEligible && this.replicaPriorities.mayPromote(successor) && this.mayChangeView())
+      this.depose(primary, successor);
   }
 
   onPrimaryLost(from: NodeId): void {
@@ -193,6 +197,7 @@ export class ViewService
     const first = this.replicas[0]!;
     const { backups } = this.view.value;
     if (!this.options.failback || primary === first || !backups.includes(first)) return false;
+    if (!this.replicaPriorities.mayPromote(first)) return false;
     // Require every replica to be ready, because a replica that cannot receive messages from this service would stall
     // the failback.
     return (
@@ -238,15 +243,19 @@ export class ViewService
 
   /** Promotes the most up-to-date replica among those that have seen the view with no primary. */
   protected appoint(): void {
-    const { number, backups, deposed, successor = this.replicas[0], primaryLength = 0 } = this.view.value;
+    const { number, backups, deposed, primaryLength = 0 } = this.view.value;
     if (this.now() < this.leasedUntil) return;
     const ready = backups.filter((backup) => this.isReady(backup, number));
     const hasOld = deposed !== null && this.isReady(deposed, number);
     if (!hasOld && ready.length < this.needed()) return;
+    if (this.awaitsPreferred(ready)) return;
     const candidates = hasOld ? [...ready, deposed] : ready;
     if (this.isHandover() && candidates.length <= backups.length && this.now() < this.handoverUntil) return;
-    let best = candidates.find((replica) => replica === successor) ?? candidates[0]!;
-    for (const candidate of candidates) if (this.isAhead(candidate, best)) best = candidate;
+    const best = this.bestOf(candidates);
+    if (best === null) {
+      this.mark('none-promotable');
+      return;
+    }
     // `maxLag` applies only if the old primary has not reported its log position. If the old primary has reported, no
     // other replica can have more entries than the best candidate.
     if (!hasOld && primaryLength - this.reports.get(best)!.position.length > (this.options.maxLag ?? primaryLength)) {
@@ -255,6 +264,34 @@ export class ViewService
     }
     this.mark('primary-replaced');
     this.view.value = { number: number + 1, primary: best, backups: [], acknowledged: false, deposed: null };
+  }
+
+  /** The first report may suffice for a failover, so the service waits a while for a live backup of higher priority. */
+  private awaitsPreferred(ready: readonly NodeId[]): boolean {
+    if (ready.length === 0 || this.now() >= this.handoverUntil) return false;
+    const { replicaPriorities: priorities } = this;
+    const highest = Math.max(...ready.map((replica) => priorities.of(replica)));
+    return this.view.value.backups.some((backup) => priorities.of(backup) > highest && this.isAlive(backup));
+  }
+
+  /**
+   * Returns the most up-to-date candidate that may be promoted, or null if it could lack an acknowledged update. The old
+   * primary may resume whatever its priority is.
+   */
+  protected bestOf(candidates: readonly NodeId[]): NodeId | null {
+    const { replicaPriorities: priorities } = this;
+    const { deposed, successor } = this.view.value;
+    const eligible = priorities.ranked(
+      candidates.filter((replica) => replica === deposed || priorities.mayPromote(replica)),
+    );
+    if (eligible.length === 0) return null;
+    const first = this.replicas[0]!;
+    const prefersFirst = this.options.failback || priorities.of(first) === priorities.of(eligible[0]!);
+    const preferred = successor ?? (prefersFirst ? first : null);
+    let best = eligible.find((replica) => replica === preferred) ?? eligible[0]!;
+    for (const candidate of eligible) if (this.isAhead(candidate, best)) best = candidate;
+    const hasEnoughReports = eligible.length >= this.needed() || eligible.some((replica) => replica === deposed);
+    return hasEnoughReports || !candidates.some((candidate) => this.isAhead(candidate, best)) ? best : null;
   }
 
   /**

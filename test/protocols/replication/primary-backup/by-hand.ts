@@ -29,6 +29,7 @@ export const OPTIONS = {
   minDeviation: 5_000,
   failback: false,
   failbackPause: 1_000_000,
+  priority: 100,
   minInSync: 1,
   minReplicas: 0,
   replicaTimeout: 100_000,

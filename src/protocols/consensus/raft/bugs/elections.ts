@@ -1,4 +1,5 @@
 import type { NodeId } from '../../../../sim/message.js';
+import { addedOption } from '../../../kit/added-options.js';
 import type { BugDefinition } from '../../../kit/definition.js';
 import { Raft } from '../raft.js';
 
@@ -22,6 +23,13 @@ class VotesNotASet extends Raft {
 class GrantsAnyLog extends Raft {
   override isUpToDate(): boolean {
     return true;
+  }
+}
+
+/** A witness grants its vote without comparing logs, as though it stored no positions either. */
+class WitnessGrantsAnyLog extends Raft {
+  override isUpToDate(lastLogIndex: number, lastLogTerm: number): boolean {
+    return addedOption(this.options, 'witness') || super.isUpToDate(lastLogIndex, lastLogTerm);
   }
 }
 
@@ -90,5 +98,15 @@ export const electionBugs: readonly BugDefinition[] = [
     caughtBy: 'progress',
     shownBy: 'stale-leader',
     node: TimerResetByAnyMessage,
+  },
+  {
+    name: 'witness-grants-any-log',
+    about:
+      'If `witness` is set, a witness votes for a candidate that lacks entries which the witness has acknowledged.',
+    source:
+      'Ongaro & Ousterhout 2014, section 5.4.1. Every server that counts towards a commit must compare logs when it votes.',
+    caughtBy: 'leader-completeness',
+    shownBy: 'witness-ahead',
+    node: WitnessGrantsAnyLog,
   },
 ];

@@ -49,6 +49,10 @@ export class ViewServiceReasons {
         const limit = `the primary had reached entry ${view?.primaryLength}, and maxLag is ${this.context.options.maxLag}`;
         return view && wait('lag', 'promotes no replica yet', `${this.candidatesIn(view)}, but ${limit}`);
       }
+      case 'mark none-promotable': {
+        const limit = 'a replica with priority 0 is never promoted';
+        return view && wait('priority', 'promotes no replica yet', `${this.candidatesIn(view)}, but ${limit}`);
+      }
       case 'mark no-successor':
         return view && wait('no successor', `cannot replace ${view.primary}`, whyIrreplaceable(view));
       case 'mark too-few-votes':

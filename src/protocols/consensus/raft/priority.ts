@@ -1,0 +1,95 @@
+import type { Reply } from '../../../models/client.js';
+import type { Microseconds, NodeId } from '../../../sim/message.js';
+import { addedOption } from '../../kit/added-options.js';
+import { HIGHEST_PRIORITY, NO_PRIORITY } from '../../kit/process-options.js';
+import { Feature } from './feature.js';
+import type { AppendEntriesReply, RaftMessage } from './messages.js';
+import type { RaftOptions } from './options.js';
+import type { Progress } from './progress.js';
+
+/** The factor by which the priority that a candidate needs falls with each election timeout. */
+const DECAY = 0.8;
+/** The election timeouts that a leader waits before each attempt to hand over, because a transfer interrupts clients. */
+const TIMEOUTS_BEFORE_HANDOVER = 5;
+
+export function priorityOf(options: RaftOptions): number {
+  return addedOption(options, 'witness') ? NO_PRIORITY : (addedOption(options, 'priority') ?? HIGHEST_PRIORITY);
+}
+
+/** Records what a follower reports about itself. A leader of any priority needs it to choose a successor. */
+export function notePriority(progress: Progress, { priority, isWitness }: AppendEntriesReply): void {
+  if (priority === undefined && progress.priority === undefined) return;
+  progress.priority = priority;
+  progress.isWitness = isWitness === true;
+}
+
+export function mayLead({ priority }: Progress): boolean {
+  return priority !== NO_PRIORITY;
+}
+
+/**
+ * The behaviour of a witness, or of a server with a lowered `priority`. As in NuRaft's Leader Election Priority,
+ * the server lets election timeouts pass until a target, which falls with each of them, has reached its priority. Votes
+ * do not depend on priorities, so Raft's argument for safety is unchanged.
+ */
+export class LowPriority extends Feature {
+  private readonly own: number = priorityOf(this.options);
+  /** The priority that this server needs to start an election. */
+  private target: number = HIGHEST_PRIORITY;
+  private handOverAt: Microseconds = 0;
+
+  get neverLeads(): boolean {
+    return this.own === NO_PRIORITY;
+  }
+
+  /** Returns true if this server lets the election timeout pass that has just expired. */
+  skipsElection(): boolean {
+    if (this.neverLeads) return true;
+    if (this.own >= this.target) return false;
+    this.target *= DECAY;
+    return true;
+  }
+
+  noteLeader(): void {
+    this.target = HIGHEST_PRIORITY;
+  }
+
+  startLeading(): void {
+    this.noteLeader();
+    this.postponeHandover();
+  }
+
+  private postponeHandover(): void {
+    this.handOverAt = this.host.now() + TIMEOUTS_BEFORE_HANDOVER * this.raft.electionTimeout.max;
+  }
+
+  /** Transfers leadership to a follower that has just replied, if it has caught up and no other is preferred to it. */
+  considerHandover(follower: NodeId): void {
+    const { raft } = this;
+    if (this.host.now() < this.handOverAt || !this.isSuccessor(follower)) return;
+    const isPreferred = (other: NodeId) =>
+      this.isSuccessor(other) && this.reportedBy(other) > this.reportedBy(follower);
+    if (raft.others.some(isPreferred)) return;
+    this.postponeHandover();
+    raft.transfer.begin(follower);
+  }
+
+  private isSuccessor(server: NodeId): boolean {
+    const { raft } = this;
+    if (this.reportedBy(server) <= this.own || !raft.others.includes(server)) return false;
+    // A follower that is a little slower than the majority never has the latest commit under steady load.
+    const { matchIndex } = raft.progress[server]!;
+    const hasCaughtUp = matchIndex > 0 && matchIndex + this.options.batch >= raft.commitIndex;
+    return hasCaughtUp && raft.checkQuorum.isInTouch(server);
+  }
+
+  private reportedBy(server: NodeId): number {
+    return this.raft.progress[server]!.priority ?? HIGHEST_PRIORITY;
+  }
+
+  /** Adds this server's priority to its replies, from which the leader learns it. */
+  withPriority(message: RaftMessage | Reply): RaftMessage | Reply {
+    if (message.type !== 'AppendEntriesReply') return message;
+    return { ...message, priority: this.own, ...(addedOption(this.options, 'witness') && { isWitness: true }) };
+  }
+}

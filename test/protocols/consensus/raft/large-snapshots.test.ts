@@ -1,0 +1,50 @@
+import { expect, it } from 'vitest';
+import { recorded, scenariosOf } from '../../../runner/scenario-of.js';
+
+/** The transfer takes 100 MB ÷ 100 MB/s = 1 s, and the installation another second. */
+const SNAPSHOT_SECONDS = 2;
+const TRAILING_ENTRIES = 40;
+/** Writes per second, by the condition in hashicorp/consul pull 6186. */
+const THRESHOLD = TRAILING_ENTRIES / SNAPSHOT_SECONDS;
+
+function resultAt(rate: number, { loss = '0%', more = '' } = {}) {
+  const [scenario] = scenariosOf(`scenario: large-snapshots
+protocol:
+  { use: raft, snapshotEvery: 2, trailingEntries: ${TRAILING_ENTRIES}, snapshotSize: 100MB, snapshotChunk: 4000000, snapshotInstall: 1s }
+nodes: 3
+options: { n3: { priority: 0, ${more} } }
+clients: { count: 1, rate: ${rate}/s, mix: { write: 1 } }
+network: { latency: 200us..500us, bandwidth: 100MB/s, loss: ${loss} }
+run: { for: 5s, settle: 7s }
+faults: [{ at: 500ms, crash: n3, for: 4s }]
+expect: { eventually: [] }`);
+  const { result, trace } = recorded(scenario!);
+  const marks = trace.filter(({ kind }) => kind === 'mark').map(({ name }) => name);
+  expect(result.violations).toEqual([]);
+  return { marks, catchUpSeconds: (result.metrics['catch-up-time']![0]!.value ?? Number.NaN) / 1e6 };
+}
+
+it('below the threshold, a follower catches up after one transfer and one installation', () => {
+  const { marks, catchUpSeconds } = resultAt(0.8 * THRESHOLD);
+  expect(marks).not.toContain('snapshot-outdated');
+  expect(catchUpSeconds).toBeGreaterThan(SNAPSHOT_SECONDS);
+  expect(catchUpSeconds).toBeLessThan(1.15 * SNAPSHOT_SECONDS);
+});
+
+it('above the threshold, every snapshot is out of date when it has been installed', () => {
+  const outcomes = resultAt(1.2 * THRESHOLD).marks.filter((name) =>
+    /^snapshot-(installed|outdated)$/.test(String(name)),
+  );
+  const oneRound = ['snapshot-installed', 'snapshot-outdated'];
+  expect(outcomes).toEqual([...oneRound, ...oneRound, ...oneRound]);
+});
+
+it('a lost chunk is sent again', () => {
+  expect(resultAt(0.8 * THRESHOLD, { loss: '5%' }).marks).toContain('snapshot-installed');
+});
+
+it("a witness's snapshot has no size and no installation time", () => {
+  const { marks, catchUpSeconds } = resultAt(THRESHOLD, { more: 'witness: true' });
+  expect(marks).toContain('snapshot-installed');
+  expect(catchUpSeconds).toBeLessThan(0.2);
+});

@@ -1,0 +1,107 @@
+import { describe, expect, it } from 'vitest';
+import { runSeed } from '../../src/runner/run.js';
+import { Sweep } from '../../src/runner/sweep/sweep.js';
+import { hardCase, type Recorded, scenariosOf } from '../runner/scenario-of.js';
+
+const SEEDS = [1, 2, 3];
+
+function leadersOf({ result, trace }: Recorded): readonly unknown[] {
+  expect(result.violations).toEqual([]);
+  const leaders = trace.filter(({ kind, role }) => kind === 'role' && (role === 'leader' || role === 'primary'));
+  return leaders.map(({ node }) => node).filter((node, index, all) => node !== all[index - 1]);
+}
+
+describe('Raft', () => {
+  const raft = (seed: number, options: string, faults: string, seconds = 3) =>
+    hardCase(
+      seed,
+      'protocol: raft',
+      'nodes: 3',
+      'clients: 0',
+      `options: ${options}`,
+      `faults: [${faults}]`,
+      `run: { for: ${seconds}s, settle: 0s }`,
+      'expect: { eventually: [] }',
+    );
+
+  it.each([100, 80, 50, 10])(
+    "a server of priority %i lets as many timeouts pass as NuRaft's decay of 0.8 requires",
+    (priority) => {
+      const { trace } = raft(1, `{ n1: { priority: ${priority} }, n2: { witness: true }, n3: { priority: 0 } }`, '', 4);
+      const timeouts = trace.filter(({ kind, node }) => kind === 'timeout' && node === 'n1');
+      const candidacy = trace.find(({ kind, role }) => kind === 'role' && role === 'candidate')!;
+      const skipped = timeouts.filter(({ timeUs }) => timeUs <= candidacy.timeUs).length - 1;
+      expect(skipped).toBe(Math.ceil(Math.log(100 / priority) / Math.log(1 / 0.8)));
+    },
+  );
+
+  it.each(SEEDS)('the next priority takes over, and hands back (seed %i)', (seed) => {
+    const run = raft(seed, '{ n2: { priority: 30 }, n3: { priority: 80 } }', '{ at: 500ms, crash: n1, for: 1s }', 4);
+    expect(leadersOf(run)).toEqual(['n1', 'n3', 'n1']);
+  });
+
+  it.each(['reconfigure: { transfer: n3 }', 'stop: n1, for: 500ms', 'reconfigure: { remove: n1 }'])(
+    'a witness does not lead after %s',
+    (fault) => {
+      const run = raft(1, '{ n2: { priority: 80 }, n3: { witness: true } }', `{ at: 1s, ${fault} }`);
+      expect(leadersOf(run)).not.toContain('n3');
+      expect(run.result.marks).not.toContain('transfer-aborted');
+    },
+  );
+});
+
+describe('primary-backup', () => {
+  const failover = (seed: number, mode: string, options: string, fault = '') =>
+    hardCase(
+      seed,
+      `protocol: { use: primary-backup, mode: ${mode} }`,
+      `options: ${options}`,
+      'clients: { count: 1, rate: 10/s, mix: { write: 1 } }',
+      `faults: [{ at: 1s, crash: n1, for: 1s }, ${fault}]`,
+      'run: { for: 2s, settle: 1s }',
+    );
+  const N3_BEHIND = '{ at: 500ms, block: { from: n1, to: n3 }, for: 1s }';
+
+  it.each(SEEDS)('the priority decides between equal backups (seed %i)', (seed) => {
+    expect(leadersOf(failover(seed, 'synchronous', '{ n2: { priority: 50 } }'))).toEqual(['n1', 'n3']);
+    expect(leadersOf(failover(seed, 'synchronous', '{ n3: { priority: 50 } }'))).toEqual(['n1', 'n2']);
+  });
+
+  it('a longer log counts for more than a priority', () => {
+    expect(leadersOf(failover(1, 'semi-synchronous', '{ n2: { priority: 50 } }', N3_BEHIND))).toEqual(['n1', 'n2']);
+  });
+
+  it('the service waits for the old primary if only a backup of priority 0 is up to date', () => {
+    const run = failover(1, 'semi-synchronous', '{ n2: { priority: 0 } }', N3_BEHIND);
+    expect(leadersOf(run)).toEqual(['n1']);
+    expect(run.result.marks).toContain('none-promotable');
+  });
+});
+
+describe('the report', () => {
+  function notesOf(difference: string): readonly string[] {
+    const [scenario] = scenariosOf(`scenario: who-led
+protocol: raft
+nodes: 3
+run: { for: 2s, settle: 1s, seeds: 1..2 }
+faults: [{ at: 500ms, crash: n1, for: forever }]
+${difference}`);
+    const sweep = new Sweep(scenario!, { seedsArePartial: false });
+    for (const seed of [1, 2]) sweep.add(runSeed(scenario!, seed).result);
+    return sweep
+      .finish()
+      .diagnostics.map(({ message }) => message)
+      .filter((message) => message.includes('became the'));
+  }
+
+  it('says who led if the nodes differ', () => {
+    expect(notesOf('options: { n2: { priority: 0 }, n3: { priority: 80 } }')).toEqual([
+      'these nodes became the leader: n1 2 times, n3 2 times',
+    ]);
+    expect(notesOf('regions: { east: [n1], west: [n2, n3] }')).toHaveLength(1);
+  });
+
+  it('does not say so if they are equal', () => {
+    expect(notesOf('')).toEqual([]);
+  });
+});
