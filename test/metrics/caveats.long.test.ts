@@ -102,6 +102,12 @@ run: { for: 9s, settle: 1s }\nfaults: [{ at: 3200ms, crash: all, for: 4300ms }]`
     expect(swept(text, 'recovery-time: { atMost: 3s }').caveat?.severity).toBe('warning');
   });
 
+  it('get a note if the idle time after a failover is part of the recovery time', () => {
+    const text = `${raft}\nclients: { count: 1, rate: 5/s, timeout: 2s, retry: { attempts: 1 }, phases: { mixed: 5s, idle: 10s } }
+run: { for: 19s, settle: 1s }\nfaults: [{ at: 4s, pause: leader, for: forever }]`;
+    expect(swept(text).caveat?.message).toContain('too rarely');
+  });
+
   it('do not turn one client that is cut off into outages of the service without a word', () => {
     const text = `${raft}\n${writers('10/m', 5)}\nrun: { for: 60s }\nfaults: [{ at: 10s, isolate: c1, for: 40s }]`;
     expect(swept(text).caveat?.message).toContain('Only 1 client waited');

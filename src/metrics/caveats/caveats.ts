@@ -47,17 +47,21 @@ function faultAt(timeUs: Microseconds, { incidents }: MeasuredRun): number | nul
 }
 
 function slowService(run: MeasuredRun): readonly Caveat[] {
-  return slowPeriodsOf(run).map((period) => ({
-    kind: 'slow-service',
+  return slowPeriodsOf(run).map((period) => {
     // The first late operation may have been in flight when the fault struck.
-    fault: faultAt(period.fromUs + run.disturbances.limitUs, run),
-    fromUs: period.fromUs,
-    lengthUs: lengthOf(period),
-    partUs: period.silenceUs,
-    count: period.unanswered,
-    outOf: period.operations,
-    isEvident: period.isThroughout,
-  }));
+    const timeUs = period.fromUs + run.disturbances.limitUs;
+    const isDuringFault = stateAt(run.timeline, timeUs).faults.length > 0;
+    return {
+      kind: 'slow-service',
+      fault: isDuringFault ? faultAt(timeUs, run) : null,
+      fromUs: period.fromUs,
+      lengthUs: lengthOf(period),
+      partUs: period.silenceUs,
+      count: period.unanswered,
+      outOf: period.operations,
+      isEvident: period.isThroughout,
+    };
+  });
 }
 
 /** An incident is listed under one fault, but any other that is active may have caused its interruptions. */
@@ -139,14 +143,21 @@ function backgroundStalls(run: MeasuredRun): readonly Caveat[] {
     const isOutage = overlapping(disturbances.outages, stall.fromUs, stall.untilUs).length > 0;
     // A stall that a fault prolongs shows only its first part to be independent of that fault.
     const untilUs = overlapping(faulty, stall.fromUs, stall.untilUs)[0]?.fromUs ?? stall.untilUs;
-    const lengthUs = untilUs - stall.fromUs;
-    return { kind: 'background', fault, fromUs: stall.fromUs, lengthUs, isEvident: isOutage && fault !== null };
+    // Overlapping stalls are joined, although no client has waited for all of them.
+    const longest = longestOf(overlapping(service.stalls, stall.fromUs, untilUs), stall.fromUs, untilUs);
+    return {
+      kind: 'background',
+      fault,
+      fromUs: longest.fromUs,
+      lengthUs: lengthOf(longest),
+      isEvident: isOutage && fault !== null,
+    };
   });
   const others = caveats.filter(({ isEvident }) => !isEvident).sort((a, b) => b.lengthUs - a.lengthUs);
   return [...caveats.filter(({ isEvident }) => isEvident), ...others.slice(0, 1)];
 }
 
-/** Only a write shows that the service works, unless the clients never write. A vacancy or an outage shows that it does not. */
+/** Only a write shows that the service works, unless the clients never write. A vacancy shows that it does not. */
 function rareRequests(run: MeasuredRun): readonly Caveat[] {
   const { incidents, service, vacancies, disturbances, endUs } = run;
   if (incidents.length === 0) return [];
@@ -157,26 +168,26 @@ function rareRequests(run: MeasuredRun): readonly Caveat[] {
   const inFlight = service.operations
     .filter(counts)
     .map(({ invokedUs, endedUs }) => ({ fromUs: invokedUs, untilUs: endedUs ?? endUs }));
-  const gaps = gapsBetween(
-    merged([...inFlight, ...vacancies, ...disturbances.outages].sort((a, b) => a.fromUs - b.fromUs)),
-  );
+  const gaps = gapsBetween(merged([...inFlight, ...vacancies].sort((a, b) => a.fromUs - b.fromUs)));
   return incidents.flatMap((incident, index): Caveat[] => {
-    const answeredUs = firstAnswerAmong(answers, incident.faults.at(-1)!.fromUs)?.endedUs ?? NEVER;
-    if (answeredUs === NEVER) return [];
+    const { faults, mainFault, recovery, unaskedUs } = incident;
+    const answeredUs = firstAnswerAmong(answers, faults.at(-1)!.fromUs)?.endedUs ?? NEVER;
+    // If a later interruption has decided the recovery time, the gaps before it do not matter.
+    if (answeredUs === NEVER || recovery.fromUs > answeredUs) return [];
     const next = incidents[index + 1];
     const fromUs = startOf(incident);
-    const untilUs = Math.min(answeredUs, next === undefined ? NEVER : startOf(next));
-    // A later interruption has decided the recovery time.
-    if (incident.recovery.untilUs > untilUs) return [];
+    const untilUs = Math.min(Math.max(answeredUs, recovery.untilUs), next === undefined ? NEVER : startOf(next));
     const gap = longestOf(overlapping(gaps, fromUs, untilUs), fromUs, untilUs);
-    const isUninterrupted = lengthOf(incident.recovery) === 0;
-    const leastUs = isUninterrupted ? outageThresholdUs : NOTABLE_GAP * Math.max(untilUs - fromUs, outageThresholdUs);
-    // If the request after the gap meets an outage, the service was probably down during the gap too.
+    // If a late first request meets an outage, the service was probably down before that request too.
     const isEvident =
-      gap.untilUs < untilUs && overlapping(disturbances.outages, gap.untilUs, gap.untilUs + 1).length > 0;
-    if (lengthOf(gap) <= (isEvident ? Math.min(leastUs, outageThresholdUs) : leastUs)) return [];
-    const fault = incident.mainFault.id;
-    return [{ kind: 'rare-requests', fault, fromUs, lengthUs: untilUs - fromUs, partUs: lengthOf(gap), isEvident }];
+      untilUs - fromUs - lengthOf(recovery) > outageThresholdUs &&
+      overlapping(disturbances.outages, fromUs, Math.min(answeredUs, untilUs)).length > 0 &&
+      (unaskedUs > 0 || lengthOf(gap) > outageThresholdUs);
+    const leastUs =
+      lengthOf(recovery) === 0 ? outageThresholdUs : NOTABLE_GAP * Math.max(untilUs - fromUs, outageThresholdUs);
+    if (!isEvident && lengthOf(gap) <= leastUs) return [];
+    const lengthUs = untilUs - fromUs;
+    return [{ kind: 'rare-requests', fault: mainFault.id, fromUs, lengthUs, partUs: lengthOf(gap), isEvident }];
   });
 }
 
