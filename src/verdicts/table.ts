@@ -102,7 +102,7 @@ const liveness = {
     code: 'protocol',
   },
   'needed-more-time': {
-    when: 'A test finishes, or an operation works again, only well into the continuation.',
+    when: 'A test finishes, an operation works again, or a leader returns, only well into the continuation.',
     severity: 'note',
   },
 } as const;

@@ -29,7 +29,7 @@ export const VERDICT_GROUPS: Record<keyof typeof rules, Partial<Record<Severity,
       'Something stopped or was slow, and only you know whether it may.',
       'Fix it, or write the line that the report prints.',
     ],
-    note: ['A stop is excused, or it ended in the continuation.', 'Nothing.'],
+    note: ['A stop is excused, or operations or a leader returned late in the continuation.', 'Nothing.'],
   },
   evidence: {
     inconclusive: ['A check or a fault was not exercised, so a pass would show nothing.', 'Exercise it, or remove it.'],

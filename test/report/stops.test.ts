@@ -20,7 +20,7 @@ describe('a stop that is no failure', () => {
   it.each([
     ['a warning', '', false, /PASS .*; progress stopped for good in seed 7$/m],
     ['a denied warning', '', true, /FAIL .*; progress stopped for good in seed 7$/m],
-    ['a note', 'mayStop: { keys: x1 }', true, /PASS .*; progress stopped for good in seed 7, which is excused$/m],
+    ['a note', 'mayStop: { keys: x1 }', true, /PASS .*; seed 7 has an excused stop$/m],
   ])('is in the verdict line and can be replayed, as %s', (_, wanted, denyWarnings, headline) => {
     const text = `clients: { count: 2, rate: 10/s, keys: 2 }\nrun: { for: 2s, seeds: 7..7 }
 faults: [{ at: 1s, restart: n1 }]\nexpect: { always: [], ${wanted} }`;
@@ -30,6 +30,14 @@ faults: [{ at: 1s, restart: n1 }]\nexpect: { always: [], ${wanted} }`;
       expect(report).toMatch(headline);
       expect(report).toMatch(/Reproduce: .*splitbrain replay test.yaml --seed 7$/m);
     }
+  });
+
+  it('names a silent server in the verdict line, because the others still serve the clients', () => {
+    const hangs = damagedStore(({ hasRestarted }) => (hasRestarted ? 'ignore' : 'serve'));
+    const text = `nodes: 3\nclients: { count: 6, rate: 30/s }\nrun: { for: 2s, seeds: 7..7 }
+faults: [{ at: 1s, restart: n2 }]\nexpect: { always: [] }`;
+    const report = defaultReport([sweepOf(scenarioOf(text, hangs))], { painter: plainPainter, columns: 120 });
+    expect(report).toMatch(/PASS .*; n2 stopped responding in seed 7$/m);
   });
 });
 
@@ -43,7 +51,7 @@ run: { for: 500ms, settle: 2s, seeds: 7..7 }\nexpect: { ${wanted} }`;
 
   it.each([
     ['always: [election-safety]', /^note: 'expect.always' leaves out \d+ properties, such as .* add 'all'/],
-    ['eventually: [leader]', /^note: 'expect.eventually' leaves out progress, so a stop is only a warning/],
+    ['eventually: [leader]', /^note: 'expect.eventually' leaves out progress, so a stop is at most a warning/],
     ['eventually: [leader], implied: []', /^note: 'expect.eventually' leaves out progress, so a stop is not reported/],
   ])('gets a note for %s', (wanted, note) => {
     expect(notesOn(wanted)).toEqual([expect.stringMatching(note)]);

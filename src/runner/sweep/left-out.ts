@@ -16,7 +16,7 @@ export function leftOutChecks({ leftOut, implied = [], areFixed }: Expectations)
   const unchecked = leftOut.eventually.filter((name) => !isImplied(name));
   return [
     ...note(leftOut.always, 'always', ". To check every guarantee, add 'all' to the list"),
-    ...note(leftOut.eventually.filter(isImplied), 'eventually', ', so a stop is only a warning'),
+    ...note(leftOut.eventually.filter(isImplied), 'eventually', ', so a stop is at most a warning'),
     ...note(unchecked, 'eventually', ', so a stop is not reported'),
   ];
 }

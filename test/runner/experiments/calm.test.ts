@@ -92,6 +92,14 @@ describe('leader', () => {
     expect(findings({ cycle: [1_000, 20] }, `eventually: [${FOREVER}]`)).toEqual(['']);
   });
 
+  it('without a deadline is satisfied by a leader for 300 ms of every 400 ms', () => {
+    expect(findings({ cycle: [300, 100] }, `eventually: [${FOREVER}]`)).toEqual(['']);
+  });
+
+  it.each(cases.slice(0, 2))('%s gets a note if the leader returns long after the run', (_, wanted) => {
+    expect(findings({ cycle: [1_500, 50_000] }, wanted, '')).toEqual(['needed-more-time']);
+  });
+
   it.each(cases)('%s is violated if the leader is lost without any fault', (_, wanted, found) => {
     expect(findings({ cycle: [200, 1e9] }, wanted, '')).toEqual([found]);
   });
@@ -99,7 +107,7 @@ describe('leader', () => {
   it.each(['0%', '30%', '50%'])('tells a node that never campaigns from a slow one at a loss of %s', (loss) => {
     const rest = `network: { loss: ${loss} }\nfaults: [{ at: 500ms, restart: n1 }]`;
     expect(findings({ campaignsAgain: false }, `eventually: [${FOREVER}]`, rest)).toEqual(['leader']);
-    expect(findings({}, `eventually: [${FOREVER}]`, rest)).toEqual(['']);
+    expect(['', 'needed-more-time']).toEqual(expect.arrayContaining(findings({}, `eventually: [${FOREVER}]`, rest)));
   });
 });
 
@@ -110,8 +118,8 @@ describe('the calm phase', () => {
 
   it.each([
     ['', 'leader'],
-    ['calmLatency: 1ms', ''],
-    ['needsControl: true', ''],
+    ['calmLatency: 1ms', 'needed-more-time'],
+    ['needsControl: true', 'needed-more-time'],
   ])("has the scenario's latency unless { %s } replaces it", (field, found) => {
     expect(findings({}, `eventually: [${FOREVER}], ${field}`, 'network: { latency: 100s }')).toEqual([found]);
   });
