@@ -61,6 +61,17 @@ describe('hunt', () => {
     expect(verdictsOf(report)).toEqual(everywhere('inconclusive'));
   });
 
+  it('is inconclusive if it is interrupted after its least seeds, but before it has spent its budget', async () => {
+    const directory = temporaryDirectory();
+    for (const name of ['a', 'b'])
+      writeFileSync(join(directory, `${name}.yaml`), `scenario: ${name}\nprotocol: paxos\nnodes: 3\n`);
+    const controller = new AbortController();
+    const onProgress = ({ done }: { done: number }) => done > 1_000 && controller.abort();
+    const report = await hunt(directory, { pool, signal: controller.signal, onProgress });
+    expect(report.verdict).toBe('inconclusive');
+    expect(report.text).toMatch(/spent\s+its\s+budget/);
+  });
+
   it('checks expect.never', async () => {
     const directory = temporaryDirectory();
     const file = writeLock(directory, 'correct', 'expect: { never: [refused] }');

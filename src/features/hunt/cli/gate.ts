@@ -19,6 +19,7 @@ export async function prepareHunt(
   flags: ProjectFlags &
     Pick<HuntOptions, 'outputDir' | 'onWarning' | 'painter' | 'denyWarnings'> & {
       readonly huntSeeds?: string | undefined;
+      readonly timeBudget?: HuntOptions['timeBudget'];
     },
 ): Promise<(signal: AbortSignal) => Promise<CommandReport>> {
   const { outputDir, onWarning, painter } = flags;
@@ -29,9 +30,10 @@ export async function prepareHunt(
     ? forSweep(await selectScenarios(scenarios, changes, { painter }), null)
     : { ...selection, emptyPaths: [] };
   const fixed = { seeds, corpus, strict, pool, outputDir, onWarning, resume: false, bail: true, writeArtifacts: true };
+  const isSignalTimed = flags.timeBudget !== undefined;
   return async (signal) => {
     const { result } = await withHuntProgress((onProgress) => {
-      const options = { ...fixed, denyWarnings: flags.denyWarnings, signal, onProgress };
+      const options = { ...fixed, denyWarnings: flags.denyWarnings, signal, isSignalTimed, onProgress };
       return afterRegressions([], options, (plan) => huntSelection(hunted, plan, options));
     });
     return huntReport(result);

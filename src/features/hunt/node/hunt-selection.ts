@@ -67,16 +67,18 @@ export async function huntSelection(selection: Selection, plan: HuntPlan, option
     const sharers = seeds === undefined ? hunted.length - index : 1;
     const budgetMs = Math.max(0, untilMs - performance.now()) / sharers;
     const ifCostly = () => limitsOf({ ...options, seeds: hasDefaultSeeds ? DEFAULT_SEEDS.costly : seeds });
-    // A shard cannot know how much work the seeds of the other shards take.
-    const work = hasDefaultSeeds && options.shard === undefined ? DEFAULT_WORK / hunted.length : undefined;
+    // A shard cannot know how much work the other shards take, and a time budget may be too short for all the work.
+    const spendsWork = hasDefaultSeeds && options.shard === undefined && !options.isSignalTimed;
+    const work = spendsWork ? DEFAULT_WORK / hunted.length : undefined;
     const limits = { ...limitsOf({ ...options, seeds }), budgetMs, work, ifCostly };
     const outcome = await huntSubject(subject, subject.source.file, limits, { ...plan, sources }, options);
     const { planned = limits.count } = outcome;
-    const isCutShort = seeds !== undefined && outcome.stopped !== null && outcome.result.seeds.run < planned;
+    const { run } = outcome.result.seeds;
+    const isCutShort = seeds !== undefined && outcome.stopped !== null && (spendsWork || run < planned);
     const gaps = isCutShort
       ? [
           {
-            message: `the hunt was stopped after ${outcome.result.seeds.run} of its ${planned} seeds`,
+            message: `the hunt was stopped after ${run} ${run < planned ? `of its ${planned} seeds` : 'seeds, before it had spent its budget'}`,
             remedy: 'Allow more time, or ask for fewer seeds',
           },
         ]

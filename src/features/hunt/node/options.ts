@@ -43,6 +43,8 @@ export interface HuntOptions extends CommonOptions, OutputOptions, FilterOptions
   readonly denyWarnings?: boolean | undefined;
   /** @internal An earlier name of `denyWarnings`. */
   readonly deniesStops?: boolean | undefined;
+  /** @internal True if `signal` also fires when a time budget ends. The default seeds then need not spend a budget of work. */
+  readonly isSignalTimed?: boolean | undefined;
   /** Stops at the first failing seed. */
   readonly bail?: boolean | undefined;
   /** Default: 20, where the seeds in which a program exits for the same cause count as one. */
