@@ -14,7 +14,7 @@ import type { Fault } from '../timeline/timeline.js';
 
 export const IN_DOUBT_TIME = 'in-doubt-time';
 /** A fault blocks so few of a run's transactions that no percentile over all votes shows them. */
-const LONGEST_DOUBT = 'in-doubt-time.longest';
+export const LONGEST_DOUBT = 'in-doubt-time.longest';
 
 /** A wait at the end of a run is an ordinary commit in progress, unless it is this many times the longest other wait. */
 const UNUSUAL_FACTOR = 2;

@@ -4,7 +4,7 @@
 import { describeFault } from '../../faults/describe-fault.js';
 import { pause } from '../../faults/verbs/pause.js';
 import type { Sample } from '../../metrics/metric.js';
-import { IN_DOUBT_TIME } from '../../metrics/protocol/in-doubt.js';
+import { IN_DOUBT_TIME, LONGEST_DOUBT } from '../../metrics/protocol/in-doubt.js';
 import { lengthOf, NEVER, overlapping } from '../../metrics/timeline/periods.js';
 import { areLinked, hasQuorum } from '../../metrics/timeline/reach.js';
 import { type ClusterState, stateAt } from '../../metrics/timeline/timeline.js';
@@ -67,7 +67,10 @@ function clusterAt(moment: Moment): BlockedCluster {
     isIntact: state.stopped.size === 0 && state.unheard.size === 0,
     outageThresholdUs: scenario.expect.outageThresholdUs,
     remainingUs: scenario.run.forUs + scenario.run.settleUs - timeUs,
-    timesInDoubt: (moment.metrics[IN_DOUBT_TIME] ?? []).filter((sample) => isInProgress(sample, timeUs)),
+    // Only the longest doubts have a period: that of the run, that of each fault, and the unfinished ones.
+    timesInDoubt: [IN_DOUBT_TIME, LONGEST_DOUBT]
+      .flatMap((name) => moment.metrics[name] ?? [])
+      .filter((sample) => isInProgress(sample, timeUs)),
     nameOf: (node) => simulation.nameOf(node),
     fixedRoleOf: (node) => scenario.nodes[node]!.role,
     plays: (node, role) => simulation.plays(node, role),
