@@ -124,22 +124,22 @@ function boundInDoubt(
   totals: Totals,
 ): MetricExpectation | undefined {
   if (totals.scenario.expect.metrics.some(({ metric }) => coveredBy.includes(metric))) return undefined;
-  return metBounds(totals).find(
-    (bound) => reread.has(bound.metric) && judged(bound, reread.get(bound.metric)!, 'ms').tooHigh,
-  );
+  return [...reread].flatMap(([metric, samples]) =>
+    metBounds(metric, totals).filter((bound) => judged(bound, samples, 'ms').tooHigh),
+  )[0];
 }
 
-function metBounds({ scenario, evidence }: Totals): readonly MetricExpectation[] {
-  return scenario.expect.metrics.filter((bound) => {
-    const samples = evidence.samples.of(bound.metric);
-    return bound.atMost !== null && samples.count > 0 && judged(bound, samples, 'ms').isMet;
-  });
+/** The upper bounds on a time that its samples meet. */
+function metBounds(metric: string, { scenario, evidence }: Totals): readonly MetricExpectation[] {
+  const samples = evidence.samples.of(metric);
+  const own = scenario.expect.metrics.filter((bound) => bound.metric === metric && bound.atMost !== null);
+  return samples.count === 0 ? [] : own.filter((bound) => judged(bound, samples, 'ms').isMet);
 }
 
 /** Whether the service was first seen to work later than a bound allows. */
 function mayHideMiss({ longest }: CaveatTally, totals: Totals): boolean {
   const longestMs = longest!.caveat.lengthUs / 1_000;
-  return metBounds(totals).some(({ metric, atMost }) => metric === RECOVERY_TIME && longestMs > atMost!);
+  return metBounds(RECOVERY_TIME, totals).some(({ atMost }) => longestMs > atMost!);
 }
 
 function resemblesRecovery({ lengths, longest }: CaveatTally, { scenario, evidence }: Totals): boolean {
