@@ -197,7 +197,8 @@ describe.each(Object.keys(mixes))('the nemesis %s reaches', (nemesis) => {
     const { verdict, diagnostics, runs } = sweep(scenarios[0]!, seeds);
     const faults = [...runs].flatMap((each) => each.faults).filter(({ noEffect }) => !noEffect);
     const hits = new Set(faults.flatMap(({ verb, nodes }) => [verb, ...nodes.map((node) => `${verb} ${node}`)]));
-    return { verdict, hits, runs: [...runs], remarks: diagnostics.map((each) => `${each.severity}: ${each.message}`) };
+    const aboutFaults = diagnostics.filter(({ kind }) => kind !== 'figure-misleads');
+    return { verdict, hits, runs: [...runs], remarks: aboutFaults.map((each) => `${each.severity}: ${each.message}`) };
   }
 
   it.each([1, 2])('a cluster of %i, one node at a time', (nodes) => {

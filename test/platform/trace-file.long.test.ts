@@ -30,10 +30,12 @@ const { trace } = runSeed(scenario!, 1, { record: true }).record!;
 it('a saved trace plays like the simulated run', async () => {
   const simulated = record(scenario!, { seed: 1, strict: false }, { onProgress: () => {}, onGlimpse: () => {} });
   const recorded = await played(jsonLines(trace));
-  // A trace does not name its protocol, so it lacks the reasons for the protocol's decisions.
+  // A trace does not name its protocol, so it lacks the reasons for the protocol's decisions. It has no metrics either.
   const { words } = simulated.kept;
   const { reasons: _, ...notation } = words.notation!;
-  expect(timelineOf(recorded.kept)).toEqual(timelineOf({ ...simulated.kept, words: { ...words, notation } }));
+  expect(timelineOf(recorded.kept)).toEqual(
+    timelineOf({ ...simulated.kept, periods: [], words: { ...words, notation } }),
+  );
   const states = ({ actors }: Animation, term: string) =>
     [...simulated.animation.steps].map((step) =>
       actors.map(({ name, up, status, stored }) => [

@@ -74,8 +74,8 @@ function finalLog({ rows }: Seen, node: string): string {
   return JSON.stringify(log);
 }
 
-/** Matches a row of a recovery table, and captures its maximum. */
-const tableRow = (name: string) => new RegExp(`^  ${name} .* ([\\d.,]+ [mµ]?s)$`, 'gm');
+/** Matches a row of a recovery table, and captures its maximum. A lower limit ends with no event of the run. */
+const tableRow = (name: string) => new RegExp(`^  ${name} [^≥\\n]* ([\\d.,]+ [mµ]?s)$`, 'gm');
 
 const claims: Readonly<Record<string, Claim>> = {
   header: [
