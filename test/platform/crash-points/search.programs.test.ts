@@ -121,7 +121,7 @@ async function expectSameCauses(file: string) {
   expect(usual.seeds.run).toBeLessThan(exhaustive.seeds.run);
 }
 
-it.each(fc.sample(generatedStores, { seed: 1, numRuns: sized(2, 24) }))(
+it.each(fc.sample(generatedStores, { seed: 1, numRuns: sized(3, 24) }))(
   'finds the same causes as an exhaustive search in %j',
   async ({ mistakes, bytes, period, seed, ...model }) => {
     const protocol = { main: './store.mjs', options: { mistake: mistakes.join(' ') }, ...model };
@@ -131,11 +131,7 @@ it.each(fc.sample(generatedStores, { seed: 1, numRuns: sized(2, 24) }))(
   },
 );
 
-const nativeStores = fc.sample(generatedStores, { seed: 2, numRuns: 24 });
-/** A store without a mistake gives the searches no causes to compare. */
-const faultyStore = nativeStores.find(({ mistakes }) => !mistakes.includes('none'))!;
-
-it.runIf(isSupported).each(sized([faultyStore], nativeStores))(
+it.runIf(isSupported).each(fc.sample(generatedStores, { seed: 2, numRuns: sized(2, 24) }))(
   'finds the same causes as an exhaustive search in the native store %j',
   async ({ mistakes, bytes, period, seed, ...protocol }) => {
     const source = readFileSync(new URL('store.c', import.meta.url), 'utf8');

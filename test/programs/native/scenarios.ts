@@ -31,17 +31,11 @@ export const replayIn =
     return { ...result!, log: trace.filter(({ kind }) => kind === 'console:output').map(({ text }) => String(text)) };
   };
 
-/**
- * Which seeds fail depends on the installed software and on the processor, so a test must not rely on one seed.
- *
- * @param likelySeed is tried first, because it is known to fail on some machines
- */
+/** Which seeds fail depends on the installed software and on the processor, so a test must not rely on one seed. */
 export async function firstFailure<Result extends { readonly verdict: string }>(
   resultOf: (seed: number) => Promise<Result>,
-  likelySeed = 1,
 ): Promise<Result> {
-  const seeds = Array.from({ length: MOST_SEEDS }, (_, index) => index + 1);
-  for (const seed of new Set([likelySeed, ...seeds])) {
+  for (let seed = 1; seed <= MOST_SEEDS; seed += 1) {
     const result = await resultOf(seed);
     if (result.verdict === 'fail') return result;
   }

@@ -69,7 +69,7 @@ describe.runIf(isSupported)('a system', () => {
       'patroni',
       'name: a\nbootstrap: { dcs: { ttl: 20, loop_wait: 5, retry_timeout: 5, synchronous_mode: true } }\n',
       // The cluster must be able to fail over from the moment when it is ready.
-      `faults: [{ at: 100ms, kill: leader, for: forever }]\n${sized('run: { for: 28s, settle: 2s }', '')}`,
+      'faults: [{ at: 100ms, kill: leader, for: forever }]',
       'new leader elected',
     ],
   ] as const) {
@@ -214,18 +214,12 @@ describe.runIf(isSupported)('the gallery', () => {
     ['zookeeper/first-snapshot', 'zkServer.sh', 'early', 'late'],
     ['postgres/asynchronous-failover', 'patroni', 'asynchronous', 'strict'],
   ] as const;
-  const likelySeeds: Readonly<Record<string, number>> = { 'zookeeper/first-snapshot': 2 };
-  const shortened: Readonly<Record<string, readonly string[]>> = {
-    // The commits are lost at the promotion. Most of the cost is in the return of the old primary.
-    'postgres/asynchronous-failover': ['faults.0.for=forever', 'run.settle=2s', 'expect.eventually=[]'],
-  };
   for (const [file, program, failing, control] of failures) {
     it.runIf(has(program))(`${file} fails, and its control passes`, async () => {
       const path = join(root, 'examples', `${file}.yaml`);
-      const set = sized(shortened[file], []);
-      const { seed } = await firstFailure((seed) => replay(path, { variant: failing, seed, set }), likelySeeds[file]);
+      const { seed } = await firstFailure((seed) => replay(path, { variant: failing, seed }));
       // Recording the trace would make this run much slower.
-      const { scenarios } = await library.run(path, { pool, variant: control, seed, set });
+      const { scenarios } = await library.run(path, { pool, variant: control, seed });
       expect(scenarios[0]!.seeds.passed).toBe(1);
     });
   }
