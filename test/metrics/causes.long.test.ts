@@ -98,3 +98,9 @@ it('an outage that outlasts a quick failover is put down to the timeout of the c
 faults: [{ at: 3s, pause: leader, for: 3s }]`);
   expect(explanation?.obstacle).toMatch(/took over after \d+ ms, but .* clients.timeout, which is 2 s/);
 });
+
+it('a run without any reported suspicion does not claim that no node suspected the leader', () => {
+  const { explanation } = run(`protocol: { use: primary-backup, pingInterval: 500ms, deadAfter: 5s }
+run: { for: 6s }\nfaults: [{ at: 3s, pause: primary, for: 2s }]`);
+  expect(explanation?.obstacle).toMatch(/was paused for 2 s, and no other node took over in that time$/);
+});

@@ -143,8 +143,10 @@ function lostLeader(moment: Moment, cluster: BlockedCluster, families: readonly 
   }
   const absence = backUs === NEVER ? loss : `${loss} for ${span(backUs - fromUs)}`;
   const meanwhile = backUs === NEVER ? '' : ' in that time';
+  // A protocol that has reported no suspicion in the whole run may not report them at all.
+  const showsSuspicions = timeline.suspicions.size > 0;
   if (detectedUs > backUs || detection === null)
-    return `${absence}, and ${timeline.showsDetection ? 'no node suspected it' : 'no other node took over'}${meanwhile}`;
+    return `${absence}, and ${showsSuspicions ? 'no node suspected it' : 'no other node took over'}${meanwhile}`;
   const marks = (timeline.appointerMarks ?? []).filter((mark) => fromUs <= mark.fromUs && mark.fromUs < backUs);
   const reason = families.find((family) => family.noSuccessor)?.noSuccessor?.(marks) ?? null;
   return `${absence}. ${detection}, but no other node took over${reason === null ? meanwhile : `, because ${reason}`}`;
