@@ -17,7 +17,7 @@ import { totalsOf } from './totals.js';
 
 /** The least number of seeds for each configuration. A seed of a real server or a costly library takes seconds. */
 const DEFAULT_SEEDS = { usual: 1000, costly: 40 } as const;
-/** The work that the configurations share by default. It takes a small protocol about a CPU minute. */
+/** The work that the configurations share by default. It takes a small protocol one to a few CPU minutes. */
 const DEFAULT_WORK = 16_000_000;
 
 /** Reruns the scenarios in the corpus, then runs a hunt, and combines the two results. */
