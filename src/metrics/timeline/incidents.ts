@@ -17,7 +17,7 @@ export interface Incident {
   readonly losesLeader: boolean;
   /** It is empty if the service was not interrupted. */
   readonly recovery: Period;
-  /** The time in which nobody asked, which `recovery` leaves out by ending that much earlier. */
+  /** The time without a request, which `recovery` leaves out by ending that much earlier. */
   readonly unaskedUs: Microseconds;
   readonly longestStall: Period;
   /** @deprecated Use `longestStall`. */

@@ -48,7 +48,7 @@ export function judge(obligation: Obligation, outcome: Outcome): FactKind | null
     case 'repaired':
       return 'slow-convergence';
     case 'missed':
-      // The lost keys are reported as a stop, which says more than a deadline that nobody wrote.
+      // The lost keys are reported as a stop, which says more than a missed default deadline.
       return outcome.hasLostOnlyKeys && obligation.source !== 'listed' ? null : 'late';
     case 'undecided':
       return obligation.source === 'implied' ? 'not-covered' : 'undecided';
