@@ -1,9 +1,9 @@
 import { hostOf } from '../plugin/host-of.js';
 import { hasUserClasses } from '../protocols/kit/built-in.js';
-import type { NodeClass } from '../protocols/kit/definition.js';
 import { clientNames } from '../scenario/client-names.js';
 import type { LinkRule, Scenario } from '../scenario/scenario.js';
 import { rolesPlayed, type ServerPlan } from '../scenario/sections/cast.js';
+import { classOf, contactedServers } from '../scenario/server-classes.js';
 import type { Lie } from '../sim/byzantine.js';
 import type { Listener } from '../sim/listening/listener.js';
 import { IDLE } from '../sim/membership.js';
@@ -41,7 +41,7 @@ export function simulationOf(
   const services = servicePlans(scenario, copies);
   const names = [...servers.map(({ name }) => name), ...clientNames(scenario), ...services.map(({ name }) => name)];
   const link = linkOptions(scenario, names, names.length - services.length);
-  const clients = clientPlans(scenario, serving(servers, scenario), link, plan.contacts);
+  const clients = clientPlans(scenario, contactedServers(scenario), link, plan.contacts);
   return new Simulation({
     seed: String(seed),
     servers,
@@ -87,9 +87,8 @@ export function optionsFor(scenario: Scenario, { name, role }: ServerPlan): Read
 
 function serverPlan(scenario: Scenario, server: ServerPlan, index: number, copies: boolean): NodePlan {
   const { name, role, joins = false } = server;
-  const { protocol, bug, options } = scenario;
-  const source = bug?.node ?? protocol.node;
-  const own = classFor(source, role) ?? classFor(protocol.node, role);
+  const { protocol, options } = scenario;
+  const own = classOf(scenario, role);
   if (own === undefined) throw new Error(`${protocol.name} has no class for the role ${role}`);
   const start = joins ? IDLE : (role ?? protocol.heldRoles[0] ?? 'node');
   const plays = [...rolesPlayed(scenario, server, index), ...regionsOf(scenario, name)];
@@ -102,10 +101,6 @@ function serverPlan(scenario: Scenario, server: ServerPlan, index: number, copie
   };
 }
 
-function classFor(source: NodeClass | Readonly<Record<string, NodeClass>>, role: string | null): NodeClass | undefined {
-  return typeof source === 'function' ? source : source[role ?? ''];
-}
-
 function servicePlans({ protocol: { services = {} } }: Scenario, copies: boolean): readonly NodePlan[] {
   return Object.entries(services).map(([name, node]) => ({
     name,
@@ -115,21 +110,6 @@ function servicePlans({ protocol: { services = {} } }: Scenario, copies: boolean
     options: {},
     copies,
   }));
-}
-
-/**
- * Returns the servers that clients send requests to. If the protocol defines `entryRole`, the result is the servers
- * with that role. Otherwise, the result is all servers that handle requests.
- */
-function serving(
-  servers: readonly NodePlan[],
-  { nodes: cast, protocol: { entryRole: door } }: Scenario,
-): readonly NodeId[] {
-  const nodes = servers.map((_, index) => index as NodeId);
-  const entryNodes = nodes.filter((node) => door !== undefined && cast[node]!.role === door);
-  if (entryNodes.length > 0) return entryNodes;
-  const handlesRequests = ({ prototype }: NodePlan['node']) => 'onRequest' in prototype || 'onAnyMessage' in prototype;
-  return nodes.filter((node) => handlesRequests(servers[node]!.node));
 }
 
 /**

@@ -3,6 +3,7 @@ import type { Field } from '../../src/options/fields.js';
 import { defineProtocol } from '../../src/protocols/kit/define.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { protocols } from '../../src/protocols/registry.js';
+import { optionsFor } from '../../src/runner/build-simulation.js';
 import { runSeed } from '../../src/runner/run.js';
 import { scenariosOf } from '../runner/scenario-of.js';
 
@@ -79,6 +80,21 @@ faults: [{ at: 500ms, crash: any, for: 300ms }, ${fault}]`;
 
 it.each(protocols)('every option that $name has gained since 0.7.0 names its release', ({ name, options }) => {
   expect(Object.values(options).filter(({ since }) => since === undefined)).toHaveLength(ORIGINAL_OPTIONS[name]!);
+});
+
+it.each(protocols)('$name reads no undeclared option whose name a derived protocol could use', ({ name, options }) => {
+  const scenario = scenariosOf(`scenario: test
+protocol: ${name}
+run: { for: 1s, settle: 1s }
+expect: { always: [], eventually: [] }
+faults: [{ at: 200ms, crash: any, for: 500ms }]`)[0]!;
+  const undeclared = new Set<string>();
+  // A prototype sees only the names that the options themselves lack.
+  const spy = new Proxy({}, { get: (_, key) => void undeclared.add(String(key)) });
+  Object.setPrototypeOf(scenario.options, spy);
+  Object.setPrototypeOf(optionsFor(scenario, scenario.nodes[0]!), spy);
+  runSeed(scenario, 1);
+  expect([...undeclared].filter((key) => !key.startsWith('$') && !(key in options))).toEqual([]);
 });
 
 describe.each(added)('the added option $title', ({ protocol, name, field }) => {

@@ -50,6 +50,8 @@ export class EventParser {
     if (isUsual && typeof type === 'string' && eventTypes.includes(type)) return this.event(record);
     const fields = this.names.renamed(record);
     if (fields.start !== undefined) return this.call(fields);
+    if ((fields.type ?? '') === '')
+      throw new Error("the field 'type' is missing or empty; expected invoke, ok, fail or info");
     return this.event({ ...fields, type: String(fields.type).toLowerCase() });
   }
 

@@ -62,7 +62,7 @@ export const consul = definePreset({
   derived: {
     heartbeat: {
       from: ['electionTimeout'],
-      value: ({ electionTimeout }) => `${Math.ceil(shortestOf(electionTimeout) / HEARTBEATS_PER_TIMEOUT)}us`,
+      value: ({ electionTimeout }) => shortestOf(electionTimeout, HEARTBEATS_PER_TIMEOUT),
     },
   },
 });

@@ -65,7 +65,7 @@ export const etcd = definePreset({
   },
   derived: {
     // A leader does not randomise its timeout.
-    quorumTimeout: { from: ['electionTimeout'], value: ({ electionTimeout }) => `${shortestOf(electionTimeout)}us` },
+    quorumTimeout: { from: ['electionTimeout'], value: ({ electionTimeout }) => shortestOf(electionTimeout) },
   },
   whyInvalid: ({ 'heartbeat-interval': heartbeat, 'election-timeout': election }) =>
     election >= 5 * heartbeat

@@ -9,7 +9,8 @@ type Written = string | number | boolean;
 interface Derived<Settings extends Fields> {
   /** The options that `value` reads. None of them may be derived itself. */
   readonly from: readonly string[];
-  value(options: Readonly<Record<string, unknown>>, settings: ValuesOf<Settings>): Written;
+  /** Returns null if no value follows from these options. The option then follows from the product's settings alone. */
+  value(options: Readonly<Record<string, unknown>>, settings: ValuesOf<Settings>): Written | null;
 }
 
 /** A difference between the product and its model, which the report notes if it concerns the scenario. */
@@ -70,9 +71,10 @@ export function definePreset<const Settings extends Fields>(preset: Preset<Setti
   return preset as unknown as Preset;
 }
 
-/** Returns the lower end of a randomised timeout in microseconds. The result is positive, as a timeout must be. */
-export function shortestOf(timeout: unknown): number {
-  return Math.max(1, (timeout as Distribution).min);
+/** Divides the lower end of a randomised timeout. Returns null if that end is 0, as it is in a normal distribution. */
+export function shortestOf(timeout: unknown, divisor = 1): Written | null {
+  const { min } = timeout as Distribution;
+  return min > 0 ? `${Math.ceil(min / divisor)}us` : null;
 }
 
 export function withoutSection({ section }: Preset, key: string): string {

@@ -46,7 +46,7 @@ export function readLeaf(tree: Tree, leaf: Leaf, problems: Problems): unknown {
 }
 
 /** Builds the scalar that the parser would produce for this text. */
-function written(text: string, span: Span): Tree {
+export function written(text: string, span: Span): Tree {
   return {
     kind: 'scalar',
     value: /^(\d+|true|false)$/.test(text) ? JSON.parse(text.replace(/^0+(?=.)/, '')) : text,

@@ -4,6 +4,7 @@ import { namesFrom } from '../answers.js';
 import type { Registry } from '../registry.js';
 import type { Scenario } from '../scenario.js';
 import type { Problems } from '../text/problem.js';
+import type { Span } from '../text/tree.js';
 
 /** The context that all section parsers share. */
 export interface Reading {
@@ -29,7 +30,10 @@ export type ProtocolChoice = Pick<
   /** @internal */
   readonly presetInput?: NonNullable<Scenario['presetInput']>;
   /** @internal Returns the options that a preset derives anew if a node or a deployment overrides these. */
-  readonly derivedFrom?: (changes: Readonly<Record<string, unknown>>) => Readonly<Record<string, unknown>>;
+  readonly derivedFrom?: (
+    changes: Readonly<Record<string, unknown>>,
+    place?: Span,
+  ) => Readonly<Record<string, unknown>>;
 };
 
 /** A real product as one scenario has configured it. Its host adds the fields that only the host reads. */

@@ -1,48 +1,66 @@
 import { withAliasedValues } from '../../options/aliases.js';
-import type { Field, Fields, ValuesOf } from '../../options/fields.js';
+import type { Fields, ValuesOf } from '../../options/fields.js';
 import type { Preset } from '../../protocols/presets/preset.js';
 import { defaultsOf } from '../defaults.js';
-import { defaultOf } from '../fields/leaf.js';
-import type { ProtocolChoice } from './cast.js';
+import { defaultOf, readLeaf, written } from '../fields/leaf.js';
+import { Problems } from '../text/problem.js';
+import type { Span } from '../text/tree.js';
+import type { ProtocolChoice, Reading } from './cast.js';
 
 type Values = Readonly<Record<string, unknown>>;
+type Computed = ReturnType<Preset['options']>;
 
 interface Configured {
   readonly preset: Preset;
   readonly settings: ValuesOf<Fields>;
   /** The options of the preset's protocol. */
   readonly fields: Fields;
+  readonly span: Span;
 }
 
 /**
  * Computes a preset's options in three steps: the product's settings, the scenario's overrides, and then the options
- * that the preset derives from these. An option that the scenario sets is never derived.
+ * that the preset derives from these. An option that the scenario sets is never derived. A computed value passes
+ * the same checks as a written one.
  */
 export function presetOptions(
-  { preset, settings, fields }: Configured,
+  { preset, settings, fields, span }: Configured,
   overrides: Values,
-  release: string | undefined,
+  { release, problems }: Reading,
 ): Pick<ProtocolChoice, 'options' | 'derivedFrom'> {
   const defaults = defaultsOf(release);
-  const parsed = (written: ReturnType<Preset['options']>): Values => {
-    const entries = Object.entries(defaults.presetOptions(preset, written));
-    return Object.fromEntries(
-      entries.map(([name, value]) => [name, defaultOf({ ...fields[name], default: value } as Field)]),
-    );
+  const parsed = (computed: Computed, place: Span): Values => {
+    const entries = Object.entries(defaults.presetOptions(preset, computed));
+    return Object.fromEntries(entries.map(([name, value]) => [name, checked(name, String(value), place)]));
   };
-  const rules = Object.entries(preset.derived ?? {}).filter(([name]) => !Object.hasOwn(overrides, name));
-  const derive = (chosen: typeof rules, inputs: Values): Values =>
-    parsed(Object.fromEntries(chosen.map(([name, { value }]) => [name, value(inputs, settings)])));
+  const checked = (name: string, text: string, place: Span): unknown => {
+    const own = new Problems();
+    const value = readLeaf(written(text, place), fields[name]!, own);
+    for (const { message, expected } of own.errors) {
+      const inputs = preset.derived?.[name]?.from.map((input) => `'${input}'`).join(' or ') ?? "the product's settings";
+      problems.error(place, `preset ${preset.name} computes an invalid '${name}': ${message}`, {
+        expected,
+        suggestion: `Change ${inputs}, or set '${name}' yourself.`,
+      });
+    }
+    return value ?? defaultOf(fields[name]!);
+  };
 
   const usual = Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, defaultOf(field)]));
-  const translated = { ...usual, ...parsed(preset.options(settings)) };
+  const translated = { ...usual, ...parsed(preset.options(settings), span) };
+  const rules = Object.entries(preset.derived ?? {}).filter(([name]) => !Object.hasOwn(overrides, name));
+  const derive = (chosen: typeof rules, inputs: Values, place: Span): Values => {
+    const entries = chosen.map(([name, { value }]) => [name, value(inputs, settings) ?? value(translated, settings)]);
+    return parsed(Object.fromEntries(entries), place);
+  };
   const overridden = { ...translated, ...overrides };
-  const derived = derive(rules, defaults.derivesAfterOverrides ? overridden : translated);
+  const derived = derive(rules, defaults.derivesAfterOverrides ? overridden : translated, span);
   const options = withAliasedValues(fields, { ...overridden, ...derived });
   if (!defaults.derivesAfterOverrides) return { options };
-  const derivedFrom = (changes: Values): Values => {
-    const affected = rules.filter(([, { from }]) => from.some((name) => Object.hasOwn(changes, name)));
-    return derive(affected, { ...options, ...changes });
+  const derivedFrom = (changes: Values, place: Span = span): Values => {
+    const isChanged = (name: string) => Object.hasOwn(changes, name);
+    const affected = rules.filter(([name, { from }]) => !isChanged(name) && from.some(isChanged));
+    return derive(affected, { ...options, ...changes }, place);
   };
   return { options, derivedFrom };
 }

@@ -21,7 +21,8 @@ import type { ProtocolChoice, Reading } from './cast.js';
 import { presetOptions } from './preset-options.js';
 
 /** Reads `protocol: { preset: etcd, election-timeout: 1000 }`. Options of the underlying protocol override those of the preset. */
-export function readPreset(tree: MapTree, name: Tree, { problems, registry, release }: Reading): ProtocolChoice | null {
+export function readPreset(tree: MapTree, name: Tree, reading: Reading): ProtocolChoice | null {
+  const { problems, registry } = reading;
   const preset = findPreset(textOf(name) ?? '');
   const protocol = preset === null ? null : findProtocol(registry, preset.protocol);
   if (preset === null || protocol === null) {
@@ -62,7 +63,7 @@ export function readPreset(tree: MapTree, name: Tree, { problems, registry, rele
   }
   return {
     protocol,
-    ...presetOptions({ preset, settings, fields: protocol.options }, overrides, release),
+    ...presetOptions({ preset, settings, fields: protocol.options, span: tree.span }, overrides, reading),
     preset: preset.name,
     presetInput: { settings, overridden: Object.keys(overrides) },
   };

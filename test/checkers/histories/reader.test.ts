@@ -235,6 +235,8 @@ describe('malformed records', () => {
       /expected the field 'process' to be a non-negative integer, found -1/,
     ],
     ['{"process":0,"type":"done","f":"read"}', /expected the type to be invoke, ok, fail or info, found "done"/],
+    ['{"process":0,"f":"read"}', /the field 'type' is missing or empty/],
+    ['{"process":0,"type":null,"f":"read"}', /the field 'type' is missing or empty/],
     ['{"process":0,"type":"ok"}', /expected the field 'f' to name an operation, found nothing/],
     [
       '{"process":0,"type":"ok","f":"read","timeUs":-1}',

@@ -58,7 +58,7 @@ const chosenValue: OutcomesDefinition = {
   withoutOutcome: 'No value can be chosen',
   limitIn({ servers, options }) {
     const silent = servers.filter(({ role }, id) => role === null && !proposes(options as PaxosOptions, id));
-    if (silent.length === 0 || options.proposals !== undefined) return null;
+    if (silent.length === 0 || options.$proposals !== undefined) return null;
     const names = silent.map(({ name }) => name).join(', ');
     return `no value is proposed by ${names}; to let every node propose, use --set protocol.proposers=${servers.length}`;
   },

@@ -61,7 +61,7 @@ export const paxosGiven: GivenDefinition = {
         const events = historyOfVotes(acceptors, cluster);
         return events && { events, defaults: [...defaults, 'any node may have proposed any value'] };
       },
-      options: states.some(({ proposes }) => proposes !== undefined) ? { proposals } : {},
+      options: states.some(({ proposes }) => proposes !== undefined) ? { $proposals: proposals } : {},
       write({ id, disk, observe }) {
         const { promised = NO_BALLOT, accepted = null } = acceptors.find((each) => each.id === id) ?? {};
         const { nextBallot = highestRound + 1 } = states[id]!;

@@ -46,15 +46,15 @@ export const paxosOptions = {
 } as const satisfies Fields;
 
 export type PaxosOptions = ValuesOf<typeof paxosOptions> & {
-  /** The value that each node proposes, if `given` names any. */
-  readonly proposals?: readonly (string | null)[];
+  /** The value that each node proposes, if `given` names any. The `$` leaves the plain name to derived protocols. */
+  readonly $proposals?: readonly (string | null)[];
 };
 
 /** Whether a node without a fixed role is a proposer. */
-export function proposes({ proposers, proposals }: PaxosOptions, node: number): boolean {
-  return proposals === undefined ? node < proposers : proposals[node] != null;
+export function proposes({ proposers, $proposals }: PaxosOptions, node: number): boolean {
+  return $proposals === undefined ? node < proposers : $proposals[node] != null;
 }
 
-export function proposalOf({ proposals }: PaxosOptions, node: number): string {
-  return proposals?.[node] ?? `value-${node + 1}`;
+export function proposalOf({ $proposals }: PaxosOptions, node: number): string {
+  return $proposals?.[node] ?? `value-${node + 1}`;
 }

@@ -84,7 +84,10 @@ export const multiPrimary = defineBuiltInProtocol<MultiPrimaryMessage | Request,
   losses: (world) => new LostUpdates(world),
   metrics: [spread],
   isHeartbeat: ({ type }) => type === 'Digest',
-  idleMessages: ({ gossip }, nodes) => (nodes * 1_000_000) / (gossip as MultiPrimaryOptions['gossip']).min,
+  idleMessages: ({ gossip }, nodes) => {
+    const { min, mean } = gossip as MultiPrimaryOptions['gossip'];
+    return (nodes * 1_000_000) / (min > 0 ? min : mean);
+  },
   // Each replica gossips with one peer at a time, so an update needs several rounds to reach them all.
   recoversWithinUs: ({ gossip }) => 6 * (gossip as Distribution).mean,
   survives: crashRecovery,

@@ -1,4 +1,5 @@
 import type { Target } from '../../../faults/fault.js';
+import { handlesRequests } from '../../server-classes.js';
 import type { Problems } from '../../text/problem.js';
 import type { Span } from '../../text/tree.js';
 import { type Cast, drawnFrom } from '../cast.js';
@@ -7,7 +8,7 @@ import { type Cast, drawnFrom } from '../cast.js';
 export function checkFloodTarget(target: Target, span: Span, cast: Cast, problems: Problems): void {
   const { node } = cast.protocol;
   if (typeof node === 'function') return;
-  const handling = Object.keys(node).filter((role) => 'onRequest' in node[role]!.prototype);
+  const handling = Object.keys(node).filter((role) => handlesRequests(node[role]));
   // The handlers of a user's protocol may be fields, which a prototype does not show.
   if (handling.length === 0) return;
   const unable = rolesHit(target, cast).find((role) => !handling.includes(role));

@@ -22,7 +22,7 @@ export function readPart(
   if (cast === null) return null;
   switch (special) {
     case 'options':
-      return withDerived(readOptions(tree, cast, context), cast);
+      return withDerived(readOptions(tree, cast, context), tree, cast);
     case 'bug':
       return readBug(tree, cast, context);
     case 'node':
@@ -44,8 +44,12 @@ export function readPart(
   }
 }
 
-function withDerived<Options extends Readonly<Record<string, unknown>> | null>(options: Options, cast: Cast): Options {
-  return options && { ...cast.derivedFrom?.(options), ...options };
+function withDerived<Options extends Readonly<Record<string, unknown>> | null>(
+  options: Options,
+  { span }: Tree,
+  cast: Cast,
+): Options {
+  return options && { ...cast.derivedFrom?.(options, span), ...options };
 }
 
 /** Reads protocol options without applying defaults. */
@@ -105,7 +109,7 @@ export function readNodeOptions(
     );
     for (const name of members) nodes[name] = { ...nodes[name], ...options };
   }
-  return Object.fromEntries(Object.entries(nodes).map(([name, options]) => [name, withDerived(options, cast)]));
+  return Object.fromEntries(Object.entries(nodes).map(([name, options]) => [name, withDerived(options, tree!, cast)]));
 }
 
 function readNode(tree: Tree, cast: Cast, reading: Reading): string | null {
