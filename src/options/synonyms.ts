@@ -97,6 +97,7 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   any: 'random one random-node some someone any-node',
   all: 'rest others other everyone everybody every remaining all-nodes *',
   leader: 'primary primaries master coordinator',
+  proposer: 'leader primary master coordinator',
   primary: 'leader master primaries',
   coordinator: 'leader tm transaction-manager master',
   follower: 'followers replica secondary backup standby slave',

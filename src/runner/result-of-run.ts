@@ -1,8 +1,10 @@
 import type { ViolationTopics } from '../checkers/property.js';
+import { describeFault } from '../faults/describe-fault.js';
 import type { Injector } from '../faults/injector.js';
 import { redundantAmong } from '../faults/redundant.js';
 import { latenciesOf, rangeOf } from '../metrics/availability/operation-latency.js';
-import { RECOVERY_TIME } from '../metrics/availability/outage-metrics.js';
+import { RECOVERY_TIME, RECOVERY_TIMES } from '../metrics/availability/outage-metrics.js';
+import { requestCountsOf } from '../metrics/availability/requests.js';
 import { Service } from '../metrics/availability/service.js';
 import { caveatsOf } from '../metrics/caveats/caveats.js';
 import type { MeasuredRun } from '../metrics/metric.js';
@@ -174,19 +176,25 @@ function windowsOf(
 }
 
 function measure(
-  { scenario, observers: { measurement } }: ObservedRun,
+  { scenario, episodes, observers: { measurement } }: ObservedRun,
   run: MeasuredRun,
-): Pick<RunResult, 'metrics' | 'omitted' | 'caveats' | 'leaders'> {
+): Pick<RunResult, 'metrics' | 'omitted' | 'caveats' | 'requests' | 'leaders'> {
   const metrics = measurement.samples(run);
   const omitted = omissionsFor(scenario.expect.metrics)
     .map(({ name, measure }) => [name, measure(run, measurement.context, metrics)] as const)
     .filter(([, values]) => values.length > 0);
-  const caveats = caveatsOf(run);
+  const boundsUs = scenario.expect.metrics.flatMap(({ metric, atMost }) =>
+    RECOVERY_TIMES.includes(metric) && atMost !== null ? Math.round(atMost * 1_000) : [],
+  );
+  const caveats = caveatsOf(run, boundsUs);
+  const entries = new Map(episodes.map(({ id, entry }) => [id, entry]));
+  const requests = requestCountsOf(run, ({ id, isRandom }) => (isRandom ? 'random' : describeFault(entries.get(id)!)));
   const leaders = leadersIn(scenario, run.timeline.terms);
   return {
     metrics,
     ...(omitted.length > 0 && { omitted: Object.fromEntries(omitted) }),
     ...(caveats.length > 0 && { caveats }),
+    ...(requests.length > 0 && { requests }),
     ...(leaders !== null && { leaders }),
   };
 }

@@ -1,4 +1,5 @@
 import type { ViolationTopics } from '../checkers/property.js';
+import type { RequestCount } from '../metrics/availability/requests.js';
 import type { Caveat } from '../metrics/caveats/caveat.js';
 import type { Sample } from '../metrics/metric.js';
 import type { MayStop } from '../scenario/scenario.js';
@@ -71,6 +72,8 @@ export interface RunResult {
   readonly omitted?: Readonly<Record<string, readonly Sample['value'][]>>;
   /** What the run's figures cannot express, such as a service that was slow but not down. Absent if there is nothing. */
   readonly caveats?: readonly Caveat[];
+  /** What became of the requests during each fault, and without faults. Absent if there were none. */
+  readonly requests?: readonly RequestCount[];
   /** The rerun with shifted faults. Only the first seeds of a sweep have one. */
   readonly shifted?: ShiftedRun;
   /** The samples of `operation-latency` in microseconds, one per successful operation. */

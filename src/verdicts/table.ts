@@ -47,6 +47,7 @@ const safety = {
   'violated-when-shifted': {
     when: 'The scenario holds as written, but a [rerun with later faults](metrics.md#faults-at-a-fixed-time) violates a safety property or throws.',
     severity: 'warning',
+    except: { 'selected-seed': 'note' },
     code: 'protocol',
   },
   'known-finding': {
@@ -322,11 +323,11 @@ const bounds = {
     severity: 'inconclusive',
   },
   'bound-misleads': {
-    when: 'A bound holds, but related evidence disagrees: the events that its metric omits or pools, the metric that supersedes it, or two shifted reruns.',
+    when: 'A bound holds, but related evidence disagrees: the events that its metric omits or pools, the metric that supersedes it, or two shifted reruns. Or a bound is on a percentile of means.',
     severity: 'warning',
   },
   'figure-misleads': {
-    when: 'The same applies to a figure without a bound, or the bound relies on a settle phase that you set.',
+    when: 'The same applies to a figure without a bound, the bound relies on a settle phase that you set, or a run with `--seed` raises a doubt that only a sweep can settle.',
     severity: 'note',
   },
 } as const;

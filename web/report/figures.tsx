@@ -1,9 +1,10 @@
 import type { FiguresPage, FigureTable } from '../../src/report/page/figures-page.js';
 import { DistributionChart } from './distribution.js';
+import { ResponsesChart } from './responses.js';
 import { WideTable } from './wide-table.js';
 
 /** The figures of the terminal's report, and the distributions of the durations. */
-export function Figures({ service, distributions, tables, remarks }: FiguresPage) {
+export function Figures({ service, responses, distributions, tables, remarks }: FiguresPage) {
   return (
     <>
       {service.length > 0 && (
@@ -18,6 +19,7 @@ export function Figures({ service, distributions, tables, remarks }: FiguresPage
           ))}
         </dl>
       )}
+      {responses && <ResponsesChart {...responses} />}
       <div class="panels">
         {distributions.map((distribution) => (
           <DistributionChart key={distribution.name} {...distribution} />

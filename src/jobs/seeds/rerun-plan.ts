@@ -1,6 +1,6 @@
 // Some checks repeat a seed. They are too slow for every seed, so they cover the first positions of a sweep.
 import { hostOf } from '../../plugin/host-of.js';
-import { SHIFTS } from '../../runner/experiments/shift.js';
+import { SHIFTS, shiftsOfOneSeed } from '../../runner/experiments/shift.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import { eachSeed, type SeedSelection } from './seeds.js';
@@ -49,9 +49,8 @@ function rerunsAt(position: number, sweep: PlannedSweep): readonly Rerun[] {
   const reruns: Rerun[] = [];
   if (sweep.checkDeterminism) reruns.push({ kind: 'determinism', isRequired: true });
   else if (position === 0) reruns.push(...defaultDeterminismCheck(sweep));
-  const fraction = SHIFTS[position];
-  // Shifts qualify the statistics of a sweep, which a seed that was selected alone does not have.
-  if (fraction !== undefined && !sweep.seeds.isOneSeed) reruns.push({ kind: 'shift', fraction });
+  const shifts = sweep.seeds.isOneSeed ? shiftsOfOneSeed(sweep.scenario) : SHIFTS.slice(position, position + 1);
+  for (const fraction of shifts) reruns.push({ kind: 'shift', fraction });
   if (sweep.strict && position < ISOLATED_SEEDS) reruns.push({ kind: 'isolation' });
   return reruns;
 }

@@ -9,6 +9,9 @@ import type { Service } from './service.js';
  */
 export const LATENCY = 'operation-latency';
 
+/** The parts of the latency whose samples are means over many operations. */
+export const MEAN_LATENCIES: readonly string[] = [`${LATENCY}.during-fault`, `${LATENCY}.without-faults`];
+
 const DEFINITION: MetricDefinition = {
   unit: 'ms',
   mainFigure: { rank: 7, statistic: 'p50' },

@@ -1,4 +1,5 @@
 import { defineMetrics, type MeasuredRun, periodSample, type Sample, timeSample } from '../metric.js';
+import { timesToDecision } from '../protocol/ballots.js';
 import type { Incident } from '../timeline/incidents.js';
 import { lengthOf, NEVER } from '../timeline/periods.js';
 import { CATCH_UP_TIME, endedFaults } from './catch-up.js';
@@ -6,6 +7,8 @@ import type { Outage } from './outages.js';
 import type { Service } from './service.js';
 
 export const RECOVERY_TIME = 'recovery-time';
+/** The recovery time and its two parts. */
+export const RECOVERY_TIMES: readonly string[] = [RECOVERY_TIME, 'recovery-time.leader', 'recovery-time.other'];
 export const UNAVAILABILITY = 'unavailability';
 export const LONGEST_OUTAGE = 'longest-outage';
 export const CLIENT_OUTAGE = 'client-outage';
@@ -16,25 +19,30 @@ export const recovery = defineMetrics(
     [RECOVERY_TIME]: {
       unit: 'ms',
       about:
-        'Per incident: time until service has resumed, or 0 if it was not interrupted. Of several interruptions, the longest counts. Under a degrading fault, how long the service was degraded.',
-      revision: 5,
+        'Per incident: time until service has resumed, or 0 if it was not interrupted. Of several interruptions, the longest counts. Under a degrading fault, how long the service was degraded. In Paxos, per fault before the decision: time until a node learns it.',
+      revision: 6,
       words: ['recovery', 'recover', 'mttr', 'rto'],
       mainFigure: { rank: 1, statistic: 'p50' },
-      afterFault: { about: () => 'service up and stable', ifDegraded: 'service degraded for' },
+      afterFault: {
+        about: () => 'service up and stable',
+        ifDegraded: 'service degraded for',
+        withoutClients: 'value decided',
+      },
     },
     'recovery-time.leader': {
       unit: 'ms',
       about: 'Recovery time for incidents in which the leader is lost.',
-      revision: 5,
+      revision: 6,
       isDetail: true,
     },
-    'recovery-time.other': { unit: 'ms', about: 'Recovery time for all other incidents.', revision: 5, isDetail: true },
+    'recovery-time.other': { unit: 'ms', about: 'Recovery time for all other incidents.', revision: 6, isDetail: true },
     [UNAVAILABILITY]: {
       unit: 'ms',
       about: 'Per incident: its longest stall.',
-      revision: 5,
+      revision: 6,
       words: ['unavailable'],
-      afterFault: { about: () => 'longest without service', isBetweenAnswers: true },
+      isDetail: true,
+      afterFault: { about: () => 'most clients waiting', isBetweenAnswers: true },
     },
     'redundancy-time': {
       unit: 'ms',
@@ -49,25 +57,28 @@ export const recovery = defineMetrics(
       unit: 'share',
       about:
         'Per incident: 1 if the run was safe and service was down for at most the `progress` bound, otherwise 0. The default bound grows with the timeouts, so set `within` to compare settings.',
-      revision: 5,
+      revision: 6,
       moreIsBetter: true,
       words: ['tolerance', 'tolerated'],
     },
   },
-  () => ({
-    samples: (run) => {
-      const { incidents, service } = run;
-      const recoveries = incidents.map((incident) => recoveryTimeOf(incident, service));
-      return {
-        [RECOVERY_TIME]: recoveries,
-        'recovery-time.leader': recoveries.filter((_, index) => incidents[index]!.losesLeader),
-        'recovery-time.other': recoveries.filter((_, index) => !incidents[index]!.losesLeader),
-        [UNAVAILABILITY]: incidents.map((incident) => unavailabilityOf(incident, service)),
-        'redundancy-time': redundancyTimesOf(run),
-        'fault-tolerance': incidents.map((incident) => toleranceOf(incident, run)),
-      };
-    },
-  }),
+  (context) => {
+    const untilDecision = timesToDecision(context);
+    return {
+      samples: (run) => {
+        const { incidents, service } = run;
+        const recoveries = incidents.map((incident) => recoveryTimeOf(incident, service));
+        return {
+          [RECOVERY_TIME]: service.hasOperations ? recoveries : untilDecision(run),
+          'recovery-time.leader': recoveries.filter((_, index) => incidents[index]!.losesLeader),
+          'recovery-time.other': recoveries.filter((_, index) => !incidents[index]!.losesLeader),
+          [UNAVAILABILITY]: incidents.map((incident) => unavailabilityOf(incident, service)),
+          'redundancy-time': redundancyTimesOf(run),
+          'fault-tolerance': incidents.map((incident) => toleranceOf(incident, run)),
+        };
+      },
+    };
+  },
 );
 
 function recoveryTimeOf({ recovery, unaskedUs, unfinished, mainFault }: Incident, service: Service): Sample {
@@ -99,7 +110,7 @@ export const outages = defineMetrics(
       unit: 'ms',
       mainFigure: { rank: 2, statistic: 'max' },
       about: 'Per run: its longest stall. The overlapping stalls of a slow service are not added up.',
-      revision: 4,
+      revision: 5,
       words: ['outage', 'outages', 'downtime', 'interruption'],
       isDetail: true,
       outages: ({ client }) => client === null,
@@ -108,7 +119,7 @@ export const outages = defineMetrics(
       unit: 'ms',
       mainFigure: { rank: 2, statistic: 'max' },
       about: 'Per client: its longest wait.',
-      revision: 4,
+      revision: 5,
       words: ['client', 'clients'],
       isDetail: true,
       outages: () => true,

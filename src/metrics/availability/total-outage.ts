@@ -10,6 +10,7 @@ export const totalOutage = defineMetrics(
     [TOTAL_OUTAGE]: {
       unit: 'ms',
       about: 'Per run: the sum of its outages, which is the time that available-time loses.',
+      revision: 2,
       words: ['total', 'sum'],
       isDetail: true,
       outages: ({ client }) => client === null,
@@ -17,6 +18,7 @@ export const totalOutage = defineMetrics(
     [TOTAL_OUTAGE_PER_FAULT]: {
       unit: 'ms',
       about: 'Per incident: the sum of its outages.',
+      revision: 2,
       isDetail: true,
     },
   },

@@ -1,6 +1,7 @@
 import type { Microseconds } from '../../sim/message.js';
 
 export const CAVEAT_KINDS = [
+  'still-failing',
   'slow-service',
   'overlap',
   'few-clients',
@@ -16,7 +17,8 @@ export type CaveatKind = (typeof CAVEAT_KINDS)[number];
  *
  * |Kind|`lengthUs`|`partUs`|`count`|
  * |---|---|---|---|
- * |`slow-service`|The time for which the service was slow|The longest time without an answer|The operations that failed|
+ * |`still-failing`|The time from the fault to its last failed operation|The bound on `recovery-time`|The operations that failed after that bound|
+ * |`slow-service`|The time for which the service was slow|The longest time without an answer||
  * |`overlap`|The part of a recovery before its fault began|The part after it||
  * |`few-clients`|The time from an incident's first outage to its last||The clients that waited|
  * |`several-outages`|The sum of an incident's outages||The outages|
@@ -34,7 +36,7 @@ export interface Caveat {
   readonly lengthUs: Microseconds;
   readonly partUs?: Microseconds | undefined;
   readonly count?: number | undefined;
-  /** For `slow-service`, the number of operations in the period. */
+  /** For `still-failing`, the number of operations after the bound. */
   readonly outOf?: number | undefined;
   /** True if the run gives reason to read the sample as `lengthUs`, and does not merely fail to exclude that. */
   readonly isEvident: boolean;

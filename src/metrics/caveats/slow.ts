@@ -10,9 +10,6 @@ import { lengthOf, merged, overlapping, type Period } from '../timeline/periods.
 export interface SlowPeriod extends Period {
   /** The longest time for which operations waited while none like them was answered. */
   readonly silenceUs: Microseconds;
-  /** The operations that were invoked in the period, and those of them that ended without an answer. */
-  readonly operations: number;
-  readonly unanswered: number;
   /** Whether most operations were late. */
   readonly isThroughout: boolean;
 }
@@ -36,8 +33,7 @@ export function slowPeriodsOf(run: MeasuredRun): readonly SlowPeriod[] {
   const degraded = timeline.faults.filter(({ degrades }) => degrades);
   const windows = joined([...degraded, ...disturbances.outages]);
   if (windows.length === 0) return [];
-  const isLate = (operation: ClientOperation): boolean =>
-    latencyOf(operation, service) > disturbances.limitUs || hasFailed(operation, service);
+  const isLate = (operation: ClientOperation): boolean => latencyOf(operation, service) > disturbances.limitUs;
   const disturbed = joined([...timeline.faults, ...disturbances.outages]);
   const classes = [true, false].map((isWrite): OperationClass => {
     const belongs = (operation: ClientOperation) => service.rule.isWrite(operation) === isWrite;
@@ -77,13 +73,10 @@ function slowPeriodIn(
   const meanLatencyUs = late.reduce((sum, each) => sum + latencyOf(each, service), 0) / late.length;
   // Otherwise the late operations have all waited for the end of one outage.
   if (untilUs - fromUs < CLEAR_FACTOR * Math.max(silenceUs, meanLatencyUs)) return null;
-  const operations = invokedIn({ fromUs, untilUs }, service.operations);
   return {
     fromUs,
     untilUs,
     silenceUs,
-    operations: operations.length,
-    unanswered: operations.filter((each) => hasFailed(each, service)).length,
     isThroughout: slow.some(({ fraction }) => fraction > 1 / 2),
   };
 }
@@ -107,14 +100,13 @@ function longestSilence(
   return longestUs;
 }
 
-function invokedIn({ fromUs, untilUs }: Period, operations: readonly ClientOperation[]): readonly ClientOperation[] {
+export function invokedIn(
+  { fromUs, untilUs }: Period,
+  operations: readonly ClientOperation[],
+): readonly ClientOperation[] {
   const firstFrom = (timeUs: Microseconds) =>
     firstIndex(operations.length, (index) => operations[index]!.invokedUs >= timeUs);
   return operations.slice(firstFrom(fromUs), firstFrom(untilUs));
-}
-
-function hasFailed(operation: ClientOperation, { rule }: Service): boolean {
-  return operation.outcome !== null && !rule.isAnswer(operation);
 }
 
 function latencyOf({ invokedUs, endedUs }: ClientOperation, { endUs }: Service): Microseconds {

@@ -112,6 +112,11 @@ const caveat = object(
   }),
 );
 
+const requestCount = object(
+  { fault: v.nullable(count), answered: count, failed: count, timeMs: time },
+  ({ timeMs, ...rest }) => ({ ...rest, timeUs: timeMs }),
+);
+
 const program = v.object({
   node: text,
   role: text,
@@ -175,6 +180,7 @@ const runFields = v.object({
   metrics: v.record(text, v.array(sample)),
   omitted: v.optional(values),
   caveats: v.optional(v.array(caveat)),
+  requests: v.optional(v.array(requestCount)),
   explanation: v.optional(
     v.object({
       obstacle: v.optional(text),

@@ -13,11 +13,44 @@ const fault = '▲';
 const settle = '△';
 /** If there are more faults than this, the legend shows only the number of faults. */
 const markersAtMost = 6;
+/** A fault is marked at its middle time if its times in all seeds lie within this many cells. */
+const MARKED_SPREAD = 8;
+
+/** The chart as data, for the HTML report. */
+export interface Responses {
+  /** The answers per second and seed in equal slices of the run. */
+  readonly rates: readonly number[];
+  readonly lengthUs: number;
+  readonly markers: readonly Marker[];
+  readonly legend: readonly string[];
+}
+
+/** Returns null if no operation was answered. */
+export function responsesOf(result: ScenarioResult): Responses | null {
+  const { answers, longestUs: lengthUs, runs } = result.evidence;
+  if (isEmpty(result)) return null;
+  const sliceUs = lengthUs / answers.length;
+  const all = markersOf(result, sliceUs);
+  return {
+    rates: answers.map((count) => (count * 1_000_000) / sliceUs / runs),
+    lengthUs,
+    markers: all.filter(({ cell }) => cell !== null && cell < answers.length),
+    legend: [...legend(all, { accent: (glyph) => glyph }), ...omissionsOf(result)],
+  };
+}
+
+function isEmpty({ evidence: { answers, longestUs } }: ScenarioResult): boolean {
+  return longestUs === 0 || answers.every((count) => count === 0);
+}
+
+function omissionsOf({ metrics }: ScenarioResult): readonly string[] {
+  return metrics[ABORTS]?.max ? ['aborts are not drawn'] : [];
+}
 
 /** Draws the completed operations over time, summed across seeds, with the faults marked below. */
 export function answersChart(result: ScenarioResult, painter: Painter, columns: number): readonly string[] {
   const { answers: slices, longestUs: lengthUs, runs } = result.evidence;
-  if (slices.every((count) => count === 0) || lengthUs === 0) return [];
+  if (isEmpty(result)) return [];
   const perCell = Math.ceil(slices.length / (columns - headingWidth));
   const cells = merge(slices, perCell);
   const peak = Math.max(...cells);
@@ -26,7 +59,7 @@ export function answersChart(result: ScenarioResult, painter: Painter, columns: 
   const rate = painter.dim(`peak ${number(Number(perSecond))} /s`);
   const start = left(painter.dim('responses'), headingWidth);
   const bar = cells.map((count) => barOf(count, peak)).join('');
-  const omitted = result.metrics[ABORTS]?.max ? [painter.dim('aborts are not drawn')] : [];
+  const omitted = omissionsOf(result).map((text) => painter.dim(text));
   const inline = headingWidth + cells.length + 3 + widthOf(rate) <= columns;
   return [
     inline ? `${start}${bar}   ${rate}` : start + bar,
@@ -60,6 +93,10 @@ interface Marker {
   readonly isRandom?: boolean;
 }
 
+function markersOf(result: ScenarioResult, cellUs: number): readonly Marker[] {
+  return [...faultMarkers(result, cellUs), ...settleMarker(result, cellUs)];
+}
+
 function markers(
   result: ScenarioResult,
   cellCount: number,
@@ -68,7 +105,7 @@ function markers(
   painter: Painter,
   columns: number,
 ): readonly string[] {
-  const all = [...faultMarkers(result, cellUs), ...settleMarker(result, cellUs)];
+  const all = markersOf(result, cellUs);
   const line = new Array<string>(cellCount).fill(' ');
   for (const { glyph, cell } of all) {
     if (cell !== null && cell < cellCount && line[cell] === ' ') line[cell] = painter.accent(glyph);
@@ -82,7 +119,7 @@ function markers(
 }
 
 /** Lists the markers in time order, or only counts the faults if there are many. */
-function legend(all: readonly Marker[], painter: Painter): readonly string[] {
+function legend(all: readonly Marker[], painter: Pick<Painter, 'accent'>): readonly string[] {
   const faults = all.filter(({ glyph }) => glyph === fault);
   const described = faults.length <= markersAtMost ? all : all.filter(({ glyph }) => glyph !== fault);
   const scripted = faults.filter(({ isRandom }) => isRandom !== true).length;
@@ -115,7 +152,7 @@ function faultMarker(text: string, fired: FiredEntry, cellUs: number, runs: numb
   const when = first === last ? duration(first) : `${range} s`;
   const often = once ? '' : `, ${number(episodes / seeds)} times per seed`;
   const where = seeds < runs ? ` in ${seeds} of ${runs} seeds` : '';
-  const steady = once && last - first <= 2 * cellUs;
+  const steady = once && last - first <= MARKED_SPREAD * cellUs;
   const cell = steady ? Math.floor((first + last) / 2 / cellUs) : null;
   const isRandom = fired.entry.startsWith('nemesis');
   return { glyph: fault, atUs: first, cell, text: `${text} at ${when}${often}${where}`, isRandom };

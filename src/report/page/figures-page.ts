@@ -1,6 +1,8 @@
 // The figures of a scenario for the HTML report. The terminal's functions select and word them.
+
 import type { ScenarioResult, Statistics } from '../../runner/result.js';
 import { joined, plural, withCommas } from '../../text/quantities.js';
+import { type Responses, responsesOf } from '../counterexample/responses.js';
 import {
   type MeasuredRow,
   measuredRowOf,
@@ -10,13 +12,21 @@ import {
 } from '../terminal/figures.js';
 import { outageSentences } from '../terminal/outages.js';
 import { type Column, columnsFor, hasFigures, supports } from '../terminal/percentiles.js';
-import { causeLines, decisionInWords, splitBrainInWords, suspicionsInWords } from '../terminal/plain-words.js';
+import {
+  blockingInWords,
+  causeLines,
+  decisionInWords,
+  splitBrainInWords,
+  suspicionsInWords,
+} from '../terminal/plain-words.js';
 import { censoredSentences, type RecoveryGroup, recoveryGroupsOf } from '../terminal/recovery.js';
+import { faultlessRequestsInWords } from '../terminal/requests.js';
 import { type Distribution, distributionsOf } from './distribution.js';
 import { UNWRAPPED } from './failure-page.js';
 
 export interface FiguresPage {
   readonly service: readonly ServiceFigure[];
+  readonly responses: Responses | null;
   readonly distributions: readonly Distribution[];
   readonly tables: readonly FigureTable[];
   readonly remarks: readonly { readonly subject: string; readonly text: string }[];
@@ -41,7 +51,9 @@ interface Row {
 export function figuresPage(result: ScenarioResult): FiguresPage {
   const measured = measuredRowsOf(result, false);
   const remarks = [
-    ...outageSentences(result).map((text) => ({ subject: 'Outage', text })),
+    { subject: 'Requests', text: faultlessRequestsInWords(result) },
+    { subject: 'Blocked', text: blockingInWords(result) },
+    ...outageSentences(result, false).map((text) => ({ subject: 'Outage', text })),
     // The cause of a violation is shown with its seed.
     ...(result.evidence.firstFailure === null ? causeLines(result, UNWRAPPED) : []).map((text) => ({
       subject: '',
@@ -53,6 +65,7 @@ export function figuresPage(result: ScenarioResult): FiguresPage {
   ];
   return {
     service: serviceFiguresOf(result),
+    responses: responsesOf(result),
     distributions: distributionsOf(result),
     tables: [
       ...recoveryGroupsOf(result, false).map(recoveryTable),

@@ -6,7 +6,7 @@ import { gateRows, gateTotals, gateVerdict, partsOf } from '../reporters/gate.js
 import type { ReportContext } from '../reporters/reporter.js';
 import { skipText } from '../skipped.js';
 import { summaryFiguresOf } from '../summary-figures.js';
-import { factsOf, hasWrongResult, withoutAnswer } from '../terminal/default-report.js';
+import { factsOf, hasWrongResult, withoutAnswer, withoutDetails } from '../terminal/default-report.js';
 import { type Description, describe, outcomeOf, shortSelectionOf } from '../terminal/expectations.js';
 import { totalsWithUnmatched } from '../terminal/summary.js';
 import { causeCell, diagnosticText, seedsCell, seedsOf } from '../terminal/verdict.js';
@@ -115,7 +115,7 @@ export function sweepPage(
       checks: others.map(checkRow),
       otherPasses: passed.length,
       allChecks: describe(result).map(checkRow),
-      diagnostics: withoutAnswer(result).diagnostics.map((each) => ({
+      diagnostics: withoutAnswer(withoutDetails(result)).diagnostics.map((each) => ({
         severity: each.severity,
         text: diagnosticText(each),
       })),

@@ -1,9 +1,13 @@
 import { disrupts, faultOf } from '../../faults/traits.js';
+import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { episodeInWords } from '../faults-in-words.js';
 
 /** If a scenario has more kinds of fault than this, the default report combines those of its nemesis. */
 const GROUPS_AT_MOST = 3;
+
+/** Entries get their own tables if their median recovery times differ by more than this factor. */
+const UNLIKE_FACTOR = 3;
 
 /** The faults that share a table. */
 export interface FaultGroup {
@@ -13,7 +17,7 @@ export interface FaultGroup {
   readonly entries: ReadonlySet<string>;
 }
 
-/** Groups the fault entries that have the same description. Different entries of `faults` are never combined. */
+/** Groups the fault entries that have the same description. */
 export function faultGroupsOf(result: ScenarioResult, verbose: boolean): readonly FaultGroup[] {
   const byTitle = new Map<string, { episodes: number; entries: Set<string> }>();
   for (const fired of result.evidence.fired.values()) {
@@ -23,11 +27,23 @@ export function faultGroupsOf(result: ScenarioResult, verbose: boolean): readonl
     group.entries.add(fired.entry);
     byTitle.set(title, group);
   }
-  const groups = [...byTitle].map(([title, group]) => ({ title, ...group }));
+  const groups: FaultGroup[] = [...byTitle].map(([title, group]) => ({ title, ...group }));
   const scripted = groups.filter(({ entries }) => result.scenario.faults.some(({ path }) => entries.has(path)));
   const random = groups.filter((group) => !scripted.includes(group));
   const areFew = verbose || groups.length <= GROUPS_AT_MOST || random.length <= 1;
-  return areFew ? groups : [...scripted, together(random)];
+  const shown = areFew ? groups : [...scripted, together(random)];
+  return shown.flatMap((group) => (scripted.includes(group) ? splitIfUnlike(group, result) : [group]));
+}
+
+/** A shared median would hide an entry that always costs much more, such as the crash that takes the majority. */
+function splitIfUnlike(group: FaultGroup, { evidence: { samples, fired } }: ScenarioResult): readonly FaultGroup[] {
+  const parts = [...group.entries].map((entry) => ({
+    title: `${group.title} in ${entry}`,
+    episodes: fired.get(entry)!.episodes,
+    entries: new Set([entry]),
+  }));
+  const medians = parts.flatMap(({ entries }) => samples.of(RECOVERY_TIME, entries).statistics('ms').p50 ?? []);
+  return Math.max(...medians) > UNLIKE_FACTOR * Math.min(...medians) ? parts : [group];
 }
 
 function together(groups: readonly FaultGroup[]): FaultGroup {

@@ -34,12 +34,14 @@ export interface ServiceFigure {
   readonly isAlarming?: boolean;
 }
 
-/** Selects the available time, the latency, the changes of leader, and any lost writes. */
+/** Selects the available time, the goodput of transactions, the latency, the changes of leader, and any lost writes. */
 export function serviceFiguresOf(result: ScenarioResult): readonly ServiceFigure[] {
-  const { metrics } = result;
+  const { metrics, scenario } = result;
+  const hasGoodput = scenario.protocol.transactions !== undefined && metrics.goodput?.count;
   return [
     ...(metrics['available-time']?.count ? [availableTime(result)] : []),
     ...slowStartUp(result),
+    ...(hasGoodput ? [{ name: 'goodput', value: meanOf(result, 'goodput') }] : []),
     ...(metrics['lost-writes']?.max ? [lostWrites(metrics['lost-writes'])] : []),
     ...(metrics['operation-latency']?.count ? [latency(result)] : []),
     ...(metrics['leader-changes']?.count ? [leaderChanges(metrics['leader-changes'])] : []),

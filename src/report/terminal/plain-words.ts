@@ -1,14 +1,17 @@
 // Sentences that say what the figures of a sweep mean.
 
 import { AVAILABLE_TIME } from '../../metrics/availability/availability.js';
+import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
 import { SPLIT_BRAIN_TIME } from '../../metrics/leadership/split-brain.js';
-import { BALLOTS_TO_DECIDE, DECISION_TIME, QUORUM_TO_DECISION } from '../../metrics/protocol/ballots.js';
+import { BALLOTS_TO_DECIDE } from '../../metrics/protocol/ballots.js';
 import { MISTAKE_DURATION, MISTAKES } from '../../metrics/protocol/detectors.js';
+import { IN_DOUBT_TIME } from '../../metrics/protocol/in-doubt.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { span } from '../../text/quantities.js';
-import { metricFigure } from '../metric-figures.js';
+import { metricFigure, statisticFigure } from '../metric-figures.js';
 import type { Painter } from '../painter.js';
-import { headingWidth, plural, printable, section, wrap } from './text.js';
+import { faultlessRequestsInWords } from './requests.js';
+import { headingWidth, plural, printable, section, withCommas, wrap } from './text.js';
 
 /** Whether the first failure is a stall that no implementation of the protocol could avoid. */
 export function exceedsTolerance({ evidence }: ScenarioResult): boolean {
@@ -45,6 +48,14 @@ export function decisionLines(result: ScenarioResult, painter: Painter, columns:
   return sentenceLines('decided', decisionInWords(result), painter, columns);
 }
 
+export function requestLines(result: ScenarioResult, painter: Painter, columns: number): readonly string[] {
+  return sentenceLines('requests', faultlessRequestsInWords(result), painter, columns);
+}
+
+export function blockingLines(result: ScenarioResult, painter: Painter, columns: number): readonly string[] {
+  return sentenceLines('blocked', blockingInWords(result), painter, columns);
+}
+
 export function splitBrainLines(result: ScenarioResult, painter: Painter, columns: number): readonly string[] {
   return sentenceLines('leaders', splitBrainInWords(result), painter, columns);
 }
@@ -57,7 +68,7 @@ function sentenceLines(heading: string, text: string | null, painter: Painter, c
   return text === null ? [] : section(painter.dim(heading), wrap(printable(text), columns - headingWidth));
 }
 
-/** `quorum-to-decision-time` leaves out the waits for a proposer and a majority, which a reader still wants to know. */
+/** `quorum-to-decision-time` leaves out the wait for the first proposer, which a reader still wants to know. */
 export function decisionInWords(result: ScenarioResult): string | null {
   const { metrics, evidence, seeds, verdict } = result;
   const censored = metrics[BALLOTS_TO_DECIDE]?.censored ?? 0;
@@ -65,11 +76,19 @@ export function decisionInWords(result: ScenarioResult): string | null {
   if (censored > 0 && verdict === 'pass') return null;
   if (censored > 0) return `no node learned a decision in ${censored} of ${plural(seeds.run, 'seed')}`;
   const { lateDecisionUs } = evidence.explanations;
-  if (lateDecisionUs > 0)
-    return `up to ${span(lateDecisionUs)} after the start of the run, including the time before the first ballot`;
-  const max = metrics[DECISION_TIME]?.max;
-  if (!max || max <= (metrics[QUORUM_TO_DECISION]?.max ?? max)) return null;
-  return `up to ${metricFigure(result, DECISION_TIME, max)} after the first ballot, including the time in which no proposer could reach a majority`;
+  if (lateDecisionUs === 0 || metrics[RECOVERY_TIME]?.count) return null;
+  return `up to ${span(lateDecisionUs)} after the start of the run, including the time before the first ballot`;
+}
+
+/** A fault blocks a transaction only if it strikes between a vote and the decision, so a median hides the blocking. */
+export function blockingInWords(result: ScenarioResult): string | null {
+  const { metrics, evidence, seeds, scenario } = result;
+  const doubts = metrics[IN_DOUBT_TIME];
+  if (scenario.protocol.transactions === undefined || !doubts?.count) return null;
+  const where = `in ${withCommas(evidence.blockedSeeds)} of ${plural(seeds.run, 'seed')}`;
+  if (evidence.blockedSeeds === 0) return evidence.fired.size > 0 ? where : null;
+  const longest = statisticFigure(result, IN_DOUBT_TIME, 'max');
+  return `${where}, with a participant in doubt for ${doubts.censored > 0 ? '' : 'up to '}${longest}`;
 }
 
 /** States the cause of the first stall or, if no property was violated, of the longest outage. */
@@ -100,6 +119,8 @@ export function splitBrainInWords({ metrics, expectations, scenario }: ScenarioR
 export function suspicionsInWords({ evidence, metrics, seeds, expectations, scenario }: ScenarioResult): string | null {
   if (metrics[MISTAKES]?.max === 0) return 'none: no node was wrongly suspected';
   const { named, hasMore, seeds: count } = evidence.explanations.falseSuspicions;
+  if (count === 0 && scenario.protocol.isDetector && metrics[MISTAKES]?.max)
+    return 'no running node was suspected. Suspecting a paused node counts both as a detection and as a mistake';
   if (count === 0) return null;
   const pairs = [...named].sort().join(', ') + (hasMore ? ', and others' : '');
   // Without message loss, a lasting suspicion of a running node violates the default checks unless the link is cut.

@@ -2,8 +2,8 @@
 // have held up a client. Longer phases would change every seed, so only the seeds that need the rest are continued for it.
 
 import { progress } from '../../checkers/liveness/progress.js';
+import { losesAtRandom } from '../../scenario/loses-messages.js';
 import type { NodeId } from '../../sim/message.js';
-import { instant } from '../../text/quantities.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
 import type { Overdue } from '../checks/violations.js';
 import type { Interruptible } from '../turns.js';
@@ -12,6 +12,7 @@ import { outcomeAfter } from './conditions.js';
 import type { Continuation } from './continuation.js';
 import { pursue } from './goal.js';
 import { retry } from './retries.js';
+import { continuedUntil } from './stop-wording.js';
 
 /** Waits for the rest of each deadline. Returns an answer for each one that is met. */
 export function* awaitDeadlines(run: Continuation): Interruptible<readonly Answer[]> {
@@ -26,9 +27,9 @@ export function* awaitDeadlines(run: Continuation): Interruptible<readonly Answe
     const { property, withinUs, graceUs = 0 } = scenario.expect.eventually[overdue.expectation!]!;
     const spareUs = overdue.dueUs - simulation.now();
     liveness.outcomes[overdue.expectation!]!.push(Math.max(0, withinUs + graceUs - spareUs));
-    const message =
-      `the run ended before the system had recovered. It was continued, and ${property} held by ` +
-      `${instant(simulation.now())}. To measure that recovery, increase 'run.settle'`;
+    // A longer settle phase would still lose messages, so it might not show the same recovery.
+    const advice = losesAtRandom(scenario) ? '' : ". To measure that recovery, increase 'run.settle'";
+    const message = `the run ended before the system had recovered. It was ${continuedUntil(run)}, when ${property} held${advice}`;
     answers.push({ obligation: obligationOf(property, scenario)!, outcome: { kind: 'recovered' }, overdue, message });
   }
   return answers;

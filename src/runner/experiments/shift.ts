@@ -3,7 +3,10 @@
 
 import type { FaultEntry } from '../../faults/fault.js';
 import { streamOf } from '../../faults/injector.js';
+import { metricNamed } from '../../metrics/metric.js';
 import { metricsOf, REACTION_TIMES } from '../../metrics/registry.js';
+import { isOnlyShown } from '../../metrics/statistics/bounds.js';
+import { SampleCounts } from '../../metrics/statistics/sample-counts.js';
 import { hostOf } from '../../plugin/host-of.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Microseconds } from '../../sim/message.js';
@@ -11,6 +14,7 @@ import type { Distribution } from '../../sim/random/distribution.js';
 import { replayCommand } from '../../text/commands.js';
 import { duration } from '../../text/quantities.js';
 import { asMilliseconds } from '../../text/written-durations.js';
+import { judged } from '../checks/expectations.js';
 import { runSeedInterruptibly } from '../run.js';
 import type { RunResult, RunViolation } from '../run-result.js';
 import type { Interruptible } from '../turns.js';
@@ -23,16 +27,34 @@ import { type SeedFact, withFacts } from '../verdict/seed-facts.js';
  */
 export const SHIFTS = [0.031, 0.41, 0.13, 0.79, 0.23, 0.59] as const;
 
+/** Elections have random timeouts, which hide the phase. Programs declare no timeouts, and are too slow to rerun unasked. */
+function hasFixedTimeouts(protocol: Scenario['protocol']): boolean {
+  return protocol.leaderRole !== null && protocol.elections === undefined && hostOf(protocol).isDeclared;
+}
+
 /** The metrics that the reruns measure. The default report shows the reaction times, so these need no bound. */
 export function shiftedMetrics({ expect, preset, protocol, variant }: Scenario): readonly string[] {
   const listed = expect.metrics.map(({ metric }) => metric);
-  // Elections have random timeouts, which hide the phase. Programs declare no timeouts, and are too slow to rerun unasked.
-  const hasFixedTimeouts =
-    protocol.leaderRole !== null && protocol.elections === undefined && hostOf(protocol).isDeclared;
   // A table of variants shows only the listed metrics, if there are any.
   const areShown = variant === null || listed.length === 0;
-  const dependsOnPhase = preset !== undefined || protocol.isDetector || (hasFixedTimeouts && areShown);
+  const dependsOnPhase = preset !== undefined || protocol.isDetector || (hasFixedTimeouts(protocol) && areShown);
   return [...new Set([...listed, ...(dependsOnPhase ? REACTION_TIMES : [])])];
+}
+
+/** A seed that runs alone has to try every shift itself, which is worth the time only if a bound may depend on the phase. */
+export function shiftsOfOneSeed({ expect, preset, protocol }: Scenario): readonly number[] {
+  const dependsOnPhase = preset !== undefined || protocol.isDetector || hasFixedTimeouts(protocol);
+  return dependsOnPhase && !expect.metrics.every(isOnlyShown) ? SHIFTS : [];
+}
+
+/** Whether a rerun of this seed has already broken a property or a bound, so that a further one must not replace it. */
+function isRefuted({ expect, protocol }: Scenario, { shifted, facts = [] }: RunResult): boolean {
+  if (facts.some(({ kind }) => kind === 'violated-when-shifted')) return true;
+  return expect.metrics.some((bound) => {
+    const samples = new SampleCounts();
+    for (const value of shifted?.samples[bound.metric] ?? []) samples.add(value);
+    return samples.count > 0 && !judged(bound, samples, metricNamed(bound.metric, metricsOf(protocol)).unit).isMet;
+  });
 }
 
 /** The start time of a scripted fault. A fault at time 0 describes the initial state, so it has no time to shift. */
@@ -49,6 +71,7 @@ export function isFixed(at: Distribution | null, spanUs: Microseconds): at is Di
 export function* runShifted(scenario: Scenario, run: RunResult, fraction: number): Interruptible<RunResult> {
   const names = shiftedMetrics(scenario).filter((name) => name in run.metrics);
   if (names.length === 0 || run.verdict !== 'pass' || scenario.protocol.keepsRealTime?.(scenario.options)) return run;
+  if (isRefuted(scenario, run)) return run;
   const starts = scenario.faults.map(startOf);
   const roomUs = scenario.run.forUs - Math.max(0, ...starts.map((at) => at?.max ?? 0));
   const reactionUs = reactionIn(run, names, scenario);
@@ -61,14 +84,14 @@ export function* runShifted(scenario: Scenario, run: RunResult, fraction: number
   // The shift leaves less time to recover, so a missed deadline shows nothing.
   const broken = result.violations.filter(({ kind, expected }) => kind !== 'liveness' && !expected);
   const facts = broken.map((violation) => factOf(violation, scenario, run.seed, byUs));
-  const judged = facts.length === 0 ? run : withFacts(run, facts);
+  const checked = facts.length === 0 ? run : withFacts(run, facts);
   // A run that ended early has no valid samples.
-  if (result.virtualTimeUs < run.virtualTimeUs) return judged;
+  if (result.virtualTimeUs < run.virtualTimeUs) return checked;
   // A sample may be censored only because the shift left too little of the run.
   const hasTime = roomUs - byUs > 2 * reactionUs;
   const valuesOf = (name: string) => (result.metrics[name] ?? []).map(({ value }) => value);
   const samples = names.map((name) => [name, valuesOf(name).filter((value) => value !== null || hasTime)] as const);
-  return { ...judged, shifted: { byUs, spanUs, samples: Object.fromEntries(samples) } };
+  return { ...checked, shifted: { byUs, spanUs, samples: Object.fromEntries(samples) } };
 }
 
 function factOf({ property, message }: RunViolation, scenario: Scenario, seed: number, byUs: Microseconds): SeedFact {

@@ -61,12 +61,15 @@ interface Totals {
   readonly evidence: Evidence;
 }
 
-export function blindSpotsOf(totals: Totals): readonly Fact[] {
-  const omitted = omissionsFor(totals.scenario.expect.metrics).flatMap((omission) => leftOut(omission, totals));
+export function omissionsOf(totals: Totals): readonly Fact[] {
+  return omissionsFor(totals.scenario.expect.metrics).flatMap((omission) => leftOut(omission, totals));
+}
+
+export function fixedTimesOf(totals: Totals): readonly Fact[] {
   const inStep = shiftedMetrics(totals.scenario).flatMap((name) => inStepWithTimer(name, totals));
   const broken = inStep.filter(({ kind }) => kind !== 'figure-misleads');
   // All metrics depend on the same fault times, so one note is enough.
-  return [...omitted, ...(broken.length > 0 ? broken : inStep.slice(0, 1))];
+  return broken.length > 0 ? broken : inStep.slice(0, 1);
 }
 
 function leftOut(omission: Omission, totals: Totals): readonly Fact[] {
@@ -129,19 +132,27 @@ function inStepWithTimer(name: string, totals: Totals): readonly Fact[] {
     (each) => worse >= (isOnEverySample(each) ? 1 : Math.min(2, extra.seeds)),
   );
   // Without a bound, the excess must be large compared with both the value and its variation between seeds.
-  const isLarge = worse >= MANY_RERUNS && excessOf(value) > Math.max(highest - lowest, highest / 10);
-  if (bound === undefined && !isLarge) return [];
+  const noise = Math.max(highest - lowest, highest / 10);
+  const isLarge = worse >= MANY_RERUNS && excessOf(value) > noise;
+  // A detector's timers are not random, so one rerun shows another phase, whether it is better or worse.
+  const isOnePhase =
+    scenario.protocol.isDetector &&
+    fixed.every((entry) => startWidthOf(entry) === 0) &&
+    Math.max(extra.highest.value - highest, lowest - extra.lowest.value) > noise;
   const bounds = boundsOn(name, scenario.expect.metrics);
-  const message =
-    `${bound === undefined ? `${name} depends on` : `${bound.name} meets its bound only because of`} the fixed time of ` +
-    `${fault.path}, which may be in step with a timer. The samples are ${rangeOf(lowest, highest, metric, bounds)}, but ` +
-    `${rangeOf(extra.lowest.value, extra.highest.value, metric, bounds)} in ${seedCount(extra.seeds)} with the faults shifted. ` +
-    `The worst is seed ${seed}, ${duration(byUs)} later`;
+  const shifted = rangeOf(extra.lowest.value, extra.highest.value, metric, bounds);
   const remedy = `Use a range such as 'at: ${timeRange(start.min, spanUs)}'`;
+  if (bound === undefined) {
+    const message = `${name} depends on the fixed time of ${fault.path}: at other times, it is ${shifted}`;
+    return isLarge || isOnePhase ? [{ kind: 'figure-misleads', message, remedy }] : [];
+  }
+  const message =
+    `${bound.name} meets its bound only because of the fixed time of ${fault.path}, which may be in step with a timer. ` +
+    `The samples are ${rangeOf(lowest, highest, metric, bounds)}, but ${shifted} in ${seedCount(extra.seeds)} with the faults shifted. ` +
+    `The worst is seed ${seed}, ${duration(byUs)} later`;
   // The seeds themselves meet the bound, so no seed could reproduce a failure.
-  const isRefuted = bound !== undefined && (isOnEverySample(bound) || worse >= MANY_RERUNS);
-  const kind = bound === undefined ? 'figure-misleads' : isRefuted ? 'bound-in-doubt' : 'bound-misleads';
-  return [{ kind, message, remedy, line: lineOf(bound) }];
+  const isRefuted = isOnEverySample(bound) || worse >= MANY_RERUNS;
+  return [{ kind: isRefuted ? 'bound-in-doubt' : 'bound-misleads', message, remedy, line: lineOf(bound) }];
 }
 
 function startWidthOf(fault: Scenario['faults'][number]): number {

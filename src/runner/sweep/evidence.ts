@@ -1,6 +1,8 @@
 import { entryOf } from '../../collections/maps.js';
+import type { RequestCount } from '../../metrics/availability/requests.js';
 import type { Sample } from '../../metrics/metric.js';
-import { type Metric, metricNamed } from '../../metrics/metric.js';
+import { type Metric, metricNamed, NO_FAULT } from '../../metrics/metric.js';
+import { hasBlocked } from '../../metrics/protocol/blocking.js';
 import { metricsOf } from '../../metrics/registry.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Verdict } from '../../verdicts/verdicts.js';
@@ -89,6 +91,10 @@ export class Evidence extends CheckTotals {
   readonly explanations = new Explanations();
   /** @internal How often each node took over as the leader, if the nodes differ. */
   readonly leaders = new Map<string, number>();
+  /** @internal The requests of all runs, by fault entry. */
+  readonly requests = new Map<string, Omit<RequestCount, 'fault'>>();
+  /** @internal The number of seeds in which a participant of a transaction was blocked. */
+  blockedSeeds = 0;
   readonly calm = new FaultFreeResponses();
   /** The number of completed operations in each equal time slice, summed over all runs. */
   readonly answers: number[] = [];
@@ -100,10 +106,12 @@ export class Evidence extends CheckTotals {
   /** One entry per `eventually` expectation. */
   readonly windows: readonly Windows[];
   private readonly bounds: readonly BoundWatch[];
+  private readonly outageThresholdUs: number;
 
   constructor({ expect, protocol, clients }: Pick<Scenario, 'expect' | 'protocol'> & Partial<Scenario>) {
     super(clients?.workload?.model);
     this.metrics = metricsOf(protocol);
+    this.outageThresholdUs = expect.outageThresholdUs;
     this.samples = new Samples(this.metrics);
     this.windows = expect.eventually.map(() => ({ late: new SeedTally(), count: 0, slowest: null }));
     this.bounds = expect.metrics.map((bound) => new BoundWatch(bound, metricNamed(bound.metric, this.metrics)));
@@ -127,6 +135,8 @@ export class Evidence extends CheckTotals {
     this.addViolations(run);
     this.addFaults(run);
     this.addWindows(run);
+    this.addRequests(run);
+    if (hasBlocked(run.metrics, this.outageThresholdUs)) this.blockedSeeds += 1;
     const missed = this.bounds.filter((bound) => bound.add(run));
     if (run.verdict === 'fail' || missed.length > 0) this.failedOrOutside += 1;
     this.samples.add(run);
@@ -157,6 +167,17 @@ export class Evidence extends CheckTotals {
     if (verdict !== 'fail' || seed >= (this.firstFailure?.seed ?? Number.POSITIVE_INFINITY)) return;
     const first = violations.filter(({ expected }) => !expected).toSorted((a, b) => a.atUs - b.atUs)[0];
     if (first !== undefined) this.firstFailure = { seed, violation: first };
+  }
+
+  private addRequests({ faults, requests = [] }: RunResult): void {
+    const entries = new Map<number | null, string>(faults.map(({ id, entry }) => [id, entry]));
+    for (const { fault, answered, failed, timeUs } of requests) {
+      const entry = entries.get(fault) ?? NO_FAULT;
+      const total = entryOf(this.requests, entry, () => ({ answered: 0, failed: 0, timeUs: 0 }));
+      total.answered += answered;
+      total.failed += failed;
+      total.timeUs += timeUs;
+    }
   }
 
   private addWindows({ seed, eventually }: RunResult): void {

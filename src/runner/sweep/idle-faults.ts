@@ -5,9 +5,13 @@ import { expectedEffects } from '../../faults/effects.js';
 import type { FaultEntry } from '../../faults/fault.js';
 import { stopsNodes } from '../../faults/traits.js';
 import { deploy } from '../../faults/verbs/deploy.js';
+import { pause } from '../../faults/verbs/pause.js';
+import { DECISION_TIME } from '../../metrics/protocol/ballots.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { ballotsUnder } from '../checks/decision-watch.js';
 import type { Fact } from '../verdict/facts.js';
 import { isControl, type Swept } from './control-variants.js';
+import type { ExaminedTotals } from './examined-totals.js';
 import { type Fired, hadEffect, idleNemesis } from './idle-nemesis.js';
 import { seedCount } from './wording.js';
 
@@ -21,11 +25,12 @@ interface Firings {
   /** Whether anything besides the tests was checked. */
   readonly hasVerdict: boolean;
   readonly swept: readonly Swept[];
+  readonly examined?: ExaminedTotals;
 }
 
 /** Reports every fault entry and nemesis that had no effect in any seed. */
 export function idleFaults(scenario: Scenario, firings: Firings): readonly Fact[] {
-  const { fired, neverFired, seeds, swept } = firings;
+  const { fired, neverFired, seeds, swept, examined } = firings;
   if (seeds.run === 0) return [];
   const { faults, nemesis } = scenario;
   const where = seeds.run === 1 ? 'this seed' : `any of ${seedCount(seeds.run)}`;
@@ -34,8 +39,10 @@ export function idleFaults(scenario: Scenario, firings: Firings): readonly Fact[
     const fault = entry === undefined ? path : `${path} (${describeFault(entry)})`;
     return { kind: 'idle-fault', code: 'never-fired', message: `never fired: ${fault}, in ${where}`, remedy: REMEDY };
   });
+  const afterDecision =
+    seeds.failed > 0 ? [] : faults.filter((entry) => examined?.whyIdle(ballotsUnder(entry), 'fault'));
   const ineffective = faults
-    .filter(({ path }) => fired.has(path) && !hadEffect(fired, path))
+    .filter((entry) => isIneffective(entry, fired) && !afterDecision.includes(entry))
     .map((entry): Fact => {
       const why = whyIneffective(entry);
       const message = `${entry.path} (${describeFault(entry)}) had no effect in ${where}: ${why}`;
@@ -45,7 +52,39 @@ export function idleFaults(scenario: Scenario, firings: Firings): readonly Fact[
   const random = idleNemesis(scenario, fired, seeds.run, where).filter(
     ({ kind }) => kind !== 'idle-by-chance' || seeds.failed === 0,
   );
-  return [...silent, ...ineffective, ...lateFaults(scenario, firings), ...random];
+  return [
+    ...silent,
+    ...ineffective,
+    ...missedDecision(afterDecision, scenario, firings),
+    ...lateFaults(scenario, firings),
+    ...random,
+  ];
+}
+
+function isIneffective({ path }: FaultEntry, fired: Fired): boolean {
+  return fired.has(path) && !hadEffect(fired, path);
+}
+
+/** Reports in one fact the faults that followed the only decision of every run. */
+function missedDecision(late: readonly FaultEntry[], scenario: Scenario, firings: Firings): readonly Fact[] {
+  const { fired, seeds, swept, examined } = firings;
+  const whyUnmeasured = seeds.failed > 0 ? null : examined?.whyIdle(DECISION_TIME, 'metric');
+  if (late.length === 0) {
+    const message = `${whyUnmeasured}, so ${DECISION_TIME} does not depend on the faults`;
+    return whyUnmeasured ? [{ kind: 'late-fault', code: 'nothing-checked', message }] : [];
+  }
+  const names = late.map((entry) => `${entry.path} (${describeFault(entry)})`).join(', ');
+  const message = `${names} started after the decision`;
+  const repeats = late.some(({ timing }) => timing.kind === 'at' && timing.repeatUs !== undefined);
+  const start = repeats ? 'at: 0s' : `when: { deliver: ${scenario.protocol.ballots?.messages[0]} }`;
+  const remedy = `To measure a recovery, replace 'at' with '${start}'`;
+  const idle = late.filter((entry) => isIneffective(entry, fired));
+  if (idle.some((entry) => !isControl(scenario, entry, swept))) return [{ kind: 'idle-fault', message, remedy }];
+  // A restart still tests whether the node remembers its votes.
+  const areRestarts = late.every(
+    (entry) => stopsNodes(entry) && entry.verb !== pause.verb && entry.lasts !== 'forever',
+  );
+  return [{ kind: areRestarts && !whyUnmeasured ? 'figure-misleads' : 'late-fault', message, remedy }];
 }
 
 function whyIneffective(entry: FaultEntry): string {

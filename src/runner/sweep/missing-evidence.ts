@@ -1,12 +1,7 @@
 import { findLiveness } from '../../checkers/liveness/registry.js';
 import { isBuiltIn } from '../../checkers/property.js';
-import { describeFault } from '../../faults/describe-fault.js';
-import { stopsNodes } from '../../faults/traits.js';
-import { pause } from '../../faults/verbs/pause.js';
-import { DECISION_TIME } from '../../metrics/protocol/ballots.js';
 import { hostOf } from '../../plugin/host-of.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { ballotsUnder } from '../checks/decision-watch.js';
 import { operationsOf, reportingRoles, total } from '../checks/examined.js';
 import { type Fact, IN_REASON } from '../verdict/facts.js';
 import type { ExaminedTotals } from './examined-totals.js';
@@ -95,31 +90,5 @@ function overallGaps({ scenario, examined, hasVerdict }: Checked): readonly Fact
 function gapsOfChecks({ scenario, examined, idleDefaults }: Checked): readonly Fact[] {
   const own = idleDefaults.filter(([name]) => isWrittenByUser(name, scenario));
   const idle = [...own.map(([name, why]) => [`the property ${name}`, why]), ...examined.unusedCallbacks];
-  const facts = idle.map(
-    ([name, why]): Fact => ({ kind: 'idle-own-check', message: `${name} examined nothing: ${why}` }),
-  );
-  const late = examined.whyIdle(DECISION_TIME, 'metric');
-  if (late === null) return [...facts, ...faultsAfterDecision(scenario, examined)];
-  const message = `${late}, so ${DECISION_TIME} does not depend on the faults`;
-  return [...facts, { kind: 'late-fault', code: 'nothing-checked', message }];
-}
-
-function faultsAfterDecision(
-  { faults, protocol }: Checked['scenario'],
-  examined: Checked['examined'],
-): readonly Fact[] {
-  return faults.flatMap((entry): Fact[] => {
-    const why = examined.whyIdle(ballotsUnder(entry), 'fault');
-    if (why === null) return [];
-    const remedy = `To strike during a ballot, replace 'at' with 'when: { deliver: ${protocol.ballots?.messages[0]} }'`;
-    // A restart still tests whether the node remembers its votes.
-    const restarts = stopsNodes(entry) && entry.verb !== pause.verb && entry.lasts !== 'forever';
-    return [
-      {
-        kind: restarts ? 'figure-misleads' : 'late-fault',
-        message: `${entry.path} (${describeFault(entry)}) ${why}`,
-        remedy,
-      },
-    ];
-  });
+  return idle.map(([name, why]): Fact => ({ kind: 'idle-own-check', message: `${name} examined nothing: ${why}` }));
 }

@@ -1,11 +1,12 @@
 import { entryOf } from '../../../collections/maps.js';
-import { RECOVERY_TIME, UNAVAILABILITY } from '../../../metrics/availability/outage-metrics.js';
+import { RECOVERY_TIME, RECOVERY_TIMES, UNAVAILABILITY } from '../../../metrics/availability/outage-metrics.js';
 import { CAVEAT_KINDS, type Caveat, type CaveatKind } from '../../../metrics/caveats/caveat.js';
 import { SampleCounts } from '../../../metrics/statistics/sample-counts.js';
 import type { RunResult } from '../../run-result.js';
 
 /** The metrics whose samples each kind of caveat can put in doubt. */
 const QUALIFIED: Readonly<Record<CaveatKind, readonly string[]>> = {
+  'still-failing': RECOVERY_TIMES,
   'slow-service': [RECOVERY_TIME],
   overlap: [],
   'few-clients': [],

@@ -1,0 +1,63 @@
+// A bound on recovery-time claims that the service is back after that time. One lucky operation ends an outage, so a
+// service that half works can meet the bound. This file checks the claim by counting the operations that follow.
+import type { Microseconds } from '../../sim/message.js';
+import type { ClientOperation } from '../../workloads/history-recorder.js';
+import type { MeasuredRun } from '../metric.js';
+import type { Incident } from '../timeline/incidents.js';
+import { merged, overlapping, type Period } from '../timeline/periods.js';
+import type { Caveat } from './caveat.js';
+import { invokedIn } from './slow.js';
+
+/** Fewer operations may fail by chance. */
+const FEWEST_OPERATIONS = 10;
+/** Failures must be this many times more frequent than without faults, because contention causes some too. */
+const CLEAR_FACTOR = 2;
+
+type Check = (incident: Incident, boundUs: Microseconds) => readonly Caveat[];
+
+/** Returns at most one caveat for each incident, which is that of the highest bound in doubt. */
+export function stillFailing(run: MeasuredRun, boundsUs: readonly Microseconds[]): readonly Caveat[] {
+  if (boundsUs.length === 0) return [];
+  const { operations, rule } = run.service;
+  const finished = operations.filter(({ outcome }) => outcome !== null);
+  // Successful reads may outnumber the writes that fail.
+  const checks = [finished, finished.filter(rule.isWrite)].map((some) => checkOf(some, run));
+  const descending = boundsUs.toSorted((a, b) => b - a);
+  return run.incidents.flatMap((incident) => {
+    const caveats = descending.flatMap((boundUs) => checks.flatMap((check) => check(incident, boundUs)));
+    return caveats.slice(0, 1);
+  });
+}
+
+function checkOf(operations: readonly ClientOperation[], run: MeasuredRun): Check {
+  const { service, timeline, disturbances, incidents } = run;
+  const hasFailed = (operation: ClientOperation) => !service.rule.isAnswer(operation);
+  const faulty = merged(timeline.faults);
+  const calm = operations.filter(
+    (each) => each.invokedUs >= disturbances.measuredFromUs && met(faulty, each).length === 0,
+  );
+  const usualFraction = calm.filter(hasFailed).length / Math.max(1, calm.length);
+  const toleratedFraction = Math.max(1 / 2, CLEAR_FACTOR * usualFraction);
+  const recoveries = incidents.map(({ recovery }) => recovery);
+
+  return ({ faults, mainFault, recovery }, boundUs) => {
+    const { fromUs } = faults[0]!;
+    // The recovery from a later fault has a sample of its own.
+    const isOwn = (operation: ClientOperation) => met(recoveries, operation).every((each) => each === recovery);
+    return faults.flatMap(({ untilUs }): Caveat[] => {
+      const later = invokedIn({ fromUs: fromUs + boundUs, untilUs }, operations).filter(isOwn);
+      const failed = later.filter(hasFailed);
+      if (later.length < FEWEST_OPERATIONS || failed.length <= toleratedFraction * later.length) return [];
+      const lengthUs = failed.at(-1)!.endedUs! - fromUs;
+      const counts = { count: failed.length, outOf: later.length };
+      return [
+        { kind: 'still-failing', fault: mainFault.id, fromUs, lengthUs, partUs: boundUs, ...counts, isEvident: true },
+      ];
+    });
+  };
+}
+
+/** The periods in which an operation was in flight. */
+function met(periods: readonly Period[], { invokedUs, endedUs }: ClientOperation): readonly Period[] {
+  return overlapping(periods, invokedUs, endedUs!);
+}
