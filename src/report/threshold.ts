@@ -1,10 +1,10 @@
 import { boundsOn } from '../metrics/statistics/bounds.js';
-import type { ScenarioResult, Verdict } from '../runner/result.js';
+import type { Diagnostic, ScenarioResult, Verdict } from '../runner/result.js';
 import type { Threshold } from '../runner/threshold/threshold.js';
-import type { Scenario } from '../scenario/scenario.js';
 import { displayLabel } from '../text/names.js';
 import { figure, lowerLimit } from '../text/quantities.js';
 import type { Painter } from './painter.js';
+import { isUncertainty } from './terminal/remarks.js';
 import { tableLines } from './terminal/table.js';
 import { plural, printable, wrap } from './terminal/text.js';
 import { glyphOf } from './terminal/verdict.js';
@@ -17,6 +17,8 @@ const BESIDE_INFINITE = 0.5;
 export interface ThresholdPlot {
   readonly answer: string;
   readonly reason: string;
+  /** Says whether the seeds confirm the answer. It is null if there is no answer. */
+  readonly confirmation: string | null;
   readonly headings: readonly [setting: string, figure: string];
   readonly rows: readonly {
     readonly value: string;
@@ -30,7 +32,10 @@ export interface ThresholdPlot {
 
 type Format = (value: number | null) => string;
 
-export function thresholdPlot(threshold: Threshold, { expect }: Scenario): ThresholdPlot {
+export function thresholdPlot(
+  threshold: Threshold,
+  { scenario: { expect }, diagnostics }: ScenarioResult,
+): ThresholdPlot {
   const { goal, path, firstPassing, plotted, tried } = threshold;
   const deciding = expect.metrics.find(({ name }) => displayLabel(name) === plotted.name);
   const bounds = deciding === undefined ? [] : boundsOn(deciding.metric, expect.metrics);
@@ -41,6 +46,7 @@ export function thresholdPlot(threshold: Threshold, { expect }: Scenario): Thres
   return {
     answer: `${goal} ${path} that passes: ${firstPassing ?? (threshold.decidedBy === null ? 'not known yet' : 'none found')}`,
     reason: [reasonFor(threshold, format), ...whyInconclusive(threshold)].join(' '),
+    confirmation: threshold.confirmedBy && confirmationOf(threshold.confirmedBy, diagnostics),
     headings: [path, plotted.name],
     rows: tried.map(({ value, verdict, cause, figure: measured, isCensored, lowerLimit: least = 0 }) => {
       const ownCause = verdict === 'inconclusive' ? verdict : '';
@@ -86,7 +92,12 @@ function failureInWords(
   return `${cause} ${hasFigure ? `is ${format(measured)}` : 'does not hold'}`;
 }
 
-function confirmationOf({ first, last }: NonNullable<Threshold['confirmedBy']>): string {
+function confirmationOf(
+  { first, last }: NonNullable<Threshold['confirmedBy']>,
+  diagnostics: readonly Diagnostic[],
+): string {
+  const doubt = diagnostics.find(isUncertainty);
+  if (doubt !== undefined) return `The answer is not confirmed: ${printable(doubt.message)}.`;
   const seeds = plural(last - first + 1, 'new seed');
   return `The answer held in ${seeds}; more seeds may show a rarer failure.`;
 }
@@ -101,13 +112,10 @@ function reasonFor(threshold: Threshold, format: Format): string {
   return `${lastFailing} is inconclusive (${decidedBy}). To see that sweep, pass --set ${path}=${lastFailing}.`;
 }
 
-export function thresholdLines(
-  { threshold, scenario }: ScenarioResult,
-  painter: Painter,
-  columns: number,
-): readonly string[] {
+export function thresholdLines(result: ScenarioResult, painter: Painter, columns: number): readonly string[] {
+  const { threshold } = result;
   if (threshold === undefined || threshold.tried.length === 0) return [];
-  const { answer, reason, headings, rows } = thresholdPlot(threshold, scenario);
+  const { answer, reason, confirmation, headings, rows } = thresholdPlot(threshold, result);
   const head = ['', ...headings.map((each) => painter.dim(printable(each))), '', ''];
   const outcomes = rows.map((row) => `${row.verdict} ${row.figure} ${row.remark}`);
   // Of several consecutive values with the same outcome, the first and the last are enough.
@@ -125,6 +133,6 @@ export function thresholdLines(
     ...tableLines([head, ...body], { gap: 2, align: ['left', 'right', 'right'] }),
     ...wrap(printable(answer), columns).map(painter.bold),
     ...wrap(printable(reason), columns),
-    ...(threshold.confirmedBy === null ? [] : wrap(confirmationOf(threshold.confirmedBy), columns)),
+    ...(confirmation === null ? [] : wrap(confirmation, columns)),
   ];
 }

@@ -259,7 +259,7 @@ it('shows the outage of one client in the table of variants', () => {
     };
   });
   expect(defaultReport(results, { painter: plainPainter, columns: 80 })).toMatch(
-    /client-outage +2\.\d+ s +\d+(\.\d+)? ms/,
+    /client-outage.max +2\.\d+ s +\d+(\.\d+)? ms/,
   );
 });
 
@@ -369,7 +369,7 @@ describe('a table of variants that miss a bound', () => {
   };
 
   it('counts the seeds beyond the bound, and does not call them failed', () => {
-    expect(reportOf('a', 'b')).toMatch(/✖ FAIL +1 of 1 beyond a bound/);
+    expect(reportOf('a', 'b')).toMatch(/seeds +1 of 1 beyond a bound/);
   });
 
   it('says how many variants fail', () => {

@@ -72,6 +72,21 @@ describe('a timeline', () => {
     ).not.toContain('durable');
   });
 
+  it("counts a protocol's own frequent steps, and shows the rare ones and those around a fault", () => {
+    const step = (token: number): TraceRow => ({ timeUs: token * 1_000, node: 'n1', kind: 'lock:granted', token });
+    const rows: readonly TraceRow[] = [
+      ...Array.from({ length: 500 }, (_, index) => step(index + 1)),
+      { timeUs: 100_500, node: 'n2', kind: 'lock:revoked' },
+      { timeUs: 250_500, node: 'n2', kind: 'crash', lostWrites: 0 },
+    ].sort((a, b) => a.timeUs - b.timeUs);
+    const text = told({}, rows);
+    expect(text).toMatch(/100 routine steps.*\n.*lock revoked[\s\S]*token 250\n.*crashes\n.*token 251\n/);
+    expect(text.match(/\d+(?= routine)/g)).toEqual(['100', '144', '244']);
+    expect(text.match(/token/g)).toHaveLength(12);
+    expect(told({ untilUs: 50_000 }, rows).match(/token/g)).toHaveLength(50);
+    expect(told({ verbose: true }, rows).match(/token/g)).toHaveLength(500);
+  });
+
   it('merges repeated rows', () => {
     const rows = [1, 2, 3].map((ms) => ({ timeUs: ms * 1_000, node: 'n1', kind: 'mark', name: 'retry' }));
     expect(told({}, rows)).toBe('0.001 s  n1  ◆ reaches retry   3 times');

@@ -3,7 +3,7 @@ import type { ScenarioPage } from '../../src/report/page/sweep-page.js';
 import { Badge, Glyph } from './verdict.js';
 import { WideTable } from './wide-table.js';
 
-/** Compares the variants and the matrix of a file, with one row for each scenario. */
+/** Compares the variants and the matrix of a file, with one column for each scenario. */
 export function Family({
   family,
   scenarios,
@@ -11,7 +11,7 @@ export function Family({
   readonly family: FamilyPage;
   readonly scenarios: readonly ScenarioPage[];
 }) {
-  const { name, about, facts, members, axes, headings, rows, notes } = family;
+  const { name, about, facts, members, axes, rows, notes } = family;
   return (
     <section class="panel family">
       <h2>
@@ -20,39 +20,42 @@ export function Family({
       {about !== null && <p class="aside">{about}</p>}
       <WideTable label={name}>
         <thead>
-          <tr>
-            {[...axes, 'verdict', 'seeds'].map((heading, column) => (
-              <th key={column} class="words">
-                {heading}
-              </th>
-            ))}
-            {headings.map((heading, column) => (
-              <th key={column}>{heading}</th>
-            ))}
-          </tr>
+          {axes.map((axis) => (
+            <tr key={axis.name}>
+              <th class="words">{axis.name}</th>
+              {axis.cells.map(({ text }, column) => (
+                <th key={column}>{text}</th>
+              ))}
+            </tr>
+          ))}
         </thead>
         <tbody>
-          {rows.map(({ values, cells }, row) => {
-            const { verdict, seeds } = scenarios[members[row]!]!;
-            return (
-              <tr key={row}>
-                {values.map((value, column) => (
-                  <th key={column} class="words">
-                    {value}
-                  </th>
-                ))}
-                <td class="words">
-                  <Badge verdict={verdict} />
+          <tr>
+            <th class="words">verdict</th>
+            {members.map((member) => (
+              <td key={member}>
+                <Badge verdict={scenarios[member]!.verdict} />
+              </td>
+            ))}
+          </tr>
+          <tr>
+            <th class="words">seeds</th>
+            {members.map((member) => (
+              <td key={member} class="count">
+                {scenarios[member]!.seeds}
+              </td>
+            ))}
+          </tr>
+          {rows.map((row) => (
+            <tr key={row.name}>
+              <th class="words">{row.name}</th>
+              {row.cells.map((cell, column) => (
+                <td key={column} class={cell.verdict === 'fail' ? 'fail' : undefined}>
+                  {cell.verdict !== undefined && <Glyph verdict={cell.verdict} />} {cell.text}
                 </td>
-                <td class="words count">{seeds}</td>
-                {cells.map((cell, column) => (
-                  <td key={column} class={cell.verdict === 'fail' ? 'fail' : undefined}>
-                    {cell.verdict !== undefined && <Glyph verdict={cell.verdict} />} {cell.text}
-                  </td>
-                ))}
-              </tr>
-            );
-          })}
+              ))}
+            </tr>
+          ))}
         </tbody>
       </WideTable>
       {notes.map((note) => (

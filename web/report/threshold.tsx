@@ -3,11 +3,13 @@ import { Badge } from './verdict.js';
 import { WideTable } from './wide-table.js';
 
 /** The answer of `find`, and the values that the search tried. */
-export function Threshold({ answer, reason, headings, rows }: ThresholdPlot) {
+export function Threshold({ answer, reason, confirmation, headings, rows }: ThresholdPlot) {
   return (
     <section class="panel threshold">
       <h2>{answer}</h2>
-      <p>{reason}</p>
+      <p>
+        {reason} {confirmation}
+      </p>
       <WideTable label={answer}>
         <thead>
           <tr>

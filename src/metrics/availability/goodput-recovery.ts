@@ -1,6 +1,8 @@
 import type { Microseconds } from '../../sim/message.js';
 import { defineMetrics, type MeasuredRun, periodSample, type Samples } from '../metric.js';
 
+export const GOODPUT = 'goodput';
+
 /**
  * Service is healthy while its goodput is at least `share` of the baseline. Goodput is measured over the time that
  * `answers` responses normally take.
@@ -9,7 +11,8 @@ const HEALTHY = { share: 0.75, answers: 300 };
 
 export const goodputRecovery = defineMetrics(
   {
-    goodput: {
+    [GOODPUT]: {
+      mainFigure: { rank: 5.5, statistic: 'mean' },
       unit: '1/s',
       per: 'cluster',
       about:

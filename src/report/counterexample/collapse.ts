@@ -26,9 +26,19 @@ export function collapse(described: readonly DescribedRow[]): readonly TimelineR
 }
 
 function sumUp(routine: readonly DescribedRow[], reached: Map<string | null, number>): readonly TimelineRow[] {
-  const work = routine.filter(({ row }) => 'index' in row);
-  const answers = routine.filter(({ row }) => !('index' in row));
-  return [...sumUpWork(work, reached), ...sumUpAnswers(answers)].sort((a, b) => a.timeUs - b.timeUs);
+  const steps = routine.filter(({ isStep }) => isStep);
+  const work = routine.filter(({ row, isStep }) => !isStep && 'index' in row);
+  const answers = routine.filter(({ row, isStep }) => !isStep && !('index' in row));
+  return [...sumUpSteps(steps), ...sumUpWork(work, reached), ...sumUpAnswers(answers)].sort(
+    (a, b) => a.timeUs - b.timeUs,
+  );
+}
+
+function sumUpSteps(steps: readonly DescribedRow[]): readonly TimelineRow[] {
+  const last = steps.at(-1);
+  if (last === undefined || steps.length <= shownIndividually) return steps;
+  const text = plural(steps.length, 'routine step');
+  return [{ timeUs: last.timeUs, node: null, glyph: '·', tone: 'dim', text, note: `last: ${last.node} ${last.text}` }];
 }
 
 /**

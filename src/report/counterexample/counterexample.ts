@@ -26,6 +26,10 @@ export interface DescribedRow extends TimelineRow {
   readonly parts?: readonly Sentence[];
   /** The note of a crash or restart, without nested values. */
   readonly briefNote?: string | undefined;
+  /** Set if the line gives only the reason for a decision. */
+  readonly isReason?: true;
+  /** Set if a routine line is one of the protocol's own steps. */
+  readonly isStep?: true;
   /** Set if the note lists the nodes that elected a leader. */
   readonly listsVoters?: true;
   /** Set if a leader takes another role. */

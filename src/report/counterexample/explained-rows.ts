@@ -30,6 +30,7 @@ export function withReasons(
       text: action,
       note: because,
       weight,
+      isReason: true,
     };
     return line === undefined ? own : [line, own];
   });

@@ -7,6 +7,7 @@ import { type DescribedRow, describeEvents, describeTrace } from './counterexamp
 import { withReasons } from './explained-rows.js';
 import type { Notation } from './notation.js';
 import { periodRows } from './period-rows.js';
+import { withRoutineSteps } from './routine-steps.js';
 import { inFull, isShortened } from './states.js';
 import { type TimelineRow, timelineTable } from './timeline.js';
 
@@ -57,11 +58,13 @@ export function timelineRows(
       ? describeTrace(rows, leaderRole, untilUs, options.notation)
       : describeEvents(rows, leaderRole, untilUs, options.notation, fromUs);
   const past = rows.filter(({ timeUs }) => timeUs <= untilUs);
-  const described = withReasons(unexplained, past, options.notation?.reasons?.(past))
+  const reasons = options.notation?.reasons?.(past);
+  const described = withReasons(unexplained, past, reasons)
     .filter((row) => row.timeUs >= fromUs && (nodes === undefined || row.node === null || nodes.includes(row.node)))
     .flatMap((row) => row.parts?.map((part) => ({ ...row, ...part })) ?? row);
-  const shownRows =
-    grep !== undefined ? described.filter((row) => says(row, grep)) : verbose ? described : collapse(described);
+  const violationsUs = (options.violations ?? []).map(({ atUs }) => atUs);
+  const condensed = () => collapse(withRoutineSteps(described, reasons, violationsUs));
+  const shownRows = grep !== undefined ? described.filter((row) => says(row, grep)) : verbose ? described : condensed();
   const periods = (options.periods ?? []).filter(({ name }) =>
     name.toLowerCase().startsWith(grep?.toLowerCase() ?? ''),
   );

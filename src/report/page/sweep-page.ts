@@ -123,7 +123,7 @@ export function sweepPage(
       figures: figuresPage(result),
       foldsFigures: hasWrongResult(result),
       allMetrics: allMetricsTable(result),
-      ...(result.threshold && { threshold: thresholdPlot(result.threshold, scenario) }),
+      ...(result.threshold && { threshold: thresholdPlot(result.threshold, result) }),
       toWatch: seedsToWatch(result).map((each) => ({ ...each, recording: player!.recordingOf?.(result, each.seed) })),
       failure: verdict === 'fail' ? failurePage(result, failureOf(result)) : null,
       source: sources.indexOf(source),

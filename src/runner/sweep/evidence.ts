@@ -4,6 +4,7 @@ import type { Sample } from '../../metrics/metric.js';
 import { type Metric, metricNamed, NO_FAULT } from '../../metrics/metric.js';
 import { hasBlocked } from '../../metrics/protocol/blocking.js';
 import { metricsOf } from '../../metrics/registry.js';
+import { SeedBatches } from '../../metrics/statistics/seed-batches.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Verdict } from '../../verdicts/verdicts.js';
 import type { ClientOutage, RunResult, RunViolation } from '../run-result.js';
@@ -83,6 +84,8 @@ export class Evidence extends CheckTotals {
   /** All metrics that apply to the protocol. */
   readonly metrics: readonly Metric[];
   readonly samples: Samples;
+  /** @internal Only variants are compared, so this is null for other scenarios. */
+  readonly batches: SeedBatches | null;
   /** @internal */
   readonly blindSpots = new BlindSpots();
   /** @internal */
@@ -108,11 +111,12 @@ export class Evidence extends CheckTotals {
   private readonly bounds: readonly BoundWatch[];
   private readonly outageThresholdUs: number;
 
-  constructor({ expect, protocol, clients }: Pick<Scenario, 'expect' | 'protocol'> & Partial<Scenario>) {
+  constructor({ expect, protocol, clients, axes }: Pick<Scenario, 'expect' | 'protocol'> & Partial<Scenario>) {
     super(clients?.workload?.model);
     this.metrics = metricsOf(protocol);
     this.outageThresholdUs = expect.outageThresholdUs;
     this.samples = new Samples(this.metrics);
+    this.batches = axes?.length ? new SeedBatches() : null;
     this.windows = expect.eventually.map(() => ({ late: new SeedTally(), count: 0, slowest: null }));
     this.bounds = expect.metrics.map((bound) => new BoundWatch(bound, metricNamed(bound.metric, this.metrics)));
   }
@@ -140,6 +144,7 @@ export class Evidence extends CheckTotals {
     const missed = this.bounds.filter((bound) => bound.add(run));
     if (run.verdict === 'fail' || missed.length > 0) this.failedOrOutside += 1;
     this.samples.add(run);
+    this.batches?.add(run);
     this.blindSpots.add(run);
     this.caveats.add(run);
     this.calm.add(run);

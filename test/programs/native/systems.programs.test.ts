@@ -126,10 +126,13 @@ describe.runIf(isSupported && has('redis-server'))('the system redis', () => {
     // Fewer than half of the seeds lose a write, so all ten are needed.
     const { verdict, text } = await sweep(written({ 'a.yaml': source! }));
     expect(verdict).toBe('pass');
-    expect(text).toMatch(/everysec always verdict ✔ PASS .* lost-writes [1-9]\d* 0 /);
+    expect(text).toMatch(/everysec always verdict ✔ PASS .* lost-writes.max [1-9]\d* 0 /);
     // The exact figures depend on the binary and on the kind of machine.
     const secondsIn = (report: string) =>
-      /recovery-time +(\S+) s +(\S+) s\s+longest-outage +(\S+) s +(\S+) s/.exec(report)!.slice(1).map(Number);
+      /recovery-time.p50 +(\S+) s +(\S+) s\s+longest-outage.max +(\S+) s +(\S+) s/
+        .exec(report.replaceAll(' ~', ''))!
+        .slice(1)
+        .map(Number);
     expect(secondsIn(text)).toEqual(secondsIn(table!).map((seconds) => expect.closeTo(seconds, 1)));
   });
 

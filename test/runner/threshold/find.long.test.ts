@@ -63,7 +63,7 @@ describe('find agrees with a formula', () => {
 
 it('answers each cell of a matrix', async () => {
   const { text } = await found({ matrix: { 'network.latency': ['119ms', '299ms'] } });
-  expect(text).toMatch(/119ms .* 120ms .*\n299ms .* 300ms /);
+  expect(text).toMatch(/119ms +299ms\n.*\nsmallest protocol.shift +120ms +300ms\n/);
 });
 
 it('plots a figure that is never reached as the largest', async () => {

@@ -219,7 +219,9 @@ export const commitPicture: PictureDefinition<State> = {
     entry: ({ record, transaction }: LogRecord) => ({ ...recordLabels[record], title: `${record} ${transaction}` }),
   },
   cluster: () => new TransactionPainter(),
-  observation: ({ kind, outcome, transaction }) =>
-    kind === 'transaction:decided' ? `decides to ${outcome} ${transaction}` : undefined,
+  observation({ kind, outcome, transaction }) {
+    if (kind === 'transaction:doubted') return `is in doubt about ${transaction}`;
+    return kind === 'transaction:decided' ? `decides to ${outcome} ${transaction}` : undefined;
+  },
   narrators: (context) => [transactionNarrator(context)],
 };

@@ -1,0 +1,52 @@
+// Keeps how each metric varies from seed to seed, so that a comparison can tell a difference from chance. The samples of
+// one seed are not independent, so each seed contributes one value. Averaging seeds in batches keeps the memory constant.
+
+import { entryOf } from '../../collections/maps.js';
+import { LATENCY } from '../availability/operation-latency.js';
+import type { Sample } from '../metric.js';
+import { mean } from './difference.js';
+
+const BATCHES = 32;
+
+export type SeedStatistic = 'min' | 'mean' | 'max';
+type Sums = Record<SeedStatistic | 'seeds', number>;
+
+interface MeasuredSeed {
+  readonly seed: number;
+  readonly metrics: Readonly<Record<string, readonly Sample[]>>;
+  readonly latencyRange: { readonly minUs: number; readonly maxUs: number; readonly meanUs?: number } | null;
+  readonly virtualTimeUs: number;
+}
+
+export class SeedBatches {
+  private readonly byMetric = new Map<string, Map<number, Sums>>();
+
+  add({ seed, metrics, latencyRange, virtualTimeUs }: MeasuredSeed): void {
+    for (const [metric, samples] of Object.entries(metrics)) {
+      if (samples.length === 0) continue;
+      // A censored sample counts for as long as it was observed.
+      const values = samples.map(({ value, observedUs }) => value ?? observedUs ?? virtualTimeUs);
+      const min = values.reduce((a, b) => Math.min(a, b));
+      const max = values.reduce((a, b) => Math.max(a, b));
+      this.addSeed(metric, seed, { min, mean: mean(values), max });
+    }
+    if (latencyRange?.meanUs !== undefined)
+      this.addSeed(LATENCY, seed, { min: latencyRange.minUs, mean: latencyRange.meanUs, max: latencyRange.maxUs });
+  }
+
+  private addSeed(metric: string, seed: number, values: Readonly<Record<SeedStatistic, number>>): void {
+    const batches = entryOf(this.byMetric, metric, () => new Map<number, Sums>());
+    const sums = entryOf(batches, seed % BATCHES, () => ({ seeds: 0, min: 0, mean: 0, max: 0 }));
+    sums.seeds += 1;
+    sums.min += values.min;
+    sums.mean += values.mean;
+    sums.max += values.max;
+  }
+
+  /** Returns the average of the seeds' statistic in each batch. A seed is in the same batch in every sweep. */
+  of(metric: string, statistic: SeedStatistic): ReadonlyMap<number, number> {
+    return new Map(
+      [...(this.byMetric.get(metric) ?? [])].map(([batch, sums]) => [batch, sums[statistic] / sums.seeds]),
+    );
+  }
+}

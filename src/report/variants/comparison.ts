@@ -1,0 +1,166 @@
+// The contents of the table that compares the variants of a file, for the terminal and the HTML report.
+
+import { metricNamed } from '../../metrics/metric.js';
+import { boundsOn, isOnlyShown } from '../../metrics/statistics/bounds.js';
+import type { ExpectationResult, ScenarioResult } from '../../runner/result.js';
+import type { MetricExpectation } from '../../scenario/scenario.js';
+import { printable } from '../../text/display.js';
+import { displayLabel, displayName } from '../../text/names.js';
+import { perInWords, plural } from '../../text/quantities.js';
+import { metricFigure, statisticFigure } from '../metric-figures.js';
+import { type Bounds, boundsInWords } from '../terminal/expectations.js';
+import { type Figure, mainFiguresOf } from './main-figures.js';
+import { contendersOf, isStored, pooledValueOf } from './ranking.js';
+
+/** The scenarios that one file expands to through its variants and matrix. */
+export type Family = readonly ScenarioResult[];
+
+/** A cell of a table, with the verdict whose symbol precedes it. */
+export interface Cell {
+  readonly text: string;
+  readonly verdict?: ExpectationResult['verdict'];
+}
+
+/** A row has one cell for each scenario, in the family's order. */
+export interface Row {
+  readonly name: string;
+  readonly cells: readonly Cell[];
+}
+
+export interface VariantComparison {
+  readonly axes: readonly Row[];
+  readonly rows: readonly Row[];
+  readonly notes: readonly string[];
+}
+
+const UNRANKED_MARK = '~';
+
+export function compareVariants(family: Family): VariantComparison {
+  const shared = sharedBounds(family);
+  const bounds = [...shared].map(([name, limits]) => `${displayLabel(name)} ${limits}`);
+  const { figures, zeros } = figuresOf(family);
+  const unranked = figures.map((figure) => unrankedBy(figure, family));
+  const figureRows = figures.map((figure, row) => ({
+    name: nameOf(figure),
+    cells: family.map((result) => {
+      const cell = figureCell(result, figure, shared);
+      return unranked[row]!.includes(result) ? { ...cell, text: `${cell.text} ${UNRANKED_MARK}` } : cell;
+    }),
+  }));
+  return {
+    axes: family[0]!.scenario.axes.map(({ path }, axis) => ({
+      name: printable(path),
+      cells: family.map(({ scenario }) => ({ text: printable(scenario.axes[axis]?.value ?? '') })),
+    })),
+    rows: [...answerRows(family), ...propertyRows(family), ...figureRows],
+    notes: [
+      ...(zeros.length === 0 ? [] : [`Always 0: ${zeros.join(', ')}.`]),
+      ...(bounds.length === 0 ? [] : [`Bounds: ${bounds.join(', ')}.`]),
+      ...rankingNotes(unranked.flat()),
+    ],
+  };
+}
+
+function rankingNotes(unranked: Family): readonly string[] {
+  if (unranked.length === 0) return [];
+  const seeds = plural(Math.min(...unranked.map((result) => result.seeds.run)), 'seed is', 'seeds are');
+  return [`${UNRANKED_MARK} ${seeds} too few to rank these values, which may differ by chance.`];
+}
+
+/** A bound that the scenarios share is stated once, below the table. Any other bound is stated in its cell. */
+function sharedBounds(family: Family): Bounds {
+  const all = family.map(boundsInWords);
+  return new Map([...all[0]!].filter(([name, limits]) => all.every((bounds) => bounds.get(name) === limits)));
+}
+
+/** Returns the figures of `expect.metrics` and then the main ones, apart from the metrics that were 0 in every run. */
+function figuresOf(family: Family): { readonly figures: readonly Figure[]; readonly zeros: readonly string[] } {
+  const listed = family.flatMap((result) => result.scenario.expect.metrics.map((bound) => figureOf(bound, result)));
+  const main = mainFiguresOf(family);
+  const isZero = ({ metric: { name } }: Figure) =>
+    family.every(({ metrics }) => metrics[name]?.min === 0 && metrics[name].max === 0);
+  const isListed = ({ metric }: Figure) => boundsOn(metric.name, family[0]!.scenario.expect.metrics).length > 0;
+  const shown = [...listed, ...main.filter((figure) => !isZero(figure))];
+  return {
+    figures: [...new Map(shown.map((figure) => [nameOf(figure), figure])).values()],
+    zeros: main.filter((figure) => isZero(figure) && !isListed(figure)).map(({ metric }) => labelOf(metric.name)),
+  };
+}
+
+/** A bound that names no statistic applies to every sample, so its figure is the sample that comes closest to missing it. */
+function figureOf(bound: MetricExpectation, { evidence, metrics }: ScenarioResult): Figure {
+  const metric = metricNamed(bound.metric, evidence.metrics);
+  if (bound.stat !== null) return { metric, statistic: bound.stat };
+  if (isOnlyShown(bound)) return { metric, statistic: 'range' };
+  const isTooHigh = bound.atMost !== null && (metrics[metric.name]?.max ?? 0) > bound.atMost;
+  return { metric, statistic: isTooHigh || bound.atLeast === null ? 'max' : 'min' };
+}
+
+function labelOf(name: string): string {
+  return printable(displayName(name));
+}
+
+/** Names a figure as a bound on it would. */
+function nameOf({ metric: { name, unit, per }, statistic }: Figure): string {
+  const suffix = statistic === 'range' ? ' range' : `.${statistic}`;
+  return labelOf(name) + suffix + (unit === '1/s' ? perInWords(per) : '');
+}
+
+/** Values that are printed alike suggest no ranking, so they need no mark. */
+function unrankedBy(figure: Figure, family: Family): Family {
+  const contenders = contendersOf(family, figure);
+  return new Set(contenders.map((result) => textOf(result, figure))).size > 1 ? contenders : [];
+}
+
+function textOf(result: ScenarioResult, figure: Figure): string {
+  const { metric, statistic } = figure;
+  if (isStored(statistic)) return statisticFigure(result, metric.name, statistic);
+  return metricFigure(result, metric.name, pooledValueOf(result, figure));
+}
+
+function figureCell(result: ScenarioResult, figure: Figure, shared: Bounds): Cell {
+  const bounds = result.scenario.expect.metrics.filter((bound) => nameOf(figureOf(bound, result)) === nameOf(figure));
+  const checks = result.expectations.filter(
+    ({ kind, name }) => kind === 'metric' && bounds.some((bound) => bound.name === name),
+  );
+  const check = checks.find(({ verdict }) => verdict === 'fail') ?? checks[0];
+  if (check === undefined) return { text: textOf(result, figure) };
+  const text = check.figure ?? check.detail;
+  // The dash of an unchecked figure would read as a minus sign.
+  if (check.verdict === 'not-judged') return { text };
+  const limits = boundsInWords(result).get(check.name);
+  const criterion = limits === undefined || shared.has(check.name) ? '' : ` (${limits})`;
+  return { verdict: check.verdict, text: text + criterion };
+}
+
+/** With `find`, each scenario was measured at its own answer, so that answer comes first. */
+function answerRows(family: Family): readonly Row[] {
+  const questions = family.map(({ threshold }) => threshold && printable(`${threshold.goal} ${threshold.path}`));
+  return [...new Set(questions.flatMap((question) => question ?? []))].map((name) => ({
+    name,
+    cells: family.map(({ threshold }, index) => ({
+      text: questions[index] === name ? printable(threshold?.firstPassing ?? 'none') : '',
+    })),
+  }));
+}
+
+/** Returns a row for each property that some variant is expected to violate. */
+function propertyRows(family: Family): readonly Row[] {
+  const controls = family.flatMap(({ expectations }) => expectations.filter(({ kind }) => kind === 'violated'));
+  return [...new Set(controls.map(({ name }) => name))].map((name) => ({
+    name: labelOf(name),
+    cells: family.map((result) => propertyCell(result, name)),
+  }));
+}
+
+function propertyCell(result: ScenarioResult, property: string): Cell {
+  const found = result.expectations.find(
+    ({ kind, name }) => name === property && (kind === 'always' || kind === 'violated'),
+  );
+  if (found === undefined) return { text: '' };
+  const { kind, verdict } = found;
+  if (verdict === 'inconclusive' || verdict === 'not-judged') return { verdict, text: 'not checked' };
+  const [ifPassed, ifFailed] =
+    kind === 'violated' ? ['violated, as expected', 'holds, unexpectedly'] : ['holds', 'violated'];
+  return { verdict, text: verdict === 'pass' ? ifPassed : ifFailed };
+}

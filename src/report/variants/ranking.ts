@@ -1,0 +1,64 @@
+// Decides whether the seeds are enough to say which variant has the best value of a figure.
+
+import { LOST_WRITES } from '../../metrics/availability/lost-writes.js';
+import { pairedDifference, pValueOf, unpairedDifference } from '../../metrics/statistics/difference.js';
+import type { SeedStatistic } from '../../metrics/statistics/seed-batches.js';
+import { percentileOf, percentOf } from '../../metrics/statistics/statistics.js';
+import type { ScenarioResult } from '../../runner/result.js';
+import type { Figure } from './main-figures.js';
+
+const SIGNIFICANCE = 0.05;
+/** A variance needs this many values. */
+const FEWEST_SEEDS = 2;
+/** A percentile from this one upwards varies as the highest samples of the seeds do. */
+const TAIL_PERCENT = 90;
+
+/** Returns a figure over all seeds in the metric's unit, or null if it has no single value. */
+export function pooledValueOf({ metrics, evidence }: ScenarioResult, { metric, statistic }: Figure): number | null {
+  const statistics = metrics[metric.name];
+  if (!statistics?.count || statistic === 'range') return null;
+  if (isStored(statistic)) return statistics[statistic];
+  return percentileOf(evidence.samples.of(metric.name).counted(), percentOf(statistic)!, metric.unit);
+}
+
+const STORED = ['min', 'mean', 'p50', 'p90', 'p99', 'max'] as const;
+
+export function isStored(statistic: string): statistic is (typeof STORED)[number] {
+  return STORED.some((each) => each === statistic);
+}
+
+/** Returns the result with the best value of a figure, followed by those that may be worse only by chance. */
+export function contendersOf(results: readonly ScenarioResult[], figure: Figure): readonly ScenarioResult[] {
+  const sign = figure.metric.moreIsBetter ? -1 : 1;
+  const [best, ...others] = results
+    .filter((result) => pooledValueOf(result, figure) !== null && batchesOf(result, figure).size > 0)
+    .sort((a, b) => sign * (pooledValueOf(a, figure)! - pooledValueOf(b, figure)!));
+  if (best === undefined) return [];
+  // One lost write proves that a variant can lose data, however rare that is.
+  if (figure.metric.name === LOST_WRITES && pooledValueOf(best, figure) === 0) return [best];
+  const isWorse = (other: ScenarioResult) => sign * provenChange(batchesOf(best, figure), batchesOf(other, figure)) > 0;
+  return [best, ...others.filter((other) => !isWorse(other))];
+}
+
+type Batches = ReadonlyMap<number, number>;
+
+function batchesOf({ evidence }: ScenarioResult, { metric, statistic }: Figure): Batches {
+  return evidence.batches?.of(evidence.samples.meaningOf(metric.name), seedStatisticOf(statistic)) ?? new Map();
+}
+
+function seedStatisticOf(statistic: Figure['statistic']): SeedStatistic {
+  if (statistic === 'min' || statistic === 'max') return statistic;
+  return (percentOf(statistic) ?? 0) >= TAIL_PERCENT ? 'max' : 'mean';
+}
+
+/** Returns the difference of the means, or 0 if it is not significant. */
+function provenChange(from: Batches, to: Batches): number {
+  if (Math.min(from.size, to.size) < FEWEST_SEEDS) return 0;
+  // A seed gives every variant the same fault times, so a paired test needs fewer seeds.
+  const partners = [...from.keys()].flatMap((batch) => to.get(batch) ?? []);
+  const isPaired = partners.length === from.size && partners.length === to.size;
+  const difference = isPaired
+    ? pairedDifference([...from.values()], partners)
+    : unpairedDifference([...from.values()], [...to.values()]);
+  return pValueOf(difference) < SIGNIFICANCE ? difference.estimate : 0;
+}
