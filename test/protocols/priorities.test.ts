@@ -24,16 +24,27 @@ describe('Raft', () => {
       'expect: { eventually: [] }',
     );
 
-  it.each([100, 80, 50, 10])(
-    "a server of priority %i lets as many timeouts pass as NuRaft's decay of 0.8 requires",
-    (priority) => {
-      const { trace } = raft(1, `{ n1: { priority: ${priority} }, n2: { witness: true }, n3: { priority: 0 } }`, '', 4);
-      const timeouts = trace.filter(({ kind, node }) => kind === 'timeout' && node === 'n1');
-      const candidacy = trace.find(({ kind, role }) => kind === 'role' && role === 'candidate')!;
-      const skipped = timeouts.filter(({ timeUs }) => timeUs <= candidacy.timeUs).length - 1;
-      expect(skipped).toBe(Math.ceil(Math.log(100 / priority) / Math.log(1 / 0.8)));
-    },
-  );
+  // From 100, NuRaft's target falls to 80, 64, 52, 42, 32, 22, 12 and 2.
+  it.each([
+    [100, 100, 0],
+    [80, 100, 1],
+    [50, 100, 4],
+    [10, 100, 8],
+    [3, 2, 0],
+    [2, 3, 1],
+    [100, 200, 4],
+  ])('a server of priority %i beside one of priority %i lets %i timeouts pass', (own, other, skipped) => {
+    const options = `{ n1: { priority: ${own} }, n2: { priority: ${other} }, n3: { witness: true } }`;
+    const { trace } = raft(1, options, '{ at: 50ms, crash: n2, for: forever }');
+    const timeouts = trace.filter(({ kind, node }) => kind === 'timeout' && node === 'n1');
+    const candidacy = trace.find(({ kind, role }) => kind === 'role' && role === 'candidate')!;
+    expect(timeouts.filter(({ timeUs }) => timeUs <= candidacy.timeUs)).toHaveLength(skipped + 1);
+  });
+
+  it('a leader of the default priority hands over to a server that a deployment has raised above it', () => {
+    const options = '{ n2: { priority: 50 }, n3: { priority: 50 } }';
+    expect(leadersOf(raft(1, options, '{ at: 1s, deploy: n3, set: { priority: 200 } }', 5))).toEqual(['n1', 'n3']);
+  });
 
   it.each(SEEDS)('the next priority takes over, and hands back (seed %i)', (seed) => {
     const run = raft(seed, '{ n2: { priority: 30 }, n3: { priority: 80 } }', '{ at: 500ms, crash: n1, for: 1s }', 4);

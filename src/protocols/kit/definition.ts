@@ -350,7 +350,7 @@ export interface ProtocolDefinition {
   readonly waitsWithoutFaults?: boolean;
   /** @internal Whether a cluster that already has its first leader is still starting. */
   readonly isForming?: (world: World, options: Readonly<Record<string, unknown>>) => boolean;
-  /** @internal Whether a leader compacts `replicatedLog` whatever its followers need, so that they may never catch up. */
+  /** @internal @deprecated Nothing calls this function. */
   readonly limitsLog?: (options: Readonly<Record<string, unknown>>) => boolean;
   /** Distinguishes heartbeats from other messages in the message counts. */
   readonly isHeartbeat?: (message: Message, type?: string) => boolean;

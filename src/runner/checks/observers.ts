@@ -113,7 +113,7 @@ export function observersOf(
           protocol.replicatedLog,
           replicasOf(scenario, world),
           (all) => protocol.copies?.(scenario.options, all) ?? all,
-          protocol.limitsLog?.(scenario.options),
+          (node) => permanentFailures.has(node),
         );
   const marks = new MarkSet();
   const definition = new DefinitionWatch(world, protocol);

@@ -12,6 +12,9 @@ export function catchUpGoals(logs: ReplicatedLogs, world: World, lost: Permanent
     faultStarts({ id }) {
       active.add(id);
     },
+    faultStarted({ entry }) {
+      if (entry.lasts === 'forever') logs.reviseGoals();
+    },
     faultEnded({ id }) {
       active.delete(id);
       logs.aim(id, remaining());

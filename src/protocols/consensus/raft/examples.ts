@@ -53,7 +53,10 @@ export const raftExamples: ExamplesDefinition = {
   outcomes: {
     ...nextLeader('leader'),
     timers: { Election: 2 },
-    idleFirings: (cluster) => Math.max(0, ...optionsIn(cluster).map(skippedElections)),
+    idleFirings(cluster) {
+      const priorities = optionsIn(cluster).map(priorityOf);
+      return Math.max(0, ...priorities.map((own) => skippedElections(own, priorities)));
+    },
     rankOf: ({ term }) => term as number,
     ruleOut,
   },

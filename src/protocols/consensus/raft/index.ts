@@ -14,7 +14,7 @@ import { fixedTimeoutWarnings } from '../../kit/fixed-timeout.js';
 import { serviceNeedsTime } from '../../kit/process-options.js';
 import { raftBugs } from './bugs/index.js';
 import { raftExamples } from './examples.js';
-import { largeSnapshotWarnings, limitsLog } from './large-snapshots.js';
+import { largeSnapshotWarnings } from './large-snapshots.js';
 import type { AppendEntries, RaftMessage } from './messages.js';
 import { type RaftOptions, raftOptions } from './options.js';
 import { raftPicture } from './picture.js';
@@ -118,7 +118,6 @@ export const raft = defineBuiltInProtocol<RaftMessage | Reconfigure | Request, R
   },
   disk: ['currentTerm', 'votedFor', 'log', 'snapshot'],
   replicatedLog: 'log',
-  limitsLog,
   examples: raftExamples,
   picture: { ...raftPicture, explainers: raftExplainers },
   nodeFields: ['votedFor', 'leader', 'members', 'learners'],

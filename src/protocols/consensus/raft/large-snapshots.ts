@@ -21,10 +21,6 @@ export function hasLargeSnapshots(options: RaftOptions): boolean {
   );
 }
 
-export function limitsLog(options: Readonly<Record<string, unknown>>): boolean {
-  return addedOption(options, 'trailingEntries') != null;
-}
-
 /** Above this number of chunks, round trips usually take longer than the bandwidth accounts for. */
 const MANY_CHUNKS = 10_000;
 
@@ -52,7 +48,7 @@ export class LargeSnapshots extends Feature {
   }
 
   get limitsLog(): boolean {
-    return limitsLog(this.options as unknown as Readonly<Record<string, unknown>>);
+    return addedOption(this.options, 'trailingEntries') != null;
   }
 
   /** A transfer that has begun keeps its snapshot, even if the leader has taken a newer one. */

@@ -1,11 +1,5 @@
 import type { Fields, ValuesOf } from '../../../options/fields.js';
-import {
-  DEFAULT_PRIORITY,
-  disconnectOption,
-  heartbeatDiskOption,
-  priorityOption,
-  serviceTimeOption,
-} from '../../kit/process-options.js';
+import { disconnectOption, heartbeatDiskOption, priorityOption, serviceTimeOption } from '../../kit/process-options.js';
 import type { ReplicatedOptions } from '../../kit/state-machine.js';
 
 const textbook = {
@@ -149,8 +143,7 @@ export const raftOptions = {
     default: true,
     about: 'make a leader transfer leadership when a `stop` fault ends it',
   },
-  // Servers wait for a target that falls from the default, so a higher priority would have no effect.
-  priority: { ...priorityOption, atMost: DEFAULT_PRIORITY },
+  priority: priorityOption,
   witness: {
     kind: 'flag',
     since: '0.9.0',

@@ -36,14 +36,14 @@ export class Pipeline extends Feature {
   }
 
   /**
-   * Sends an empty request that checks whether the entries sent before the previous heartbeat have arrived. Entries
-   * that have not arrived by then are presumed lost.
+   * Sends an empty request that checks whether the entries transmitted before the previous heartbeat have arrived.
+   * Entries that have not arrived by then are presumed lost.
    */
   sendHeartbeat(follower: NodeId): void {
     const { raft } = this;
     const progress = raft.progress[follower]!;
     raft.sendEntries(follower, Math.max(raft.snapshots.lastKnownMatch(follower), progress.sentBefore), []);
-    progress.sentBefore = progress.nextIndex - 1;
+    progress.sentBefore = raft.$sendBuffers.lastTransmitted(follower);
   }
 
   /** Records that the follower has stored all entries up to `index`, so they are no longer in flight. */

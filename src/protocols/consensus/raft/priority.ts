@@ -7,9 +7,11 @@ import { Feature } from './feature.js';
 import type { AppendEntriesReply, RaftMessage } from './messages.js';
 import type { RaftOptions } from './options.js';
 import type { Progress } from './progress.js';
+import type { Raft } from './raft.js';
 
-/** The factor by which the priority that a candidate needs falls with each election timeout. */
-const DECAY = 0.8;
+/** With each election timeout, the target falls by a fifth, and by at least 10 (NuRaft's `decay_target_priority`). */
+const DECAY_DIVISOR = 5;
+const LEAST_DECAY = 10;
 /** The election timeouts that a leader waits before each attempt to hand over, because a transfer interrupts clients. */
 const TIMEOUTS_BEFORE_HANDOVER = 5;
 
@@ -18,11 +20,20 @@ export function priorityOf(options: RaftOptions): number {
 }
 
 /** Returns the number of election timeouts that a server lets pass before it stands, or 0 if it never stands. */
-export function skippedElections(options: RaftOptions): number {
-  const own = priorityOf(options);
+export function skippedElections(own: number, priorities: readonly number[]): number {
+  if (own === NO_PRIORITY) return 0;
   let skipped = 0;
-  for (let target = DEFAULT_PRIORITY; own !== NO_PRIORITY && own < target; target *= DECAY) skipped += 1;
+  let target = Math.max(own, ...priorities);
+  while (target > own) {
+    target -= Math.max(LEAST_DECAY, Math.floor(target / DECAY_DIVISOR));
+    skipped += 1;
+  }
   return skipped;
+}
+
+/** As in NuRaft, every server knows the priorities of all members. */
+function prioritiesOfMembers({ members, host, options }: Raft): readonly number[] {
+  return members.map((member) => priorityOf((host.deployedOptions?.(member) ?? options) as RaftOptions));
 }
 
 /** Records what a follower reports about itself. A leader of any priority needs it to choose a successor. */
@@ -37,15 +48,22 @@ export function mayLead({ priority }: Progress): boolean {
 }
 
 /**
- * The behaviour of a witness, or of a server with a lowered `priority`. As in NuRaft's Leader Election Priority,
- * the server lets election timeouts pass until a target, which falls with each of them, has reached its priority. Votes
- * do not depend on priorities, so Raft's argument for safety is unchanged.
+ * The behaviour of a witness, or of a server whose `priority` matters. As in NuRaft's Leader Election Priority, the
+ * server lets election timeouts pass until a target, which starts at the highest priority and falls with each of them,
+ * has reached its own. Votes do not depend on priorities, so Raft's argument for safety is unchanged.
  */
 export class LowPriority extends Feature {
   private readonly own: number = priorityOf(this.options);
-  /** The priority that this server needs to start an election. */
-  private target: number = DEFAULT_PRIORITY;
+  /** The election timeouts that this server has let pass since it last knew a leader. */
+  private skipped = 0;
   private handOverAt: Microseconds = 0;
+
+  /** A server has nothing to report or to wait for if it has the default priority, and no member has a higher one. */
+  static ifNeeded(raft: Raft): LowPriority | null {
+    const own = priorityOf(raft.options);
+    const isNeeded = own !== DEFAULT_PRIORITY || prioritiesOfMembers(raft).some((priority) => priority > own);
+    return isNeeded ? new LowPriority(raft) : null;
+  }
 
   get neverLeads(): boolean {
     return this.own === NO_PRIORITY;
@@ -54,13 +72,13 @@ export class LowPriority extends Feature {
   /** Returns true if this server lets the election timeout pass that has just expired. */
   skipsElection(): boolean {
     if (this.neverLeads) return true;
-    if (this.own >= this.target) return false;
-    this.target *= DECAY;
+    if (this.skipped >= skippedElections(this.own, prioritiesOfMembers(this.raft))) return false;
+    this.skipped += 1;
     return true;
   }
 
   noteLeader(): void {
-    this.target = DEFAULT_PRIORITY;
+    this.skipped = 0;
   }
 
   startLeading(): void {

@@ -23,7 +23,11 @@ export interface Progress {
   snapshotOffset: number;
   /** @internal The transfer of a large snapshot, if one is in progress. */
   outgoing?: Outgoing | undefined;
-  /** The priority that the server has reported, if it is not the highest. */
+  /** @internal The latest round in which the data in flight was still being transmitted, until that data may be repeated. */
+  transmittingRound?: number | undefined;
+  /** @internal The time of the latest heartbeat at which the server was presumably still receiving a long message. */
+  receivingAt?: Microseconds;
+  /** The priority that the server has reported, if it is not the default. */
   priority?: number | undefined;
   /** True if the server has reported that it is a witness. */
   isWitness?: boolean;

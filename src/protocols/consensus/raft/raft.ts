@@ -3,7 +3,7 @@ import type { Reconfigure } from '../../../sim/membership.js';
 import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
 import type { Status } from '../../../sim/world.js';
 import { addedOption } from '../../kit/added-options.js';
-import { applyServiceTime, DEFAULT_PRIORITY } from '../../kit/process-options.js';
+import { applyServiceTime } from '../../kit/process-options.js';
 import { BasicRaft } from './basic-raft.js';
 import { CheckQuorum } from './check-quorum.js';
 import { Disconnects } from './disconnects.js';
@@ -25,8 +25,9 @@ import type {
 import { PeriodicCheck } from './periodic-check.js';
 import { Pipeline } from './pipeline.js';
 import { PreVotes } from './pre-vote.js';
-import { LowPriority, notePriority, priorityOf } from './priority.js';
+import { LowPriority, notePriority } from './priority.js';
 import { Reads } from './reads.js';
+import { SendBuffers } from './send-buffers.js';
 import { Snapshots } from './snapshots.js';
 import { Transfer } from './transfer.js';
 
@@ -43,6 +44,8 @@ export class Raft extends BasicRaft implements Handlers<RaftMessage | Reconfigur
   readonly checkQuorum = new CheckQuorum(this);
   /** Sends entries without waiting for earlier ones to be acknowledged. */
   readonly pipeline = new Pipeline(this);
+  /** @internal Holds back retries on a link with limited bandwidth. The `$` leaves the plain name to subclasses. */
+  readonly $sendBuffers: SendBuffers = new SendBuffers(this);
   /** Serves reads without appending them to the log. */
   readonly reads = new Reads(this);
   /** Compacts the log and sends snapshots to lagging followers. */
@@ -57,9 +60,8 @@ export class Raft extends BasicRaft implements Handlers<RaftMessage | Reconfigur
   readonly gracefulStop = new GracefulStop(this);
   /** Detects a silent leader as hashicorp/raft does. */
   readonly periodicCheck = new PeriodicCheck(this);
-  /** Leaves leadership to other servers. It is null on a server of the highest priority. */
-  readonly loweredPriority: LowPriority | null =
-    priorityOf(this.options) < DEFAULT_PRIORITY ? new LowPriority(this) : null;
+  /** Leaves leadership to other servers. It is null until this server needs it, which a deployment can cause. */
+  loweredPriority: LowPriority | null = LowPriority.ifNeeded(this);
   /** Sends heartbeats past a slow disk. It is null if heartbeats wait for the disk. */
   private readonly keepAliveSender: KeepAlives | null =
     addedOption(this.options, 'heartbeatsWaitForDisk') === false ? new KeepAlives(this) : null;
@@ -107,7 +109,14 @@ export class Raft extends BasicRaft implements Handlers<RaftMessage | Reconfigur
     return this.periodicCheck.isFollowing ? this.periodicCheck.delay() : super.electionDelay();
   }
 
+  override onElectionTimeout(): void {
+    const hasInstalled = this.snapshots.finishInstallation() !== null;
+    // The snapshot's configuration may have removed this server.
+    if (!hasInstalled || this.role !== 'idle') super.onElectionTimeout();
+  }
+
   override standForElection(): void {
+    this.loweredPriority ??= LowPriority.ifNeeded(this);
     if (this.loweredPriority?.skipsElection()) this.resetElectionTimer();
     else if (this.preVotes.areNeeded()) this.preVotes.collect();
     else super.standForElection();
@@ -182,16 +191,20 @@ export class Raft extends BasicRaft implements Handlers<RaftMessage | Reconfigur
   }
 
   override mayBeSentEntries(follower: NodeId): boolean {
-    if (!this.isPipelined(follower)) return super.mayBeSentEntries(follower);
+    if (!this.isPipelined(follower))
+      return super.mayBeSentEntries(follower) && !this.$sendBuffers.holdNextData(follower);
     return this.lacksEntries(follower) && this.pipeline.hasRoomFor(follower);
   }
 
   override sendHeartbeat(follower: NodeId): void {
     if (this.isPipelined(follower)) this.pipeline.sendHeartbeat(follower);
-    else super.sendHeartbeat(follower);
+    else if (!this.$sendBuffers.withholdRetry(follower)) super.sendHeartbeat(follower);
+    else if (this.snapshots.awaitsChunk(follower)) this.snapshots.sendPiece(follower);
+    else this.sendEntries(follower, this.snapshots.lastKnownMatch(follower), []);
   }
 
   override sendAppendEntries(follower: NodeId): number {
+    this.$sendBuffers.allowRetry(follower);
     if (!this.snapshots.isNeededBy(follower)) return super.sendAppendEntries(follower);
     this.snapshots.sendPiece(follower);
     return this.progress[follower]!.nextIndex - 1;
@@ -200,6 +213,7 @@ export class Raft extends BasicRaft implements Handlers<RaftMessage | Reconfigur
   // === AppendEntries RPC, receiver ===========================================================================================
 
   override onAppendEntries(from: NodeId, message: AppendEntries): void {
+    this.snapshots.finishInstallation();
     if (this.pipeline.isEarly(message)) {
       this.follow(from);
       this.pipeline.keep(message);
@@ -227,6 +241,7 @@ export class Raft extends BasicRaft implements Handlers<RaftMessage | Reconfigur
   // === Leaders: replies ==============================================================================================
 
   override onAppendEntriesReply(from: NodeId, reply: AppendEntriesReply): void {
+    if (reply.priority !== undefined) this.loweredPriority ??= LowPriority.ifNeeded(this);
     if (this.role === 'leader') notePriority(this.progress[from]!, reply);
     super.onAppendEntriesReply(from, reply);
     this.membership.noteAnswer(from, reply);
@@ -236,6 +251,7 @@ export class Raft extends BasicRaft implements Handlers<RaftMessage | Reconfigur
   override heardFrom(server: NodeId, round: number): void {
     super.heardFrom(server, round);
     this.reads.noteAnswer(server, round);
+    this.$sendBuffers.noteAnswer(server, round);
   }
 
   override advanceMatchIndex(follower: NodeId, index: number): boolean {

@@ -15,8 +15,12 @@ interface Incoming {
   readonly text: string;
   /** The offset of the next chunk, which exceeds the length of `text` if the chunks are padded. */
   readonly offset: number;
-  /** Set after the last chunk, to the time at which the installation ends. */
-  readonly installedAt?: Microseconds;
+}
+
+/** A complete snapshot holds only committed entries, so its installation is valid under any later leader. */
+interface Installation {
+  readonly snapshot: Snapshot;
+  readonly endsAt: Microseconds;
 }
 
 /** Log compaction, and snapshot transfer to followers that need compacted entries (§7, Figure 13). */
@@ -25,6 +29,7 @@ export class Snapshots extends Feature {
   readonly latest = this.host.disk.cell<Snapshot | null>('snapshot', null);
   /** The snapshot that this follower is currently receiving. */
   private incoming: Incoming | null = null;
+  private installation: Installation | null = null;
   private readonly large: LargeSnapshots | null = hasLargeSnapshots(this.options)
     ? new LargeSnapshots(this.raft)
     : null;
@@ -82,7 +87,7 @@ export class Snapshots extends Feature {
    * never finish.
    */
   private isBeingSentTo(recipient: NodeId): boolean {
-    return this.raft.role === 'leader' && this.isNeededBy(recipient) && this.raft.checkQuorum.isInTouch(recipient);
+    return this.raft.role === 'leader' && this.isNeededBy(recipient) && this.raft.$sendBuffers.isReachable(recipient);
   }
 
   /**
@@ -92,7 +97,7 @@ export class Snapshots extends Feature {
   private firstNeeded(): number {
     const { raft } = this;
     if (raft.role !== 'leader') return Number.POSITIVE_INFINITY;
-    const inTouch = raft.recipients.filter((recipient) => raft.checkQuorum.isInTouch(recipient));
+    const inTouch = raft.recipients.filter((recipient) => raft.$sendBuffers.isReachable(recipient));
     return Math.min(...inTouch.map((recipient) => raft.progress[recipient]!.matchIndex));
   }
 
@@ -112,6 +117,11 @@ export class Snapshots extends Feature {
 
   private knowsTermAt(index: number): boolean {
     return index === 0 || index >= this.raft.log.firstIndex || index === this.latest.value?.lastIndex;
+  }
+
+  /** @internal Returns true if `sendPiece` would send no data, because a large chunk is in flight. */
+  awaitsChunk(follower: NodeId): boolean {
+    return this.large?.awaitsChunk(follower) === true && this.isNeededBy(follower);
   }
 
   sendPiece(follower: NodeId): void {
@@ -148,10 +158,18 @@ export class Snapshots extends Feature {
     raft.adoptTerm(term);
     if (raft.role !== 'leader' || term < raft.currentTerm.value) return;
     raft.heardFrom(from, round);
+    if (this.predatesChunk(from, reply)) return;
     this.large?.noteReply(from, reply);
     if (!this.advancesTransfer(from, lastIndex, offset)) return;
     raft.progress[from]!.unanswered = 0;
     raft.sendNext(from);
+  }
+
+  /** A reply cannot be about a chunk that is still being transmitted, so it must not move the transfer back. */
+  private predatesChunk(follower: NodeId, { lastIndex, offset }: InstallSnapshotReply): boolean {
+    const { matchIndex, snapshotOffset } = this.raft.progress[follower]!;
+    const isNews = offset === null ? lastIndex > matchIndex : offset > snapshotOffset;
+    return !isNews && this.raft.$sendBuffers.holdNextData(follower);
   }
 
   /** Returns true if the reply advances the transfer. Duplicate replies are ignored. */
@@ -182,7 +200,10 @@ export class Snapshots extends Feature {
       return;
     }
     raft.follow(from);
-    this.reply(from, message, this.isStale(lastIndex) ? null : this.receive(message));
+    const installed = this.finishInstallation();
+    // A new leader may be sending another snapshot, which it can abandon if it still has the entries after this one.
+    if (installed !== null) this.reply(from, { ...message, lastIndex: Math.min(lastIndex, installed.lastIndex) }, null);
+    else this.reply(from, message, this.isStale(lastIndex) ? null : this.receive(message));
   }
 
   private reply(leader: NodeId, message: InstallSnapshot, offset: number | null): void {
@@ -204,10 +225,7 @@ export class Snapshots extends Feature {
     return lastIndex <= this.raft.commitIndex;
   }
 
-  /**
-   * Stores a chunk and returns the offset of the next one, or null if the snapshot is installed. A slow installation ends
-   * with the first heartbeat after its time has passed.
-   */
+  /** Stores a chunk and returns the offset of the next one, or null if the snapshot is installed. */
   private receive(message: InstallSnapshot): number | null {
     const { term, lastIndex, lastTerm, members, learners, offset, data, done, $padding = 0 } = message;
     const { incoming } = this;
@@ -216,15 +234,25 @@ export class Snapshots extends Feature {
     if (offset !== before.offset) return before.offset;
     const text = before.text + data;
     const next = offset + data.length + $padding;
-    const installedAt = done ? (before.installedAt ?? this.large?.installedAt()) : undefined;
-    const isInstalling = installedAt !== undefined && this.host.now() < installedAt;
-    if (!done || isInstalling) {
-      this.incoming = { term, lastIndex, text, offset: next, ...(isInstalling && { installedAt }) };
-      return next;
-    }
-    this.incoming = null;
-    this.install({ lastIndex, lastTerm, state: JSON.parse(text), members, ...withLearners(learners) });
-    return null;
+    this.incoming = { term, lastIndex, text, offset: next };
+    if (!done || this.installation !== null) return next;
+    const snapshot = { lastIndex, lastTerm, state: JSON.parse(text), members, ...withLearners(learners) };
+    this.installation = { snapshot, endsAt: this.large?.installedAt() ?? this.host.now() };
+    return this.finishInstallation() === null ? next : null;
+  }
+
+  /**
+   * @internal Returns the snapshot whose installation has just ended, if any. A server looks whenever it hears from a
+   * leader or its election timer expires.
+   */
+  finishInstallation(): Snapshot | null {
+    if (this.installation === null || this.raft.role === 'leader') return null;
+    const { snapshot, endsAt } = this.installation;
+    if (this.host.now() < endsAt) return null;
+    this.installation = null;
+    if (this.incoming?.lastIndex === snapshot.lastIndex) this.incoming = null;
+    if (!this.isStale(snapshot.lastIndex)) this.install(snapshot);
+    return snapshot;
   }
 
   protected install(snapshot: Snapshot): void {
