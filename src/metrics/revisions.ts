@@ -9,7 +9,7 @@ type Samples = Readonly<Record<string, readonly (number | null)[]>>;
 const AGREEING: Readonly<Record<string, readonly [number, number]>> = {
   'abort-rate': [1, 2],
   'available-time': [3, 6],
-  'catch-up-time': [1, 3],
+  'catch-up-time': [1, 4],
   'client-outage': [2, 5],
   'detection-time': [3, 5],
   'detection-time.last': [1, 3],
@@ -27,7 +27,7 @@ const AGREEING: Readonly<Record<string, readonly [number, number]>> = {
   'recovery-time': [3, 6],
   'recovery-time.leader': [3, 6],
   'recovery-time.other': [3, 6],
-  'redundancy-time': [3, 5],
+  'redundancy-time': [3, 6],
   'split-vote': [3, 4],
   'spurious-elections': [1, 2],
   'start-up-time': [1, 2],

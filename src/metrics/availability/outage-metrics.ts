@@ -48,7 +48,7 @@ export const recovery = defineMetrics(
       unit: 'ms',
       about:
         'Per temporary disruptive fault: time from its start until every replica has durably stored what was committed by its end, except entries that no replica holds any more. Superseded by catch-up-time.',
-      revision: 5,
+      revision: 6,
       supersededBy: CATCH_UP_TIME,
       appliesTo: ({ replicatedLog }) => replicatedLog !== null,
       afterFault: { about: () => 'fault and catch-up' },

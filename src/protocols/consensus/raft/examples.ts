@@ -2,8 +2,8 @@ import type { Cluster, ExamplesDefinition, Ruling, ServerView } from '../../kit/
 import { nextLeader } from '../../kit/examples.js';
 import { NO_PRIORITY } from '../../kit/process-options.js';
 import { majorityOf } from '../../kit/quorum.js';
-import { raftGiven } from './given.js';
-import { isMoreUpToDate, type Terms } from './given-logs.js';
+import { raftGiven } from './given/index.js';
+import { isMoreUpToDate, type Terms } from './given/logs.js';
 import type { Entry } from './messages.js';
 import type { RaftOptions } from './options.js';
 import { priorityOf, skippedElections } from './priority.js';

@@ -1,7 +1,8 @@
-import type { NodeId } from '../../../sim/message.js';
-import type { GivenDefinition, UnstartedServer } from '../../kit/examples.js';
-import { majorityOf } from '../../kit/quorum.js';
-import { findHistory, SPARE_TERMS } from './given-history.js';
+import type { NodeId } from '../../../../sim/message.js';
+import type { GivenDefinition, UnstartedServer } from '../../../kit/examples.js';
+import { majorityOf } from '../../../kit/quorum.js';
+import type { Entry } from '../messages.js';
+import { findHistory, SPARE_TERMS } from './history.js';
 import {
   before,
   isCandidate,
@@ -11,8 +12,7 @@ import {
   logInWords,
   type GivenServer as Server,
   type Terms,
-} from './given-logs.js';
-import type { Entry } from './messages.js';
+} from './logs.js';
 
 /** The persistent state of Figure 2. */
 export const raftGiven: GivenDefinition = {
