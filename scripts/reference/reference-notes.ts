@@ -30,17 +30,16 @@ export const VALUE_NOTES: readonly string[] = [
 
 /** The reference sections on fault timing and targets. */
 export const TARGET_NOTES: readonly string[] = [
-  'Faults that start at the same instant fire in file order, after any faults that end at that instant. If faults overlap, ' +
-    'a node restarts or a link heals only when the last fault that affects it has ended.',
+  '[When faults meet](combined-faults.md) has the rules for faults that overlap, or that start or end at the same instant.',
   '### Targets',
   [
     '- A node (`n2`). The network faults `partition`, `isolate`, `block` and `link` also accept a client (`c1`).',
     '- A [fixed or held role](../start/concepts.md#roles). For `leader`, `primary` and `coordinator`, the fault selects the live node in that role with the highest term, ballot or epoch. For other roles, the fault selects ' +
-      'a random node that has the role. If no node holds the role, the fault waits until one does.',
+      'a random node that has the role. If no node holds the role, the fault waits until one does, and further starts of its entry are skipped meanwhile.',
     '- A selector: `any` (one random live node), `{ any: 2 }`, `{ any: 2, of: follower }`, `{ all: follower }`, `all`, `minority` ' +
-      '(⌊(n−1)/2⌋ random nodes) or `majority` (⌊n/2⌋+1 random nodes). These selectors choose among replicas and participants, and leave out a coordinator or view service.',
+      '(⌊(n−1)/2⌋ random nodes) or `majority` (⌊n/2⌋+1 random nodes). These selectors choose among replicas and participants, and leave out a coordinator or view service. A paused node is not live.',
     '- A region (`east`), or the region that holds another target (`{ regionOf: leader }`).',
-    '- `all-servers`: every server, including a coordinator or view service.',
+    '- `all-servers`: every server, including a coordinator, a view service, learners, and nodes that have been removed or not yet added.',
     '- For the endpoints of `block` and `link`, write `{ any: 1 }` for one random node and `all` or `all-servers` for the other end. A plain `any` causes a warning, because it means one ' +
       'node in these faults, but every node in `when` and `network.links`.',
     '- A list of targets. Random choices exclude nodes that are already listed, so `[leader, any]` selects two nodes. The same applies to the groups ' +
@@ -73,7 +72,7 @@ export const TRIGGER_NOTES: readonly string[] = [
 export const NEMESIS_NOTES: readonly string[] = [
   '- With `swarm: true`, each seed disables a random half of the entries, but never all of them. The rates of the remaining entries are scaled by a factor between 0.5 ' +
     'and 2.\n' +
-    '- A fault is skipped if it has no target or would violate `keep` or `max`.\n' +
+    '- A fault is skipped if it has no target or would violate `keep` or `max`. The later restarts of a `deploy` wait until `keep` allows them.\n' +
     '- `default` includes each of the following entries if the protocol tolerates the fault:',
 ];
 

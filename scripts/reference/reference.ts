@@ -56,7 +56,7 @@ export function scenarioReference(registry: Registry): string {
       Object.entries(groupShapes).map(([name, { about }]) => [`\`${name}\``, about]),
     ),
     'These partitions divide only the replicas or, in a commit protocol, the participants. A coordinator or view service joins one of the two sides, but stays fully connected in ' +
-      '`bridge` and in `majorities-ring`.',
+      '`bridge` and in `majorities-ring`. Learners and other nodes that are not members stay connected to both sides.',
     '## Triggers (`when`)',
     table(
       ['Event', 'Fires'],
@@ -186,7 +186,7 @@ const SPECIAL_EXAMPLES: Readonly<Record<Exclude<SpecialName, ProgramValue>, stri
   variants: '`{ lossy: { network.loss: 5% } }`',
   matrix: '`{ nodes: [3, 5] }`',
   target: 'a target',
-  trigger: '`{ send: RequestVote, nth: 2 }`',
+  trigger: '`{ send: RequestVote }`',
   'message-fields': 'a map such as `{ outcome: commit }`',
   'for-or-forever': 'duration, distribution or `forever`',
   between: '`[1s, 9s]`',

@@ -202,6 +202,8 @@ export interface FaultDefinition<Kind extends SubjectKind = SubjectKind, M exten
    * last step. For a fault with a duration, the steps stop when the fault ends.
    */
   tick?(simulation: Simulation, episode: Episode<Kind, Given<M>>, count: number): Microseconds | null;
+  /** Whether a request has taken effect. It is asked at each change of a role or of the membership, and ends the steps. */
+  isFulfilled?(simulation: Simulation, episode: Episode<Kind, Given<M>>): boolean;
   /**
    * Reverts the fault one node at a time after it has ended. The return value has the same meaning as for `tick`. When
    * the settle phase begins, all remaining steps run at once.

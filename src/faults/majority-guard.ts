@@ -18,7 +18,8 @@ export function leavesMajority(
   const { entry, cut } = strike;
   const down = new Set([...running, strike].filter((one) => mayDisable(one.entry)).flatMap(({ nodes }) => nodes));
   const cutPairs = new Set(faultOf(entry).cutsLinks === true ? cut.map(([from, to]) => `${from} ${to}`) : []);
-  const up = members.filter((node) => world.isUp(node) && !world.hasLied(node) && !down.has(node));
+  const staysUp = (node: NodeId) => world.isUp(node) && world.isStopping?.(node) !== true;
+  const up = members.filter((node) => staysUp(node) && !world.hasLied(node) && !down.has(node));
   const isCut = (a: NodeId, b: NodeId) => world.isBlocked(a, b) || cutPairs.has(`${a} ${b}`);
   const sees = (a: NodeId, b: NodeId) => !isCut(a, b) && !isCut(b, a);
   return up.some((node) => {

@@ -2,7 +2,7 @@ import type { Microseconds } from '../sim/message.js';
 import type { Distribution } from '../sim/random/distribution.js';
 import { constant } from '../sim/random/distributions.js';
 import { naturalLog } from '../sim/random/exact-math.js';
-import { type RandomStream, randomStream } from '../sim/random/random.js';
+import { drawSome, type RandomStream, randomStream } from '../sim/random/random.js';
 import type { FaultEntry, NemesisEntry, NemesisPlan, Trigger } from './fault.js';
 
 /** One scheduled firing of a nemesis entry. */
@@ -93,7 +93,7 @@ function chooseSwarm({ entries }: NemesisPlan, seed: string): readonly { entry: 
   const random = randomStream(seed, 'swarm');
   const drawn = entries.map((entry) => ({ entry, isOn: random() < 0.5, pace: 0.5 + 1.5 * random() }));
   const on = drawn.filter(({ isOn }) => isOn);
-  return on.length > 0 ? on : drawn.slice(0, 1);
+  return on.length > 0 ? on : drawSome(random, drawn, 1);
 }
 
 function faultTimes({ often, between }: NemesisEntry, pace: number, random: RandomStream): Microseconds[] {

@@ -17,6 +17,8 @@ interface WorldBase {
   nameOf(node: NodeId): string;
   /** Returns true if the node is neither crashed nor paused. */
   isUp(node: NodeId): boolean;
+  /** @internal Whether the process is shutting down. */
+  isStopping?(node: NodeId): boolean;
   isDown(node: NodeId): boolean;
   isPaused(node: NodeId): boolean;
   /** Returns true if the directed link is currently blocked. */

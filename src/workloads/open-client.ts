@@ -28,6 +28,7 @@ export class OpenClient
 {
   protected readonly slots: Slot[] = [];
   protected readonly limiter = new RetryLimiter(this.options.plan.retry);
+  private readonly lastUsed: { server: NodeId | null } = { server: null };
 
   override onStart(): void {
     enlist(this.options);
@@ -70,6 +71,7 @@ export class OpenClient
       plan: { ...plan, ratePerSecond: null, think: null, count: plan.count * MAX_IN_FLIGHT },
       index: index + number * plan.count,
       limiter: this.limiter,
+      ...(plan.sharesServer && { lastUsed: this.lastUsed }),
     };
     const slot = new Slot(hostFor(this.host, number, options));
     this.slots.push(slot);

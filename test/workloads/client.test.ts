@@ -144,8 +144,8 @@ describe('an operation', () => {
       });
     };
 
-    it('are constant without growth, regardless of longest', () => {
-      expect(pausesOf({ longestUs: 5_000 }, 4)).toEqual([20_000, 20_000, 20_000]);
+    it('are limited by longest even without growth', () => {
+      expect(pausesOf({ longestUs: 5_000 }, 4)).toEqual([5_000, 5_000, 5_000]);
     });
 
     it('grow by their factor, up to the longest', () => {

@@ -26,7 +26,7 @@ export const disk = defineFault({
     corrupt: {
       kind: 'choice',
       about:
-        "flips bits in the last record or in a random record, which a checksum detects at the next read; flips a bit in a program's file, or truncates it",
+        "flips bits in the last durable record or in a random one, which a checksum detects at the next start; flips a bit in a program's file, or truncates it",
       default: null,
       of: ['tail', 'random', 'truncate'],
     },

@@ -31,8 +31,8 @@ export const kill = defineFault({
       else termination.killProcesses(node, process);
     }
   },
-  end(simulation, { nodes }) {
-    for (const node of nodes) simulation.restart(node);
+  end({ termination }, { nodes }) {
+    for (const node of nodes) termination.release(node);
   },
 });
 
@@ -57,7 +57,7 @@ export const stop = defineFault({
   start(simulation, { nodes, entry }) {
     for (const node of nodes) simulation.termination.stop(node, entry.modifiers.grace ?? DEFAULT_GRACE_US);
   },
-  end(simulation, { nodes }) {
-    for (const node of nodes) simulation.restart(node);
+  end({ termination }, { nodes }) {
+    for (const node of nodes) termination.release(node);
   },
 });

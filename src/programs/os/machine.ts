@@ -1,6 +1,6 @@
 import type { Message, Microseconds, NodeId } from '../../sim/message.js';
 import type { Host } from '../../sim/node.js';
-import type { OperatingSystem } from '../../sim/process/operating-system.js';
+import type { OperatingSystem, SystemTimer } from '../../sim/process/operating-system.js';
 import { Storage, type StorageOptions } from './fs/storage.js';
 import { LingeringConnections } from './net/lingering.js';
 import { isSegment, NetStack } from './net/stack.js';
@@ -85,6 +85,10 @@ export class GuestMachine implements OperatingSystem {
 
   isConnectedTo(peer: number): boolean {
     return this.#net.isConnectedTo(peer);
+  }
+
+  rescaleQueue(peer: number, factor: number): readonly SystemTimer[] {
+    return this.#net.rescaleQueue(peer, factor);
   }
 
   get hasMissedInput(): boolean {

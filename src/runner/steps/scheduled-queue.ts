@@ -69,6 +69,8 @@ export class ScheduledQueue implements EventQueue {
     } else if (this.keepsDelays) {
       this.time = Math.max(this.time, event.time);
     }
+    // A step that delivers a packet early also skips its time on the wire.
+    if (event.time > this.time) event.wireUs = 0;
     event.time = this.time;
     return event;
   }

@@ -5,10 +5,12 @@ import { expectedEffects } from '../../faults/effects.js';
 import type { FaultEntry } from '../../faults/fault.js';
 import { stopsNodes } from '../../faults/traits.js';
 import { deploy } from '../../faults/verbs/deploy.js';
+import { flood } from '../../faults/verbs/flood.js';
 import { pause } from '../../faults/verbs/pause.js';
 import { DECISION_TIME } from '../../metrics/protocol/ballots.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { ballotsUnder } from '../checks/decision-watch.js';
+import { extraLoadOf } from '../extra-load.js';
 import type { Fact } from '../verdict/facts.js';
 import { isControl, type Swept } from './control-variants.js';
 import type { ExaminedTotals } from './examined-totals.js';
@@ -37,7 +39,8 @@ export function idleFaults(scenario: Scenario, firings: Firings): readonly Fact[
   const silent = neverFired.map((path): Fact => {
     const entry = [...faults, ...(nemesis?.entries ?? [])].find((each) => each.path === path);
     const fault = entry === undefined ? path : `${path} (${describeFault(entry)})`;
-    return { kind: 'idle-fault', code: 'never-fired', message: `never fired: ${fault}, in ${where}`, remedy: REMEDY };
+    const remedy = entry?.verb === flood.verb ? floodRemedy(scenario) : REMEDY;
+    return { kind: 'idle-fault', code: 'never-fired', message: `never fired: ${fault}, in ${where}`, remedy };
   });
   const afterDecision =
     seeds.failed > 0 ? [] : faults.filter((entry) => examined?.whyIdle(ballotsUnder(entry), 'fault'));
@@ -85,6 +88,12 @@ function missedDecision(late: readonly FaultEntry[], scenario: Scenario, firings
     (entry) => stopsNodes(entry) && entry.verb !== pause.verb && entry.lasts !== 'forever',
   );
   return [{ kind: areRestarts && !whyUnmeasured ? 'figure-misleads' : 'late-fault', message, remedy }];
+}
+
+function floodRemedy({ clients }: Scenario): string {
+  if (clients.count === 0) return "A flood is sent by the first client, so set 'clients: 1'";
+  if (extraLoadOf(clients.workload) !== null) return REMEDY;
+  return "A flood consists of reads, and this workload has none. Remove the flood and raise 'clients.rate'";
 }
 
 function whyIneffective(entry: FaultEntry): string {

@@ -1,4 +1,5 @@
-import { drawIndex, type RandomStream } from '../random/random.js';
+import type { RandomStream } from '../random/random.js';
+import { DamagedRecords } from './damaged-records.js';
 import { type DiskDamage, DiskHealth } from './disk-health.js';
 import type { Cell, Disk, DiskMap, Log } from './disk-types.js';
 import type { DiskDevice, FileStore } from './file-store.js';
@@ -12,6 +13,7 @@ export class NodeDisk implements Disk {
   readonly journal: Journal;
   private readonly handles = new Map<string, StoredHandle>();
   readonly health = new DiskHealth();
+  private readonly damaged = new DamagedRecords();
   private backup: ReadonlyMap<string, unknown> | null = null;
   readonly files: StoredHandle[] = [];
   /** The files that track how much of their content a sync covers. */
@@ -70,22 +72,26 @@ export class NodeDisk implements Disk {
   exchange(what: 'empty' | 'backup'): 'empty' | 'backup' {
     const backup = what === 'empty' ? null : this.backup;
     for (const file of this.files) file.replace(backup?.get(file.name));
-    this.health.damage = null;
+    this.forgetDamage();
     return backup === null ? 'empty' : 'backup';
   }
 
-  /** Corrupts either the last record of a log or a random record. */
+  /** Corrupts either the last durable record of a log or a random durable record. */
   flipBits(where: 'tail' | 'random', random: RandomStream): DiskDamage | null {
-    const records = this.files.flatMap((file): DiskDamage[] => {
-      if (file === this.fileStore) return [];
-      if (!(file instanceof StoredLog)) return where === 'tail' ? [] : [{ file: file.name, index: null }];
-      if (where === 'tail') return file.length < file.firstIndex ? [] : [{ file: file.name, index: file.length }];
-      const length = file.length - file.firstIndex + 1;
-      return Array.from({ length }, (_, offset) => ({ file: file.name, index: file.firstIndex + offset }));
-    });
-    if (records.length === 0) return null;
-    this.health.damage = records[drawIndex(random, records.length)]!;
-    return this.health.damage;
+    const files = this.files.filter((file) => file !== this.fileStore);
+    const damage = this.damaged.add(files, where, random);
+    this.health.damage ??= damage;
+    return damage;
+  }
+
+  /** Verifies the checksums, as a process does when it starts. */
+  findDamage(): readonly DiskDamage[] {
+    return this.health.damage === null ? [] : this.damaged.find();
+  }
+
+  forgetDamage(): void {
+    this.health.damage = null;
+    this.damaged.clear();
   }
 
   private known<H extends StoredHandle>(name: string, kind: new (...args: never[]) => H): H | undefined {

@@ -3,6 +3,11 @@ import type { Message, NodeId } from '../message.js';
 /** How a process ended. Only a crash also ends the node's operating system. */
 export type ProcessEnd = 'crash' | 'killed' | 'stopped' | 'exited';
 
+export interface SystemTimer {
+  readonly name: string;
+  readonly id: number;
+}
+
 /** The state of a node that outlives its processes, such as the page cache. A crash discards it. */
 export interface OperatingSystem {
   /** If true, unsynced disk writes stay pending when a process ends, so that only a crash loses them. */
@@ -11,6 +16,11 @@ export interface OperatingSystem {
   handlesWhilePaused?(input: Message | string): boolean;
   /** Whether the node has a TCP connection to a peer. */
   isConnectedTo?(peer: NodeId): boolean;
+  /**
+   * @internal Notes that the packets queued for a peer now need `factor` times as long to leave. Returns the timers that
+   * were set for the old departures, which then expire at once.
+   */
+  rescaleQueue?(peer: NodeId, factor: number): readonly SystemTimer[];
   /** If true when the process resumes, its timer `Resume` expires after the events that the pause has delayed. */
   readonly hasMissedInput?: boolean;
 }

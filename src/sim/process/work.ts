@@ -84,7 +84,7 @@ export class WorkService {
   done(event: SimulationEvent): void {
     const { core } = this;
     const machine = core.machines[event.node]!;
-    if (machine.process === null || machine.incarnation !== event.incarnation) return;
+    if (machine.process === null || machine.hasExited || machine.incarnation !== event.incarnation) return;
     if (machine.pauseHolds > 0) {
       machine.backlog.push(event);
       return;

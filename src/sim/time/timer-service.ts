@@ -90,6 +90,7 @@ export class TimerService {
     const { core } = this;
     const machine = core.machines[event.node]!;
     const timer = event.timer!;
+    if (machine.hasExited) return;
     if (machine.pauseHolds > 0 && machine.postpones(timer.name)) {
       machine.backlog.push(event);
       return;

@@ -32,3 +32,7 @@ it.each([
 it('an upload of zeros takes as long as one of letters', async () => {
   expect(await uploadSeconds({}, '', 0)).toBe(await uploadSeconds({}, ''));
 });
+
+it('a lost segment is sent again soon after the limit has ended, and not when its queue would have drained', async () => {
+  expect(await uploadSeconds({ loss: '20%', for: '2s' }, '')).toBeLessThan(4);
+});

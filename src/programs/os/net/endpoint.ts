@@ -258,8 +258,8 @@ export class Endpoint implements ConnectionOwner {
     return this.#connections.has(id);
   }
 
-  isConnectedTo(peer: number): boolean {
-    return [...this.#connections.values()].some((connection) => connection.peer === peer);
+  connectionsTo(peer: number): readonly Connection[] {
+    return [...this.#connections.values()].filter((connection) => connection.peer === peer);
   }
 
   receive(peer: number, segment: Segment): void {
@@ -353,8 +353,7 @@ export class Endpoint implements ConnectionOwner {
    */
   peerEnded(peer: number, notice?: Message): void {
     const { refused, hasRestarted } = (notice ?? {}) as Partial<ResetNotice>;
-    for (const connection of [...this.#connections.values()]) {
-      if (connection.peer !== peer) continue;
+    for (const connection of this.connectionsTo(peer)) {
       const orphan = orphansIn(notice)?.find((each) => each.peer === this.id && each.$to === connection.id);
       const wasRefused = (refused as Partial<Segment> | undefined)?.$from === connection.id;
       if (orphan?.segments) connection.receiveLast(orphan.segments);

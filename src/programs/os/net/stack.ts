@@ -1,4 +1,5 @@
 import type { Message, Microseconds } from '../../../sim/message.js';
+import type { SystemTimer } from '../../../sim/process/operating-system.js';
 import { Endpoint, type NetProgram } from './endpoint.js';
 import type { LingeringConnections, Reuse } from './lingering.js';
 import { type Address, ipOf, LOOPBACK_IP } from './names.js';
@@ -120,7 +121,15 @@ export class NetStack {
   }
 
   isConnectedTo(peer: number): boolean {
-    return this.#endpoints.some((endpoint) => endpoint.isConnectedTo(peer));
+    return this.#endpoints.some((endpoint) => endpoint.connectionsTo(peer).length > 0);
+  }
+
+  /** See `OperatingSystem.rescaleQueue`. */
+  rescaleQueue(peer: number, factor: number): readonly SystemTimer[] {
+    return this.#endpoints.flatMap((endpoint) => {
+      const ids = endpoint.connectionsTo(peer).flatMap((connection) => connection.rescaleQueue(factor));
+      return ids.map((id) => ({ name: endpoint.program.timerName, id }));
+    });
   }
 
   /** Handles the kernel's notice that the process of a peer has ended. */

@@ -25,6 +25,8 @@ interface Unacknowledged {
   /** When each transmission of the segment leaves the link's queue, latest first. Null if that is not known yet. */
   readonly departures: (Microseconds | null)[];
   timer: number;
+  /** True if the timer has been set again to allow for the time in the queue. */
+  isExtended?: boolean;
 }
 
 /** One end of a connection. Data arrives once and in order, and is retransmitted during a partition. */
@@ -394,7 +396,8 @@ export class Connection {
     this.#post(segment);
     const onTimeout = () => {
       const remainingUs = this.#remainingWait(sent, waitUs);
-      if (remainingUs > 0) sent.timer = this.#owner.startTimer(remainingUs, onTimeout);
+      sent.isExtended = remainingUs > 0;
+      if (sent.isExtended) sent.timer = this.#owner.startTimer(remainingUs, onTimeout);
       else if (this.#givesUp(retries)) this.#fail('ETIMEDOUT');
       else this.#transmit(sequence, segment, { waitUs: this.#backOff(waitUs), retries: retries - 1 });
     };
@@ -415,6 +418,19 @@ export class Connection {
     if (this.#roundTrips === null) return 0;
     const remainingUs = departureUs + this.#roundTrips.allowanceUs + waitUs - nowUs;
     return this.#stalledSinceUs === null ? remainingUs : Math.min(remainingUs, this.#patienceUs());
+  }
+
+  /** Corrects the departures of queued segments after a change of the link's rate. Returns the timers that are now too late. */
+  rescaleQueue(factor: number): readonly number[] {
+    const nowUs = this.#owner.now();
+    const late: number[] = [];
+    for (const { departures, timer, isExtended } of this.#unacked.values()) {
+      const leftUs = (departures[0] ?? nowUs) - nowUs;
+      if (leftUs <= 0) continue;
+      departures[0] = nowUs + Math.round(leftUs * factor);
+      if (isExtended && factor < 1) late.push(timer);
+    }
+    return late;
   }
 
   /** Whether to fail instead of retransmitting. The user timeout replaces the retry count, except in the handshake. */

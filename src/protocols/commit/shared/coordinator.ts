@@ -1,4 +1,5 @@
 import type { Reply, Request, Result } from '../../../models/client.js';
+import { EXTRA_LOAD_SESSIONS } from '../../../models/extra-load.js';
 import type { Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
 import { Node } from '../../../sim/node.js';
 import type { Status } from '../../../sim/world.js';
@@ -98,6 +99,9 @@ export abstract class Coordinator<Options extends CommitOptions>
     const known = this.sessions.get(session);
     if (known === undefined || known.sequence < sequence) {
       this.sessions.set(session, { sequence, client: from, result: null });
+      this.begin(request);
+    } else if (known.sequence > sequence && session >= EXTRA_LOAD_SESSIONS) {
+      // A flood does not wait for responses, so a request that another has overtaken is still new.
       this.begin(request);
     } else if (known.sequence > sequence) {
       // The client has already moved on to a later command, so it does not matter whether this response reports success

@@ -351,9 +351,13 @@ function readTiming(map: MapTree, verb: VerbPart | null, context: EntryContext):
     const fixes = [offering(`Start it earlier, or raise 'run.for' to ${text}.`, ...edits)];
     problems.error(at.value.span, message, { fixes, suggestion: "Start it earlier, or raise 'run.for'." });
   } else if (at !== null && start !== null && start.min >= forUs) {
-    problems.warning(at.value.span, 'this fault starts at the end of the fault phase, so it ends immediately', {
-      suggestion: `Set 'run: { for: ${asSeconds(2 * forUs)} }'.`,
-    });
+    problems.warning(
+      at.value.span,
+      'this fault starts at the end of the fault phase, so the settle phase follows at once',
+      {
+        suggestion: `Set 'run: { for: ${asSeconds(2 * forUs)} }'.`,
+      },
+    );
   }
   const repetition = readRepetition(map, forUs, problems);
   if (trigger !== null) return { kind: 'when', trigger };
