@@ -10,7 +10,9 @@ import { MemoryStore, Sweep } from '../../runner/sweep/sweep.js';
 import { diagnosticOf } from '../../runner/verdict/facts.js';
 import { isCheap, workOf } from '../../runner/work.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
-import { hasCounterexample } from '../../verdicts/verdicts.js';
+import { commandVerdict, hasCounterexample } from '../../verdicts/verdicts.js';
+import { isRegression } from '../../scenario/shrunk-name.js';
+import { STEPS } from '../../runner/steps/example-error.js';
 import { readText } from '../files/text-file.js';
 import { parseChanges } from '../load/changes.js';
 import { selectScenarios } from '../load/select.js';
@@ -90,7 +92,7 @@ class RegressionCheck implements Rerun {
       seeds: { ranges: subject.scenario.run.seeds, partial: false },
     }));
     for (const saved of await sweep(sweeps, this.plan, Number.POSITIVE_INFINITY)) {
-      const result = saved.verdict === 'pass' ? await this.confirm(saved) : saved;
+      const result = isFinal(saved) ? saved : await this.confirm(saved);
       this.results.push(result);
     }
   }
@@ -107,7 +109,7 @@ class RegressionCheck implements Rerun {
     }
   }
 
-  /** Returns `saved` if the failure does not occur in other seeds either. */
+  /** Returns a pass if the failure does not occur in other seeds either. */
   private async confirm(saved: ScenarioResult): Promise<ScenarioResult> {
     const { scenario } = saved;
     const file = originalPathOf(scenario.file);
@@ -119,9 +121,10 @@ class RegressionCheck implements Rerun {
     if (countSeeds(scenario.run.seeds) === 1) {
       const ranges = [{ first: 1, last: otherSeeds(saved, hasOriginal) }];
       const others = await this.untilFailure(subject, ranges, saved);
-      if (!showsFix(others, ranges)) return others;
+      // Even if every seed of the shrunk file is undecided, the original can still show the bug.
+      if (hasOriginal ? isFinal(others) : !showsFix(others, ranges)) return others;
       tried.push(`${plural(others.seeds.passed, 'seed')} of this file`);
-      passed.push({ subject, seeds: others.seeds.passed, name: 'this file' });
+      if (others.seeds.passed > 0) passed.push({ subject, seeds: others.seeds.passed, name: 'this file' });
       neverFired = neverFired.filter((path) => others.neverFired.includes(path));
     }
     const { subjects: originals, outdated } = hasOriginal ? await this.load(file) : { subjects: [] };
@@ -136,11 +139,16 @@ class RegressionCheck implements Rerun {
         ? null
         : 'the failure may be too rare for these seeds';
     }
+    const isUndecided = saved.verdict !== 'pass';
+    // Steps that no longer apply need an edit, and a file that a user wrote must test what it says.
+    if (isUndecided && (saved.evidence.undecided.has(STEPS) || !isRegression(scenario))) return saved;
+    if (isUndecided) doubt = 'the saved seed could not be checked';
     // Shrinking has kept this fault, so the failure probably needs it.
     if (neverFired.length > 0) doubt = `${plural(neverFired.length, 'saved fault')} never fired`;
     doubt ??= await this.failureOfLongerFaults(passed);
-    this.attempts.set(saved, { summary: tried.join(', '), doubt });
-    return saved;
+    const result = isUndecided ? withoutSeeds(saved) : saved;
+    this.attempts.set(result, { summary: tried.join(', '), doubt });
+    return result;
   }
 
   /** Longer faults may exceed what the user's scenario promises, so their failure is only a doubt. */
@@ -171,10 +179,24 @@ class RegressionCheck implements Rerun {
     if (run === undefined) return result;
     shown.add(run);
     const where = subject.scenario === saved.scenario ? '' : ' of the original scenario';
-    const message = `the saved seed ${saved.scenario.run.seeds[0]!.first} passes now, but seed ${run.seed}${where} fails`;
+    const message = `the saved seed ${saved.scenario.run.seeds[0]!.first} ${saved.verdict === 'pass' ? 'passes' : 'is undecided'} now, but seed ${run.seed}${where} fails`;
     shown.report(diagnosticOf({ kind: 'remark', message }));
     return shown.finish();
   }
+}
+
+/** Whether further seeds cannot change a result, because it has a failure or its own seeds did not all run. */
+function isFinal(result: ScenarioResult): boolean {
+  const { verdict, seeds } = result;
+  if (verdict === 'fail' || seeds.run < seeds.planned) return true;
+  return firstFailure(result) !== undefined || commandVerdict([result]).isUnreliable;
+}
+
+/** An undecided seed is not reported as a pass, so the result of its regression leaves it out. */
+function withoutSeeds({ scenario }: ScenarioResult): ScenarioResult {
+  const shown = new Sweep(scenario, { seedsArePartial: true });
+  shown.report(diagnosticOf({ kind: 'remark', message: 'the saved seed could not be checked, and other seeds passed' }));
+  return shown.finish();
 }
 
 function firstFailure({ runs, scenario }: ScenarioResult): RunResult | undefined {
