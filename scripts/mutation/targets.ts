@@ -7,6 +7,7 @@ export const SOURCES = [
   'src/programs/checks/unfinished-tests.ts',
   'src/runner/checks/expectations.ts',
   'src/features/compare/*.ts',
+  'src/report/baseline/dictated-time.ts',
   'src/metrics/availability/*.ts',
   'src/metrics/leadership/*.ts',
   'src/sim/disk/*.ts',

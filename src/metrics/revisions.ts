@@ -55,3 +55,8 @@ export function recoversWithoutLeader(metric: string, samples: Samples): boolean
   const [failover] = samples['failover-time'] ?? [];
   return recovery !== null && (recovery === 0 || recovery < (failover ?? 0));
 }
+
+/** Whether a comparison reads single samples of a metric, as the two functions above do, so that no summary will do. */
+export function needsEverySample(metric: string): boolean {
+  return ['recovery-time', 'recovery-time.leader', 'failover-time', 'detection-time'].includes(metric);
+}

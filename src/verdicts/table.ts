@@ -150,7 +150,7 @@ const evidence = {
   'no-success': {
     when: 'Safety is checked, but no update succeeds, or a type other than `cas` is invoked ten times and never succeeds.',
     severity: 'inconclusive',
-    except: { part: 'note' },
+    except: NOTE_IN_SHARDS,
     code: 'nothing-checked',
   },
   'silent-client': {
@@ -337,6 +337,10 @@ const tools = {
   'not-compared': {
     when: '`compare` lacks a scenario, a check, a metric or enough seeds, or the new result is inconclusive.',
     severity: 'inconclusive',
+  },
+  'not-in-baseline': {
+    when: '`run` or `merge` covers every scenario of its baseline, and also a scenario that the baseline lacks.',
+    severity: 'warning',
   },
   'failed-before': { when: '`compare` finds only failures that the baseline has too.', severity: 'note' },
   'slower-seed': {

@@ -118,7 +118,7 @@ describe('parseReporters', () => {
 
   it.each([
     ['jsn', "Did you mean 'json'?"],
-    ['xml', 'Reporters: default, verbose, json, ndjson, junit, github, markdown, html, csv.'],
+    ['xml', 'Reporters: default, verbose, json, ndjson, junit, github, markdown, html, csv, baseline.'],
     ['junt', "Did you mean 'junit'?"],
     ['json=', 'json=out.json'],
     ['junit=', 'junit=out.xml'],

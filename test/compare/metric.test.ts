@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { compareMetric, isTestable } from '../../src/features/compare/compare-metric.js';
-import { dictatedFraction } from '../../src/features/compare/dictated-time.js';
 import type { Series } from '../../src/features/compare/series.js';
 import { chanceOfOnlyNew, slowSeeds } from '../../src/features/compare/slow-seeds.js';
 import { parseTolerance } from '../../src/features/compare/tolerance.js';
+import { dictatedFraction } from '../../src/report/baseline/dictated-time.js';
 import { range, reported } from './reports.js';
 
 const bySeed = (values: number[], first = 1) => new Map(values.map((value, index) => [first + index, value]));

@@ -65,7 +65,10 @@ export const VERDICT_GROUPS: Record<keyof typeof rules, Partial<Record<Severity,
       'A comparison or a search is incomplete.',
       'Add the missing seeds or scenarios, or allow more time.',
     ],
-    warning: ['A few seeds suggest a regression.', 'Run more seeds.'],
+    warning: [
+      'A few seeds suggest a regression, or the baseline lacks a scenario.',
+      'Run more seeds, or record a new baseline.',
+    ],
     note: ['A failure is not new, or a difference is small.', 'Nothing.'],
   },
 };

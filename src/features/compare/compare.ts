@@ -16,7 +16,14 @@ import type { Tolerance } from './tolerance.js';
 import { type WorseSeed, worseSeeds } from './worse-seeds.js';
 
 type Remark = ScenarioComparison['remarks'][number];
-type ComparedFact = 'regression' | 'not-compared' | 'failed-before' | 'slower-seed' | 'worse-seed' | 'remark';
+type ComparedFact =
+  | 'regression'
+  | 'not-compared'
+  | 'not-in-baseline'
+  | 'failed-before'
+  | 'slower-seed'
+  | 'worse-seed'
+  | 'remark';
 
 /** The number of much worse seeds that get a remark of their own. */
 const LISTED_SEEDS = 3;
@@ -27,12 +34,17 @@ interface Pair {
   readonly after: ReportedScenario | null;
 }
 
-/** Compares the verdicts and metrics of two sweeps. */
+/**
+ * Compares the verdicts and metrics of two sweeps.
+ *
+ * @param isComplete true if the baseline is meant to have every scenario of the new sweep
+ */
 export function compareScenarios(
   baseline: readonly ReportedScenario[],
   current: readonly ReportedScenario[],
   tolerance: Tolerance,
   denyWarnings = false,
+  isComplete = false,
 ): Comparison {
   const pairs = pairsOf(baseline, current).map(({ before, after }) => {
     const isComparable = before && after && Math.min(before.runs.length, after.runs.length) >= LEAST_SEEDS;
@@ -50,8 +62,8 @@ export function compareScenarios(
     });
     const metrics = [...means, ...tails];
     const found = [
-      ...remarksOn({ before, after }),
-      ...(before && after ? listed('checked only in the baseline', uncheckedOf(before, after)) : []),
+      ...remarksOn({ before, after }, isComplete),
+      ...(before && after && !after.kept ? listed('checked only in the baseline', uncheckedOf(before, after)) : []),
       ...listed('measured in the baseline, but in too few seeds of the new report', unmeasured),
       ...skipped.map(skippedRemark),
       // A regression of a mean already names its worst seed.
@@ -97,7 +109,7 @@ function pairsOf(baseline: readonly ReportedScenario[], current: readonly Report
   return [...pairs, ...[...unmatched].map((before) => ({ before, after: null }))];
 }
 
-function remarksOn({ before, after }: Pair): readonly Remark[] {
+function remarksOn({ before, after }: Pair, isComplete: boolean): readonly Remark[] {
   if (after === null) return [remark('not-compared', 'missing from the new report')];
   const remarks: Remark[] = [];
   if (after.verdict === 'fail') remarks.push(failureOf(before, after));
@@ -106,8 +118,12 @@ function remarksOn({ before, after }: Pair): readonly Remark[] {
   if (after.runs.length < after.plannedSeeds)
     remarks.push(remark('not-compared', `${plural(after.plannedSeeds - after.runs.length, 'seed')} did not run`));
   if (after.kept) return remarks;
-  if (before === null)
-    remarks.push(remark('remark', 'the scenario is not in the baseline, so its metrics were not compared'));
+  if (before === null) {
+    const message = 'the scenario is not in the baseline, so its metrics were not compared';
+    remarks.push(
+      isComplete ? remark('not-in-baseline', `${message}. Record a new baseline`) : remark('remark', message),
+    );
+  }
   const [where, fewest] =
     before !== null && before.runs.length < after.runs.length ? ['the baseline', before] : ['the new report', after];
   if (fewest.runs.length < LEAST_SEEDS) {

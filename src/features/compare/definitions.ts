@@ -2,6 +2,7 @@
 
 import { faultNamed } from '../../faults/traits.js';
 import { agreeOnCleanFault, hasFalseSuspicion, recoversWithoutLeader } from '../../metrics/revisions.js';
+import { summaryIn } from '../../report/baseline/reported-run.js';
 import type { ReportedRun, ReportedScenario } from '../../report/results/reported-scenario.js';
 
 /** With `close` definitions, a worse value is a regression, but a better one may be due to the definition. */
@@ -12,7 +13,7 @@ export function agreementOn(metric: string, before: ReportedScenario, after: Rep
   const later = after.metricRevisions[metric] ?? 1;
   if (earlier === later && before.version === after.version) return 'same';
   const identical = identicalRunsOf(before, after);
-  const samplesOf = ({ samples }: ReportedRun) => JSON.stringify(samples[metric] ?? []);
+  const samplesOf = (run: ReportedRun) => JSON.stringify(summaryIn(run, metric));
   const agreeOnRuns = identical.every(([old, now]) => samplesOf(old) === samplesOf(now));
   // Identical runs with different samples show a change even if its release did not raise the revision.
   if (earlier === later) return agreeOnRuns || before.hash !== after.hash ? 'same' : 'different';

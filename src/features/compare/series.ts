@@ -5,9 +5,10 @@ import { metricsOf } from '../../metrics/registry.js';
 import { mean } from '../../metrics/statistics/difference.js';
 import type { Unit } from '../../metrics/statistics/statistics.js';
 import { abortReasons } from '../../protocols/commit/shared/abort-reasons.js';
-import type { ReportedRun, ReportedScenario } from '../../report/results/reported-scenario.js';
+import { dictatedFraction } from '../../report/baseline/dictated-time.js';
+import { summaryIn } from '../../report/baseline/reported-run.js';
+import type { ReportedRun, ReportedScenario, SampleSummary } from '../../report/results/reported-scenario.js';
 import { agreementOn, isUpgrade } from './definitions.js';
-import { dictatedFraction } from './dictated-time.js';
 
 /** Two sets of independent values, each keyed by seed. */
 export interface Series {
@@ -77,7 +78,7 @@ export function seriesOf(before: ReportedScenario, after: ReportedScenario) {
     const moreIsBetter = after.moreIsBetter[name] ?? before.moreIsBetter[name];
     const agreement = (before.units[name] ?? unit) === unit ? agreementOn(name, before, after) : 'different';
     const isRedefined = agreement === 'close';
-    const sampled = bySeed(({ samples }) => samples[name]?.length || null);
+    const sampled = bySeed((run) => summaryIn(run, name).count || null);
     if (isUnknownToBaseline(name, before, after))
       skip(name, `the baseline is from splitbrain ${before.version}, which did not report them`, null);
     else if (agreement === 'different')
@@ -86,19 +87,19 @@ export function seriesOf(before: ReportedScenario, after: ReportedScenario) {
     else if (moreIsBetter === undefined)
       skip(name, 'neither report says whether higher or lower values are better', NEW_BASELINE);
     else {
-      const measured = bySeed(({ samples }) => meanOf((samples[name] ?? []).filter((value) => value !== null)));
+      const measured = bySeed((run) => summaryIn(run, name).mean);
       // The fraction of censored samples is compared too. Otherwise, a system that never recovers would have no
       // samples, and no regression would be detected.
-      const censored = bySeed(({ samples }) => meanOf((samples[name] ?? []).map((value) => Number(value === null))));
+      const censored = bySeed((run) => censoredFraction(summaryIn(run, name)));
       const hasCensored = isEverPositive(censored) && shortageIn(censored) === null;
       const short = shortageIn(measured);
-      if (short === null)
-        series.push({ name, unit, moreIsBetter, isRedefined, dictated: dictatedFraction(name, before), ...measured });
+      const dictated = before.dictated?.[name] ?? dictatedFraction(name, before);
+      if (short === null) series.push({ name, unit, moreIsBetter, isRedefined, dictated, ...measured });
       else {
         const isCovered =
           hasCensored ||
           (isRedefined && sampled.before.size === 0) ||
-          hasEqualRuns(before, after, ({ samples }) => JSON.stringify(samples[name] ?? []));
+          hasEqualRuns(before, after, (run) => JSON.stringify(summaryIn(run, name)));
         const remedy =
           sampled.before.size === 0 ? NEW_BASELINE : 'Record the baseline and the new report with more seeds';
         skip(name, `fewer than ${LEAST_SEEDS} seeds have a value in ${short}`, isCovered ? null : remedy);
@@ -155,6 +156,10 @@ function valuesOf({ runs }: ReportedScenario, value: (run: ReportedRun) => numbe
     if (found !== null) values.set(run.seed, found);
   }
   return values;
+}
+
+function censoredFraction({ count, censored }: SampleSummary): number | null {
+  return count === 0 ? null : censored / count;
 }
 
 function meanOf(values: readonly number[]): number | null {

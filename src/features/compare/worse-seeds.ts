@@ -1,6 +1,7 @@
 // Finds single seeds that became much worse. A comparison of means overlooks a rare stall.
 
 import { appendTo } from '../../collections/maps.js';
+import { summaryIn } from '../../report/baseline/reported-run.js';
 import type { MetricComparison } from '../../report/results/comparison.js';
 import type { ReportedRun, ReportedScenario } from '../../report/results/reported-scenario.js';
 
@@ -51,7 +52,7 @@ function badness(value: number, { unit, moreIsBetter }: MetricComparison): numbe
 }
 
 function worstOf(runs: readonly ReportedRun[], { name, moreIsBetter }: MetricComparison): number | null {
-  const values = runs.flatMap(({ samples }) => samples[name] ?? []).filter((value) => value !== null);
+  const values = runs.flatMap((run) => summaryIn(run, name)[moreIsBetter ? 'min' : 'max'] ?? []);
   return values.length === 0
     ? null
     : values.reduce((worst, value) => (moreIsBetter ? Math.min : Math.max)(worst, value));

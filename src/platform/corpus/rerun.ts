@@ -6,13 +6,13 @@ import { plainPainter } from '../../report/painter.js';
 import { defaultReport } from '../../report/terminal/default-report.js';
 import { plural } from '../../report/terminal/text.js';
 import type { RunResult, ScenarioResult } from '../../runner/result.js';
+import { STEPS } from '../../runner/steps/example-error.js';
 import { MemoryStore, Sweep } from '../../runner/sweep/sweep.js';
 import { diagnosticOf } from '../../runner/verdict/facts.js';
 import { isCheap, workOf } from '../../runner/work.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
-import { commandVerdict, hasCounterexample } from '../../verdicts/verdicts.js';
 import { isRegression } from '../../scenario/shrunk-name.js';
-import { STEPS } from '../../runner/steps/example-error.js';
+import { commandVerdict, hasCounterexample } from '../../verdicts/verdicts.js';
 import { readText } from '../files/text-file.js';
 import { parseChanges } from '../load/changes.js';
 import { selectScenarios } from '../load/select.js';
@@ -92,7 +92,7 @@ class RegressionCheck implements Rerun {
       seeds: { ranges: subject.scenario.run.seeds, partial: false },
     }));
     for (const saved of await sweep(sweeps, this.plan, Number.POSITIVE_INFINITY)) {
-      const result = isFinal(saved) ? saved : await this.confirm(saved);
+      const result = saved.verdict !== 'pass' && isFinal(saved) ? saved : await this.confirm(saved);
       this.results.push(result);
     }
   }
@@ -122,7 +122,7 @@ class RegressionCheck implements Rerun {
       const ranges = [{ first: 1, last: otherSeeds(saved, hasOriginal) }];
       const others = await this.untilFailure(subject, ranges, saved);
       // Even if every seed of the shrunk file is undecided, the original can still show the bug.
-      if (hasOriginal ? isFinal(others) : !showsFix(others, ranges)) return others;
+      if (!showsFix(others, ranges) && (isFinal(others) || !hasOriginal)) return others;
       tried.push(`${plural(others.seeds.passed, 'seed')} of this file`);
       if (others.seeds.passed > 0) passed.push({ subject, seeds: others.seeds.passed, name: 'this file' });
       neverFired = neverFired.filter((path) => others.neverFired.includes(path));
@@ -194,9 +194,8 @@ function isFinal(result: ScenarioResult): boolean {
 
 /** An undecided seed is not reported as a pass, so the result of its regression leaves it out. */
 function withoutSeeds({ scenario }: ScenarioResult): ScenarioResult {
-  const shown = new Sweep(scenario, { seedsArePartial: true });
-  shown.report(diagnosticOf({ kind: 'remark', message: 'the saved seed could not be checked, and other seeds passed' }));
-  return shown.finish();
+  const note = diagnosticOf({ kind: 'remark', message: 'the saved seed could not be checked, and other seeds passed' });
+  return { ...new Sweep(scenario, { seedsArePartial: true }).finish(), verdict: 'pass', diagnostics: [note] };
 }
 
 function firstFailure({ runs, scenario }: ScenarioResult): RunResult | undefined {

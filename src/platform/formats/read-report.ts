@@ -1,15 +1,13 @@
 import * as v from 'valibot';
-import { groupBy } from '../../collections/maps.js';
 import { upgradeReport } from '../../compat/reports.js';
 import { migrate, type Stored, storedFormats } from '../../compat/stored-format.js';
-import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import { metricsOf } from '../../metrics/registry.js';
 import { UsageError } from '../../options/usage-error.js';
-import type { ReportedRun, ReportedScenario } from '../../report/results/reported-scenario.js';
-import { findingOf } from '../../verdicts/verdicts.js';
+import { reportedRun } from '../../report/baseline/reported-run.js';
+import type { ReportedRun, ReportedScenario, SampleSummary } from '../../report/results/reported-scenario.js';
 import { protocolsNamedIn } from '../load/protocols.js';
 import { parseDocument, readJson } from './read-document.js';
-import { comparedReport, huntShardReport, shardReport } from './report-schema.js';
+import { baselineFile, comparedReport, huntShardReport, shardReport } from './report-schema.js';
 
 const HINTS = {
   shard: 'merge reads the files written by `splitbrain run --shard i/n --reporter json=FILE`.',
@@ -23,6 +21,13 @@ const HINTS = {
  * @throws UsageError if the file is missing, is not a report, or has a newer schema
  */
 export function readReport(file: string, hint = HINTS.shard): Stored {
+  const document = readReportOrBaseline(file, hint);
+  if (!document.isBaseline) return document;
+  const remedy = 'To create a full report, use `splitbrain run --reporter json=FILE`.';
+  throw new UsageError(`${file} is a baseline, which only compare and --baseline can read.`, remedy);
+}
+
+export function readReportOrBaseline(file: string, hint = HINTS.sweep): Stored {
   const stored = readJson(file, 'The file is empty: did that shard end early?');
   if (!v.is(v.object({ tool: v.object({ name: v.literal('splitbrain') }) }), stored)) {
     throw new UsageError(`${file} is not a splitbrain report.`, hint);
@@ -58,7 +63,7 @@ export function readHuntShard(file: string) {
 
 /** @throws UsageError if the file is missing, or is not the JSON report of a whole sweep */
 export function readSweep(file: string): Promise<readonly ReportedScenario[]> {
-  return scenariosIn(readReport(file, HINTS.sweep), file);
+  return scenariosIn(readReportOrBaseline(file), file);
 }
 
 /** @param file names the document in errors */
@@ -69,12 +74,16 @@ export async function scenariosIn(document: Stored, file: string): Promise<reado
   }
   if (typeof document.command === 'string')
     throw new UsageError(`${file} is a report of ${document.command}, not of a sweep.`, HINTS.sweep);
-  const { scenarios, tool } = parseDocument(comparedReport, document, file, HINTS.sweep);
+  const { tool, ...parsed } = document.isBaseline
+    ? parseDocument(baselineFile, document, file, HINTS.sweep)
+    : parseDocument(comparedReport, document, file, HINTS.sweep);
+  const scenarios: readonly ComparedScenario[] = parsed.scenarios;
   // Reports from earlier versions do not record whether higher values are better. For the metrics of built-in
   // protocols, that information can be looked up instead.
   const unlisted = scenarios.filter(({ moreIsBetter }) => moreIsBetter === undefined);
   const protocols = await protocolsNamedIn(unlisted.map(({ protocol }) => protocol));
-  return scenarios.map(({ protocol, overrides, flags, identity, seeds, metrics, runs, ...rest }) => {
+  return scenarios.map((scenario) => {
+    const { protocol, overrides, flags, identity, seeds, metrics, runs, ...rest } = scenario;
     const listed = rest.moreIsBetter;
     const directions =
       listed === undefined
@@ -90,29 +99,23 @@ export async function scenariosIn(document: Stored, file: string): Promise<reado
       plannedSeeds: seeds.planned ?? runs.length,
       units: Object.fromEntries(Object.entries(metrics).map(([name, { unit }]) => [name, unit])),
       moreIsBetter: Object.fromEntries(directions.map(({ name, moreIsBetter = false }) => [name, moreIsBetter])),
-      runs: runs.map(reportedRun),
+      runs: runsOf(scenario),
     };
   });
 }
 
-type ComparedRun = v.InferOutput<typeof comparedReport>['scenarios'][number]['runs'][number];
+type ComparedScenario = v.InferOutput<typeof comparedReport | typeof baselineFile>['scenarios'][number];
 
-function reportedRun({ seed, hash, violations, metrics, latency, faults }: ComparedRun): ReportedRun {
-  const samples = Object.entries(metrics).map(([name, all]) => [name, all.map((s) => s.valueMs ?? s.value ?? null)]);
-  const byId = groupBy(faults, ({ id }) => id);
-  return {
-    seed,
-    hash,
-    violated: violations.filter(({ expected }) => !expected).map(({ property }) => property),
-    findings: violations.filter(({ expected, known }) => known || !expected).map(findingOf),
-    causes: violations.flatMap(({ cause, ...rest }) => (cause === undefined ? [] : { ...rest, cause })),
-    known: violations.filter(({ known }) => known).map(findingOf),
-    samples: { ...Object.fromEntries(samples), [LATENCY]: latency?.meanMs === undefined ? [] : [latency.meanMs] },
-    faultVerbs: faults.map(({ verb }) => verb),
-    faultLengths: (metric, sample) => {
-      const own = metrics[metric]?.[sample]?.fault;
-      const candidates = own == null ? faults : (byId.get(own) ?? []);
-      return candidates.flatMap(({ startMs, endMs }) => (endMs === null ? [] : endMs - startMs));
-    },
-  };
+function runsOf(scenario: ComparedScenario): readonly ReportedRun[] {
+  if (!('samples' in scenario)) return scenario.runs.map(reportedRun);
+  return scenario.runs.map((run, index) => {
+    const samples: Record<string, readonly (number | null)[]> = {};
+    const summaries: Record<string, SampleSummary> = {};
+    for (const [name, bySeed] of Object.entries(scenario.samples)) {
+      const stored = bySeed[index]!;
+      if (typeof stored === 'number' || Array.isArray(stored)) samples[name] = [stored].flat();
+      else summaries[name] = stored;
+    }
+    return { ...reportedRun({ ...run, metrics: {}, faults: [] }), samples, summaries, faultVerbs: run.firstFaults };
+  });
 }

@@ -413,6 +413,12 @@ export const shardReport = v.object({
   }),
 });
 
+const comparedRun = {
+  ...v.pick(runFields, ['seed', 'payloadHash']).entries,
+  hash: v.optional(text),
+  violations: v.array(v.object({ property: text, expected: flag, known: flag, cause: v.optional(text) })),
+};
+
 /** The part of a sweep's report that a comparison needs. Times stay in milliseconds. */
 export const comparedReport = v.object({
   tool: v.optional(v.object({ version: v.optional(text) })),
@@ -421,9 +427,7 @@ export const comparedReport = v.object({
       ...summary,
       runs: v.array(
         v.object({
-          ...v.pick(runFields, ['seed', 'payloadHash']).entries,
-          hash: v.optional(text),
-          violations: v.array(v.object({ property: text, expected: flag, known: flag, cause: v.optional(text) })),
+          ...comparedRun,
           metrics: v.record(
             text,
             v.array(v.object({ value: v.nullish(finite), valueMs: v.nullish(finite), fault: v.nullish(count) })),
@@ -438,6 +442,26 @@ export const comparedReport = v.object({
     }),
   ),
 });
+
+const figure = v.nullable(finite);
+const sampleSummary = v.object({ count, censored: count, mean: figure, min: figure, max: figure });
+
+const baselineScenario = v.pipe(
+  v.object({
+    ...summary,
+    dictated: v.record(text, finite),
+    samples: v.record(text, v.array(v.union([finite, v.array(figure), sampleSummary]))),
+    runs: v.array(v.object({ ...comparedRun, firstFaults: texts })),
+  }),
+  v.check(
+    ({ metrics, samples, runs }) =>
+      Object.keys({ ...metrics, ...samples }).every((name) => samples[name]?.length === runs.length),
+    "a scenario whose 'samples' have one entry for each metric and run",
+  ),
+);
+
+/** What the baseline reporter writes. */
+export const baselineFile = v.object({ ...comparedReport.entries, scenarios: v.array(baselineScenario) });
 
 /** The report of one shard of a hunt. */
 export const huntShardReport = v.object({

@@ -59,21 +59,21 @@ export function* jsonReportChunks(
   let separator = '\n';
   for (const result of results) {
     yield `${separator}    `;
-    yield* scenarioChunks(result, provenance?.ofScenario(result));
+    yield* scenarioChunks({ ...scenarioDocument(result), ...provenance?.ofScenario(result) }, runDocuments(result));
     separator = ',\n';
   }
   yield separator === '\n' ? ']\n}\n' : '\n  ]\n}\n';
 }
 
 /** The JSON keys whose values are written with one element per line. */
-const listed: readonly string[] = ['expectations', 'diagnostics', 'metrics', 'findings'];
+const listed: readonly string[] = ['expectations', 'diagnostics', 'metrics', 'findings', 'samples'];
 
-function* scenarioChunks(result: ScenarioResult, provenance: JsonObject | undefined): Generator<string> {
+export function* scenarioChunks(scenario: object, runs: Iterable<object>): Generator<string> {
   yield '{\n';
-  yield* fields({ ...scenarioDocument(result), ...provenance }, '      ');
+  yield* fields(scenario, '      ');
   yield '      "runs": [';
   let separator = '\n';
-  for (const run of runDocuments(result)) {
+  for (const run of runs) {
     yield `${separator}        ${jsonText(run)}`;
     separator = ',\n';
   }
@@ -81,7 +81,7 @@ function* scenarioChunks(result: ScenarioResult, provenance: JsonObject | undefi
 }
 
 /** Yields one line per key, each with a trailing comma. */
-function* fields(object: JsonObject, indent: string): Generator<string> {
+export function* fields(object: object, indent: string): Generator<string> {
   for (const [key, value] of Object.entries(object)) {
     const opened = listed.includes(key) && typeof value === 'object' && value !== null;
     yield `${indent}${jsonText(key)}: ${opened ? members(value, indent) : jsonText(value)},\n`;

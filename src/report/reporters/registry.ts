@@ -1,3 +1,4 @@
+import { baseline } from './baseline.js';
 import { csv } from './csv.js';
 import { usual } from './default-text.js';
 import { github } from './github.js';
@@ -10,4 +11,15 @@ import type { Reporter } from './reporter.js';
 import { verbose } from './verbose.js';
 
 /** The reporters that `--reporter` accepts, in display order. The first reporter is the default. */
-export const reporters: readonly Reporter[] = [usual, verbose, json, ndjson, junit, github, markdown, html, csv];
+export const reporters: readonly Reporter[] = [
+  usual,
+  verbose,
+  json,
+  ndjson,
+  junit,
+  github,
+  markdown,
+  html,
+  csv,
+  baseline,
+];

@@ -23,6 +23,8 @@ export interface ReportedScenario extends ReplayTarget {
   /** For each metric, whether higher values are better. A metric is omitted if the better direction is unknown. */
   readonly moreIsBetter: Readonly<Record<string, boolean>>;
   readonly metricRevisions: MetricRevisions;
+  /** In a baseline file, which has no lengths of faults, the `dictatedFraction` of each metric that has one. */
+  readonly dictated?: Readonly<Record<string, number>> | undefined;
   readonly runs: readonly ReportedRun[];
 }
 
@@ -38,9 +40,20 @@ export interface ReportedRun {
   readonly causes?: readonly ReportedCause[];
   /** Times are in milliseconds. A censored sample is null. */
   readonly samples: Readonly<Record<string, readonly (number | null)[]>>;
+  /** In a baseline file, these replace long lists of samples. */
+  readonly summaries?: Readonly<Record<string, SampleSummary>>;
   readonly faultVerbs?: readonly string[];
   /** The length of a sample's fault in milliseconds, or of every temporary fault if the sample belongs to none. */
   readonly faultLengths?: (metric: string, sample: number) => readonly number[];
+}
+
+/** What a comparison uses of one seed's samples. The statistics leave out censored samples. */
+export interface SampleSummary {
+  readonly count: number;
+  readonly censored: number;
+  readonly mean: number | null;
+  readonly min: number | null;
+  readonly max: number | null;
 }
 
 /** A violation that has a cause. */

@@ -6,6 +6,8 @@ import type { ReportingPlan } from '../../../cli/reporting.js';
 import { UsageError } from '../../../options/usage-error.js';
 import { forwardSlashes } from '../../../platform/files/files.js';
 import type { SweepOptions } from '../../../platform/operations/sweep.js';
+import { baseline as baselineReporter } from '../../../report/reporters/baseline.js';
+import { json } from '../../../report/reporters/json.js';
 import { quoted } from '../../../report/reproduce.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { CompareOptions } from '../node/index.js';
@@ -13,6 +15,7 @@ import type { CompareOptions } from '../node/index.js';
 /** The flags with which `run` and `merge` compare their report with an earlier one. */
 export interface BaselineFlags extends Pick<CompareOptions, 'tolerance' | 'denyWarnings'>, ProjectFlags {
   readonly baseline?: string;
+  readonly keep?: string;
   /**
    * True if the user has named or filtered scenarios. The project's baseline may then contain scenarios that did not
    * run.
@@ -26,12 +29,16 @@ export async function tolerancesOf(flags: BaselineFlags): Promise<readonly strin
 }
 
 /** The arguments that repeat a sweep with the same scenarios and seeds, or null if no command can renew the baseline. */
-export function sweepCommand(args: readonly string[], flags: BaselineFlags & SweepOptions): readonly string[] | null {
-  if (flags.baseline !== undefined)
-    return ['run', ...args, ...flagsNamed(['project', 'seeds', 'set', 'grep', 'tag', 'variant', 'bug'], flags)];
+export function sweepCommand(
+  args: readonly string[],
+  flags: BaselineFlags & SweepOptions,
+  isOfProject = flags.baseline === undefined,
+): readonly string[] | null {
+  if (!isOfProject)
+    return ['run', ...args, ...flagsNamed(['project', 'seeds', 'set', 'grep', 'tag', 'variant', 'bug', 'keep'], flags)];
   // The project's baseline covers all of its scenarios, and a selection's settings may not suit the others.
   if (flags.isSelection && flagsNamed(['set'], flags).length > 0) return null;
-  return ['run', ...flagsNamed(['project', 'seeds', 'set'], flags)];
+  return ['run', ...flagsNamed(['project', 'seeds', 'set', 'keep'], flags)];
 }
 
 function flagsNamed<Flags>(names: readonly (keyof Flags & string)[], flags: Flags): readonly string[] {
@@ -43,16 +50,22 @@ function flagsNamed<Flags>(names: readonly (keyof Flags & string)[], flags: Flag
 /**
  * Reads the baseline report before any seed runs. Returns null if no baseline was given.
  *
- * @param command the arguments with which splitbrain produces the new report
+ * @param commandFor returns the arguments with which splitbrain produces the new report
  */
 export async function baselineOf(
-  flags: BaselineFlags & { readonly shard?: string | undefined; readonly seed?: unknown },
+  flags: BaselineFlags & Pick<SweepOptions, 'shard' | 'seed' | 'grep' | 'tag' | 'variant'>,
   scenarios: readonly Scenario[],
   reporters: readonly ReporterChoice[],
-  command: readonly string[] | null,
+  commandFor: (isOfProject: boolean) => readonly string[] | null,
 ): Promise<NonNullable<ReportingPlan['compare']> | null> {
   const { shard, seed } = flags;
-  const projectBaseline = shard === undefined && seed === undefined ? (await projectOf(flags)).baseline : undefined;
+  if (shard !== undefined && reporters.some(({ reporter }) => reporter === baselineReporter))
+    throw new UsageError(
+      'A shard cannot write a baseline.',
+      'Pass --reporter baseline=FILE to splitbrain merge instead.',
+    );
+  const project = await projectOf(flags);
+  const projectBaseline = shard === undefined && seed === undefined ? project.baseline : undefined;
   const isRenewed =
     projectBaseline !== undefined &&
     reporters.some(({ file }) => file !== null && resolve(file) === resolve(projectBaseline));
@@ -68,14 +81,22 @@ export async function baselineOf(
     );
   refuseOverwriting([baseline], reporters);
   const { prepareComparison, withAccept } = await import('../node/index.js');
-  const isSelection = flags.baseline === undefined && flags.isSelection === true;
-  const compare = await prepareComparison(baseline, scenarios, {
+  const { readReportOrBaseline } = await import('../../../platform/formats/read-report.js');
+  const stored = readReportOrBaseline(baseline);
+  const isOfProject = projectBaseline !== undefined && resolve(baseline) === resolve(projectBaseline);
+  // A CI job names both its scenarios and its baseline, and must still notice that a scenario was removed.
+  const ignoredBySelection = flags.baseline === undefined ? 'absent' : 'unselected';
+  const command = commandFor(isOfProject);
+  const hasAllVariants = command?.[0] === 'run' && flagsNamed(['grep', 'tag', 'variant'], flags).length === 0;
+  const compare = await prepareComparison(baseline, stored, scenarios, {
     tolerance: await tolerancesOf(flags),
-    isSelection,
+    ignores: isOfProject && flags.isSelection ? ignoredBySelection : 'none',
+    hasAllVariants,
     denyWarnings: flags.denyWarnings,
   });
   const { comparisonReport } = await import('../report/report.js');
   if (command === null) return async (document) => comparisonReport(await compare(document));
-  const accept = `npx splitbrain ${[...command, '--reporter', `json=${forwardSlashes(baseline)}`].map(quoted).join(' ')}`;
-  return async (document) => comparisonReport(withAccept(await compare(document), accept));
+  const { name } = stored.isBaseline ? baselineReporter : json;
+  const accept = `npx splitbrain ${[...command, '--reporter', `${name}=${forwardSlashes(baseline)}`].map(quoted).join(' ')}`;
+  return async (document) => comparisonReport(withAccept(await compare(document), accept, baseline, hasAllVariants));
 }

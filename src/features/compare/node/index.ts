@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
 import type { Stored } from '../../../compat/stored-format.js';
 import { metricsOf } from '../../../metrics/registry.js';
 import { readSweep, scenariosIn } from '../../../platform/formats/read-report.js';
@@ -22,6 +24,15 @@ export interface CompareOptions extends Pick<CommonOptions, 'painter'> {
   readonly denyWarnings?: boolean | undefined;
 }
 
+interface GateOptions extends CompareOptions {
+  /** The baseline's scenarios that may be missing: all that did not run, only those that still exist, or none. */
+  readonly ignores: 'absent' | 'unselected' | 'none';
+  /** True if the sweep is known to have every variant of its files. */
+  readonly hasAllVariants: boolean;
+}
+
+type Place = Pick<Scenario, 'name' | 'file'>;
+
 /** The result of `compare`. */
 export interface CompareReport extends Comparison {
   /** The report that `splitbrain compare` prints. */
@@ -45,7 +56,7 @@ export async function compare(
   const names = [...before, ...after].flatMap(({ units }) => Object.keys(units));
   const compared = compareScenarios(before, after, toleranceOf(options, names), options.denyWarnings);
   const areFiles = typeof baseline === 'string' && typeof current === 'string';
-  const comparison = areFiles ? withAccept(compared, copyCommand(current, baseline)) : compared;
+  const comparison = areFiles ? withAccept(compared, copyCommand(current, baseline), baseline) : compared;
   return { ...comparison, text: comparisonText(comparison, { painter: options.painter ?? plainPainter, columns: 80 }) };
 }
 
@@ -53,30 +64,60 @@ export async function compare(
  * Validates a baseline and the tolerances before a sweep starts. Returns a function that compares the sweep's report
  * with the baseline.
  *
- * @param options `isSelection` leaves out the scenarios of the baseline that are not among `scenarios`
+ * @param document the content of the file `baseline`
  */
 export async function prepareComparison(
   baseline: string,
+  document: Stored,
   scenarios: readonly Scenario[],
-  options: CompareOptions & { readonly isSelection?: boolean },
+  options: GateOptions,
 ): Promise<(report: Stored) => Promise<Comparison>> {
-  const before = (await readSweep(baseline)).filter(({ name, variant }) => {
-    return !options.isSelection || scenarios.some((each) => each.name === name && each.variant === variant);
-  });
+  const all = await scenariosIn(document, baseline);
+  const absent = all.filter(
+    (old) => !scenarios.some(({ name, variant }) => name === old.name && variant === old.variant),
+  );
+  const unselected = absent.filter((old) => mayStillExist(old, scenarios, baseline, options.hasAllVariants));
+  const ignored = { absent, unselected, none: [] }[options.ignores];
+  const before = all.filter((old) => !ignored.some((each) => each === old));
   const tolerance = toleranceOf(options, [
     ...before.flatMap(({ units }) => Object.keys(units)),
     ...scenarios.flatMap(({ protocol }) => metricsOf(protocol).map(({ name }) => name)),
   ]);
-  return async (report) =>
-    compareScenarios(before, await scenariosIn(report, 'The new report'), tolerance, options.denyWarnings);
+  const isComplete = unselected.every(({ kept }) => kept);
+  return async (report) => {
+    const after = await scenariosIn(report, 'The new report');
+    return compareScenarios(before, after, tolerance, options.denyWarnings, isComplete);
+  };
 }
 
-/** Adds the command that replaces the baseline, if that would turn a scenario's verdict into a pass. */
-export function withAccept(comparison: Comparison, accept: string): Comparison {
-  const helps = comparison.scenarios.some(({ verdict, after }) => {
+/**
+ * Adds the command that replaces the baseline, if that would turn a scenario's verdict into a pass. The command must not
+ * drop a scenario that has merely not run.
+ *
+ * @param hasAllVariants true if the new report is known to have every variant of its files
+ */
+export function withAccept(
+  comparison: Comparison,
+  accept: string,
+  baseline: string,
+  hasAllVariants = false,
+): Comparison {
+  const { scenarios } = comparison;
+  const helps = scenarios.some(({ verdict, after }) => {
     return verdict !== 'pass' && (after === null || (after.verdict === 'pass' && after.seeds >= LEAST_SEEDS));
   });
-  return helps ? { ...comparison, accept } : comparison;
+  const ran = scenarios.filter(({ after }) => after !== null);
+  const drops = scenarios.some((each) => each.after === null && mayStillExist(each, ran, baseline, hasAllVariants));
+  return helps && !drops ? { ...comparison, accept } : comparison;
+}
+
+/** Tells a scenario that a sweep has left out from one that was renamed or removed. */
+function mayStillExist(absent: Place, ran: readonly Place[], baseline: string, hasAllVariants: boolean): boolean {
+  // The baseline may have been recorded in its own directory instead of the current one.
+  const paths = [resolve(absent.file), resolve(dirname(baseline), absent.file)];
+  const ofFile = ran.filter(({ file }) => paths.includes(resolve(file)));
+  if (ofFile.length === 0) return paths.some(existsSync);
+  return !hasAllVariants && ofFile.some(({ name }) => name === absent.name);
 }
 
 function toleranceOf({ tolerance = [] }: CompareOptions, measured: readonly string[]) {

@@ -2,13 +2,13 @@
 // needs. A tolerance applies only to the second part.
 import { mayIncludeFault } from '../../metrics/laws.js';
 import { mean } from '../../metrics/statistics/difference.js';
-import type { ReportedRun, ReportedScenario } from '../../report/results/reported-scenario.js';
+import type { ReportedRun, ReportedScenario } from '../results/reported-scenario.js';
 
 /** A wait begins with the first request that meets the fault, so it may be this fraction of the fault's length. */
 const NEARLY_ALL = 0.9;
 
 /** Returns the fraction of a metric's value that the lengths of the faults account for, averaged over the seeds. */
-export function dictatedFraction(metric: string, { runs }: ReportedScenario): number {
+export function dictatedFraction(metric: string, { runs }: Pick<ReportedScenario, 'runs'>): number {
   if (!mayIncludeFault(metric)) return 0;
   const fractions = runs.flatMap((run) => fractionIn(metric, run) ?? []);
   // A seed that finishes while its faults are active has the fraction 0, so only that seed keeps the full tolerance.

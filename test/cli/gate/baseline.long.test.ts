@@ -1,0 +1,82 @@
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { project } from './project.js';
+
+const detector = (name: string, timeout = '300ms') => `scenario: ${name}
+protocol: { use: heartbeat, timeout: ${timeout} }
+nodes: 2
+run: { for: 2s, settle: 2s, seeds: 1..10 }
+faults: [{ at: 500ms, crash: n1, for: 1s }]
+variants: { one: {}, two: { nodes: 3 } }
+`;
+
+function recordedProject() {
+  const created = project({
+    'splitbrain.yaml': 'scenarios: [tests]\njobs: 1\nbaseline: base.json\n',
+    'tests/a.yaml': detector('a'),
+    'tests/b.yaml': detector('b'),
+  });
+  expect(created.cli('run --reporter baseline=base.json --reporter json=full.json').code).toBe(0);
+  return created;
+}
+
+const renewalIn = ({ stdout }: { readonly stdout: string }) => /new\sbaseline:\s+(.*)/.exec(stdout)?.[1];
+
+it('no printed command drops a scenario that did not run', () => {
+  const { cli, write } = recordedProject();
+  write('tests/a.yaml', detector('a', '600ms'));
+  const selected = cli('run tests/a.yaml --baseline ./base.json --reporter json=a.json');
+  expect(renewalIn(selected)).toBe('npx splitbrain run --reporter baseline=./base.json');
+  expect(renewalIn(cli('run tests --baseline full.json'))).toBe('npx splitbrain run tests --reporter json=full.json');
+  for (const command of [
+    'run tests/a.yaml --baseline full.json',
+    'run --variant one --baseline full.json',
+    'merge a.json',
+    'compare base.json a.json',
+  ]) {
+    const result = cli(command);
+    expect([result.code, renewalIn(result)], command).toEqual([1, undefined]);
+  }
+});
+
+it('a job that names its scenarios and its baseline notices a removed scenario', () => {
+  const { cli, directory } = recordedProject();
+  rmSync(join(directory, 'tests/b.yaml'));
+  const result = cli('run tests --baseline base.json');
+  expect([result.code, renewalIn(result)]).toEqual([3, 'npx splitbrain run --reporter baseline=base.json']);
+});
+
+it('only a complete run warns about a scenario that the baseline lacks', () => {
+  const { cli, write } = recordedProject();
+  write('tests/c.yaml', detector('c'));
+  const commands = ['run', 'run --deny-warnings', 'run tests/c.yaml --deny-warnings'];
+  expect(commands.map((command) => cli(command).code)).toEqual([0, 1, 0]);
+});
+
+it('a baseline does not depend on the order of the files, and is no report of a shard', () => {
+  const { cli, read } = recordedProject();
+  cli('run tests/b.yaml tests/a.yaml --reporter baseline=again.json');
+  expect(read('again.json')).toBe(read('base.json'));
+  expect(cli('merge base.json')).toMatchObject({ code: 2, stderr: expect.stringContaining('is a baseline') });
+  expect(cli('run --shard 1/2 --reporter baseline=shard.json').code).toBe(2);
+});
+
+it.each([
+  ['two-phase-commit', 'coordinator'],
+  ['raft', 'leader'],
+])('a baseline of %s is small, and gives the same comparison as the full report', (protocol, target) => {
+  const { cli, json, read } = project({
+    'tests/a.yaml': `scenario: a
+protocol: ${protocol}
+run: { for: 2s, settle: 1s, seeds: 1..10 }
+faults: [{ at: 1s, crash: ${target}, for: 500ms }]`,
+  });
+  cli('run --reporter baseline=small.json --reporter json=full.json');
+  cli('run --set network.latency=10..20ms --reporter baseline=new-small.json --reporter json=new.json');
+  const { verdict, scenarios } = json('compare full.json new.json');
+  expect(verdict).toBe('fail');
+  expect(json('compare small.json new.json').scenarios).toEqual(scenarios);
+  expect(json('compare small.json new-small.json').scenarios).toEqual(scenarios);
+  expect(read('small.json').length).toBeLessThan(25_000);
+});
