@@ -57,7 +57,7 @@ export interface Unended {
 export const NO_ROOM =
   'out of memory while recording the run; raise the limit with NODE_OPTIONS=--max-old-space-size=MEGABYTES';
 
-/** If a sweep has at least this many seeds, workers start immediately. */
+/** If a sweep has more seeds than this, workers start immediately, unless there would be only one. */
 const MANY_SEEDS = 100;
 /**
  * With at least about this many seeds per worker, a long-running worker saves more time than its slower start costs.
@@ -100,7 +100,7 @@ class SweepRun {
     const { pool, jobs } = this.plan;
     const isUserCode = this.sweeps.some(({ subject }) => subject.isUserCode);
     const mayRunHere = this.source === writtenSeeds && !isUserCode && !this.plan.onWorkersOnly;
-    const startsHere = mayRunHere && this.queue.left < MANY_SEEDS;
+    const startsHere = mayRunHere && (jobs === 1 || this.queue.left <= MANY_SEEDS);
     if (startsHere) await this.runHere();
     if (!this.isOver && (this.queue.left > 0 || this.handedOver !== null)) {
       await withPool(pool, { size: jobs }, (workers) => {
