@@ -1,4 +1,3 @@
-import { progress } from '../checkers/liveness/progress.js';
 import { faults } from '../faults/registry.js';
 import { verbOfSection } from '../faults/traits.js';
 import { hostOf } from '../plugin/host-of.js';
@@ -89,15 +88,9 @@ function faultLines(protocol: ProtocolDefinition): readonly string[] {
   ];
 }
 
-function expectLines({ liveness, workloads }: ProtocolDefinition): readonly string[] {
+function expectLines({ workloads }: ProtocolDefinition): readonly string[] {
   if (workloads.length === 0) return ['expect: { always: all }'];
-  const deadline = `  eventually: [{ ${progress.name}: true, within: 2s, after: settle }]`;
-  return [
-    'expect:',
-    '  always: all',
-    ...(liveness.includes(progress.name) ? [deadline] : []),
-    '  metrics: { available-time: { atLeast: 50% } }',
-  ];
+  return ['expect:', '  always: all', '  metrics: { available-time: { atLeast: 50% } }'];
 }
 
 /** Lists the commands that describe what else the file can contain. */

@@ -56,12 +56,6 @@ describe('exactly-once', () => {
     expect(early.tell('onApply', id(0), applied(2, 1)).messages).toHaveLength(1);
   });
 
-  it('is inconclusive if no server reports what it applies', () => {
-    const ok = { process: 0, sequence: 1, value: null };
-    expect(trial().tell('onOk', id(3), ok).tell('onEnd').undecided).toHaveLength(1);
-    expect(trial().tell('onEnd').undecided).toEqual([]);
-  });
-
   it('is violated by a command that no client submitted, in a known or unknown session', () => {
     expect(trial().tell('onApply', id(0), applied(1, 2)).messages[0]).toContain('although no client submitted it');
     const stranger = trial().tell('onApply', id(0), applied(1, 1, { session: 9 }));

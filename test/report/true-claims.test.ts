@@ -97,7 +97,7 @@ describe('asynchronous primary-backup that loses writes', () => {
     withFacts(run!, [{ kind: 'violated-when-shifted', property, message: `${property} is violated later` }]);
 
   it('states the loss directly after the pass, with a line that makes it fail', () => {
-    const loss = /^✔ PASS .*\n\d+ acknowledged writes were lost, .* allow\. .* under 'expect': (.*)$/m;
+    const loss = /^✔ PASS .*\n\d+ acknowledged writes were lost over .* allow\. .* under 'expect': (.*)$/m;
     const [, line] = loss.exec(reportOf(sweepOf(lenient, [run!])))!;
     const strict = sweepOf(scenarioWith(`expect: { ${line} }`), [run!]);
     expect(strict.verdict).toBe('fail');

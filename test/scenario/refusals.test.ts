@@ -161,7 +161,7 @@ describe('validation', () => {
     ],
     ['network: { fifo: yes }', "3:18  'yes' is neither true nor false. Expected true or false. Did you mean true?"],
     ['network: { loss: { constant: 5ms } }', '3:18  a map is not valid here. Expected a percentage such as 1%.'],
-    ['network:', "3:9  'network' has no value. Expected fields of network, as in 'network: { field: value }'."],
+    ['network:', "3:9  'network' has no value. Expected a map, as in 'network: { latency: 1..5ms, loss: 1% }'."],
   ])('%s', (text, heading) => {
     expect(problemsOf(text)).toEqual([heading]);
   });

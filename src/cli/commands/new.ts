@@ -1,5 +1,5 @@
 import { chmodSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { nearest } from '../../options/nearest.js';
 import { UsageError } from '../../options/usage-error.js';
 import { packageRoot } from '../../platform/files/package-root.js';
@@ -28,12 +28,12 @@ export interface NewOptions {
   readonly output?: string;
 }
 
+const SCENARIO_NAME = /^[a-z0-9]+(-[a-z0-9]+)*$/;
+
 /** `splitbrain new`: writes a runnable starter scenario. Existing files are never overwritten. */
 export async function newCommand(name: string, options: NewOptions): Promise<ExitCode> {
   const { protocol, language, output } = options;
-  if (!/^[a-z0-9]+(-[a-z0-9]+)*$/.test(name)) {
-    throw new UsageError(`Invalid scenario name '${name}'.`, 'Expected kebab-case, such as raft-leader-crash.');
-  }
+  if (!SCENARIO_NAME.test(name)) throw new UsageError(`Invalid scenario name '${name}'.`, adviceOnName(name, options));
   if (language !== undefined) return newProgram(name, language, output ?? name);
   const file = output ?? `${name}.yaml`;
   const schema = editorSchema(file === '-' ? `${name}.yaml` : file);
@@ -50,6 +50,13 @@ export async function newCommand(name: string, options: NewOptions): Promise<Exi
   write(file, text);
   warn(`Wrote ${file}. Run it: npx splitbrain run ${quoted(file)}`);
   return exitCode.pass;
+}
+
+function adviceOnName(given: string, { language }: NewOptions): string {
+  const path = given.replace(/\.ya?ml$/, '');
+  const name = basename(path);
+  if (!SCENARIO_NAME.test(name)) return 'Expected kebab-case, such as raft-leader-crash.';
+  return `Give the path with -o, as in: splitbrain new ${name} -o ${quoted(language === undefined ? `${path}.yaml` : path)}`;
 }
 
 /** The files are still written, because they may be meant for another machine. */

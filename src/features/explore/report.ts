@@ -220,7 +220,9 @@ function exploredNotes(explored: Explored): readonly string[] {
     ];
   }
   const hasNoProperty = question.goal === null && scenario.expect.isUnchecked && scenario.expect.never.length === 0;
-  const fewer = scenario.nodes.length > 3 ? 'use --set nodes=3, or allow fewer' : 'allow fewer';
+  const { countedRole } = scenario.protocol;
+  const counted = scenario.nodes.filter(({ role }) => countedRole === undefined || role === countedRole);
+  const fewer = counted.length > 3 ? 'use --set nodes=3, or allow fewer' : 'allow fewer';
   return [
     ...method,
     ...(part !== null && !isComplete ? [partSentence(part)] : []),

@@ -1,5 +1,6 @@
 import { inspectWindows } from '../../programs/jobs/windows.js';
 import { fileWindowsIn } from '../../programs/report/find-windows.js';
+import { notationOf } from '../../report/counterexample/notation.js';
 import { shrunkComment } from '../../report/counterexample/shrunk.js';
 import type { Shrunk, StopName } from '../../report/results/shrinking.js';
 import { runSeedInterruptibly } from '../../runner/run.js';
@@ -66,9 +67,14 @@ export const describeShrunkJob: Job<DescribeInput, never, readonly string[]> = f
   const document = shrunkDocument(scenario.name, shrunk);
   const [again] = loadScenarios({ file: scenario.file, text: JSON.stringify(document), registry }).scenarios;
   if (again === undefined) throw new Error('the shrunk scenario ran, but loading it a second time failed');
-  const { record } = yield* runSeedInterruptibly(again, shrunk.after.seed, { strict, record: true });
+  const { record, result } = yield* runSeedInterruptibly(again, shrunk.after.seed, { strict, record: true });
   const trace = record?.trace ?? [];
   const windows = yield* inspectWindows(again, shrunk.after.seed, strict, fileWindowsIn(trace, shrunk.after.violation));
-  const after = { ...shrunk.after, violation: located(shrunk.after.violation, trace) };
-  return shrunkComment(scenario, { ...shrunk, after }, trace, { strict, drawnBy }, windows);
+  // Only a recorded run collects the events that a violation cites.
+  const { violation } = shrunk.after;
+  const recorded = result.violations.find(({ message }) => message === violation.message);
+  const after = { ...shrunk.after, violation: located(recorded ?? violation, trace) };
+  // The reasons depend on the cluster's size and options, which shrinking may have changed.
+  const notation = notationOf(again);
+  return shrunkComment(scenario, { ...shrunk, after }, trace, { strict, drawnBy }, windows, notation);
 };

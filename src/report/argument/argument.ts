@@ -78,6 +78,7 @@ function explainingPoints(facts: Case, named: readonly Point[]): readonly Point[
     ...breaches(facts),
     ...[...neededAmong(steps, needed).toReversed(), ...lostDisks(steps)].map(({ step }) => pointAt(step)),
     ...(value?.turns ?? []).map(({ step }) => pointAt(step)),
+    ...lostMessages(facts),
     ...leaders,
     ...answers(facts, named),
     ...steps.filter((step) => needed.some((fault) => isRestartAfter(fault, step))).map(pointAt),
@@ -103,6 +104,18 @@ function breaches({ steps, reasons, topics }: Case): readonly Point[] {
     }
   }
   return [...latest.values()].toSorted((a, b) => b.step.index - a.step.index).slice(0, KINDS_OF_BREACH);
+}
+
+/** Returns the last lost message about the violation's transaction that each named node should have received. */
+function lostMessages({ steps, nodes, topics }: Case): readonly Point[] {
+  const losses = steps.flatMap((step) =>
+    step.rows.flatMap(({ row }) =>
+      row.kind === 'drop' && row.reason === 'loss' && topics.isOfTransaction(row) ? { step, row } : [],
+    ),
+  );
+  return nodes
+    .flatMap((node) => losses.findLast(({ row }) => row.to === node) ?? [])
+    .map(({ step, row }) => ({ step, focus: [row] }));
 }
 
 /** Returns the elections of the leaders that act in the named events, and the latest ones between those events. */

@@ -12,7 +12,7 @@ import { quoted } from '../reproduce.js';
 import type { Failing, Shrunk } from '../results/shrinking.js';
 import { left, plural, printable, widest, withCommas, wrap } from '../terminal/text.js';
 import { logLines } from './log-lines.js';
-import { notationOf } from './notation.js';
+import type { Notation } from './notation.js';
 
 /** The width of the comment in the file, excluding the comment marker. */
 const commentColumns = 110;
@@ -57,7 +57,7 @@ function sizesOf({ document, result, violation }: Failing): Readonly<Record<stri
   return {
     faults: withCommas(result.faults.length),
     nodes: String(Object.keys(violation.status).length),
-    clients: String(clients?.count ?? 'usual'),
+    clients: String(clients?.count ?? (ok + fail + info === 0 ? 0 : 'default')),
     operations: withCommas(ok + fail + info),
     length: duration(result.virtualTimeUs),
     events: withCommas(result.events),
@@ -72,13 +72,14 @@ export function shrunkComment(
   trace: readonly TraceRow[],
   { strict, drawnBy }: { readonly strict: boolean; readonly drawnBy: string | null },
   windows: readonly FileWindow[] = [],
+  notation?: Notation,
 ): readonly string[] {
   const { property, message } = after.violation;
   const {
     argument = [],
     stall,
     log,
-  } = diagnose(trace, after.violation, after.result.faults, scenario.protocol.leaderRole, notationOf(scenario));
+  } = diagnose(trace, after.violation, after.result.faults, scenario.protocol.leaderRole, notation);
   const shownRows = [
     ...spaceTime(argument, plainPainter, commentColumns - 2),
     ...windowLines(windows, commentColumns - 2),

@@ -1,5 +1,6 @@
 import type { Diagnostic, ScenarioResult } from '../../runner/result.js';
-import { PROGRAM } from '../../text/commands.js';
+import { PROGRAM, quoted } from '../../text/commands.js';
+import { INLINE_FILE } from '../../text/names.js';
 import { span } from '../../text/quantities.js';
 import { entryAt, faultInWords } from '../faults-in-words.js';
 import type { Painter } from '../painter.js';
@@ -30,6 +31,16 @@ export function waitLines(
     return `${what}${where}, up to ${span(longestWaitUs)}`;
   });
   return section(painter.dim('waited'), flow(pieces, ' · ', columns - headingWidth));
+}
+
+/** A pass with a planted bug would suggest that the bug is harmless. */
+export function missedBugLines({ scenario, verdict, evidence }: ScenarioResult): readonly string[] {
+  const { bug, file } = scenario;
+  if (bug === null || verdict !== 'pass' || evidence.violated.size > 0 || file === INLINE_FILE) return [];
+  return [
+    'These seeds did not expose the planted bug. To search for faults that do:',
+    `${PROGRAM} hunt ${quoted(file)} --bug ${quoted(bug.name)}`,
+  ];
 }
 
 export function isUncertainty({ kind }: Diagnostic): boolean {

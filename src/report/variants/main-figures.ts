@@ -32,6 +32,11 @@ export function mainFiguresOf(results: readonly ScenarioResult[]): readonly Figu
   // Unless some client waited while others were served, that figure only repeats the longest outage.
   const hasClientOutage = results.some(({ evidence }) => [...evidence.outages.keys()].some((key) => key !== null));
   if (!hasClientOutage) found.delete(CLIENT_OUTAGE);
+  for (const { name, supersededBy } of found.values()) {
+    const isRepetition =
+      supersededBy !== undefined && results.every(({ metrics }) => metrics[name]?.mean === metrics[supersededBy]?.mean);
+    if (isRepetition) found.delete(supersededBy);
+  }
   const hasTransactions = results.some(({ scenario }) => scenario.protocol.transactions !== undefined);
   for (const name of hasTransactions ? MISLEADING_FOR_TRANSACTIONS : [GOODPUT]) found.delete(name);
   return [...found.values()]

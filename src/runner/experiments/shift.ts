@@ -33,11 +33,9 @@ function hasFixedTimeouts(protocol: Scenario['protocol']): boolean {
 }
 
 /** The metrics that the reruns measure. The default report shows the reaction times, so these need no bound. */
-export function shiftedMetrics({ expect, preset, protocol, variant }: Scenario): readonly string[] {
+export function shiftedMetrics({ expect, preset, protocol }: Scenario): readonly string[] {
   const listed = expect.metrics.map(({ metric }) => metric);
-  // A table of variants shows only the listed metrics, if there are any.
-  const areShown = variant === null || listed.length === 0;
-  const dependsOnPhase = preset !== undefined || protocol.isDetector || (hasFixedTimeouts(protocol) && areShown);
+  const dependsOnPhase = preset !== undefined || protocol.isDetector || hasFixedTimeouts(protocol);
   return [...new Set([...listed, ...(dependsOnPhase ? REACTION_TIMES : [])])];
 }
 
@@ -75,7 +73,7 @@ export function* runShifted(scenario: Scenario, run: RunResult, fraction: number
   const starts = scenario.faults.map(startOf);
   const roomUs = scenario.run.forUs - Math.max(0, ...starts.map((at) => at?.max ?? 0));
   const reactionUs = reactionIn(run, names, scenario);
-  const spanUs = roundedDown(Math.min(reactionUs, roomUs / 2));
+  const spanUs = roundedDown(Math.min(Math.max(reactionUs, periodOf(scenario)), roomUs / 2));
   const byUs = roundedDown(spanUs * fraction);
   if (!(byUs > 0) || !starts.some((at) => isFixed(at, spanUs))) return run;
   yield 'events';
@@ -117,6 +115,11 @@ function reactionIn({ metrics }: RunResult, names: readonly string[], { protocol
   const longestOf = (some: readonly string[]) =>
     some.flatMap((name) => metrics[name] ?? []).reduce((longest, { value }) => Math.max(longest, value ?? 0), 0);
   return longestOf([...REACTION_TIMES, ...names.filter(isTime)]) || Number.POSITIVE_INFINITY;
+}
+
+/** In its best phase, a detector with a short timeout reacts in less than one period. */
+function periodOf({ protocol, options: { period } }: Scenario): Microseconds {
+  return protocol.isDetector && typeof period === 'number' ? period : 0;
 }
 
 function delayed(entry: FaultEntry, byUs: Microseconds): FaultEntry {

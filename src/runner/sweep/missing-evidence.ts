@@ -2,10 +2,13 @@ import { findLiveness } from '../../checkers/liveness/registry.js';
 import { isBuiltIn } from '../../checkers/property.js';
 import { hostOf } from '../../plugin/host-of.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { operationsOf, reportingRoles, total } from '../checks/examined.js';
+import { displayName } from '../../text/names.js';
+import { isOptional, operationsOf, reportingRoles, total } from '../checks/examined.js';
 import { type Fact, IN_REASON } from '../verdict/facts.js';
 import type { ExaminedTotals } from './examined-totals.js';
 
+const MOST_REASONS = 2;
+const CRASH_FOR_EVER = "To check the detector, add the fault '{ at: 1..2s, crash: any, for: forever }'";
 const WITHOUT_CHECKS = "To look only for exceptions, set 'expect: { always: [] }'";
 
 /** The outcome of the checks of a sweep or a hunt. */
@@ -39,10 +42,15 @@ export function isWrittenByUser(name: string, { protocol }: Scenario): boolean {
 }
 
 /** The reason why a result is inconclusive if no check examined anything. */
-export function whyNothingIsChecked({ protocol }: Scenario): string {
+export function whyNothingIsChecked({ protocol }: Scenario, idle: Checked['idleDefaults'] = []): string {
+  // A property of programs that this one never reports on is no gap that the scenario could close.
+  const reasons = idle.filter(([name]) => !isOptional(name, protocol)).slice(0, MOST_REASONS);
   const { hasTests } = hostOf(protocol);
   const cause = hasTests ? 'no test finished, and ' : '';
-  return `${cause}no property examined anything. ${WITHOUT_CHECKS}`;
+  if (reasons.length === 0 || hasTests) return `${cause}no property examined anything. ${WITHOUT_CHECKS}`;
+  const advice = protocol.isDetector ? [CRASH_FOR_EVER] : [];
+  const gaps = reasons.map(([name, why]) => `For ${displayName(name)}, ${why}`);
+  return ['no property examined anything', ...gaps, ...advice].join('. ');
 }
 
 function silentClients({ scenario, examined }: Checked): readonly Fact[] {
@@ -65,7 +73,7 @@ function historyGaps({ scenario, examined }: Checked): readonly Fact[] {
   return [{ kind: isNeeded ? 'no-success' : 'idle-own-check', message, remedy }];
 }
 
-function overallGaps({ scenario, examined, hasVerdict }: Checked): readonly Fact[] {
+function overallGaps({ scenario, examined, hasVerdict, idleDefaults }: Checked): readonly Fact[] {
   if (scenario.expect.isUnchecked) return [];
   const { hasFinishedTest, unknown, unfinished, reportingRoles: servers } = examined.tests;
   const hasEvidence = hasVerdict || hasFinishedTest || total(examined.mainFunctions) > 0;
@@ -80,7 +88,11 @@ function overallGaps({ scenario, examined, hasVerdict }: Checked): readonly Fact
   });
   if (!hasEvidence)
     return [
-      { kind: 'nothing-checked', message: `nothing is checked: ${whyNothingIsChecked(scenario)}`, remedy: IN_REASON },
+      {
+        kind: 'nothing-checked',
+        message: `nothing is checked: ${whyNothingIsChecked(scenario, idleDefaults)}`,
+        remedy: IN_REASON,
+      },
       ...gaps,
     ];
   if (hasVerdict || hasFinishedTest || unfinished !== null) return gaps;

@@ -219,7 +219,10 @@ function scaled(
   }
   const size = quantity.whole === undefined ? Number(units) / Number(divisor) : Number(units / divisor);
   if (quantity.most !== undefined && size > quantity.most.value) {
-    return { ok: false, message: `'${trimmed}' is too large`, expected: `at most ${quantity.most.text}` };
+    const { text: most } = quantity.most;
+    if (negative)
+      return { ok: false, message: `'${trimmed}' is out of range`, expected: `a value from -${most} to ${most}` };
+    return { ok: false, message: `'${trimmed}' is too large`, expected: `at most ${most}` };
   }
   return { ok: true, value: negative && size !== 0 ? -size : size };
 }

@@ -67,7 +67,7 @@ function namedVariants(tree: Tree | null, problems: Problems): readonly Variant[
   if (map.entries.length === 0)
     problems.error(map.span, 'there are no variants', { expected: 'a name and its overrides' });
   return map.entries.map(({ key, value }) => {
-    const settings = settingsOf(asMap(value, key, problems));
+    const settings = settingsOf(asMap(value, key, problems, `a map, as in '${key}: { network.loss: 5% }'`));
     return { label: key, steps: [key], axes: [{ path: 'variant', value: key }], settings };
   });
 }

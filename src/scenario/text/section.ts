@@ -7,6 +7,7 @@ import { onOneLine } from '../fixes/apply.js';
 import { type Fix, renames, replacing } from '../fixes/fix.js';
 import { otherPlaces } from '../fixes/misplaced.js';
 import type { Problems } from './problem.js';
+import { SHAPE_EXAMPLES } from './shape-examples.js';
 import { described, isNothing, type MapEntry, type MapTree, type Span, shortened, type Tree } from './tree.js';
 
 /** Returns candidate fixes for an unknown field, apart from renaming it. */
@@ -134,7 +135,7 @@ export function asMap(
   if (tree === null || tree.kind === 'map') return tree;
   const message = isNothing(tree) ? `'${what}' has no value` : `${described(tree)} is not a map`;
   problems.error(tree.span, message, {
-    expected: expected ?? `fields of ${what}, as in '${what}: { field: value }'`,
+    expected: expected ?? `a map, as in '${what}: ${SHAPE_EXAMPLES.get(what) ?? '{ name: value }'}'`,
     fixes,
   });
   return null;
@@ -147,6 +148,9 @@ export function asList(tree: Tree | null, what: string, problems: Problems): rea
   const message = isNothing(tree) ? `'${what}' has no value` : `${described(tree)} is not a list`;
   const list = `[${onOneLine(tree)}]`;
   const fixes = isNothing(tree) ? [] : [{ edits: [replacing(tree.span, list)], words: `'${shortened(list)}'` }];
-  problems.error(tree.span, message, { expected: `a list, as in '${what}: [ … ]'`, fixes });
+  problems.error(tree.span, message, {
+    expected: `a list, as in '${what}: ${SHAPE_EXAMPLES.get(what) ?? '[ … ]'}'`,
+    fixes,
+  });
   return [];
 }

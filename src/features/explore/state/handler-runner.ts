@@ -239,8 +239,9 @@ export class HandlerRunner implements TransitionSystem {
     const field = this.readsClock ? fieldWith(message, isLocalTime) : null;
     if (field === null) return;
     throw new Unexplorable(
-      `${this.simulation.nameOf(from)} sends a timestamp in ${message.type} (${field})`,
-      'Exploration has no global time. Run seeds instead',
+      'this protocol cannot be explored: it depends on timing, and exploration models only the order of events. ' +
+        `${this.simulation.nameOf(from)} sends a timestamp in ${message.type} (${field})`,
+      'Run seeds instead: splitbrain run',
     );
   }
 

@@ -34,10 +34,10 @@ export function readSubject(fault: MapEntry, definition: FaultDefinition, contex
   }
 }
 
-function readLink(tree: Tree, { modifiers }: FaultDefinition, context: TargetContext): FaultSubject {
+function readLink(tree: Tree, { modifiers, example }: FaultDefinition, context: TargetContext): FaultSubject {
   const { problems, verb } = context;
   const ends = { from: SOME_TARGET, to: SOME_TARGET };
-  const map = asMap(tree, verb, problems);
+  const map = asMap(tree, verb, problems, `a map, as in '${example}'`);
   if (map === null) return { kind: 'link', ...ends };
   const isInside = ({ key }: MapEntry) => Object.hasOwn(modifiers, key);
   for (const { key, keySpan } of map.entries.filter(isInside)) {
@@ -72,7 +72,7 @@ const CHANGES: ReadonlyMap<string, MembershipChange> = new Map([
 
 function readMembership(fault: MapEntry, context: TargetContext): FaultSubject {
   const { problems, verb } = context;
-  const map = asMap(fault.value, verb, problems);
+  const map = asMap(fault.value, verb, problems, `a map, as in '${verb}: { remove: n3 }'`);
   const [entry, second] = map?.entries ?? [];
   const change = CHANGES.get(entry?.key ?? '') ?? null;
   const node = entry?.value.kind === 'scalar' && typeof entry.value.value === 'string' ? entry.value.text : null;

@@ -37,7 +37,8 @@ export const OBSERVATION_KINDS = [
 export function readTrigger(tree: Tree, entry: Omit<TargetContext, 'verb' | 'clients' | 'parties'>): Trigger | null {
   const context: TargetContext = { ...entry, verb: 'when', clients: true, parties: null };
   const { problems } = context;
-  const map = asMap(tree, 'when', problems);
+  const [message = 'Request'] = Object.keys(context.cast?.protocol.receives ?? {});
+  const map = asMap(tree, 'when', problems, `an event, as in 'when: { deliver: ${message} }'`);
   const event = map === null ? null : eventOf(map, problems);
   if (map === null || event === null) return null;
   const rest = { ...map, entries: map.entries.filter(({ key }) => key !== event.key) };

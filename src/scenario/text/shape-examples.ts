@@ -1,0 +1,21 @@
+/** A valid value for each field that takes a map or a list. An error shows it if the field has another shape. */
+export const SHAPE_EXAMPLES: ReadonlyMap<string, string> = new Map([
+  ['network', '{ latency: 1..5ms, loss: 1% }'],
+  ['links', '[{ from: n1, to: n2, loss: 5% }]'],
+  ['regions', '{ east: [n1, n2], west: [n3] }'],
+  ['disk', '{ sync: 2ms }'],
+  ['clocks', '{ drift: 1% }'],
+  ['run', '{ for: 10s, seeds: 1..20 }'],
+  ['clients', '{ count: 3, rate: 20/s }'],
+  ['retry', '{ attempts: 3 }'],
+  ['breaker', '{ failures: 5 }'],
+  ['phases', '{ mixed: 2s, idle: 1s }'],
+  ['mix', '{ read: 3, write: 1 }'],
+  ['faults', '[{ at: 2s, crash: any, for: 1s }]'],
+  ['expect', '{ always: all }'],
+  ['eventually', '[{ progress: true, within: 2s, after: settle }]'],
+  ['metrics', '{ recovery-time: { atMost: 2s } }'],
+  ['explore', '{ crashes: 1 }'],
+  ['variants', '{ calm: {}, lossy: { network.loss: 5% } }'],
+  ['matrix', '{ network.loss: [1%, 5%] }'],
+]);

@@ -1,0 +1,172 @@
+// Follows the advice of each message as a user would. What a message quotes is taken from the message itself.
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { directoryWith, splitbrain } from './binary.js';
+
+interface Case {
+  readonly scenario: readonly string[];
+  /** Matches the advice, and captures what it says to write. */
+  readonly advice: RegExp;
+  /** The text of the scenario to replace, and its replacement, in which `$1` stands for the capture. */
+  readonly edit: readonly [string, string];
+  /** The exit code afterwards. It is 1 if the advice is meant to expose a failure. */
+  readonly code?: number;
+}
+
+const SHORT = 'run: { for: 2s, settle: 2s, seeds: 1..2 }';
+const RAFT = ['protocol: raft', 'nodes: 3', 'clients: { count: 2, rate: 20/s }', SHORT];
+const ASYNCHRONOUS = [
+  'protocol: { use: primary-backup, mode: asynchronous }',
+  'clients: { count: 1, rate: 20/s }',
+  SHORT,
+  'faults: [{ at: 1..1.5s, partition: [[primary], rest] }]',
+  'expect: {}',
+];
+
+const CASES: Readonly<Record<string, Case>> = {
+  'a detector without a fault': {
+    scenario: ['protocol: heartbeat', 'network: { loss: 5% }', SHORT, 'faults: []'],
+    advice: /add the fault '(.*?)'/,
+    edit: ['[]', '[$1]'],
+  },
+  'a detector whose crash ends': {
+    scenario: ['protocol: heartbeat', 'network: { loss: 5% }', SHORT, 'faults: [{ at: 1..2s, crash: n3 }]'],
+    advice: /unless it has '(.*?)'/,
+    edit: ['n3', 'n3, $1'],
+  },
+  'a detector whose fault has a fixed time': {
+    scenario: ['protocol: { use: heartbeat, timeout: 150ms }', SHORT, 'faults: [{ at: 1s, crash: n3, for: forever }]'],
+    advice: /range such as '(.*?)'/,
+    edit: ['at: 1s', '$1'],
+  },
+  'runs that are too short for a mistake rate': {
+    scenario: ['protocol: heartbeat', SHORT, 'expect: { metrics: { mistake-rate: { atMost: 0.01/s } } }'],
+    advice: /Set 'run.for' to at least (\w+)/,
+    edit: ['for: 2s', 'for: $1'],
+  },
+  'a partition after the decision': {
+    scenario: ['protocol: paxos', SHORT, 'faults: [{ at: 1s, partition: [[n1, n2], rest], for: 500ms }]'],
+    advice: /replace 'at' with '(.*?)'/,
+    edit: ['at: 1s', '$1'],
+  },
+  'too few seeds for a percentile': {
+    scenario: ['protocol: paxos', SHORT, 'expect: { metrics: { ballots-to-decide.p90: { atMost: 50 } } }'],
+    advice: /Run about (\d+) seeds/,
+    edit: ['1..2', '1..$1'],
+  },
+  'too few seeds for the answer of a search': {
+    scenario: [
+      'protocol: paxos',
+      SHORT,
+      'expect: { metrics: { ballots-to-decide.p90: { atMost: 50 } } }',
+      'find: { smallest: nodes, in: 3..4 }',
+    ],
+    advice: /The answer is not confirmed: .* Run about (\d+) seeds\. $/,
+    edit: ['1..2', '1..$1'],
+  },
+  'a crash that leaves no participant in doubt': {
+    scenario: [
+      'protocol: two-phase-commit',
+      'clients: { count: 1, rate: 20/s }',
+      SHORT,
+      'faults: [{ at: 1s, crash: coordinator, for: 500ms }]',
+    ],
+    advice: /trigger such as '(.*?)'/,
+    edit: ['at: 1s', '$1'],
+  },
+  'lost writes that the options allow': {
+    scenario: ASYNCHRONOUS,
+    advice: /write this under 'expect': (.*? \} \})/,
+    edit: ['{}', '{ $1 }'],
+    code: 1,
+  },
+  'properties that the options turn off': {
+    scenario: ASYNCHRONOUS,
+    advice: /a list such as (\[all, promote-only-current\])/,
+    edit: ['{}', '{ always: $1 }'],
+    code: 1,
+  },
+  'a list that leaves out guarantees': {
+    scenario: [...RAFT, 'expect: { always: [linearizable] }'],
+    advice: /add '(.*?)' to the list/,
+    edit: ['[linearizable', '[$1, linearizable'],
+  },
+  'a link that is a list': {
+    scenario: [...RAFT.slice(0, 2), 'run: { seeds: 1 }', 'faults: [{ at: 1s, block: [leader, follower] }]'],
+    advice: /as in '(.*?)'/,
+    edit: ['{ at: 1s, block: [leader, follower] }', '$1'],
+  },
+  'a trigger that is a sentence': {
+    scenario: ['protocol: paxos', SHORT, 'faults: [{ when: n1 promises, crash: any, for: 1s }]'],
+    advice: /as in '(.*?)'/,
+    edit: ['when: n1 promises', '$1'],
+  },
+  'a drift that is out of range': {
+    scenario: [...RAFT, 'faults: [{ at: 1s, clock: leader, drift: -80%, for: 1s }]'],
+    advice: /a value from (\S+)/,
+    edit: ['-80%', '$1'],
+  },
+  'an invalid value that the matrix replaces': {
+    scenario: ['protocol: paxos', 'nodes: many', SHORT, 'matrix: { nodes: [3, 5] }'],
+    advice: /replaces '(nodes)', so remove it/,
+    edit: ['nodes: many', ''],
+  },
+};
+
+function reportOf(scenario: string) {
+  const { code, stdout, stderr } = splitbrain(['run', 'a.yaml'], { directory: directoryWith({ 'a.yaml': scenario }) });
+  // A note is identified by its first words, because its figures change with the scenario.
+  const notes = stdout.replace(/\d+/g, 'N').match(/^◌( \S+){1,4}/gm) ?? [];
+  return { code, notes, text: `${stderr}${stdout}`.replace(/\s+/g, ' ') };
+}
+
+it.each(Object.entries(CASES))('the advice on %s removes its message, and causes no other', (_name, each) => {
+  const {
+    advice,
+    edit: [old, replacement],
+    code = 0,
+  } = each;
+  const scenario = ['scenario: advice', ...each.scenario].join('\n');
+  const before = reportOf(scenario);
+  expect(before.text).toMatch(advice);
+  expect(before.text).not.toContain('always: []');
+  const after = reportOf(scenario.replace(old, replacement.replace('$1', advice.exec(before.text)![1]!)));
+  expect(after.text).not.toMatch(advice);
+  expect(before.notes, after.text).toEqual(expect.arrayContaining(after.notes));
+  expect(after.code, after.text).toBe(code);
+});
+
+it('the command that `new` suggests for a path creates that file', () => {
+  const directory = directoryWith({ 'scenarios/other.yaml': '' });
+  const [, command] = /splitbrain (new .*)/.exec(splitbrain(['new', 'scenarios/mine'], { directory }).stderr)!;
+  splitbrain(command!.split(' '), { directory });
+  expect(existsSync(join(directory, 'scenarios/mine.yaml'))).toBe(true);
+});
+
+it('the hunt that a pass with a planted bug suggests finds that bug', () => {
+  const directory = directoryWith({ 'a.yaml': 'scenario: a\nprotocol: paxos\nrun: { seeds: 1 }' });
+  const { stdout } = splitbrain(['run', 'a.yaml', '--bug', 'own-value-always'], { directory });
+  const [, command] = /splitbrain (hunt .*)/.exec(stdout)!;
+  expect(splitbrain(command!.split(' '), { directory }).code).toBe(1);
+});
+
+it('a protocol that reports no commands gets a note on exactly-once, which is inconclusive only if it is listed', () => {
+  const protocol = `import { applyCommand, defineProtocol, earlierResult, emptyState, Node } from 'splitbrain';
+    class Server extends Node {
+      state = emptyState();
+      onRequest(client, request) {
+        const result = earlierResult(this.state, request) ?? applyCommand(this.options.model, this.state, request);
+        this.send(client, { type: 'Reply', session: request.session, sequence: request.sequence, result });
+      }
+    }
+    export default defineProtocol({
+      name: 'one', about: 'One server.', node: Server, nodes: 1,
+      receives: { Request: true }, timers: {}, workloads: ['register'],
+    });`;
+  const directory = directoryWith({ 'one.mjs': protocol, 'a.yaml': `scenario: a\nprotocol: ./one.mjs\n${SHORT}` });
+  const { code, stdout, stderr } = splitbrain(['run', 'a.yaml', '--deny-warnings'], { directory });
+  expect(code, stderr).toBe(0);
+  expect(stdout.match(/.*exactly-once/g)).toEqual([expect.stringMatching(/^◌/)]);
+  expect(splitbrain(['run', 'a.yaml', '--set', 'expect.always=[all, exactly-once]'], { directory }).code).toBe(3);
+});
