@@ -187,7 +187,7 @@ expect: { metrics: { recovery-time.max: { atMost: 25s } } }`;
     const file = written({ 'a.yaml': text });
     const runs: RunResult[] = [];
     const [result] = (await library.run(file, { jobs: 1, onRun: (run) => runs.push(run) })).scenarios;
-    const remarks = result!.diagnostics.filter(({ message }) => message.includes('in step with a timer'));
+    const remarks = result!.diagnostics.filter(({ message }) => message.includes('the fixed time of'));
     return { verdict: result!.verdict, runs, remarks };
   }
 
@@ -207,6 +207,18 @@ expect: { metrics: { recovery-time.max: { atMost: 25s } } }`;
       const text = beat('10s', bound).replace(', loss: 1%', '');
       expect((await outcomeOf(text)).remarks).toMatchObject([{ severity: 'note' }]);
     }
+  });
+
+  it('gets a note in a seed that is selected alone, if another phase misses the bound', () => {
+    const reportOf = (text: string) => splitbrain(['run', written({ 'a.yaml': text }), '--seed', '1', '--deny-warnings']);
+    expect(reportOf(beat('10s'))).toMatchObject({ code: 0, stdout: expect.stringContaining('only because') });
+    expect(reportOf(beat('10s', '{ atMost: 3100ms }')).stdout).not.toContain('◌');
+  });
+
+  it('gets a note without a bound even in the worst phase, which the suggested range ends', async () => {
+    const text = beat('10010ms', '{}').replace(', loss: 1%', '');
+    const [, range] = /'(at: [^']+)'/.exec((await outcomeOf(text)).remarks[0]!.message)!;
+    expect((await outcomeOf(text.replace(/at: [^,]+/, range!))).remarks).toEqual([]);
   });
 
   it('costs a constant number of runs, and none for a wide range', async () => {

@@ -16,7 +16,7 @@ describe('under a degrading fault', () => {
     const result = swept({ protocol: 'primary-backup', run, faults });
     expect(result.metrics.unavailability!.min).toBeGreaterThan(300);
     expect(result.metrics['recovery-time']!.min).toBeGreaterThan(1000);
-    expect(textOf(result)).toMatch(/unavailability.*degraded for.*throughput [\d.]+ \/s during the fault/s);
+    expect(textOf(result)).toMatch(/degraded for.*requests [\d,]+ ok/s);
   });
 
   it('the longest doubt counts', () => {

@@ -17,14 +17,14 @@ const outage = (client: string | null, seconds: number, goesOn = false): ClientO
 /** Returns the lines about outages, without their heading. */
 function told(...runs: readonly (readonly ClientOutage[])[]): readonly string[] {
   const results = runs.map((outages, index): RunResult => runOf(index + 1, { outages }));
-  const lines = defaultReport([resultOf(results)], { painter: plainPainter, columns: 180 }).split('\n');
+  const lines = defaultReport([resultOf(results)], { painter: plainPainter, columns: 180, verbose: true }).split('\n');
   const from = lines.findIndex((line) => line.startsWith('outages'));
   if (from < 0) return [];
   const after = lines.slice(from + 1);
   return [lines[from]!, ...after.slice(0, after.indexOf(''))].map((line) => line.slice(12));
 }
 
-describe('the outages of a report', () => {
+describe('the outages of a verbose report', () => {
   it('name the client, duration and seed, with the worst first', () => {
     expect(told([outage('c2', 3)], [outage('c1', 4), outage('c2', 121)])).toEqual([
       'for 121 s starting at 2 s, no read of c2 succeeded within 1 s (seed 2)',
