@@ -210,7 +210,8 @@ expect: { metrics: { recovery-time.max: { atMost: 25s } } }`;
   });
 
   it('gets a note in a seed that is selected alone, if another phase misses the bound', () => {
-    const reportOf = (text: string) => splitbrain(['run', written({ 'a.yaml': text }), '--seed', '1', '--deny-warnings']);
+    const reportOf = (text: string) =>
+      splitbrain(['run', written({ 'a.yaml': text }), '--seed', '1', '--deny-warnings']);
     expect(reportOf(beat('10s'))).toMatchObject({ code: 0, stdout: expect.stringContaining('only because') });
     expect(reportOf(beat('10s', '{ atMost: 3100ms }')).stdout).not.toContain('◌');
   });

@@ -11,8 +11,8 @@ function swept(text: string, metrics = '') {
   for (const run of runs) sweep.add(run);
   const result = sweep.finish();
   const caveats = result.diagnostics.filter(({ message }) => message.includes('not the whole answer'));
-  expect(caveats.filter(({ isDetail }) => !isDetail).length).toBeLessThanOrEqual(1);
-  return { ...result, runs, caveat: caveats[0], notes: caveats.map(({ message }) => message).join() };
+  expect(caveats.length).toBeLessThanOrEqual(1);
+  return { ...result, runs, caveat: caveats[0] };
 }
 
 const raft = 'protocol: { use: raft, electionTimeout: 1..2s, heartbeat: 200ms }\nnodes: 3';
@@ -99,12 +99,12 @@ run: { for: 9s, settle: 1s }\nfaults: [{ at: 3200ms, crash: all, for: 4300ms }]`
   it('get a note if the idle time after a failover is part of the recovery time', () => {
     const text = `${raft}\nclients: { count: 1, rate: 5/s, timeout: 2s, retry: { attempts: 1 }, phases: { mixed: 5s, idle: 10s } }
 run: { for: 19s, settle: 1s }\nfaults: [{ at: 4s, pause: leader, for: forever }]`;
-    expect(swept(text).notes).toContain('too rarely');
+    expect(swept(text).caveat?.message).toContain('too rarely');
   });
 
   it('do not turn one client that is cut off into outages of the service without a word', () => {
     const text = `${raft}\n${writers('10/m', 5)}\nrun: { for: 60s }\nfaults: [{ at: 10s, isolate: c1, for: 40s }]`;
-    expect(swept(text).notes).toContain('Only 1 client waited');
+    expect(swept(text).caveat?.message).toContain('Only 1 client waited');
   });
 });
 

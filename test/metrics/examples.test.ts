@@ -202,6 +202,8 @@ describe('a fault', () => {
       { at: '5s', crash: { any: 3 }, for: 'forever' },
       { at: '4s', restart: 'n1' },
     ];
-    expect(warningsOf(swept({ protocol: 'paxos', nodes: 5, faults }))).toMatch(/^faults\[1\] .* started after the decision/);
+    expect(warningsOf(swept({ protocol: 'paxos', nodes: 5, faults }))).toMatch(
+      /^faults\[1\] .* started after the decision/,
+    );
   });
 });

@@ -118,7 +118,9 @@ describe('a failure detector', () => {
     const erring = sweepWith('20%', '1h');
     expect(erring.verdict).toBe('inconclusive');
     // A mistake needs one delivered and then two lost heartbeats: 100 ms / (0.8 × 0.2²) = 3.1 s.
-    const [, seconds] = /its mean is\s+about\s+([\d.]+) s/.exec(textOf(erring))!;
+    const [, seconds] = /its mean is\s+about\s+([\d.]+) s/.exec(
+      defaultReport([erring], { painter: plainPainter, columns: 80, verbose: true }),
+    )!;
     expect(Number(seconds)).toBeCloseTo(3.1, 0);
   });
 });

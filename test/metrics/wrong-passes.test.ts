@@ -11,11 +11,16 @@ run: { for: 9s, settle: 2s }
 expect: { metrics: { ${metrics} } }`;
   const bound = 'recovery-time: { atMost: 5s }';
 
-  it.each(['', ', { at: 4s, clock: participant2, drift: 0.1% }'])('gets a warning if most requests fail after it%s', (fault) => {
-    expect(swept(halfWorking(bound, fault)).warnings).toEqual([expect.stringMatching(/From 5 s .* still failed.* bound on goodput/)]);
-  });
+  it.each(['', ', { at: 4s, clock: participant2, drift: 0.1% }'])(
+    'gets a warning if most requests fail after it%s',
+    (fault) => {
+      expect(swept(halfWorking(bound, fault)).warnings).toEqual([
+        expect.stringMatching(/From 5 s .* still failed.* bound on goodput/),
+      ]);
+    },
+  );
 
-  it.each([`${bound}, goodput: { atLeast: 1 }`, 'recovery-time: { atMost: 8s }'])('gets none with %s', (metrics) => {
+  it.each([`${bound}, goodput: { atLeast: 1/s }`, 'recovery-time: { atMost: 8s }'])('gets none with %s', (metrics) => {
     expect(swept(halfWorking(metrics))).toMatchObject({ verdict: 'pass', warnings: [] });
   });
 
@@ -32,10 +37,10 @@ it('a crash loop gives the same outage as one crash, if no write succeeds in eit
   const outageOf = (fault: string) =>
     swept(`protocol: { use: primary-backup, mode: asynchronous, minReplicas: 2, lease: 80ms }\nnodes: 3
 clients: { count: 3, rate: 5/s, mix: { read: 9, write: 1 }, retry: { attempts: 1 } }
-faults: [{ at: 3s, crash: n3, ${fault} }]\nrun: { for: 16s }\nexpect: { always: [] }`).metrics['longest-outage']!.max!;
-  const ofOneCrash = outageOf('for: 12s');
-  expect(ofOneCrash).toBeGreaterThan(8_000);
-  expect(outageOf('repeatEvery: 2s, times: 6, for: 1990ms') / ofOneCrash).toBeCloseTo(1, 1);
+faults: [{ at: 3s, crash: n3, ${fault} }]\nrun: { for: 25s }\nexpect: { always: [] }`).metrics['longest-outage']!.max!;
+  const ofOneCrash = outageOf('for: 20s');
+  expect(ofOneCrash).toBeGreaterThan(15_000);
+  expect(outageOf('repeatEvery: 2s, times: 10, for: 1990ms') / ofOneCrash).toBeCloseTo(1, 1);
 });
 
 it.each([
@@ -70,7 +75,9 @@ run: { for: 3s }\nexpect: { metrics: { ${name}: { atMost: 1s } } }`);
 
 it('a property without a deadline says if it held only once the loss had ended', () => {
   const reportAt = (loss: string) =>
-    swept(`protocol: paxos\nnetwork: { loss: ${loss} }\nexpect: { eventually: [{ all-decided: true, within: forever }] }`).report;
+    swept(
+      `protocol: paxos\nnetwork: { loss: ${loss} }\nexpect: { eventually: [{ all-decided: true, within: forever }] }`,
+    ).report;
   expect(reportAt('90%')).toContain('without random loss');
   expect(reportAt('5%')).not.toContain('without random loss');
 });

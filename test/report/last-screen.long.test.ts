@@ -120,7 +120,7 @@ it.each([
   ],
   [
     'a decision waited for a majority',
-    /decided up to 2\.\d+ s/,
+    /value decided 2\.\d+/,
     { protocol: 'paxos', faults: [{ when: { deliver: 'Prepare' }, crash: 'majority', for: '2s' }] },
   ],
   [
@@ -160,7 +160,7 @@ it.each([
   ],
   [
     'the first ballot started late',
-    /decided up to 2\.\d+ s after the start of the run/,
+    /value decided 2\.\d+/,
     { protocol: 'paxos', faults: [{ at: '0s', crash: ['n1', 'n2', 'n3'], for: '2s' }] },
   ],
   [

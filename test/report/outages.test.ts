@@ -52,7 +52,7 @@ describe('the outages of a verbose report', () => {
       { protocol: 'raft', nodes: 3, clients: { count: 3, rate: '5/s' }, run: { for: '12s' }, faults },
       1,
     );
-    const report = defaultReport([result], { painter: plainPainter, columns: 180 });
+    const report = defaultReport([result], { painter: plainPainter, columns: 180, verbose: true });
     expect(report).toMatch(/outages .* most active clients .*\n.* of c2 /);
   });
 

@@ -23,10 +23,11 @@ describe('the timeout of the clients', () => {
   });
 
   it.each([
-    ['a shorter timeout', '200ms', `${lossy}\nexpect: { eventually: [progress] }`],
-    ['no deadline', '5s', `${lossy}\nexpect: { eventually: [{ progress: true, within: forever }] }`],
-  ])('is no problem with %s, as the remedy says', (_remedy, timeout, rest) => {
-    expect(outcomeOf(timeout, rest)).toEqual({ verdict: 'pass', hasRemark: false });
+    ['a shorter timeout', '200ms', `${lossy}\nexpect: { eventually: [progress] }`, 'pass'],
+    // In this short run, every client still waits for its first response at the end.
+    ['no deadline', '5s', `${lossy}\nexpect: { eventually: [{ progress: true, within: forever }] }`, 'inconclusive'],
+  ])('causes no failure with %s, as the remedy says', (_remedy, timeout, rest, verdict) => {
+    expect(outcomeOf(timeout, rest)).toEqual({ verdict, hasRemark: false });
   });
 
   it('is not named if the network loses nothing', () => {

@@ -3,6 +3,8 @@ import { defineMetrics, type MeasuredRun, periodSample, type Samples } from '../
 
 export const GOODPUT = 'goodput';
 
+export const GOODPUT = 'goodput';
+
 /**
  * Service is healthy while its goodput is at least `share` of the baseline. Goodput is measured over the time that
  * `answers` responses normally take.
@@ -33,7 +35,7 @@ export const goodputRecovery = defineMetrics(
     samples: (run) => {
       if (!run.service.hasOperations) return {};
       const inTime = answersInTime(run);
-      return { goodput: [(inTime.length * 1_000_000) / run.endUs], aftermath: recoveryOf(run, inTime) };
+      return { [GOODPUT]: [(inTime.length * 1_000_000) / run.endUs], aftermath: recoveryOf(run, inTime) };
     },
   }),
 );
