@@ -3,8 +3,6 @@ import { defineMetrics, type MeasuredRun, periodSample, type Samples } from '../
 
 export const GOODPUT = 'goodput';
 
-export const GOODPUT = 'goodput';
-
 /**
  * Service is healthy while its goodput is at least `share` of the baseline. Goodput is measured over the time that
  * `answers` responses normally take.
