@@ -5,6 +5,9 @@ import { SEEDS_PER_SCENARIO } from '../../src/features/hunt/generate/result.js';
 import { ScenarioGenerator } from '../../src/features/hunt/generate/scenario-generator.js';
 import { DEFAULT_GENERATOR } from '../../src/features/hunt/generators.js';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { protocols } from '../../src/protocols/registry.js';
+import type { Scenario } from '../../src/scenario/scenario.js';
+import { sized } from '../size.js';
 
 const baseOf = (fields: object) =>
   new BaseScenario({ scenario: 'a', ...fields }, 'a.yaml', defaultRegistry(), DEFAULT_GENERATOR);
@@ -33,3 +36,17 @@ it("the scenario's own options take precedence over those of a bug", () => {
   const witness = { protocol: { use: 'raft' }, bug: 'witness-grants-any-log', options: { n3: { witness: true } } };
   expect(Object.keys(baseOf(witness).scenario.nodeOptions!)).toEqual(['n3']);
 });
+
+it.each([...protocols.map(({ name }) => ({ use: name })), { preset: 'etcd' }, { preset: 'patroni' }])(
+  'a generated scenario of %j is what its document loads as',
+  (protocol) => {
+    const base = baseOf({ protocol });
+    const generator = new ScenarioGenerator(base, { name: 'a', profile: DEFAULT_PROFILE });
+    const dataOf = ({ protocol: _, warnings: __, ...rest }: Scenario) => JSON.parse(JSON.stringify(rest));
+    for (let index = 0; index < sized(4, 40); index += 1) {
+      const generated = generator.of(1 + index * SEEDS_PER_SCENARIO);
+      const [loaded] = base.load(generated.screeningDocument ?? generated.document).scenarios;
+      expect(dataOf(generated.screening ?? generated.scenario)).toEqual(dataOf(loaded!));
+    }
+  },
+);

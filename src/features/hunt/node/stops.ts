@@ -1,14 +1,12 @@
-// A stop that fails no seed is shrunk and saved like a failure. It never enters the corpus, whose files must fail for as
+// A stop that fails no seed is saved like a failure. It never enters the corpus, whose files must fail for as
 // long as their bug exists.
 import { Corpus } from '../../../platform/corpus/corpus.js';
-import { hostOf } from '../../../plugin/host-of.js';
-import { isCostly } from '../../../runner/work.js';
 import { STOPS, severityOf } from '../../../verdicts/table.js';
 import type { HuntResult, StopFinding } from '../generate/result.js';
 import type { FirstStop } from '../generate/tally.js';
 import { type FindingsPlan, shrunkDraft, warn } from './findings.js';
 
-/** Shrinks and saves the stops, the most severe first. */
+/** Saves the stops, and shrinks those without an excuse, the most severe first. */
 export async function stopFindingsOf(stops: Iterable<FirstStop>, plan: FindingsPlan): Promise<readonly StopFinding[]> {
   const ordered = [...stops].sort((a, b) => STOPS.indexOf(a.kind) - STOPS.indexOf(b.kind));
   const findings: StopFinding[] = [];
@@ -20,14 +18,13 @@ export async function stopFindingsOf(stops: Iterable<FirstStop>, plan: FindingsP
 }
 
 async function findingOfStop(stop: FirstStop, budgetMs: number, plan: FindingsPlan): Promise<StopFinding> {
-  const { kind, property, seed, run } = stop;
-  const { name, protocol } = plan.subject.scenario;
+  const { kind, property, seed } = stop;
+  const { name } = plan.subject.scenario;
   const severity = severityOf(kind);
-  // Shrinking takes minutes if runs are costly, which an excused stop does not justify.
-  const isTooCostly = severity === 'note' && (isCostly(run) || hostOf(protocol).runsExecutables);
   const directory = plan.outputDir === null ? null : new Corpus(plan.outputDir, null);
   const shrinking = {
-    budgetMs: isTooCostly ? 0 : budgetMs,
+    // The hunt passes despite an excused stop, so the time is better spent on new seeds.
+    budgetMs: severity === 'note' ? 0 : budgetMs,
     output: directory?.pathOf(`${name}.yaml`),
     stop: { kind, property },
   };
