@@ -101,7 +101,7 @@ describe.skipIf(process.platform === 'win32')('ci/github.yml', () => {
     const environment = { GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: summary, GITHUB_WORKSPACE: directory };
     const { code, stderr } = shell(directory, stepOf('report', 1), environment);
     expect([code, stderr]).toEqual([3, expect.stringContaining('::warning file=scenarios/a.yaml,line=')]);
-    expect(readFileSync(summary, 'utf8')).toContain('| ✔ pass | hunt of raft |');
+    expect(readFileSync(summary, 'utf8')).toContain('| ✔ pass | hunt of scenarios/a.yaml |');
     expect(existsSync(join(directory, 'junit.xml'))).toBe(true);
     expect(shell(directory, stepOf('report', 2))).toMatchObject({
       code: 2,
@@ -199,7 +199,9 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
     const { code, stderr } = step(directory, 'Run scenarios', { 'inputs.hunt': 'true' });
     expect([code, stderr]).toEqual([1, expect.stringContaining('::error file=scenarios/a.yaml')]);
     expect(read('summary.md').match(/^## .*/gm)).toEqual(['## splitbrain: ✖ fail']);
-    expect(read('summary.md')).toContain('| ✖ fail | hunt of store | violates linearizable |\n| ✔ pass | calm |');
+    expect(read('summary.md')).toContain(
+      '| ✖ fail | hunt of scenarios/a.yaml | violates linearizable |\n| ✔ pass | calm |',
+    );
     expect(read('splitbrain-report/junit.xml')).toMatch(/<testsuite name="calm"[\s\S]*<testsuite name="hunt of store"/);
     expect(existsSync(join(directory, 'splitbrain-regressions/store-linearizable.yaml'))).toBe(true);
   });

@@ -2,7 +2,7 @@ import { groupBy } from '../../collections/maps.js';
 import { forbiddenMarkOf } from '../../jobs/shrink/forbidden-marks.js';
 import { type Painter, plainPainter } from '../../report/painter.js';
 import type { CommandReport, GateRow, ReportCase, ReportSuite } from '../../report/reporters/command-report.js';
-import { byVerdict, gateLines } from '../../report/reporters/gate.js';
+import { byVerdict, gateLines, isShownAfterPass, placeOf } from '../../report/reporters/gate.js';
 import { codeColumns, escaped, fenced, folded } from '../../report/reporters/markdown.js';
 import { quoted } from '../../report/reproduce.js';
 import { hang, left, plural, printable, stack, widest, withCommas, wrap } from '../../report/terminal/text.js';
@@ -31,6 +31,7 @@ export function huntReport(result: HuntResult): CommandReport {
     text: ({ painter, columns, isPart }) =>
       `${isPart ? stack(detailBlocks(result, painter, columns)) : huntText(result, painter, columns)}\n`,
     ...(result.configurations && { rows: rowsOf(result), hasFindings: true, markdown: () => detailsMarkdown(result) }),
+    afterPass: ({ painter, columns }) => [...warningBlocks(result, painter, columns), limitLines(result, columns)],
     document: () => result,
   };
 }
@@ -50,7 +51,7 @@ export function huntText(result: HuntResult, painter: Painter, columns: number):
 function rowsOf({ configurations = [], regressions, diagnostics, target }: HuntResult): readonly GateRow[] {
   return [
     ...configurations.map((each) => {
-      return { label: `hunt of ${each.name}`, file: each.target, verdict: each.verdict, reason: reasonOf(each) };
+      return { label: titleOf(each), file: each.target, verdict: each.verdict, reason: reasonOf(each) };
     }),
     ...regressions.map((each) => ({
       label: each.file,
@@ -62,6 +63,10 @@ function rowsOf({ configurations = [], regressions, diagnostics, target }: HuntR
       ({ message }): GateRow => ({ label: 'hunt', file: target, verdict: 'inconclusive', reason: message }),
     ),
   ];
+}
+
+function titleOf({ target, variant }: HuntResult): string {
+  return `hunt of ${placeOf({ file: target, variant: variant ?? null })}`;
 }
 
 function outcomeOf({ verdict, text }: Regression): string {
@@ -115,8 +120,9 @@ function detailBlocks(result: HuntResult, painter: Painter, columns: number): re
   return [
     ...notableIn(result).map((each) => [searchText(each, painter, columns)]),
     ...result.regressions.filter(({ verdict }) => verdict !== 'pass').map(({ text }) => [text]),
-    checkedTexts(result).flatMap((text) => hang('– ', wrap(printable(text), columns - 2))),
-    skippedTexts(result).flatMap((text) => hang('– ', wrap(printable(`not hunted: ${text}`), columns - 2))),
+    checkedTexts(result).flatMap((text) => noteLines(text, columns)),
+    skippedTexts(result).flatMap((text) => noteLines(`not hunted: ${text}`, columns)),
+    reachTexts(result).flatMap((text) => noteLines(text, columns)),
   ];
 }
 
@@ -127,10 +133,56 @@ function checkedTexts(result: HuntResult): readonly string[] {
     .filter((each) => !notable.includes(each))
     .flatMap((each) => {
       const checks = each.evidence && checksText(each.evidence);
-      const detected = detectableText(each);
-      const power = detected === null ? '' : `. It would have seen ${detected}`;
-      return checks ? `the hunt of ${each.name} checked ${checks}${power}` : [];
+      return checks ? `the ${titleOf(each)} checked ${checks}` : [];
     });
+}
+
+function warningBlocks(
+  { configurations = [] }: HuntResult,
+  painter: Painter,
+  columns: number,
+): readonly (readonly string[])[] {
+  return configurations.map((each) => {
+    const shown = each.diagnostics.filter(
+      (diagnostic) => isShownAfterPass(diagnostic) || isAcceptedFinding(diagnostic),
+    );
+    const stops = (each.stops ?? []).filter(({ severity }) => severity !== 'note');
+    const lines = [...diagnosticLines(shown, columns), ...stops.flatMap((stop) => stopLines(stop, columns))];
+    return lines.length === 0 ? [] : [painter.bold(printable(titleOf(each))), ...lines];
+  });
+}
+
+function limitLines(result: HuntResult, columns: number): readonly string[] {
+  const { skipped = [] } = result;
+  const unhunted = `${plural(skipped.length, 'scenario')} had no separate hunt; '--reporter verbose' says why`;
+  return [...(skipped.length === 0 ? [] : [unhunted]), ...reachTexts(result)].flatMap((text) =>
+    noteLines(text, columns),
+  );
+}
+
+/** Says once what the hunts that passed would have seen. The shortest of them decides that. */
+function reachTexts({ configurations = [] }: HuntResult): readonly string[] {
+  const passed = configurations.filter(({ verdict }) => verdict === 'pass');
+  const gaps = passed
+    .filter((each) => uncheckedIn(each).length > 0)
+    .map((each) => `the ${titleOf(each)} did not check ${uncheckedIn(each).join(', ')}`);
+  const [detected] = passed
+    .toSorted((a, b) => a.generatedScenarios - b.generatedScenarios)
+    .flatMap((each) => detectableText(each) ?? []);
+  if (detected === undefined) return gaps;
+  return [...gaps, `in the properties that it checked, each passing hunt would have seen ${detected}`];
+}
+
+function uncheckedIn({ evidence }: HuntResult): readonly string[] {
+  return Object.entries(evidence?.checks ?? {}).flatMap(([name, seeds]) => (seeds === 0 ? name : []));
+}
+
+function noteLines(text: string, columns: number): readonly string[] {
+  return hang('– ', wrap(printable(text), columns - 2));
+}
+
+function diagnosticLines(diagnostics: readonly Diagnostic[], columns: number): readonly string[] {
+  return diagnostics.flatMap((each) => hang('◌ ', wrap(diagnosticText(each), columns - 2)));
 }
 
 function skippedTexts({ skipped = [] }: HuntResult): readonly string[] {
@@ -145,9 +197,9 @@ function detailsMarkdown(result: HuntResult): string {
     const scenarios = [...each.findings, ...(each.stops ?? [])].map(({ file, text }) =>
       folded(`Scenario ${file ?? '(not saved)'}`, [fenced(text.trimEnd())]),
     );
-    if (first === undefined) return [folded(`Notes on the hunt of ${each.name}`, [report]), ...scenarios];
+    if (first === undefined) return [folded(`Notes on the ${titleOf(each)}`, [report]), ...scenarios];
     return [
-      `**hunt of ${escaped(each.name)}**: ${escaped(first.message.split('\n')[0]!)}`,
+      `**${escaped(titleOf(each))}**: ${escaped(first.message.split('\n')[0]!)}`,
       folded('Counterexample', [report]),
       ...scenarios,
     ];
@@ -169,7 +221,7 @@ function searchText(result: HuntResult, painter: Painter, columns: number): stri
   return stack([
     [headline(result, painter)],
     findings.length === 0 ? evidenceLines(result, columns) : [],
-    diagnostics.flatMap((each) => hang('◌ ', wrap(diagnosticText(each), columns - 2))),
+    diagnosticLines(diagnostics, columns),
     unreachedMarks.length === 0 ? [] : wrap(printable(`never reached: ${unreachedMarks.join(', ')}`), columns),
     ...regressions.filter(({ verdict }) => verdict !== 'pass').map(({ text }) => text.split('\n')),
     ...(result.stops ?? []).map((stop) => stopLines(stop, columns)),
@@ -204,6 +256,8 @@ function evidenceLines(result: HuntResult, columns: number): readonly string[] {
   const { virtualTimeMs, operations, faults, timeout } = evidence;
   const checks = checksText(evidence);
   const detected = detectableText(result);
+  const unchecked = uncheckedIn(result);
+  const exception = unchecked.length === 0 ? '' : `, but no failure of ${unchecked.join(', ')}`;
   const covered = Object.entries(evidence.recoveries ?? {}).map(([name, count]) => `${name} ${withCommas(count)}`);
   const byCount = Object.entries(faults).sort(([one, a], [other, b]) => b - a || (one < other ? -1 : 1));
   const rows = [
@@ -218,14 +272,21 @@ function evidenceLines(result: HuntResult, columns: number): readonly string[] {
     ...(covered.length === 0 ? [] : [['covered', covered.join(', ')] as const]),
     ...(timeout === undefined ? [] : [['timeout', timeoutText(timeout)] as const]),
     ...(checks === null ? [] : [['checked', checks] as const]),
-    ...(detected === null ? [] : [['detectable', detected] as const]),
+    ...(detected === null ? [] : [['detectable', detected + exception] as const]),
   ] as const;
   return rows.flatMap(([label, text]) => hang(left(label, 12), wrap(printable(text), columns - 12)));
 }
 
 /** The seeds of one scenario tend to fail together, so only the scenarios count as independent trials. */
-function detectableText({ verdict, generatedScenarios, crashPoints, configurations }: HuntResult): string | null {
+function detectableText({
+  verdict,
+  generatedScenarios,
+  crashPoints,
+  configurations,
+  evidence,
+}: HuntResult): string | null {
   if (verdict !== 'pass' || crashPoints !== undefined || configurations !== undefined) return null;
+  if (evidence?.checks !== undefined && Object.values(evidence.checks).every((seeds) => seeds === 0)) return null;
   const period = Math.floor(generatedScenarios / RULE_OF_THREE);
   if (period < 2) return 'only a failure that occurs in most generated scenarios';
   return `a failure that occurs in 1 of ${withCommas(period)} generated scenarios, with 95 % confidence`;

@@ -346,6 +346,7 @@ const stopFinding = v.object({
 const search = v.object({
   name: text,
   target: text,
+  variant: v.optional(text),
   verdict,
   isUnreliable: v.boolean(),
   seeds: v.object({ run: count, passed: count, failed: count, inconclusive: count, lost: count, earlier: count }),

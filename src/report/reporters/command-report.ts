@@ -15,6 +15,8 @@ export interface CommandReport {
   readonly rows?: readonly GateRow[];
   /** The terminal report, ending with a line break unless it is empty. */
   text(layout: TextLayout): string;
+  /** @internal The blocks of lines that follow the table of a gate that passes. */
+  afterPass?(layout: TextLayout): readonly (readonly string[])[];
   /** The fields of the JSON report that are specific to the command. */
   document(): object;
   /** The Markdown that follows the table of rows. */

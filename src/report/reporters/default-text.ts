@@ -3,9 +3,9 @@ import { labelOf } from '../label.js';
 import { skippedLines } from '../skipped.js';
 import { defaultReport } from '../terminal/default-report.js';
 import { warningLines } from '../terminal/remarks.js';
-import { stack } from '../terminal/text.js';
+import { printable, stack } from '../terminal/text.js';
 import { verdictLine } from '../terminal/verdict.js';
-import { gateLines, gateRows, gateTotals, gateVerdict, partsOf } from './gate.js';
+import { gateLines, gateRows, gateTotals, gateVerdict, isShownAfterPass, partsOf, placeOf, rowOf } from './gate.js';
 import { historiesReport } from './histories.js';
 import type { ReportContext, Reporter } from './reporter.js';
 
@@ -25,6 +25,7 @@ export function textFor(results: readonly ScenarioResult[], context: ReportConte
   const { painter, columns, quiet, failureOf, skipped, unmatched, shard } = context;
   const parts = partsOf(context);
   const hasFailedPart = parts.length > 0 && [...results, ...parts].some(({ verdict }) => verdict !== 'pass');
+  if (context.hunt !== undefined && !hasFailedPart && !verbose) return passedGateText(results, context);
   if (context.hunt !== undefined || hasFailedPart) return gateText(results, context, verbose);
   const isShard = shard !== null;
   const report = defaultReport(results, { painter, columns, quiet, verbose, failureOf, skipped, unmatched, isShard });
@@ -33,6 +34,29 @@ export function textFor(results: readonly ScenarioResult[], context: ReportConte
     ...(report === '' ? [] : [`${report}\n`]),
     ...shown.map((part) => part.text({ painter, columns, verbose })),
   ].join('\n');
+}
+
+/** Prints one table, then the warnings, and then the limits of the hunt. */
+function passedGateText(results: readonly ScenarioResult[], context: ReportContext): string {
+  const { painter, columns, comparison, hunt, skipped = [] } = context;
+  const ofSweep = results.map((result) => ({ ...rowOf(result), label: placeOf(result.scenario) }));
+  const rows = [...ofSweep, ...(hunt?.rows ?? [])];
+  const warningsOf = (result: ScenarioResult) => {
+    const lines = warningLines(
+      { ...result, diagnostics: result.diagnostics.filter(isShownAfterPass) },
+      painter,
+      columns,
+    );
+    return lines.length === 0 ? [] : [painter.bold(printable(placeOf(result.scenario))), ...lines];
+  };
+  const text = stack([
+    gateLines(rows, painter, columns),
+    skippedLines(skipped, painter, columns),
+    ...results.map(warningsOf),
+    ...[comparison, hunt].flatMap((part) => part?.afterPass?.({ painter, columns }) ?? []),
+    verdictLine(gateVerdict(results, context), gateTotals(rows, context), painter, columns),
+  ]);
+  return `${text}\n`;
 }
 
 /** Prints the details first, so that the end of a CI log shows one verdict for each scenario. */

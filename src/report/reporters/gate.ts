@@ -1,6 +1,7 @@
 // A sweep, its comparison with a baseline and its hunt form one gate, in which each scenario has one verdict.
-import type { ScenarioResult, Verdict } from '../../runner/result.js';
+import type { Diagnostic, ScenarioResult, Verdict } from '../../runner/result.js';
 import { displayLabel } from '../../text/names.js';
+import { EXCUSES } from '../../verdicts/table.js';
 import { comparedVerdict, worstVerdict } from '../../verdicts/verdicts.js';
 import { labelOf } from '../label.js';
 import type { Painter } from '../painter.js';
@@ -37,11 +38,21 @@ export function gateRows(results: readonly ScenarioResult[], { comparison, hunt 
   return [...(hunt?.rows ?? []), ...scenarios, ...compared].sort(byVerdict);
 }
 
+/** Names a scenario by its file and its variant, such as `tests/crash.yaml[nodes=3]`. */
+export function placeOf({ file, variant }: { readonly file: string; readonly variant: string | null }): string {
+  return labelOf({ name: file, variant });
+}
+
+/** A gate that passes shows its warnings, and only those notes that explain why something did not fail it. */
+export function isShownAfterPass({ severity, kind, code }: Diagnostic): boolean {
+  return severity !== 'note' || code === 'known-finding' || EXCUSES.some((excuse) => excuse === kind);
+}
+
 export function byVerdict(a: { readonly verdict: Verdict }, b: { readonly verdict: Verdict }): number {
   return WORST_FIRST.indexOf(a.verdict) - WORST_FIRST.indexOf(b.verdict);
 }
 
-function rowOf(result: ScenarioResult): GateRow {
+export function rowOf(result: ScenarioResult): GateRow {
   const { scenario, verdict, evidence } = result;
   const violated = evidence.firstFailure?.violation.property;
   const reason =
@@ -63,9 +74,12 @@ export function gateTotals(rows: readonly GateRow[], { unmatched = [] }: Gate = 
 /** Formats rows for the terminal. */
 export function gateLines(rows: readonly GateRow[], painter: Painter, columns: number): readonly string[] {
   const badgeWidth = widest(rows.map(({ verdict }) => badge(verdict, painter))) + 2;
-  const labelWidth = widest(rows.map(({ label }) => printable(label))) + 2;
+  // One long path must not move the reasons of all other rows to their own lines.
+  const fits = (label: string) => badgeWidth + widthOf(label) + NARROWEST_REASON <= columns;
+  const cellOf = (label: string) => `${printable(label)}  `;
+  const labelWidth = widest(['', ...rows.map(({ label }) => cellOf(label)).filter(fits)]);
   return rows.flatMap(({ verdict, label, reason }) => {
-    const start = left(badge(verdict, painter), badgeWidth) + left(printable(label), labelWidth);
+    const start = left(badge(verdict, painter), badgeWidth) + left(cellOf(label), labelWidth);
     const room = columns - widthOf(start);
     if (room >= NARROWEST_REASON) return hang(start, wrap(printable(reason), room));
     return [start.trimEnd(), ...hang(' '.repeat(badgeWidth), wrap(printable(reason), columns - badgeWidth))];

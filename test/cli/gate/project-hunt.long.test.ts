@@ -30,7 +30,10 @@ it('hunts each configuration once, says what it skipped, and gives the same resu
 it('fails a sweep until the finding is fixed, and stores no position', () => {
   const { directory, cli, write } = project({ 'store.js': store({ isDurable: false }) });
   const failed = cli('run --hunt --reporter json=report.json');
-  expect(failed).toMatchObject({ code: 1, stdout: expect.stringContaining('hunt of store  violates linearizable') });
+  expect(failed).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining('hunt of tests/a.yaml  violates linearizable'),
+  });
   expect(JSON.parse(readFileSync(join(directory, 'report.json'), 'utf8')).verdict).toBe('fail');
   expect(cli('merge report.json').code).toBe(1);
   write('store.js', store({ isDurable: true }));
@@ -62,7 +65,7 @@ it('fails with --deny-warnings if the hunt warns about a stop, also when the sha
   expect(cli('run --hunt')).toMatchObject({
     code: 0,
     stdout: expect.stringMatching(
-      /no failure in 8 seeds, with \d warnings?: leader stopped\s+for\s+good;\s+'run\s+--deny-warnings'/,
+      /no failure in 8 seeds, with \d warnings?:\s+leader\s+stopped\s+for\s+good;\s+'run\s+--deny-warnings'/,
     ),
   });
   expect(cli('run --hunt --deny-warnings').code).toBe(1);
@@ -96,7 +99,7 @@ it('prints the verdict of a passing gate once and last, and calls a note what --
   const { code, stdout } = cli('run --hunt --hunt-seeds 4 --deny-warnings');
   expect([code, stdout]).toEqual([0, expect.stringContaining("◌ the hunt reached the mark 'recovered'")]);
   expect(stdout).not.toContain('warning');
-  expect(stdout).toMatch(/hunt of store +no failure in 4 seeds\n✔ PASS +calm .*\n\n✔ PASS +2 passed\n$/);
+  expect(stdout).toMatch(/hunt of tests.a.yaml +no failure in 4 seeds\n.*\n\n✔ PASS +2 passed\n$/s);
   expect(cli('run --hunt-seeds 4')).toMatchObject({ code: 2, stderr: expect.stringContaining('requires --hunt') });
 });
 
@@ -107,7 +110,7 @@ it('denies a warning of a hunt that is not about a stop, also in a stored report
   });
   const { code, stdout } = cli('run --hunt --hunt-seeds 4 --reporter default --reporter json=report.json');
   expect([code, stdout]).toEqual([0, expect.stringContaining('no failure in 4 seeds, with 1 warning')]);
-  expect(cli('merge report.json --deny-warnings').stdout).toMatch(/✖ FAIL +hunt of store/);
+  expect(cli('merge report.json --deny-warnings').stdout).toMatch(/✖ FAIL +hunt of tests.a.yaml/);
 });
 
 it('takes a directory of bundled scenarios', () => {
@@ -133,4 +136,25 @@ it.each([
 ])('refuses `%s` in the project file', (setting, message) => {
   const { cli } = project({ 'splitbrain.yaml': `scenarios: [tests]\n${setting}\n` });
   expect(cli('hunt')).toMatchObject({ code: 2, stderr: expect.stringContaining(message) });
+});
+
+it('a passing gate names files and variants, and says once what its hunts did and did not check', () => {
+  const { cli } = project({
+    'tests/a.yaml': `scenario: detector
+protocol: heartbeat
+run: { for: 1s, seeds: 1 }
+variants: { two: { nodes: 2 }, three: { nodes: 3 } }`,
+  });
+  const { code, stdout } = cli('run --hunt --hunt-seeds 4 --reporter json=report.json');
+  const [table, limits, ...rest] = stdout.split('\n\n').map((block) => block.replace(/\s+/g, ' '));
+  expect([code, rest]).toEqual([0, ['✔ PASS 4 passed ']]);
+  expect(table).toMatch(/^✔ PASS tests.a.yaml\[two\] .* hunt of tests.a.yaml\[three\] /);
+  expect(limits).toContain('[two] did not check strong-completeness');
+  expect(limits!.match(/would have seen/g)).toHaveLength(1);
+  expect(cli('merge report.json --reporter verbose').stdout).toContain('hunt of tests/a.yaml[two] checked');
+});
+
+it('a hunt notes where its preset was not compared with the product', () => {
+  const { json } = project({ 'tests/a.yaml': 'scenario: a\nprotocol: { preset: etcd, snapshotEvery: 100 }' });
+  expect(JSON.stringify(json('hunt tests/a.yaml --seeds 1').diagnostics)).toContain("compared for 'snapshotEvery'");
 });

@@ -6,7 +6,7 @@ import { plural, printable } from '../../../report/terminal/text.js';
 import { changeLimit } from '../../../text/quantities.js';
 import { isSuccessRate } from '../tolerance.js';
 import { comparisonPage } from './page.js';
-import { comparisonText } from './text.js';
+import { comparisonText, scenarioLines } from './text.js';
 import {
   ACCEPT,
   COLUMNS,
@@ -25,11 +25,15 @@ import {
 
 /** Converts a comparison to the format that reporters accept. */
 export function comparisonReport(comparison: Comparison): CommandReport {
+  const notable = comparison.scenarios.filter(({ worseSeeds = [], remarks }) => {
+    return worseSeeds.length > 0 || remarks.some(({ severity }) => severity === 'warning');
+  });
   return {
     command: 'compare',
     verdict: comparison.verdict,
     suites: comparison.scenarios.map(suiteOf),
-    hasFindings: comparison.scenarios.some(({ worseSeeds = [] }) => worseSeeds.length > 0),
+    hasFindings: notable.length > 0,
+    afterPass: (layout) => notable.map((each) => scenarioLines(each, layout)),
     text: (layout) => comparisonText(comparison, layout),
     document: () => comparison,
     rows: comparison.scenarios.map((each) => {

@@ -37,7 +37,10 @@ export function comparisonText(comparison: Comparison, layout: TextLayout): stri
   return `${text}\n`;
 }
 
-function scenarioLines(scenario: ScenarioComparison, { painter, columns, verbose }: TextLayout) {
+export function scenarioLines(
+  scenario: ScenarioComparison,
+  { painter, columns, verbose }: TextLayout,
+): readonly string[] {
   const paints = { unchanged: String, better: painter.good, worse: painter.warn, regression: painter.bad };
   const related = verbose ? [] : relatedLines(scenario).flatMap((line) => wrap(line, columns - 4));
   const shown = verbose ? changedOf(scenario) : mainChangeOf(scenario);

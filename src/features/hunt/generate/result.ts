@@ -104,6 +104,8 @@ export interface HuntResult {
   readonly name: string;
   /** The scenario file or protocol, as the user specified it. */
   readonly target: string;
+  /** In the result of a configuration, the variant of `target` that it comes from. */
+  readonly variant?: string | undefined;
   /** The combined verdict of the generated scenarios and the regression scenarios. */
   readonly verdict: Verdict;
   /** True if seeds were lost or a seed was nondeterministic. */

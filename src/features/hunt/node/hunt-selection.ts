@@ -88,7 +88,9 @@ export async function huntSelection(selection: Selection, plan: HuntPlan, option
           },
         ]
       : [];
-    outcomes.push({ ...outcome, result: withGaps(outcome.result, gaps) });
+    const { variant } = sources[0]!.scenario;
+    const result = { ...withGaps(outcome.result, gaps), ...(variant !== null && { variant }) };
+    outcomes.push({ ...outcome, result });
   }
   const configurations = outcomes.map(({ result }) => result);
   const result: HuntResult = {

@@ -13,6 +13,7 @@ import { MAX_BATCH, type SeedSource } from '../../../platform/sweeps/seed-source
 import { quoted } from '../../../report/reproduce.js';
 import { knownEntryOf } from '../../../runner/checks/findings.js';
 import type { Diagnostic } from '../../../runner/result.js';
+import { presetNotes } from '../../../runner/sweep/caveats/presets.js';
 import { diagnosticOf } from '../../../runner/verdict/facts.js';
 import { isCostly } from '../../../runner/work.js';
 import { commandVerdict, findingOf, scenarioVerdict } from '../../../verdicts/verdicts.js';
@@ -98,7 +99,10 @@ export async function huntSubject(
   const isSaved = areSaved && (resumed === null || (await attempt(savePosition(resumed, key, position), options)));
   // A failure ends the search early, and shows that the faults had an effect.
   const gaps = seeds.failed > 0 ? [] : [...calibrationFacts(subject, settings.profile), ...checks.facts];
-  const remarks = [...gaps, ...droppedExpectations(plan.sources ?? [], tally.marks)].map((fact) => diagnosticOf(fact));
+  const ofPreset = presetNotes({ scenario: subject.scenario, evidence: { marks: new Set(marks) } });
+  const remarks = [...gaps, ...ofPreset, ...droppedExpectations(plan.sources ?? [], tally.marks)].map((fact) =>
+    diagnosticOf(fact),
+  );
   const diagnostics = withReplay([...reported, ...tally.diagnostics, ...remarks], undecided);
   const own = scenarioVerdict({ seeds: { ...seeds, planned: tried }, expectations: [], diagnostics });
   const { verdict, isUnreliable } = commandVerdict([{ verdict: own, diagnostics }]);

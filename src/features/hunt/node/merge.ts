@@ -33,7 +33,7 @@ export async function mergeHunts(
 }
 
 function merged(shards: readonly HuntResult[], interrupted: readonly Diagnostic[] = []): HuntResult {
-  const { name, target, unreachedMarks, skipped } = shards[0]!;
+  const { name, target, variant, unreachedMarks, skipped } = shards[0]!;
   const configurations = shards[0]!.configurations?.map((_, index) =>
     merged(shards.flatMap((shard) => shard.configurations?.[index] ?? [])),
   );
@@ -43,6 +43,7 @@ function merged(shards: readonly HuntResult[], interrupted: readonly Diagnostic[
   return {
     name,
     target,
+    ...(variant !== undefined && { variant }),
     ...totals,
     verdict: worstVerdict([totals.verdict, ...interrupted.map(() => 'inconclusive' as const)]),
     findings:

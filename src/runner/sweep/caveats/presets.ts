@@ -4,10 +4,12 @@ import { findPreset } from '../../../protocols/presets/index.js';
 import type { Difference, Preset } from '../../../protocols/presets/preset.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { optionsFor } from '../../build-simulation.js';
-import type { ScenarioResult } from '../../result.js';
 import type { Fact } from '../../verdict/facts.js';
 
-type Totals = Pick<ScenarioResult, 'scenario' | 'evidence'>;
+interface Totals {
+  readonly scenario: Scenario;
+  readonly evidence: { readonly marks: { has(mark: string): boolean } };
+}
 
 /** A nemesis can have many kinds of fault, and the note should stay short. */
 const MOST_NAMED = 5;
