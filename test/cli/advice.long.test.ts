@@ -92,6 +92,19 @@ const CASES: Readonly<Record<string, Case>> = {
     advice: /add '(.*?)' to the list/,
     edit: ['[linearizable', '[$1, linearizable'],
   },
+  'a default deadline that is too short': {
+    scenario: [
+      'protocol: { use: raft, electionTimeout: 150..151ms, preVote: false }',
+      'nodes: 3',
+      'network: { latency: 5ms }',
+      'clients: { count: 1, rate: 5/s }',
+      'run: { for: 1s, settle: 60s, seeds: 1 }',
+      'faults: [{ at: 500ms, crash: all }]',
+      'expect: {}',
+    ],
+    advice: /set 'expect.eventually' to (\[.*?\])/,
+    edit: ['{}', '{ eventually: $1 }'],
+  },
   'a link that is a list': {
     scenario: [...RAFT.slice(0, 2), 'run: { seeds: 1 }', 'faults: [{ at: 1s, block: [leader, follower] }]'],
     advice: /as in '(.*?)'/,

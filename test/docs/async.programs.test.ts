@@ -195,8 +195,11 @@ describe('a project with the tarball and the pinned packages of examples/', () =
     };
     writeFileSync(join(folder.path, 'sessions.yaml'), JSON.stringify(scenario));
     const { output } = run('sessions.yaml');
-    for (const [name, [verdict]] of Object.entries(cases))
-      expect(output).toMatch(new RegExp(`\n${name} +. ${verdict}`));
+    const verdicts = output
+      .match(/^verdict .*/gm)!
+      .join()
+      .match(/[A-Z]+/g);
+    expect(verdicts).toEqual(Object.values(cases).map(([verdict]) => verdict));
     expect(output.replace(/\s+/g, ' ')).toContain("'db: { system: postgres }' runs the real PostgreSQL");
     expect(output).not.toContain('[node,');
   });
@@ -217,7 +220,7 @@ describe('a project with the tarball and the pinned packages of examples/', () =
     };
     writeFileSync(join(folder.path, 'slow-commit.yaml'), JSON.stringify(scenario));
     const { output } = run('slow-commit.yaml');
-    expect(output).toMatch(/fast +✔ PASS.*\nslow +. INCONCLUSIVE/);
+    expect(output).toMatch(/fast +slow\nverdict +✔ PASS +. INCONCLUSIVE/);
     expect(output.replace(/\s+/g, ' ')).toContain('A real PostgreSQL answers at once');
   });
 
@@ -246,7 +249,7 @@ describe('a project with the tarball and the pinned packages of examples/', () =
     };
     writeFileSync(join(folder.path, 'transactions.yaml'), JSON.stringify(scenario));
     const { output } = run('transactions.yaml');
-    expect(output).toMatch(/usual +. INCONCLUSIVE.*\nserial +✔ PASS/);
+    expect(output).toMatch(/usual +serial\nverdict +. INCONCLUSIVE +✔ PASS/);
     expect(output.replace(/\s+/g, ' ')).toContain('READ COMMITTED');
   });
 });

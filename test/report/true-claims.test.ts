@@ -119,9 +119,9 @@ describe('asynchronous primary-backup that loses writes', () => {
   });
 
   it.each([
-    [[0, 0, 176], /0 to 176 ms.*medians, but a range goes from a median of 0 to the maximum\./s],
-    [[0, 176, 176], / 176 ms.*medians\./s],
-  ])('explains a range below a table only if it has one, as for %j', (times, expected) => {
+    [[0, 0, 176], /recovery-time.p50 +0 ms.*\nrecovery-time.max +176 ms/],
+    [[0, 176, 176], /recovery-time.p50 +176 ms.*\n(?!recovery-time)/],
+  ])('adds the maximum to a table only if the median is 0, as for %j', (times, expected) => {
     const metrics = { 'recovery-time': times.map((ms) => ({ value: ms * 1000, fault: null })) };
     const variants = load('protocol: primary-backup\nmatrix: { protocol.mode: [synchronous, asynchronous] }');
     expect(reportOf(...variants.map((each) => sweepOf(each, [{ ...run!, metrics }])))).toMatch(expected);

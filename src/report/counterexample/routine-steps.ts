@@ -26,10 +26,9 @@ export function withRoutineSteps(
   const events = described.filter(({ weight }) => weight === 'event');
   if (events.length <= SHORT_TIMELINE) return described;
   const frequent = frequentSteps(events, reasons);
-  // If a protocol explains its decisions, its other observations are only their mechanics.
+  // If a protocol explains its decisions, its marks and its other frequent observations are only their mechanics.
   const isDetail = (line: DescribedRow) =>
-    (line.row.kind === 'mark' && !line.isReason) ||
-    (frequent.has(line) && Boolean(reasons?.size) && !reasons?.has(line.row));
+    Boolean(reasons?.size) && (isMark(line) || (frequent.has(line) && !reasons?.has(line.row)));
   const steps = events.filter((line) => frequent.has(line) && !isDetail(line));
   const rare = events.filter((line) => !frequent.has(line) && !isDetail(line));
   const faultsUs = events.filter(({ row }) => FAULTS.has(row.kind)).map(({ timeUs }) => timeUs);
@@ -49,13 +48,18 @@ export function withRoutineSteps(
   });
 }
 
+function isMark({ row, isReason }: DescribedRow): boolean {
+  return row.kind === 'mark' && !isReason;
+}
+
 function frequentSteps(events: readonly DescribedRow[], reasons: Reasons | undefined): ReadonlySet<DescribedRow> {
   const byKind = new Map<string, DescribedRow[]>();
   for (const line of events) {
     const { kind } = line.row;
     const reason = reasons?.get(line.row);
     const isOwn = kind === 'measure' || (kind.includes(':') && !ALWAYS_SHOWN.has(kind));
-    if ((isOwn || line.isReason) && reason?.importance !== 'breach') appendTo(byKind, reason?.kind ?? kind, line);
+    if (isMark(line)) appendTo(byKind, `${kind} ${line.row.name}`, line);
+    else if ((isOwn || line.isReason) && reason?.importance !== 'breach') appendTo(byKind, reason?.kind ?? kind, line);
   }
   return new Set([...byKind.values()].filter(({ length }) => length > RARE).flat());
 }

@@ -57,7 +57,7 @@ function sizesOf({ document, result, violation }: Failing): Readonly<Record<stri
   return {
     faults: withCommas(result.faults.length),
     nodes: String(Object.keys(violation.status).length),
-    clients: String(clients?.count ?? (ok + fail + info === 0 ? 0 : 'default')),
+    clients: String(clients?.count ?? (ok + fail + info === 0 ? 0 : 'the default')),
     operations: withCommas(ok + fail + info),
     length: duration(result.virtualTimeUs),
     events: withCommas(result.events),
