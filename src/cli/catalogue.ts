@@ -173,6 +173,13 @@ export function describeSystem(name: string, folder: string): Entry {
   };
 }
 
+function lastingFaultsOf({ leastCluster, isDetector }: ProtocolDefinition): readonly string[] {
+  if (leastCluster !== undefined) return [leastCluster.about];
+  return isDetector
+    ? ['A detector tolerates the loss of any nodes. The ends of a cut link may suspect each other.']
+    : [];
+}
+
 function describeProtocol(protocol: ProtocolDefinition): Entry {
   return {
     ...{ kind: 'protocols', name: protocol.name, about: protocol.about, protocols: [], source: protocol.source },
@@ -182,6 +189,7 @@ function describeProtocol(protocol: ProtocolDefinition): Entry {
       Properties: protocol.properties.map(({ name, about }) => `${displayName(name)}: ${withKind(name, about)}`),
       'Liveness properties': livenessInWords(protocol),
       'Tolerated faults': [protocol.survives.join(', ')],
+      'Lasting faults': lastingFaultsOf(protocol),
       Workloads: [protocol.workloads.join(', ')],
       'Runtime roles': [protocol.heldRoles.join(', ')],
       Messages: [Object.keys(protocol.receives).join(', ')],

@@ -1,5 +1,5 @@
 import type { FaultEntry, Target } from '../faults/fault.js';
-import { disrupts } from '../faults/traits.js';
+import { disrupts, faultOf } from '../faults/traits.js';
 import { type Cast, rolesPlayed } from './sections/cast.js';
 
 /**
@@ -8,14 +8,25 @@ import { type Cast, rolesPlayed } from './sections/cast.js';
  */
 export function isRoleLost(cast: Cast, role: string | null, faults: readonly FaultEntry[]): boolean {
   if (role === null) return false;
+  // A `heal` also ends the faults that would otherwise last for ever.
+  const heals = faults.filter((entry) => faultOf(entry).endsOthers);
   const players = cast.servers.filter((server, index) => rolesPlayed(cast, server, index).includes(role));
   const names = players.map(({ name }) => name);
   const taken = faults.flatMap((entry) => {
     const { lasts, subject } = entry;
-    const isTaken = lasts === 'forever' && subject.kind === 'target' && disrupts(entry);
+    const isTaken =
+      lasts === 'forever' &&
+      subject.kind === 'target' &&
+      disrupts(entry) &&
+      !heals.some((heal) => surelyFollows(heal, entry));
     return isTaken ? surelyHit(subject.target, role, names, cast.regions) : [];
   });
   return names.length > 0 && names.every((name) => taken.includes(name));
+}
+
+function surelyFollows({ timing: later }: FaultEntry, { timing: earlier }: FaultEntry): boolean {
+  if (later.kind !== 'at' || earlier.kind !== 'at') return false;
+  return earlier.repeatUs == null && later.at.min > earlier.at.max;
 }
 
 /** Returns the nodes with the given role that a fault target is certain to select in every run. */

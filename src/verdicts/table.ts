@@ -71,7 +71,7 @@ const safety = {
 const liveness = {
   late: { when: 'A liveness property misses its `within` deadline.', severity: 'fail' },
   'may-stop': {
-    when: 'Something stops that `mayStop` covers, or the lasting faults exceed what the protocol tolerates.',
+    when: 'Something is not checked, because `mayStop` covers it, its node is lost, or the lasting faults exceed what the protocol tolerates.',
     severity: 'note',
   },
   'same-in-control': {

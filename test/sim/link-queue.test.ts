@@ -55,7 +55,10 @@ describe('connection resets', () => {
   /** Both nodes send a message every 100 ms. */
   function chatting(setting: Setting = {}) {
     class Chatter {
-      constructor(private readonly host: Host) {}
+      readonly host: Host;
+      constructor(host: Host) {
+        this.host = host;
+      }
       onStart() {
         this.onATimeout();
       }

@@ -1,14 +1,14 @@
 // A stop that is only a warning or a note violates no property. Shrinking treats it as a violation of liveness.
 import type { StopName } from '../../report/results/shrinking.js';
 import type { RunResult, RunViolation } from '../../runner/result.js';
-import { factsOf, type SeedFact } from '../../runner/verdict/seed-facts.js';
+import { factsOf, isStop, type SeedFact } from '../../runner/verdict/seed-facts.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { STOPS, severityOf } from '../../verdicts/table.js';
+import { severityOf } from '../../verdicts/table.js';
 
 /** Returns the stops of a run, or none if the run fails, because the failure may be their cause. */
 export function stopsOf(result: RunResult): readonly SeedFact[] {
   if (result.facts === undefined || result.verdict === 'fail') return [];
-  return factsOf(result).filter(({ kind }) => STOPS.includes(kind));
+  return factsOf(result).filter(isStop);
 }
 
 /** The stop that is worth shrinking in a run without a violation, if the caller names none. */

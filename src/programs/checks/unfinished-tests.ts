@@ -4,7 +4,7 @@ import { TESTS } from '../../plugin/check-names.js';
 import { type Answer, promisedObligation } from '../../runner/experiments/answer.js';
 import type { Continuation } from '../../runner/experiments/continuation.js';
 import { type Goal, pursue, type Wait } from '../../runner/experiments/goal.js';
-import { continuedUntil, explanationOf } from '../../runner/experiments/stop-wording.js';
+import { continuedUntil, excuseOf, explanationOf } from '../../runner/experiments/stop-wording.js';
 import type { ProgramEnd } from '../../runner/run-result.js';
 import type { Interruptible } from '../../runner/turns.js';
 import type { Stop } from '../../runner/verdict/judge.js';
@@ -54,8 +54,9 @@ export function* awaitTests(run: Continuation, programs: readonly ProgramEnd[]):
     'It finishes without the faults',
     ...explanationOf(run, obligation, stop, known.includes(hanging) ? [] : [{ servers: [name] }]),
   ];
+  const message = excuseOf(run, obligation, stop, name) ?? sentences.join('. ');
   // The program's stack says what it waits for, which its last messages may not.
-  return [{ obligation, outcome: stop, message: sentences.join('. '), nodes: [hanging], awaitsNoMessage: true }];
+  return [{ obligation, outcome: stop, message, nodes: [hanging], awaitsNoMessage: true }];
 }
 
 /** Waits for the timers that a listed test has left behind, because their callbacks may have assertions. */

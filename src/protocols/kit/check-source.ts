@@ -64,6 +64,7 @@ const fields: Readonly<Record<Exclude<keyof ProtocolDefinition, Alias>, Rule>> =
   driftBound: rules.optional(rules.callable),
   lies: rules.optional(rules.callables),
   tolerates: rules.optional(rules.callable),
+  leastCluster: rules.optional(rules.record),
   progressDespite: rules.optional(rules.callable),
   cooperates: rules.optional(rules.names),
   membershipChanges: rules.optional(rules.names),

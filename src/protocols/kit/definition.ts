@@ -76,6 +76,18 @@ interface SurroundingsLiveness {
  */
 export type PersistentFault = 'minority-down' | 'link-cut' | 'one-way-cut' | 'slow-network';
 
+/** @internal Progress needs a running node of the role `from` that reaches enough running nodes of the role `to`. */
+export interface LeastCluster {
+  /** What the protocol tolerates, for `explain`. */
+  readonly about: string;
+  /** Says that the need is not met, as in "no proposer reaches a quorum of acceptors". */
+  readonly lack: string;
+  /** Without a role, every member counts. */
+  readonly from?: string;
+  readonly to?: string;
+  enough(size: number, options: Readonly<Record<string, unknown>>): number;
+}
+
 /**
  * How a Go package is built. `maelstrom` and `sockets` patch Go's runtime for the wire protocol of that name.
  * `unmodified` uses the Maelstrom protocol and leaves Go's runtime unchanged.
@@ -240,6 +252,8 @@ export interface ProtocolDefinition {
    * trial runs with the default options, and requires progress only during the faults from which those runs recovered.
    */
   readonly progressDespite?: (options: Readonly<Record<string, unknown>>) => readonly PersistentFault[];
+  /** @internal Lasting faults that take this away exceed what the protocol tolerates. */
+  readonly leastCluster?: LeastCluster;
   /** The fault types that need support from the protocol, such as `reconfigure`. */
   readonly cooperates: readonly string[];
   /** The changes that the `reconfigure` fault may request. Default: `add`, `remove` and `transfer`, but not `addLearner`. */

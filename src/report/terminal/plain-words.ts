@@ -101,7 +101,9 @@ export function causeLines(result: ScenarioResult, columns: number): readonly st
   if (result.threshold !== undefined && result.verdict === 'pass') return [];
   const seed = result.seeds.run === 1 ? '' : ` (seed ${result.evidence.outages.get(null)?.seed})`;
   const label = firstFailure === null ? `Cause of the longest outage${seed}` : 'Cause';
-  const beyond = exceedsTolerance(result) ? ` This is more than ${result.scenario.protocol.name} tolerates.` : '';
+  const beyond = exceedsTolerance(result)
+    ? ` This is more than ${result.scenario.protocol.name} tolerates. ${howToAccept(result)}`
+    : '';
   return wrap(printable(`${label}: ${obstacle}.${beyond}`), columns);
 }
 
@@ -130,4 +132,11 @@ export function suspicionsInWords({ evidence, metrics, seeds, expectations, scen
   const isExcused = hasPassed && mayBeCut && Boolean(metrics[MISTAKE_DURATION]?.censored);
   const excuse = isExcused ? '. Not all suspicions ended, but the accuracy check exempts nodes whose link is cut' : '';
   return `a running node was suspected in ${count} of ${plural(seeds.run, 'seed')}: ${pairs}${excuse}`;
+}
+
+/** `mayStop` names operations, so it lifts only the deadline of `progress`. */
+function howToAccept({ evidence }: ScenarioResult): string {
+  const { property } = evidence.firstFailure!.violation;
+  if (property === 'progress') return "If that is intended, write this under 'expect': mayStop: [all]";
+  return `If that is intended, list ${property} in 'expect.eventually' with 'within: forever'.`;
 }

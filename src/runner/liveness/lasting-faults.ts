@@ -31,6 +31,7 @@ export function toleranceOf(run: ObservedRun): Tolerance {
   // A server that the scenario allows to exit, and that nothing has restarted, is as absent as a crashed one.
   const hasGone = (node: NodeId) => simulation.hasQuit(node) && !simulation.programs.exited.has(node);
   if (lasting.length === 0 && !simulation.servers.some(hasGone)) return 'tolerated';
+  if (lacksLeastCluster(run)) return 'exceeded';
   if (protocol.progressDespite === undefined && protocol.tolerates === undefined) return 'unknown';
 
   const kinds = protocol.progressDespite?.(options) ?? ['minority-down'];
@@ -46,6 +47,26 @@ export function toleranceOf(run: ObservedRun): Tolerance {
   const ends = [...new Set(cut.flat())];
   const cutsOneLink = ends.length === 2 && ends.every((node) => replicas.includes(node));
   return others.length === 0 || (cutsOneLink && kinds.includes('link-cut')) ? 'tolerated' : 'unknown';
+}
+
+/** Says what the lasting faults have taken from a run whose tolerance is `exceeded`. */
+export function excessOf(run: Pick<ObservedRun, 'scenario' | 'simulation'>): string {
+  return lacksLeastCluster(run) ? run.scenario.protocol.leastCluster!.lack : 'too many servers are lost';
+}
+
+function lacksLeastCluster({ scenario, simulation }: Pick<ObservedRun, 'scenario' | 'simulation'>): boolean {
+  const { leastCluster } = scenario.protocol;
+  if (leastCluster === undefined) return false;
+  const playersOf = (role?: string) => simulation.members.filter((node) => !role || simulation.plays(node, role));
+  const askers = playersOf(leastCluster.from);
+  const asked = playersOf(leastCluster.to);
+  // A derived protocol may have other roles.
+  if (askers.length === 0 || asked.length === 0) return false;
+  const sendsTo = (from: NodeId, to: NodeId) =>
+    Number.isFinite(simulation.heldFor(from)) && Number.isFinite(simulation.silentFor(from, to));
+  const reachedBy = (node: NodeId) => asked.filter((other) => sendsTo(node, other) && sendsTo(other, node));
+  const enough = leastCluster.enough(asked.length, scenario.options);
+  return askers.every((node) => reachedBy(node).length < enough);
 }
 
 /** Whether a fault harms only the lost nodes. A node that is cut off in one direction can still disturb the others. */

@@ -1,10 +1,10 @@
 import { entryOf } from '../../collections/maps.js';
 import { currentKind } from '../../compat/fact-kinds.js';
 import { withWarnings } from '../../sim/warnings.js';
-import { type FactKind, STOPS } from '../../verdicts/table.js';
+import type { FactKind } from '../../verdicts/table.js';
 import type { RunFact, RunResult, Symptom } from '../run-result.js';
 import type { Fact, RemarkKind } from '../verdict/facts.js';
-import { factsOf, isCodeWarning, isUndecided, type SeedFact } from '../verdict/seed-facts.js';
+import { factsOf, isCodeWarning, isStop, isUndecided, type SeedFact } from '../verdict/seed-facts.js';
 import { SeedTally } from './tally.js';
 import { whichSeeds } from './wording.js';
 
@@ -60,15 +60,16 @@ export class FactTotals {
   factsExcept(isLeftOut: (tally: FactTally) => boolean): readonly Fact[] {
     const kept = this.remarks.filter((tally) => !isLeftOut(tally));
     return kept.map((tally) => {
-      const { kind, property, first, symptom } = tally;
-      const stop = STOPS.includes(kind) && { check: property, stopSeed: first!, symptom };
+      const { property, first, symptom } = tally;
+      const stop = isStop(tally) && { check: property, stopSeed: first!, symptom };
       return { ...remarkOf(tally, whichSeeds), ...stop };
     });
   }
 
-  /** @internal */
+  /** @internal For a hunt, whose own faults decide which nodes a property leaves out. */
   factsIn(which: typeof whichSeeds): readonly (Fact & { readonly kind: FactKind })[] {
-    return this.remarks.map((tally) => remarkOf(tally, which));
+    const kept = this.remarks.filter((tally) => tally.kind !== 'may-stop' || isStop(tally));
+    return kept.map((tally) => remarkOf(tally, which));
   }
 
   private get remarks(): readonly FactTally[] {

@@ -1,10 +1,10 @@
 import { progress } from '../../checkers/liveness/progress.js';
 import { currentKind } from '../../compat/fact-kinds.js';
 import type { MayStop, Scenario } from '../../scenario/scenario.js';
-import { STOPS } from '../../verdicts/table.js';
 import { declaredNames, lineFor, unionOf } from '../liveness/may-stop.js';
 import type { RunResult } from '../run-result.js';
 import type { Fact } from '../verdict/facts.js';
+import { isStop } from '../verdict/seed-facts.js';
 import type { ExaminedTotals } from './examined-totals.js';
 
 /** Compares `expect.mayStop` with all runs of a sweep or a hunt. */
@@ -16,7 +16,11 @@ export class StopTotals {
   private hasAlwaysRecovered: boolean | null = null;
 
   add({ mayStop, verdict, violations, operations, facts = [] }: RunResult): void {
-    if (verdict !== 'pass' || violations.length > 0 || facts.some(({ kind }) => STOPS.includes(currentKind(kind))))
+    if (
+      verdict !== 'pass' ||
+      violations.length > 0 ||
+      facts.some((fact) => isStop({ ...fact, kind: currentKind(fact.kind) }))
+    )
       this.hasAlwaysRecovered = false;
     else if (operations.ok > 0) this.hasAlwaysRecovered ??= true;
     if (mayStop === undefined) return;

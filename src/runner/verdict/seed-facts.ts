@@ -1,7 +1,7 @@
 // Besides its violations, a seed has one list of facts. A result publishes that list in four fields, and this file
 // converts between the two forms.
 import { currentKind } from '../../compat/fact-kinds.js';
-import { type FactKind, severityOf } from '../../verdicts/table.js';
+import { type FactKind, STOPS, severityOf } from '../../verdicts/table.js';
 import { seedVerdict } from '../../verdicts/verdicts.js';
 import type { FactSubject, IdleCheck, RunFact, RunResult, UndecidedCheck } from '../run-result.js';
 
@@ -16,6 +16,11 @@ type Published = Pick<RunResult, 'inconclusive' | 'idle' | 'facts' | 'warnings'>
 
 export function isUndecided({ kind }: Pick<SeedFact, 'kind'>): boolean {
   return severityOf(kind) === 'inconclusive';
+}
+
+/** Whether a property was seen to stop. A node that it merely leaves out has the subject `role`. */
+export function isStop({ kind, subject }: Pick<SeedFact, 'kind' | 'subject'>): boolean {
+  return STOPS.includes(kind) && subject !== 'role';
 }
 
 export function idleFact(subject: FactSubject, name: string, message: string): SeedFact {

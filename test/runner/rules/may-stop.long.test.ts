@@ -204,7 +204,8 @@ expect: { always: [], ${wanted} }`);
     const [scenario] = scenariosOf(`scenario: a\nnodes: 3\nrun: { for: 1s, settle: 0s }\n${text}`);
     for (const seed of [1, 2, 3, 4]) {
       const { verdict, facts } = runSeed(scenario!, seed).result;
-      expect([verdict, facts]).toEqual(['pass', undefined]);
+      expect(verdict).toBe('pass');
+ expect(facts).toMatchObject([{ message: expect.stringContaining('progress was not checked for c1') }]);
     }
   });
 });
@@ -214,11 +215,11 @@ describe('a decision without a deadline', () => {
     scenariosOf(`scenario: a\nnodes: 5\nrun: { for: 400ms, settle: 0s }\n${fields}
 expect: { eventually: [{ all-decided: true, within: forever }] }`)[0]!;
 
-  it('is awaited, and fails if the faults prevent it', () => {
+  it('is awaited, and is excused if no quorum is left', () => {
     const resultFor = (length: string) =>
       runSeed(paxos(`protocol: paxos\nfaults: [{ at: 0s, crash: [n3, n4, n5], for: ${length} }]`), 1).result;
     expect(resultFor('400ms').verdict).toBe('pass');
-    expect(resultFor('forever').violations[0]!.message).toContain('no running node has learned any decision');
+    expect(resultFor('forever').facts).toMatchObject([{ kind: 'may-stop', property: 'all-decided' }]);
   });
 
   it('is reached in the calm phase, although the timeout is shorter than most round trips of the run', () => {

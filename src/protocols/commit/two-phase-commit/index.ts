@@ -89,6 +89,14 @@ export const twoPhaseCommit = defineBuiltInProtocol<
     serializable,
   ],
   liveness: [progress, blockingTermination],
+  leastCluster: {
+    about:
+      'Two-phase commit needs its coordinator. If a participant is lost, the transactions that involve it abort, and the others go on.',
+    lack: 'no coordinator reaches a participant',
+    from: 'coordinator',
+    to: 'participant',
+    enough: () => 1,
+  },
   transactions: {
     messages: ['Prepare', 'Vote', 'Decision'],
     acknowledgements: ['DecisionAck'],

@@ -8,7 +8,7 @@ import { oneVote } from '../shared/properties/one-vote.js';
 import { promiseKept } from '../shared/properties/promise-kept.js';
 import { proposalIsSafe } from '../shared/properties/proposal-is-safe.js';
 import { validity } from '../shared/properties/validity.js';
-import { quorumOptions, quorumWarnings } from '../shared/quorums.js';
+import { quorumOf, quorumOptions, quorumWarnings } from '../shared/quorums.js';
 import { paxosBugs } from './bugs.js';
 import { paxosExamples } from './examples.js';
 import { type PaxosMessage, receives } from './messages.js';
@@ -61,6 +61,13 @@ export const paxos = defineBuiltInProtocol<PaxosMessage, 'Learn' | 'Propose'>({
     learnOnlyChosen,
   ],
   liveness: [allDecided],
+  leastCluster: {
+    about: 'Paxos needs one proposer that reaches a quorum of acceptors.',
+    lack: 'no proposer reaches a quorum of acceptors',
+    from: 'proposer',
+    to: 'acceptor',
+    enough: (acceptors, options) => Math.max(quorumOf(1, options, acceptors), quorumOf(2, options, acceptors)),
+  },
   warnings: (options, surroundings) => [
     ...warningsFor(options, surroundings),
     ...quorumWarnings(options, surroundings),

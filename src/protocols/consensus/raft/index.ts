@@ -12,6 +12,7 @@ import { crashRecovery } from '../../kit/crash-recovery.js';
 import type { Surroundings } from '../../kit/definition.js';
 import { fixedTimeoutWarnings } from '../../kit/fixed-timeout.js';
 import { serviceNeedsTime } from '../../kit/process-options.js';
+import { majorityOf } from '../../kit/quorum.js';
 import { raftBugs } from './bugs/index.js';
 import { raftExamples } from './examples.js';
 import { largeSnapshotWarnings } from './large-snapshots.js';
@@ -147,6 +148,12 @@ export const raft = defineBuiltInProtocol<RaftMessage | Reconfigure | Request, R
   // disrupting the leader.
   progressDespite: ({ preVote, checkQuorum }) =>
     preVote && checkQuorum ? ['minority-down', 'link-cut', 'one-way-cut'] : ['minority-down'],
+  leastCluster: {
+    about:
+      'Raft tolerates the loss of a minority of its members. With preVote and checkQuorum, it also tolerates one cut link, or a server that receives nothing.',
+    lack: 'no server reaches a majority',
+    enough: majorityOf,
+  },
   cooperates: ['reconfigure'],
   membershipChanges: ['add', 'remove', 'transfer', 'addLearner'],
   bugs: raftBugs,

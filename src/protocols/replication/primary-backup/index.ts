@@ -12,6 +12,7 @@ import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import { crashRecovery } from '../../kit/crash-recovery.js';
 import type { Surroundings } from '../../kit/definition.js';
 import { serviceNeedsTime } from '../../kit/process-options.js';
+import { majorityOf } from '../../kit/quorum.js';
 import { primaryBackupBugs } from './bugs.js';
 import { isForming } from './forming.js';
 import { primaryBackupGiven } from './given.js';
@@ -213,6 +214,14 @@ export const primaryBackup = defineBuiltInProtocol<
   promises: promisesOf,
   driftBound: ({ lease }) => (Number(lease) > 0 ? 'clockBound' : null),
   liveness: [progress],
+  leastCluster: {
+    about:
+      'Primary-backup needs one up-to-date replica that reaches a majority of the view service. Without the view service, no failed replica is replaced.',
+    lack: 'no replica reaches a majority of the view service',
+    from: 'replica',
+    to: 'view-service',
+    enough: majorityOf,
+  },
   warnings: warningsFor,
   ineffectiveOptions,
   isForming,

@@ -1,5 +1,6 @@
 import { areInTouch } from '../../../../checkers/liveness/in-touch.js';
 import type { LivenessMonitor, Window, WindowOutcome } from '../../../../checkers/liveness/monitor.js';
+import { notChecked } from '../../../../checkers/liveness/not-checked.js';
 import type { LivenessProperty } from '../../../../checkers/liveness/property.js';
 import { eachOf } from '../../../../sim/each-of.js';
 import type { Hears } from '../../../../sim/listening/listener.js';
@@ -167,10 +168,9 @@ export class Termination
       ({ node, coordinator }) => world.isUp(node) && !(world.isUp(coordinator) && areInTouch(world, node, coordinator)),
     );
     if (!this.mayBlock || blocked === undefined) return {};
-    const exemption =
-      `${world.nameOf(blocked.node)} was still in doubt, but ${NAME} does not apply while ` +
-      `${world.nameOf(blocked.coordinator)} is down or unreachable. A bound on in-doubt-time.max makes such blocking fail`;
-    return { exemption };
+    const why = `it is in doubt while ${world.nameOf(blocked.coordinator)} is down or unreachable`;
+    const note = notChecked(NAME, why, world.nameOf(blocked.node));
+    return { exemption: `${note}. A bound on in-doubt-time.max makes such blocking fail` };
   }
 
   private hasLostCoordinators(): boolean {

@@ -3,6 +3,7 @@ import type { Listener } from '../../../../sim/listening/listener.js';
 import type { NodeId } from '../../../../sim/message.js';
 import type { Configuration } from '../membership.js';
 import type { Entry } from '../messages.js';
+import { whyNoChanges } from './one-change-at-a-time.js';
 import { configurationsOn } from './term-configurations.js';
 
 /**
@@ -61,5 +62,6 @@ export const latestConfiguration: PropertyDefinition = {
   about:
     'A server uses the latest configuration in its log, committed or not, and reverts to the previous one if that entry is truncated.',
   source: 'Ongaro, thesis 2014, section 4.1',
+  whyUnfailable: whyNoChanges,
   create: (context) => new LatestConfiguration(context),
 };

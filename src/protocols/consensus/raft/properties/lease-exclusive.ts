@@ -60,5 +60,7 @@ export const leaseExclusive: PropertyDefinition = {
   name: 'lease-exclusive',
   about: 'While a leader holds a read lease, no other server is the leader of a later term.',
   source: 'Ongaro, thesis 2014, section 6.4.1',
+  whyUnfailable: ({ reads }, verbs) =>
+    reads === 'lease' || verbs.includes('deploy') ? null : "no server holds a lease. Set 'reads: lease'",
   create: (context) => new LeaseExclusive(context),
 };

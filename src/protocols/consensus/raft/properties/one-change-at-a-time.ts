@@ -81,10 +81,15 @@ class OneChangeAtATime implements Listener {
   }
 }
 
+export function whyNoChanges(_options: unknown, verbs: readonly string[]): string | null {
+  return verbs.includes('reconfigure') ? null : "the membership never changes. Add a 'reconfigure' fault";
+}
+
 export const oneChangeAtATime: PropertyDefinition = {
   name: 'one-change-at-a-time',
   about:
     'A leader adds or removes one server at a time, and only after the previous change and an entry from its own term have committed.',
   source: 'Ongaro, thesis 2014, section 4.1 and Figure 4.1; Ongaro, raft-dev, 2015',
+  whyUnfailable: whyNoChanges,
   create: (context) => new OneChangeAtATime(context),
 };

@@ -1,0 +1,13 @@
+/**
+ * Words every excuse from liveness, as in "converged was not checked for n3, because …".
+ *
+ * @param part the nodes or operations that were left out, unless the whole property was
+ */
+export function notChecked(property: string, why: string, part?: string): string {
+  return `${property} was not checked${part === undefined ? '' : ` for ${part}`}, because ${why}`;
+}
+
+/** @param excess what the lasting faults have taken, as in "no coordinator is left" */
+export function beyondTolerance(excess: string): string {
+  return `the lasting faults exceed what the protocol tolerates: ${excess}`;
+}

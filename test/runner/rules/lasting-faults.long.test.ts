@@ -1,0 +1,62 @@
+import { describe, expect, it } from 'vitest';
+import { swept } from '../../relations/systems.js';
+
+const clients = { count: 2, rate: '5/s' };
+
+function resultOf(fields: object, fault: object, expectations: object = {}) {
+  const faults = [{ at: '1s', for: 'forever', ...fault }];
+  return swept({ run: { for: '2s' }, faults, expect: expectations, ...fields }, 1);
+}
+
+function notesOf({ diagnostics }: ReturnType<typeof swept>) {
+  return diagnostics.flatMap(({ severity, message }) => (severity === 'note' ? message : [])).join('\n');
+}
+
+describe.each([
+  ['progress', { protocol: 'raft', nodes: 4, clients }, { crash: { any: 2 } }, 'no server reaches a majority'],
+  ['all-decided', { protocol: 'paxos' }, { at: '1ms', crash: 'majority' }, 'no proposer reaches a quorum'],
+  ['progress', { protocol: 'two-phase-commit', clients }, { crash: 'coordinator' }, 'no coordinator'],
+  ['progress', { protocol: 'primary-backup', clients }, { crash: ['view1', 'primary'] }, 'the view service'],
+])('%s of %j beyond its tolerance', (property, fields, fault, reason) => {
+  it('is excused without a deadline, by a note that gives the reason', () => {
+    const result = resultOf(fields, fault, { eventually: [{ [property]: true, within: 'forever' }] });
+    expect(result.verdict).toBe('pass');
+    expect(notesOf(result)).toMatch(new RegExp(`${property} was not checked, because .*${reason}`));
+  });
+
+  it('fails with a deadline', () => {
+    const eventually = [{ [property]: true, within: '2s', after: 'settle' }];
+    expect(resultOf(fields, fault, { eventually }).verdict).toBe('fail');
+  });
+});
+
+it.each([
+  ['converged', 'n2', { protocol: 'raft', clients }, { isolate: 'n2' }],
+  ['progress', 'c1', { protocol: 'raft', clients }, { isolate: 'c1' }],
+  ['all-decided', 'n2', { protocol: 'paxos' }, { at: '1ms', isolate: 'n2' }],
+  ['eventual-strong-accuracy', 'the ends of a cut link', { protocol: 'heartbeat' }, { isolate: 'n2' }],
+])('a pass of %s says that it leaves out %s, unless the fault ends', (property, part, fields, fault) => {
+  const eventually = [{ [property]: true, within: '2s', after: 'settle' }];
+  const result = resultOf(fields, fault, { eventually });
+  expect(result.verdict).toBe('pass');
+  expect(notesOf(result)).toContain(`${property} was not checked for ${part}`);
+  expect(notesOf(resultOf(fields, { ...fault, for: '1s' }, { eventually }))).not.toContain('was not checked');
+});
+
+it('a coordinator that a heal brings back is not lost', () => {
+  const crash = { at: '1s', crash: 'coordinator', for: 'forever' };
+  const notesAfter = (...faults: object[]) => notesOf(resultOf({ protocol: 'two-phase-commit', clients, faults }, {}));
+  expect(notesAfter(crash)).toContain('progress was not checked');
+  expect(notesAfter(crash, { at: '1500ms', heal: 'all' })).not.toContain('progress was not checked');
+});
+
+it.each([
+  ['lease-exclusive', { protocol: { use: 'raft', reads: 'lease' } }],
+  ['one-change-at-a-time', { faults: [{ at: '1s', reconfigure: { remove: 'n2' } }] }],
+])('%s gets a note if it is listed, and its feature is not used', (property, feature) => {
+  const notesWith = (always: string[], fields = {}) =>
+    notesOf(resultOf({ protocol: 'raft', clients, ...fields }, { crash: 'leader' }, { always }));
+  expect(notesWith(['all', property])).toContain(`${property} could not have failed`);
+  expect(notesWith(['all', property], feature)).not.toContain('could not have failed');
+  expect(notesWith(['all'])).not.toContain('could not have failed');
+});
