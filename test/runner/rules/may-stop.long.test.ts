@@ -205,7 +205,7 @@ expect: { always: [], ${wanted} }`);
     for (const seed of [1, 2, 3, 4]) {
       const { verdict, facts } = runSeed(scenario!, seed).result;
       expect(verdict).toBe('pass');
- expect(facts).toMatchObject([{ message: expect.stringContaining('progress was not checked for c1') }]);
+      expect(facts).toMatchObject([{ message: expect.stringContaining('progress was not checked for c1') }]);
     }
   });
 });
