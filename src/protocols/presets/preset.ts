@@ -71,10 +71,10 @@ export function definePreset<const Settings extends Fields>(preset: Preset<Setti
   return preset as unknown as Preset;
 }
 
-/** Divides the lower end of a randomised timeout. Returns null if that end is 0, as it is in a normal distribution. */
+/** Divides the lower end of a randomised timeout. Returns null if less than 1 µs is left, as for a normal distribution. */
 export function shortestOf(timeout: unknown, divisor = 1): Written | null {
   const { min } = timeout as Distribution;
-  return min > 0 ? `${Math.ceil(min / divisor)}us` : null;
+  return min >= divisor ? `${Math.ceil(min / divisor)}us` : null;
 }
 
 export function withoutSection({ section }: Preset, key: string): string {

@@ -205,7 +205,8 @@ expect: { always: [], ${wanted} }`);
     for (const seed of [1, 2, 3, 4]) {
       const { verdict, facts } = runSeed(scenario!, seed).result;
       expect(verdict).toBe('pass');
-      expect(facts).toMatchObject([{ message: expect.stringContaining('progress was not checked for c1') }]);
+      // The run itself notes that `progress` leaves out a lost client.
+      expect((facts ?? []).filter(({ subject }) => subject !== 'role')).toEqual([]);
     }
   });
 });

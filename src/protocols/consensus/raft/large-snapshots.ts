@@ -96,6 +96,6 @@ export class LargeSnapshots extends Feature {
   /** Returns the time at which a snapshot that is complete now will have been installed. */
   installedAt(): Microseconds {
     const durationUs = addedOption(this.options, 'witness') ? 0 : (addedOption(this.options, 'snapshotInstall') ?? 0);
-    return this.host.now() + durationUs;
+    return this.host.now() + Math.round(durationUs * (this.host.slowness?.() ?? 1));
   }
 }

@@ -45,13 +45,13 @@ describe.each(['bandwidth', 'fault'])('on a link that is limited by a %s', (kind
 });
 
 describe('an installation of 2 s that begins at 2.5 s', () => {
-  const run = (fault: string) =>
+  const run = (fault: string, at = '4s') =>
     hardCase(
       1,
       'protocol: { use: raft, snapshotEvery: 5, snapshotInstall: 2s, trailingEntries: 10 }',
       ...CLUSTER,
       WRITER,
-      `faults: [${ABSENCE}, { at: 4s, ${fault} }]`,
+      `faults: [${ABSENCE}, { at: ${at}, ${fault} }]`,
       'run: { for: 5s, settle: 0s }',
       'expect: { eventually: [] }',
     );
@@ -60,6 +60,11 @@ describe('an installation of 2 s that begins at 2.5 s', () => {
     const installed = run(fault).trace.find(({ name }) => name === 'snapshot-installed');
     expect(installed?.timeUs).toBeGreaterThan(4_500_000);
     expect(installed?.timeUs).toBeLessThan(5_000_000);
+  });
+
+  it('takes longer on a slow node', () => {
+    const installed = run('slow: n3, by: 1.15x', '2s').trace.find(({ name }) => name === 'snapshot-installed');
+    expect(installed?.timeUs).toBeGreaterThan(4_800_000);
   });
 });
 
