@@ -43,6 +43,16 @@ describe('on a link that transmits one message per second', () => {
   });
 });
 
+it('messages that a cut drops when they are sent do not occupy the link afterwards', () => {
+  const stage = threePings();
+  const { simulation } = stage;
+  simulation.degrade(n1, n2, ONE_PING_PER_SECOND);
+  simulation.block(n1, n2);
+  stage.at(1000, () => simulation.unblock(n1, n2));
+  stage.at(2000, () => simulation.inject(n1, n2, ping(4)));
+  expect(arrivalsMs(stage.run(10 * SECOND))).toEqual([1003]);
+});
+
 it('a duplicate does not escape a delay without a lower limit', () => {
   const stage = threePings({ link: { duplicate: 1 } });
   stage.simulation.degrade(n1, n2, { delay: normal({ mean: 2 * SECOND, sd: 0.1 * SECOND }) });
