@@ -10,6 +10,8 @@ import type { Figure } from './main-figures.js';
 const SIGNIFICANCE = 0.05;
 /** A variance needs this many values. */
 const FEWEST_SEEDS = 2;
+/** Two groups of this many values from one distribution fail to overlap in only 2 of 70 cases. */
+const FEWEST_APART = 4;
 /** A percentile from this one upwards varies as the highest samples of the seeds do. */
 const TAIL_PERCENT = 90;
 
@@ -60,5 +62,13 @@ function provenChange(from: Batches, to: Batches): number {
   const difference = isPaired
     ? pairedDifference([...from.values()], partners)
     : unpairedDifference([...from.values()], [...to.values()]);
-  return pValueOf(difference) < SIGNIFICANCE ? difference.estimate : 0;
+  return pValueOf(difference) < SIGNIFICANCE || areApart([...from.values()], [...to.values()])
+    ? difference.estimate
+    : 0;
+}
+
+/** One very long outage inflates the variance, so a t-test can miss that every seed of a variant is worse. */
+function areApart(one: readonly number[], other: readonly number[]): boolean {
+  if (Math.min(one.length, other.length) < FEWEST_APART) return false;
+  return Math.max(...one) < Math.min(...other) || Math.max(...other) < Math.min(...one);
 }
