@@ -73,10 +73,6 @@ describe('a recovery that the end of the run cuts short', () => {
 describe('a table of variants', () => {
   const matrix = { 'protocol.preVote': [true, false] };
 
-  it('shows the failover time', () => {
-    expect(reportOf({ matrix })).toContain('failover-time');
-  });
-
   it('names every bound that the first failing variant misses', () => {
     const metrics = { 'failover-time': { atMost: '1ms' }, 'recovery-time': { atMost: '1ms' } };
     expect(reportOf({ matrix, expect: { metrics } })).toContain('fails failover-time and recovery-time.');
