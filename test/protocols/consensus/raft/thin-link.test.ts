@@ -44,6 +44,19 @@ describe.each(['bandwidth', 'fault'])('on a link that is limited by a %s', (kind
   });
 });
 
+it('a heartbeat that overtakes queued entries does not restart the pipeline', () => {
+  const { trace } = hardCase(
+    1,
+    'protocol: { use: raft, pipeline: true }',
+    ...CLUSTER,
+    'clients: { count: 4, rate: 40/s, mix: { write: 1 } }',
+    'network: { latency: 1..20ms }',
+    'faults: [{ at: 1s, link: { from: n1, to: n3 }, rate: 5KB/s, for: 300ms, repeatEvery: 500ms }]',
+    'run: { for: 3s, settle: 1s }',
+  );
+  expect(trace.filter(({ name, timeUs }) => name === 'log-mismatch' && timeUs > 1_000_000)).toEqual([]);
+});
+
 describe('an installation of 2 s that begins at 2.5 s', () => {
   const run = (fault: string, at = '4s') =>
     hardCase(
