@@ -134,9 +134,10 @@ export function suspicionsInWords({ evidence, metrics, seeds, expectations, scen
   return `a running node was suspected in ${count} of ${plural(seeds.run, 'seed')}: ${pairs}${excuse}`;
 }
 
-/** `mayStop` names operations, so it lifts only the deadline of `progress`. */
-function howToAccept({ evidence }: ScenarioResult): string {
-  const { property } = evidence.firstFailure!.violation;
-  if (property === 'progress') return "If that is intended, write this under 'expect': mayStop: [all]";
+/** `mayStop` names operations, so it lifts only a deadline that clients have missed. */
+function howToAccept({ scenario, evidence }: ScenarioResult): string {
+  const { property, nodes } = evidence.firstFailure!.violation;
+  const blamesClient = nodes.some((name) => scenario.nodes.every((server) => server.name !== name));
+  if (blamesClient) return "If that is intended, write this under 'expect': mayStop: [all]";
   return `If that is intended, list ${property} in 'expect.eventually' with 'within: forever'.`;
 }

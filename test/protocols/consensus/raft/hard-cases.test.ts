@@ -169,17 +169,18 @@ describe('a removed server', () => {
 describe('a server whose log is empty', () => {
   it('can receive entries that all other servers have compacted, without a log mismatch', () => {
     const { result, trace } = hardCase(
-      339,
-      'protocol: { use: raft, electionTimeout: 108609us..217218us, heartbeat: 30366us, preVote: false, snapshotEvery: 2 }',
-      'nodes: 5',
-      'clients: { count: 3, workload: register, rate: 102/s, keys: 1, timeout: 80370us }',
-      'network: { latency: 1..100ms, duplicate: 1.4% }',
-      'run: { for: 2144396us, settle: 100ms }',
-      'faults: [{ at: 100ms, isolate: leader }, { when: { observe: candidate, nth: 5, delay: 127us }, crash: leader }]',
+      1,
+      'protocol: { use: raft, snapshotEvery: 2 }',
+      'nodes: 3',
+      'clients: { count: 3, rate: 100/s }',
+      'run: { for: 2s, settle: 100ms }',
+      'faults: [{ at: 0s, link: { from: [n1, n2], to: n3 }, delay: 1500ms }]',
       'expect: { eventually: [] }',
     );
-    const sent = trace.filter(({ kind, node, timeUs }) => kind === 'append' && node === 'n3' && timeUs > 2_200_000);
-    expect(sent[0]).toMatchObject({ index: 1 });
+    const first = trace.findIndex(({ kind, node }) => kind === 'append' && node === 'n3');
+    const compactions = trace.slice(0, first).filter(({ kind }) => kind === 'compact');
+    expect(trace[first]).toMatchObject({ index: 1 });
+    expect(new Set(compactions.map(({ node }) => node))).toEqual(new Set(['n1', 'n2']));
     expect(result.violations).toEqual([]);
   });
 });
