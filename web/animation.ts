@@ -80,6 +80,8 @@ export interface Animation {
 }
 
 export interface AnimationViolation {
+  /** For a liveness violation, the time at which the stall began. */
+  readonly stalledUs?: number | undefined;
   readonly property: string;
   readonly message: string;
   readonly timeUs: number;

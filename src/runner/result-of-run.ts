@@ -222,6 +222,7 @@ function violationResult(
     ...(violation.topics && { topics: names.within(violation.topics) as ViolationTopics }),
     ...(moments.length === 0 ? {} : { evidence: moments }),
     ...(Number.isSafeInteger(logIndex) ? { logIndex: logIndex! } : {}),
+    ...(violation.timers && { timers: violation.timers }),
     ...(violation.extent && { extent: violation.extent }),
     ...(awaitsNoMessage ? { awaitsNoMessage } : {}),
   };

@@ -3,6 +3,7 @@ import type { RequestCount } from '../metrics/availability/requests.js';
 import type { Caveat } from '../metrics/caveats/caveat.js';
 import type { Sample } from '../metrics/metric.js';
 import type { MayStop } from '../scenario/scenario.js';
+import type { PendingTimer } from '../sim/time/timers.js';
 import type { Status } from '../sim/world.js';
 import type { FactKind } from '../verdicts/table.js';
 import type { Verdict } from '../verdicts/verdicts.js';
@@ -219,6 +220,8 @@ export interface RunViolation {
   readonly message: string;
   /** The state of each server at that time, by name; null if the server was down. */
   readonly status: Readonly<Record<string, Status | null>>;
+  /** @internal For a liveness violation in a recorded run, the pending timers of each server. */
+  readonly timers?: Readonly<Record<string, readonly PendingTimer[]>>;
   /** In a recorded run, the events that the property cites as evidence for the violation. */
   readonly evidence?: readonly { readonly node: string; readonly atUs: number }[];
   /** The index of the replicated log entry that the violation concerns, if the property states one. */

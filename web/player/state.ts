@@ -73,7 +73,8 @@ export const fitsCounterexample = signal(false);
 export const diagramStepsUs = computed<readonly number[]>(() => {
   if (!fitsCounterexample.value) return [];
   const times = counterexample.value.flatMap(({ timeUs, arrow }) => [timeUs, arrow?.sentUs ?? timeUs]);
-  const steps = [...new Set([...times, animation.value?.violations[0]?.timeUs ?? 0])].sort((a, b) => a - b);
+  const violation = animation.value?.violations[0];
+  const steps = [...new Set([...times, violation?.stalledUs ?? violation?.timeUs ?? 0])].sort((a, b) => a - b);
   const { timeUs } = moment.value;
   return steps.length > 1 && timeUs >= steps[0]! && timeUs <= steps.at(-1)! ? steps : [];
 });

@@ -1,6 +1,7 @@
 import { faultNamed } from '../../src/faults/traits.js';
 import { wordsOf } from '../../src/report/counterexample/counterexample.js';
 import { notationOf } from '../../src/report/counterexample/notation.js';
+import { stallStartOf } from '../../src/report/diagnosis/stall-start.js';
 import type { ShownPeriod } from '../../src/report/measured-periods.js';
 import { captionsOf } from '../../src/report/narration/captions.js';
 import type { TraceSetting } from '../../src/report/traces/trace-setting.js';
@@ -38,12 +39,11 @@ export function readingOf(rows: readonly TraceRow[], setting: TraceSetting, outc
       nodes: caption.nodes.map((name) => numberOf.get(name) ?? -1),
       compared: caption.weight > 1 && caption.kind !== 'violation' ? comparedEntries(rows, caption.row) : [],
     })),
-    violations: violations.map(({ property, message, atUs, logIndex }) => ({
-      property,
-      message,
-      timeUs: atUs,
-      logIndex,
-    })),
+    violations: violations.map((violation) => {
+      const { property, message, kind, atUs, logIndex } = violation;
+      const stalledUs = kind === 'liveness' ? stallStartOf(rows, violation, words.leaderRole).timeUs : undefined;
+      return { property, message, timeUs: atUs, stalledUs, logIndex };
+    }),
     operations: operationsOf(rows, violations, numberOf),
     answers: answersOf(rows, endUs),
     periods,

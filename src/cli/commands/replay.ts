@@ -16,6 +16,7 @@ import { hasStacks } from '../../programs/jobs/inspect.js';
 import { fileWindowsIn } from '../../programs/report/find-windows.js';
 import { formatCores, formatExport, formatStacks } from '../../programs/report/inspection.js';
 import { notationOf } from '../../report/counterexample/notation.js';
+import { stallStartOf } from '../../report/diagnosis/stall-start.js';
 import { acceptorsAsText } from '../../report/figures/acceptor-text.js';
 import { type Figure, figuresOf } from '../../report/figures/figures.js';
 import { logsAsText } from '../../report/figures/log-text.js';
@@ -53,6 +54,8 @@ interface ReplayFlags extends ReplayOptions, GlobalFlags {
 /** The time window that `--around` shows. The window is long enough to include an election and its outcome. */
 const BEFORE_US = 500_000;
 const AFTER_US = 100_000;
+/** A stall is also explained by the attempts to recover that follow its start. */
+const AFTER_STALL_US = 500_000;
 const FAULTS_SHOWN_AT_MOST = 4;
 
 /** `splitbrain replay`: prints the timeline and verdict of one seed. The verdict determines the exit code. */
@@ -63,8 +66,8 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
   const fromUs = options.from === undefined ? undefined : parseDuration(options.from, '--from');
   if ((fromUs ?? 0) > (untilUs ?? Number.POSITIVE_INFINITY)) throw new UsageError('--from is later than --until.');
   checkFlags(file, options);
-  const partOf = (violations: readonly RunViolation[], momentUs?: number): TracePart => {
-    const near = around === null ? {} : spanAround(momentUs ?? around, violations, untilUs);
+  const partOf = (violations: readonly RunViolation[], momentUs?: number, afterUs = AFTER_US): TracePart => {
+    const near = around === null ? {} : spanAround(momentUs ?? around, violations, afterUs, untilUs);
     return { untilUs, ...near, ...(fromUs !== undefined && { fromUs }), nodes: options.node, violations };
   };
   if (isTraceFile(file)) {
@@ -91,7 +94,10 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
   const wrong = around === 'violation' ? result.violations.find(({ expected }) => !expected) : undefined;
   // A replay does not search for the faults that the failure needs, so it shows them all if they are few.
   const faults = result.faults.length <= FAULTS_SHOWN_AT_MOST ? result.faults : [];
-  const argument = wrong && diagnose(record?.trace ?? [], wrong, faults, leaderRole, notationOf(scenario)).argument;
+  const explain = (violation: RunViolation) =>
+    diagnose(record?.trace ?? [], violation, faults, leaderRole, notationOf(scenario));
+  const explained = wrong && explain(wrong);
+  const argument = explained?.argument;
   if (inspectionFlagOf(options) !== undefined) {
     const [exportTo, coresTo] = [options.export, options.core].map((path) => path && resolve(path));
     const { stacks, node: nodes } = options;
@@ -106,7 +112,10 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
     const periods = shownPeriodsOf(scenario, result, options.grep !== undefined);
     // A check at the end of the run may report what happened long before.
     const momentUs = wrong?.kind === 'safety' ? argument?.at(-1)?.timeUs : undefined;
-    await present(record?.trace ?? [], scenario, partOf(result.violations, momentUs), options, periods);
+    const shown = around === 'violation' ? (wrong ?? result.violations[0]) : undefined;
+    const stall = shown?.kind === 'liveness' ? stallStartOf(record?.trace ?? [], shown, leaderRole) : null;
+    const part = stall ? partOf(result.violations, stall.timeUs, AFTER_STALL_US) : partOf(result.violations, momentUs);
+    await present(record?.trace ?? [], scenario, part, options, periods);
   }
   // Print nothing more if the trace was exported to standard output.
   if (options.trace === STANDARD_OUTPUT)
@@ -120,7 +129,7 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
   const checked = resultOfSeed(scenario, result);
   const first = checked.evidence.firstFailure?.violation;
   // The whole timeline replaces the diagram, but it does not show the messages that repeat during a stall.
-  const diagnosis = first?.kind === 'liveness' ? diagnose(record?.trace ?? [], first, [], leaderRole) : null;
+  const diagnosis = first?.kind === 'liveness' ? (explained ?? explain(first)) : null;
   const showsStacks = diagnosis !== null && hasStacks(scenario) && !options.stacks;
   const { stacks } =
     (showsStacks && (await inspectChosen(chosen, { untilUs: first!.atUs, stacks: true }, common))) || {};
@@ -242,6 +251,7 @@ function checkFlags(file: string, flags: ReplayFlags): void {
 function spanAround(
   around: 'violation' | number,
   violations: readonly RunViolation[],
+  afterUs: number,
   untilUs = Number.POSITIVE_INFINITY,
 ) {
   const [first] = violations;
@@ -250,7 +260,7 @@ function spanAround(
     return {};
   }
   const moment = around === 'violation' ? first!.atUs : around;
-  return { fromUs: Math.max(0, moment - BEFORE_US), untilUs: Math.min(untilUs, moment + AFTER_US) };
+  return { fromUs: Math.max(0, moment - BEFORE_US), untilUs: Math.min(untilUs, moment + afterUs) };
 }
 
 function refuseUnknownNode(name: string, { nodes, clients }: Scenario): void {

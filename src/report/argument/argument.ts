@@ -1,21 +1,26 @@
 // The counterexample of the default report is the argument that a person would make. It begins with the events that the
 // violation names, and adds what explains them, in the order of `explainingPoints`, until the screen is full.
+
 import { stopsNodes } from '../../faults/traits.js';
 import type { FaultEpisode, TraceRow } from '../../runner/result.js';
 import { clientTypeOf } from '../counterexample/message-fields.js';
-import { lostDisks, neededAmong } from '../diagnosis/disturbances.js';
+import { lostDisks, neededAmong, restartAfter } from '../diagnosis/disturbances.js';
+import { usesSockets } from '../diagnosis/exchanges.js';
 import type { RelevantStep } from '../diagnosis/slice.js';
 import type { SliceRow } from '../diagnosis/slice-row.js';
-import { electionIn, type Step, triggerOf } from '../diagnosis/step.js';
+import { electionIn, isFault, type Step, triggerOf } from '../diagnosis/step.js';
 import { answererOf, type Case, type Point } from './case.js';
 import { answers, decidingMessages } from './deciding-messages.js';
+import { restartsBefore, writesBefore } from './lost-state.js';
 import { withoutRepeats } from './repeats.js';
 import { Teller } from './teller.js';
 
 /** With the header, the verdict and the commands, this many lines fill a report of 45. */
 const LINES_AT_MOST = 20;
-/** A stall also shows what repeats and who waits. */
-const LINES_OF_STALL = 10;
+/** Without a reason that names the mistake, the reader has to find it among the messages and writes. */
+const LINES_WITHOUT_REASONS = 32;
+/** The needed faults before these are less important than the deciding messages. */
+const LATEST_FAULTS = 3;
 /** The width of a row's text on a terminal of 80 columns, less the room that wrapping wastes. */
 const TEXT_COLUMNS = 46;
 /** A shorter argument is filled up with the messages and writes that lead to it. */
@@ -24,7 +29,6 @@ const POINTS_AT_LEAST = { withReasons: 3, withoutReasons: 6 } as const;
 const FARTHEST_CAUSE = 2;
 const LATEST_ELECTIONS = 2;
 const KINDS_OF_BREACH = 2;
-const FAULT_STEPS: ReadonlySet<string> = new Set(['fault', 'crash', 'restart', 'pause', 'resume']);
 
 export function argumentOf(facts: Case): readonly SliceRow[] {
   const teller = new Teller(facts);
@@ -35,7 +39,7 @@ export function argumentOf(facts: Case): readonly SliceRow[] {
     (point) => point.distance <= FARTHEST_CAUSE && teller.isDecision(point) && !isRoutineVote(point, named),
   );
   const rows = new Map<Step, SliceRow>();
-  let linesLeft = facts.isStall ? LINES_OF_STALL : LINES_AT_MOST;
+  let linesLeft = isToldByState(facts) ? LINES_WITHOUT_REASONS : LINES_AT_MOST;
   const add = (point: Point): void => {
     if (rows.has(point.step)) return;
     const row = teller.tell(point, namedSteps.has(point.step));
@@ -43,7 +47,8 @@ export function argumentOf(facts: Case): readonly SliceRow[] {
     rows.set(point.step, row);
     linesLeft -= linesOf(row);
   };
-  for (const point of merged([...named, ...explainingPoints(facts, named), ...decisions])) add(point);
+  const points = facts.isStall ? facts.relevant : merged([...named, ...explainingPoints(facts, named), ...decisions]);
+  for (const point of points) add(point);
   const fewest = facts.reasons.size > 0 ? POINTS_AT_LEAST.withReasons : POINTS_AT_LEAST.withoutReasons;
   for (const point of causes) if (rows.size < fewest && !isClientAtWork(point.step)) add(point);
   const told = [...rows].toSorted(([a], [b]) => a.index - b.index);
@@ -74,6 +79,7 @@ function isMissedMessage({ isNamed, step }: RelevantStep): boolean {
 function explainingPoints(facts: Case, named: readonly Point[]): readonly Point[] {
   const { steps, needed, value } = facts;
   const leaders = elections(facts, named);
+  if (isToldByState(facts)) return pointsOfState(facts, named, leaders);
   return [
     ...breaches(facts),
     ...[...neededAmong(steps, needed).toReversed(), ...lostDisks(steps)].map(({ step }) => pointAt(step)),
@@ -83,6 +89,28 @@ function explainingPoints(facts: Case, named: readonly Point[]): readonly Point[
     ...answers(facts, named),
     ...steps.filter((step) => needed.some((fault) => isRestartAfter(fault, step))).map(pointAt),
     ...(facts.reasons.size > 0 ? [] : decidingMessages(facts, [...named, ...leaders])),
+  ];
+}
+
+/** Whether the nodes give no reasons, and their messages and writes are values that a row can show. */
+function isToldByState({ reasons, steps }: Case): boolean {
+  return reasons.size === 0 && !usesSockets(steps);
+}
+
+/** Like `explainingPoints`, but follows the state on which the nodes acted back to its messages, restarts and writes. */
+function pointsOfState(facts: Case, named: readonly Point[], leaders: readonly Point[]): readonly Point[] {
+  const { steps, needed, value } = facts;
+  const faults = [...lostDisks(steps), ...neededAmong(steps, needed).toReversed()].map(({ step }) => pointAt(step));
+  const messages = decidingMessages(facts, [...named, ...leaders]);
+  return [
+    ...restartsBefore(facts, [...named, ...messages]),
+    ...faults.slice(0, LATEST_FAULTS),
+    ...(value?.turns ?? []).map(({ step }) => pointAt(step)),
+    ...leaders,
+    ...answers(facts, named),
+    ...messages,
+    ...writesBefore(facts, named),
+    ...faults.flatMap(({ step }) => [step, restartAfter(step, steps) ?? step]).map(pointAt),
   ];
 }
 
@@ -145,7 +173,7 @@ function isBesideThePoint(point: RelevantStep, facts: Case): boolean {
   const { step } = point;
   const { needed, needsNoOthers, topics } = facts;
   const trigger = triggerOf(step);
-  if (!FAULT_STEPS.has(trigger.kind))
+  if (!isFault(step))
     return (
       isToldByValue(facts) || isMissedMessage(point) || topics.isOfOtherTransactions(step.rows.map(({ row }) => row))
     );
@@ -179,9 +207,14 @@ function isClientAtWork({ rows }: Step): boolean {
 /** Joins the points of one step, at the position of the first. */
 function merged(points: readonly Point[]): readonly Point[] {
   const byStep = new Map<Step, Point>();
-  for (const { step, focus, message } of points) {
+  for (const { step, focus, message, isWhole } of points) {
     const known = byStep.get(step);
-    byStep.set(step, { step, focus: [...(known?.focus ?? []), ...focus], message: known?.message ?? message });
+    byStep.set(step, {
+      step,
+      focus: [...(known?.focus ?? []), ...focus],
+      message: known?.message ?? message,
+      isWhole: known?.isWhole ?? isWhole,
+    });
   }
   return [...byStep.values()];
 }

@@ -4,6 +4,7 @@ import { span } from '../../text/quantities.js';
 import { Exchanges, errorsFirst, summaryOf } from '../processes/segments.js';
 import { DiskWatch } from './disk-watch.js';
 import { gistOf } from './gist.js';
+import { LazyDetail } from './lazy-detail.js';
 import { hasField, typeOf } from './message-fields.js';
 import { narrate, operationInWords, type Sentence, timerInWords, type Words } from './narrate.js';
 import type { Notation } from './notation.js';
@@ -54,6 +55,24 @@ export function describeTrace(
 ): readonly DescribedRow[] {
   const describer = new TraceDescriber(rows, wordsOf(rows, leaderRole, notation));
   return rows.filter(({ timeUs }) => timeUs <= untilUs).map((row) => describer.describe(row));
+}
+
+/** Like `describeTrace`, but formats a message or a write only if its words are read. Such a row cannot be spread. */
+export function describeOnDemand(
+  rows: readonly TraceRow[],
+  leaderRole: string | null,
+  untilUs: number,
+  notation?: Notation,
+): readonly DescribedRow[] {
+  const words = wordsOf(rows, leaderRole, notation);
+  const describer = new TraceDescriber(rows, words);
+  return rows
+    .filter(({ timeUs }) => timeUs <= untilUs)
+    .map((row) => {
+      if (!details.has(row.kind) || summaryOf(row) !== null) return describer.describe(row);
+      describer.skip(row);
+      return new LazyDetail(row, words);
+    });
 }
 
 /**

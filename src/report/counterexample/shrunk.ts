@@ -102,6 +102,6 @@ export function shrunkComment(
     ...(end === 'minimal' ? [] : [`Shrinking did not finish. ${endings[end](plural(runs, 'run'))}`]),
     ...(causes.length === 0 ? [] : ['', ...causes.flatMap((cause) => wrap(cause, commentColumns))]),
     '',
-    ...shownRows.map((line) => `  ${line}`),
+    ...shownRows.map((line) => `  ${line}`.trimEnd()),
   ];
 }

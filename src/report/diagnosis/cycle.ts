@@ -87,7 +87,8 @@ function withoutNumbers(timer: unknown): string {
   return String(timer).replace(/\d+(\.\d+)*/g, '#');
 }
 
-function stillRepeats(rows: readonly DescribedRow[], untilUs: number): boolean {
+/** Whether the occurrences of an action continue until the given time. */
+export function stillRepeats(rows: readonly DescribedRow[], untilUs: number): boolean {
   const pauses = pausesOf(rows.map(({ row }) => row));
   const longest = pauses.reduce((most, pause) => Math.max(most, pause), 0);
   return pauses.length > 0 && untilUs - rows.at(-1)!.timeUs <= PAUSES * longest;

@@ -205,6 +205,14 @@ export function lostDisks(steps: readonly Step[]): readonly Disturbance[] {
   return [...latest.values()].slice(-ALTERED_AT_MOST).map((step) => ({ step, distance: 0 }));
 }
 
+/** Returns the restart that follows a crash. A restart is its own result, and other steps have none. */
+export function restartAfter(step: Step, steps: readonly Step[]): Step | undefined {
+  if (!['crash', 'restart'].includes(triggerOf(step).kind)) return undefined;
+  return steps.find(
+    (each) => each.index >= step.index && each.node === step.node && triggerOf(each).kind === 'restart',
+  );
+}
+
 /** For a restart, returns the step in which the previous process ended. */
 function endBefore(step: Step, steps: readonly Step[]): readonly Step[] {
   if (triggerOf(step).kind !== 'restart') return [];

@@ -1,5 +1,6 @@
 import { appendTo } from '../../collections/maps.js';
 import type { TraceRow } from '../../runner/result.js';
+import type { DescribedRow } from '../counterexample/counterexample.js';
 import { DISK_WRITES } from '../counterexample/disk-changes.js';
 import { messageTypeOf, type Step, triggerOf } from './step.js';
 
@@ -19,6 +20,7 @@ interface Passed {
 export class Senders {
   private readonly byMessage = new Map<unknown, Step>();
   private readonly sends = new Map<unknown, TraceRow>();
+  private readonly byStep = new Map<Step, DescribedRow[]>();
   private readonly awaited = new Map<Step, readonly Step[]>();
   private readonly passed = new Map<string, Passed[]>();
   private readonly written = new Map<string, number>();
@@ -31,6 +33,11 @@ export class Senders {
   /** Returns the step that sent the message of a `send`, `deliver` or `drop` row, or null if it is not in the trace. */
   of({ id }: TraceRow): Step | null {
     return this.byMessage.get(id) ?? null;
+  }
+
+  /** Returns the messages that a step sent, including those that left after a sync. */
+  sentBy(step: Step): readonly DescribedRow[] {
+    return this.byStep.get(step) ?? [];
   }
 
   /** Returns the `send` row of a `deliver` row's message, or null if it is not in the trace. */
@@ -77,10 +84,12 @@ export class Senders {
 
   private sendsOf(step: Step, candidates: readonly Passed[]): void {
     const awaited = new Set<Step>();
-    for (const { row } of step.rows) {
+    for (const described of step.rows) {
+      const { row } = described;
       if (row.kind !== 'send' || row.id === undefined) continue;
       const sender = senderAmong(candidates, row);
       this.byMessage.set(row.id, sender ?? step);
+      appendTo(this.byStep, sender ?? step, described);
       this.sends.set(row.id, row);
       if (sender !== null) awaited.add(sender);
     }

@@ -1,13 +1,29 @@
 import { appendTo } from '../../collections/maps.js';
 import type { TraceRow } from '../../runner/result.js';
+import type { Status } from '../../sim/world.js';
 import { instant, span } from '../../text/quantities.js';
 import { clientTypeOf, leavesOf } from '../counterexample/message-fields.js';
 import { fateOf, timerInWords } from '../counterexample/narrate.js';
-import { valueInWords } from '../counterexample/states.js';
+import { statesTable, valueInWords } from '../counterexample/states.js';
 import type { Painter } from '../painter.js';
 import { cutAtWord, flow, plural, printable, wrap } from '../terminal/text.js';
 import { pausesOf, type Repeated } from './cycle.js';
 import { messageTypeOf } from './step.js';
+
+/** The explanation of a liveness violation, as plain data. */
+export interface Stall {
+  /** @internal A sentence that says when the stall began. */
+  readonly start?: string;
+  /** A sentence about the last successful operation, or null if the run has no operations. */
+  readonly lastSuccess: string | null;
+  /** A sentence that says that the servers are silent, or null if they keep exchanging messages. */
+  readonly silence: string | null;
+  /** The actions that repeat from `fromUs` until the violation. */
+  readonly cycle: readonly CycleLine[];
+  readonly fromUs: number;
+  /** The state of the servers at the violation, with their roles and pending timers; null if a server was down. */
+  readonly states: Readonly<Record<string, Status | null>>;
+}
 
 /** One action of the cycle that repeats during a stall. */
 export interface CycleLine {
@@ -18,11 +34,12 @@ export interface CycleLine {
   readonly fields: readonly string[];
 }
 
-const LINES_AT_MOST = 20;
+const LINES_AT_MOST = 12;
 const FIELDS_AT_MOST = 10;
 const NAMES_AT_MOST = 6;
 /** The number of occurrences to sample, from both the start and the end, when summarizing a message's fields. */
 const SAMPLES = 250;
+const VALUES_AT_MOST = 3;
 const FIELD_WIDTH = 50;
 /** The fields of client requests and replies that differ per operation and do not help to explain a stall. */
 const CLIENT_FIELDS = /^(session|sequence|operation|msg_id|in_reply_to|result\.hint)\b/;
@@ -32,16 +49,16 @@ export function cycleLines(cycle: readonly Repeated[]): readonly CycleLine[] {
   const isSameChain = (a: Repeated, b?: Repeated) => a.timer === b?.timer && a.isByClient === b.isByClient;
   const isIdle = (action: Repeated, at: number) =>
     action.rows[0]!.row.kind === 'timeout' && !isSameChain(action, cycle[at + 1]);
-  const lines = cycle.map((action, at) => {
+  const lines = cycle.slice(0, LINES_AT_MOST).map((action, at) => {
     const rows = action.rows.map(({ row }) => row);
     const isFirst = !isSameChain(action, cycle[at - 1]);
     const effect = isIdle(action, at) ? ', and nothing is sent' : '';
     const text = printable(`${actionInWords(action, rows)} (${frequencyOf(rows)})${effect}`);
     return { isFirst, text, fields: detailsOf(action) };
   });
-  if (lines.length <= LINES_AT_MOST) return lines;
-  const more = { isFirst: true, text: `and ${plural(lines.length - LINES_AT_MOST, 'other action')}`, fields: [] };
-  return [...lines.slice(0, LINES_AT_MOST), more];
+  if (cycle.length <= LINES_AT_MOST) return lines;
+  const more = { isFirst: true, text: `and ${plural(cycle.length - LINES_AT_MOST, 'other action')}`, fields: [] };
+  return [...lines, more];
 }
 
 function actionInWords({ timer, rows: described }: Repeated, rows: readonly TraceRow[]): string {
@@ -114,23 +131,27 @@ function fieldsOf(sends: readonly TraceRow[]): readonly string[] {
 
 /** Summarizes the values of a field as `8`, `true or false`, `3..17` or `varies`. */
 function valuesInWords(values: readonly unknown[]): string {
-  const distinct = [...new Set(values.map(valueInWords))];
+  const distinct = new Set<string>();
+  for (const value of new Set(values)) if (distinct.size <= VALUES_AT_MOST) distinct.add(valueInWords(value));
   const numbers = values.filter((value) => typeof value === 'number').toSorted((a, b) => a - b);
-  if (distinct.length > 2 && numbers.length === values.length) return `${numbers[0]}..${numbers.at(-1)}`;
-  return distinct.length <= 3 ? distinct.toSorted().join(' or ') : 'varies';
+  if (distinct.size > 2 && numbers.length === values.length) return `${numbers[0]}..${numbers.at(-1)}`;
+  return distinct.size <= VALUES_AT_MOST ? [...distinct].toSorted().join(' or ') : 'varies';
 }
 
-/** Formats what the nodes do during a stall. */
-export function stallLines(
-  {
-    silence,
-    cycle,
-    fromUs,
-  }: { readonly silence: string | null; readonly cycle: readonly CycleLine[]; readonly fromUs: number },
-  painter: Painter,
-  columns: number,
-): readonly string[] {
-  if (cycle.length === 0) return wrap(`${silence ?? ''} No timer or message repeats.`, columns);
+/** Says when a stall began, and when an operation last succeeded. */
+export function stallCaption(stall: Stall | undefined): string {
+  return `${stall?.start ?? ''} ${stall?.lastSuccess ?? ''}`.trim();
+}
+
+/** Formats the state in which a stall leaves the servers, and what they keep doing. */
+export function stallLines(stall: Stall, painter: Painter, columns: number): readonly string[] {
+  const states = statesTable({ nodes: [], status: stall.states }, painter, columns);
+  const activity = activityLines(stall, painter, columns);
+  return [...states, ...(states.length > 0 && activity.length > 0 ? [''] : []), ...activity];
+}
+
+function activityLines({ silence, cycle, fromUs }: Stall, painter: Painter, columns: number): readonly string[] {
+  if (cycle.length === 0) return wrap(silence ?? '', columns);
   return [
     ...wrap(silence ?? '', columns),
     `repeats since ${instant(fromUs)}`,

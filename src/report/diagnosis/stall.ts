@@ -1,68 +1,49 @@
+import { groupBy } from '../../collections/maps.js';
 import type { RunViolation, TraceRow } from '../../runner/result.js';
+import type { PendingTimer } from '../../sim/time/timers.js';
 import type { Status } from '../../sim/world.js';
-import { instant } from '../../text/quantities.js';
+import { instant, span } from '../../text/quantities.js';
+import type { Case } from '../argument/case.js';
 import type { DescribedRow } from '../counterexample/counterexample.js';
 import { inFull, isShortened } from '../counterexample/states.js';
 import { isLoopback, isTransport } from '../processes/segments.js';
 import { plural, printable } from '../terminal/text.js';
 import { cycleOf, type Repeated } from './cycle.js';
-import type { Disturbance } from './disturbances.js';
-import { lossesAmong } from './losses.js';
-import type { Senders } from './senders.js';
-import { type CycleLine, cycleLines } from './stall-text.js';
-import { electionIn, messageTypeOf, type Step } from './step.js';
+import type { RelevantStep } from './slice.js';
+import type { StallStart } from './stall-start.js';
+import { stallSlice, stepsOfStall } from './stall-steps.js';
+import { cycleLines, type Stall } from './stall-text.js';
+import { electionIn, isFault, messageTypeOf, triggerOf } from './step.js';
 
-/** The explanation of a liveness violation, as plain data. */
-export interface Stall {
-  /** A sentence about the last successful operation, or null if the run has no operations. */
-  readonly lastSuccess: string | null;
-  /** A sentence that says that the servers are silent, or null if they keep exchanging messages. */
-  readonly silence: string | null;
-  /** The actions that repeat from `fromUs` until the violation. */
-  readonly cycle: readonly CycleLine[];
-  readonly fromUs: number;
-  /** The state of the servers at the violation, by name; null if a server was down. */
-  readonly states: Readonly<Record<string, Status | null>>;
-}
-
-/** The steps that a space-time diagram of a stall should show or omit. */
-export interface StallSteps {
-  readonly shown: readonly Disturbance[];
-  /** Returns true for a step that is a result of the stall, such as a client's retry. */
-  isSymptom(step: Step): boolean;
-}
-
-/** The number of events to show from the start of the stall. */
-const FIRST_EVENTS = 6;
-/** The number of most recent events to show, excluding those in the repeating cycle. */
-const LAST_EVENTS = 5;
 /** In a larger cluster, the servers that the violation names are listed first. */
 const SERVERS_AT_MOST = 12;
 const DISK_KEYS_AT_MOST = 6;
+const TIMERS_AT_MOST = 4;
 
-const faultKinds: ReadonlySet<string> = new Set(['fault', 'crash', 'restart', 'pause', 'resume']);
-
-/** Finds how a stall began and what repeats during it. The analysis uses only the trace, so it suits any protocol. */
+/** Finds the steps that led to a stall, what repeats during it, and the state in which it leaves the servers. */
 export function analyzeStall(
-  steps: readonly Step[],
+  facts: Case,
   violation: RunViolation,
-  senders: Senders,
-  leaderRole: string | null,
-): StallSteps & { readonly stall: Stall } {
+  start: StallStart,
+): { readonly stall: Stall; readonly relevant: readonly RelevantStep[] } {
+  const { steps, senders, words } = facts;
+  const concerned = stepsOfStall(facts, violation);
   const rows = steps.flatMap((step) => step.rows);
   const clients = new Set(rows.filter(({ row }) => row.kind === 'invoke').map(({ node }) => node));
   const waiting = violation.nodes.filter((node) => clients.has(node));
   const successes = rows.filter(({ row }) => row.kind === 'ok');
   const success = lastSuccessOf(successes, waiting, violation.atUs);
-  const lastFaultUs = rows.findLast(({ row }) => faultKinds.has(row.kind) && !row.intercepted)?.timeUs ?? 0;
-  // A stall normally begins at the last success. If no client is waiting, operations may succeed until the end of the
-  // run, so the last fault is used instead if it is earlier.
-  const sinceUs = waiting.length > 0 ? (success?.timeUs ?? 0) : Math.min(success?.timeUs ?? 0, lastFaultUs);
+  const lastFaultUs = steps.findLast((step) => isFault(step) && !triggerOf(step).intercepted)?.timeUs ?? 0;
+  // Operations that were in flight may still succeed after the stall has begun.
+  const sinceUs = Math.max(start.timeUs, waiting.length > 0 ? (success?.timeUs ?? 0) : 0);
   const isEvent = ({ node, weight, row }: DescribedRow) =>
     weight === 'event' && !clients.has(node) && !['mark', 'vote', 'settle', 'console:output'].includes(row.kind);
-  const events = steps.filter((step) => step.timeUs >= sinceUs && step.rows.some(isEvent));
+  const events = concerned.filter((step) => step.timeUs >= sinceUs && step.rows.some(isEvent));
 
-  const cycleFrom = (fromUs: number) => ({ fromUs, cycle: cycleOf(steps, senders, clients, [fromUs, violation.atUs]) });
+  const cycleFrom = (fromUs: number) => ({
+    fromUs,
+    cycle: cycleOf(concerned, senders, clients, [fromUs, violation.atUs]),
+  });
   const calm = cycleFrom(Math.max(sinceUs, lastFaultUs));
   // If faults continue until just before the violation, there may be no fault-free period in which to find the cycle.
   // The search then covers the whole stall.
@@ -75,36 +56,18 @@ export function analyzeStall(
   const steady = cycleFrom(Math.max(rough.fromUs, (changes.at(-1)?.timeUs ?? -1) + 1));
   const { fromUs, cycle } = steady.cycle.some(isByServers) || !rough.cycle.some(isByServers) ? steady : rough;
 
-  const lastSuccess = steps.filter(
-    (step) => success !== undefined && step.timeUs === success.timeUs && step.rows.includes(success),
-  );
-  const losses = lossesAmong(steps, senders, clients, sinceUs, new Set(cycle.flatMap((action) => action.rows)));
-  const shown = [
-    ...[...lastSuccess, ...losses, ...lastEntries(steps, violation)].map((step) => ({ step, distance: 0 })),
-    ...[...events.slice(0, FIRST_EVENTS), ...changes.slice(-LAST_EVENTS)].map((step) => ({ step, distance: 1 })),
-  ];
-  const elections = new Set(steps.flatMap((step) => electionIn(step, leaderRole) ?? []));
+  const elections = new Set(steps.flatMap((step) => electionIn(step, words.leaderRole) ?? []));
+  const isSilent = !cycle.some(isByServers) && Object.keys(violation.status).length !== 1;
   const stall = {
+    start: start.sentence,
     lastSuccess:
       clients.size === 0 ? null : `${successSentence(success, rows, waiting)}${summarySince(success, rows, elections)}`,
-    silence:
-      cycle.some(isByServers) || Object.keys(violation.status).length === 1 ? null : silenceSentence(rows, clients),
+    silence: isSilent && concerned === steps ? silenceSentence(rows, clients) : null,
     cycle: cycleLines(cycle),
     fromUs,
-    states: statesOf(violation, rows),
+    states: statesOf(words.notation?.hasHostTimers ? { ...violation, timers: {} } : violation, rows),
   };
-  const isSymptom = (step: Step) =>
-    clients.has(step.node) ? waiting.length > 0 : step.timeUs >= fromUs && !changes.includes(step) && cycle.length > 0;
-  return { stall, shown, isSymptom };
-}
-
-/** If a stall concerns an index, returns the last step in which each replica of a program advanced towards it. */
-function lastEntries(steps: readonly Step[], { topics }: RunViolation): readonly Step[] {
-  const [goal] = topics?.indexes ?? [];
-  if (goal === undefined) return [];
-  const advances = ({ row }: DescribedRow) => row.isReported === true && Number(row.index) <= goal;
-  const byNode = new Map(steps.filter(({ rows }) => rows.some(advances)).map((step) => [step.node, step]));
-  return [...byNode.values()];
+  return { stall, relevant: stallSlice(facts, violation, start, concerned) };
 }
 
 function isByServers({ isByClient, rows }: Repeated): boolean {
@@ -130,7 +93,7 @@ function successSentence(last: DescribedRow | undefined, rows: readonly Describe
   return `No operation${whose} has succeeded since ${start}.`;
 }
 
-/** Counts the events after the last success, because the diagram shows only the first and last of them. */
+/** Counts the events after the last success, because the diagram shows only a few of them. */
 function summarySince(
   last: DescribedRow | undefined,
   all: readonly DescribedRow[],
@@ -173,18 +136,36 @@ function silenceSentence(rows: readonly DescribedRow[], clients: ReadonlySet<str
 }
 
 /** Returns the servers' states. If a server has no `status()`, its state is derived from the trace. */
-function statesOf({ status, nodes }: RunViolation, rows: readonly DescribedRow[]): Stall['states'] {
+function statesOf({ status, nodes, timers }: RunViolation, rows: readonly DescribedRow[]): Stall['states'] {
   const servers = Object.entries(status);
   const isNamed = ([name]: (typeof servers)[number]) => Number(nodes.includes(name));
   const listed = servers.length > SERVERS_AT_MOST ? servers.toSorted((a, b) => isNamed(b) - isNamed(a)) : servers;
   return Object.fromEntries(
     listed.slice(0, SERVERS_AT_MOST).map(([name, state]) => {
-      return [
-        name,
-        state === null || Object.keys(state).length > 0 ? state && withDiskKeys(state) : observedState(name, rows),
-      ];
+      if (state === null) return [name, null];
+      const observed = observedState(name, rows);
+      const role = observed.role === undefined ? {} : { role: observed.role };
+      const own = Object.keys(state).length > 0 ? { ...role, ...withDiskKeys(state) } : observed;
+      const pending = timers?.[name];
+      return [name, pending === undefined ? own : { ...own, 'pending timers': timersInWords(pending) }];
     }),
   );
+}
+
+/** Lists timers, as in `Election in 120 ms, Retry[7] in 1 s (and 2 more)`. Only a paused node has an overdue timer. */
+function timersInWords(timers: readonly PendingTimer[]): string {
+  const byName = groupBy(
+    timers.toSorted((a, b) => a.inUs - b.inUs),
+    ({ name }) => name,
+  );
+  const parts = [...byName.values()].map(([first, ...later]) => {
+    const { name, about, inUs } = first!;
+    const key = about === undefined ? '' : `[${about}]`;
+    const more = later.length === 0 ? '' : ` (and ${later.length} more)`;
+    return `${name}${key} ${inUs < 0 ? 'overdue' : `in ${span(inUs)}`}${more}`;
+  });
+  const shown = parts.length > TIMERS_AT_MOST ? [...parts.slice(0, TIMERS_AT_MOST), '…'] : parts;
+  return shown.join(', ') || 'none';
 }
 
 /**

@@ -1,6 +1,7 @@
 import type { TraceRow } from '../../runner/result.js';
 import type { DescribedRow } from '../counterexample/counterexample.js';
-import { typeOf } from '../counterexample/message-fields.js';
+import { clientTypeOf, typeOf } from '../counterexample/message-fields.js';
+import { isTransport } from '../processes/segments.js';
 import { printable } from '../terminal/text.js';
 
 /**
@@ -28,6 +29,8 @@ const openers: ReadonlySet<string> = new Set([
 ]);
 /** The kinds of trace rows that are not produced by a handler. Each such row forms a step by itself. */
 const alone: ReadonlySet<string> = new Set(['drop', 'fault', 'settle', 'crash']);
+
+const FAULTS: ReadonlySet<string> = new Set(['fault', 'crash', 'restart', 'pause', 'resume']);
 
 /** Whether a trace row records an event, rather than something that a handler did. */
 export const startsStep = ({ kind }: TraceRow) => openers.has(kind);
@@ -69,4 +72,15 @@ export function messageTypeOf({ message }: TraceRow): string | null {
 export function electionIn(step: Step, leaderRole: string | null): TraceRow | undefined {
   if (step.timeUs === 0 || triggerOf(step).kind === 'restart') return undefined;
   return step.rows.find(({ row, remains }) => row.kind === 'role' && row.role === leaderRole && !remains)?.row;
+}
+
+/** Whether a fault begins or ends in a step. */
+export function isFault(step: Step): boolean {
+  return FAULTS.has(triggerOf(step).kind);
+}
+
+/** Whether the network drops a server's message to a peer. The drop of a `message` fault has the fault's own step. */
+export function isDropBetweenServers(step: Step): boolean {
+  const row = triggerOf(step);
+  return row.kind === 'drop' && row.reason !== 'fault' && clientTypeOf(row.message) === null && !isTransport(row);
 }

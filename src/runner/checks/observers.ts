@@ -92,6 +92,7 @@ export function observersOf(
         hasFixedRequests: Boolean(scenario.clients.stepClients),
         settleAtUs: scenario.run.forUs,
       },
+      timersOf: (node) => simulation().pendingTimersOf(node),
       entryServers: !host.usesDrivers ? undefined : clients.keepsServerInFinale ? [] : replicasOf(scenario, world),
     },
     record !== false,

@@ -9,10 +9,11 @@ import { rethrowIfInternal } from '../../invariants/assert.js';
 import { customCallbacks, type Listener } from '../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import { presentable } from '../../sim/plain-data.js';
+import type { PendingTimer } from '../../sim/time/timers.js';
 import type { Status, World } from '../../sim/world.js';
 import { type FactKind, severityOf } from '../../verdicts/table.js';
 import type { HistoryRecorder } from '../../workloads/history-recorder.js';
-import type { Extent, RunResult } from '../run-result.js';
+import type { Extent, RunResult, RunViolation } from '../run-result.js';
 import { stackWithinRun } from '../stack.js';
 import { isUndecided, published, type SeedFact } from '../verdict/seed-facts.js';
 import { isSameFinding } from './findings.js';
@@ -25,6 +26,7 @@ export interface RecordedViolation extends Omit<Violation, 'evidence'> {
   /** This list is empty unless the run is recorded, because only counterexamples use the evidence. */
   readonly evidence: readonly Moment[];
   readonly extent?: Extent;
+  readonly timers?: RunViolation['timers'];
   /** Orders the violations that have the same time. */
   readonly order: number;
 }
@@ -96,6 +98,7 @@ interface Watched extends Pick<PropertyContext, 'world' | 'model' | 'leaderRole'
   readonly history: HistoryRecorder;
   /** Returns how often the state of a node has been read. */
   readonly inspections?: () => number;
+  readonly timersOf?: (node: NodeId) => readonly PendingTimer[];
 }
 
 /** Runs the properties of one run and keeps the first violation of each finding. */
@@ -113,10 +116,12 @@ export class PropertyChecker {
   private recorded = 0;
   private readonly world: World;
   private readonly isRecorded: boolean;
+  private readonly timersOf: Watched['timersOf'];
 
   constructor(properties: readonly PropertyDefinition[], base: Watched, isRecorded = false) {
     this.world = base.world;
     this.isRecorded = isRecorded;
+    this.timersOf = base.timersOf;
     this.properties = properties.map((property) => {
       const running = new RunningProperty(property, base.leaderRole ?? null);
       running.listener = this.create(property, this.contextOf(running, base));
@@ -346,7 +351,13 @@ export class PropertyChecker {
     const status = this.world.servers.map((node) => ({ name: this.world.nameOf(node), status: this.statusOf(node) }));
     const evidence = this.isRecorded ? (violation.evidence?.() ?? []) : [];
     this.recorded += 1;
-    return { ...violation, status, evidence, order: this.recorded };
+    const timers = this.isRecorded && violation.kind === 'liveness' ? this.pendingTimers() : undefined;
+    return { ...violation, status, evidence, timers, order: this.recorded };
+  }
+
+  private pendingTimers(): RunViolation['timers'] {
+    const { world, timersOf } = this;
+    return timersOf && Object.fromEntries(world.servers.map((node) => [world.nameOf(node), timersOf(node)]));
   }
 
   /** A buggy node may also throw from `status()`. */

@@ -2,9 +2,7 @@ import type { RunViolation, TraceRow } from '../../../runner/result.js';
 import { leavesOf } from '../../counterexample/message-fields.js';
 import type { Anchors } from '../anchors.js';
 import type { Disturbance } from '../disturbances.js';
-import { latestLosses } from '../losses.js';
-import type { Senders } from '../senders.js';
-import { type Step, triggerOf } from '../step.js';
+import { isDropBetweenServers, type Step, triggerOf } from '../step.js';
 import { Topics } from '../topics.js';
 
 const OBSERVATIONS_AT_MOST = 6;
@@ -28,7 +26,6 @@ export function accumulatedBefore(
   steps: readonly Step[],
   anchors: Anchors,
   violation: RunViolation,
-  senders: Senders,
 ): readonly Disturbance[] {
   if (violation.kind !== 'safety' || (violation.evidence ?? []).length > 0) return [];
   const last = steps.findLast((step) => step.timeUs === violation.atUs && anchors.has(step));
@@ -48,7 +45,7 @@ export function accumulatedBefore(
     observed.filter(({ step }) => step.node !== last.node).map((each) => [each.step.node, each]),
   );
   const named = earlier.filter((step) => triggerOf(step).kind === 'drop' && isSame(leavesOf(triggerOf(step).message)));
-  const lost = named.length > 0 ? named.slice(-LOSSES_AT_MOST) : latestLosses(earlier, senders);
+  const lost = (named.length > 0 ? named : earlier.filter(isDropBetweenServers)).slice(-LOSSES_AT_MOST);
   return [
     ...(identifiers.length > 0 ? observed : [...ofOthers.values()]).slice(-OBSERVATIONS_AT_MOST),
     ...lost.map((step) => ({ step, distance: LOST })),

@@ -1,0 +1,41 @@
+import type { TraceRow } from '../../runner/result.js';
+import { narrate, type Sentence, type Words } from './narrate.js';
+import type { TimelineRow, Tone } from './timeline.js';
+
+/** A low-level row that is formatted when it is first read. A report prints a few of the many rows that it searches. */
+export class LazyDetail implements TimelineRow {
+  readonly weight = 'detail';
+  readonly row: TraceRow;
+  readonly timeUs: number;
+  readonly node: string | null;
+  private readonly words: Words;
+  private formatted: Sentence | undefined;
+
+  constructor(row: TraceRow, words: Words) {
+    this.row = row;
+    this.timeUs = row.timeUs;
+    this.node = row.node;
+    this.words = words;
+  }
+
+  get glyph(): string {
+    return this.sentence.glyph;
+  }
+
+  get tone(): Tone {
+    return this.sentence.tone;
+  }
+
+  get text(): string {
+    return this.sentence.text;
+  }
+
+  get note(): string | null {
+    return this.sentence.note;
+  }
+
+  private get sentence(): Sentence {
+    this.formatted ??= narrate(this.row, this.words);
+    return this.formatted;
+  }
+}

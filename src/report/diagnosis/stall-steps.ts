@@ -1,0 +1,143 @@
+// Selects the diagram of a stall: how it began, and what each server did last before it fell silent or began to repeat
+// itself. Nothing here assumes that a message needs a reply or a retransmission.
+import { groupBy } from '../../collections/maps.js';
+import type { RunViolation } from '../../runner/result.js';
+import type { Case } from '../argument/case.js';
+import { clientTypeOf } from '../counterexample/message-fields.js';
+import { isTransport } from '../processes/segments.js';
+import { namedSteps } from './anchors.js';
+import { stillRepeats } from './cycle.js';
+import { lostDisks, neededAmong, openDisturbances, restartAfter } from './disturbances.js';
+import { type RelevantStep, sliceRowsAtMost } from './slice.js';
+import type { StallStart } from './stall-start.js';
+import { electionIn, isDropBetweenServers, isFault, messageTypeOf, type Step, triggerOf } from './step.js';
+
+const STEPS_OF_STUCK_SERVER = 3;
+const DROPS_AT_MOST = 2;
+/** This many steps of the needed faults take precedence over the servers' steps. */
+const LATEST_FAULTS = 3;
+
+/** Returns the servers that a violation names, or all of them if it names none. */
+function stuckServersOf({ nodes, status }: RunViolation): readonly string[] {
+  const named = nodes.filter((node) => node in status);
+  return named.length > 0 ? named : Object.keys(status);
+}
+
+/** Returns the steps that concern the violation's transactions, or else its servers. The rest is healthy traffic. */
+export function stepsOfStall({ steps, topics }: Case, violation: RunViolation): readonly Step[] {
+  const ofTransactions = steps.filter(({ rows }) => rows.some(({ row }) => topics.isOfTransaction(row)));
+  if (ofTransactions.length > 0) return ofTransactions;
+  const { nodes, status } = violation;
+  if (nodes.length === 0 || !nodes.every((node) => node in status)) return steps;
+  const stuck = new Set<unknown>(nodes);
+  return steps.filter(({ rows }) =>
+    rows.some(({ row }) => stuck.has(row.node) || stuck.has(row.from) || stuck.has(row.to)),
+  );
+}
+
+/**
+ * Returns the steps that explain a stall, the most important first.
+ *
+ * @param concerned the result of `stepsOfStall`
+ */
+export function stallSlice(
+  facts: Case,
+  violation: RunViolation,
+  start: StallStart,
+  concerned: readonly Step[],
+): readonly RelevantStep[] {
+  const { steps, needed, words } = facts;
+  const named = namedSteps(steps, violation, words.leaderRole);
+  const faults = [...lostDisks(steps), ...neededAmong(steps, needed)].map(({ step }) => step).toReversed();
+  const lasting = openDisturbances(steps, new Set([...Object.keys(violation.status), ...violation.nodes]));
+  // A detector that is wrong has not stopped, so its last steps explain nothing.
+  const isMistake = violation.awaitsNoMessage === true && named.size > 0;
+  const [last = [], ...earlier] = isMistake
+    ? [messagesAround(steps, named, violation)]
+    : lastSteps(facts, violation, start, concerned);
+  const chosen = [
+    ...named,
+    ...firstSteps(steps, start),
+    ...lasting.slice(-LATEST_FAULTS).map(({ step }) => step),
+    ...faults.slice(0, LATEST_FAULTS),
+    ...last,
+    ...(isMistake ? [] : dropsNear(start, concerned, violation)),
+    ...faults.slice(0, LATEST_FAULTS).map((step) => restartAfter(step, steps)),
+    ...earlier.flat(),
+    steps.findLast((step) => electionIn(step, words.leaderRole) !== undefined),
+    ...faults,
+  ].filter((step) => step !== undefined);
+  return [...new Set(chosen)].slice(0, sliceRowsAtMost).map((step) => {
+    const focus = step.rows.map(({ row }) => row).filter((row) => facts.topics.isOfTransaction(row));
+    return { step, focus, distance: 0, isNamed: named.has(step), isWhole: true };
+  });
+}
+
+/** Returns the step in which the stall began. For a request, this is the step of the server that received it. */
+function firstSteps(steps: readonly Step[], { row: first, timeUs }: StallStart): readonly Step[] {
+  const step = steps.find((each) => each.timeUs === timeUs && each.rows.some(({ row }) => row === first));
+  if (step === undefined) return [];
+  if (first?.kind !== 'invoke') return [step];
+  const receipt = steps.find((each) => each.index > step.index && triggerOf(each).from === step.node);
+  return receipt === undefined ? [] : [receipt];
+}
+
+/** Returns the last step of each running server, then the step before it of each stuck server, and so on. */
+function lastSteps(
+  facts: Case,
+  violation: RunViolation,
+  start: StallStart,
+  concerned: readonly Step[],
+): readonly Step[][] {
+  const stuck = stuckServersOf(violation);
+  const running = [...new Set([...stuck, ...Object.keys(violation.status)])].filter(
+    (node) => violation.status[node] !== null,
+  );
+  const calmUs = Math.max(start.timeUs, facts.steps.findLast(isFault)?.timeUs ?? 0);
+  const histories = running.map((node) => {
+    const isOwn = (step: Step) => step.node === node && isHandler(step, facts);
+    const own = (concerned.some(isOwn) ? concerned : facts.steps).filter(isOwn);
+    const ofEachKind = [...groupBy(own, (step) => kindOf(step, facts)).values()].flatMap((alike) => {
+      const recent = alike.filter(({ timeUs }) => timeUs >= calmUs).map(({ rows }) => rows[0]!);
+      if (!stillRepeats(recent, violation.atUs)) return alike.slice(-1);
+      // The report lists what repeats. The diagram shows only how a new repetition between servers began.
+      const isNew = alike[0]!.timeUs >= start.timeUs && clientTypeOf(triggerOf(alike[0]!).message) === null;
+      return isNew ? alike.slice(0, 1) : [];
+    });
+    return ofEachKind.toSorted((a, b) => b.index - a.index).slice(0, stuck.includes(node) ? STEPS_OF_STUCK_SERVER : 1);
+  });
+  return Array.from({ length: STEPS_OF_STUCK_SERVER }, (_, age) => histories.flatMap((own) => own[age] ?? []));
+}
+
+/** Whether the protocol's own code ran in a step, and not only the network, the disk or the host of a program. */
+function isHandler(step: Step, { words }: Case): boolean {
+  const trigger = triggerOf(step);
+  if (trigger.kind === 'drop' || trigger.kind === 'crash') return false;
+  if (step.rows.some(({ weight }) => weight !== 'detail')) return true;
+  return trigger.kind !== 'durable' && !isTransport(trigger) && !words.notation?.hasHostTimers;
+}
+
+/** Two steps are of one kind if they differ only in their peers and values. */
+function kindOf(step: Step, { senders }: Case): string {
+  const rows = [...step.rows, ...senders.sentBy(step)].map(({ row }) => row);
+  const names = rows.map((row) => `${row.kind} ${messageTypeOf(row) ?? row.timer ?? row.role ?? ''}`);
+  return [...new Set(names)].join();
+}
+
+/** Returns the drops that are closest to the start, one for each type of message, unless the receiver stayed down. */
+function dropsNear({ timeUs }: StallStart, steps: readonly Step[], { status }: RunViolation): readonly Step[] {
+  const drops = steps
+    .filter((step) => isDropBetweenServers(step) && status[step.node!] !== null)
+    .toSorted((a, b) => Math.abs(a.timeUs - timeUs) - Math.abs(b.timeUs - timeUs));
+  const byType = groupBy(drops, (step) => messageTypeOf(triggerOf(step)));
+  return [...byType.values()].slice(0, DROPS_AT_MOST).map(([closest]) => closest!);
+}
+
+/** Returns the messages from the violation's other nodes that came just before and just after each named step. */
+function messagesAround(steps: readonly Step[], named: ReadonlySet<Step>, { nodes }: RunViolation): readonly Step[] {
+  return [...named].flatMap(({ node, index }) => {
+    const messages = steps.filter((step) => step.node === node && nodes.includes(String(triggerOf(step).from)));
+    const around = [messages.findLast((step) => step.index < index), messages.find((step) => step.index > index)];
+    return around.filter((step) => step !== undefined);
+  });
+}
