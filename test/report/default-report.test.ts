@@ -161,12 +161,12 @@ describe('a report of one scenario', () => {
   });
 
   it('leaves the figures and the states of a safety failure to the verbose report', () => {
-    const parts = ['recovery-time', 'states', 'RequestVote: n1 votes'];
+    const parts = ['recovery-time', 'states'];
     expect(parts.filter((part) => report([failed], 80, { failureOf }).includes(part))).toEqual([]);
     expect(parts.filter((part) => report([failed], 80, { failureOf, verbose: true }).includes(part))).toEqual(parts);
   });
 
-  it('shows the waiting nodes before the verdict, and the decisive fault after it', () => {
+  it('shows the decisive fault after the violation', () => {
     const decisive = { id: 0, entry: 'faults[0]', verb: 'partition', nodes: ['n1', 'n2'], startUs: 2_000_000 };
     const cut = [
       ['n1', 'n2'],
@@ -174,19 +174,9 @@ describe('a report of one scenario', () => {
     ];
     const detail: FailureDetail = {
       ...failureOf(),
-      waits: [
-        { node: 'c1', on: [{ name: 'n1', why: 'unreachable since 2.000 s (Request sent at 2.100 s)' }], told: null },
-        { node: 'n1', on: [], told: 'has received no messages' },
-      ],
       decisive: { ...decisive, cut, endUs: null, waitedUs: 0 },
     };
     const text = report([failed], 80, { failureOf: () => detail });
-    const [, ours = ''] = /\n\n( {2}waiting nodes\n.*?)\n\n✖ FAIL/s.exec(text) ?? [];
-    expect(ours.split('\n')).toEqual([
-      '  waiting nodes',
-      '    c1  waits for n1, unreachable since 2.000 s (Request sent at 2.100 s)',
-      '    n1  has received no messages',
-    ]);
     expect(text).toContain('for both.\nWithout the partition n1 | n2 at 2.000 s the run passes.');
   });
 

@@ -351,7 +351,7 @@ const twoLeadersRows: readonly TraceRow[] = [
   row(2_301_000, 'n5', 'timeout', { timer: 'Election' }),
   row(2_301_000, 'n5', 'role', { role: 'candidate', epoch: 4 }),
   ...vote(2_304_000, 'n1', 4, 'n5'),
-  ...vote(2_305_000, 'n3', 4, 'n2'),
+  ...vote(2_305_000, 'n4', 4, 'n2'),
   row(2_310_000, 'n2', 'role', { role: 'leader', epoch: 4 }),
   row(2_314_000, 'n5', 'role', { role: 'leader', epoch: 4 }),
   row(2_400_000, 'c2', 'invoke', { process: 1, sequence: 1, f: 'cas', key: 'x', value: [3, 4] }),

@@ -113,7 +113,7 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
     // A check at the end of the run may report what happened long before.
     const momentUs = wrong?.kind === 'safety' ? argument?.at(-1)?.timeUs : undefined;
     const shown = around === 'violation' ? (wrong ?? result.violations[0]) : undefined;
-    const stall = shown?.kind === 'liveness' ? stallStartOf(record?.trace ?? [], shown, leaderRole) : null;
+    const stall = shown?.kind === 'liveness' ? stallStartOf(record?.trace ?? [], shown, leaderRole ?? null) : null;
     const part = stall ? partOf(result.violations, stall.timeUs, AFTER_STALL_US) : partOf(result.violations, momentUs);
     await present(record?.trace ?? [], scenario, part, options, periods);
   }

@@ -3,12 +3,11 @@
 
 import { stopsNodes } from '../../faults/traits.js';
 import type { FaultEpisode, TraceRow } from '../../runner/result.js';
-import { clientTypeOf } from '../counterexample/message-fields.js';
 import { lostDisks, neededAmong, restartAfter } from '../diagnosis/disturbances.js';
 import { usesSockets } from '../diagnosis/exchanges.js';
 import type { RelevantStep } from '../diagnosis/slice.js';
 import type { SliceRow } from '../diagnosis/slice-row.js';
-import { electionIn, isFault, type Step, triggerOf } from '../diagnosis/step.js';
+import { electionIn, isClientAtWork, isFault, type Step, triggerOf } from '../diagnosis/step.js';
 import { answererOf, type Case, type Point } from './case.js';
 import { answers, decidingMessages } from './deciding-messages.js';
 import { restartsBefore, writesBefore } from './lost-state.js';
@@ -39,7 +38,7 @@ export function argumentOf(facts: Case): readonly SliceRow[] {
     (point) => point.distance <= FARTHEST_CAUSE && teller.isDecision(point) && !isRoutineVote(point, named),
   );
   const rows = new Map<Step, SliceRow>();
-  let linesLeft = isToldByState(facts) ? LINES_WITHOUT_REASONS : LINES_AT_MOST;
+  let linesLeft = facts.isStall || isToldByState(facts) ? LINES_WITHOUT_REASONS : LINES_AT_MOST;
   const add = (point: Point): void => {
     if (rows.has(point.step)) return;
     const row = teller.tell(point, namedSteps.has(point.step));
@@ -106,6 +105,7 @@ function pointsOfState(facts: Case, named: readonly Point[], leaders: readonly P
     ...restartsBefore(facts, [...named, ...messages]),
     ...faults.slice(0, LATEST_FAULTS),
     ...(value?.turns ?? []).map(({ step }) => pointAt(step)),
+    ...lostMessages(facts),
     ...leaders,
     ...answers(facts, named),
     ...messages,
@@ -195,13 +195,6 @@ function isRoutineVote({ step }: Point, named: readonly Point[]): boolean {
   const isOfNamedElection = ({ epoch, candidate, node }: TraceRow) =>
     candidate !== node && named.some(({ focus }) => focus.some((row) => row.kind === 'role' && row.epoch === epoch));
   return votes.length > 0 && !votes.some(isOfNamedElection);
-}
-
-/** Whether a client only sends, resends or is redirected. */
-function isClientAtWork({ rows }: Step): boolean {
-  const isRedirect = ({ message }: TraceRow) =>
-    (message as { readonly result?: { readonly outcome?: unknown } }).result?.outcome === 'redirect';
-  return rows.some(({ row }) => row.kind === 'send' && (clientTypeOf(row.message) === 'Request' || isRedirect(row)));
 }
 
 /** Joins the points of one step, at the position of the first. */

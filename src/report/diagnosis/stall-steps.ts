@@ -10,9 +10,20 @@ import { stillRepeats } from './cycle.js';
 import { lostDisks, neededAmong, openDisturbances, restartAfter } from './disturbances.js';
 import { type RelevantStep, sliceRowsAtMost } from './slice.js';
 import type { StallStart } from './stall-start.js';
-import { electionIn, isDropBetweenServers, isFault, messageTypeOf, type Step, triggerOf } from './step.js';
+import {
+  electionIn,
+  isClientAtWork,
+  isDropBetweenServers,
+  isFault,
+  messageTypeOf,
+  type Step,
+  triggerOf,
+} from './step.js';
 
 const STEPS_OF_STUCK_SERVER = 3;
+/** The mistake may be that of a peer, which has stopped sending what the stuck server needs. */
+const STEPS_OF_OTHER_SERVER = 2;
+const SERVERS_AT_MOST = 6;
 const DROPS_AT_MOST = 2;
 /** This many steps of the needed faults take precedence over the servers' steps. */
 const LATEST_FAULTS = 3;
@@ -49,6 +60,9 @@ export function stallSlice(
   const { steps, needed, words } = facts;
   const named = namedSteps(steps, violation, words.leaderRole);
   const faults = [...lostDisks(steps), ...neededAmong(steps, needed)].map(({ step }) => step).toReversed();
+  const faultsBefore = steps.filter(
+    (step) => step.timeUs <= start.timeUs && isFault(step) && step.rows[0]!.weight === 'event',
+  );
   const lasting = openDisturbances(steps, new Set([...Object.keys(violation.status), ...violation.nodes]));
   // A detector that is wrong has not stopped, so its last steps explain nothing.
   const isMistake = violation.awaitsNoMessage === true && named.size > 0;
@@ -57,7 +71,7 @@ export function stallSlice(
     : lastSteps(facts, violation, start, concerned);
   const chosen = [
     ...named,
-    ...firstSteps(steps, start),
+    ...(named.size > 0 && start.row === undefined ? [] : firstSteps(steps, start)),
     ...lasting.slice(-LATEST_FAULTS).map(({ step }) => step),
     ...faults.slice(0, LATEST_FAULTS),
     ...last,
@@ -66,6 +80,7 @@ export function stallSlice(
     ...earlier.flat(),
     steps.findLast((step) => electionIn(step, words.leaderRole) !== undefined),
     ...faults,
+    ...(facts.needsNoOthers ? [] : faultsBefore.slice(-LATEST_FAULTS)),
   ].filter((step) => step !== undefined);
   return [...new Set(chosen)].slice(0, sliceRowsAtMost).map((step) => {
     const focus = step.rows.map(({ row }) => row).filter((row) => facts.topics.isOfTransaction(row));
@@ -73,16 +88,20 @@ export function stallSlice(
   });
 }
 
-/** Returns the step in which the stall began. For a request, this is the step of the server that received it. */
+/** Returns the step in which the stall began. For a request, this is the step of the first server that does not redirect it. */
 function firstSteps(steps: readonly Step[], { row: first, timeUs }: StallStart): readonly Step[] {
-  const step = steps.find((each) => each.timeUs === timeUs && each.rows.some(({ row }) => row === first));
+  const then = steps.filter((each) => each.timeUs === timeUs);
+  if (first === undefined) return timeUs === 0 ? [] : then.slice(0, 1);
+  const step = then.find(({ rows }) => rows.some(({ row }) => row === first));
   if (step === undefined) return [];
-  if (first?.kind !== 'invoke') return [step];
-  const receipt = steps.find((each) => each.index > step.index && triggerOf(each).from === step.node);
+  if (first.kind !== 'invoke') return [step];
+  const receipt = steps.find(
+    (each) => each.index > step.index && triggerOf(each).from === step.node && !isClientAtWork(each),
+  );
   return receipt === undefined ? [] : [receipt];
 }
 
-/** Returns the last step of each running server, then the step before it of each stuck server, and so on. */
+/** Returns the last step of each running server, then the step before it, and so on. Stuck servers come first. */
 function lastSteps(
   facts: Case,
   violation: RunViolation,
@@ -94,7 +113,7 @@ function lastSteps(
     (node) => violation.status[node] !== null,
   );
   const calmUs = Math.max(start.timeUs, facts.steps.findLast(isFault)?.timeUs ?? 0);
-  const histories = running.map((node) => {
+  const histories = running.slice(0, SERVERS_AT_MOST).map((node) => {
     const isOwn = (step: Step) => step.node === node && isHandler(step, facts);
     const own = (concerned.some(isOwn) ? concerned : facts.steps).filter(isOwn);
     const ofEachKind = [...groupBy(own, (step) => kindOf(step, facts)).values()].flatMap((alike) => {
@@ -104,15 +123,18 @@ function lastSteps(
       const isNew = alike[0]!.timeUs >= start.timeUs && clientTypeOf(triggerOf(alike[0]!).message) === null;
       return isNew ? alike.slice(0, 1) : [];
     });
-    return ofEachKind.toSorted((a, b) => b.index - a.index).slice(0, stuck.includes(node) ? STEPS_OF_STUCK_SERVER : 1);
+    return ofEachKind
+      .toSorted((a, b) => b.index - a.index)
+      .slice(0, stuck.includes(node) ? STEPS_OF_STUCK_SERVER : STEPS_OF_OTHER_SERVER);
   });
   return Array.from({ length: STEPS_OF_STUCK_SERVER }, (_, age) => histories.flatMap((own) => own[age] ?? []));
 }
 
-/** Whether the protocol's own code ran in a step, and not only the network, the disk or the host of a program. */
+/** Leaves out the steps of the network, the disk and a program's host, and a node's own messages that have no effect. */
 function isHandler(step: Step, { words }: Case): boolean {
   const trigger = triggerOf(step);
   if (trigger.kind === 'drop' || trigger.kind === 'crash') return false;
+  if (trigger.from === step.node && trigger.kind === 'deliver' && step.rows.length === 1) return false;
   if (step.rows.some(({ weight }) => weight !== 'detail')) return true;
   return trigger.kind !== 'durable' && !isTransport(trigger) && !words.notation?.hasHostTimers;
 }

@@ -84,3 +84,10 @@ export function isDropBetweenServers(step: Step): boolean {
   const row = triggerOf(step);
   return row.kind === 'drop' && row.reason !== 'fault' && clientTypeOf(row.message) === null && !isTransport(row);
 }
+
+/** Whether a client only sends, resends or is redirected. */
+export function isClientAtWork({ rows }: Step): boolean {
+  const isRedirect = ({ message }: TraceRow) =>
+    (message as { readonly result?: { readonly outcome?: unknown } }).result?.outcome === 'redirect';
+  return rows.some(({ row }) => row.kind === 'send' && (clientTypeOf(row.message) === 'Request' || isRedirect(row)));
+}

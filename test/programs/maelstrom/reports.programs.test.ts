@@ -38,8 +38,8 @@ describe('the messages of clients', () => {
   it('have their Maelstrom types and fields in counterexamples and timelines', () => {
     const { timeline } = diagnose(record!.trace, result.violations[0]!, []);
     const counterexample = spaceTime(timeline, plainPainter, 200).join('\n');
-    expect(counterexample).toContain('broadcast: n0 sends broadcast_ok to c1');
-    expect(counterexample).toMatch(/read_ok \{in_reply_to \d+ messages \[\] note mine\}/);
+    expect(counterexample).toMatch(/n0 sends broadcast_ok to c1.*; on broadcast/);
+    expect(counterexample).toMatch(/read_ok to c\d+ \(in_reply_to \d+, messages \[\], note mine\)/);
     const verbose = formatTimeline(record!.trace, { painter: plainPainter, columns: 200, verbose: true });
     expect(verbose).toMatch(/receives broadcast from c1 +message 0 msg_id \d+/);
     expect(counterexample + verbose).not.toMatch(/Request|Reply|session/);

@@ -47,7 +47,7 @@ describe.runIf(isSupported)("the report of a program's observations", () => {
     const faults = [{ at: '1500ms', crash: 'n3', for: 'forever' }];
     const text = await reportOf([['n1', 'trust', { trusted: 'n3' }]], { faults });
     expect(text).toMatch(/n1 trusts n3.*n1 does not suspect n3/);
-    expect(text).not.toMatch(/mayStop|n3 again|waiting nodes/);
+    expect(text).not.toMatch(/mayStop|n3 again|stall began/);
   });
 
   it.each([

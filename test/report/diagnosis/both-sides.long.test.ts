@@ -42,20 +42,24 @@ const cases: readonly (readonly [what: string, story: Parameters<typeof storyOf>
   [
     'a leader that too few elected, before the second of two quorums',
     ['multi-paxos/minority-partition', 'small-quorum', 'agreement', 1, 'expect.always=[agreement]'],
-    [/^n1 .*leader of ballot 2001 \(votes n1 n2\)/, /^n1 writes accepted\[94\] = \{ballot \{round 2 node n1\}/],
+    [/^n1 .*leader of ballot 2001 \(votes n1 n2\)/, /^n1 writes accepted\[94\] = .*ballot\.round 2, ballot\.node n1/],
   ],
   [
     'two quorums whose votes are kept in a map',
     ['multi-paxos/highest-ballot-wins', 'own-value-always', 'agreement'],
     [
-      ...Array.from({ length: 3 }, () => /writes accepted\[12\] = \{ballot \{round 1 node n4\}/),
-      ...Array.from({ length: 3 }, () => /writes accepted\[12\] = \{ballot \{round 2 node n5\}/),
+      ...Array.from({ length: 3 }, () => /writes accepted\[12\] = .*ballot\.round 1, ballot\.node n4/),
+      ...Array.from({ length: 3 }, () => /writes accepted\[12\] = .*ballot\.round 2, ballot\.node n5/),
     ],
   ],
   [
     'a promise and the vote that breaks it',
     ['multi-paxos/highest-ballot-wins', 'promise-forgotten', 'promise-kept'],
-    [/^n2 votes for n5 in ballot 2005/, /^n2 crashes/, /^n2 writes accepted\[11\] = \{ballot \{round 2 node n4\}/],
+    [
+      /^n2 votes for n5 in ballot 2005/,
+      /^n2 crashes/,
+      /^n2 writes accepted\[11\] = .*ballot\.round 2, ballot\.node n4/,
+    ],
   ],
   [
     'two values in one ballot',
@@ -70,12 +74,12 @@ const cases: readonly (readonly [what: string, story: Parameters<typeof storyOf>
   [
     'votes that were counted together, of two ballots',
     ['paxos/votes-of-one-ballot', 'votes-across-ballots', 'learn-only-chosen'],
-    [/^n2 paxos vote/, /^n3 paxos vote/, /^n1 paxos learn/],
+    [/^n2 .*reports paxos vote/, /^n3 .*reports paxos vote/, /^n1 .*reports paxos learn/],
   ],
   [
     'an answer to a client, and the primary that lacks it',
     ['primary-backup/backup-rejoins', 'acknowledges-early', 'promote-only-current', 3],
-    [/^c1 increment 1 succeeds/, /^n3 primary of view 5/],
+    [/^c1 increment 1 succeeds/, /^n3 becomes primary of view 5/],
   ],
   [
     'the entry that made the members of whom too few agreed',
@@ -95,12 +99,16 @@ const cases: readonly (readonly [what: string, story: Parameters<typeof storyOf>
   [
     'a yes, and the abort of who gave it',
     ['two-phase-commit/cooperative-termination', 'aborts-alone-after-yes', 'ac1-agreement'],
-    [/^participant3 sends Vote/, /^coordinator1 transaction decided/, /^participant3 transaction decided .*abort/],
+    [
+      /^participant3 sends Vote/,
+      /^coordinator1 reports transaction \S+ decided/,
+      /^participant3 reports transaction \S+ decided .*abort/,
+    ],
   ],
   [
     'the lock that one transaction gave away and another took',
     ['two-phase-commit/commit', 'locks-released-at-yes', 'serializable'],
-    [/^participant3 transaction unlocked \(transaction 2\.1\.1\), transaction locked \(transaction 1\.1\.1\)/],
+    [/^participant3 reports transaction 2\.1\.1 unlocked, and reports transaction 1\.1\.1 locked/],
   ],
   [
     'a right sum, the restart, and a wrong sum',
@@ -110,7 +118,7 @@ const cases: readonly (readonly [what: string, story: Parameters<typeof storyOf>
   [
     'news, and older news that took their place',
     ['swim/churn', 'last-word-wins', 'incarnation-order'],
-    [/^n32 reaches declared-dead/, /^n32 swim view/],
+    [/^n32 reaches declared-dead/, /^n32 .*reports swim view/],
   ],
 ];
 

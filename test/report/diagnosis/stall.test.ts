@@ -5,6 +5,7 @@ import { defaultRegistry } from '../../../src/programs/default-registry.js';
 import { defineProtocol } from '../../../src/protocols/kit/define.js';
 import type { ProtocolDefinition } from '../../../src/protocols/kit/definition.js';
 import { contentOf } from '../../../src/report/counterexample/message-fields.js';
+import { stallStartOf } from '../../../src/report/diagnosis/stall-start.js';
 import { violationBlocks } from '../../../src/report/failure.js';
 import { diagnose, formatTimeline } from '../../../src/report/index.js';
 import { plainPainter } from '../../../src/report/painter.js';
@@ -44,10 +45,14 @@ clients: { count: 2, rate: 10/s }
 run: { for: 2s, settle: 1500ms }
 faults: [{ at: 1s, crash: all, for: 10ms }]
 ${PROGRESS}`);
-    expect(text).toMatch(/The last successful operation was at 0\.9\d+ s .* Since then: 1 fault, 1 leader election\./);
+    expect(text).toMatch(
+      /The last successful operation was at 0\.9\d+ s .*\s+Since then: 1 fault, 1 leader election\./,
+    );
     expect(text).toMatch(/Heartbeat timer expires \(\d+ times, every 50 ms\)\n.*: AppendEntries .*\n.*leaderCommit 0 /);
     expect(text).toMatch(/: AppendEntriesReply .*\n.*success true/);
     expect(text).toMatch(/states .*commitIndex.*\n +n1 .*\n +n2 .*\n +n3 /);
+    expect(text).toMatch(/The stall began at 1\.0\d+ s, when c\d invoked/);
+    expect(text).toMatch(/leader .* Heartbeat in \d/);
     expect(text).not.toContain('gives up');
   });
 
@@ -117,91 +122,101 @@ faults: [{ when: { send: Token, nth: 2 }, message: drop }]
 expect: { eventually: [{ all-done: true, within: 1s, after: settle }] }`,
       defineProtocol(source as never),
     );
-    expect(text).toMatch(/0\.002 s .*drop of Token from n2 to n3 +faults\[0\]: hops 2/);
-    expect(text).toContain(
-      'The last message between servers was Token from n2 to n3 at 0.002 s. No timer or message repeats.',
-    );
+    expect(text).toMatch(/0\.002 s .*drop of Token from n2 to n3 \(hops 2\)/);
     expect(text).toContain('the failure needs the drop of Token from n2 to n3 at 0.002 s.');
-    expect(text).toMatch(/n2 +done .*Token to n3 at 0\.002 s +Token from n1 at 0\.002 s/);
+    expect(text).toMatch(/n2 +done .*Token to n3 at 0\.002 s +Token from n1 at 0\.002 s +none/);
   });
 });
 
-it.each([
-  ['c1', []],
-  ['c2', ['n2']],
-])('ends the wait for a forwarded request of c1 only with its reply: a reply to %s leaves %j', (to, awaited) => {
-  const trace: TraceRow[] = [
-    { timeUs: 1, node: 'n1', kind: 'deliver', from: 'c1', to: 'n1', message: { type: 'Request' } },
-    { timeUs: 1, node: 'n1', kind: 'send', id: 1, from: 'n1', to: 'n2', message: { type: 'Forward' } },
-    { timeUs: 900_000, node: 'n1', kind: 'timeout', timer: 'Call' },
-    { timeUs: 900_000, node: 'n1', kind: 'send', id: 2, from: 'n1', to, message: { type: 'Reply' } },
-  ];
-  const stuck = { property: 'progress', kind: 'liveness', expected: false, atUs: 999_000, message: '' } as const;
-  const [wait] = diagnose(trace, { ...stuck, nodes: ['n1'], status: {} }, []).waits!;
-  expect(wait!.on.map(({ name }) => name)).toEqual(awaited);
+it('shows the last steps of each stuck server, however early, and its timers with their keys', () => {
+  /** A candidate gives way to a rival, and never stands again. */
+  class Polite extends Node<{ readonly type: 'Stand' }> {
+    override onStart(): void {
+      this.becomes('candidate', { epoch: 1 });
+      this.broadcast({ type: 'Stand' });
+      this.setTimer('Win', 100_000);
+      if (this.id === 0) this.setTimer('Tidy', 9_000_000, 7);
+    }
+    onStand(): void {
+      this.cancelTimer('Win');
+    }
+    onWinTimeout(): void {
+      this.becomes('leader', { epoch: 1 });
+    }
+    onTidyTimeout(): void {}
+  }
+  const protocol = defineProtocol({
+    name: 'polite',
+    about: 'An election.',
+    node: Polite,
+    nodes: 2,
+    receives: { Stand: true },
+    timers: { Win: true, Tidy: true },
+    heldRoles: ['candidate', 'leader'],
+    leaderRole: 'leader',
+    liveness: ['leader'],
+  } as never);
+  const scenario = `scenario: test
+protocol: { use: ./test.js }
+run: { for: 1s, settle: 1s }
+expect: { eventually: [{ leader: true, within: 1s, after: settle }] }`;
+  const text = explain(scenario, protocol);
+  expect(text).toMatch(/n2 becomes candidate in epoch 1, and sends Stand to n1.*n2 receives Stand from n1/s);
+  expect(text).toMatch(/n1 +candidate .* Tidy\[7\] in 7.*\n +n2 +candidate .* none/);
 });
 
-describe('a lost message in a stall', () => {
-  type Sending = readonly [fields: object, fate: string, trigger?: 'timeout' | 'crash' | 'restart' | 'role'];
-  /** Returns the losses that are named if n1 broadcasts each message in turn. A client triggers them by default. */
-  function named(...sendings: readonly Sending[]): readonly string[] {
-    const trace = sendings.flatMap(([fields, fate, trigger], at): TraceRow[] => {
-      const timeUs = 1_000 * (at + 1);
-      const start = {
-        timeUs,
-        node: 'n1',
-        kind: trigger ?? 'deliver',
-        from: 'c1',
-        to: 'n1',
-        timer: 'Tick',
-        message: {},
-      };
-      const copies = (fate === '' ? [] : ['n2', 'n3']).map((to) => {
-        return { timeUs, id: `${at}${to}`, from: 'n1', to, message: { type: 'Store', ...fields } };
-      });
-      const end = fate === 'arrives' ? { kind: 'deliver' } : { kind: 'drop', reason: fate };
-      return [
-        start,
-        ...copies.map((copy) => ({ ...copy, node: 'n1', kind: 'send' })),
-        ...copies.map((copy) => ({ ...copy, node: copy.to, ...end })),
-      ];
-    });
-    const stuck = { property: 'progress', kind: 'liveness', expected: false, atUs: 99_000, message: '' } as const;
-    return diagnose(trace, { ...stuck, nodes: [], status: {} }, [])
-      .timeline.filter(({ text }) => text.includes('never resent'))
-      .map(({ text, note }) => `${text}: ${note}`);
-  }
+it('shows only the transaction that is stuck', () => {
+  const text = explain(`scenario: test
+protocol: { use: two-phase-commit, decisionRetries: 1, cooperative: false }
+clients: { count: 1, rate: 5/s }
+faults: [{ when: { send: Decision, to: participant1, nth: 2 }, isolate: participant1, for: 2s }]
+run: { for: 3s, settle: 2s }
+expect: { eventually: [{ ac5-termination: true, within: 1s, after: settle }] }`);
+  expect(text).toContain('Decision from coordinator1 to participant1 is blocked');
+  expect(new Set(text.match(/transaction \d[\d.]*\d/g)).size).toBe(1);
+  expect(text).not.toMatch(/→ .*: (Execute|Prepare)/);
+});
+
+describe('the start of a stall', () => {
+  const stuck = { kind: 'liveness', expected: false, atUs: 99, message: '', status: {} } as const;
+  const read = (timeUs: number, key: string, kind: string): TraceRow[] => [
+    { timeUs, node: 'c1', kind: 'invoke', process: 0, f: 'read', key },
+    { timeUs, node: 'c1', kind, process: 0 },
+  ];
+  const trace: TraceRow[] = [
+    { timeUs: 1, node: 'n1', kind: 'role', role: 'leader' },
+    { timeUs: 2, node: 'n2', kind: 'apply', index: 1 },
+    { timeUs: 3, node: 'n1', kind: 'apply', index: 2 },
+    { timeUs: 4, node: 'n1', kind: 'crash' },
+    ...read(5, 'x', 'info'),
+    ...read(6, 'x', 'ok'),
+    ...[7, 8, 9].flatMap((timeUs) => [...read(timeUs, 'x', 'info'), ...read(timeUs, 'y', 'ok')]),
+    { timeUs: 10, node: 'n3', kind: 'crash' },
+  ];
 
   it.each([
-    ['blocked', 'is blocked'],
-    ['loss', 'is lost in transit'],
-    ['down', 'is dropped because the receiver is down'],
-  ])('is named although other messages of its type arrive later (%s)', (reason, words) => {
-    expect(named([{ slot: 1 }, 'arrives'], [{ slot: 2 }, reason], [{ slot: 3 }, 'arrives'])).toEqual([
-      `Store from n1 to n2 n3 ${words}, and is never resent: slot 2`,
-    ]);
+    ['the time that the property states', { property: 'own', nodes: [], topics: { timesUs: [8, 3] } }, 3],
+    ['the loss of the last leader', { property: 'leader', nodes: [] }, 4],
+    ['the first request for a key that is never served again', { property: 'progress', nodes: ['c1'] }, 7],
+    ['the last entry of a replica that is behind', { property: 'converged', nodes: ['n1', 'n2'] }, 2],
+    ['otherwise the last fault', { property: 'own', nodes: [] }, 10],
+  ])('is %s', (_, violation, timeUs) => {
+    expect(stallStartOf(trace, { ...stuck, ...violation }, 'leader').timeUs).toBe(timeUs);
   });
+});
 
-  it.each<[string, number, Sending, ...Sending[]]>([
-    ['it is resent', 0, [{ slot: 2, items: ['a'] }, 'arrives']],
-    ['it is resent with a new ID', 0, [{ slot: 2, items: ['a'], msg_id: 8 }, 'arrives']],
-    ['a larger batch follows', 0, [{ slot: 2, items: ['a', 'b'] }, 'arrives']],
-    ['a periodic message has its payload', 0, [{ slot: 2, items: ['a'], commit: 1 }, 'arrives', 'timeout']],
-    ['its sender changes its role', 0, [{}, '', 'role']],
-    ['its sender stays down', 0, [{}, '', 'crash']],
-    ['its sender restarts', 1, [{}, '', 'crash'], [{}, '', 'restart']],
-    ['its payload is sent for a different slot', 1, [{ slot: 3, items: ['a'] }, 'arrives']],
-    ['periodic messages lack its payload', 1, [{ slot: 2, items: [] }, 'arrives', 'timeout']],
-  ])('if %s, is named %i times', (_, count, ...later) => {
-    expect(named([{ slot: 2, items: ['a'] }, 'blocked'], ...later)).toHaveLength(count);
-  });
-
-  it('is named while random loss keeps dropping other messages on its link', () => {
-    const ticks = Array.from({ length: 97 }, (_, at): Sending => {
-      return [{ type: 'Beat', at }, at % 2 === 0 ? 'arrives' : 'loss', 'timeout'];
-    });
-    expect(named([{ slot: 2 }, 'loss'], ...ticks)).toEqual([expect.stringMatching(/^Store .*: slot 2$/)]);
-  });
+it('does not format the writes that a stall does not show', () => {
+  let reads = 0;
+  const value = {
+    get large() {
+      reads += 1;
+      return 1;
+    },
+  };
+  const trace = Array.from({ length: 500 }, (_, timeUs) => ({ timeUs, node: 'n1', kind: 'cell', name: 'x', value }));
+  const stuck = { property: 'own', kind: 'liveness', expected: false, atUs: 9_000, message: '' } as const;
+  expect(diagnose(trace, { ...stuck, nodes: ['n1'], status: { n1: {} } }, []).argument).toHaveLength(1);
+  expect(reads).toBeLessThan(trace.length / 10);
 });
 
 it('omits from the cycle what only two of many client requests caused', () => {
@@ -246,7 +261,7 @@ describe('a message that a fault affects', () => {
       new URL('../../../scenarios/byzantine-generals/three-generals.yaml', import.meta.url),
       'utf8',
     );
-    expect(explain(text)).toContain('altered Told {plan retreat instead of attack}');
+    expect(explain(text)).toContain('altered Told (plan retreat instead of attack)');
   });
 });
 

@@ -99,7 +99,7 @@ describe('a diagram', () => {
         - { at: 1s, restore: n3, for: 500ms }
         - { at: 2s, partition: [[n1, n4], [n2, n3, n5]] }
       expect: { always: [agreement] }`);
-    expect(diagram(result.violations[0]!)).toMatch(/n3 loses its disk.*n3 restarts +with an empty disk/s);
+    expect(diagram(result.violations[0]!)).toMatch(/n3 loses its disk.*n3 restarts \(with an empty disk/s);
   });
 
   it('has a column for each node that the violation names, and the last role of each side', () => {
@@ -108,7 +108,7 @@ describe('a diagram', () => {
     const { timeUs, node } = facts.last(facts.trace.length, 'deliver', { from: leader })!;
     const text = diagram(conflict(timeUs, 'n1, n2, n3, n4 and n5 disagree.', [leader, node!]));
     expect(text).toMatch(/^ +n1 +n2 +n3 +n4 +n5$/m);
-    expect(text).toContain(`${leader} leader of term`);
+    expect(text).toContain(`${leader} becomes leader of term`);
   });
 
   const rows: Readonly<Record<string, readonly [fault: string, row: string]>> = {
