@@ -38,5 +38,5 @@ test('an outage within its bound gets no explanation', () => {
 test("the example of a missed bound is told in the protocol's words, without payloads", () => {
   const rows = told('client-outage.max: { atMost: 1s }')!.timeline!;
   expect(rows.at(-1)!.text).toMatch(/; n\d answers as leader of term \d+$/);
-  expect(rows.flatMap(({ arrow }) => arrow?.content ?? [])).toEqual([]);
+  expect(rows.filter(({ text }) => text.includes('{'))).toEqual([]);
 });

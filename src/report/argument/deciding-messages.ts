@@ -29,14 +29,14 @@ function lastNewsBefore(answerer: Step, steps: readonly Step[]): Step | undefine
 
 /** Returns the steps in which peers sent the messages that the points act on, the latest first. */
 export function decidingMessages(facts: Case, points: readonly Point[]): readonly Point[] {
-  const { senders } = facts;
+  const { steps, senders } = facts;
   const receipts = [...points, ...answers(facts, points)].map(({ step }) => step).filter(isFromPeer);
   return receipts
     .toSorted((a, b) => b.index - a.index)
     .flatMap((receipt) => {
       const [step, sent] = [senders.of(triggerOf(receipt)), senders.sendOf(triggerOf(receipt))];
       if (step === null) return [];
-      return [{ step, focus: [], message: senders.sentBy(step).find(({ row }) => row === sent) }];
+      return [{ step, focus: [], message: steps.flatMap(({ rows }) => rows).find(({ row }) => row === sent) }];
     });
 }
 

@@ -35,7 +35,7 @@ export class Senders {
     return this.byMessage.get(id) ?? null;
   }
 
-  /** Returns the messages that a step sent, including those that left after a sync. */
+  /** Returns the messages of a step. If several handlers waited for one sync, their messages belong to the sync's step. */
   sentBy(step: Step): readonly DescribedRow[] {
     return this.byStep.get(step) ?? [];
   }
@@ -84,12 +84,15 @@ export class Senders {
 
   private sendsOf(step: Step, candidates: readonly Passed[]): void {
     const awaited = new Set<Step>();
+    const handlers = candidates.filter(
+      (each) => each.wrote || !['drop', 'durable'].includes(triggerOf(each.step).kind),
+    );
     for (const described of step.rows) {
       const { row } = described;
       if (row.kind !== 'send' || row.id === undefined) continue;
       const sender = senderAmong(candidates, row);
       this.byMessage.set(row.id, sender ?? step);
-      appendTo(this.byStep, sender ?? step, described);
+      appendTo(this.byStep, handlers.length === 1 ? handlers[0]!.step : step, described);
       this.sends.set(row.id, row);
       if (sender !== null) awaited.add(sender);
     }

@@ -95,9 +95,8 @@ function firstSteps(steps: readonly Step[], { row: first, timeUs }: StallStart):
   const step = then.find(({ rows }) => rows.some(({ row }) => row === first));
   if (step === undefined) return [];
   if (first.kind !== 'invoke') return [step];
-  const receipt = steps.find(
-    (each) => each.index > step.index && triggerOf(each).from === step.node && !isClientAtWork(each),
-  );
+  const attempts = steps.slice(step.index).filter((each) => triggerOf(each).from === step.node);
+  const receipt = attempts.find((each) => triggerOf(each).kind === 'deliver' && !isClientAtWork(each));
   return receipt === undefined ? [] : [receipt];
 }
 
@@ -116,7 +115,7 @@ function lastSteps(
   const histories = running.slice(0, SERVERS_AT_MOST).map((node) => {
     const isOwn = (step: Step) => step.node === node && isHandler(step, facts);
     const own = (concerned.some(isOwn) ? concerned : facts.steps).filter(isOwn);
-    const ofEachKind = [...groupBy(own, (step) => kindOf(step, facts)).values()].flatMap((alike) => {
+    const ofEachKind = [...groupBy(own, kindOf).values()].flatMap((alike) => {
       const recent = alike.filter(({ timeUs }) => timeUs >= calmUs).map(({ rows }) => rows[0]!);
       if (!stillRepeats(recent, violation.atUs)) return alike.slice(-1);
       // The report lists what repeats. The diagram shows only how a new repetition between servers began.
@@ -131,18 +130,20 @@ function lastSteps(
 }
 
 /** Leaves out the steps of the network, the disk and a program's host, and a node's own messages that have no effect. */
-function isHandler(step: Step, { words }: Case): boolean {
+function isHandler(step: Step, { words, senders }: Case): boolean {
   const trigger = triggerOf(step);
   if (trigger.kind === 'drop' || trigger.kind === 'crash') return false;
   if (trigger.from === step.node && trigger.kind === 'deliver' && step.rows.length === 1) return false;
   if (step.rows.some(({ weight }) => weight !== 'detail')) return true;
-  return trigger.kind !== 'durable' && !isTransport(trigger) && !words.notation?.hasHostTimers;
+  if (trigger.kind === 'durable' && senders.sentBy(step).length === 0) return false;
+  return !isTransport(trigger) && !words.notation?.hasHostTimers;
 }
 
 /** Two steps are of one kind if they differ only in their peers and values. */
-function kindOf(step: Step, { senders }: Case): string {
-  const rows = [...step.rows, ...senders.sentBy(step)].map(({ row }) => row);
-  const names = rows.map((row) => `${row.kind} ${messageTypeOf(row) ?? row.timer ?? row.role ?? ''}`);
+function kindOf(step: Step): string {
+  // A sync releases a chance combination of messages.
+  if (triggerOf(step).kind === 'durable') return 'durable';
+  const names = step.rows.map(({ row }) => `${row.kind} ${messageTypeOf(row) ?? row.timer ?? row.role ?? ''}`);
   return [...new Set(names)].join();
 }
 

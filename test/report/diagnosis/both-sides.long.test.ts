@@ -118,7 +118,7 @@ const cases: readonly (readonly [what: string, story: Parameters<typeof storyOf>
   [
     'news, and older news that took their place',
     ['swim/churn', 'last-word-wins', 'incarnation-order'],
-    [/^n32 reaches declared-dead/, /^n32 .*reports swim view/],
+    [/^n32 reports swim view .*state dead/, /^n32 reports swim view .*state suspect/],
   ],
 ];
 

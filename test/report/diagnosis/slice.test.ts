@@ -240,7 +240,18 @@ describe('a space-time diagram', () => {
     spaceTime(diagnose(twoLeadersTrace, twoLeaders, [], 'leader').timeline, plainPainter, columns);
 
   it('has a lane for each node, empty while it is down, and an arrow for each message', () => {
-    expect(drawn(120).join('\n')).toMatchInlineSnapshot();
+    expect(drawn(120).join('\n')).toMatchInlineSnapshot(`
+      "         n1  n2  n4  n5
+      2.099 s  │   ✓   │   │    n2 votes for itself in term 4; its Election timer had expired
+      2.101 s  ✓◀──┤   │   │    n1 votes for n2 in term 4 (votedFor = n2, not yet durable); on RequestVote (term 4,
+               │   │   │   │    lastLogIndex 9)
+      2.103 s  ✖   │   │   │    n1 crashes (lost: currentTerm = 4, votedFor = n2)
+      2.190 s  ↻   │   │   │    n1 restarts
+      2.304 s  ✓◀──┼───┼───┤    n1 votes for n5 in term 4; on RequestVote (term 4, lastLogIndex 9)
+      2.305 s  │   ├──▶✓   │    n4 votes for n2 in term 4; on RequestVote (term 4, lastLogIndex 9)
+      2.310 s  │   ★   │   │    n2 becomes leader of term 4 (votes n1 n2 n4)
+      2.314 s  │   │   │   ★    n5 becomes leader of term 4 (votes n1)"
+    `);
   });
 
   it('fits the terminal, and omits the lanes if they leave no room', () => {

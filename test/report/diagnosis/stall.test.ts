@@ -159,7 +159,7 @@ it('shows the last steps of each stuck server, however early, and its timers wit
   const scenario = `scenario: test
 protocol: { use: ./test.js }
 run: { for: 1s, settle: 1s }
-expect: { eventually: [{ leader: true, within: 1s, after: settle }] }`;
+expect: { eventually: [{ leader: one, within: 1s, after: settle }] }`;
   const text = explain(scenario, protocol);
   expect(text).toMatch(/n2 becomes candidate in epoch 1, and sends Stand to n1.*n2 receives Stand from n1/s);
   expect(text).toMatch(/n1 +candidate .* Tidy\[7\] in 7.*\n +n2 +candidate .* none/);
