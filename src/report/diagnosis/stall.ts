@@ -136,7 +136,7 @@ function silenceSentence(rows: readonly DescribedRow[], clients: ReadonlySet<str
 }
 
 /** Returns the servers' states. If a server has no `status()`, its state is derived from the trace. */
-function statesOf({ status, nodes, timers }: RunViolation, rows: readonly DescribedRow[]): Stall['states'] {
+function statesOf({ status, nodes, timers, atUs }: RunViolation, rows: readonly DescribedRow[]): Stall['states'] {
   const servers = Object.entries(status);
   const isNamed = ([name]: (typeof servers)[number]) => Number(nodes.includes(name));
   const listed = servers.length > SERVERS_AT_MOST ? servers.toSorted((a, b) => isNamed(b) - isNamed(a)) : servers;
@@ -147,19 +147,20 @@ function statesOf({ status, nodes, timers }: RunViolation, rows: readonly Descri
       const role = observed.role === undefined ? {} : { role: observed.role };
       const own = Object.keys(state).length > 0 ? { ...role, ...withDiskKeys(state) } : observed;
       const pending = timers?.[name];
-      return [name, pending === undefined ? own : { ...own, 'pending timers': timersInWords(pending) }];
+      return [name, pending === undefined ? own : { ...own, 'pending timers': timersInWords(pending, atUs) }];
     }),
   );
 }
 
 /** Lists timers, as in `Election in 120 ms, Retry[7] in 1 s (and 2 more)`. Only a paused node has an overdue timer. */
-function timersInWords(timers: readonly PendingTimer[]): string {
+function timersInWords(timers: readonly PendingTimer[], atUs: number): string {
   const byName = groupBy(
-    timers.toSorted((a, b) => a.inUs - b.inUs),
+    timers.toSorted((a, b) => a.deadline - b.deadline),
     ({ name }) => name,
   );
   const parts = [...byName.values()].map(([first, ...later]) => {
-    const { name, about, inUs } = first!;
+    const { name, about, deadline } = first!;
+    const inUs = deadline - atUs;
     const key = about === undefined ? '' : `[${about}]`;
     const more = later.length === 0 ? '' : ` (and ${later.length} more)`;
     return `${name}${key} ${inUs < 0 ? 'overdue' : `in ${span(inUs)}`}${more}`;

@@ -37,10 +37,8 @@ export class Timer {
   }
 }
 
-/** A timer that is set, with the virtual time that is left until it expires. */
-export interface PendingTimer extends Pick<Timer, 'name' | 'about'> {
-  readonly inUs: Microseconds;
-}
+/** A timer that is set. */
+export type PendingTimer = Readonly<Pick<Timer, 'name' | 'about' | 'deadline'>>;
 
 /** The timer names that have numeric keys. The numbering affects only the speed of a run. */
 const nameNumbers = new Map<string, number>();
