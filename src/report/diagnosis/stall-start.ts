@@ -1,6 +1,4 @@
 // A stall is reported when the simulator stops waiting, which may be minutes after the events that explain it.
-import { oneLeader } from '../../checkers/liveness/one-leader.js';
-import { progress } from '../../checkers/liveness/progress.js';
 import { appendTo } from '../../collections/maps.js';
 import type { RunViolation, TraceRow } from '../../runner/result.js';
 import { instant } from '../../text/quantities.js';
@@ -26,7 +24,7 @@ export function stallStartOf(
   const rows = trace.filter(({ timeUs }) => timeUs <= violation.atUs);
   return (
     statedStart(violation) ??
-    (violation.property === oneLeader.name ? lastChangeOfLeaders(rows, leaderRole) : null) ??
+    (violation.topics?.isLeadership ? lastChangeOfLeaders(rows, leaderRole) : null) ??
     firstUnservedRequest(rows, violation) ??
     lastApplied(rows, violation) ??
     lastFault(rows)
@@ -60,10 +58,11 @@ function lastChangeOfLeaders(rows: readonly TraceRow[], leaderRole: string | nul
   return leaders.size === 1 ? lastFault(rows) : start;
 }
 
-function firstUnservedRequest(rows: readonly TraceRow[], { nodes, property }: RunViolation): StallStart | null {
+function firstUnservedRequest(rows: readonly TraceRow[], { nodes, extent }: RunViolation): StallStart | null {
   const ofClients = unservedBy(rows, ({ node }) => String(node)).map(([first]) => first!);
   const ofNamed = ofClients.filter(({ node }) => nodes.includes(node!));
-  if (ofNamed.length === 0 && property !== progress.name) return null;
+  const namesClient = rows.some(({ kind, node }) => kind === 'invoke' && nodes.includes(node!));
+  if (!namesClient && extent === undefined) return null;
   // One key or one kind of operation may have stopped long ago, while its clients are served otherwise.
   const ofOperations = unservedBy(rows, ({ f, key }) => `${f} ${key}`)
     .filter(({ length }) => length >= ATTEMPTS_AT_LEAST)

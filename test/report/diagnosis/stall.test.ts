@@ -196,7 +196,7 @@ describe('the start of a stall', () => {
 
   it.each([
     ['the time that the property states', { property: 'own', nodes: [], topics: { timesUs: [8, 3] } }, 3],
-    ['the loss of the last leader', { property: 'leader', nodes: [] }, 4],
+    ['the loss of the last leader', { property: 'leader', nodes: [], topics: { isLeadership: true } }, 4],
     ['the first request for a key that is never served again', { property: 'progress', nodes: ['c1'] }, 7],
     ['the last entry of a replica that is behind', { property: 'converged', nodes: ['n1', 'n2'] }, 2],
     ['otherwise the last fault', { property: 'own', nodes: [] }, 10],
