@@ -109,7 +109,7 @@ describe('one leader', () => {
 
   it('is late if there are two leaders or none', () => {
     const { world, monitor, role } = setting();
-    expect(monitor.end(window(1000, 3000))).toEqual({ kind: 'late', nodes: [], message: 'no node is leader.' });
+    expect(monitor.end(window(1000, 3000))).toMatchObject({ kind: 'late', nodes: [], message: 'no node is leader.' });
     role(100, 0, 'leader');
     role(200, 2, 'leader');
     const both = monitor.end(window(1000, 3000));

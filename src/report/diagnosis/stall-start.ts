@@ -35,7 +35,9 @@ function startAt(row: TraceRow, event: string): StallStart {
   return { timeUs: row.timeUs, row, sentence: printable(`The stall began at ${instant(row.timeUs)}, when ${event}.`) };
 }
 
-function statedStart({ topics, evidence = [], awaitsNoMessage }: RunViolation): StallStart | null {
+function statedStart({ topics, evidence = [], extent, awaitsNoMessage }: RunViolation): StallStart | null {
+  // The evidence for a stopped operation begins with its last success.
+  if (extent !== undefined) return null;
   const times = [...(topics?.timesUs ?? []), ...evidence.map(({ atUs }) => atUs)];
   if (times.length === 0) return null;
   const timeUs = Math.min(...times);
@@ -58,14 +60,18 @@ function lastChangeOfLeaders(rows: readonly TraceRow[], leaderRole: string | nul
   return leaders.size === 1 ? lastFault(rows) : start;
 }
 
-function firstUnservedRequest(rows: readonly TraceRow[], { nodes, extent }: RunViolation): StallStart | null {
+function firstUnservedRequest(
+  rows: readonly TraceRow[],
+  { nodes, extent, evidence = [] }: RunViolation,
+): StallStart | null {
   const ofClients = unservedBy(rows, ({ node }) => String(node)).map(([first]) => first!);
   const ofNamed = ofClients.filter(({ node }) => nodes.includes(node!));
   const namesClient = rows.some(({ kind, node }) => kind === 'invoke' && nodes.includes(node!));
   if (!namesClient && extent === undefined) return null;
+  const isCited = (row: TraceRow) => evidence.some(({ node, atUs }) => node === row.node && atUs === row.timeUs);
   // One key or one kind of operation may have stopped long ago, while its clients are served otherwise.
   const ofOperations = unservedBy(rows, ({ f, key }) => `${f} ${key}`)
-    .filter(({ length }) => length >= ATTEMPTS_AT_LEAST)
+    .filter((attempts) => attempts.length >= ATTEMPTS_AT_LEAST || attempts.some(isCited))
     .map(([first]) => first!);
   const candidates = [...(ofNamed.length > 0 ? ofNamed : ofClients), ...ofOperations];
   const [first] = candidates.toSorted((a, b) => a.timeUs - b.timeUs);
