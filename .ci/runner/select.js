@@ -9,6 +9,9 @@ const AFFECTS_ALL = /^(package(-lock)?\.json|vitest\.config\.ts|bin\/.*|scripts\
 /** This file reruns the seeds of every release, so it notices a change of behaviour anywhere in the simulator. */
 const RELEASED_HASHES = 'test/released/released.long.test.ts';
 
+/** The laws check these folders from outside, in addition to the folders' own tests. */
+const HAS_LAWS = /^src\/(sim|faults|workloads)\//;
+
 /** Maps a folder to the start of its tests' paths, where the names differ. Otherwise `src/X` is tested in `test/X`. */
 export const TESTED_IN = Object.entries({
   'README.md': ['test/cli/readme.', 'test/docs/docs.'],
@@ -48,6 +51,7 @@ export function selectTests(changed, sources) {
       if (AFFECTS_ALL.test(file)) return `${file} can affect any test`;
       if (users.has(test)) return `it uses ${file}`;
       if (prefixes.some((prefix) => test.startsWith(prefix))) return `it tests the folder of ${file}`;
+      if (test.startsWith('test/laws/') && HAS_LAWS.test(file)) return `${file} may break a law`;
       if (test === RELEASED_HASHES && file.startsWith('src/')) return `${file} may change a trace hash`;
       return null;
     };

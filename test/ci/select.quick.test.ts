@@ -45,6 +45,13 @@ describe('the selection of tests', () => {
     expect(selected(file)).toEqual(expected);
   });
 
+  it.each(['sim/network/link', 'faults/injector', 'workloads/client'])('has the laws if src/%s.ts changes', (stem) => {
+    const tests = [...selectTests([`src/${stem}.ts`], testSources(root)).keys()];
+    expect(tests).toEqual(
+      expect.arrayContaining(['test/laws/grid.long.test.ts', 'test/laws/experiments.long.test.ts']),
+    );
+  });
+
   it('has every long and programs file if the dependencies change', () => {
     expect(selected('package-lock.json')).toEqual(
       [...sources.keys()].filter((file) => /\.(long|programs)\./.test(file)),

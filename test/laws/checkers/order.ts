@@ -1,0 +1,55 @@
+import type { TraceLaw } from '../law.js';
+import { neighbours } from '../model/collections.js';
+import { type Flight, faultsThat } from '../model/flights.js';
+import { describe } from '../model/messages.js';
+import { isBetween } from '../model/periods.js';
+
+export const orderLaws: readonly TraceLaw[] = [
+  {
+    name: 'fifo-keeps-order',
+    statement: 'A FIFO link delivers messages in the order of sending, except for one that `message: hold` removes.',
+    covers: ['network.fifo', 'network.links.fifo'],
+    check({ traffic }, claim) {
+      for (const flights of traffic.values()) {
+        for (const [earlier, later] of neighbours(flights.filter(isOrdered))) {
+          const delivery = later.deliveries[0]!;
+          claim(earlier.deliveries[0]!.place < delivery.place, delivery, () => `${describe(earlier)} was overtaken`);
+        }
+      }
+    },
+  },
+  {
+    name: 'fifo-ends-with-process',
+    statement: 'A message on a FIFO link never reaches a later process than the one to which it was sent.',
+    covers: ['network.fifo'],
+    check({ flights }, claim) {
+      for (const flight of flights.filter(isOrdered)) {
+        const delivery = flight.deliveries.at(-1)!;
+        const hasCrashed = flight.link.receiver.outages.some((outage) => isBetween(outage, flight.sent, delivery));
+        claim(!hasCrashed, delivery, () => `${describe(flight)} reached a later process`);
+      }
+    },
+  },
+  {
+    name: 'no-silent-gap',
+    statement: 'After a loss on a connection, the receiver learns of the disconnection before it gets another message.',
+    check({ traffic, servers }, claim) {
+      for (const [{ isConnection, sender, receiver }, flights] of traffic) {
+        if (!isConnection || !servers.includes(receiver)) continue;
+        const disconnections = receiver.rows('probe:disconnect').filter(({ event }) => event.peer === sender.name);
+        const notices = [...disconnections, ...receiver.outages];
+        for (const [earlier, later] of neighbours(flights.filter(isOrdered))) {
+          if (flights.indexOf(later) === flights.indexOf(earlier) + 1) continue;
+          const isNoticed = notices.some((notice) => isBetween(notice, earlier.deliveries[0]!, later.deliveries[0]!));
+          claim(isNoticed, later.deliveries[0]!, () => `${describe(later)} follows a loss`);
+        }
+      }
+    },
+  },
+];
+
+/** True for a delivered message whose link promises an order. `hold` has no effect on a connection. */
+function isOrdered(flight: Flight): boolean {
+  const { link, deliveries } = flight;
+  return link.isFifo && deliveries.length > 0 && (link.isConnection || faultsThat('hold', flight).length === 0);
+}
