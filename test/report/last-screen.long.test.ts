@@ -20,11 +20,11 @@ describe.each(['crash', 'isolate'])('a passing report with one %s fault', (verb)
     ['two-phase-commit', 'coordinator', { clients }],
     ['paxos', 'n1', {}],
     ['heartbeat', 'n1', {}],
-  ])('of %s fits on the screen', (protocol, target, fields) => {
+  ])('of %s has its time to recover or detect on the last screen', (protocol, target, fields) => {
     const at = protocol === 'paxos' ? '0..5ms' : '1..2s';
     const lines = linesOf({ protocol, ...fields, faults: [{ at, [verb]: target, for: '2s' }] });
     expect(lines.join('\n')).toContain('✔ PASS');
-    expect(lines.length).toBeLessThanOrEqual(ROWS);
+    expect(lines.slice(-ROWS).join('\n')).toContain(protocol === 'heartbeat' ? 'detection-time' : 'recovery-time');
   });
 });
 
