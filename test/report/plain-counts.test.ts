@@ -1,7 +1,7 @@
 // What the default report of a passing scenario tells the users of each main protocol.
 import { describe, expect, it } from 'vitest';
 import { figuresPage } from '../../src/report/page/figures-page.js';
-import { mainFiguresOf } from '../../src/report/terminal/main-figures.js';
+import { mainFiguresOf } from '../../src/report/variants/main-figures.js';
 import { swept } from './swept.js';
 
 const raft = 'protocol: raft\nnodes: 3\nrun: { for: 5s, settle: 2s }';
@@ -73,7 +73,7 @@ describe('two-phase commit', () => {
 
   it('shows goodput, because throughput counts aborts', () => {
     const result = crash('at: 1s');
-    for (const shown of [result.report, mainFiguresOf([result]).map(({ name }) => name)]) {
+    for (const shown of [result.report, mainFiguresOf([result]).map(({ metric }) => metric.name)]) {
       expect(shown).toContain('goodput');
       expect(shown).not.toContain('throughput');
     }
