@@ -84,7 +84,7 @@ export function shrunkComment(
     ...spaceTime(argument, plainPainter, commentColumns - 2),
     ...windowLines(windows, commentColumns - 2),
     ...logLines(log, plainPainter, commentColumns - 2),
-    ...(stall === undefined ? [] : stallLines(stall, plainPainter, commentColumns - 2)),
+    ...(stall === undefined ? [] : ['', ...stallLines(stall, plainPainter, commentColumns - 2)]),
   ];
   const assumption = after.violation.kind === 'safety' ? brokenAssumption(scenario, needs ?? undefined) : null;
   const causes = [assumption, needs && needsSentence(needs, ORIGINAL)].filter((cause) => cause != null);

@@ -68,10 +68,13 @@ function firstUnservedRequest(
   const ofNamed = ofClients.filter(({ node }) => nodes.includes(node!));
   const namesClient = rows.some(({ kind, node }) => kind === 'invoke' && nodes.includes(node!));
   if (!namesClient && extent === undefined) return null;
-  const isCited = (row: TraceRow) => evidence.some(({ node, atUs }) => node === row.node && atUs === row.timeUs);
+  // The evidence gives the times at which operations ended.
+  const cited = evidence.map(({ node, atUs }) =>
+    rows.findLast((row) => row.kind === 'invoke' && row.node === node && row.timeUs < atUs),
+  );
   // One key or one kind of operation may have stopped long ago, while its clients are served otherwise.
   const ofOperations = unservedBy(rows, ({ f, key }) => `${f} ${key}`)
-    .filter((attempts) => attempts.length >= ATTEMPTS_AT_LEAST || attempts.some(isCited))
+    .filter((attempts) => attempts.length >= ATTEMPTS_AT_LEAST || attempts.some((row) => cited.includes(row)))
     .map(([first]) => first!);
   const candidates = [...(ofNamed.length > 0 ? ofNamed : ofClients), ...ofOperations];
   const [first] = candidates.toSorted((a, b) => a.timeUs - b.timeUs);
