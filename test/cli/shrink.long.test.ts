@@ -65,7 +65,7 @@ describe.each([
     expect(code).toBe(0);
     expect(stdout).toContain(`${name}, seed ${seed}: ${property}\n`);
     expect(stdout).toMatch(/^ {2}faults +\d+ → \d+$/m);
-    expect(stdout).toContain('No smaller scenario was found');
+    expect(stdout).toContain('Nothing more could be removed');
     expect(splitbrain(['validate', 'small.yaml'], { directory }).code).toBe(0);
 
     const written = readFileSync(join(directory, 'small.yaml'), 'utf8');
@@ -90,7 +90,7 @@ describe('shrink', () => {
     const { code, stdout, stderr } = splitbrain(['shrink', path], { directory });
     expect(code).toBe(0);
     expect(parse(stdout).scenario).toBe('stuck-shrunk');
-    expect(stderr).toContain('No smaller scenario was found');
+    expect(stderr).toContain('Nothing more could be removed');
   });
 
   it('names the faults that the original run needs', () => {
@@ -127,5 +127,5 @@ it('prints a command that continues a search that reached its limit', () => {
   expect(readFileSync(join(directory, 'a.yaml'), 'utf8')).toContain('Shrinking did not finish');
   const [, command] = /^Continue: splitbrain (.*)$/m.exec(first.stdout)!;
   const second = splitbrain(command!.split(' '), { directory });
-  expect([second.code, second.stdout]).toEqual([0, expect.stringContaining('No smaller scenario was found')]);
+  expect([second.code, second.stdout]).toEqual([0, expect.stringContaining('Nothing more could be removed')]);
 });

@@ -30,6 +30,7 @@ export const detection = defineMetrics(
     // Chen, Toueg & Aguilera (2002) define T_D for each observer.
     [LAST_DETECTION]: {
       unit: 'ms',
+      mainFigure: { rank: 4, statistic: 'p50' },
       about: 'Per server that a fault disables: time until every observer has suspected it.',
       revision: 3,
       appliesTo: mayBeDetector,

@@ -4,9 +4,11 @@ import type { Message, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 import { defineMetrics, type MeasuredRun, type MetricsContext } from '../metric.js';
 
+export const MESSAGES_PER_OPERATION = 'messages-per-operation';
+
 export const cost = defineMetrics(
   {
-    'messages-per-operation': {
+    [MESSAGES_PER_OPERATION]: {
       unit: 'count',
       mainFigure: { rank: 11, statistic: 'mean' },
       about:
@@ -37,7 +39,7 @@ function samplesOf({ messages, heartbeats, syncs }: MessageCount, { service }: M
   // The cost is infinite if no operation completed.
   const each = (count: number) => [answered === 0 ? null : count / answered];
   return {
-    'messages-per-operation': each(messages),
+    [MESSAGES_PER_OPERATION]: each(messages),
     'heartbeats-per-operation': each(heartbeats),
     'syncs-per-operation': each(syncs),
   };

@@ -80,7 +80,7 @@ export type PersistentFault = 'minority-down' | 'link-cut' | 'one-way-cut' | 'sl
 export interface LeastCluster {
   /** What the protocol tolerates, for `explain`. */
   readonly about: string;
-  /** Says that the need is not met, as in "no proposer reaches a quorum of acceptors". */
+  /** The clause with which a note says that the need is not met. */
   readonly lack: string;
   /** Without a role, every member counts. */
   readonly from?: string;

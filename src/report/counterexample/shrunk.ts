@@ -20,7 +20,7 @@ const SUMMARY_COLUMNS = 80;
 const ORIGINAL = 'the original run';
 
 const endings: Readonly<Record<Shrunk['end'], (runs: string) => string>> = {
-  minimal: (runs) => `No smaller scenario was found in ${runs}.`,
+  minimal: (runs) => `Nothing more could be removed in ${runs}.`,
   'run-limit': (runs) => `The limit of ${runs} was reached. More runs may give a smaller scenario.`,
   'time-up': (runs) => `The time limit was reached after ${runs}. More time may give a smaller scenario.`,
   interrupted: (runs) => `Interrupted after ${runs}. More time may give a smaller scenario.`,

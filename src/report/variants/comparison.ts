@@ -64,7 +64,7 @@ export function compareVariants(family: Family): VariantComparison {
 function rankingNotes(unranked: Family): readonly string[] {
   if (unranked.length === 0) return [];
   const seeds = plural(Math.min(...unranked.map((result) => result.seeds.run)), 'seed is', 'seeds are');
-  return [`${UNRANKED_MARK} ${seeds} too few to rank these values, which may differ by chance.`];
+  return [`${UNRANKED_MARK} ${seeds} too few to rank these values; any of them may be the best.`];
 }
 
 /** A bound that the scenarios share is stated once, below the table. Any other bound is stated in its cell. */

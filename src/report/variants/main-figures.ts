@@ -3,6 +3,8 @@ import { GOODPUT } from '../../metrics/availability/goodput-recovery.js';
 import { CLIENT_OUTAGE } from '../../metrics/availability/outage-metrics.js';
 import { DETECTION_TIME } from '../../metrics/leadership/detection.js';
 import type { Metric } from '../../metrics/metric.js';
+import { DECISION_TIME } from '../../metrics/protocol/ballots.js';
+import { MESSAGES_PER_OPERATION } from '../../metrics/protocol/cost.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import type { MetricExpectation } from '../../scenario/scenario.js';
 import { otherMetricsOf } from '../terminal/figures.js';
@@ -15,8 +17,16 @@ export interface Figure {
 
 const UNRANKED = { rank: Number.MAX_SAFE_INTEGER, statistic: 'p50' } as const;
 
-/** Throughput counts aborts as work, and a commit protocol has no failure detector whose speed could be compared. */
-const MISLEADING_FOR_TRANSACTIONS: readonly string[] = [THROUGHPUT_NAME, DETECTION_TIME, CLIENT_OUTAGE];
+/** A maximum above this multiple of the median gets a row of its own. */
+const LONG_TAIL = 3;
+
+/** Throughput and the cost of an operation count aborts as work, and a commit protocol has no failure detector whose speed could be compared. */
+const MISLEADING_FOR_TRANSACTIONS: readonly string[] = [
+  THROUGHPUT_NAME,
+  MESSAGES_PER_OPERATION,
+  DETECTION_TIME,
+  CLIENT_OUTAGE,
+];
 
 /**
  * Returns the figures that have samples in any of the results, most important first. They include every metric that the
@@ -44,12 +54,16 @@ export function mainFiguresOf(results: readonly ScenarioResult[]): readonly Figu
     .flatMap((metric) => statisticsOf(metric, results).map((statistic) => ({ metric, statistic })));
 }
 
-/** A fault that misses the leader in most seeds has a median of 0, which would look as if it were always harmless. */
+/** A median hides a fault that is harmless in most seeds, a rare long wait, and a crash that is never detected. */
 function statisticsOf(
-  { name, mainFigure }: Metric,
+  { name, mainFigure, afterFault }: Metric,
   results: readonly ScenarioResult[],
 ): readonly Figure['statistic'][] {
   const { statistic } = mainFigure ?? UNRANKED;
-  const hidesHarm = results.some(({ metrics }) => metrics[name]?.p50 === 0 && metrics[name].max !== 0);
+  const isWait = afterFault !== undefined || name === DECISION_TIME;
+  const hidesHarm = results.some(({ metrics }) => {
+    const { p50, max } = metrics[name] ?? {};
+    return p50 != null && max != null && (isWait || p50 === 0) && max > LONG_TAIL * p50;
+  });
   return statistic === 'p50' && hidesHarm ? [statistic, 'max'] : [statistic];
 }

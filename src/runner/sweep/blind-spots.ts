@@ -186,10 +186,10 @@ function rangeOf(lowest: number, highest: number, metric: Metric, bounds: readon
   return [...new Set([inWords(lowest, metric, bounds), inWords(highest, metric, bounds)])].join(' to ');
 }
 
-function inWords(value: number, { unit }: Metric, bounds: readonly Bound[]): string {
+function inWords(value: number, { unit, afterFault }: Metric, bounds: readonly Bound[]): string {
   return Number.isFinite(value)
     ? figure(unit === 'ms' ? value / 1000 : value, unit, bounds)
-    : `unfinished (${NOT_REACHED})`;
+    : `unfinished (${afterFault?.ifCensored ?? NOT_REACHED})`;
 }
 
 function lineOf(bound: MetricExpectation | undefined): number | null {
