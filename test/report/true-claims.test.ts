@@ -37,7 +37,7 @@ describe('two-phase commit whose coordinator crashes', () => {
     return sweepOf(scenario, runsOf(scenario, [UNBLOCKED, BLOCKED]));
   };
   const blocking =
-    /in seed 4: participant\d was still in doubt, .* A bound on in-doubt-time\.max makes such blocking fail/;
+    /in seed 4: ac5-termination was not checked for participant\d, .* A bound on in-doubt-time\.max makes such blocking fail/;
 
   it('does not pass ac5-termination without a coordinator, although some seeds do not block', () => {
     const result = sweepWith('eventually: [ac5-termination]');
@@ -56,7 +56,7 @@ describe('two-phase commit whose coordinator crashes', () => {
     const since = (event: string) =>
       sweepWith(`eventually: [{ ac5-termination: true, within: 1s, after: ${event} }]`, '2s');
     expect(reportOf(since('crash'))).toMatch(blocking);
-    expect(reportOf(since('crash.end'))).toMatch(/^(?!.*was still in doubt).*✔ ac5-termination.*✔ PASS/s);
+    expect(reportOf(since('crash.end'))).toMatch(/^(?!.*was not checked for).*✔ ac5-termination.*✔ PASS/s);
   });
 
   const finished = (ms: number) => ({ value: ms * 1000, fault: null });

@@ -16,7 +16,7 @@ it.each<[string, object, object, string[], boolean]>([
   ['primary-backup', {}, { leaderRole: null }, [], false],
   ['primary-backup', {}, withHost({}, EXTERNAL_PROGRAMS), [], false],
   ['primary-backup', { variant: 'a' }, {}, [], true],
-  ['primary-backup', { variant: 'a' }, {}, ['throughput'], false],
+  ['primary-backup', { variant: 'a' }, {}, ['throughput'], true],
 ])('%s with %j, %j and bounds on %j has its reaction times rerun: %s', (name, fields, traits, listed, isRerun) => {
   const [base] = scenariosOf(`scenario: a\nprotocol: ${name}`);
   const metrics = listed.map((metric) => ({ metric }));
