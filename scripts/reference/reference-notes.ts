@@ -96,7 +96,7 @@ export const EXPECTATION_NOTES: readonly string[] = [
 export const VARIANT_NOTES: readonly string[] = [
   '## Variants and matrix',
   'Every combination of a variant and matrix values runs as a separate scenario, such as `name[crash,nodes=3]`. ' +
-    "One table compares their metrics: those in `expect.metrics`, or else the protocol's main metrics.",
+    '[One table](#the-table-of-variants) compares them.',
   '    variants: { crash: {}, healthy: { faults.0: none } }\n    matrix: { nodes: [3, 5] }',
   [
     '- The variant `{}` runs the unmodified file.',
@@ -106,4 +106,14 @@ export const VARIANT_NOTES: readonly string[] = [
     '- It is an error if a later variant or matrix setting completely replaces an earlier one.',
     '- `--set` takes precedence over variants and the matrix, and removes the matrix axis that it sets.',
   ].join('\n'),
+  '',
+  '### The table of variants',
+  '',
+  "The table has a column for each scenario. Its rows are the figures in `expect.metrics`, followed by the protocol's main figures.",
+  "A row's name includes its statistic, as in `recovery-time.p50`.",
+  '',
+  'If the seeds are too few to say which value of a row is best, each candidate is marked, as in `163 ms ~`.',
+  'The table compares the best value with each of the others by a t-test at the 5% level.',
+  'Each seed contributes the mean of its samples. It contributes its lowest sample for `min`, and its highest for `p90` and above.',
+  'Four seeds are also enough if the values of two scenarios do not overlap. One lost write ranks a scenario below one that lost none.',
 ];
