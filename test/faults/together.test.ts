@@ -42,6 +42,12 @@ it.each([
   expect(run.result.verdict).toBe(isLost ? 'fail' : 'pass');
 });
 
+it('replacing the lying disk of a stopped node is one crash', () => {
+  const faults = ['at: 500ms, disk: n1, lying-sync: true', 'at: 1s, stop: n1', 'at: 1500ms, restore: n1'];
+  const crashes = rowsOf(runOf('raft', faults, 'expect: { always: [linearizable] }'), 'crash');
+  expect(crashes.filter(({ timeUs }) => timeUs === 1_500_000)).toHaveLength(1);
+});
+
 it('the earlier deadline of two stops applies', () => {
   const faults = ['at: 1s, pause: n1', 'at: 1100ms, stop: n1', 'at: 1200ms, stop: n1, grace: 100ms'];
   expect(rowsOf(runOf('raft', faults), 'crash')).toMatchObject([{ timeUs: 1_300_000 }]);

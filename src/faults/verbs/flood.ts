@@ -4,7 +4,7 @@ import { hitBy } from '../hit.js';
 /** Sends extra requests at a constant rate on behalf of the first client, which ignores the responses. */
 export const flood = defineFault({
   verb: 'flood',
-  about: 'Overloads a node with extra client requests.',
+  about: 'Overloads a node with extra reads. The first client sends them, so faults on its links affect them too.',
   example: '{ at: 2s, flood: leader, rate: 2000/s, for: 1s }',
   subject: 'target',
   modifiers: { rate: { kind: 'rate', about: 'rate of extra requests', default: null, positive: true } },
