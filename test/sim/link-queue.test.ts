@@ -61,6 +61,24 @@ it('a duplicate does not escape a delay without a lower limit', () => {
   expect(Math.min(...arrivals)).toBeGreaterThan(1500);
 });
 
+it('a message that waits for a sync does not move to the next connection', () => {
+  const start = (host: Host) => {
+    if (host.id !== n1) return;
+    host.send(n2, ping(1));
+    host.disk.cell('saved', 0).value = 1;
+    host.send(n2, ping(2));
+  };
+  const stage = new Stage({
+    script: () => ({ start }),
+    connections: true,
+    link: { fifo: true },
+    sync: constant(SECOND),
+  });
+  stage.simulation.block(n1, n2);
+  stage.at(1000, () => stage.simulation.unblock(n1, n2)).run(2 * SECOND);
+  expect(stage.lines('misses')).toEqual(['0 n2 misses 1: blocked', '1000000 n2 misses 2: connection-lost']);
+});
+
 describe('connection resets', () => {
   /** Both nodes send a message every 100 ms. */
   function chatting(setting: Setting = {}) {

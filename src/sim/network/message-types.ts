@@ -46,3 +46,6 @@ export class MessageType {
     this.hash = hashName(name);
   }
 }
+
+/** The fate of a message whose connection was replaced while the message waited for a sync. */
+export const ORPHANED: Interception = { ...PASS, isDropped: true };
