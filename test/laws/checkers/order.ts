@@ -3,6 +3,7 @@ import { neighbours } from '../model/collections.js';
 import { type Flight, faultsThat } from '../model/flights.js';
 import { describe } from '../model/messages.js';
 import { isBetween } from '../model/periods.js';
+import { follows } from './sends.js';
 
 export const orderLaws: readonly TraceLaw[] = [
   {
@@ -31,11 +32,20 @@ export const orderLaws: readonly TraceLaw[] = [
     },
   },
   {
+    name: 'message-stays-on-its-connection',
+    statement: 'A message is lost if its sender learns of a disconnection while the message waits for a sync.',
+    check({ flights }, claim) {
+      for (const flight of flights.filter(outlivesConnection))
+        claim(flight.deliveries.length === 0, flight.sent, () => `${describe(flight)} arrived`);
+    },
+  },
+  {
     name: 'no-silent-gap',
     statement: 'After a loss on a connection, the receiver learns of the disconnection before it gets another message.',
     check({ traffic, servers }, claim) {
-      for (const [{ isConnection, sender, receiver }, flights] of traffic) {
+      for (const [{ isConnection, sender, receiver }, all] of traffic) {
         if (!isConnection || !servers.includes(receiver)) continue;
+        const flights = all.filter((flight) => !outlivesConnection(flight));
         const disconnections = receiver.rows('probe:disconnect').filter(({ event }) => event.peer === sender.name);
         const notices = [...disconnections, ...receiver.outages];
         for (const [earlier, later] of neighbours(flights.filter(isOrdered))) {
@@ -52,4 +62,10 @@ export const orderLaws: readonly TraceLaw[] = [
 function isOrdered(flight: Flight): boolean {
   const { link, deliveries } = flight;
   return link.isFifo && deliveries.length > 0 && (link.isConnection || faultsThat('hold', flight).length === 0);
+}
+
+function outlivesConnection({ link: { isConnection, sender, receiver }, sent }: Flight): boolean {
+  if (!isConnection || sent.event.message.type !== 'Saved') return false;
+  const write = sender.rows('probe:write').find((row) => follows(sent, row))!;
+  return sender.rows('probe:disconnect').some((row) => row.event.peer === receiver.name && isBetween(row, write, sent));
 }

@@ -80,7 +80,7 @@ export const sendLaws: readonly TraceLaw[] = [
 ];
 
 /** Whether a message belongs to the broadcast that directly follows a report of the probe. */
-function follows({ event: { message } }: Row, { event: { life, count } }: Row): boolean {
+export function follows({ event: { message } }: Row, { event: { life, count } }: Row): boolean {
   return message.life === life && message.n > count && message.n <= count + PEERS;
 }
 
