@@ -45,6 +45,19 @@ describe('the table of variants', () => {
     expect(compareVariants(duel).notes.at(-1)).toContain('20 seeds are too few to rank');
   });
 
+  it('shows the worst case and each fault, if a detector ignores one of two faults', () => {
+    const faults = [
+      { at: '500ms', pause: 'n1', for: '300ms' },
+      { at: '1s', crash: 'n2', for: 'forever' },
+    ];
+    const matrix = { 'protocol.timeout': ['150ms', '600ms'] };
+    const rows = rowsOf(sweepsOf({ protocol: 'heartbeat', faults, matrix, run: { for: '2s', seeds: '1..2' } }));
+    const time = expect.stringMatching(/^[\d.]+ ms/);
+    expect(rows['detection-time.max']).toEqual([time, expect.stringContaining('never')]);
+    expect(rows['  after pause of n1']).toEqual([time, 'never']);
+    expect(rows['  after crash of n2']).toEqual([time, time]);
+  });
+
   it('ranks the variants once the seeds are enough', () => {
     const withSeeds = (seeds: string) =>
       sweepsOf({
@@ -65,7 +78,7 @@ describe('the table of variants', () => {
     expect(Object.keys(rowsOf(family))).toEqual(Object.keys(rowsOf(duel)));
     const cellsAt = (columns: number) =>
       report(family, columns)
-        .match(/^decision-time.*/gm)!
+        .match(/^decision-time\.p50.*/gm)!
         .flatMap((line) => line.split(/ {2,}/).slice(1));
     expect(cellsAt(60)).toEqual(rowsOf(family)['decision-time.p50']);
     expect(cellsAt(200)).toEqual(cellsAt(60));

@@ -31,7 +31,8 @@ export const detection = defineMetrics(
     [LAST_DETECTION]: {
       unit: 'ms',
       mainFigure: { rank: 4, statistic: 'p50' },
-      about: 'Per server that a fault disables: time until every observer has suspected it.',
+      about:
+        'Per server that a fault disables: time until every observer has suspected it. An observer that a fault disables first is left out.',
       revision: 3,
       appliesTo: mayBeDetector,
       afterFault: { about: () => 'last observer suspects', ifCensored: UNDETECTED },

@@ -9,6 +9,7 @@ import { displayLabel, displayName } from '../../text/names.js';
 import { perInWords, plural } from '../../text/quantities.js';
 import { metricFigure, statisticFigure } from '../metric-figures.js';
 import { type Bounds, boundsInWords } from '../terminal/expectations.js';
+import { recoveryGroupsOf } from '../terminal/recovery.js';
 import { type Figure, mainFiguresOf } from './main-figures.js';
 import { contendersOf, isStored, pooledValueOf } from './ranking.js';
 
@@ -52,13 +53,38 @@ export function compareVariants(family: Family): VariantComparison {
       name: printable(path),
       cells: family.map(({ scenario }) => ({ text: printable(scenario.axes[axis]?.value ?? '') })),
     })),
-    rows: [...answerRows(family), ...propertyRows(family), ...figureRows],
+    rows: [
+      ...answerRows(family),
+      ...propertyRows(family),
+      ...figureRows.flatMap((row, index) => [row, ...faultRows(figures[index]!, family)]),
+    ],
     notes: [
       ...(zeros.length === 0 ? [] : [`Always 0: ${zeros.join(', ')}.`]),
       ...(bounds.length === 0 ? [] : [`Bounds: ${bounds.join(', ')}.`]),
       ...rankingNotes(unranked.flat()),
     ],
   };
+}
+
+/** A median over several faults says nothing if one of them is never noticed, as a short pause should not be. */
+function faultRows({ metric: { name }, statistic }: Figure, family: Family): readonly Row[] {
+  if (statistic !== 'p50' || !family.some(({ metrics }) => metrics[name]?.censored)) return [];
+  const medians = family.map((result) => mediansByFault(result, name));
+  if (medians.every(({ size }) => size < 2)) return [];
+  return [...new Set(medians.flatMap((byFault) => [...byFault.keys()]))].map((title) => ({
+    name: `  after ${printable(title)}`,
+    cells: medians.map((byFault) => ({ text: byFault.get(title) ?? '' })),
+  }));
+}
+
+function mediansByFault(result: ScenarioResult, name: string): ReadonlyMap<string, string> {
+  const medians = new Map<string, string>();
+  for (const { group, rows } of recoveryGroupsOf(result, false)) {
+    const statistics = rows.find((row) => row.name === name)?.statistics;
+    if (statistics === undefined) continue;
+    medians.set(group.title, statisticFigure({ ...result, metrics: { [name]: statistics } }, name, 'p50'));
+  }
+  return medians;
 }
 
 function rankingNotes(unranked: Family): readonly string[] {
