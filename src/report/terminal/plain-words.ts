@@ -136,8 +136,9 @@ export function suspicionsInWords({ evidence, metrics, seeds, expectations, scen
 
 /** `mayStop` names operations, so it lifts only a deadline that clients have missed. */
 function howToAccept({ scenario, evidence }: ScenarioResult): string {
-  const { property, nodes } = evidence.firstFailure!.violation;
+  const { property, nodes, topics } = evidence.firstFailure!.violation;
   const blamesClient = nodes.some((name) => scenario.nodes.every((server) => server.name !== name));
   if (blamesClient) return "If that is intended, write this under 'expect': mayStop: [all]";
-  return `If that is intended, list ${property} in 'expect.eventually' with 'within: forever'.`;
+  const entry = `{ ${property}: ${topics?.isLeadership ? 'one' : 'true'}, within: forever }`;
+  return `If that is intended, list it in 'expect.eventually' without a deadline: ${entry}`;
 }

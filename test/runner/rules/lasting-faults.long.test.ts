@@ -14,7 +14,12 @@ function notesOf({ diagnostics }: ReturnType<typeof swept>) {
 
 describe.each([
   ['progress', { protocol: 'raft', nodes: 4, clients }, { crash: { any: 2 } }, 'no server reaches a majority'],
-  ['all-decided', { protocol: 'paxos' }, { at: '1ms', crash: 'majority' }, 'no proposer reaches a quorum'],
+  [
+    'all-decided',
+    { protocol: 'paxos' },
+    { at: undefined, when: { send: 'Accepted' }, crash: 'majority' },
+    'no proposer reaches a quorum',
+  ],
   ['progress', { protocol: 'two-phase-commit', clients }, { crash: 'coordinator' }, 'no coordinator'],
   ['progress', { protocol: 'primary-backup', clients }, { crash: ['view1', 'primary'] }, 'the view service'],
 ])('%s of %j beyond its tolerance', (property, fields, fault, reason) => {
@@ -22,6 +27,7 @@ describe.each([
     const result = resultOf(fields, fault, { eventually: [{ [property]: true, within: 'forever' }] });
     expect(result.verdict).toBe('pass');
     expect(notesOf(result)).toMatch(new RegExp(`${property} was not checked, because .*${reason}`));
+    expect(notesOf(result)).not.toContain('mayStop');
   });
 
   it('fails with a deadline', () => {
@@ -41,6 +47,16 @@ it.each([
   expect(result.verdict).toBe('pass');
   expect(notesOf(result)).toContain(`${property} was not checked for ${part}`);
   expect(notesOf(resultOf(fields, { ...fault, for: '1s' }, { eventually }))).not.toContain('was not checked');
+});
+
+it('an excuse does not make a pass of a Paxos in which nothing happened', () => {
+  expect(resultOf({ protocol: 'paxos' }, { at: '0s', crash: { all: 'proposer' } }).verdict).toBe('inconclusive');
+});
+
+it('a property that never held is not listed as passed if its stop is declared', () => {
+  const expectations = { eventually: [{ 'all-decided': true, within: 'forever' }], mayStop: ['all'] };
+  const result = resultOf({ protocol: 'paxos' }, { at: '1ms', crash: 'majority' }, expectations);
+  expect(result.expectations.find(({ name }) => name === 'all-decided')!.verdict).toBe('not-judged');
 });
 
 it('a coordinator that a heal brings back is not lost', () => {

@@ -4,6 +4,7 @@ import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Message, Microseconds, NodeId } from '../../../../sim/message.js';
 import { type Ballot, compareBallots, NO_BALLOT } from '../ballot.js';
 import type { Given } from '../observations.js';
+import { VOTED } from './subjects.js';
 import { type CastVote, VotesCast, type VoteWatcher } from './votes-cast.js';
 import { ballotName, describeVote, momentOf } from './wording.js';
 
@@ -93,6 +94,7 @@ export function promiseKept({ promisesOwn }: { readonly promisesOwn: boolean }):
     source:
       'Lamport, "Paxos Made Simple", 2001, P1a and section 2.2: "a promise never again to accept"; Lamport\'s TLA+ specification of Paxos, in which a vote ' +
       'also raises the promised ballot',
+    subject: VOTED,
     create(context) {
       const promises = new PromiseKept(context, promisesOwn);
       context.shared('votes cast', (world) => new VotesCast(world, context.options)).watchVotes(promises);
