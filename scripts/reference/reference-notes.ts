@@ -110,7 +110,7 @@ export const VARIANT_NOTES: readonly string[] = [
   '### The table of variants',
   '',
   "The table has a column for each scenario. Its rows are the figures in `expect.metrics`, followed by the protocol's main figures.",
-  "A row's name includes its statistic, as in `recovery-time.p50`.",
+  "A row's name includes its statistic, as in `recovery-time.p50`. If a maximum is more than three times its median, rows for the maximum and for each fault follow.",
   '',
   'If the seeds are too few to say which value of a row is best, each candidate is marked, as in `163 ms ~`.',
   'The table compares the best value with each of the others by a t-test at the 5% level.',

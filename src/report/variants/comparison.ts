@@ -10,7 +10,7 @@ import { perInWords, plural } from '../../text/quantities.js';
 import { metricFigure, statisticFigure } from '../metric-figures.js';
 import { type Bounds, boundsInWords } from '../terminal/expectations.js';
 import { recoveryGroupsOf } from '../terminal/recovery.js';
-import { type Figure, mainFiguresOf } from './main-figures.js';
+import { type Figure, hasLongTail, mainFiguresOf } from './main-figures.js';
 import { contendersOf, isStored, pooledValueOf } from './ranking.js';
 
 /** The scenarios that one file expands to through its variants and matrix. */
@@ -66,9 +66,10 @@ export function compareVariants(family: Family): VariantComparison {
   };
 }
 
-/** A median over several faults says nothing if one of them is never noticed, as a short pause should not be. */
+/** A median over several faults says nothing if one of them is harmless, or is never noticed. */
 function faultRows({ metric: { name }, statistic }: Figure, family: Family): readonly Row[] {
-  if (statistic !== 'p50' || !family.some(({ metrics }) => metrics[name]?.censored)) return [];
+  const isMixed = family.some((result) => hasLongTail(result, name) || result.metrics[name]?.censored);
+  if (statistic !== 'p50' || !isMixed) return [];
   const medians = family.map((result) => mediansByFault(result, name));
   if (medians.every(({ size }) => size < 2)) return [];
   return [...new Set(medians.flatMap((byFault) => [...byFault.keys()]))].map((title) => ({

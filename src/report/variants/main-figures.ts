@@ -61,9 +61,11 @@ function statisticsOf(
 ): readonly Figure['statistic'][] {
   const { statistic } = mainFigure ?? UNRANKED;
   const isWait = afterFault !== undefined || name === DECISION_TIME;
-  const hidesHarm = results.some(({ metrics }) => {
-    const { p50, max } = metrics[name] ?? {};
-    return p50 != null && max != null && (isWait || p50 === 0) && max > LONG_TAIL * p50;
-  });
+  const hidesHarm = results.some((result) => hasLongTail(result, name) && (isWait || result.metrics[name]!.p50 === 0));
   return statistic === 'p50' && hidesHarm ? [statistic, 'max'] : [statistic];
+}
+
+export function hasLongTail({ metrics }: ScenarioResult, name: string): boolean {
+  const { p50, max } = metrics[name] ?? {};
+  return p50 != null && max != null && max > LONG_TAIL * p50;
 }

@@ -117,7 +117,9 @@ function inStepWithTimer(name: string, totals: Totals): readonly Fact[] {
   const { value, seed } = extra.worst(metric);
   const excessOf = (each: number) => (metric.moreIsBetter ? lowest - each : each - highest);
   const { byUs, spanUs } = evidence.blindSpots.reruns.get(seed)!;
-  const fixed = scenario.faults.filter((entry) => isFixed(startOf(entry), spanUs));
+  // Moving a fault that gives no sample of this metric would leave the figure as it is.
+  const measured = scenario.faults.filter(({ path }) => evidence.samples.of(name, new Set([path])).count > 0);
+  const fixed = (measured.length > 0 ? measured : scenario.faults).filter((entry) => isFixed(startOf(entry), spanUs));
   if (fixed.length === 0) return [];
   // A short range counts as fixed too, but the note names the fault whose time varies least.
   const fault = fixed.reduce((least, entry) => (startWidthOf(entry) < startWidthOf(least) ? entry : least));

@@ -59,6 +59,15 @@ it('a property that never held is not listed as passed if its stop is declared',
   expect(result.expectations.find(({ name }) => name === 'all-decided')!.verdict).toBe('not-judged');
 });
 
+it('a pass states the writes that only a dead primary holds', () => {
+  const faults = [
+    { at: '500ms', pause: 'backup', for: '1500ms' },
+    { at: '1800ms', crash: 'primary', for: 'forever' },
+  ];
+  const result = resultOf({ protocol: 'primary-backup', nodes: 2, clients, faults }, {}, { mayStop: ['all'] });
+  expect(notesOf(result)).toContain('no live replica holds them');
+});
+
 it('a coordinator that a heal brings back is not lost', () => {
   const crash = { at: '1s', crash: 'coordinator', for: 'forever' };
   const notesAfter = (...faults: object[]) => notesOf(resultOf({ protocol: 'two-phase-commit', clients, faults }, {}));

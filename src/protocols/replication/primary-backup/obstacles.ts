@@ -55,5 +55,5 @@ function awaitedBackup(cluster: BlockedCluster): string | null {
     return `${cluster.nameOf(backup)} ${cluster.troubleOf(backup)}, and the ${role} waits for a backup until it is suspected`;
   const unreachable = trusted.find((node) => !cluster.areLinked(leader, node));
   if (unreachable === undefined) return null;
-  return `the ${role} could not reach ${cluster.nameOf(unreachable)}, which stayed its backup because it was not suspected`;
+  return `the ${role} was cut off from ${cluster.nameOf(unreachable)}, which stayed its backup because it was not suspected`;
 }
