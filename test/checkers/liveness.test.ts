@@ -156,6 +156,15 @@ describe('convergence', () => {
     expect(monitor.end(window(1000, 3000))).toEqual({ kind: 'met', tookUs: 600 });
   });
 
+  it('blames compaction for an empty log only if the leader has compacted', () => {
+    const { world, logs, append } = setting();
+    append(0, 'a', 'b');
+    logs.onCommit(id(0), { index: 2, epoch: 1 });
+    expect(logs.needsSnapshot(id(1))).toBe(false);
+    world.diskOf(id(0)).log('log').compact(2);
+    expect(logs.needsSnapshot(id(1))).toBe(true);
+  });
+
   it('does not wait for a node that is removed during the window', () => {
     const { world, logs, monitor, append } = setting();
     for (const node of [0, 1]) append(node, 'a');
