@@ -37,7 +37,9 @@ it('fails a sweep until the finding is fixed, and stores no position', () => {
   expect(JSON.parse(readFileSync(join(directory, 'report.json'), 'utf8')).verdict).toBe('fail');
   expect(cli('merge report.json').code).toBe(1);
   write('store.js', store({ isDurable: true }));
-  expect(cli('run --hunt')).toMatchObject({ code: 0, stdout: expect.stringContaining('no longer fails') });
+  const fixed = cli('run --hunt');
+  expect(fixed).toMatchObject({ code: 0, stdout: expect.stringContaining('no longer fails') });
+  expect(fixed.stderr).not.toContain('store-linearizable.yaml');
   expect(readdirSync(join(directory, 'corpus'))).toEqual(['store-linearizable.original', 'store-linearizable.yaml']);
 });
 

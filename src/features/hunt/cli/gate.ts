@@ -33,7 +33,7 @@ export async function prepareHunt(
   const isSignalTimed = flags.timeBudget !== undefined;
   return async (signal) => {
     const { result } = await withHuntProgress((onProgress) => {
-      const options = { ...fixed, denyWarnings: flags.denyWarnings, signal, isSignalTimed, onProgress };
+      const options = { ...fixed, denyWarnings: flags.denyWarnings, signal, isSignalTimed, onProgress, isGate: true };
       return afterRegressions([], options, (plan) => huntSelection(hunted, plan, options));
     });
     return huntReport(result);

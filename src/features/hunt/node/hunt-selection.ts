@@ -24,7 +24,7 @@ const DEFAULT_WORK = 16_000_000;
 /** Reruns the scenarios in the corpus, then runs a hunt, and combines the two results. */
 export async function afterRegressions(
   targets: readonly string[],
-  options: HuntOptions & { readonly pool: WorkerPool },
+  options: HuntOptions & { readonly pool: WorkerPool; readonly isGate?: boolean },
   search: (plan: HuntPlan) => Promise<HuntOutcome>,
 ): Promise<HuntOutcome> {
   const { pool, strict = false, signal, onWarning } = options;
@@ -32,7 +32,9 @@ export async function afterRegressions(
   const plan = { pool, strict, corpus, targets, stop: new Stop(signal) };
   try {
     const kept = (await corpus?.run(plan)) ?? NOTHING_RERUN;
-    for (const line of regressionLines(kept)) onWarning?.(line);
+    // The table of a gate already has a row for each regression that passes.
+    const announced = kept.results.filter(({ verdict }) => !options.isGate || verdict !== 'pass');
+    for (const line of regressionLines({ ...kept, results: announced })) onWarning?.(line);
     const texts = await describeRerun(kept, plan);
     const regressions = kept.results.map((each, index) => {
       const { file, bug } = each.scenario;
