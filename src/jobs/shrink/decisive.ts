@@ -78,9 +78,13 @@ export function* dependenceOf(
     const isExamined = faultsOf(scripted.document).length + needs.network.length > 0;
     return isExamined ? { decisive: null, needs } : UNKNOWN;
   }
-  const decisive = yield* ifDecisive(scripted, count - 1, trial, trace);
+  const { document, seed } = scripted;
+  const withoutLast = { ...document, faults: faultsOf(document).toSpliced(count - 1, 1) };
+  const hasAlternative = (yield* trial.attempt(withoutLast, [seed])) !== null;
+  const decisive = trial.hasPassed(withoutLast, seed) ? episodeAt(scripted, count - 1, trace) : null;
   const needs = yield* neededAmongFirst(scripted, count, trial, trace);
-  return { decisive, needs: { ...needs, faults: needs.faults.map((fault) => withDrift(fault, result, scenario)) } };
+  const faults = needs.faults.map((fault) => withDrift(fault, result, scenario));
+  return { decisive, needs: { ...needs, faults, ...(hasAlternative && { hasAlternative }) } };
 }
 
 /** Bisects the timeline for the number of faults that make the run fail. Returns null if the runs are used up. */
@@ -96,19 +100,6 @@ function* shortestFailingPrefix({ document, seed }: Failing, trial: Trial): Inte
     else passing = middle;
   }
   return trial.isOver ? null : enough;
-}
-
-/** Returns the fault at an index if the run passes when that fault alone is removed. */
-function* ifDecisive(
-  failing: Failing,
-  index: number,
-  trial: Trial,
-  trace: readonly TraceRow[],
-): Interruptible<Decisive | null> {
-  const { document, seed } = failing;
-  const others = { ...document, faults: faultsOf(document).toSpliced(index, 1) };
-  yield* trial.attempt(others, [seed]);
-  return trial.hasPassed(others, seed) ? episodeAt(failing, index, trace) : null;
 }
 
 /**
@@ -150,14 +141,20 @@ function* neededFromNetwork({ document, seed }: Failing, trial: Trial): Interrup
   let network = document.network as Fields;
   const needed: string[] = [];
   let isComplete = true;
+  let hasAlternative = false;
   for (const name of networkFaultsOf(document)) {
     const { [name]: size, ...others } = network;
     const calmer = { ...document, network: others, faults: [] };
     if (yield* trial.attempt(calmer, [seed])) network = others;
     else if (trial.outcomeOf(calmer, seed) === undefined) isComplete = false;
-    else needed.push(`${name}: ${valueInWords(size)}`);
+    else {
+      needed.push(`${name}: ${valueInWords(size)}`);
+      const { [name]: _removed, ...allOthers } = document.network as Fields;
+      const withoutIt = { ...document, network: allOthers, faults: faultsOf(document) };
+      hasAlternative ||= (yield* trial.attempt(withoutIt, [seed])) !== null;
+    }
   }
-  return { faults: [], network: needed, isComplete };
+  return { faults: [], network: needed, isComplete, ...(hasAlternative && { hasAlternative }) };
 }
 
 function networkFaultsOf({ network }: Document): readonly string[] {

@@ -50,8 +50,16 @@ export function argumentOf(facts: Case): readonly SliceRow[] {
   for (const point of points) add(point);
   const fewest = facts.reasons.size > 0 ? POINTS_AT_LEAST.withReasons : POINTS_AT_LEAST.withoutReasons;
   for (const point of causes) if (rows.size < fewest && !isClientAtWork(point.step)) add(point);
+  for (const step of missingRestarts([...rows.keys()], facts)) rows.set(step, teller.tell(pointAt(step), false));
   const told = [...rows].toSorted(([a], [b]) => a.index - b.index);
   return withoutRepeats(told.map(([step, row]) => ({ row, isNamed: namedSteps.has(step) })));
+}
+
+/** A lane that ends with a crash must not reappear without a row for the restart. */
+function missingRestarts(shown: readonly Step[], { steps }: Case): readonly Step[] {
+  const last = Math.max(...shown.map(({ index }) => index));
+  const restarts = shown.flatMap((step) => restartAfter(step, steps) ?? []);
+  return restarts.filter((step) => step.index < last && !shown.includes(step));
 }
 
 function namedPoints(facts: Case): readonly Point[] {

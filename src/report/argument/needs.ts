@@ -10,7 +10,7 @@ import { printable } from '../terminal/text.js';
 const NAMED_AT_MOST = 4;
 
 /** Formats a sentence such as `In this seed, the failure needs the isolation of n2 at 1.000 s for 2 s.` */
-export function needsSentence({ faults, network, isComplete }: Needs, run = 'this seed'): string {
+export function needsSentence({ faults, network, isComplete, hasAlternative }: Needs, run = 'this seed'): string {
   const unnamed = Math.max(0, faults.length - NAMED_AT_MOST);
   const parts = [
     ...(unnamed > 0 ? [plural(unnamed, 'earlier fault')] : []),
@@ -20,7 +20,8 @@ export function needsSentence({ faults, network, isComplete }: Needs, run = 'thi
   ];
   if (faults.length + network.length === 0) return sentence(`${run} also fails without the scheduled faults`);
   const list = parts.length === 1 ? parts[0] : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
-  return printable(`In ${run}, the failure needs ${list}.`);
+  const alternative = hasAlternative ? ", or else some of the run's other faults" : '';
+  return printable(`In ${run}, the failure needs ${list}${alternative}.`);
 }
 
 function faultInWords({ verb, nodes, cut, process, startUs, endUs, intercepted, size }: NeededFault): string {

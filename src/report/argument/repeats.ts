@@ -19,7 +19,8 @@ export function withoutRepeats(told: readonly ToldRow[]): readonly SliceRow[] {
     if (others.length === 0) return first!.row;
     const hits = others.map(({ row }) => row.node!).toSorted();
     const text = `${first!.row.text}; so ${hits.length === 1 ? 'does' : 'do'} ${hits.join(' ')}`;
-    return { ...first!.row, text, hits, arrow: null, down: others.at(-1)!.row.down };
+    const { down, paused } = others.at(-1)!.row;
+    return { ...first!.row, text, hits, arrow: null, down, paused };
   });
 }
 

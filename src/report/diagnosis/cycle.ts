@@ -1,8 +1,9 @@
+import { groupBy } from '../../collections/maps.js';
 import type { TraceRow } from '../../runner/result.js';
 import type { DescribedRow } from '../counterexample/counterexample.js';
 import { isLoopback, isTransport } from '../processes/segments.js';
 import type { Senders } from './senders.js';
-import { messageTypeOf, type Step, triggerOf } from './step.js';
+import { involves, messageTypeOf, type Step, triggerOf } from './step.js';
 
 /** The occurrences of one action that keeps repeating, such as a timer expiring or a type of message being sent. */
 export interface Repeated {
@@ -10,9 +11,13 @@ export interface Repeated {
   readonly timer: string | null;
   /** Whether a client started the chain. */
   readonly isByClient: boolean;
+  /** Whether the chain started on a node other than the stuck servers. */
+  readonly isByPeer: boolean;
   /** The number of messages between the start of the chain and this action. */
   readonly depth: number;
   readonly rows: readonly DescribedRow[];
+  /** Set if some occurrences may be attributed to the wrong chain, so that their number is unknown. */
+  readonly isUncertain?: boolean;
 }
 
 type Origin = Omit<Repeated, 'rows'>;
@@ -26,12 +31,15 @@ const PAUSES = 2.5;
 /**
  * Finds the actions that repeat from a given time until the end of the trace. Each action is attributed to the timer
  * that started its chain of messages. The result lists the servers' chains first, each in causal order.
+ *
+ * @param stuck if any servers are given, an action is listed only if it involves them, but it is counted in full
  */
 export function cycleOf(
   steps: readonly Step[],
   senders: Senders,
   clients: ReadonlySet<string | null>,
   [fromUs, untilUs]: readonly [number, number],
+  stuck: ReadonlySet<unknown>,
 ): readonly Repeated[] {
   const origins = new Map<Step | null | undefined, Origin>();
   const actions = new Map<string, Origin & { readonly rows: DescribedRow[] }>();
@@ -41,9 +49,10 @@ export function cycleOf(
     const isMessage = trigger.kind === 'deliver' || trigger.kind === 'drop';
     const parent = origins.get(isMessage ? senders.of(trigger) : senders.awaitedBy(step)[0]);
     const timer = trigger.kind === 'timeout' ? withoutNumbers(trigger.timer) : null;
+    const isByPeer = stuck.size > 0 && !stuck.has(step.node);
     const own = parent
       ? { ...parent, depth: parent.depth + hops }
-      : { timer, isByClient: clients.has(step.node), depth: 0 };
+      : { timer, isByClient: clients.has(step.node), isByPeer, depth: 0 };
     // A client's timers and redirects all serve to retry a request, so they form one chain.
     origins.set(step, own.isByClient ? { ...own, timer: null } : own);
     if (step.timeUs < fromUs || step.timeUs > untilUs) continue;
@@ -51,13 +60,14 @@ export function cycleOf(
       const name = nameOf(described, clients);
       if (name === null) continue;
       const origin = origins.get(described.row.kind === 'send' ? senders.of(described.row) : step) ?? own;
-      const key = `${origin.isByClient} ${origin.timer} ${name}`;
+      const key = `${chainOf(origin)} ${name}`;
       const action = actions.get(key) ?? { ...origin, rows: [] };
       action.rows.push(described);
       actions.set(key, origin.depth < action.depth ? { ...origin, rows: action.rows } : action);
     }
   }
-  const recent = [...actions.values()].filter(({ rows }) => stillRepeats(rows, untilUs));
+  const all = [...actions.values()].filter(({ rows }) => stillRepeats(rows, untilUs));
+  const recent = stuck.size === 0 ? all : involving(stuck, all, untilUs);
   // If clients keep retrying, a client-triggered action that occurred only twice is not part of the cycle.
   const keepRetrying = recent.some((action) => action.isByClient && !occursOnlyTwice(action));
   const repeated = recent.filter((action) => !(keepRetrying && action.isByClient && occursOnlyTwice(action)));
@@ -65,7 +75,31 @@ export function cycleOf(
   // servers' chain.
   const nameOfAction = ({ rows }: Repeated) => nameOf(rows[0]!, clients);
   const ofServers = new Set(repeated.filter(({ isByClient }) => !isByClient).map(nameOfAction));
-  return inCausalOrder(repeated.filter((action) => !action.isByClient || !ofServers.has(nameOfAction(action))));
+  const listed = repeated.filter((action) => !action.isByClient || !ofServers.has(nameOfAction(action)));
+  // The trace does not say which of several handlers sent a message that waited for their common sync.
+  const hasSharedSync = steps.some(
+    (step) => step.timeUs >= fromUs && triggerOf(step).kind === 'durable' && senders.sentBy(step).length > 0,
+  );
+  const byName = groupBy([...actions.values()], nameOfAction);
+  const isInSeveralChains = (action: Repeated) => byName.get(nameOfAction(action))!.length > 1;
+  return inCausalOrder(listed).map((action) => ({
+    ...action,
+    isUncertain: hasSharedSync && isInSeveralChains(action),
+  }));
+}
+
+/** Returns a key that the actions of one chain share. */
+export function chainOf({ isByClient, isByPeer, timer }: Origin): string {
+  return `${isByClient} ${isByPeer} ${timer}`;
+}
+
+/** Returns the actions that keep involving the stuck servers, and the timers that cause them. */
+function involving(stuck: ReadonlySet<unknown>, actions: readonly Repeated[], untilUs: number): readonly Repeated[] {
+  const isInvolved = ({ row }: DescribedRow) => involves(row, stuck);
+  const direct = actions.filter(({ rows }) => stillRepeats(rows.filter(isInvolved), untilUs));
+  const chains = new Set(direct.map(chainOf));
+  const isCause = (action: Repeated) => action.rows[0]!.row.kind === 'timeout' && chains.has(chainOf(action));
+  return actions.filter((action) => direct.includes(action) || isCause(action));
 }
 
 /** Returns a name that all occurrences of an action share, or null if the row is not worth listing. */
@@ -88,10 +122,10 @@ function withoutNumbers(timer: unknown): string {
 }
 
 /** Whether the occurrences of an action continue until the given time. */
-export function stillRepeats(rows: readonly DescribedRow[], untilUs: number): boolean {
+export function stillRepeats(rows: readonly Pick<DescribedRow, 'row'>[], untilUs: number): boolean {
   const pauses = pausesOf(rows.map(({ row }) => row));
   const longest = pauses.reduce((most, pause) => Math.max(most, pause), 0);
-  return pauses.length > 0 && untilUs - rows.at(-1)!.timeUs <= PAUSES * longest;
+  return pauses.length > 0 && untilUs - rows.at(-1)!.row.timeUs <= PAUSES * longest;
 }
 
 function occursOnlyTwice({ rows }: Repeated): boolean {
@@ -115,6 +149,7 @@ function inCausalOrder(actions: readonly Repeated[]): readonly Repeated[] {
   return actions.toSorted(
     (a, b) =>
       Number(a.isByClient) - Number(b.isByClient) ||
+      Number(a.isByPeer) - Number(b.isByPeer) ||
       timers.indexOf(a.timer) - timers.indexOf(b.timer) ||
       a.depth - b.depth ||
       rank(a) - rank(b),

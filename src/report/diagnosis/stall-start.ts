@@ -4,6 +4,8 @@ import type { RunViolation, TraceRow } from '../../runner/result.js';
 import { instant } from '../../text/quantities.js';
 import { operationInWords } from '../counterexample/narrate.js';
 import { printable } from '../terminal/text.js';
+import { stillRepeats } from './cycle.js';
+import { isCustom } from './related/observations.js';
 
 export interface StallStart {
   readonly timeUs: number;
@@ -27,6 +29,7 @@ export function stallStartOf(
     (violation.topics?.isLeadership ? lastChangeOfLeaders(rows, leaderRole) : null) ??
     firstUnservedRequest(rows, violation) ??
     lastApplied(rows, violation) ??
+    (violation.awaitsNoMessage ? null : (lastReport(rows, violation) ?? firstMissedEntry(rows, violation))) ??
     lastFault(rows)
   );
 }
@@ -112,8 +115,30 @@ function lastApplied(rows: readonly TraceRow[], { nodes }: RunViolation): StallS
   return first === undefined ? null : startAt(first, `${first.node} applied its last entry`);
 }
 
+/** Returns the last observation of a named node that used to report them and has stopped. */
+function lastReport(rows: readonly TraceRow[], { nodes, atUs }: RunViolation): StallStart | null {
+  const reports = rows.filter(isCustom).map((row) => ({ row }));
+  const lasts = nodes.flatMap((node) => {
+    const own = reports.filter(({ row }) => row.node === node);
+    return own.length < 2 || stillRepeats(own, atUs) ? [] : [own.at(-1)!.row];
+  });
+  const [first] = lasts.toSorted((a, b) => a.timeUs - b.timeUs);
+  return first === undefined ? null : startAt(first, `${first.node} last reported ${first.kind.replaceAll(':', ' ')}`);
+}
+
+/** Returns the first entry that any replica applied, if a named replica has applied none. */
+function firstMissedEntry(rows: readonly TraceRow[], { nodes, status }: RunViolation): StallStart | null {
+  const applied = rows.filter(({ kind }) => kind === 'apply' || kind === 'restore');
+  const empty = nodes.find((node) => node in status && !applied.some((row) => row.node === node));
+  const [first] = applied;
+  if (empty === undefined || first?.index !== 1) return null;
+  return startAt(first, `${first.node} applied entry 1, which ${empty} never applied`);
+}
+
 function lastFault(rows: readonly TraceRow[]): StallStart {
-  const row = rows.findLast(({ kind, phase }) => kind === 'crash' || (kind === 'fault' && phase === 'start'));
+  const row = rows.findLast(
+    ({ kind, phase }) => kind === 'crash' || kind === 'pause' || (kind === 'fault' && phase === 'start'),
+  );
   if (row === undefined) return { timeUs: 0, sentence: '' };
   return { timeUs: row.timeUs, row, sentence: `The last fault began at ${instant(row.timeUs)}.` };
 }

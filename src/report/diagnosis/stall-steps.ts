@@ -1,17 +1,19 @@
 // Selects the diagram of a stall: how it began, and what each server did last before it fell silent or began to repeat
 // itself. Nothing here assumes that a message needs a reply or a retransmission.
 import { groupBy } from '../../collections/maps.js';
-import type { RunViolation } from '../../runner/result.js';
+import type { RunViolation, TraceRow } from '../../runner/result.js';
 import type { Case } from '../argument/case.js';
 import { clientTypeOf } from '../counterexample/message-fields.js';
 import { isTransport } from '../processes/segments.js';
 import { namedSteps } from './anchors.js';
 import { stillRepeats } from './cycle.js';
 import { lostDisks, neededAmong, openDisturbances, restartAfter } from './disturbances.js';
+import { isCustom } from './related/observations.js';
 import { type RelevantStep, sliceRowsAtMost } from './slice.js';
 import type { StallStart } from './stall-start.js';
 import {
   electionIn,
+  involves,
   isClientAtWork,
   isDropBetweenServers,
   isFault,
@@ -27,6 +29,8 @@ const SERVERS_AT_MOST = 6;
 const DROPS_AT_MOST = 2;
 /** This many steps of the needed faults take precedence over the servers' steps. */
 const LATEST_FAULTS = 3;
+/** A handler that keeps running during a stall is routine after this many calls. */
+const CALLS_BEFORE_ROUTINE = 5;
 
 /** Returns the servers that a violation names, or all of them if it names none. */
 function stuckServersOf({ nodes, status }: RunViolation): readonly string[] {
@@ -34,22 +38,25 @@ function stuckServersOf({ nodes, status }: RunViolation): readonly string[] {
   return named.length > 0 ? named : Object.keys(status);
 }
 
-/** Returns the steps that concern the violation's transactions, or else its servers. The rest is healthy traffic. */
-export function stepsOfStall({ steps, topics }: Case, violation: RunViolation): readonly Step[] {
+interface Scope {
+  /** The steps that concern the violation's transactions, or else its servers. The rest is healthy traffic. */
+  readonly concerned: readonly Step[];
+  /** The servers by which the steps were selected, if any. */
+  readonly stuck: ReadonlySet<unknown>;
+}
+
+export function scopeOfStall({ steps, topics }: Case, { nodes, status }: RunViolation): Scope {
   const ofTransactions = steps.filter(({ rows }) => rows.some(({ row }) => topics.isOfTransaction(row)));
-  if (ofTransactions.length > 0) return ofTransactions;
-  const { nodes, status } = violation;
-  if (nodes.length === 0 || !nodes.every((node) => node in status)) return steps;
-  const stuck = new Set<unknown>(nodes);
-  return steps.filter(({ rows }) =>
-    rows.some(({ row }) => stuck.has(row.node) || stuck.has(row.from) || stuck.has(row.to)),
-  );
+  if (ofTransactions.length > 0) return { concerned: ofTransactions, stuck: new Set() };
+  if (nodes.length === 0 || !nodes.every((node) => node in status)) return { concerned: steps, stuck: new Set() };
+  const stuck = new Set(nodes);
+  return { concerned: steps.filter(({ rows }) => rows.some(({ row }) => involves(row, stuck))), stuck };
 }
 
 /**
  * Returns the steps that explain a stall, the most important first.
  *
- * @param concerned the result of `stepsOfStall`
+ * @param concerned the steps that `scopeOfStall` selects
  */
 export function stallSlice(
   facts: Case,
@@ -60,9 +67,8 @@ export function stallSlice(
   const { steps, needed, words } = facts;
   const named = namedSteps(steps, violation, words.leaderRole);
   const faults = [...lostDisks(steps), ...neededAmong(steps, needed)].map(({ step }) => step).toReversed();
-  const faultsBefore = steps.filter(
-    (step) => step.timeUs <= start.timeUs && isFault(step) && step.rows[0]!.weight === 'event',
-  );
+  const shownFaults = steps.filter((step) => isFault(step) && step.rows[0]!.weight === 'event');
+  const faultsBefore = shownFaults.filter((step) => step.timeUs <= start.timeUs);
   const lasting = openDisturbances(steps, new Set([...Object.keys(violation.status), ...violation.nodes]));
   // A detector that is wrong has not stopped, so its last steps explain nothing.
   const isMistake = violation.awaitsNoMessage === true && named.size > 0;
@@ -81,6 +87,8 @@ export function stallSlice(
     steps.findLast((step) => electionIn(step, words.leaderRole) !== undefined),
     ...faults,
     ...(facts.needsNoOthers ? [] : faultsBefore.slice(-LATEST_FAULTS)),
+    // A node's last observation precedes the fault that stops it.
+    ...(start.row !== undefined && isCustom(start.row) ? [shownFaults[faultsBefore.length]] : []),
   ].filter((step) => step !== undefined);
   return [...new Set(chosen)].slice(0, sliceRowsAtMost).map((step) => {
     const focus = step.rows.map(({ row }) => row).filter((row) => facts.topics.isOfTransaction(row));
@@ -122,11 +130,23 @@ function lastSteps(
       const isNew = alike[0]!.timeUs >= start.timeUs && clientTypeOf(triggerOf(alike[0]!).message) === null;
       return isNew ? alike.slice(0, 1) : [];
     });
+    const routine = routineAmong(own, calmUs, violation.atUs);
     return ofEachKind
+      .filter((step) => !routine.has(step))
       .toSorted((a, b) => b.index - a.index)
       .slice(0, stuck.includes(node) ? STEPS_OF_STUCK_SERVER : STEPS_OF_OTHER_SERVER);
   });
   return Array.from({ length: STEPS_OF_STUCK_SERVER }, (_, age) => histories.flatMap((own) => own[age] ?? []));
+}
+
+/** Returns the later calls of the handlers that keep running. A rare variation among them did not begin the stall. */
+function routineAmong(steps: readonly Step[], fromUs: number, untilUs: number): ReadonlySet<Step> {
+  const recent = steps.filter(({ timeUs }) => timeUs >= fromUs);
+  const later = [...groupBy(recent, (step) => nameOf(triggerOf(step))).values()].flatMap((calls) => {
+    const triggers = calls.map(({ rows }) => rows[0]!);
+    return stillRepeats(triggers, untilUs) ? calls.slice(CALLS_BEFORE_ROUTINE) : [];
+  });
+  return new Set(later.filter(({ rows }) => rows.every(({ row }) => row.kind !== 'role')));
 }
 
 /** Leaves out the steps of the network, the disk and a program's host, and a node's own messages that have no effect. */
@@ -143,8 +163,12 @@ function isHandler(step: Step, { words, senders }: Case): boolean {
 function kindOf(step: Step): string {
   // A sync releases a chance combination of messages.
   if (triggerOf(step).kind === 'durable') return 'durable';
-  const names = step.rows.map(({ row }) => `${row.kind} ${messageTypeOf(row) ?? row.timer ?? row.role ?? ''}`);
+  const names = step.rows.map(({ row }) => nameOf(row));
   return [...new Set(names)].join();
+}
+
+function nameOf(row: TraceRow): string {
+  return `${row.kind} ${messageTypeOf(row) ?? row.timer ?? row.role ?? ''}`;
 }
 
 /** Returns the drops that are closest to the start, one for each type of message, unless the receiver stayed down. */

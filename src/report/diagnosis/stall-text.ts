@@ -7,7 +7,7 @@ import { fateOf, timerInWords } from '../counterexample/narrate.js';
 import { statesTable, valueInWords } from '../counterexample/states.js';
 import type { Painter } from '../painter.js';
 import { cutAtWord, flow, plural, printable, wrap } from '../terminal/text.js';
-import { pausesOf, type Repeated } from './cycle.js';
+import { chainOf, pausesOf, type Repeated } from './cycle.js';
 import { messageTypeOf } from './step.js';
 
 /** The explanation of a liveness violation, as plain data. */
@@ -46,14 +46,14 @@ const CLIENT_FIELDS = /^(session|sequence|operation|msg_id|in_reply_to|result\.h
 
 /** Describes the actions of a cycle. */
 export function cycleLines(cycle: readonly Repeated[]): readonly CycleLine[] {
-  const isSameChain = (a: Repeated, b?: Repeated) => a.timer === b?.timer && a.isByClient === b.isByClient;
+  const isSameChain = (a: Repeated, b?: Repeated) => b !== undefined && chainOf(a) === chainOf(b);
   const isIdle = (action: Repeated, at: number) =>
     action.rows[0]!.row.kind === 'timeout' && !isSameChain(action, cycle[at + 1]);
   const lines = cycle.slice(0, LINES_AT_MOST).map((action, at) => {
     const rows = action.rows.map(({ row }) => row);
     const isFirst = !isSameChain(action, cycle[at - 1]);
     const effect = isIdle(action, at) ? ', and nothing is sent' : '';
-    const text = printable(`${actionInWords(action, rows)} (${frequencyOf(rows)})${effect}`);
+    const text = printable(`${actionInWords(action, rows)} (${frequencyOf(action, rows)})${effect}`);
     return { isFirst, text, fields: detailsOf(action) };
   });
   if (cycle.length <= LINES_AT_MOST) return lines;
@@ -101,9 +101,9 @@ export function namesInWords(all: readonly string[]): string {
   return names.length <= NAMES_AT_MOST ? names.join(' ') : `${names[0]} and ${names.length - 1} others`;
 }
 
-function frequencyOf(rows: readonly TraceRow[]): string {
+function frequencyOf({ isUncertain }: Repeated, rows: readonly TraceRow[]): string {
   const times = plural(rows.length, 'time');
-  if (rows[0]!.kind !== 'timeout') return times;
+  if (rows[0]!.kind !== 'timeout') return isUncertain ? 'repeatedly' : times;
   const pauses = pausesOf(rows).toSorted((a, b) => a - b);
   const [shortest, longest] = [pauses[0]!, pauses.at(-1)!].map((pause) => span(pause));
   return `${times}, every ${shortest === longest ? shortest : `${shortest} to ${longest}`}`;

@@ -11,9 +11,9 @@ import { plural, printable } from '../terminal/text.js';
 import { cycleOf, type Repeated } from './cycle.js';
 import type { RelevantStep } from './slice.js';
 import type { StallStart } from './stall-start.js';
-import { stallSlice, stepsOfStall } from './stall-steps.js';
+import { scopeOfStall, stallSlice } from './stall-steps.js';
 import { cycleLines, type Stall } from './stall-text.js';
-import { electionIn, isFault, messageTypeOf, triggerOf } from './step.js';
+import { electionIn, involves, isFault, messageTypeOf, triggerOf } from './step.js';
 
 /** In a larger cluster, the servers that the violation names are listed first. */
 const SERVERS_AT_MOST = 12;
@@ -27,7 +27,7 @@ export function analyzeStall(
   start: StallStart,
 ): { readonly stall: Stall; readonly relevant: readonly RelevantStep[] } {
   const { steps, senders, words } = facts;
-  const concerned = stepsOfStall(facts, violation);
+  const { concerned, stuck } = scopeOfStall(facts, violation);
   const rows = steps.flatMap((step) => step.rows);
   const clients = new Set(rows.filter(({ row }) => row.kind === 'invoke').map(({ node }) => node));
   const waiting = violation.nodes.filter((node) => clients.has(node));
@@ -42,7 +42,7 @@ export function analyzeStall(
 
   const cycleFrom = (fromUs: number) => ({
     fromUs,
-    cycle: cycleOf(concerned, senders, clients, [fromUs, violation.atUs]),
+    cycle: cycleOf(stuck.size > 0 ? steps : concerned, senders, clients, [fromUs, violation.atUs], stuck),
   });
   const calm = cycleFrom(Math.max(sinceUs, lastFaultUs));
   // If faults continue until just before the violation, there may be no fault-free period in which to find the cycle.
@@ -50,7 +50,9 @@ export function analyzeStall(
   const isRecent = violation.atUs - lastFaultUs < (violation.atUs - sinceUs) / 10;
   const rough = calm.cycle.length === 0 && isRecent ? cycleFrom(sinceUs) : calm;
   const inCycle = new Set(rough.cycle.flatMap((action) => action.rows));
-  const changes = events.filter((step) => step.rows.some((row) => isEvent(row) && !inCycle.has(row)));
+  const isChange = (each: DescribedRow) =>
+    isEvent(each) && !inCycle.has(each) && (stuck.size === 0 || involves(each.row, stuck));
+  const changes = events.filter((step) => step.rows.some(isChange));
   // Look for the cycle again after the last change, such as an election, because earlier messages would add outdated
   // values to the summary of each field.
   const steady = cycleFrom(Math.max(rough.fromUs, (changes.at(-1)?.timeUs ?? -1) + 1));

@@ -74,6 +74,11 @@ export function electionIn(step: Step, leaderRole: string | null): TraceRow | un
   return step.rows.find(({ row, remains }) => row.kind === 'role' && row.role === leaderRole && !remains)?.row;
 }
 
+/** Whether a row is an event on one of the nodes, or a message from or to one of them. */
+export function involves({ node, from, to }: TraceRow, nodes: ReadonlySet<unknown>): boolean {
+  return nodes.has(node) || nodes.has(from) || nodes.has(to);
+}
+
 /** Whether a fault begins or ends in a step. */
 export function isFault(step: Step): boolean {
   return FAULTS.has(triggerOf(step).kind);

@@ -27,6 +27,8 @@ export interface Needs {
   readonly network: readonly string[];
   /** True if the run is known to fail with only these faults. */
   readonly isComplete: boolean;
+  /** Set if one of them is needed only once the run's other faults have been removed. */
+  readonly hasAlternative?: true;
 }
 
 export interface WeakestCrash {

@@ -24,7 +24,7 @@ faults: [{ at: 2s, clock: leader, drift: -50% }, { at: 2s, isolate: leader, for:
 `;
 
 const rowsOf = (report: string) => report.split('\n').filter((line) => /^ +\d+\.\d{3} s /.test(line));
-const inOneLine = (report: string) => report.replace(/[│\s]+/g, ' ');
+const inOneLine = (report: string) => report.replace(/[│┊\s]+/g, ' ');
 
 describe('the counterexample of a stale read', () => {
   it('has the two leaders, the fault, the write and the read, and nothing else', () => {

@@ -165,6 +165,94 @@ expect: { eventually: [{ leader: one, within: 1s, after: settle }] }`;
   expect(text).toMatch(/n1 +candidate .* Tidy\[7\] in 7.*\n +n2 +candidate .* none/);
 });
 
+describe('a receiver that never gets past a gap', () => {
+  type Item = { readonly type: 'Item'; readonly number: number };
+  const RARE_ITEM = 35;
+  class Stream extends Node<Item | { readonly type: 'Ack' }> {
+    count = 0;
+    override onStart(): void {
+      if (this.id === 0) this.setTimer('Ship', 50_000);
+    }
+    onShipTimeout(): void {
+      this.count += 1;
+      this.broadcast({ type: 'Item', number: this.count });
+      this.onStart();
+    }
+    onItem(from: NodeId, { number }: Item): void {
+      if (number !== RARE_ITEM) this.send(from, { type: 'Ack' });
+      if (number !== this.count + 1) return;
+      this.count = number;
+      this.observe({ kind: 'item:taken', number } as never);
+    }
+    onAck(): void {}
+  }
+  const takes = {
+    name: 'takes',
+    about: 'n2 takes an item.',
+    source: 'test',
+    create() {
+      const takers = new Set<number>();
+      return {
+        onItemTaken: (node: NodeId) => takers.add(node),
+        begin: () => takers.clear(),
+        end: () => (takers.has(1) ? { kind: 'met', tookUs: 0 } : { kind: 'late', nodes: [1], message: 'no item.' }),
+      };
+    },
+  };
+  const protocol = defineProtocol({
+    name: 'stream',
+    about: 'A stream without retransmission.',
+    node: Stream,
+    nodes: 3,
+    receives: { Item: true, Ack: true },
+    timers: { Ship: true },
+    liveness: [takes],
+  } as never);
+  const CRASH = '{ at: 220ms, crash: n2, for: 100ms }';
+  function explainWith(faults: string, loss = '0%'): string {
+    const scenario = `scenario: test
+protocol: { use: ./test.js }
+network: { latency: 2ms, loss: ${loss} }
+run: { for: 1s, settle: 2s }
+faults: [${faults}]
+expect: { eventually: [{ takes: true, within: 1020ms, after: settle }] }`;
+    return explain(scenario, protocol);
+  }
+
+  it('is stalled since its last observation, and a late variation gets no row', () => {
+    const text = explainWith(CRASH);
+    expect(text).toContain('The stall began at 0.202 s, when n2 last reported item taken.');
+    expect(text).not.toContain(`(number ${RARE_ITEM})`);
+  });
+
+  it('has each repeated action counted for all the nodes that its line names', () => {
+    // Items 7 to 40 follow the restart, and one of them is not acknowledged.
+    expect(explainWith(CRASH)).toMatch(/\(34 times, every 50 ms\).*n2 n3 → n1: Ack \(66 times\)/s);
+  });
+
+  it('does not need a fault that another one can replace', () => {
+    const alternative = "or else some of the run's other faults";
+    expect(explainWith(CRASH)).not.toContain(alternative);
+    expect(explainWith(CRASH, '30%')).toContain(`'loss: 30%', ${alternative}`);
+    expect(explainWith(`${CRASH}, { at: 500ms, isolate: n2, for: 100ms }`)).toContain(alternative);
+  });
+});
+
+it.each([
+  ['pause', /‖ +│ +n1 pauses\n.* ┊ /],
+  ['crash', /n1 crashes.*n1 restarts/s],
+])('draws the lane of a node through its %s', (verb, lanes) => {
+  const text = explain(`scenario: test
+protocol: { use: paxos, proposers: 2, start: 0, backoff: 0 }
+nodes: 2
+network: { loss: 100% }
+run: { for: 1s, settle: 1s }
+faults: [{ at: 1ms, ${verb}: n1, for: 900ms }]
+expect: { eventually: [{ all-decided: true, within: 1s, after: settle }] }`);
+  expect(text).toMatch(lanes);
+  expect(text).not.toContain(`${verb} of n1`);
+});
+
 it('shows only the transaction that is stuck', () => {
   const text = explain(`scenario: test
 protocol: { use: two-phase-commit, decisionRetries: 1, cooperative: false }
@@ -199,6 +287,7 @@ describe('the start of a stall', () => {
     ['the loss of the last leader', { property: 'leader', nodes: [], topics: { isLeadership: true } }, 4],
     ['the first request for a key that is never served again', { property: 'progress', nodes: ['c1'] }, 7],
     ['the last entry of a replica that is behind', { property: 'converged', nodes: ['n1', 'n2'] }, 2],
+    ['the first entry, if a replica has none', { property: 'converged', nodes: ['n3'], status: { n3: {} } }, 2],
     ['otherwise the last fault', { property: 'own', nodes: [] }, 10],
   ])('is %s', (_, violation, timeUs) => {
     expect(stallStartOf(trace, { ...stuck, ...violation }, 'leader').timeUs).toBe(timeUs);
@@ -217,6 +306,25 @@ it('does not format the writes that a stall does not show', () => {
   const stuck = { property: 'own', kind: 'liveness', expected: false, atUs: 9_000, message: '' } as const;
   expect(diagnose(trace, { ...stuck, nodes: ['n1'], status: { n1: {} } }, []).argument).toHaveLength(1);
   expect(reads).toBeLessThan(trace.length / 10);
+});
+
+it('does not count the messages of a timer that shares a sync with another', () => {
+  const trace = [1_000, 2_000, 3_000].flatMap((timeUs): TraceRow[] => {
+    const at = { timeUs, node: 'n1' };
+    const send = { ...at, kind: 'send', from: 'n1', to: 'n2', message: { type: 'Ping' } };
+    return [
+      { ...at, kind: 'timeout', timer: 'Beat' },
+      { ...send, id: timeUs },
+      { ...at, kind: 'timeout', timer: 'Save' },
+      { ...at, kind: 'cell', name: 'x', value: timeUs },
+      { ...at, kind: 'timeout', timer: 'Beat' },
+      { ...at, kind: 'durable', writes: 1 },
+      { ...send, id: timeUs + 1 },
+    ];
+  });
+  const stuck = { property: 'own', kind: 'liveness', expected: false, atUs: 3_000, message: '' } as const;
+  const { stall } = diagnose(trace, { ...stuck, nodes: [], status: {} }, []);
+  expect(stall!.cycle[1]!.text).toBe('n1 → n2: Ping (repeatedly)');
 });
 
 it('omits from the cycle what only two of many client requests caused', () => {

@@ -76,7 +76,7 @@ function interleaved(
 }
 
 /** The name of a protocol's own observation contains a colon, but so do those of log lines and of a test's faults. */
-function isCustom({ kind }: TraceRow): boolean {
+export function isCustom({ kind }: TraceRow): boolean {
   return kind.includes(':') && !['console:output', 'test:fault', 'test:recovery'].includes(kind);
 }
 
