@@ -97,6 +97,8 @@ export const glossary: Readonly<Record<string, string>> = {
   demanded:
     'A stop is demanded if its property is listed. For `progress`, it must also affect all reads or all updates.',
   tolerated: 'A fault is tolerated if it ends, or if the protocol declares that it tolerates this lasting fault.',
+  lost: 'A node is lost if a lasting fault stops it, or cuts it off from a majority. Liveness properties leave it out.',
+  blocked: 'A participant is blocked if it has voted yes, and has to wait for a decision that does not arrive in time.',
   baseline: 'A stored report with which `--baseline` compares the figures of a sweep.',
   regression: 'A shrunk scenario that is kept as a test, or a figure that is worse than its baseline.',
 

@@ -20,8 +20,8 @@ it('any scenario that the tables allow is valid and deterministic', () => {
       const first = runSeed(parse(text), seed).result;
       const second = runSeed(parse(text), seed, { strict: true, record: true }).result;
       expect(second.hash).toBe(first.hash);
-      // Only a run that is recorded keeps the evidence of its violations.
-      const violations = second.violations.map(({ evidence: _, ...violation }) => violation);
+      // Only a run that is recorded keeps the evidence and the pending timers of its violations.
+      const violations = second.violations.map(({ evidence: _, timers: _timers, ...violation }) => violation);
       expect({ ...second, violations }).toEqual(first);
       expect(first.violations.filter(({ kind }) => kind === 'error')).toEqual([]);
       hashes.add(first.hash);
