@@ -75,9 +75,13 @@ function partsOf(
 ): readonly Part[] {
   const faults = faultsOf(document);
   const lastCrash = faults.findLast((fault) => crash.verb in fault);
-  return faults.flatMap((fault, index): Part | [] => {
+  const fired = faults.flatMap((fault, index) => {
     const episode = result.faults.find(({ entry }) => entry === `faults[${index}]`);
-    if (episode === undefined) return [];
+    return episode === undefined ? [] : { fault, index, episode };
+  });
+  // A triggered fault may fire after one that is listed below it.
+  fired.sort((a, b) => a.episode.startUs - b.episode.startUs);
+  return fired.map(({ fault, index, episode }): Part => {
     if (lost && fault === lastCrash) return { text: `losing ${labelOf(lost.record, names)}`, operation: lost };
     const operation = operationHitBy(episode, operations);
     if (operation && 'error' in fault)
