@@ -248,7 +248,7 @@ describe('a failed sweep-level expectation', () => {
     const { code, stdout } = run('never=[log-mismatch]');
     expect(code).toBe(1);
     expect(stdout).toMatch(
-      /seed \d: (n\d) reaches log-mismatch at (2\.\d+ s)\n[\s\S]*\n {2}\2 .*◆ +\1 rejects AppendEntries [\s\S]*\nReproduce: /,
+      /seed \d: (n\d) reaches log-mismatch at (2\.\d+ s)\n[\s\S]*\n {2}\2 .*● +\1 rejects AppendEntries [\s\S]*\nReproduce: /,
     );
   });
 

@@ -99,6 +99,7 @@ function describes(text: string, note: string, facts: Facts, at: number, cells: 
         'must-refuse': `is asked to ${row.change} ${row.members}, and must refuse`,
         apply: row.duplicate && note.endsWith('duplicate, no effect') ? `applies ${row.index}` : '',
         ...(/^(two|three)-phase/.test(facts.scenario.protocol.name) && {
+          'transaction:doubted': `is in doubt about ${row.transaction}`,
           'transaction:decided': `decides to ${row.outcome} ${row.transaction}`,
         }),
         pause: 'pauses',
@@ -143,6 +144,20 @@ function summarises({ node, text, note }: TimelineRow, facts: Facts, at: number)
   );
 }
 
+/** The positions of the protocol's own steps, which a timeline may summarise. */
+function stepsOf({ trace }: Facts): number[] {
+  return [...trace.keys()].filter((at) => /:|^(mark|measure)$/.test(trace[at]!.kind));
+}
+
+/** Whether a summary of routine steps has the time, the node and the text of the step at a position. */
+function endsWithStep({ timeUs, note }: TimelineRow, facts: Facts, at: number, cells: CellsAtRestart): boolean {
+  const row = facts.trace[at]!;
+  const [, node, text = ''] = /^last: (\S+) (.+)$/.exec(note ?? '') ?? [];
+  // A summary leaves out the fields of a step that has no wording of its own.
+  const isNamed = text === row.kind.replaceAll(':', ' ') || describes(text, '', facts, at, cells);
+  return row.timeUs === timeUs && row.node === node && isNamed;
+}
+
 /** Returns the lines of a timeline that the trace does not support. Each event supports at most one line. */
 export function falseRows(
   rows: readonly TimelineRow[],
@@ -153,6 +168,7 @@ export function falseRows(
   const { trace } = facts;
   const used = new Set<number>();
   const completions = facts.completions();
+  let waiting = stepsOf(facts);
   let [start, completed] = [0, 0];
   const wrong = rows.filter((line) => {
     const { timeUs, node, text } = line;
@@ -161,6 +177,14 @@ export function falseRows(
     let end = start;
     while (trace[end]?.timeUs === timeUs) end += 1;
     const [, note = '', repeats = '1'] = /^(.*?)(?:(?:^|, )(\d+) times)?$/.exec(line.note ?? '')!;
+    const routine = /^([\d,]+) routine steps$/.exec(text)?.[1];
+    if (routine !== undefined) {
+      const claimed = Number(routine.replaceAll(',', ''));
+      waiting = waiting.filter((at) => !used.has(at));
+      const steps = waiting.slice(0, claimed);
+      for (const at of steps) used.add(at);
+      return steps.length !== claimed || !endsWithStep(line, facts, steps.at(-1)!, cells);
+    }
     const count = /^([\d,]+) operations completed$/.exec(text)?.[1];
     if (count !== undefined) {
       const from = completed;
