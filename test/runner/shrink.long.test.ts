@@ -144,7 +144,8 @@ run: { for: 500ms, settle: 0s }
 faults: [{ at: 220ms, restart: n4 }]
 expect: { always: [committed-is-durable], eventually: [] }
 `;
-  expect(shrunk(text, 3, {}).after.document.network).toBeUndefined();
+  // This seed passes without duplicates, so shrinking must find another one.
+  expect(shrunk(text, 1734, {}).after.document.network).toBeUndefined();
 });
 
 it('removes an uneventful start, and clients that links name', () => {

@@ -17,7 +17,11 @@ function ran(text: string) {
   const scenario = scenarioOf(text);
   const { result, record } = runSeed(scenario, seedOf(scenario), { record: true });
   const trace = record!.trace.filter(({ timeUs }) => timeUs <= scenario.run.forUs + scenario.run.settleUs);
-  const report = defaultReport([resultOfSeed(scenario, result)], { painter: plainPainter, columns: 200 });
+  const results = [resultOfSeed(scenario, result)];
+  const layout = { painter: plainPainter, columns: 200 };
+  const report = defaultReport(results, layout);
+  // Only the verbose report of a pass describes an outage of the whole service.
+  const verbose = defaultReport(results, { ...layout, verbose: true });
   const diagram = (violation: RunViolation, needed = result.faults.slice(0, 0)) => {
     const diagnosis = diagnose(trace, violation, needed, scenario.protocol.leaderRole, notationOf(scenario));
     return violationBlocks(violation, { ...diagnosis, decisive: null }, plainPainter, 200)
@@ -25,7 +29,8 @@ function ran(text: string) {
       .join('\n');
   };
   const facts = new Facts(trace, scenario);
-  return { result, report, facts, diagram, statements: checkReport(report, facts) };
+  const outages = checkReport(verbose, facts).filter(({ claim }) => claim === 'outage');
+  return { result, report, facts, diagram, statements: [...checkReport(report, facts), ...outages] };
 }
 
 describe('the default report', () => {
