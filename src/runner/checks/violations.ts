@@ -26,6 +26,7 @@ export interface RecordedViolation extends Omit<Violation, 'evidence'> {
   /** This list is empty unless the run is recorded, because only counterexamples use the evidence. */
   readonly evidence: readonly Moment[];
   readonly extent?: Extent;
+  /** @internal */
   readonly timers?: RunViolation['timers'];
   /** Orders the violations that have the same time. */
   readonly order: number;
