@@ -145,10 +145,9 @@ describe('a sweep over workers', () => {
     const directory = directoryWith({ 'small.yaml': passing });
     const run = (seeds: string) =>
       splitbrain(['run', 'small.yaml', '--jobs', '1', '--seeds', seeds, '--time-budget', '0'], { directory });
-    // Small sweeps run in the main thread, which checks the clock during the first seed.
     const few = run('1..40');
-    expect(few.stderr).toMatch(/The time budget of 0 ran out.*\n {2}small: (none|\d) of 40 seeds ran/);
-    // No worker has finished a seed by then, and a sweep without results must not pass.
+    expect(few.stderr).toMatch(/The time budget of 0 ran out.*\n {2}small: none of 40 seeds ran/);
+    // A sweep without results must not pass.
     const many = run('1..1000000');
     expect(many.stderr).toMatch(/The time budget of 0 ran out.*\n {2}small: none of 1,000,000 seeds ran/);
     expect(many.stdout).toContain('INCONCLUSIVE  none of 1,000,000 seeds ran');

@@ -23,7 +23,9 @@ export class Stop {
     this.outer = outer;
     if (outer?.aborted) this.interrupt();
     outer?.addEventListener('abort', this.interrupt);
-    if (budgetMs !== null) this.timer = setTimeout(() => this.expire(), Math.min(budgetMs, LONGEST_TIMER_MS));
+    // A timer of 0 ms would race with the first seed.
+    if (budgetMs === 0) this.expire();
+    else if (budgetMs !== null) this.timer = setTimeout(() => this.expire(), Math.min(budgetMs, LONGEST_TIMER_MS));
   }
 
   readonly interrupt = (): void => this.stop('interrupt');
