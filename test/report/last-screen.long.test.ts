@@ -166,7 +166,10 @@ it.each([
   [
     'nothing was decided',
     /PASS 2 of 2 seeds, but 2 of them ended before a decision/,
-    { protocol: 'paxos', faults: [{ at: '0s', crash: ['n1', 'n2', 'n3'], for: 'forever' }] },
+    {
+      protocol: { use: 'paxos', proposers: 1 },
+      faults: [{ when: { sent: 'Accept', to: 'n2' }, crash: 'n1', for: 'forever' }],
+    },
   ],
   [
     'a ballot times out before its replies arrive',
