@@ -49,9 +49,13 @@ it.each([
   expect(notesOf(resultOf(fields, { ...fault, for: '1s' }, { eventually }))).not.toContain('was not checked');
 });
 
-it('an excuse does not make a pass of a Paxos in which nothing happened', () => {
-  expect(resultOf({ protocol: 'paxos' }, { at: '0s', crash: { all: 'proposer' } }).verdict).toBe('inconclusive');
-});
+it.each([{}, { eventually: [{ 'all-decided': true, within: 'forever' }] }])(
+  'an excuse does not make a pass of a Paxos in which nothing happened, if it expects %j',
+  (expectations) => {
+    const result = resultOf({ protocol: 'paxos' }, { at: '0s', crash: { all: 'proposer' } }, expectations);
+    expect(result.verdict).toBe('inconclusive');
+  },
+);
 
 it('a property that never held is not listed as passed if its stop is declared', () => {
   const expectations = { eventually: [{ 'all-decided': true, within: 'forever' }], mayStop: ['all'] };
