@@ -7,7 +7,7 @@ import { packageRoot } from '../../../../platform/files/package-root.js';
 import { makeDirectory, writeFileAtomically } from '../../../../platform/files/sink.js';
 import { playerPage } from '../../../../platform/load/player.js';
 import { pageOf } from '../../../../report/page/opening.js';
-import type { Shelf } from '../../../../report/page/shelf.js';
+import type { Example, Shelf } from '../../../../report/page/shelf.js';
 import { abstractOf, type Lesson } from '../../lesson.js';
 import { filesOf, lessonFiles } from '../lesson-files.js';
 import { lessonsForPage } from '../lessons-for-page.js';
@@ -17,6 +17,15 @@ import { escaped, staticPage } from './static-page.js';
 
 /** Marks a page that a later run may replace. */
 const SIGNATURE = '<meta name="generator" content="splitbrain learn --site">';
+
+/** The first page of each main protocol, and its title. */
+const INTRODUCTIONS = {
+  'raft/intro': 'Raft',
+  'paxos/intro': 'Paxos',
+  'two-phase-commit/intro': 'Two-phase commit',
+  'primary-backup/intro': 'Primary-backup',
+  'heartbeat/intro': 'Heartbeats',
+};
 
 /** The contents of a site, and the path of its first page. */
 export interface Site {
@@ -53,7 +62,7 @@ export async function writeSite(
   const heading = title ?? 'Watch distributed systems fail';
   const picture = readFileSync(join(packageRoot(), 'docs/pictures/player.png'), 'base64');
   const pages = new Map([
-    ['index.html', staticPage('index.html', heading, startPage(heading, picture, lessons))],
+    ['index.html', staticPage('index.html', heading, startPage(heading, picture, lessons, examples))],
     ['lessons.html', pageOf(playerPage(), { lessons, title })],
     ['playground.html', read('dist/web/playground.html').replace('{{opening}}', packed)],
     ...manualPages(examples),
@@ -79,13 +88,20 @@ function isForeign(file: string): boolean {
 }
 
 /** @param picture a PNG image in base64 */
-function startPage(heading: string, picture: string, lessons: readonly Lesson[]): string {
+function startPage(heading: string, picture: string, lessons: readonly Lesson[], examples: readonly Example[]): string {
   const link = (href: string, title: string, about: string) =>
     `<li><a href="${escaped(href)}"><strong>${escaped(title)}</strong>${escaped(about)}</a></li>`;
+  const introductions = Object.entries(INTRODUCTIONS).flatMap(([name, title]) => {
+    const example = examples.find((each) => each.name === name);
+    return example === undefined
+      ? []
+      : { href: `playground.html#scenario=${name}&present`, title, about: example.about };
+  });
   return `<h1>${escaped(heading)}</h1>
 <p>splitbrain runs Raft, Paxos, two-phase commit and other protocols in virtual time, injects faults, and checks the result. On this site, everything runs in your browser, and your answers stay there.</p>
-<p><a href="playground.html"><img src="data:image/png;base64,${picture}" alt="The player, which shows a cluster during a run"></a></p>
+<p><a href="${escaped(introductions[0]?.href ?? 'playground.html')}"><img src="data:image/png;base64,${picture}" alt="The player, which shows a cluster during a run"></a></p>
 <ul class="ways">
+${introductions.map(({ href, title, about }) => link(href, title, about)).join('\n')}
 ${link('playground.html', 'Playground', 'Edit a scenario, run it, and share the result as a link.')}
 ${link('docs/start/tutorial.html', 'Tutorial', 'Get started with the command line.')}
 </ul>
