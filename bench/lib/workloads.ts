@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
-import { type RunOptions, runSeed } from '../../src/runner/run.js';
+import { runSeed } from '../../src/runner/run.js';
+import type { RunOptions } from '../../src/runner/run-options.js';
 import { loadScenarios } from '../../src/scenario/index.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import type { NodeId } from '../../src/sim/message.js';

@@ -3,6 +3,7 @@ export const SOURCES = [
   'src/verdicts/*.ts',
   'src/runner/verdict/*.ts',
   'src/runner/experiments/*.ts',
+  'src/runner/phases/continue-calmly.ts',
   'src/programs/checks/restarts.ts',
   'src/programs/checks/unfinished-tests.ts',
   'src/runner/checks/expectations.ts',

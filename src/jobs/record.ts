@@ -1,7 +1,8 @@
 import { UsageError } from '../options/usage-error.js';
 import { MOST_RECORDED_ROWS } from '../report/page/recorded-run.js';
 import type { RunViolation } from '../runner/result.js';
-import { Run, type SeedRun } from '../runner/run.js';
+import { execute, type SeedRun } from '../runner/run.js';
+import { SteppedRun } from '../runner/stepped-run.js';
 import { presentable } from '../sim/plain-data.js';
 import { instant } from '../text/quantities.js';
 import type { Job } from './job.js';
@@ -21,10 +22,10 @@ export function tooLongForPage(remedy: string, limit = 'a million events'): Usag
 
 /** Runs one seed and keeps its trace and history. */
 export const recordJob: Job<RecordInput, never, SeedRun> = function* ({ scenario }, { seed, strict, isForPage }) {
-  const run = new Run(scenario, seed, { strict, hashPayloads: strict, record: true });
+  const run = new SteppedRun(scenario, seed, { strict, hashPayloads: strict, record: true });
   // Most rows of a run in real time are polls, which a page omits.
   const isLimited = isForPage && !scenario.protocol.keepsRealTime?.(scenario.options);
-  for (const turn of run.execute()) {
+  for (const turn of execute(run)) {
     if (isLimited && run.recordedRows > MOST_RECORDED_ROWS) {
       const reached = instant(run.simulation.now(), 1);
       throw tooLongForPage(`The run reached that limit at ${reached}. ${SHORTEN_RUN}`);

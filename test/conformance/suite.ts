@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import type { RunResult } from '../../src/runner/result.js';
-import { Run, runSeed } from '../../src/runner/run.js';
+import { runSeed } from '../../src/runner/run.js';
+import { SteppedRun } from '../../src/runner/stepped-run.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { sampled, sized } from '../size.js';
 import { galleryOf, scenarioFor } from './subjects.js';
@@ -62,7 +63,7 @@ function expectSound({ violations, seed }: RunResult): void {
 }
 
 function eventsUntil(scenario: Scenario, until: number): number {
-  const run = new Run(scenario, 1, {});
+  const run = new SteppedRun(scenario, 1, {});
   run.start();
   let events = 0;
   while (run.advance() && run.simulation.now() <= until) events += 1;
@@ -71,7 +72,7 @@ function eventsUntil(scenario: Scenario, until: number): number {
 
 /** Crashes the node of an event immediately after that event, and restarts it at once or a few events later. */
 function crashedAfter(scenario: Scenario, at: number): RunResult {
-  const run = new Run(scenario, 1, {});
+  const run = new SteppedRun(scenario, 1, {});
   const { simulation } = run;
   run.start();
   for (let event = 1; event <= at; event += 1) run.advance();

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import type { Entry } from '../../src/protocols/consensus/raft/messages.js';
-import { Run } from '../../src/runner/run.js';
+import { SteppedRun } from '../../src/runner/stepped-run.js';
 import { loadScenarios } from '../../src/scenario/index.js';
 import type { NodeDisk } from '../../src/sim/disk/node-disk.js';
 import type { NodeId } from '../../src/sim/message.js';
@@ -20,7 +20,7 @@ function entryOf(term: number): Entry {
 
 /** A run whose servers start with given logs. The only faults are those that the test injects. */
 class Prepared {
-  readonly run: Run;
+  readonly run: SteppedRun;
 
   constructor(starts: readonly Start[], bug: string | null = null) {
     const text = [
@@ -36,7 +36,7 @@ class Prepared {
       '  eventually: []',
     ].join('\n');
     const { scenarios } = loadScenarios({ file: 'prepared.yaml', text, registry: defaultRegistry(), bug });
-    this.run = new Run(scenarios[0]!, 1, {});
+    this.run = new SteppedRun(scenarios[0]!, 1, {});
     starts.forEach((start, node) => {
       const disk = this.disk(node);
       disk.cell('currentTerm', 0).value = start.term;

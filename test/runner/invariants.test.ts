@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { PropertyDefinition } from '../../src/checkers/property.js';
 import { assert, InvariantError } from '../../src/invariants/assert.js';
 import { assertDisturbances, assertTimeline } from '../../src/metrics/timeline/invariants.js';
-import { Run, runSeed } from '../../src/runner/run.js';
+import { runSeed } from '../../src/runner/run.js';
+import { SteppedRun } from '../../src/runner/stepped-run.js';
 import type { Simulation } from '../../src/sim/simulation.js';
 import { Beating, beatingWith } from './faulty-protocol.js';
 import { scenarioOf } from './scenario-of.js';
@@ -10,8 +11,8 @@ import { scenarioOf } from './scenario-of.js';
 const SHORT = 'run: { for: 2s, settle: 1s }\n';
 const HALFWAY_US = 1_000_000;
 
-function halfwayRun(faults = ''): Run {
-  const run = new Run(scenarioOf(SHORT + faults, beatingWith(Beating)), 1, {});
+function halfwayRun(faults = ''): SteppedRun {
+  const run = new SteppedRun(scenarioOf(SHORT + faults, beatingWith(Beating)), 1, {});
   run.start();
   while (run.advance(100, HALFWAY_US));
   return run;
@@ -63,7 +64,7 @@ describe('the timeline', () => {
   it.each(['states', 'faults'] as const)('of a run is rejected if its %s are out of order', (list) => {
     const run = halfwayRun('faults: [{ at: 100ms, pause: n1, for: 100ms }, { at: 500ms, pause: n2, for: 100ms }]\n');
     run.finish();
-    const timeline = run.observed.observers.recorder!.timeline();
+    const timeline = run.observers.recorder!.timeline();
     assertTimeline(timeline);
     (timeline[list] as unknown[]).reverse();
     expect(() => run.result()).toThrow(new RegExp(`invariant: the ${list}.* in order`));

@@ -2,7 +2,7 @@ import { ClusterFollower } from '../../picture/cluster-follower.js';
 import { type Actor, latestFields, valueAt } from '../../picture/tracks.js';
 import type { ClusterPicture } from '../../protocols/kit/picture.js';
 import { valueInWords } from '../../report/counterexample/states.js';
-import { Run } from '../../runner/run.js';
+import { SteppedRun } from '../../runner/stepped-run.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { FAULT } from '../../sim/events/event.js';
 import { seedOf } from './witness.js';
@@ -17,7 +17,7 @@ export interface PictureText {
 
 /** Records a lesson's run as the player does, and returns a function that describes its picture at any time. */
 export function picturesOf(scenario: Scenario): (timeUs: number) => PictureText {
-  const run = new Run(scenario, seedOf(scenario), { record: true });
+  const run = new SteppedRun(scenario, seedOf(scenario), { record: true });
   const follower = new ClusterFollower(run.simulation, scenario);
   run.start();
   do {

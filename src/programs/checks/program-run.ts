@@ -3,7 +3,7 @@ import { stateMachineSafety } from '../../checkers/state-machine-safety.js';
 import type { FaultWatcher } from '../../faults/injector.js';
 import { hostOf } from '../../plugin/host-of.js';
 import type { HostedRun, ProgramFailure, RunContext } from '../../plugin/host-plugin.js';
-import { waitFor } from '../../runner/experiments/experiments.js';
+import { waitFor } from '../../runner/experiments/goal.js';
 import { type Counts, MAIN_FUNCTIONS, type RunResult } from '../../runner/run-result.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Listener } from '../../sim/listening/listener.js';

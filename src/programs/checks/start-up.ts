@@ -2,7 +2,7 @@
 
 import type { StartUpPhase } from '../../plugin/host-plugin.js';
 import type { RunawayGuard } from '../../runner/checks/runaway-guard.js';
-import type { ObservedRun } from '../../runner/result-of-run.js';
+import type { ObservedRun } from '../../runner/observed-run.js';
 import type { SeedFact } from '../../runner/verdict/seed-facts.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { ServerPlan } from '../../scenario/sections/cast.js';

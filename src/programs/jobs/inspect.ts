@@ -1,7 +1,7 @@
 import type { Job } from '../../jobs/job.js';
 import { hostOf } from '../../plugin/host-of.js';
 import type { Inspection, NodeStacks } from '../../report/results/inspection.js';
-import { Run } from '../../runner/run.js';
+import { SteppedRun } from '../../runner/stepped-run.js';
 import type { Interruptible } from '../../runner/turns.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Microseconds } from '../../sim/message.js';
@@ -26,7 +26,7 @@ export function inspectJob(write: WriteEntries): Job<InspectInput, never, Inspec
   return function* ({ scenario }, { seed, strict, untilUs, exportTo, coresTo, ...wanted }) {
     const watch = new FileWatch();
     const observer = exportTo === undefined ? undefined : () => watch.listener;
-    const run = new Run(scenario, seed, { strict, withoutMetrics: true, observer });
+    const run = new SteppedRun(scenario, seed, { strict, withoutMetrics: true, observer });
     const { simulation } = run;
     const nodes = simulation.servers.filter((id) => wanted.nodes?.includes(simulation.nameOf(id)) ?? true);
     try {
@@ -51,7 +51,7 @@ export function hasStacks({ protocol }: Scenario): boolean {
 
 /** Runs one seed up to a time, and returns where its programs wait. */
 export function* stacksAt(scenario: Scenario, seed: number, strict: boolean, atUs: number): Interruptible<NodeStacks> {
-  const run = new Run(scenario, seed, { strict, withoutMetrics: true });
+  const run = new SteppedRun(scenario, seed, { strict, withoutMetrics: true });
   try {
     yield* run.executeUntil(atUs);
     return yield* stacksOf(run.simulation, run.simulation.servers);

@@ -6,7 +6,8 @@ import {
   operationInWords,
   type Suspect,
 } from '../../report/processes/file-windows.js';
-import { Run } from '../../runner/run.js';
+import { execute } from '../../runner/run.js';
+import { SteppedRun } from '../../runner/stepped-run.js';
 import type { Interruptible } from '../../runner/turns.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { FILES } from '../../sim/disk/file-record.js';
@@ -59,8 +60,8 @@ function* decisiveLoss(
         storageOf(simulation, node)!.sparedParts = () => (simulation.now() === window.timeUs ? spared : []);
       },
     };
-    const run: Run = new Run(scenario, seed, { withoutMetrics: true, observer: () => listener });
-    yield* run.execute();
+    const run: SteppedRun = new SteppedRun(scenario, seed, { withoutMetrics: true, observer: () => listener });
+    yield* execute(run);
     return run.result().verdict === 'pass';
   });
   if (first === undefined || others.some(({ inode }) => inode !== first.inode)) return undefined;
@@ -129,7 +130,7 @@ function* inspectWindow(
       if (phase === 'inside' && isMeant(node)) phase = 'after';
     },
   };
-  const run: Run = new Run(scenario, seed, { strict, withoutMetrics: true, observer: () => listener });
+  const run: SteppedRun = new SteppedRun(scenario, seed, { strict, withoutMetrics: true, observer: () => listener });
   try {
     const endUs = Math.min(window.timeUs + NEXT_WITHIN_US, scenario.run.forUs + scenario.run.settleUs);
     for (const turn of run.executeUntil(endUs)) {

@@ -3,7 +3,7 @@ import { describeCurrentEvent } from '../../sim/events/describe-event.js';
 import { isEqual } from '../../sim/plain-data.js';
 import type { Simulation } from '../../sim/simulation.js';
 import { instant } from '../../text/quantities.js';
-import { Run } from '../run.js';
+import { SteppedRun } from '../stepped-run.js';
 import { EVENTS_A_TURN, type Interruptible, withoutPause } from '../turns.js';
 
 /** The first difference between two runs of the same seed. */
@@ -35,8 +35,8 @@ export function* findDivergenceInTurns(
   seed: number,
   strict = true,
 ): Interruptible<Divergence | null> {
-  const first = new Run(scenario, seed, { strict, hashPayloads: true });
-  const second = new Run(scenario, seed, { strict, hashPayloads: true });
+  const first = new SteppedRun(scenario, seed, { strict, hashPayloads: true });
+  const second = new SteppedRun(scenario, seed, { strict, hashPayloads: true });
   try {
     const divergence = yield* compareInTurns(first, second);
     const mayHideMore = strict && divergence === null && first.hasFailed;
@@ -47,7 +47,7 @@ export function* findDivergenceInTurns(
   }
 }
 
-function* compareInTurns(first: Run, second: Run): Interruptible<Divergence | null> {
+function* compareInTurns(first: SteppedRun, second: SteppedRun): Interruptible<Divergence | null> {
   first.start();
   second.start();
   for (let count = 1; ; count++) {

@@ -4,7 +4,7 @@ import { NOT_SIMULATED } from '../../plugin/check-names.js';
 import type { ProgramFailure } from '../../plugin/host-plugin.js';
 import { describeCurrentEvent } from '../../sim/events/describe-event.js';
 import { causeOfException } from '../../text/causes.js';
-import type { ObservedRun } from '../result-of-run.js';
+import type { ObservedRun } from '../observed-run.js';
 import { stackWithinRun } from '../stack.js';
 import { ExampleError, STEPS } from '../steps/example-error.js';
 import { isUndecided } from '../verdict/seed-facts.js';

@@ -36,6 +36,7 @@ import { PropertyChecker } from './violations.js';
 
 /** All observers of a run. */
 export interface Observers {
+  /** Runs the safety properties, and collects the violations and facts that any check reports. */
   readonly judge: PropertyChecker;
   readonly history: HistoryRecorder;
   readonly digest: ValueDigest;

@@ -1,6 +1,7 @@
 import type { Microseconds } from '../../sim/message.js';
 import type { Interruptible } from '../turns.js';
 import type { SeedFact } from '../verdict/seed-facts.js';
+import type { Experiment } from './conduct.js';
 import type { Continuation } from './continuation.js';
 
 /** Something that a continuation waits for. */
@@ -35,4 +36,22 @@ export function* pursue(run: Continuation, goal: Goal, lengthUs: Microseconds): 
     yield* run.continueFor(Math.min(stepUs, untilUs - simulation.now()));
   }
   return true;
+}
+
+/**
+ * Turns a wait into an experiment.
+ *
+ * @param waitOf returns null if there is nothing to wait for
+ */
+export function waitFor(waitOf: (run: Continuation) => Wait | null): Experiment['perform'] {
+  return function* (run) {
+    const wait = waitOf(run);
+    if (wait === null) return [];
+    const isReached = yield* pursue(run, wait, wait.limitUs);
+    const atUs = run.simulation.now();
+    if (isReached && run.canContinue && wait.afterwardsUs !== undefined) yield* run.continueFor(wait.afterwardsUs);
+    const facts = run.canContinue ? (wait.facts?.(isReached, atUs) ?? []) : [];
+    for (const fact of facts) run.observers.judge.report(fact);
+    return [];
+  };
 }

@@ -6,8 +6,8 @@ import { faultOf } from '../../faults/traits.js';
 import type { PersistentFault } from '../../protocols/kit/definition.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { NodeId } from '../../sim/message.js';
+import type { ObservedRun } from '../observed-run.js';
 import { replicasOf } from '../replicas.js';
-import type { ObservedRun } from '../result-of-run.js';
 import { cutBy } from './permanent-failures.js';
 
 /** How the lasting faults of a run compare with what the protocol declares. A run without any is `tolerated`. */

@@ -3,7 +3,8 @@ import { lengthOf, longestOf } from '../../metrics/timeline/periods.js';
 import { type ClusterState, periodsIn, stateAt } from '../../metrics/timeline/timeline.js';
 import type { Microseconds } from '../../sim/message.js';
 import { toleranceOf } from '../liveness/lasting-faults.js';
-import type { ObservedRun, SealedResult } from '../result-of-run.js';
+import type { ObservedRun } from '../observed-run.js';
+import type { SealedResult } from '../phases/seal.js';
 import type { ClientOutage, RunExplanation, RunViolation } from '../run-result.js';
 import { obstacleAt } from './obstacle.js';
 

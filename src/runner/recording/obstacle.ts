@@ -16,8 +16,9 @@ import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { Distribution } from '../../sim/random/distribution.js';
 import { duration, limit, span } from '../../text/quantities.js';
 import { optionsFor } from '../build-simulation.js';
+import type { ObservedRun } from '../observed-run.js';
+import type { SealedResult } from '../phases/seal.js';
 import { replicasOf } from '../replicas.js';
-import type { ObservedRun, SealedResult } from '../result-of-run.js';
 
 interface Moment extends ObservedRun {
   readonly timeUs: Microseconds;

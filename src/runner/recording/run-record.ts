@@ -1,10 +1,18 @@
 import type { Microseconds } from '../../sim/message.js';
 import type { HistoryRecorder } from '../../workloads/history-recorder.js';
+import type { LiveRun } from '../live-run.js';
 import type { RunRecord } from '../run-result.js';
 import type { TraceRecorder } from './trace-recorder.js';
 
+/** Returns what a run has recorded, if anything. It includes a continuation only if that explains the result. */
+export function recordOf({ observers: { trace, history }, continuation, endUs }: LiveRun): RunRecord | null {
+  if (trace === null) return null;
+  const hidesContinuation = continuation !== null && !continuation.isShown;
+  return recordUntil(hidesContinuation ? endUs : Number.POSITIVE_INFINITY, trace, history);
+}
+
 /** Returns the trace and the history up to a time. Each is built only when it is read. */
-export function recordUntil(endUs: Microseconds, trace: TraceRecorder, history: HistoryRecorder): RunRecord {
+function recordUntil(endUs: Microseconds, trace: TraceRecorder, history: HistoryRecorder): RunRecord {
   let events: RunRecord['history'] | undefined;
   const rows = until(endUs, () => trace.rows);
   return {

@@ -4,7 +4,7 @@ import { figuresOf } from '../../../src/report/figures/figures.js';
 import { logStateOf } from '../../../src/report/figures/log-state.js';
 import { logsAsText } from '../../../src/report/figures/log-text.js';
 import { keyMoments } from '../../../src/report/narration/summary.js';
-import { Run } from '../../../src/runner/run.js';
+import { SteppedRun } from '../../../src/runner/stepped-run.js';
 import { splitbrain, temporaryDirectory } from '../../cli/binary.js';
 import { example, recorded, scenarioOf } from './runs.js';
 
@@ -31,7 +31,7 @@ it.each([
 ])('the drawn logs of %s are those of the servers, with { %s }', (protocol, fault) => {
   const fields = `nodes: 3, clients: { count: 3, rate: 30/s }, run: { for: 1200ms, settle: 200ms }, faults: [{ ${fault} }]`;
   const scenario = scenarioOf(`{ scenario: a, protocol: ${protocol}, expect: { always: all }, ${fields} }`);
-  const run = new Run(scenario, 1, { record: true });
+  const run = new SteppedRun(scenario, 1, { record: true });
   const { simulation } = run;
   let compared = 0;
   run.start();

@@ -6,7 +6,7 @@ import { notationOf } from '../../../src/report/counterexample/notation.js';
 import { captionsOf } from '../../../src/report/narration/captions.js';
 import { NodeNames } from '../../../src/runner/recording/node-names.js';
 import type { TraceRow } from '../../../src/runner/result.js';
-import { Run } from '../../../src/runner/run.js';
+import { SteppedRun } from '../../../src/runner/stepped-run.js';
 import { loadScenarios } from '../../../src/scenario/index.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import { StoredCell } from '../../../src/sim/disk/stored-cell.js';
@@ -29,7 +29,7 @@ const bundled = (name: string, changes = {}) => load(readFileSync(`scenarios/${n
 
 /** Runs a seed, checks its captions and timeline against its trace, and returns them as text. */
 function narrated(scenario: Scenario, seed = scenario.run.seeds[0]!.first) {
-  const run = new Run(scenario, seed, { record: true });
+  const run = new SteppedRun(scenario, seed, { record: true });
   const { simulation } = run;
   const names = new NodeNames(simulation, scenario.protocol.nodeFields);
   const cells = new Map<TraceRow, Record<string, unknown>>();

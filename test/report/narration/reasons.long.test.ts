@@ -12,7 +12,7 @@ import { effectsOf } from '../../../src/report/narration/effects.js';
 import { reasonsOf } from '../../../src/report/narration/reasons.js';
 import { NodeNames } from '../../../src/runner/recording/node-names.js';
 import type { TraceRow } from '../../../src/runner/result.js';
-import { Run } from '../../../src/runner/run.js';
+import { SteppedRun } from '../../../src/runner/stepped-run.js';
 import { loadScenarios } from '../../../src/scenario/index.js';
 import { sized } from '../../size.js';
 import { Facts } from './facts.js';
@@ -32,7 +32,7 @@ function record(text: string, seed: number, node?: typeof Raft) {
   const { scenarios, problems } = loadScenarios({ file: 'test.yaml', text, registry: defaultRegistry(changed) });
   expect(problems).toEqual([]);
   const scenario = scenarios[0]!;
-  const run = new Run(scenario, seed, { record: true });
+  const run = new SteppedRun(scenario, seed, { record: true });
   const { simulation } = run;
   const names = new NodeNames(simulation, scenario.protocol.nodeFields);
   const sample = () => new Map(simulation.servers.map((id) => [simulation.nameOf(id), simulation.statusOf(id)]));

@@ -2,7 +2,7 @@ import { link } from '../../../faults/verbs/link.js';
 import { checkedProperties } from '../../../runner/checks/observers.js';
 import { NodeNames } from '../../../runner/recording/node-names.js';
 import type { RunResult } from '../../../runner/result.js';
-import { Run } from '../../../runner/run.js';
+import { SteppedRun } from '../../../runner/stepped-run.js';
 import { commandOf, type Delivery, Interpreter } from '../../../runner/steps/interpreter.js';
 import { PLAY_SLICE_MS } from '../../../runner/steps/play-command.js';
 import type { Schedule, Takeover } from '../../../runner/steps/schedule.js';
@@ -28,7 +28,7 @@ const DIVISIBLE: ReadonlySet<string> = new Set(['play', 'wait', 'flush']);
 
 /** Returns the `Takeover` for the point at which a run has produced its first `rows` trace rows. */
 export function takeoverAt(scenario: Scenario, at: Omit<Takeover, 'events'>, rows: number): Takeover {
-  const run = new Run(scenario, at.seed, { record: true, strict: at.strict });
+  const run = new SteppedRun(scenario, at.seed, { record: true, strict: at.strict });
   let events = 0;
   if (run.start()) while (run.record()!.trace.length < rows && run.advance()) events += 1;
   run.simulation.stop();

@@ -1,5 +1,7 @@
 import { EPOCH, LONG_TIME } from '../../../models/object-states.js';
-import { Run, type SeedRun } from '../../../runner/run.js';
+import { announceEnd } from '../../../runner/phases/finish.js';
+import type { SeedRun } from '../../../runner/run.js';
+import { SteppedRun } from '../../../runner/stepped-run.js';
 import type { Schedule, Takeover } from '../../../runner/steps/schedule.js';
 import { STEP_US } from '../../../runner/steps/scheduled-step.js';
 import { takeAllSteps } from '../../../runner/steps/script.js';
@@ -49,7 +51,7 @@ export function withFinalSyncs(scenario: Scenario, schedule: Schedule): Schedule
 
 /** Executes scheduled steps one at a time, on fresh nodes and properties. */
 export class SchedulePlayer extends Steering {
-  readonly run: Run;
+  readonly run: SteppedRun;
   private readonly scenario: Scenario;
   private readonly takeover: Takeover | undefined;
   private readonly observations: Observation[] = [];
@@ -71,13 +73,17 @@ export class SchedulePlayer extends Steering {
     this.takeover = takeover;
     if (takeover !== undefined) {
       const direct = (core: Core) => this.attach(core);
-      this.run = new Run(scenario, takeover.seed, { record, strict: takeover.strict, direct });
+      this.run = new SteppedRun(scenario, takeover.seed, { record, strict: takeover.strict, direct });
       return;
     }
     const forUs = STEP_US * (steps + 1);
     // The player takes the steps of the scenario itself, because it owns the queue and the clocks.
     const timed = { ...scenario, steps: [], run: { ...scenario.run, forUs, settleUs: 0 } };
-    this.run = new Run(timed, 0, { record, withoutMetrics: !record, direct: (core) => this.direct(core, clocks) });
+    this.run = new SteppedRun(timed, 0, {
+      record,
+      withoutMetrics: !record,
+      direct: (core) => this.direct(core, clocks),
+    });
   }
 
   private direct(core: Core, clocks: Schedule['clocks']): void {
@@ -156,7 +162,7 @@ export class SchedulePlayer extends Steering {
   }
 
   finish(): void {
-    this.run.finishAt(this.queue.time);
+    announceEnd(this.run, this.queue.time);
   }
 
   /** The messages sent and the observations made since the last call. */

@@ -1,7 +1,7 @@
 // Repeats the runs that showed the points, and keeps their tapes in the worker. No result depends on what is kept.
 
 import type { Subject } from '../../../jobs/subject.js';
-import { Run } from '../../../runner/run.js';
+import { SteppedRun } from '../../../runner/stepped-run.js';
 import type { Interruptible } from '../../../runner/turns.js';
 import type { Document } from '../../../scenario/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -49,7 +49,7 @@ export function* recordOrigin(
   const scenarios = PointScenarios.of(subject);
   const scenario = scenarios.load(origin.document);
   const observer = (world: World) => listenersOf(world as Simulation, scenario);
-  const run = new Run(scenario, scenarios.seed, { withoutMetrics: true, observer });
+  const run = new SteppedRun(scenario, scenarios.seed, { withoutMetrics: true, observer });
   const tapes = new RunTapes();
   tapes.record(run.simulation);
   try {

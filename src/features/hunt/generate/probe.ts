@@ -6,7 +6,7 @@ import { isReported } from '../../../programs/shared/observations/kinds.js';
 import type { PersistentFault } from '../../../protocols/kit/definition.js';
 import { outageRuleOf } from '../../../runner/recording/outage-rule.js';
 import { replicasOf } from '../../../runner/replicas.js';
-import { Run } from '../../../runner/run.js';
+import { SteppedRun } from '../../../runner/stepped-run.js';
 import { EVENTS_A_TURN, type Interruptible } from '../../../runner/turns.js';
 import type { Document } from '../../../scenario/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -127,7 +127,7 @@ class Probe {
   operations: OpenOperations | null = null;
   private readonly scenario: Scenario;
   private readonly idleUs: Microseconds | null;
-  private readonly run: Run;
+  private readonly run: SteppedRun;
   private isRunning = true;
   private isHealthy = false;
   private hasLeader = false;
@@ -169,7 +169,7 @@ class Probe {
   constructor(scenario: Scenario, watch: ProgramWatch | null, idleUs: Microseconds | null) {
     this.idleUs = idleUs;
     this.scenario = scenario;
-    this.run = new Run(scenario, 1, { listener: this.listener(), ...(watch && { observer: () => watch }) });
+    this.run = new SteppedRun(scenario, 1, { listener: this.listener(), ...(watch && { observer: () => watch }) });
     this.simulation = this.run.simulation;
   }
 

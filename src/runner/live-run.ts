@@ -1,0 +1,131 @@
+import type { Injector } from '../faults/injector.js';
+import { rethrowIfInternal } from '../invariants/assert.js';
+import type { Scenario } from '../scenario/scenario.js';
+import type { Microseconds } from '../sim/message.js';
+import type { Simulation } from '../sim/simulation.js';
+import type { Contacts } from '../workloads/client.js';
+import { reportException } from './checks/failures.js';
+import { isKnown } from './checks/findings.js';
+import type { Observers } from './checks/observers.js';
+import { RunawayGuard } from './checks/runaway-guard.js';
+import type { Continuation } from './experiments/continuation.js';
+import type { ObservedRun } from './observed-run.js';
+import { build } from './phases/build.js';
+import type { SealedResult } from './phases/seal.js';
+import { continueStartUp } from './phases/start-up.js';
+import type { RunOptions } from './run-options.js';
+import type { Script } from './steps/script.js';
+import { workSoFar } from './work.js';
+
+/**
+ * The state that the phases of one seed share; `run.ts` has their order. A phase calls the protocol's code only through
+ * `advance`, `intervene` or `guarded`, which turn an exception into a violation and do nothing after one.
+ */
+export class LiveRun implements ObservedRun {
+  readonly scenario: Scenario;
+  readonly seed: number;
+  readonly options: RunOptions;
+  readonly simulation: Simulation;
+  readonly observers: Observers;
+  readonly faults: Injector;
+  readonly contacts: Contacts;
+  /** The end of the settle phase. */
+  readonly endUs: Microseconds;
+  /** Whether the run cannot go on, because the protocol has thrown an exception or real programs have not started. */
+  hasFailed = false;
+  runawayGuard: RunawayGuard;
+  /** @internal Takes the scenario's `steps`. `start` sets it if there are any. */
+  script: Script | null = null;
+  /** Set by `sealFigures`. */
+  sealed: SealedResult | null = null;
+  /** Set by `continueCalmly`, as is `workOfControl`. */
+  continuation: Continuation | null = null;
+  workOfControl = 0;
+
+  constructor(scenario: Scenario, seed: number, options: RunOptions) {
+    const { simulation, observers, injector, contacts } = build(scenario, seed, options);
+    this.scenario = scenario;
+    this.seed = seed;
+    this.options = options;
+    this.simulation = simulation;
+    this.observers = observers;
+    this.faults = injector;
+    this.contacts = contacts;
+    this.endUs = scenario.run.forUs + scenario.run.settleUs;
+    this.runawayGuard = new RunawayGuard(scenario.nodes.length);
+  }
+
+  get episodes(): Injector['episodes'] {
+    return this.faults.episodes;
+  }
+
+  /** Whether the option `stopAtViolation` has ended the run. */
+  get hasStoppedAtViolation(): boolean {
+    if (!this.options.stopAtViolation) return false;
+    const { violations, overdue } = this.observers.judge;
+    return overdue.length > 0 || violations.some((each) => !isKnown(each, this.scenario.expect));
+  }
+
+  get hasEndedEarly(): boolean {
+    return this.hasFailed || this.hasStoppedAtViolation;
+  }
+
+  /** @internal The cost of the run so far; see `work.ts`. */
+  get work(): number {
+    return workSoFar(this.simulation, this.scenario.protocol) + this.workOfControl;
+  }
+
+  /**
+   * Executes up to `most` events that are due by `untilUs`. Returns false if none is left, or if the run has failed.
+   * The clock may then still be before `untilUs`.
+   */
+  advance(most = 1, untilUs: Microseconds = this.endUs): boolean {
+    if (this.hasFailed) return false;
+    try {
+      return this.executeEvents(most, untilUs);
+    } catch (error) {
+      this.fail(error);
+      return false;
+    }
+  }
+
+  /** Sets the clock and acts on the simulation between two events. Returns false if the run has failed. */
+  intervene(atUs: Microseconds, action: (simulation: Simulation) => void): boolean {
+    return this.guarded(() => {
+      this.simulation.advanceTo(atUs);
+      action(this.simulation);
+    });
+  }
+
+  /** Runs code that may throw on behalf of the protocol. Returns false if the run has failed. */
+  guarded(action: () => void): boolean {
+    if (this.hasFailed) return false;
+    try {
+      action();
+    } catch (error) {
+      this.fail(error);
+    }
+    return !this.hasFailed;
+  }
+
+  private executeEvents(most: number, untilUs: Microseconds): boolean {
+    const { simulation, runawayGuard } = this;
+    const { liveness } = this.observers;
+    if (simulation.isStartingUp) return continueStartUp(this);
+    // The steps of a worked example are all taken, unless the caller wants to stop before the end of the run.
+    if (this.script?.advance()) return untilUs >= this.endUs || simulation.now() <= untilUs;
+    // The scheduler also pauses at the end of each liveness window, which is not an event.
+    while (!simulation.run(untilUs, liveness, runawayGuard, most)) {
+      const pausedUs = Math.min(untilUs, liveness.nextEnd);
+      liveness.checkEnded(pausedUs);
+      if (pausedUs >= untilUs) return false;
+    }
+    return true;
+  }
+
+  private fail(error: unknown): void {
+    rethrowIfInternal(error);
+    this.hasFailed = true;
+    reportException(error, this);
+  }
+}

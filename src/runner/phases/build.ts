@@ -1,0 +1,64 @@
+import { nothingLost } from '../../checkers/nothing-lost.js';
+import type { Injector } from '../../faults/injector.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { isUnmeasured } from '../../scenario/sections/examples/example.js';
+import type { Listener } from '../../sim/listening/listener.js';
+import { untilEnd } from '../../sim/listening/listener-index.js';
+import type { Simulation } from '../../sim/simulation.js';
+import type { World } from '../../sim/world.js';
+import type { Contacts } from '../../workloads/client.js';
+import { injectorOf } from '../build-injector.js';
+import { simulationOf } from '../build-simulation.js';
+import { isExpected } from '../checks/findings.js';
+import { type Observers, observersOf } from '../checks/observers.js';
+import type { RunOptions } from '../run-options.js';
+
+export interface RunParts {
+  readonly simulation: Simulation;
+  readonly observers: Observers;
+  readonly injector: Injector;
+  readonly contacts: Contacts;
+}
+
+/** Creates the simulation of one seed, its observers and its injector of faults. No node runs yet. */
+export function build(scenario: Scenario, seed: number, options: RunOptions): RunParts {
+  const { strict = false, hashPayloads = false, record = false, searchBudget, direct } = options;
+  const withoutMetrics = options.withoutMetrics || isUnmeasured(scenario);
+  const contacts: Contacts = { servers: new Set(), silent: new Set(), serving: new Set(), patienceUs: 0 };
+  // These two need the simulation's world, so they are created when its constructor calls `listeners`.
+  let observers!: Observers;
+  let injector!: Injector;
+  const simulation: Simulation = simulationOf(scenario, seed, {
+    strict,
+    hashPayloads,
+    contacts,
+    direct,
+    onFault: (entry) => injector.onFault(entry),
+    // When a node starts, the current leader may gain a majority.
+    onStart: () => observers.recorder?.noteState(),
+    listeners: (world) => {
+      observers = observersOf(scenario, world, record, () => simulation, { strict, withoutMetrics, searchBudget });
+      injector = injectorOf(scenario, seed, observers);
+      // The listeners that may change the run come last, so that the others see each event before its consequences.
+      const actors = observers.hosted?.actors ?? [];
+      return [...observers.listeners, ...listenersOfCaller(options, world), ...actors, injector.listener()];
+    },
+  });
+  simulation.transport.handsOver = !mayKeepMessages(scenario, options, observers);
+  // A loss is then only overdue, so that the continuation can wait for its repair.
+  if (options.awaitsRepairs && !isExpected({ property: nothingLost.name }, scenario.expect))
+    observers.judge.repairable = [nothingLost.name];
+  injector.attach(simulation);
+  // If real programs start up first, `start-up.ts` schedules the faults afterwards.
+  if (!observers.hosted?.startUp) injector.prepare();
+  return { simulation, observers, injector, contacts };
+}
+
+function listenersOfCaller({ listener, observer }: RunOptions, world: World): readonly Listener[] {
+  return [listener && untilEnd(listener), observer?.(world)].flat().filter((each) => each != null);
+}
+
+/** Whether anything may read a message after its delivery. If not, the transport can save a copy. */
+function mayKeepMessages({ steps }: Scenario, { strict, direct, listener }: RunOptions, observers: Observers): boolean {
+  return Boolean(strict || direct || steps || listener || observers.mayKeepMessages);
+}

@@ -1,0 +1,19 @@
+import type { Microseconds } from '../../sim/message.js';
+import { excuseMissedDeadlines } from '../checks/failures.js';
+import type { LiveRun } from '../live-run.js';
+
+/** Sets the clock to the end of the settle phase, and runs the checks that need the whole run. The nodes stay up. */
+export function finish(run: LiveRun): void {
+  const { simulation, observers } = run;
+  announceEnd(run, run.hasStoppedAtViolation ? simulation.now() : run.endUs);
+  if (!run.hasEndedEarly) observers.hosted?.checkPrograms();
+  // A loss that is found after the end gets no further time for a repair.
+  observers.judge.repairable = [];
+  if (!run.hasFailed) excuseMissedDeadlines(observers);
+  observers.hosted?.onFinished();
+}
+
+/** Calls every listener's `onEnd`, in which properties such as `linearizable` check the history. */
+export function announceEnd(run: LiveRun, atUs: Microseconds): void {
+  run.guarded(() => run.simulation.end(atUs));
+}

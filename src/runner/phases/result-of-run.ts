@@ -1,0 +1,90 @@
+import { seedVerdict } from '../../verdicts/verdicts.js';
+import { examinedIn } from '../checks/examined.js';
+import { asksFor } from '../checks/observers.js';
+import type { LiveRun } from '../live-run.js';
+import type { ObservedRun } from '../observed-run.js';
+import { explanationOf } from '../recording/explanation.js';
+import { resumptionOf } from '../recording/resumption.js';
+import type { RunResult, RunViolation } from '../result.js';
+import { factsOfRun } from '../verdict/run-facts.js';
+import { violationsOf } from '../verdict/run-violations.js';
+import { published } from '../verdict/seed-facts.js';
+import { type SealedResult, sealedResultOf } from './seal.js';
+
+/** Judges a run by what its checks and experiments have reported. The result is plain data. */
+export function resultOfRun(run: LiveRun): RunResult {
+  const { scenario, simulation, observers, episodes } = run;
+  // A run that has not been continued is measured only now.
+  const sealed = run.sealed ?? sealedResultOf(run);
+  const violations = violationsOf(run);
+  const { idle, ...examined } = examinedIn(scenario, simulation, observers, episodes);
+  const facts = published(factsOfRun(run, violations, idle));
+  const verdict = seedVerdict({ violations, inconclusive: facts.inconclusive });
+  const result: RunResult = {
+    ...sealed,
+    verdict,
+    violations,
+    ...facts,
+    ...examined,
+    marks: marksOf(run),
+    ...(verdict !== 'pass' && detailsForRerun(run)),
+    eventually: windowsOf(run, violations),
+    ...detailsForReport(run, sealed, violations),
+  };
+  const withPrograms = observers.hosted?.addTo(result) ?? result;
+  return { ...withPrograms, work: run.work };
+}
+
+/** The coverage marks that the run has reached. */
+function marksOf({ scenario, observers }: ObservedRun): readonly string[] {
+  // Marks that faults reach are listed only if the scenario asks for them.
+  const worldMarks = [...observers.worldMarks.names].filter((name) => asksFor(scenario, name));
+  return [...observers.marks.names, ...worldMarks].sort();
+}
+
+/** What shows whether a later run of this seed has the same values and the same code. */
+function detailsForRerun({ simulation, observers }: ObservedRun): Pick<RunResult, 'digest' | 'loadedCode'> {
+  const { loadedCode } = simulation.programs;
+  return {
+    digest: observers.digest.of(observers.history.eventsInTime),
+    ...(loadedCode.size > 0 && { loadedCode: [...loadedCode] }),
+  };
+}
+
+/**
+ * For each entry of `eventually`, returns how long each of its windows took to hold, or null for a miss. The
+ * continuation has the last word: a property has a miss if, and only if, it is violated.
+ */
+function windowsOf(
+  { scenario, observers: { liveness } }: ObservedRun,
+  violations: readonly RunViolation[],
+): RunResult['eventually'] {
+  const names = scenario.expect.eventually.map(({ property }) => property);
+  const missedInRun = names.filter((_, index) => liveness.outcomes[index]!.includes(null));
+  return names.map((name, index) => {
+    const outcomes = liveness.outcomes[index]!;
+    const isViolated = violations.some(({ property }) => property === name);
+    if (!isViolated) return outcomes.filter((each) => each !== null);
+    return missedInRun.includes(name) ? outcomes : [...outcomes, null];
+  });
+}
+
+/** The optional fields that explain a result. None of them affects the seed's verdict. */
+function detailsForReport(
+  run: ObservedRun,
+  sealed: SealedResult,
+  violations: readonly RunViolation[],
+): Pick<RunResult, 'resumedUs' | 'explanation' | 'recoveries' | 'mayStop'> {
+  const resumedUs = violations.length === 0 ? resumptionOf(run, sealed) : null;
+  const explanation = explanationOf(run, sealed, violations);
+  const recoveries = run.observers.recoveries?.counts ?? {};
+  // A scenario that expects its service to stop needs no suggestion for `expect.mayStop`.
+  const hasExpectedStop = violations.some(({ kind, expected }) => kind === 'liveness' && expected);
+  const mayStop = hasExpectedStop ? null : run.observers.liveness.excuses.suggested;
+  return {
+    ...(resumedUs !== null && { resumedUs }),
+    ...(explanation !== null && { explanation }),
+    ...(Object.keys(recoveries).length > 0 && { recoveries }),
+    ...(mayStop !== null && { mayStop }),
+  };
+}

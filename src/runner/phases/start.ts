@@ -1,0 +1,24 @@
+import type { Observers } from '../checks/observers.js';
+import type { LiveRun } from '../live-run.js';
+import { enterGiven, writeGiven } from '../steps/given.js';
+import { Script } from '../steps/script.js';
+import { unguardedRun } from '../steps/steering.js';
+
+/** Starts every node. The calls for `given` and `steps` do nothing unless the scenario is a worked example. */
+export function start(run: LiveRun): void {
+  const { scenario, simulation, observers, faults } = run;
+  run.guarded(() => {
+    writeGiven(scenario, simulation.core);
+    simulation.start();
+    if (!observers.hosted?.startUp) announceTimeZero(observers);
+    enterGiven(scenario, faults);
+    if (scenario.steps?.length) run.script = new Script(scenario, unguardedRun(simulation, faults), simulation.core);
+  });
+}
+
+/** Tells the observers that the scenario's time begins. */
+export function announceTimeZero({ liveness, recorder }: Observers): void {
+  liveness.runStarts();
+  // An initial leader enters its role before the other nodes are up.
+  recorder?.noteState();
+}

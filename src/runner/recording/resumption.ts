@@ -1,0 +1,19 @@
+import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
+import { NEVER } from '../../metrics/timeline/periods.js';
+import type { ObservedRun } from '../observed-run.js';
+import type { SealedResult } from '../phases/seal.js';
+import { outageRuleOf } from './outage-rule.js';
+
+/** If a run ended during a recovery, returns the time of the first answer in its continuation, and otherwise null. */
+export function resumptionOf({ scenario, observers }: ObservedRun, sealed: SealedResult): number | null {
+  if (!sealed.metrics[RECOVERY_TIME]?.some(({ value }) => value === null)) return null;
+  const rule = outageRuleOf(scenario, observers.refusals);
+  const later = observers.history.operations.filter(
+    ({ endedUs }) => endedUs === null || endedUs > sealed.virtualTimeUs,
+  );
+  // As for `recovery-time`, a read counts only if no client writes.
+  const writes = later.filter(rule.isWrite);
+  const answers = (writes.length > 0 ? writes : later).filter(rule.isAnswer);
+  const resumedUs = answers.reduce((first, { endedUs }) => Math.min(first, endedUs!), NEVER);
+  return resumedUs === NEVER ? null : resumedUs;
+}

@@ -1,0 +1,30 @@
+import type { Listener } from '../sim/listening/listener.js';
+import type { SimulationPlan } from '../sim/simulation-plan.js';
+import type { World } from '../sim/world.js';
+import type { TraceWindow } from './recording/trace-recorder.js';
+
+export interface RunOptions {
+  /** Requires messages and writes to be JSON data, and freezes them. */
+  readonly strict?: boolean;
+  /** Also hashes all fields of messages, writes, timers and observations. */
+  readonly hashPayloads?: boolean;
+  /**
+   * Records every event. If a `TraceWindow` is given, a long run keeps only the events that lead up to the specified
+   * time.
+   */
+  readonly record?: boolean | TraceWindow;
+  /** Ends the run, including its measurements, at the first violation that `expect.known` does not list. */
+  readonly stopAtViolation?: boolean;
+  /** @internal Saves time if only the verdict is needed: the result has no metrics and no outages. */
+  readonly withoutMetrics?: boolean;
+  /** @internal The number of steps after which the search for a linearization is inconclusive. */
+  readonly searchBudget?: number | undefined;
+  /** @internal If true, a loss or a divergence that a long continuation repairs is not a violation. */
+  readonly awaitsRepairs?: boolean | undefined;
+  /** Lets the caller choose the next event; see `SimulationPlan.direct`. */
+  readonly direct?: SimulationPlan['direct'];
+  /** An additional observer of the run. */
+  readonly listener?: Listener;
+  /** @internal Creates further observers, which must not keep messages. */
+  readonly observer?: ((world: World) => Listener | readonly Listener[]) | undefined;
+}

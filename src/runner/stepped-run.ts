@@ -1,0 +1,66 @@
+import type { Microseconds } from '../sim/message.js';
+import type { PropertyChecker } from './checks/violations.js';
+import { LiveRun } from './live-run.js';
+import { finish } from './phases/finish.js';
+import { resultOfRun } from './phases/result-of-run.js';
+import { start } from './phases/start.js';
+import { recordOf } from './recording/run-record.js';
+import type { RunRecord, RunResult } from './result.js';
+import { runAfterEnd, runToEnd } from './run.js';
+import { EVENTS_A_TURN, type Interruptible } from './turns.js';
+
+/**
+ * A run for callers that look at it between events, such as the player and `explore`. Instead of `runToEnd`, they call
+ * `start`, then `advance` as often as they like, and then `finish`.
+ */
+export class SteppedRun extends LiveRun {
+  /** Starts every node. Returns false if one throws. */
+  start(): boolean {
+    start(this);
+    return !this.hasFailed;
+  }
+
+  finish(): void {
+    finish(this);
+  }
+
+  /**
+   * Starts the run, executes it up to a time, and leaves its nodes running. Returns the time that it has reached.
+   *
+   * @param untilUs may lie in the continuation, but infinity means the end of the settle phase
+   */
+  *executeUntil(untilUs: Microseconds): Interruptible<Microseconds> {
+    if (untilUs > this.endUs && Number.isFinite(untilUs)) {
+      yield* runToEnd(this);
+      yield* runAfterEnd(this, { untilUs });
+      return this.simulation.now();
+    }
+    const endUs = Math.min(untilUs, this.endUs);
+    start(this);
+    while (this.advance(EVENTS_A_TURN, endUs)) yield 'events';
+    return this.hasFailed ? this.simulation.now() : endUs;
+  }
+
+  /** The results that the properties have reported so far. This is much cheaper than `result`. */
+  get checks(): Pick<PropertyChecker, 'violations' | 'inconclusive'> {
+    const { judge } = this.observers;
+    return judge.overdue.length === 0 ? judge : { violations: [...judge.standing], inconclusive: judge.inconclusive };
+  }
+
+  result(): RunResult {
+    return resultOfRun(this);
+  }
+
+  record(): RunRecord | null {
+    return recordOf(this);
+  }
+
+  get recordedRows(): number {
+    return this.observers.trace?.length ?? 0;
+  }
+
+  /** Whether the experiments have found something, so that the record includes the continuation. */
+  get showsContinuation(): boolean {
+    return this.continuation?.isShown === true;
+  }
+}

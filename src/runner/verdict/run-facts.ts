@@ -1,0 +1,52 @@
+import { hostOf } from '../../plugin/host-of.js';
+import { ignoredResponses, isOptional } from '../checks/examined.js';
+import { endsAtKnownFinding } from '../checks/findings.js';
+import type { ObservedRun } from '../observed-run.js';
+import type { RunViolation } from '../result.js';
+import { codeWarning, isUndecided, type SeedFact } from './seed-facts.js';
+
+/**
+ * Collects everything other than violations that the nodes, the checks and the experiments have reported.
+ *
+ * @param idle the facts about properties that had nothing to examine
+ */
+export function factsOfRun(
+  run: ObservedRun,
+  violations: readonly RunViolation[],
+  idle: readonly SeedFact[],
+): readonly SeedFact[] {
+  const { simulation, observers } = run;
+  const { judge, liveness, definition } = observers;
+  // A sweep is inconclusive if all its seeds end at a known finding; see `Findings`.
+  const needsNoVerdict = (name: string) => endsAtKnownFinding({ violations }) || endedBeforeUse(run, name, idle);
+  const ignoredVerdicts = judge.ignoredVerdicts.map(
+    ({ property, why, isDecisive }): SeedFact =>
+      isDecisive ? { kind: 'undecided', property, message: why } : codeWarning(`the property ${property}: ${why}`),
+  );
+  return [
+    ...simulation.facts.all,
+    ...judge.facts.filter((fact) => !(isUndecided(fact) && needsNoVerdict(fact.property))),
+    ...ignoredResponses(observers),
+    ...observers.formation.facts,
+    ...liveness.facts,
+    ...(observers.redirects?.facts ?? []),
+    ...[...definition.warnings(), ...liveness.warnings].map(codeWarning),
+    ...ignoredVerdicts,
+    ...simulation.warnings.map(codeWarning),
+    ...idle,
+  ];
+}
+
+/** Whether the run ended early, before an optional built-in property had anything to examine. */
+function endedBeforeUse(
+  { scenario: { protocol }, observers: { judge } }: ObservedRun,
+  name: string,
+  idle: readonly SeedFact[],
+): boolean {
+  return (
+    judge.isCutShort &&
+    (hostOf(protocol).hasOptionalChecks || isOptional(name, protocol)) &&
+    idle.some(({ property }) => property === name) &&
+    judge.properties.some((each) => each.name === name && each.user === null)
+  );
+}

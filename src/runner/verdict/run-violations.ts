@@ -1,0 +1,42 @@
+import type { ViolationTopics } from '../../checkers/property.js';
+import type { Status } from '../../sim/world.js';
+import { isExpected, isKnown } from '../checks/findings.js';
+import type { PropertyChecker } from '../checks/violations.js';
+import type { ObservedRun } from '../observed-run.js';
+import { NodeNames } from '../recording/node-names.js';
+import type { RunViolation } from '../result.js';
+
+/** Returns the violations, including the checks that are still overdue, in order of time and with the nodes' names. */
+export function violationsOf(run: ObservedRun): readonly RunViolation[] {
+  const inOrder = run.observers.judge.standing.toSorted((a, b) => a.atUs - b.atUs || a.order - b.order);
+  return inOrder.map((each) => violationResult(run, each));
+}
+
+function violationResult(
+  { simulation, scenario }: ObservedRun,
+  violation: PropertyChecker['violations'][number],
+): RunViolation {
+  const names = new NodeNames(simulation, scenario.protocol.nodeFields);
+  const { property, kind, nodes, atUs, message, cause, status, evidence, logIndex, awaitsNoMessage } = violation;
+  const known = isKnown(violation, scenario.expect);
+  const moments = evidence.map((each) => ({ node: simulation.nameOf(each.node), atUs: each.atUs }));
+  return {
+    property,
+    kind,
+    expected: isExpected(violation, scenario.expect),
+    ...(known && { known }),
+    ...(cause !== undefined && { cause }),
+    atUs,
+    nodes: nodes.map((node) => simulation.nameOf(node)),
+    message,
+    status: Object.fromEntries(
+      status.map(({ name, status: fields }) => [name, fields && (names.within(fields) as Status)]),
+    ),
+    ...(violation.topics && { topics: names.within(violation.topics) as ViolationTopics }),
+    ...(moments.length === 0 ? {} : { evidence: moments }),
+    ...(Number.isSafeInteger(logIndex) ? { logIndex: logIndex! } : {}),
+    ...(violation.timers && { timers: violation.timers }),
+    ...(violation.extent && { extent: violation.extent }),
+    ...(awaitsNoMessage ? { awaitsNoMessage } : {}),
+  };
+}
