@@ -82,14 +82,14 @@ export const NAMED_NEMESIS_NOTES: readonly string[] = [
   [
     "- They stop at most as many nodes at once as the protocol's `tolerates` allows. The default is a minority, or one node in a cluster of one or two.",
     '- The cluster consists of the fixed role whose size `nodes: 3` sets. For programs, this is the first role. Only `hostile` also stops other roles, such as a coordinator.',
-    '- In a cluster of one or two, they spare a program that has not yet accepted a request, because it may be a [test](verdicts.md#tests-and-servers). `run.tests` removes the doubt.',
+    '- In a cluster of one or two, they spare a program that has not yet accepted a request, because it may be a [test](roles.md#tests). `run.tests` removes the doubt.',
   ].join('\n'),
 ];
 
 /** The reference section on expectations. */
 export const EXPECTATION_NOTES: readonly string[] = [
   '[Properties](properties.md) lists the values of `always` and `eventually`, and [Metrics](metrics.md) those of `metrics`. ' +
-    '[Verdicts](verdicts.md) says how they decide the exit code.',
+    '[Verdicts](../scenarios/verdicts.md) says how they decide the exit code.',
 ];
 
 /** The reference section on variants and the matrix. */

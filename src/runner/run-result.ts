@@ -133,12 +133,12 @@ export interface IdleCheck {
 }
 
 export interface UndecidedCheck extends IdleCheck {
-  /** The row in docs/reference/verdicts.md. Default: `undecided`. */
+  /** The row in docs/reference/diagnostics.md. Default: `undecided`. */
   readonly kind?: FactKind | undefined;
   readonly isVacuous?: true;
 }
 
-/** Something that a seed has shown about a check. `kind` names its row in docs/reference/verdicts.md. */
+/** Something that a seed has shown about a check. `kind` names its row in docs/reference/diagnostics.md. */
 export interface RunFact {
   readonly kind: RemarkKind;
   readonly property: string;

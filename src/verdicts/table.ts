@@ -1,4 +1,4 @@
-// The only place that chooses a severity. It also generates the tables of docs/reference/verdicts.md.
+// The only place that chooses a severity. It also generates the tables of docs/reference/diagnostics.md.
 
 export type Severity = 'fail' | 'inconclusive' | 'warning' | 'note';
 
@@ -20,6 +20,8 @@ export type DiagnosticCode =
 export type Scope = 'whole' | 'only-seed' | 'selected-seed' | 'part' | 'regression' | 'out-of-time';
 
 export interface Row {
+  /** Phrases of the reports' messages, under which `explain` and the manual list the fact. */
+  readonly says?: readonly string[];
   /** The fact, as a sentence for the manual. */
   readonly when: string;
   readonly severity: Severity;
@@ -282,7 +284,7 @@ const scope = {
     code: 'nondeterminism',
   },
   'spot-check-differs': {
-    when: 'Two runs of the first seed differ in the [default check](#reruns) of any other code.',
+    when: 'Two runs of the first seed differ in the [default check](node-api.md#determinism) of any other code.',
     severity: 'warning',
     code: 'protocol',
   },

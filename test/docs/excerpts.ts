@@ -80,7 +80,7 @@ const fromCheckout: Runner = ([program, ...args], directory) => {
 };
 
 function outputOf(command: string, directory: string, run: Runner): string {
-  const words = command.split(' ');
+  const words = [...command.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, bare]) => quoted ?? bare!);
   if (words[0] === 'head') return head(words.slice(1), directory);
   const { code, stdout, stderr } = run(words, directory);
   // A snapshot update must never record a crash.

@@ -9,8 +9,7 @@ import { KINDS } from '../../src/programs/shared/observations/kinds.js';
 import { reportedLiveness, reportedSafety } from '../../src/programs/shared/observations/properties.js';
 import type { BugDefinition, ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { displayName, withKind } from '../../src/text/names.js';
-import { type Row, rules, type Scope } from '../../src/verdicts/table.js';
-import { VERDICT_GROUPS } from './verdict-groups.js';
+import { table as facts, type Row, type Scope, type Severity } from '../../src/verdicts/table.js';
 
 /** Generated Markdown, keyed by the name of the marker that it belongs to. */
 export type Blocks = Readonly<Record<string, string>>;
@@ -57,45 +56,39 @@ export function observationBlocks(): Blocks {
   return { observations: table(['`observe`', 'Fields (optional)', 'Report it when the node', 'Properties'], rows) };
 }
 
-const SCOPES: Readonly<Record<Scope, readonly [name: string, meaning: string]>> = {
-  whole: ['sweep', 'All seeds of the scenario or of `--seeds`, or a hunt. The column "Severity" applies.'],
-  'only-seed': ['one seed', 'A sweep that has only one seed.'],
-  'selected-seed': ['`--seed`', 'One seed that you select, also in `replay` and `view`.'],
-  part: ['partial sweep', 'One part of `--shard`, or a sweep that was interrupted.'],
-  regression: ['regression', 'A scenario that splitbrain has shrunk. It has one seed, and its name ends in `-shrunk`.'],
-  'out-of-time': ['time budget', 'The seeds that ran before `--time-budget` expired.'],
+type PartialScope = Exclude<Scope, 'whole'>;
+
+const SCOPES: Readonly<Record<PartialScope, readonly [name: string, meaning: string]>> = {
+  'only-seed': ['one seed', 'The scenario has only one seed.'],
+  'selected-seed': ['`--seed`', 'You select one seed, also in `replay` and `view`.'],
+  part: ['shard', 'You run one part of `--shard`, or the command is interrupted.'],
+  regression: ['regression', 'splitbrain has shrunk the scenario. It has one seed, and its name ends in `-shrunk`.'],
+  'out-of-time': ['time budget', '`--time-budget` expires before all seeds have run.'],
 };
 
-/** The generated parts of `docs/reference/verdicts.md`. */
+const SEVERITY_HEADINGS: Readonly<Record<Severity, string>> = {
+  fail: 'Failures',
+  inconclusive: 'Inconclusive results',
+  warning: 'Warnings',
+  note: 'Notes',
+};
+
+/** The generated parts of `docs/reference/diagnostics.md`. */
 export function verdictBlocks(): Blocks {
   const exceptionsOf = ({ except = {} }: Row) =>
     [...new Set(Object.values(except))]
       .map((severity) => {
-        const scopes = (Object.keys(except) as Scope[]).filter((scope) => except[scope] === severity);
+        const scopes = (Object.keys(except) as PartialScope[]).filter((scope) => except[scope] === severity);
         return `${scopes.map((scope) => SCOPES[scope][0]).join(', ')}: ${severity}`;
       })
       .join('; ');
-  const groups = Object.entries(rules).map(([rule, rows]) => [rule, groupsOf(rule as keyof typeof rules, rows)]);
-  const facts = Object.values(rules)
-    .flatMap((rows) => Object.entries<Row>(rows))
-    .sort(([one], [other]) => (one < other ? -1 : 1))
-    .map(([kind, row]) => [code(kind), row.when, row.severity, exceptionsOf(row)]);
-  return {
-    ...Object.fromEntries(groups),
-    scopes: table(['Scope', 'Meaning'], Object.values(SCOPES)),
-    facts: table(['Name', 'Fact', 'Severity', 'Other scopes'], facts),
-  };
-}
-
-function groupsOf(rule: keyof typeof rules, rows: Readonly<Record<string, Row>>): string {
-  const cells = (['fail', 'inconclusive', 'warning', 'note'] as const).flatMap((severity) => {
-    const kinds = Object.keys(rows).filter((kind) => rows[kind]!.severity === severity);
-    if (kinds.length === 0) return [];
-    const group = VERDICT_GROUPS[rule][severity];
-    if (group === undefined) throw new Error(`Describe the group ${rule}.${severity} in verdict-groups.ts.`);
-    return [[severity, ...group, list(kinds)]];
+  const sections = Object.entries(SEVERITY_HEADINGS).map(([severity, heading]) => {
+    const rows = Object.entries<Row>(facts)
+      .filter(([, row]) => row.severity === severity)
+      .map(([kind, row]) => [list(row.says ?? []), row.when, code(kind), exceptionsOf(row)]);
+    return `## ${heading}\n\n${table(['The report says', 'Meaning', 'Kind', 'Exceptions'], rows)}`;
   });
-  return table(['Severity', 'Meaning', 'What to do', 'Facts'], cells);
+  return { diagnostics: sections.join('\n\n'), scopes: table(['Case', 'Meaning'], Object.values(SCOPES)) };
 }
 
 /** The generated part of `docs/reference/metrics.md`: one table for each set of protocols that shares metrics. */

@@ -67,7 +67,7 @@ test.each([
   ['docs/reference/glossary.md', glossaryBlocks()] as const,
   ['docs/reference/properties.md', propertyBlocks()] as const,
   ['docs/reference/events.md', observationBlocks()] as const,
-  ['docs/reference/verdicts.md', verdictBlocks()] as const,
+  ['docs/reference/diagnostics.md', verdictBlocks()] as const,
   ['docs/reference/metrics.md', metricBlocks(protocols)] as const,
   ...protocols.map((protocol) => [`docs/protocols/${protocol.name}.md`, protocolBlocks(protocol)] as const),
 ])('the generated blocks of %s match the definitions', async (path, blocks) => {

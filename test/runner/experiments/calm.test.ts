@@ -1,4 +1,4 @@
-// The calm phase, and the properties that only it decides. The rules are in docs/reference/verdicts.md.
+// The calm phase, and the properties that only it decides. The rules are in docs/reference/liveness.md.
 import { describe, expect, it } from 'vitest';
 import { defineProtocol } from '../../../src/protocols/kit/define.js';
 import { runSeed } from '../../../src/runner/run.js';

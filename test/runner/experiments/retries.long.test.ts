@@ -1,4 +1,4 @@
-// The experiments that retry operations. The rules are in docs/reference/verdicts.md.
+// The experiments that retry operations. The rules are in docs/reference/liveness.md.
 import { describe, expect, it } from 'vitest';
 import { jsonReport } from '../../../src/report/reporters/json.js';
 import { scenarioOf } from '../scenario-of.js';

@@ -1,4 +1,4 @@
-// The experiments that only wait, on small async programs. The rules are in docs/reference/verdicts.md.
+// The experiments that only wait, on small async programs. The rules are in docs/reference/liveness.md.
 import { describe, expect, it } from 'vitest';
 import { project, scenarioOf } from '../../programs/async/simulate.js';
 import { outcomeOf } from './outcome.js';

@@ -1,4 +1,4 @@
-// Checks expectations against hand-made runs. The rules are in docs/reference/verdicts.md.
+// Checks expectations against hand-made runs. The rules are in docs/scenarios/verdicts.md.
 
 import { describe, expect, it } from 'vitest';
 import { NOT_SIMULATED } from '../../../src/plugin/check-names.js';

@@ -1,4 +1,4 @@
-// The expected values are the rules of docs/reference/verdicts.md.
+// The expected values are the rules of docs/reference/diagnostics.md.
 import { expect, it } from 'vitest';
 import type { Diagnostic, ExpectationResult, RunResult, Verdict } from '../../../src/runner/result.js';
 import { deniedWarnings, diagnosticOf, unmetVerdict } from '../../../src/runner/verdict/facts.js';
