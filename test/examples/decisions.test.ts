@@ -15,28 +15,26 @@ const QUESTIONS: readonly (readonly [title: string, fields: object, sentences: r
     'a partition in three-phase commit',
     threePhase(...HALF_PRE_COMMITTED, 'crash coordinator1', 'cut participant1 participant2'),
     [
-      'coordinator1 sends PreCommit for 0.1.1: participant1, participant2 voted yes',
-      'participant1 pre-commits 0.1.1: coordinator1 sent PreCommit',
-      'participant2 leads the termination protocol to abort 0.1.1: it is uncertain, and no other site has responded',
-      'participant2 decides to abort 0.1.1: no other participant is known to be uncertain',
-      'participant1 leads the termination protocol to commit 0.1.1: it is pre-committed, and no other site has responded',
+      'coordinator1 sends PreCommit for T1: participant1, participant2 voted yes',
+      'participant1 pre-commits T1: coordinator1 sent PreCommit',
+      'participant2 leads the termination protocol to abort T1: it is uncertain, and no other site has responded',
+      'participant2 decides to abort T1: no other participant is known to be uncertain',
+      'participant1 leads the termination protocol to commit T1: it is pre-committed, and no other site has responded',
     ],
   ],
   [
     'a crash in three-phase commit',
     threePhase(...HALF_PRE_COMMITTED, 'crash coordinator1'),
     [
-      'participant2 must wait for the outcome of 0.1.1: it leaves the termination protocol to participant1',
-      'participant1 leads the termination protocol to commit 0.1.1: it is pre-committed, and participant2 is uncertain',
-      'participant1 decides to commit 0.1.1: participant2 acknowledged its PreCommit',
+      'participant2 must wait for the outcome of T1: it leaves the termination protocol to participant1',
+      'participant1 leads the termination protocol to commit T1: it is pre-committed, and participant2 is uncertain',
+      'participant1 decides to commit T1: participant2 acknowledged its PreCommit',
     ],
   ],
   [
     'a missing acknowledgement in three-phase commit',
     threePhase('flush except PreCommit', 'crash participant2'),
-    [
-      'coordinator1 decides to commit 0.1.1: participant2 did not acknowledge its PreCommit in time, and may have crashed',
-    ],
+    ['coordinator1 decides to commit T1: participant2 did not acknowledge its PreCommit in time, and may have crashed'],
   ],
   [
     'a doubt that begins with the vote',
@@ -46,9 +44,9 @@ const QUESTIONS: readonly (readonly [title: string, fields: object, sentences: r
       steps: [TRANSFER, 'flush except Decision', 'drop', 'restart participant2'],
     },
     [
-      'participant2 is in doubt about 0.1.1: it has not learned the outcome; it keeps its locks; 2 participants are in doubt',
-      'participant2 decides to commit 0.1.1: coordinator1 reports the decision to commit',
-      'participant1 decides to commit 0.1.1: coordinator1 reports the decision to commit; every participant that was in doubt has now decided',
+      'participant2 is in doubt about T1: it has not learned the outcome; it keeps its locks; 2 participants are in doubt',
+      'participant2 decides to commit T1: coordinator1 reports the decision to commit',
+      'participant1 decides to commit T1: coordinator1 reports the decision to commit; every participant that was in doubt has now decided',
     ],
   ],
   [

@@ -10,6 +10,7 @@ import type { TraceRow } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
 import { loadScenarios } from '../../src/scenario/index.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
+import { transactionName } from '../../src/text/transaction-name.js';
 import { type Animation, clusterAt, countUpTo, messageLabelOf, valueAt } from '../../web/animation.js';
 import { record } from '../../web/simulation/record.js';
 import { sized } from '../size.js';
@@ -202,8 +203,9 @@ describe('the picture of a commit protocol', () => {
         run,
         ({ kind, node, transaction, entry }) => {
           const prepared = entry as { record: string; transaction: string } | undefined;
-          if (kind === 'append' && prepared!.record === 'prepared') waiting.add(`${node} ${prepared!.transaction}`);
-          if (kind === 'transaction:decided') waiting.delete(`${node} ${transaction}`);
+          if (kind === 'append' && prepared!.record === 'prepared')
+            waiting.add(`${node} ${transactionName(prepared!.transaction)}`);
+          if (kind === 'transaction:decided') waiting.delete(`${node} ${transactionName(transaction)}`);
         },
         (row) => {
           const { table, notes } = clusterAt(run.animation, row);

@@ -15,6 +15,7 @@ import { loadScenarios, type Override } from '../../scenario/load.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { formatProblem } from '../../scenario/text/frame.js';
 import { printable } from '../../text/display.js';
+import { transactionName } from '../../text/transaction-name.js';
 
 /** An event of a run, worded as `replay` prints it. */
 export interface Line {
@@ -114,7 +115,12 @@ export function linesOf(
  */
 const SAID: ReadonlySet<string> = new Set(['invoke', 'append', 'cell', 'drop']);
 
-const wordsOf = (text: string) => text.split(/[\s:;,(){}[\]]+/).filter((word) => word !== '');
+/** A lesson may refer to a transaction by its ID or by its name. */
+const wordsOf = (text: string) =>
+  text
+    .split(/[\s:;,(){}[\]]+/)
+    .filter((word) => word !== '')
+    .map(transactionName);
 
 /**
  * Returns true if the line contains all the words in order. Both the current wording of the line and its wording in

@@ -245,6 +245,7 @@ const picture = objectOf(
     epochName: optional(text),
     formatEpoch: optional(callable),
     formatValue: optional(callable),
+    formatText: optional(callable),
     node: optional(callable),
     message: optional(callable),
     log: (value, path, report) => optional(logPicture)(value ?? undefined, path, report),

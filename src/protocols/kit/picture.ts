@@ -28,6 +28,8 @@ export interface PictureDefinition<State = Status> {
   formatEpoch?(epoch: number, context: PictureContext): string;
   /** Formats an object that has its own notation, such as a ballot. Returns undefined for any other object. */
   formatValue?(value: Readonly<Record<string, unknown>>): string | undefined;
+  /** @internal Replaces an ID in a message or a record with its display name, and returns any other text unchanged. */
+  formatText?(text: string): string;
   /** Labels a running server. Default: the role and epoch that the server last announced. */
   node?(node: PicturedNode<State>, context: PictureContext): NodeLabel;
   /** Labels a message when it is sent. Default: its type. */

@@ -1,4 +1,5 @@
 import type { RunViolation, TraceRow } from '../../runner/result.js';
+import { transactionName } from '../../text/transaction-name.js';
 import type { ShownPeriod } from '../measured-periods.js';
 import type { Painter } from '../painter.js';
 import { printable, stack } from '../terminal/text.js';
@@ -64,7 +65,12 @@ export function timelineRows(
     .flatMap((row) => row.parts?.map((part) => ({ ...row, ...part })) ?? row);
   const violationsUs = (options.violations ?? []).map(({ atUs }) => atUs);
   const condensed = () => collapse(withRoutineSteps(described, reasons, violationsUs));
-  const shownRows = grep !== undefined ? described.filter((row) => says(row, grep)) : verbose ? described : condensed();
+  const shownRows =
+    grep !== undefined
+      ? described.filter((row) => says(row, grep) || says(row, transactionName(grep)))
+      : verbose
+        ? described
+        : condensed();
   const periods = (options.periods ?? []).filter(({ name }) =>
     name.toLowerCase().startsWith(grep?.toLowerCase() ?? ''),
   );

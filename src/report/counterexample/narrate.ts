@@ -42,9 +42,12 @@ export function narrate(row: TraceRow, words: Words): Sentence {
   const { notation } = words;
   const own = row.kind.includes(':') ? (notation?.observation?.(row) ?? reportedStepInWords(row)) : undefined;
   if (own !== undefined) return say('•', 'plain', printable(own));
-  // Only objects can have a notation of their own.
+  // Only objects and transactions can have a notation of their own.
   const hasObjects = Object.values(row).some((value) => typeof value === 'object' && value !== null);
-  const fields = hasObjects && notation && Object.entries(row).map(([name, value]) => [name, notation.value(value)]);
+  const fields =
+    (hasObjects || 'transaction' in row) &&
+    notation &&
+    Object.entries(row).map(([name, value]) => [name, notation.value(value)]);
   const sentence = (narrators[row.kind] ?? custom)(fields ? Object.fromEntries(fields) : row, words);
   if (row.group === undefined || narrators[row.kind] === undefined) return sentence;
   return { ...sentence, text: `${sentence.text} in group ${word(row.group)}` };

@@ -25,12 +25,14 @@ export function notationOf(setting: TraceSetting): Notation {
   const { protocol, nodes, options = {} } = setting;
   const { picture } = protocol;
   const context = { servers: nodes.map(({ name }) => name), options };
+  const hasNotation = picture?.formatValue !== undefined || picture?.formatText !== undefined;
   const value = (given: unknown): unknown => {
-    if (picture?.formatValue === undefined || typeof given !== 'object' || given === null) return given;
+    if (typeof given === 'string') return picture?.formatText?.(given) ?? given;
+    if (!hasNotation || typeof given !== 'object' || given === null) return given;
     if (Array.isArray(given)) return given.map(value);
     if (given instanceof Map || given instanceof Set) return given;
     return (
-      textOf(() => picture.formatValue!(given as Readonly<Record<string, unknown>>)) ??
+      textOf(() => picture.formatValue?.(given as Readonly<Record<string, unknown>>)) ??
       Object.fromEntries(Object.entries(given).map(([name, field]) => [name, value(field)]))
     );
   };

@@ -2,6 +2,7 @@ import { entryOf } from '../../collections/maps.js';
 import { faultNamed } from '../../faults/traits.js';
 import type { PicturedMessage } from '../../protocols/kit/picture.js';
 import type { TraceRow } from '../../runner/result.js';
+import { transactionName } from '../../text/transaction-name.js';
 import { narrate } from '../counterexample/narrate.js';
 import { inFull, valueInWords } from '../counterexample/states.js';
 import { causeOf, noteOf, type Topic } from './caption.js';
@@ -102,7 +103,7 @@ export const doubts: Topic = () => {
         locked.has(node) && 'it keeps its locks',
         inDoubt.size > 1 && `${inDoubt.size} participants are in doubt`,
       );
-      return { weight: 3, tone: 'warn', text: `${node} is in doubt about ${transaction}`, note };
+      return { weight: 3, tone: 'warn', text: `${node} is in doubt about ${transactionName(transaction)}`, note };
     }
     if (kind !== 'transaction:decided') return;
     decided.add(node);
@@ -110,6 +111,11 @@ export const doubts: Topic = () => {
     if (inDoubt.size === 0) blocked.delete(transaction);
     const isLast = blocked.size === 0;
     const note = noteOf(isLast && 'every participant that was in doubt has now decided');
-    return { weight: isLast ? 3 : 1, tone: 'good', text: `${node} decides to ${row.outcome} ${transaction}`, note };
+    return {
+      weight: isLast ? 3 : 1,
+      tone: 'good',
+      text: `${node} decides to ${row.outcome} ${transactionName(transaction)}`,
+      note,
+    };
   };
 };

@@ -1,4 +1,5 @@
 import type { TraceRow } from '../../runner/result.js';
+import { transactionName } from '../../text/transaction-name.js';
 import type { TimelineOptions } from '../counterexample/format-timeline.js';
 import { timelineTable } from '../counterexample/timeline.js';
 import { stack } from '../terminal/text.js';
@@ -15,13 +16,14 @@ export interface SummaryPart extends TracePart {
 /** Returns the captions that a summary lists, as text or as a figure. */
 export function keyMoments(trace: readonly TraceRow[], setting: TraceSetting, part: SummaryPart): readonly Caption[] {
   const { fromUs = 0, untilUs = Number.POSITIVE_INFINITY, nodes, grep = '' } = part;
+  const sought = [grep, transactionName(grep)].map((each) => each.toLowerCase());
   return captionsOf(trace, setting, part.violations)
     .filter(({ weight, timeUs }) => weight > 1 && timeUs >= fromUs && timeUs <= untilUs)
     .filter(
       (caption) =>
         nodes === undefined || caption.nodes.length === 0 || caption.nodes.some((name) => nodes.includes(name)),
     )
-    .filter(({ text, note }) => `${text} ${note ?? ''}`.toLowerCase().includes(grep.toLowerCase()));
+    .filter(({ text, note }) => sought.some((each) => `${text} ${note ?? ''}`.toLowerCase().includes(each)));
 }
 
 /** Formats the captions that the player shows as subtitles. Returns an empty string if none match the filters. */

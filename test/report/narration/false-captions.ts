@@ -1,6 +1,7 @@
 import type { Reply } from '../../../src/models/client.js';
 import type { Caption } from '../../../src/report/narration/caption.js';
 import type { RunViolation, TraceRow } from '../../../src/runner/result.js';
+import { transactionName } from '../../../src/text/transaction-name.js';
 import { type Facts, isDuration, linksOf, namesFault, targetsOf } from './facts.js';
 import { stepHeadlines, stepNotes } from './normal-steps.js';
 
@@ -137,12 +138,12 @@ const headlines: readonly Claim[] = [
   [/^(\S+) learns (\S+)$/, (p, node, value) => is(p, 'paxos:learn', node) && p.row.value === value],
   [
     /^(\S+) is in doubt about (\S+)$/,
-    (p, node, name) => is(p, 'transaction:doubted', node) && p.row.transaction === name,
+    (p, node, name) => is(p, 'transaction:doubted', node) && transactionName(p.row.transaction) === name,
   ],
   [
     /^(\S+) decides to (\S+) (\S+)$/,
     (p, node, outcome, name) =>
-      is(p, 'transaction:decided', node) && p.row.outcome === outcome && p.row.transaction === name,
+      is(p, 'transaction:decided', node) && p.row.outcome === outcome && transactionName(p.row.transaction) === name,
   ],
   [
     /^No result has arrived for (.+)$/,

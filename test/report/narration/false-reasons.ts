@@ -1,4 +1,5 @@
 import type { TraceRow } from '../../../src/runner/result.js';
+import { transactionName } from '../../../src/text/transaction-name.js';
 import { ballotOf, type Facts, isDuration } from './facts.js';
 
 // biome-ignore lint/suspicious/noExplicitAny: the claims read the messages and states of five protocols
@@ -40,7 +41,10 @@ export class Decision {
 
   /** The log index or transaction that the action names. */
   get subject(): string {
-    return / ([\d.]+)(?: yet)?$/.exec(this.action)![1]!;
+    const name = / (T\S+|\d+)(?: yet)?$/.exec(this.action)![1]!;
+    if (!name.startsWith('T')) return name;
+    const ids = this.facts.upTo(this.at, 'transaction:begun').map(({ transaction }) => String(transaction));
+    return ids.findLast((id) => transactionName(id) === name)!;
   }
 
   own(kinds: string, fields: object = {}): Row[] {
@@ -55,7 +59,10 @@ export class Decision {
   about(kind: string, type: string) {
     return this.own(kind).filter(
       ({ message }) =>
-        message.type === type && this.action.endsWith(` ${message.transaction ?? ballotOf(message.ballot)}`),
+        message.type === type &&
+        this.action.endsWith(
+          ` ${message.transaction ? transactionName(message.transaction) : ballotOf(message.ballot)}`,
+        ),
     );
   }
 
@@ -113,7 +120,10 @@ export const actions: readonly ReasonClaim[] = [
     (d) => d.trigger.message.entries.length === 0 && d.after.log === d.before.log && [d.trigger.from],
   ],
   [/^lowers nextIndex for (\S+) to (\d+)$/, ({ row }) => [row.to, row.message.prevLogIndex + 1]],
-  [/^resends the decision to (\S+) (\S+)$/, ({ row: { message } }) => [message.outcome, message.transaction]],
+  [
+    /^resends the decision to (\S+) (\S+)$/,
+    ({ row: { message } }) => [message.outcome, transactionName(message.transaction)],
+  ],
   [/^accepts AppendEntries from (\S+)$/, (d) => [d.after.leader]],
   [/^(?:empties log|truncates log to entry (\d+))$/, ({ row }) => [row.length || undefined]],
   [/^commits entry (\d+)$/, (d, index) => commitIndexOf(d.after) >= +index && commitIndexOf(d.before) < +index],
@@ -144,11 +154,14 @@ export const actions: readonly ReasonClaim[] = [
   ],
   [/^keeps its entries after entry (\d+)$/, (d, index) => d.after.log === d.before.log && d.after.log > +index],
   [/^does not (add|remove) \S+ yet$/, (d) => d.after.log === d.before.log && [d.row.message.change]],
-  [/^votes (\S+) on (\S+)$/, ({ row: { message } }) => [message.vote, message.transaction]],
-  [/^decides to (\S+) (\S+)$/, ({ row }) => [row.outcome, row.transaction]],
-  [/^(?:must wait for|cannot tell \S+) the outcome of (\S+)$/, (d, name) => d.after.inDoubt.includes(name)],
-  [/^tells (\S+) to abort (\S+)$/, ({ trigger }) => [trigger.from, trigger.message.transaction]],
-  [/^refuses to execute (\S+)$/, (d, name) => !d.after.active.includes(name) && [d.trigger.message.transaction]],
+  [/^votes (\S+) on (\S+)$/, ({ row: { message } }) => [message.vote, transactionName(message.transaction)]],
+  [/^decides to (\S+) (\S+)$/, ({ row }) => [row.outcome, transactionName(row.transaction)]],
+  [/^(?:must wait for|cannot tell \S+) the outcome of (\S+)$/, (d) => d.after.inDoubt.includes(d.subject)],
+  [/^tells (\S+) to abort (\S+)$/, ({ trigger }) => [trigger.from, transactionName(trigger.message.transaction)]],
+  [
+    /^refuses to execute (\S+)$/,
+    (d) => !d.after.active.includes(d.subject) && [transactionName(d.trigger.message.transaction)],
+  ],
   [/^(?:still )?suspects (\S+)$/, (d, peer) => d.after.suspected.includes(peer)],
   [/^trusts (\S+) again$/, (d, peer) => d.before.suspected.includes(peer) && !d.after.suspected.includes(peer)],
   [/^deposes (\S+) in view (\d+)$/, (d) => [d.before.primary, d.before.number + 1]],

@@ -1,5 +1,6 @@
 import type { TimelineRow } from '../../../src/report/counterexample/timeline.js';
 import type { RunViolation, TraceRow } from '../../../src/runner/result.js';
+import { transactionName } from '../../../src/text/transaction-name.js';
 import { ballotOf, type Facts, isDuration, namesFault, targetsOf } from './facts.js';
 import { namesEpoch } from './false-captions.js';
 
@@ -13,7 +14,7 @@ function leavesOf(value: unknown): string[] {
   if (value instanceof Set || value instanceof Map) return leavesOf([...value]);
   return typeof value === 'object' && value !== null
     ? Object.values(value).flatMap(leavesOf)
-    : wordsIn(`${value ?? 'none'}`);
+    : wordsIn(transactionName(value ?? 'none'));
 }
 
 /** Whether a text holds the values in order. Long values are abbreviated, so only their presence is required. */
@@ -99,8 +100,10 @@ function describes(text: string, note: string, facts: Facts, at: number, cells: 
         'must-refuse': `is asked to ${row.change} ${row.members}, and must refuse`,
         apply: row.duplicate && note.endsWith('duplicate, no effect') ? `applies ${row.index}` : '',
         ...(/^(two|three)-phase/.test(facts.scenario.protocol.name) && {
-          'transaction:doubted': `is in doubt about ${row.transaction}`,
-          'transaction:decided': `decides to ${row.outcome} ${row.transaction}`,
+          'transaction:begun': `begins transaction ${transactionName(row.transaction)}`,
+          'transaction:committing': `starts the vote on ${transactionName(row.transaction)}`,
+          'transaction:doubted': `is in doubt about ${transactionName(row.transaction)}`,
+          'transaction:decided': `decides to ${row.outcome} ${transactionName(row.transaction)}`,
         }),
         pause: 'pauses',
         resume: 'resumes',

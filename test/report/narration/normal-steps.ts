@@ -1,4 +1,5 @@
 import type { TraceRow } from '../../../src/runner/result.js';
+import { transactionName } from '../../../src/text/transaction-name.js';
 import { ballotOf, isDuration } from './facts.js';
 import type { Claim, Place } from './false-captions.js';
 
@@ -141,16 +142,18 @@ export const stepHeadlines: readonly Claim[] = [
   ],
   [
     /^(\S+) begins transaction (\S+)$/,
-    (p, node, name) => is(p, 'transaction:begun', node) && p.row.transaction === name,
+    (p, node, name) => is(p, 'transaction:begun', node) && transactionName(p.row.transaction) === name,
   ],
   [
     /^(\S+) starts the vote on (\S+)$/,
-    (p, node, name) => is(p, 'transaction:committing', node) && p.row.transaction === name,
+    (p, node, name) => is(p, 'transaction:committing', node) && transactionName(p.row.transaction) === name,
   ],
   [
     /^(\S+) votes (\S+) on (\S+)$/,
     (p, node, vote, name) =>
-      sends(p, node, 'Vote') && messageOf(p.row).vote === vote && messageOf(p.row).transaction === name,
+      sends(p, node, 'Vote') &&
+      messageOf(p.row).vote === vote &&
+      transactionName(messageOf(p.row).transaction) === name,
   ],
   [
     /^(\S+) sends (\S+) (\d+) to (\S+)$/,

@@ -126,7 +126,7 @@ describe('each reason agrees with the trace and with the state of its node', () 
     ['figure-8', 'bug: commits-earlier-terms', 'n1 commits entry 2: this breaks the rule, because it is from term 2'],
     ['adopted-value', '', 'the highest vote in the promises of n2, n3 is for X'],
     ['adopted-value', 'bug: own-value-always', 'n3 proposes Y in ballot (2, n3): this breaks the rule'],
-    ['blocked-participant', '', 'participant1 must wait for the outcome of 0.1.1: it voted yes'],
+    ['blocked-participant', '', 'participant1 must wait for the outcome of T1: it voted yes'],
   ])('in the example %s %s', (name, bug, sentence) => {
     expect(explained(`${example(name)}${bug}`)).toContain(sentence);
   });

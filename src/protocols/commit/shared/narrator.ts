@@ -1,4 +1,5 @@
 import type { Request } from '../../../models/client.js';
+import { transactionName } from '../../../text/transaction-name.js';
 import type { PicturedEvent, PicturedMessage } from '../../kit/picture.js';
 import { countOf, type PollRule, Polls } from '../../kit/polls.js';
 import type { Narrator, NarratorContext } from '../../kit/step-caption.js';
@@ -42,13 +43,15 @@ export function transactionNarrator({ trace = [], isShortExample }: NarratorCont
         weight: 2,
       };
     }
-    if (kind === 'transaction:begun') return { text: `${node} begins transaction ${followed}`, weight: 2 };
-    if (kind === 'transaction:committing') return { text: `${node} starts the vote on ${followed}`, weight: 2 };
+    if (kind === 'transaction:begun')
+      return { text: `${node} begins transaction ${transactionName(followed)}`, weight: 2 };
+    if (kind === 'transaction:committing')
+      return { text: `${node} starts the vote on ${transactionName(followed)}`, weight: 2 };
     if (kind === 'send' && message?.type === 'Vote')
-      return { text: `${node} votes ${message.vote} on ${followed}`, weight: 2 };
+      return { text: `${node} votes ${message.vote} on ${transactionName(followed)}`, weight: 2 };
     if (kind !== 'transaction:decided') return;
     return {
-      text: `${node} decides to ${event.outcome} ${followed}`,
+      text: `${node} decides to ${event.outcome} ${transactionName(followed)}`,
       tone: event.outcome === 'commit' ? 'good' : 'warn',
       weight: 2,
     };

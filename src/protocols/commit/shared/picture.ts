@@ -1,5 +1,6 @@
 import { entryOf } from '../../../collections/maps.js';
 import { plural } from '../../../text/quantities.js';
+import { transactionName } from '../../../text/transaction-name.js';
 import { DurableWrites } from '../../kit/durable-writes.js';
 import type {
   ClusterPainter,
@@ -117,7 +118,7 @@ class TransactionPainter implements ClusterPainter<State> {
     const rows = shown
       .sort((a, b) => a.number - b.number)
       .map((transaction) => [
-        transaction.name,
+        transactionName(transaction.name),
         this.marked(decisionOf(transaction), transaction, transaction.coordinator),
         ...participants.map(({ name }, index) =>
           this.marked(this.cellOf(transaction, name, doubts[index]!.includes(transaction)), transaction, name),
@@ -146,7 +147,7 @@ class TransactionPainter implements ClusterPainter<State> {
 
   private headlineOf(inDoubt: readonly string[]): ClusterPicture {
     if (this.inconsistent !== undefined) {
-      const detail = `${this.inconsistent.name} is both committed and aborted`;
+      const detail = `${transactionName(this.inconsistent.name)} is both committed and aborted`;
       return { headline: { text: 'the sites disagree', colour: 'bad' }, detail };
     }
     if (inDoubt.length === 0) return { headline: { text: 'no participant in doubt' } };
@@ -203,6 +204,7 @@ const recordLabels: Readonly<Record<LogRecord['record'], EntryLabel>> = {
 /** The picture of two-phase and three-phase commit. */
 export const commitPicture: PictureDefinition<State> = {
   epochName: 'incarnation',
+  formatText: transactionName,
   timers: ['Vote', 'Decision'],
   node({ role, status }) {
     const { inDoubt = [], open } = status!;
@@ -216,12 +218,17 @@ export const commitPicture: PictureDefinition<State> = {
   log: {
     name: 'log',
     legend: 'Start · Prepared · PreCommit · Commit · Abort · End',
-    entry: ({ record, transaction }: LogRecord) => ({ ...recordLabels[record], title: `${record} ${transaction}` }),
+    entry: ({ record, transaction }: LogRecord) => ({
+      ...recordLabels[record],
+      title: `${record} ${transactionName(transaction)}`,
+    }),
   },
   cluster: () => new TransactionPainter(),
   observation({ kind, outcome, transaction }) {
-    if (kind === 'transaction:doubted') return `is in doubt about ${transaction}`;
-    return kind === 'transaction:decided' ? `decides to ${outcome} ${transaction}` : undefined;
+    if (kind === 'transaction:begun') return `begins transaction ${transactionName(transaction)}`;
+    if (kind === 'transaction:committing') return `starts the vote on ${transactionName(transaction)}`;
+    if (kind === 'transaction:doubted') return `is in doubt about ${transactionName(transaction)}`;
+    return kind === 'transaction:decided' ? `decides to ${outcome} ${transactionName(transaction)}` : undefined;
   },
   narrators: (context) => [transactionNarrator(context)],
 };

@@ -1,4 +1,5 @@
 import { entryOf } from '../../../collections/maps.js';
+import { transactionName } from '../../../text/transaction-name.js';
 import {
   breach,
   type Explainer,
@@ -25,7 +26,8 @@ export function commitExplainers(context: ExplainerContext): readonly Explainer[
   return [perServer(create, context)];
 }
 
-export const decisionIn = ({ outcome, transaction }: PicturedEvent): string => `decides to ${outcome} ${transaction}`;
+export const decisionIn = ({ outcome, transaction }: PicturedEvent): string =>
+  `decides to ${outcome} ${transactionName(transaction)}`;
 
 function adoption(event: PicturedEvent, { from, message }: PicturedEvent): Reason {
   return step('adoption', decisionIn(event), `${from} reports the decision to ${(message as Decision).outcome}`);
@@ -71,7 +73,7 @@ class CoordinatorReasons {
       return notable('abandoned', 'abandons a decision', because);
     }
     if (label === 'mark abort-presumed') {
-      const action = `tells ${trigger!.from} to abort ${transactionOf(trigger!)}`;
+      const action = `tells ${trigger!.from} to abort ${transactionName(transactionOf(trigger!))}`;
       return notable('presumed abort', action, 'it knows nothing of the transaction, and presumes an abort');
     }
     if (label === 'transaction:begun') {
@@ -112,7 +114,7 @@ class CoordinatorReasons {
     if (this.recovered.get(transaction) !== outcome) return;
     this.recovered.delete(transaction);
     const because = `it found its ${outcome} record and no end record after the restart, so it tells ${recipientsOf(event, handler)}`;
-    return routine('recovery', `resends the decision to ${outcome} ${transaction}`, because);
+    return routine('recovery', `resends the decision to ${outcome} ${transactionName(transaction)}`, because);
   }
 
   private commit(action: string, { participants, votes }: Tally): Reason {
@@ -171,7 +173,7 @@ class ParticipantReasons {
         return;
       case 'mark order-outdated': {
         const because = `it has restarted since incarnation ${(trigger!.message as Execute).incarnation}, to which the request is addressed`;
-        return notable('outdated', `refuses to execute ${name}`, because);
+        return notable('outdated', `refuses to execute ${transactionName(name)}`, because);
       }
       case 'mark work-lost':
         if (part.order !== undefined && part.order.timeUs < this.restartedUs)
@@ -184,10 +186,14 @@ class ParticipantReasons {
         if (part.isDecided || part.askedUs === event.timeUs) return;
         part.askedUs = event.timeUs;
         const because = `${inDoubt(part)}, so it asks ${recipientsOf(event, handler)}`;
-        return wait('blocked', `must wait for the outcome of ${name}`, because);
+        return wait('blocked', `must wait for the outcome of ${transactionName(name)}`, because);
       }
       case 'mark both-in-doubt':
-        return wait('both in doubt', `cannot tell ${trigger!.from} the outcome of ${name}`, inDoubt(part));
+        return wait(
+          'both in doubt',
+          `cannot tell ${trigger!.from} the outcome of ${transactionName(name)}`,
+          inDoubt(part),
+        );
       case 'transaction:decided': {
         const reason = this.decide(event, part, handler);
         part.isDecided = true;
@@ -228,7 +234,7 @@ function inDoubt({ vote }: Part): string {
 }
 
 function voteOn(name: string, { vote, record, whyAborted = null }: Part): Reason {
-  const action = `votes ${vote} on ${name}`;
+  const action = `votes ${vote} on ${transactionName(name)}`;
   if (vote === 'no') return step('no', action, whyAborted);
   if (vote === 'read-only') return step('read-only', action, 'it has nothing to write');
   return step('yes', action, record === undefined ? null : `it has logged a ${record} record`);

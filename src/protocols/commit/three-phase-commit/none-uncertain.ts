@@ -1,6 +1,7 @@
 import { type PropertyDefinition, reportViolation } from '../../../checkers/property.js';
 import { eachOf } from '../../../sim/each-of.js';
 import type { NodeId } from '../../../sim/message.js';
+import { transactionName } from '../../../text/transaction-name.js';
 import type { TransactionId } from '../shared/messages.js';
 import { DecisionChecker } from '../shared/properties/decision-checker.js';
 import type { FirmDecision } from '../shared/properties/ledger.js';
@@ -36,7 +37,7 @@ class NoneUncertain extends DecisionChecker {
       this.context,
       [node, left],
       {
-        text: `transaction ${transaction}: ${this.nameOf(node)} committed while ${this.nameOf(left)}, which voted yes and stayed up, was still uncertain.`,
+        text: `transaction ${transactionName(transaction)}: ${this.nameOf(node)} committed while ${this.nameOf(left)}, which voted yes and stayed up, was still uncertain.`,
         transactions: [transaction],
       },
       atUs,

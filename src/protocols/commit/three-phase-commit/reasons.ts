@@ -1,4 +1,5 @@
 import { entryOf } from '../../../collections/maps.js';
+import { transactionName } from '../../../text/transaction-name.js';
 import {
   type Explainer,
   type ExplainerContext,
@@ -74,9 +75,13 @@ class PreCommitReasons {
         return;
       case 'send PreCommit':
         if (wasAwaited) return;
-        return routine('third phase', `sends PreCommit for ${name}`, `${namesOf(yesVotes)} voted yes`);
+        return routine('third phase', `sends PreCommit for ${transactionName(name)}`, `${namesOf(yesVotes)} voted yes`);
       case 'send DecisionRequest':
-        return wait('recovery', `asks for the outcome of ${name}`, 'it has restarted, and its log has no decision');
+        return wait(
+          'recovery',
+          `asks for the outcome of ${transactionName(name)}`,
+          'it has restarted, and its log has no decision',
+        );
       case 'transaction:decided':
         if (!wasAwaited || labelOf(trigger) === 'deliver Decision') return;
         return routine('commit', decisionIn(event), acknowledgements.describe());
@@ -119,13 +124,18 @@ class TerminationReasons {
     doubt.acknowledgements.follow(event);
     switch (label) {
       case 'deliver PreCommit':
-        if (leadsTo('append')) return routine('pre-commit', `pre-commits ${name}`, `${event.from} sent PreCommit`);
+        if (leadsTo('append'))
+          return routine('pre-commit', `pre-commits ${transactionName(name)}`, `${event.from} sent PreCommit`);
         if (doubt.abortLeader === undefined || doubt.isDecided || stateIn(name, handler) !== 'uncertain') return;
-        return notable('late pre-commit', `ignores PreCommit for ${name}`, `${doubt.abortLeader} has begun to abort`);
+        return notable(
+          'late pre-commit',
+          `ignores PreCommit for ${transactionName(name)}`,
+          `${doubt.abortLeader} has begun to abort`,
+        );
       case 'deliver PreAbort':
         if (doubt.isDecided || stateIn(name, handler) !== 'uncertain') return;
         doubt.abortLeader = event.from;
-        return routine('pre-abort', `acknowledges PreAbort for ${name}`, 'it is uncertain');
+        return routine('pre-abort', `acknowledges PreAbort for ${transactionName(name)}`, 'it is uncertain');
       case 'deliver State':
         doubt.states?.set(String(event.from), event.message as State);
         return;
@@ -137,7 +147,7 @@ class TerminationReasons {
         doubt.isLeading = true;
         if (outcome === 'abort') doubt.abortLeader = this.name;
         const because = `it is ${stateIn(name, handler) ?? 'in doubt'}, and ${reportsOf(doubt)}`;
-        return notable('termination', `leads the termination protocol to ${outcome} ${name}`, because);
+        return notable('termination', `leads the termination protocol to ${outcome} ${transactionName(name)}`, because);
       }
       case 'transaction:decided': {
         const { acknowledgements, isLeading } = doubt;
@@ -158,8 +168,12 @@ class TerminationReasons {
     const state = stateIn(name, handler) ?? 'in doubt';
     const reason =
       doubt.states === null
-        ? wait('inquiry', `asks all sites for their states in ${name}`, `it is ${state}, and has no decision`)
-        : wait('blocked', `must wait for the outcome of ${name}`, this.whyWaiting(doubt));
+        ? wait(
+            'inquiry',
+            `asks all sites for their states in ${transactionName(name)}`,
+            `it is ${state}, and has no decision`,
+          )
+        : wait('blocked', `must wait for the outcome of ${transactionName(name)}`, this.whyWaiting(doubt));
     doubt.askedUs = timeUs;
     doubt.states = new Map();
     return reason;

@@ -26,7 +26,7 @@ it('the report names the participant and the transaction that remain in doubt', 
   expect(withRetries(2).result.violations).toMatchObject([
     {
       property: 'ac5-termination',
-      message: expect.stringContaining('participant2 has been in doubt about transaction 0.1.1'),
+      message: expect.stringContaining('participant2 has been in doubt about transaction T1'),
     },
   ]);
 });

@@ -2,6 +2,7 @@ import type { PropertyContext, PropertyDefinition } from '../../../../checkers/p
 import { reportViolation } from '../../../../checkers/property.js';
 import type { Hears, Listener } from '../../../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../../../sim/message.js';
+import { transactionName } from '../../../../text/transaction-name.js';
 import type { TransactionId } from '../messages.js';
 import type { Begun, Decided } from '../observations.js';
 import { DECIDED, Ledger } from './ledger.js';
@@ -60,7 +61,7 @@ export class AbortValidity
     if (outcome === 'commit' || this.lastTroubleUs >= begun.atUs || this.ledger.isRefused(transaction)) return;
     reportViolation(this.context, [node], {
       text:
-        `${this.context.world.nameOf(node)} aborted transaction ${transaction}, although no participant voted no and there was no ` +
+        `${this.context.world.nameOf(node)} aborted transaction ${transactionName(transaction)}, although no participant voted no and there was no ` +
         'crash, message loss or timeout after it began.',
       transactions: [transaction],
     });

@@ -1,5 +1,6 @@
 import { type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
 import { instant } from '../../../../text/quantities.js';
+import { transactionName } from '../../../../text/transaction-name.js';
 import { DecisionChecker } from './decision-checker.js';
 import { DECIDED, type FirmDecision } from './ledger.js';
 
@@ -15,7 +16,10 @@ class AtomicAgreement extends DecisionChecker {
     reportViolation(
       this.context,
       [other.node, decision.node],
-      { text: `transaction ${entry.transaction}: ${one}, but ${two}.`, transactions: [entry.transaction] },
+      {
+        text: `transaction ${transactionName(entry.transaction)}: ${one}, but ${two}.`,
+        transactions: [entry.transaction],
+      },
       decision.atUs,
       () => [...this.momentsOf(other), ...this.momentsOf(decision)],
     );

@@ -3,6 +3,7 @@ import type { Log } from '../../../../sim/disk/disk-types.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { NodeId } from '../../../../sim/message.js';
+import { transactionName } from '../../../../text/transaction-name.js';
 import type { CoordinatorRecord, ParticipantRecord } from '../records.js';
 
 /**
@@ -24,7 +25,7 @@ class AppliedIsCommitted implements Listener {
     const { transaction, record } = this.logs[node].at(index)!;
     if (record === 'commit' || record === 'committed-alone') return;
     reportViolation(this.context, [node], {
-      text: `transaction ${transaction} was applied on ${world.nameOf(node)}, but its log record is "${record}", not "commit".`,
+      text: `transaction ${transactionName(transaction)} was applied on ${world.nameOf(node)}, but its log record is "${record}", not "commit".`,
       transactions: [transaction],
     });
   }

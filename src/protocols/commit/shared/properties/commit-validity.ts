@@ -1,4 +1,5 @@
 import { type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
+import { transactionName } from '../../../../text/transaction-name.js';
 import { DecisionChecker } from './decision-checker.js';
 import { DECIDED, type FirmDecision } from './ledger.js';
 
@@ -20,7 +21,7 @@ class CommitValidity extends DecisionChecker {
       this.context,
       [node, ...against],
       {
-        text: `${this.nameOf(node)} committed transaction ${transaction}, but ${reasons.join(' and ')}.`,
+        text: `${this.nameOf(node)} committed transaction ${transactionName(transaction)}, but ${reasons.join(' and ')}.`,
         transactions: [transaction],
       },
       atUs,

@@ -2,6 +2,7 @@ import { type PropertyContext, type PropertyDefinition, reportViolation } from '
 import { eachOf } from '../../../../sim/each-of.js';
 import type { Hears, Listener } from '../../../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../../../sim/message.js';
+import { transactionName } from '../../../../text/transaction-name.js';
 import type { TransactionId } from '../messages.js';
 import type { Accessed, Decided } from '../observations.js';
 import type { AfterImages, ParticipantRecord } from '../records.js';
@@ -61,8 +62,8 @@ class LockedUntilDecided
         [node],
         {
           text:
-            `on ${world.nameOf(node)}, transaction ${transaction} ${mode === 'read' ? 'read' : 'wrote'} ${account} while transaction ` +
-            `${other.transaction} was prepared to write that account and was still undecided.`,
+            `on ${world.nameOf(node)}, transaction ${transactionName(transaction)} ${mode === 'read' ? 'read' : 'wrote'} ${account} while transaction ` +
+            `${transactionName(other.transaction)} was prepared to write that account and was still undecided.`,
           transactions: [transaction, other.transaction],
         },
         world.now(),

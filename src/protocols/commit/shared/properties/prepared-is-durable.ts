@@ -1,6 +1,7 @@
 import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Message, NodeId } from '../../../../sim/message.js';
+import { transactionName } from '../../../../text/transaction-name.js';
 import type { TransactionId, Vote } from '../messages.js';
 import type { ParticipantRecord } from '../records.js';
 
@@ -21,7 +22,7 @@ class PreparedIsDurable implements Listener {
     const name = this.context.world.nameOf(from);
     reportViolation(this.context, [from], {
       text:
-        `${name} voted yes on transaction ${sent.transaction} before its prepare record was durable, ` +
+        `${name} voted yes on transaction ${transactionName(sent.transaction)} before its prepare record was durable, ` +
         'so it would be unable to commit after a crash.',
       transactions: [sent.transaction],
     });

@@ -2,6 +2,7 @@ import type { Moment, PropertyContext, PropertyDefinition } from '../../../../ch
 import { eachOf } from '../../../../sim/each-of.js';
 import type { Hears, Listener } from '../../../../sim/listening/listener.js';
 import type { NodeId } from '../../../../sim/message.js';
+import { transactionName } from '../../../../text/transaction-name.js';
 import type { TransactionId } from '../messages.js';
 import type { Accessed, Decided } from '../observations.js';
 import { DECIDED, Ledger } from './ledger.js';
@@ -169,9 +170,10 @@ class Serializable implements Listener, Hears<'transaction:accessed', Accessed>,
   }
 }
 
-function describeConflict({ transaction: earlier }: Conflicting, conflict: Conflict): string {
+function describeConflict({ transaction }: Conflicting, conflict: Conflict): string {
   const { account, kind } = conflict;
-  const later = conflict.later.transaction;
+  const earlier = transactionName(transaction);
+  const later = transactionName(conflict.later.transaction);
   if (kind === 'wr') return `${later} read account ${account} after ${earlier} wrote it`;
   if (kind === 'ww') return `${later} overwrote account ${account} after ${earlier}`;
   return `${earlier} read account ${account} before ${later} wrote it`;

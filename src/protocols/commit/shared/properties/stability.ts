@@ -1,5 +1,6 @@
 import { type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
 import { instant } from '../../../../text/quantities.js';
+import { transactionName } from '../../../../text/transaction-name.js';
 import { DecisionChecker } from './decision-checker.js';
 import { DECIDED, type FirmDecision } from './ledger.js';
 
@@ -15,7 +16,7 @@ class Stability extends DecisionChecker {
       [node],
       {
         text:
-          `${name} decided at ${instant(first.atUs)} to ${first.outcome} transaction ${entry.transaction}, ` +
+          `${name} decided at ${instant(first.atUs)} to ${first.outcome} transaction ${transactionName(entry.transaction)}, ` +
           `but at ${instant(atUs)} it decided to ${outcome} it.`,
         transactions: [entry.transaction],
         timesUs: [first.atUs, atUs],

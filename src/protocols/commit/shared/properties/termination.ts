@@ -7,6 +7,7 @@ import type { Hears } from '../../../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../../../sim/message.js';
 import type { World } from '../../../../sim/world.js';
 import { instant } from '../../../../text/quantities.js';
+import { transactionName } from '../../../../text/transaction-name.js';
 import type { TransactionId } from '../messages.js';
 import type { Begun, Decided } from '../observations.js';
 import type { ParticipantRecord } from '../records.js';
@@ -146,7 +147,7 @@ export class Termination
     if (late.length > 0) {
       const descriptions = late.map(
         ({ node, transaction, sinceUs }) =>
-          `${this.world.nameOf(node)} has been in doubt about transaction ${transaction} since ${instant(sinceUs)}`,
+          `${this.world.nameOf(node)} has been in doubt about transaction ${transactionName(transaction)} since ${instant(sinceUs)}`,
       );
       const topics = {
         transactions: late.map(({ transaction }) => transaction),
