@@ -52,8 +52,8 @@ function causesOf({ fromUs, lengthUs }: ClientOutage, run: ObservedRun, sealed: 
 }
 
 /** The metrics count from the first ballot, so they do not show that no proposer started for a long time. */
-function lateDecisionOf({ scenario, observers, withoutMetrics }: ObservedRun): Microseconds | null {
-  if (withoutMetrics || scenario.protocol.ballots === undefined) return null;
+function lateDecisionOf({ scenario, observers }: ObservedRun): Microseconds | null {
+  if (observers.recorder === null || scenario.protocol.ballots === undefined) return null;
   const { firstBallotUs, decidedUs } = ballotsBeforeDecision(observers.measurement.context);
   return firstBallotUs !== null && firstBallotUs >= scenario.expect.outageThresholdUs ? decidedUs : null;
 }
