@@ -38,7 +38,7 @@ const source = `
   export { ScenarioGenerator } from './src/features/hunt/generate/scenario-generator.js';
   export { isVacuous } from './src/features/hunt/generate/tally.js';
   export { DEFAULT_GENERATOR } from './src/features/hunt/generators.js';
-  export { allowEngineFlags, tuneEngine } from './src/platform/pool/engine.js';
+  export { allowEngineFlags, tuneEngine } from './src/environment/engine.js';
   export { withoutPause } from './src/runner/turns.js';
   export { defaultRegistry } from './src/programs/default-registry.js';
 `;

@@ -21,6 +21,8 @@ export const TESTED_IN = Object.entries({
   'scenarios/': ['test/scenario/', RELEASED_HASHES],
   'systems/': ['test/programs/native/systems.'],
   'web/': ['test/page/'],
+  'src/cli-kit/': ['test/cli/'],
+  'src/environment/': ['test/platform/'],
   'src/features/check/': ['test/cli/check', 'test/platform/check.'],
   'src/features/compare/': ['test/cli/gate/', 'test/platform/compare.'],
   'src/features/explore/': ['test/explorer/', 'test/cli/explore.'],
@@ -28,6 +30,8 @@ export const TESTED_IN = Object.entries({
   'src/features/labs/': ['test/platform/labs/'],
   'src/features/lessons/': ['test/lessons/', 'test/cli/learn.'],
   'src/jobs/': ['test/runner/', 'test/cli/shrink.'],
+  'src/jobs/programs/': ['test/programs/'],
+  'src/platform/maelstrom/': ['test/programs/maelstrom/'],
   'src/protocols/': ['test/conformance/'],
 });
 

@@ -1,6 +1,5 @@
 import * as linearizability from '../checkers/linearizability/index.js';
 import * as transactions from '../checkers/transactions/index.js';
-import { withReconciledThreshold } from '../compat/outage-threshold.js';
 import * as metrics from '../metrics/metric.js';
 import * as intervals from '../metrics/statistics/intervals.js';
 import * as models from '../models/registry.js';
@@ -12,6 +11,7 @@ import * as report from '../report/index.js';
 import * as determinism from '../runner/checks/determinism.js';
 import * as runs from '../runner/run.js';
 import * as scenarios from '../scenario/index.js';
+import { withReconciledThreshold } from '../scenario/outage-threshold.js';
 import type { Scenario } from '../scenario/scenario.js';
 import * as hash from '../sim/hash.js';
 import * as distributions from '../sim/random/distributions.js';

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { forwardSlashes } from '../platform/files/files.js';
-import { packageRoot } from '../platform/files/package-root.js';
+import { forwardSlashes } from '../environment/files.js';
+import { packageRoot } from '../environment/package-root.js';
 
 /**
  * Returns the location of the JSON Schema for editors. If the enclosing project has splitbrain installed, the location

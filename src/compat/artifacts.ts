@@ -1,6 +1,6 @@
+import { formerDefaultsOf } from '../scenario/former-defaults.js';
 import type { Override } from '../scenario/load.js';
 import type { Scenario } from '../scenario/scenario.js';
-import { formerDefaultsOf } from './defaults.js';
 
 /**
  * The fields that say which defaults the run of an artifact had. Its `tool.version` does not, because a run that is

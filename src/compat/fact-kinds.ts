@@ -1,5 +1,5 @@
 // Earlier releases had a kind of fact for each way in which a service can stop. Those are now symptoms of fewer kinds.
-import type { RunFact, Symptom } from '../runner/run-result.js';
+import type { Symptom } from '../verdicts/fact-details.js';
 import type { FactKind } from '../verdicts/table.js';
 
 interface Successor {
@@ -26,8 +26,13 @@ export function currentKind(kind: FactKind | FormerKind): FactKind {
   return successorOf(kind)?.kind ?? (kind as FactKind);
 }
 
+interface NamedFact {
+  readonly kind: FactKind | FormerKind;
+  readonly symptom?: Symptom | undefined;
+}
+
 /** Returns the names under which a JSON report lists a fact, so that a script finds it by its former name too. */
-export function withFormerName(fact: RunFact): readonly string[] {
+export function withFormerName(fact: NamedFact): readonly string[] {
   const { kind, symptom } = fact;
   const successors: readonly (readonly [string, Successor])[] = Object.entries(SUCCESSORS);
   const former = successors.find(([, each]) => symptom !== undefined && each.kind === kind && each.symptom === symptom);

@@ -1,6 +1,6 @@
 // Adds to a stored report what later releases record, so that its readers know only today's fields. Every step fills in
 // only what is missing, and leaves a malformed field to the validation that follows.
-import type { FactSubject } from '../runner/run-result.js';
+import type { FactSubject } from '../verdicts/fact-details.js';
 import { successorOf } from './fact-kinds.js';
 import type { Stored } from './stored-format.js';
 

@@ -1,5 +1,5 @@
-import type { FormerDefaultsFlags } from '../compat/defaults.js';
-import { hostOf } from '../plugin/host-of.js';
+import type { FormerDefaultsFlags } from '../scenario/former-defaults.js';
+import { loaderOf } from '../scenario/host-loader.js';
 import type { Override } from '../scenario/load.js';
 import type { Registry } from '../scenario/registry.js';
 import { registryWith } from '../scenario/registry-with.js';
@@ -53,7 +53,7 @@ export interface Subject extends SubjectOrigin {
 
 export function subjectOf(scenario: Scenario, { source, changes, index }: SubjectOrigin, isUserCode: boolean): Subject {
   const { protocol, variant } = scenario;
-  const host = hostOf(protocol);
+  const host = loaderOf(protocol);
   const registry = { ...registryWith([protocol], protocol, undefined, host.programsOf?.(scenario)), plugins: [host] };
   let document: Document | null = null;
   return {

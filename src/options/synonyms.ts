@@ -1,5 +1,5 @@
 import { appendTo } from '../collections/maps.js';
-import { editDistance, nearest } from './nearest.js';
+import { editDistance, nearest } from '../text/nearest.js';
 
 /**
  * Synonyms for each name, as used by Jepsen, Chaos Mesh, Toxiproxy, netem and the literature. Case, `-` and `_` are

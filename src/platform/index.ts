@@ -7,6 +7,7 @@
 // The public types include the fields that this module adds to them.
 import '../programs/scenario/support.js';
 
+export { reloadProtocols } from '../environment/load-settings.js';
 export {
   type CheckHistoryOptions,
   type CheckHistoryReport,
@@ -30,7 +31,6 @@ export type { GradeReport, ScenarioGrade, StageGrade, SubmissionGrade } from '..
 export { NothingSelected, UsageError } from '../options/usage-error.js';
 export type { Comparison, MetricComparison, ScenarioComparison } from '../report/results/comparison.js';
 export type { ValidatedFile, ValidationProblem, ValidationResult } from '../report/validation.js';
-export { reloadProtocols } from './load/load-settings.js';
 export { type InlineScenario, InvalidScenarioError, type ScenarioInput } from './load/select.js';
 export { type MergeOptions, merge } from './operations/merge.js';
 export type { CommonOptions, TimeBudget } from './operations/options.js';

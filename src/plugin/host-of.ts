@@ -1,6 +1,4 @@
-import type { ProtocolDefinition } from '../protocols/kit/definition.js';
-import { NODE_CLASSES } from './capabilities.js';
-import type { HostPlugin } from './host-plugin.js';
+import { type HostCapabilities, NODE_CLASSES } from './capabilities.js';
 
 /**
  * The key under which a loaded definition carries its host. Object spread copies it, and it cannot collide with a field
@@ -9,24 +7,21 @@ import type { HostPlugin } from './host-plugin.js';
 const HOST = Symbol.for('splitbrain.host');
 
 interface Hosted {
-  readonly [HOST]?: HostPlugin;
+  readonly [HOST]?: HostCapabilities;
 }
 
-/** Returns the host of a protocol's nodes. Without a plugin, they are node classes. */
-export function hostOf(protocol: object): HostPlugin {
+/**
+ * Returns the host of a protocol's nodes. Without a plugin, they are node classes. `loaderOf` and `pluginOf` return the
+ * same object, with the methods that the higher layers call.
+ */
+export function hostOf(protocol: object): HostCapabilities {
   return (protocol as Hosted)[HOST] ?? NODE_CLASSES;
 }
 
-export function withHost<Definition extends object>(definition: Definition, host: HostPlugin): Definition {
-  return { ...definition, [HOST]: host };
+export function hasHost(protocol: object): boolean {
+  return hostOf(protocol) !== NODE_CLASSES;
 }
 
-/** Gives a definition the host that it asks for. Returns the same object if it has a host already, or asks for none. */
-export function withSelectedHost(
-  definition: ProtocolDefinition,
-  plugins: readonly HostPlugin[] = [],
-): ProtocolDefinition {
-  if (hostOf(definition) !== NODE_CLASSES) return definition;
-  const host = plugins.find((plugin) => plugin.isSelectedBy?.(definition));
-  return host === undefined ? definition : withHost(definition, host);
+export function withHost<Definition extends object>(definition: Definition, host: HostCapabilities): Definition {
+  return { ...definition, [HOST]: host };
 }

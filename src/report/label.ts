@@ -1,4 +1,5 @@
 import { hostOf } from '../plugin/host-of.js';
+import type { HostPlugin } from '../runner/host-plugin.js';
 import type { ExpectationResult } from '../runner/result.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { printable } from '../text/display.js';
@@ -16,5 +17,6 @@ export function isAssertionResult({ kind, name }: Pick<ExpectationResult, 'kind'
 
 /** Returns a label for the code that the nodes run, which is normally the protocol's name. */
 export function codeLabelOf(protocol: Scenario['protocol']): string {
-  return hostOf(protocol).labelOf?.(protocol) ?? protocol.name;
+  const host: HostPlugin = hostOf(protocol);
+  return host.labelOf?.(protocol) ?? protocol.name;
 }

@@ -19,6 +19,7 @@ import { Client, type Contacts } from '../workloads/client.js';
 import { CommandClient } from '../workloads/command-client.js';
 import { MaelstromClient, scheduleOf } from '../workloads/maelstrom/client.js';
 import { OpenClient } from '../workloads/open-client.js';
+import { pluginOf } from './host-plugin.js';
 import { StepClient } from './steps/step-client.js';
 
 /** Builds the simulation of one run: its servers, clients and links. */
@@ -97,7 +98,7 @@ function serverPlan(scenario: Scenario, server: ServerPlan, index: number, copie
   return {
     ...{ name, role: start, plays, node: own, options: optionsFor(scenario, server), capacity, lies, joins, copies },
     isClient: scenario.clients.from?.includes(name) ?? false,
-    ...hostOf(protocol).startPlanOf?.(scenario, server),
+    ...pluginOf(protocol).startPlanOf?.(scenario, server),
   };
 }
 

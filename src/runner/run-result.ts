@@ -5,6 +5,7 @@ import type { Sample } from '../metrics/metric.js';
 import type { MayStop } from '../scenario/scenario.js';
 import type { PendingTimer } from '../sim/time/timers.js';
 import type { Status } from '../sim/world.js';
+import type { FactSubject, Symptom } from '../verdicts/fact-details.js';
 import type { FactKind } from '../verdicts/table.js';
 import type { Verdict } from '../verdicts/verdicts.js';
 import type { HistoryEvent } from '../workloads/history.js';
@@ -117,13 +118,6 @@ export interface RunResult {
 }
 
 export type Extent = 'everything' | 'type' | 'key' | 'client';
-
-export const SYMPTOMS = ['unconfirmed', 'rejected', 'no-result', 'stopped', 'silent-server'] as const;
-export type Symptom = (typeof SYMPTOMS)[number];
-
-/** The type of thing that a fact names in its field `property`. */
-export const SUBJECTS = ['property', 'callback', 'fault', 'node', 'role', 'excuse', 'metric', 'run'] as const;
-export type FactSubject = (typeof SUBJECTS)[number];
 
 export interface IdleCheck {
   readonly property: string;

@@ -1,7 +1,7 @@
-import { formerDefaultsOf } from '../compat/defaults.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 import type { Preset } from '../protocols/presets/preset.js';
 import type { Microseconds } from '../sim/message.js';
+import { formerDefaultsOf } from './former-defaults.js';
 import { type Demands, type Phases, phasesOf } from './phases.js';
 import { withOwnAllowance } from './recovery-allowance.js';
 import type { EventuallyExpectation, Scenario } from './scenario.js';
@@ -14,7 +14,7 @@ type Window = Pick<EventuallyExpectation, 'withinUs'> & { readonly graceUs?: Mic
 
 /**
  * How the loader fills in what a scenario leaves out. A seed's run depends on these choices, so a stored run is loaded
- * with those of its own release. To change one, copy its present form to `compat/defaults.ts` first.
+ * with those of its own release. To change one, copy its present form to `scenario/former-defaults.ts` first.
  */
 export interface Defaults {
   /** Adds what the protocol says about the time that it needs to recover. */

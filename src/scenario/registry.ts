@@ -1,8 +1,8 @@
 import type { FaultDefinition } from '../faults/definition.js';
 import type { Metric } from '../metrics/metric.js';
-import type { HostPlugin } from '../plugin/host-plugin.js';
 import type { GoBuild, ProtocolDefinition } from '../protocols/kit/definition.js';
 import type { WorkloadDefinition } from '../workloads/workload.js';
+import type { HostLoader } from './host-loader.js';
 
 /** Information about the file from which a protocol was loaded. */
 export interface CustomFile {
@@ -36,7 +36,7 @@ export interface Registry {
    */
   readonly programs?: Programs | undefined;
   /** @internal The hosts of real programs. Without them, only scenarios of node classes can be loaded. */
-  readonly plugins?: readonly HostPlugin[];
+  readonly plugins?: readonly HostLoader[];
 }
 
 /** The information needed to validate a scenario that runs external programs. The host of servers adds a field. */

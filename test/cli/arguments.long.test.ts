@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type CommandOutcome, exitCodeOf } from '../../src/cli/exit-code.js';
-import { parseReporters } from '../../src/cli/reporters.js';
+import { type CommandOutcome, exitCodeOf } from '../../src/cli-kit/exit-code.js';
+import { parseReporters } from '../../src/cli-kit/reporters.js';
 import { eachSeed, parseShard, selectSeeds } from '../../src/jobs/seeds/seeds.js';
 import { UsageError } from '../../src/options/usage-error.js';
 import { parseOverride } from '../../src/platform/load/changes.js';

@@ -4,10 +4,10 @@ import { catalogue, kinds } from '../../src/cli/catalogue.js';
 import { explainCommand } from '../../src/cli/commands/explain.js';
 import { listCommand } from '../../src/cli/commands/list.js';
 import { glossaryTerms } from '../../src/cli/glossary.js';
-import { print } from '../../src/cli/terminal/terminal.js';
+import { print } from '../../src/cli-kit/terminal.js';
 import type { UsageError } from '../../src/options/usage-error.js';
 
-vi.mock('../../src/cli/terminal/terminal.js', async (original) => ({ ...(await original<object>()), print: vi.fn() }));
+vi.mock('../../src/cli-kit/terminal.js', async (original) => ({ ...(await original<object>()), print: vi.fn() }));
 afterEach(() => vi.mocked(print).mockClear());
 
 async function explain(name: string, protocol?: string): Promise<string> {

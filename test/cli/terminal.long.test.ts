@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { finalLine, progressLine, spokenSeconds } from '../../src/cli/sweep/progress.js';
-import { columnsOf, decideColour } from '../../src/cli/terminal/terminal.js';
+import { finalLine, progressLine, spokenSeconds } from '../../src/cli-kit/progress.js';
+import { columnsOf, decideColour } from '../../src/cli-kit/terminal.js';
 import { paragraph } from '../../src/report/terminal/text.js';
 
 describe('decideColour', () => {

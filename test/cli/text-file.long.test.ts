@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { readText, TextReader } from '../../src/platform/files/text-file.js';
+import { readText, TextReader } from '../../src/environment/text-file.js';
 import { passing, splitbrain, temporaryDirectory } from './binary.js';
 
 const text = 'scenario: a\r\nabout: naïve 日本 😀\r\nprotocol: raft\r\n';

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { exitCode } from '../../src/cli/exit-code.js';
+import { exitCode } from '../../src/cli-kit/exit-code.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { table } from '../tidy/directories.js';
@@ -121,11 +121,7 @@ describe('docs/internals/architecture.md', () => {
 
   it('shows the import rules', () => {
     const listed = new Map(rows(section(text, 'Directories')).map(([directory, , imports]) => [directory, imports!]));
-    expect([...listed.keys()].sort()).toEqual(
-      Object.keys(table)
-        .filter((directory) => directory !== '')
-        .sort(),
-    );
+    expect([...listed.keys()]).toEqual(Object.keys(table).filter((directory) => directory !== ''));
     for (const directory of ['sim', 'models', 'protocols', 'faults', 'workloads', 'checkers', 'metrics', 'scenario']) {
       const { directories, types } = table[directory]!;
       const parts = [directories.join(', '), types.length === 0 ? '' : `types of ${types.join(', ')}`];

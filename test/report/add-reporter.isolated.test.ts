@@ -1,7 +1,7 @@
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { catalogue } from '../../src/cli/catalogue.js';
-import { parseReporters } from '../../src/cli/reporters.js';
-import { Reporting } from '../../src/cli/reporting.js';
+import { parseReporters } from '../../src/cli-kit/reporters.js';
+import { Reporting } from '../../src/cli-kit/reporting.js';
 import { writeCheckReports } from '../../src/features/check/cli/check-output.js';
 import { Stop } from '../../src/platform/pool/stop.js';
 import { plainPainter, type Reporter, reporters } from '../../src/report/index.js';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { nearest } from '../../src/options/nearest.js';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { loadScenarios } from '../../src/scenario/load.js';
 import { sentences } from '../../src/scenario/text/frame.js';
+import { nearest } from '../../src/text/nearest.js';
 
 const registry = defaultRegistry();
 

@@ -10,104 +10,73 @@ interface Permissions {
   readonly packages: readonly string[];
 }
 
-/** The simulator, which knows real programs only through `plugin`. */
+/** The directories that load, run and report a scenario. They import nothing from `programs`. */
 export const simulator = [
-  'text',
-  'options',
-  'verdicts',
-  'compat',
-  'sim',
-  'models',
-  'plugin',
-  'protocols',
-  'faults',
-  'workloads',
-  'checkers',
-  'metrics',
-  'scenario',
-  'runner',
-  'report',
+  ...['text', 'verdicts', 'sim', 'options', 'models', 'plugin', 'faults', 'workloads', 'checkers', 'metrics'],
+  ...['protocols', 'scenario', 'compat', 'runner', 'report'],
 ];
 
-const everyDirectory = [...simulator, 'programs'];
+const below = (directory: string): readonly string[] => simulator.slice(0, simulator.indexOf(directory));
+
+const withPrograms = [...simulator, 'programs'];
+const withPlatform = [...withPrograms, 'environment', 'jobs', 'platform'];
 
 /** The directories that every other directory may import. */
 const SHARED = ['collections', 'invariants', 'text'];
 
-/** The allowed dependencies between directories. A directory may always import from itself and from `SHARED`. */
+/**
+ * The allowed dependencies between directories, lowest first. A row names only earlier rows, so the imports have no
+ * cycle. A directory may also import from itself, and from the earlier rows of `SHARED`.
+ */
 export const table: Readonly<Record<string, Permissions>> = {
   collections: { directories: [], types: [], packages: [] },
   invariants: { directories: [], types: [], packages: [] },
   text: { directories: [], types: [], packages: [] },
   verdicts: { directories: [], types: [], packages: [] },
+  sim: { directories: [], types: [], packages: ['seedrandom'] },
   options: { directories: [], types: ['sim'], packages: [] },
-  compat: { directories: ['options'], types: ['verdicts', 'sim', 'scenario', 'runner'], packages: [] },
-  sim: { directories: ['options'], types: [], packages: ['seedrandom'] },
   models: { directories: [], types: [], packages: [] },
-  // An interface names the types of the code that calls it.
-  plugin: { directories: [], types: simulator, packages: [] },
+  plugin: { directories: [], types: ['sim'], packages: [] },
+  faults: { directories: ['options', 'sim'], types: [], packages: [] },
+  workloads: { directories: ['options', 'sim', 'models'], types: [], packages: [] },
+  checkers: { directories: ['options', 'models', 'workloads'], types: ['sim'], packages: [] },
+  metrics: { directories: ['options', 'models', 'plugin', 'workloads'], types: ['sim'], packages: [] },
   protocols: {
     directories: ['options', 'sim', 'models', 'plugin', 'checkers'],
     types: ['metrics', 'workloads'],
     packages: [],
   },
-  faults: { directories: ['options', 'sim'], types: [], packages: [] },
-  workloads: { directories: ['options', 'sim', 'models'], types: [], packages: [] },
-  checkers: { directories: ['options', 'models', 'workloads'], types: ['sim'], packages: [] },
-  metrics: { directories: ['options', 'models', 'plugin', 'workloads'], types: ['sim'], packages: [] },
   scenario: {
-    directories: [
-      'options',
-      'compat',
-      'sim',
-      'models',
-      'protocols',
-      'plugin',
-      'faults',
-      'workloads',
-      'checkers',
-      'metrics',
-    ],
+    directories: ['options', 'sim', 'models', 'protocols', 'plugin', 'faults', 'workloads', 'checkers', 'metrics'],
     types: [],
     packages: ['yaml'],
   },
-  runner: {
-    directories: [
-      'options',
-      'compat',
-      'sim',
-      'models',
-      'protocols',
-      'plugin',
-      'faults',
-      'workloads',
-      'checkers',
-      'metrics',
-      'scenario',
-      'verdicts',
-    ],
-    types: [],
-    packages: [],
-  },
+  compat: { directories: ['options', 'scenario'], types: ['verdicts'], packages: [] },
+  runner: { directories: below('runner'), types: [], packages: [] },
   report: {
     directories: ['verdicts', 'compat', 'plugin', 'faults', 'metrics'],
-    types: simulator,
+    types: below('report'),
     packages: ['cli-table3'],
+  },
+  environment: {
+    directories: ['options'],
+    types: [],
+    packages: ['yaml', 'es-module-lexer', 'picomatch', 'esbuild', 'acorn', 'acorn-walk', 'get-tsconfig'],
   },
   // programs.ts has the rules within this directory.
   programs: {
-    directories: [...everyDirectory, 'jobs', 'platform'],
+    directories: [...simulator, 'environment'],
     types: [],
     packages: [
       ...['buffer', '@jridgewell', '@noble', 'events', 'pako', 'web-streams-polyfill'],
       ...['yaml', 'es-module-lexer', 'picomatch', 'esbuild', 'acorn', 'acorn-walk', 'get-tsconfig'],
     ],
   },
-  picture: { directories: everyDirectory, types: [], packages: ['valibot'] },
-  jobs: { directories: everyDirectory, types: [], packages: ['yaml'] },
-  api: { directories: everyDirectory, types: [], packages: [] },
+  picture: { directories: withPrograms, types: [], packages: ['valibot'] },
+  jobs: { directories: withPrograms, types: [], packages: ['yaml'] },
+  api: { directories: withPrograms, types: [], packages: [] },
   platform: {
-    directories: [...everyDirectory, 'jobs'],
+    directories: [...withPrograms, 'environment', 'jobs'],
     types: [],
     packages: [
       'yaml',
@@ -123,19 +92,25 @@ export const table: Readonly<Record<string, Permissions>> = {
       'get-tsconfig',
     ],
   },
-  cli: {
-    directories: [...everyDirectory, 'jobs', 'platform'],
-    types: [],
-    packages: ['commander', 'chalk', 'yaml'],
-  },
+  'cli-kit': { directories: withPlatform, types: [], packages: ['commander', 'chalk'] },
   // features.ts has the rules within and between features.
   features: {
-    directories: [...everyDirectory, 'picture', 'jobs', 'platform', 'cli'],
+    directories: [...withPlatform, 'picture', 'cli-kit'],
     types: [],
     packages: ['commander', 'esbuild', 'marked', 'valibot', 'yaml'],
   },
+  cli: { directories: [...withPlatform, 'cli-kit', 'features'], types: [], packages: ['commander', 'yaml'] },
   '': { directories: [], types: [], packages: [] },
 };
+
+/** The only files that import upwards: they list the tools for the export `splitbrain/node` and for the workers. */
+const TOOL_REGISTRIES = ['src/platform/index.ts', 'src/platform/pool/jobs.ts'];
+
+/** Whether the row of a directory precedes that of another. */
+export function isBelow(directory: string, other: string): boolean {
+  const order = Object.keys(table);
+  return order.slice(0, order.indexOf(other)).includes(directory);
+}
 
 /** Reports imports that the table does not allow. */
 export function checkImports({ path, text }: Source): readonly Finding[] {
@@ -169,7 +144,7 @@ export function checkHostKinds({ path, text }: Source): readonly Finding[] {
     .map((match) => ({
       path,
       line: lineAt(text, match.index),
-      advice: `instead of ${match[0]}, use a capability or a method of the host (src/plugin/host-plugin.ts)`,
+      advice: `instead of ${match[0]}, use a capability or a method of the host (src/runner/host-plugin.ts)`,
     }));
 }
 
@@ -184,7 +159,13 @@ function importsOf(text: string): readonly Import[] {
   // Match static imports and re-exports, and then `import('…')` as an expression or a type.
   const statement = /^\s*(?:import|export)\s(type\s)?(?:[^'";]*\sfrom\s)?\s*'([^']+)'/gm;
   const call = /\bimport\(\s*'([^']+)'\s*\)(\.\w)?/g;
+  const augmentation = /^declare module '(\.[^']+)'/gm;
   return [
+    ...[...code.matchAll(augmentation)].map((match) => ({
+      specifier: match[1]!,
+      typeOnly: true,
+      line: lineAt(text, match.index),
+    })),
     ...[...code.matchAll(statement)].map((match) => ({
       specifier: match[2]!,
       typeOnly: match[1] !== undefined,
@@ -199,9 +180,10 @@ function importsOf(text: string): readonly Import[] {
 }
 
 function adviseFile(path: string, target: string, typeOnly: boolean, permissions: Permissions): string | null {
-  if (directoryOf(target) === 'features') return adviseFeature(path, target) ?? adviseLayer(path, target);
+  if (TOOL_REGISTRIES.includes(path) && directoryOf(target) === 'features') return adviseLayer(path, target);
   return (
     adviseDirectory(directoryOf(path), directoryOf(target), typeOnly, permissions) ??
+    adviseFeature(path, target) ??
     adviseLayer(path, target) ??
     advisePrograms(path, target, typeOnly)
   );
@@ -213,12 +195,16 @@ function adviseDirectory(
   typeOnly: boolean,
   permissions: Permissions,
 ): string | null {
-  if (target === directory || SHARED.includes(target) || permissions.directories.includes(target)) return null;
+  if (target === directory || permissions.directories.includes(target)) return null;
+  if (SHARED.includes(target) && isBelow(target, directory)) return null;
   if (permissions.types.includes(target)) {
     return typeOnly ? null : `import only types from ${target}/ (\`import type\`): ${directory}/ must not run it`;
   }
   // The version is a constant, so these directories may import it.
-  if (target === '' && ['runner', 'programs', 'jobs', 'api', 'platform', 'cli', 'features'].includes(directory))
+  if (
+    target === '' &&
+    ['runner', 'programs', 'jobs', 'api', 'platform', 'cli-kit', 'cli', 'features'].includes(directory)
+  )
     return null;
   const allowed =
     [...permissions.directories, ...permissions.types.map((name) => `types of ${name}`)].join(', ') || 'nothing else';

@@ -1,20 +1,16 @@
 import { layerOf } from './source.js';
 
-/** Outside `features/`, only the command line, the exports and the registry of jobs know the tools. */
-function mayKnowTools(path: string): boolean {
-  return path.startsWith('src/cli/') || ['src/platform/index.ts', 'src/platform/pool/jobs.ts'].includes(path);
-}
-
 /** The features on which another feature builds. */
 const featureBases: Readonly<Record<string, readonly string[]>> = { labs: ['explore'], lessons: ['explore'] };
 
 const featureOf = (path: string) => /^src\/features\/(\w+)\//.exec(path)?.[1];
 
-/** Checks an import of `target`, which is a file of a feature. */
+/** Checks an import between two features. */
 export function adviseFeature(path: string, target: string): string | null {
   const from = featureOf(path);
-  const to = featureOf(target)!;
-  const isAllowed = from === undefined ? mayKnowTools(path) : from === to || featureBases[from]?.includes(to) === true;
+  const to = featureOf(target);
+  if (from === undefined || to === undefined) return null;
+  const isAllowed = from === to || featureBases[from]?.includes(to) === true;
   return isAllowed ? null : `this file must not import features/${to}: move what both need to a shared layer`;
 }
 

@@ -42,7 +42,6 @@ const layers: Readonly<Record<string, Layer>> = {
   'programs/checks': { imports: CHECKING },
   'programs/plugins': { imports: [...CHECKING, 'programs/systems', 'programs/checks', 'programs/wire'] },
   'programs/report': { imports: ['faults', 'report'], types: ['sim', 'runner'] },
-  'programs/jobs': { imports: [...CHECKING, 'report', 'jobs', 'programs/report'] },
   // The files that lie directly in the directory.
   programs: { imports: ['protocols', 'scenario', 'programs/external', 'programs/plugins'] },
 };
@@ -67,5 +66,5 @@ export function advisePrograms(path: string, target: string, typeOnly: boolean):
 
 /** Whether a file belongs to a host, which may name faults as a protocol does. */
 export function isHostCode(path: string): boolean {
-  return directoryOf(path) === 'programs' && !/^programs\/(scenario|checks|plugins|report|jobs)$/.test(folderOf(path));
+  return directoryOf(path) === 'programs' && !/^programs\/(scenario|checks|plugins|report)$/.test(folderOf(path));
 }

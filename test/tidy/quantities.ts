@@ -2,7 +2,7 @@ import { blank, type Finding, lineAt, type Source } from './source.js';
 
 /** The files that write the formats of other programs, which must not follow splitbrain's. */
 const FOREIGN_FORMATS: readonly string[] = [
-  'src/programs/external/node/maelstrom/log.ts',
+  'src/platform/maelstrom/log.ts',
   'src/programs/native/files/special-files.ts',
   'src/report/traces/shiviz.ts',
 ];

@@ -41,8 +41,8 @@ export function directoryOf(path: string): string {
 
 /** Returns where a file may run: anywhere, only in Node, or only in the command line. */
 export function layerOf(path: string): 'portable' | 'node' | 'cli' {
-  if (/^src\/(features\/\w+\/)?cli\//.test(path)) return 'cli';
-  return /^src\/(platform|(features|programs)\/\w+\/node)\//.test(path) ? 'node' : 'portable';
+  if (/^src\/(cli|cli-kit|features\/\w+\/cli)\//.test(path)) return 'cli';
+  return /^src\/(environment|platform|(features|programs)\/\w+\/node)\//.test(path) ? 'node' : 'portable';
 }
 
 export function lineAt(text: string, offset: number): number {

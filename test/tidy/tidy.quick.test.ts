@@ -7,7 +7,7 @@ import { metricsOf } from '../../src/metrics/registry.js';
 import { reporters } from '../../src/report/index.js';
 import { version } from '../../src/version.js';
 import { checkBans, checkLength, checkModuleState, checkNodeImports } from './bans.js';
-import { checkHostKinds, checkImports, table } from './directories.js';
+import { checkHostKinds, checkImports, isBelow, table } from './directories.js';
 import { checkNames, type Vocabulary } from './names.js';
 import { checkPhrases } from './phrases.js';
 import { checkQuantities } from './quantities.js';
@@ -101,7 +101,21 @@ describe('the sources', () => {
 });
 
 describe('the import table', () => {
+  it('has one direction, types included', () => {
+    const upwards = Object.entries(table).flatMap(([name, { directories, types }]) =>
+      [...directories, ...types].filter((target) => !isBelow(target, name)).map((target) => `${name} → ${target}`),
+    );
+    expect(upwards).toEqual([]);
+  });
+
   it.each([
+    ['src/collections/a.ts', "import { nearest } from '../text/nearest.js';"],
+    ['src/plugin/a.ts', "import type { Scenario } from '../scenario/scenario.js';"],
+    ['src/sim/a.ts', "declare module '../runner/run.js' {}"],
+    ['src/programs/wasm/node/a.ts', "import type { Job } from '../../../jobs/job.js';"],
+    ['src/programs/wasm/a.ts', "import { isFile } from '../../environment/files.js';"],
+    ['src/features/hunt/cli/a.ts', "import { main } from '../../../cli/main.js';"],
+    ['src/platform/index.ts', "export { main } from '../cli/main.js';"],
     ['src/sim/a.ts', "import { Raft } from '../protocols/raft/raft.js';"],
     ['src/sim/a.ts', "import type { Scenario } from '../scenario/scenario.js';"],
     ['src/sim/deep/a.ts', "export { parse } from '../../scenario/index.js';"],
@@ -110,7 +124,7 @@ describe('the import table', () => {
     ['src/metrics/a.ts', "import { Simulation } from '../sim/simulation.js';"],
     ['src/report/a.ts', "import { loadScenarios } from '../scenario/load.js';"],
     ['src/jobs/a.ts', "import { Stop } from '../platform/pool/stop.js';"],
-    ['src/platform/a.ts', "import { warn } from '../cli/terminal/terminal.js';"],
+    ['src/platform/a.ts', "import { warn } from '../cli-kit/terminal.js';"],
     ['src/runner/a.ts', "import { print } from '../cli/terminal.js';"],
     ['src/scenario/a.ts', "import { runSeed } from '../runner/run.js';"],
     ['src/faults/a.ts', "const lazily = () => import('../runner/run.js');"],
@@ -124,7 +138,7 @@ describe('the import table', () => {
     ['src/report/a.ts', "import type { Job } from '../jobs/job.js';"],
     ['src/features/hunt/a.ts', "import { hunt } from './node/index.js';"],
     ['src/features/hunt/a.ts', "import { Stop } from '../../platform/pool/stop.js';"],
-    ['src/features/hunt/node/a.ts', "import { warn } from '../../../cli/terminal/terminal.js';"],
+    ['src/features/hunt/node/a.ts', "import { warn } from '../../../cli-kit/terminal.js';"],
     ['src/features/hunt/a.ts', "import { compare } from '../compare/compare.js';"],
     ['src/runner/a.ts', "import { GapWatch } from '../programs/checks/gaps.js';"],
     ['src/report/a.ts', "import type { Segment } from '../programs/os/net/segment.js';"],

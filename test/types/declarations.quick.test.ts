@@ -36,7 +36,7 @@ const ACCEPTED: Readonly<Record<string, RegExp>> = {
   // These members were internal too.
   '0.8.0.json':
     /(: formerKind\?|\/Scenario \.run: hasOldDefaults\?) was removed$|\.formerKind: removed$|\.examples \.goalFields /,
-  '0.9.0.json': /: mayHaveMovedOn\? was removed$/,
+  '0.9.0.json': /: mayHaveMovedOn\? was removed$|^splitbrain\/defaultRegistry= \(\) \.plugins /,
 };
 
 /** `Outages` is exported only as a type, so no program can call its constructor. */

@@ -1,7 +1,7 @@
 import { isArray, isRecord } from '../../models/json.js';
 import type { Json, Model } from '../../models/model.js';
 import { models } from '../../models/registry.js';
-import { nearest } from '../../options/nearest.js';
+import { nearest } from '../../text/nearest.js';
 import type { HistoryEvent } from '../../workloads/history.js';
 import { isPair, namesOf } from './operation-events.js';
 import type { ParsedEvent } from './parsed-event.js';

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
+import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
+import { print } from '../../cli-kit/terminal.js';
 import { UsageError } from '../../options/usage-error.js';
-import { type ExitCode, exitCode } from '../exit-code.js';
-import { print } from '../terminal/terminal.js';
 
 /**
  * The completion script for each shell. The scripts request candidates from splitbrain, so they never become outdated.
@@ -114,7 +114,7 @@ async function argumentsOf(command: string, word: string): Promise<readonly stri
   // user's own files.
   if (!['run', 'replay', 'view', 'shrink', 'explore', 'validate', 'hunt'].includes(command) || word.length < 2)
     return [FILES];
-  const { bundledNames, bundledPaths } = await import('../../platform/files/bundled-paths.js');
+  const { bundledNames, bundledPaths } = await import('../../environment/bundled-paths.js');
   const paths = word.startsWith('scenarios/') && !existsSync('scenarios') ? bundledPaths() : [];
   return [FILES, ...(command === 'hunt' ? await namesOf('protocols') : []), ...bundledNames().keys(), ...paths];
 }

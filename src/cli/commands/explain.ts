@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { editDistance, isMisspelling } from '../../options/nearest.js';
+import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
+import { createPainter } from '../../cli-kit/painter.js';
+import { columnsOf, print } from '../../cli-kit/terminal.js';
 import { expressedElsewhere, isInexact, synonymOf } from '../../options/synonyms.js';
 import { UsageError } from '../../options/usage-error.js';
 import { loadProtocol } from '../../platform/load/load-protocol.js';
@@ -13,6 +15,7 @@ import { mixes } from '../../scenario/sections/faults/mixes.js';
 import { STATISTIC_PATTERN } from '../../scenario/sections/metric-bounds.js';
 import { nameMeant } from '../../scenario/sections/metric-words.js';
 import { displayName } from '../../text/names.js';
+import { editDistance, isMisspelling } from '../../text/nearest.js';
 import {
   catalogue,
   describeSystem,
@@ -22,11 +25,8 @@ import {
   optionEntries,
   protocolsWith,
 } from '../catalogue.js';
-import { type ExitCode, exitCode } from '../exit-code.js';
 import { faultSyntaxEntries, recipeEntries } from '../fault-syntax.js';
 import { glossaryTerms } from '../glossary.js';
-import { createPainter } from '../terminal/painter.js';
-import { columnsOf, print } from '../terminal/terminal.js';
 
 interface ExplainOptions {
   /** An additional protocol whose names can be explained. The examples use its roles and messages. */

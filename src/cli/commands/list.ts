@@ -1,15 +1,15 @@
-import { nearest } from '../../options/nearest.js';
+import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
+import { createPainter } from '../../cli-kit/painter.js';
+import { columnsOf, print } from '../../cli-kit/terminal.js';
 import { UsageError } from '../../options/usage-error.js';
-import { bundledScenarios } from '../../platform/files/bundled-scenarios.js';
+import { bundledScenarios } from '../../platform/load/bundled-scenarios.js';
 import { loadProtocol } from '../../platform/load/load-protocol.js';
 import type { Painter } from '../../report/painter.js';
 import { paragraph, widest } from '../../report/terminal/text.js';
 import { jsonText } from '../../text/display.js';
 import { displayName } from '../../text/names.js';
+import { nearest } from '../../text/nearest.js';
 import { catalogue, type Entry, kinds, protocolsWith } from '../catalogue.js';
-import { type ExitCode, exitCode } from '../exit-code.js';
-import { createPainter } from '../terminal/painter.js';
-import { columnsOf, print } from '../terminal/terminal.js';
 
 interface ListOptions {
   readonly json?: true;

@@ -1,16 +1,12 @@
+import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
+import { printFile, warn } from '../../cli-kit/terminal.js';
 import { UsageError } from '../../options/usage-error.js';
 import { outputDirOf } from '../../platform/formats/artifact.js';
-import type { LogFlags, TestFlags } from '../../programs/external/node/maelstrom/flags.js';
-import { logLines } from '../../programs/external/node/maelstrom/log.js';
-import {
-  challengeNamed,
-  scenarioText,
-  withScenarioFile,
-} from '../../programs/external/node/maelstrom/scenario-file.js';
-import { type ScenarioFields, translate } from '../../programs/external/node/maelstrom/translate.js';
+import type { LogFlags, TestFlags } from '../../platform/maelstrom/flags.js';
+import { logLines } from '../../platform/maelstrom/log.js';
+import { challengeNamed, scenarioText, withScenarioFile } from '../../platform/maelstrom/scenario-file.js';
+import { type ScenarioFields, translate } from '../../platform/maelstrom/translate.js';
 import type { RunRecord } from '../../runner/result.js';
-import { type ExitCode, exitCode } from '../exit-code.js';
-import { printFile, warn } from '../terminal/terminal.js';
 import { type RunFlags, runCommand } from './run.js';
 
 interface SharedFlags extends RunFlags, LogFlags {

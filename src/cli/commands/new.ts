@@ -1,9 +1,11 @@
 import { chmodSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { nearest } from '../../options/nearest.js';
+import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
+import { checkWritable } from '../../cli-kit/outputs.js';
+import { printFile, warn } from '../../cli-kit/terminal.js';
+import { packageRoot } from '../../environment/package-root.js';
+import { writeNewFile } from '../../environment/sink.js';
 import { UsageError } from '../../options/usage-error.js';
-import { packageRoot } from '../../platform/files/package-root.js';
-import { writeNewFile } from '../../platform/files/sink.js';
 import { loadProtocol } from '../../platform/load/load-protocol.js';
 import { startsNone } from '../../programs/external/child.js';
 import { programs } from '../../programs/external/index.js';
@@ -15,11 +17,9 @@ import type { SystemDefinition } from '../../programs/systems/definition.js';
 import { bundledFolder, bundledSystems, readSystemFolder } from '../../programs/systems/node/folders.js';
 import { quoted } from '../../report/index.js';
 import { hasWindowsShell } from '../../text/commands.js';
+import { nearest } from '../../text/nearest.js';
 import { editorSchema } from '../editor-schema.js';
-import { type ExitCode, exitCode } from '../exit-code.js';
-import { checkWritable } from '../outputs.js';
 import { starterForSystem, starterScenario } from '../starter.js';
-import { printFile, warn } from '../terminal/terminal.js';
 
 export interface NewOptions {
   readonly protocol: string;

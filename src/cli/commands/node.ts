@@ -1,4 +1,5 @@
-import { nearest } from '../../options/nearest.js';
+import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
+import { warn } from '../../cli-kit/terminal.js';
 import { UsageError } from '../../options/usage-error.js';
 import { parseOverride } from '../../platform/load/changes.js';
 import { loadSource } from '../../platform/load/load.js';
@@ -6,10 +7,9 @@ import { startsNone } from '../../programs/external/child.js';
 import { programs } from '../../programs/external/index.js';
 import { StdioNode } from '../../programs/external/node/stdio-node.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
+import { nearest } from '../../text/nearest.js';
 import { workloads } from '../../workloads/registry.js';
 import type { WorkloadDefinition } from '../../workloads/workload.js';
-import { type ExitCode, exitCode } from '../exit-code.js';
-import { warn } from '../terminal/terminal.js';
 
 interface NodeOptions {
   readonly protocol: string;

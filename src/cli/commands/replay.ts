@@ -1,5 +1,12 @@
 import { resolve } from 'node:path';
+import { commonOptions, type GlobalFlags } from '../../cli-kit/common-options.js';
+import { type ExitCode, exitCode, exitCodeOf } from '../../cli-kit/exit-code.js';
+import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../../cli-kit/outputs.js';
+import { createPainter } from '../../cli-kit/painter.js';
+import { elapsed, whileShown } from '../../cli-kit/progress.js';
+import { columnsOf, print, warn } from '../../cli-kit/terminal.js';
 import { playedReport } from '../../features/explore/report.js';
+import { hasStacks } from '../../jobs/programs/inspect.js';
 import { UsageError } from '../../options/usage-error.js';
 import { parseDuration, parseMoment } from '../../platform/duration.js';
 import { compareWithArtifact } from '../../platform/formats/artifact-match.js';
@@ -11,8 +18,6 @@ import {
   type ReplayOptions,
   recordRun,
 } from '../../platform/operations/replay.js';
-import { hostOf } from '../../plugin/host-of.js';
-import { hasStacks } from '../../programs/jobs/inspect.js';
 import { fileWindowsIn } from '../../programs/report/find-windows.js';
 import { formatCores, formatExport, formatStacks } from '../../programs/report/inspection.js';
 import { notationOf } from '../../report/counterexample/notation.js';
@@ -28,13 +33,8 @@ import type { TracePart } from '../../report/traces/trace-format.js';
 import { isWorkedExample, type TraceSetting } from '../../report/traces/trace-setting.js';
 import type { RunViolation, TraceRow } from '../../runner/result.js';
 import { resultOfSeed } from '../../runner/sweep/sweep.js';
+import { loaderOf } from '../../scenario/host-loader.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { commonOptions, type GlobalFlags } from '../common-options.js';
-import { type ExitCode, exitCode, exitCodeOf } from '../exit-code.js';
-import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../outputs.js';
-import { elapsed, whileShown } from '../sweep/progress.js';
-import { createPainter } from '../terminal/painter.js';
-import { columnsOf, print, warn } from '../terminal/terminal.js';
 
 interface ReplayFlags extends ReplayOptions, GlobalFlags {
   readonly from?: string;
@@ -202,7 +202,7 @@ function inspectionFlagOf(flags: ReplayFlags): string | undefined {
 }
 
 function checkInspection({ stacks, export: files, core }: ReplayFlags, scenario: Scenario): void {
-  const host = hostOf(scenario.protocol);
+  const host = loaderOf(scenario.protocol);
   if (stacks && !hasStacks(scenario))
     throw new UsageError("--stacks needs a protocol with 'main' or 'speaks: sockets'.");
   if (files !== undefined && host.files === 'never')

@@ -1,12 +1,12 @@
+import { commonOptions, type GlobalFlags } from '../../cli-kit/common-options.js';
+import { type ExitCode, exitCodeOf } from '../../cli-kit/exit-code.js';
+import { attempt, checkWritable, STANDARD_OUTPUT, writeOutput } from '../../cli-kit/outputs.js';
+import { elapsed, whileShown } from '../../cli-kit/progress.js';
+import { print, printFile, warn } from '../../cli-kit/terminal.js';
 import { type ShrinkOptions, shrink } from '../../platform/operations/shrink.js';
 import { continueCommand } from '../../report/counterexample/shrunk.js';
 import { quoted } from '../../report/reproduce.js';
 import { plural } from '../../report/terminal/text.js';
-import { commonOptions, type GlobalFlags } from '../common-options.js';
-import { type ExitCode, exitCodeOf } from '../exit-code.js';
-import { attempt, checkWritable, STANDARD_OUTPUT, writeOutput } from '../outputs.js';
-import { elapsed, whileShown } from '../sweep/progress.js';
-import { print, printFile, warn } from '../terminal/terminal.js';
 
 /** `splitbrain shrink`. Ctrl-C ends the search, and the smallest scenario found so far is still written. */
 export async function shrinkCommand(file: string, flags: ShrinkOptions & GlobalFlags): Promise<ExitCode> {

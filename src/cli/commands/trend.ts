@@ -1,16 +1,16 @@
 import { basename } from 'node:path';
+import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
+import { print } from '../../cli-kit/terminal.js';
 import { appendTo } from '../../collections/maps.js';
+import { findReports } from '../../environment/files.js';
 import { metricsOf } from '../../metrics/registry.js';
-import { nearest } from '../../options/nearest.js';
 import { UsageError } from '../../options/usage-error.js';
-import { findReports } from '../../platform/files/files.js';
 import { readReport } from '../../platform/formats/read-report.js';
 import type { CheckedScenario } from '../../platform/testing/check.js';
 import { defaultRegistry } from '../../programs/default-registry.js';
 import { type TrendPoint, trendTable } from '../../report/terminal/trend.js';
 import type { ScenarioResult, Statistics } from '../../runner/result.js';
-import { type ExitCode, exitCode } from '../exit-code.js';
-import { print } from '../terminal/terminal.js';
+import { nearest } from '../../text/nearest.js';
 
 /** `splitbrain merge --trend METRIC`: compares the reports of different commits, in the order given. */
 export function trendCommand(files: readonly string[], metric: string): ExitCode {

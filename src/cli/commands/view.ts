@@ -1,11 +1,17 @@
 import { existsSync } from 'node:fs';
 import { join, parse, resolve } from 'node:path';
+import { commonOptions, type GlobalFlags } from '../../cli-kit/common-options.js';
+import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
+import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../../cli-kit/outputs.js';
+import { createPainter } from '../../cli-kit/painter.js';
+import { elapsed, whileShown } from '../../cli-kit/progress.js';
+import { print, warn } from '../../cli-kit/terminal.js';
+import { packageRoot } from '../../environment/package-root.js';
+import { readText } from '../../environment/text-file.js';
 import { scheduledScenario } from '../../features/explore/explored-scenario.js';
 import type { Subject } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import { parseMoment } from '../../platform/duration.js';
-import { packageRoot } from '../../platform/files/package-root.js';
-import { readText } from '../../platform/files/text-file.js';
 import { isTraceFile, refuseChangingTrace } from '../../platform/formats/trace-file.js';
 import { chooseRun, type OneRun, type SeedChoice } from '../../platform/load/failing-seed.js';
 import { pageOrder } from '../../platform/load/page-request.js';
@@ -18,12 +24,6 @@ import { registryWith } from '../../scenario/registry-with.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import { printable } from '../../text/display.js';
-import { commonOptions, type GlobalFlags } from '../common-options.js';
-import { type ExitCode, exitCode } from '../exit-code.js';
-import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../outputs.js';
-import { elapsed, whileShown } from '../sweep/progress.js';
-import { createPainter } from '../terminal/painter.js';
-import { print, warn } from '../terminal/terminal.js';
 
 interface ViewOptions extends SeedChoice, GlobalFlags {
   readonly output?: string;
@@ -59,7 +59,7 @@ export async function viewCommand(file: string, options: ViewOptions): Promise<E
   if (output !== STANDARD_OUTPUT) print(`Wrote ${output}. Open it in a browser. The file is self-contained.`);
   const choice = chosen && describeChoice(chosen, options);
   if (choice !== null) (output === STANDARD_OUTPUT ? warn : print)(choice);
-  if (options.open) await (await import('../open-file.js')).openFile(output);
+  if (options.open) await (await import('../../cli-kit/open-file.js')).openFile(output);
   return exitCode.pass;
 }
 

@@ -1,16 +1,16 @@
 import { resolve } from 'node:path';
+import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
+import { type ProjectFlags, projectFileOf, scenariosOf, withProject } from '../../cli-kit/project.js';
+import { signals } from '../../cli-kit/signals.js';
+import { warn } from '../../cli-kit/terminal.js';
+import { asTyped } from '../../environment/files.js';
+import { OutputError } from '../../environment/write-all.js';
 import { NothingSelected, UsageError } from '../../options/usage-error.js';
-import { asTyped } from '../../platform/files/files.js';
-import { OutputError } from '../../platform/files/write-all.js';
 import { parseChanges } from '../../platform/load/changes.js';
 import { jobsOf } from '../../platform/operations/options.js';
 import { withPool } from '../../platform/pool/pool.js';
 import { readProject } from '../../platform/project/project-file.js';
 import { watch } from '../../platform/project/watch.js';
-import { type ExitCode, exitCode } from '../exit-code.js';
-import { type ProjectFlags, projectFileOf, scenariosOf, withProject } from '../project.js';
-import { signals } from '../signals.js';
-import { warn } from '../terminal/terminal.js';
 import { type RunFlags, runCommand } from './run.js';
 
 /** `splitbrain run --watch`: reruns scenarios after each change, until the process receives a signal. */

@@ -1,14 +1,14 @@
+import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
+import { attempt, STANDARD_OUTPUT, writeOutput } from '../../cli-kit/outputs.js';
+import { parseReporters } from '../../cli-kit/reporters.js';
+import { columnsOf, print, warn } from '../../cli-kit/terminal.js';
+import { makeDirectory } from '../../environment/sink.js';
 import { byFile } from '../../platform/coverage/counts.js';
 import { coverageLines, lcovRecord } from '../../platform/coverage/formats.js';
-import { makeDirectory } from '../../platform/files/sink.js';
 import { jobsOf } from '../../platform/operations/options.js';
 import { WorkerPool, withPool } from '../../platform/pool/pool.js';
 import { shardOf } from '../../platform/sweeps/shard.js';
 import type { RunFlags } from '../commands/run.js';
-import { type ExitCode, exitCode } from '../exit-code.js';
-import { attempt, STANDARD_OUTPUT, writeOutput } from '../outputs.js';
-import { parseReporters } from '../reporters.js';
-import { columnsOf, print, warn } from '../terminal/terminal.js';
 
 const DIRECTORY = 'splitbrain-coverage';
 

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import type { Answer } from '../exit-code.js';
-import { examples, options } from '../help.js';
+import type { Answer } from '../../cli-kit/exit-code.js';
+import { examples, options } from '../../cli-kit/help.js';
 
 export function addMerge(program: Command, answer: Answer): void {
   program

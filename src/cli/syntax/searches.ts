@@ -1,7 +1,7 @@
 import { type Command, Option } from 'commander';
+import type { Answer } from '../../cli-kit/exit-code.js';
+import { addScenarioOptions, examples, options } from '../../cli-kit/help.js';
 import { DEFAULT_GENERATOR, GENERATORS } from '../../features/hunt/generators.js';
-import type { Answer } from '../exit-code.js';
-import { addScenarioOptions, examples, options } from '../help.js';
 
 export function addExplore(program: Command, answer: Answer): void {
   program

@@ -1,6 +1,6 @@
 import { type Command, Option } from 'commander';
-import type { Answer } from '../exit-code.js';
-import { addScenarioOptions, examples, options } from '../help.js';
+import type { Answer } from '../../cli-kit/exit-code.js';
+import { addScenarioOptions, examples, options } from '../../cli-kit/help.js';
 
 export function addRun(program: Command, answer: Answer): void {
   const command = program
@@ -52,7 +52,7 @@ export function addRun(program: Command, answer: Answer): void {
       const flags = self.optsWithGlobals();
       if (flags.watch) return answer(await (await import('../commands/watch.js')).watchCommand(scenarios, flags));
       const { runCommand } = await import('../commands/run.js');
-      const { scenariosOf, withProject } = await import('../project.js');
+      const { scenariosOf, withProject } = await import('../../cli-kit/project.js');
       const [selected, settings] = [await scenariosOf(scenarios, flags), await withProject(flags, scenarios)];
       if (!flags.coverage) return answer(await runCommand(selected, settings));
       const { withCoverage } = await import('../sweep/coverage.js');

@@ -12,9 +12,9 @@ import {
   TransactionLog,
   type TransactionModel,
 } from '../../checkers/transactions/index.js';
-import { nearest } from '../../options/nearest.js';
 import { UsageError } from '../../options/usage-error.js';
 import type { CheckReport } from '../../report/index.js';
+import { nearest } from '../../text/nearest.js';
 import { version } from '../../version.js';
 import { budgetOf, type CheckOptions, choice } from './options.js';
 import { type CheckedTransactions, transactionsDocument, transactionsReport } from './report/transactions/index.js';

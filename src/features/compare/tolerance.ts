@@ -1,8 +1,8 @@
 import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
-import { nearest } from '../../options/nearest.js';
 import { TOLERANCE } from '../../options/tolerance.js';
 import { UsageError } from '../../options/usage-error.js';
 import { displayName, keyFor } from '../../text/names.js';
+import { nearest } from '../../text/nearest.js';
 import type { Unit } from '../../text/quantities.js';
 import { FAILING_SEEDS, INTERRUPTED, KNOWN_SEEDS, NOT_REACHED, SLOW_SEEDS } from './series.js';
 

@@ -1,7 +1,4 @@
 import { hostOf } from '../../plugin/host-of.js';
-import { hasStacks, stacksAt } from '../../programs/jobs/inspect.js';
-import { findWeakestCrash } from '../../programs/jobs/weakest-crash.js';
-import { inspectWindows } from '../../programs/jobs/windows.js';
 import { fileWindowsIn } from '../../programs/report/find-windows.js';
 import { notationOf } from '../../report/counterexample/notation.js';
 import { diagnose } from '../../report/index.js';
@@ -9,6 +6,9 @@ import { isLock } from '../../report/processes/stacks.js';
 import { runSeedInterruptibly } from '../../runner/run.js';
 import { presentable } from '../../sim/plain-data.js';
 import type { Job } from '../job.js';
+import { hasStacks, stacksAt } from '../programs/inspect.js';
+import { findWeakestCrash } from '../programs/weakest-crash.js';
+import { inspectWindows } from '../programs/windows.js';
 import { type Dependence, findDependence } from '../shrink/decisive.js';
 import type { Explanation, Failure } from './failure.js';
 import { explainMissedBound } from './missed-bound.js';

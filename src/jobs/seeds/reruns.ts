@@ -1,6 +1,6 @@
-import { hostOf } from '../../plugin/host-of.js';
 import { type Divergence, findDivergenceInTurns } from '../../runner/checks/determinism.js';
 import { runShifted } from '../../runner/experiments/shift.js';
+import { pluginOf } from '../../runner/host-plugin.js';
 import type { RunResult, RunViolation } from '../../runner/result.js';
 import { runSeedInterruptibly } from '../../runner/run.js';
 import type { Interruptible } from '../../runner/turns.js';
@@ -65,7 +65,7 @@ function describe({ event, timeUs, first, second }: Divergence, scenario: Scenar
 
 function likelyCause({ protocol }: Scenario): string {
   const usual = 'A handler, a property or an option depends on something besides the scenario and the seed.';
-  return hostOf(protocol).causeOfDivergence?.(protocol) ?? usual;
+  return pluginOf(protocol).causeOfDivergence?.(protocol) ?? usual;
 }
 
 /** A nondeterministic seed fails, regardless of the result of its first run. */

@@ -1,9 +1,9 @@
 import { hostOf } from '../../plugin/host-of.js';
-import { ChatterWatch } from '../../programs/jobs/chatter-watch.js';
 import { runSeedInterruptibly, type SeedRun } from '../../runner/run.js';
 import type { Interruptible } from '../../runner/turns.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { World } from '../../sim/world.js';
+import { ChatterWatch } from '../programs/chatter-watch.js';
 
 /** How each seed of a sweep is run. */
 export interface SeedOptions {

@@ -1,4 +1,3 @@
-import { inspectWindows } from '../../programs/jobs/windows.js';
 import { fileWindowsIn } from '../../programs/report/find-windows.js';
 import { notationOf } from '../../report/counterexample/notation.js';
 import { shrunkComment } from '../../report/counterexample/shrunk.js';
@@ -7,6 +6,7 @@ import { runSeedInterruptibly } from '../../runner/run.js';
 import { type Document, loadScenarios } from '../../scenario/index.js';
 import { shrunkName } from '../../scenario/shrunk-name.js';
 import type { Job } from '../job.js';
+import { inspectWindows } from '../programs/windows.js';
 import { located } from './forbidden-marks.js';
 import { ShrinkSearch } from './shrink.js';
 

@@ -1,8 +1,8 @@
-import { nearest } from '../../options/nearest.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { Observations } from '../../sim/listening/observation.js';
 import type { NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
+import { nearest } from '../../text/nearest.js';
 
 interface Context {
   readonly world: World;

@@ -1,10 +1,10 @@
+import { OutputError } from '../../environment/write-all.js';
 import type { Subject } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import { labelOf } from '../../report/label.js';
 import { quoted } from '../../report/reproduce.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { STEPS } from '../../runner/steps/example-error.js';
-import { OutputError } from '../files/write-all.js';
 import { artifactNames } from '../formats/artifact.js';
 import type { OnWarning } from '../operations/options.js';
 import { shrinkRun } from '../operations/shrink.js';

@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { readText } from '../../environment/text-file.js';
 import { violationsOf } from '../../jobs/shrink/forbidden-marks.js';
 import type { Subject } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
@@ -13,7 +14,6 @@ import { isCheap, workOf } from '../../runner/work.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import { isRegression } from '../../scenario/shrunk-name.js';
 import { commandVerdict, hasCounterexample } from '../../verdicts/verdicts.js';
-import { readText } from '../files/text-file.js';
 import { parseChanges } from '../load/changes.js';
 import { selectScenarios } from '../load/select.js';
 import type { WorkerPool } from '../pool/pool.js';

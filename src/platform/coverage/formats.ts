@@ -1,6 +1,6 @@
 import { relative } from 'node:path';
+import { forwardSlashes } from '../../environment/files.js';
 import { hang, plural, printable, wrap } from '../../report/terminal/text.js';
-import { forwardSlashes } from '../files/files.js';
 import { type FileCoverage, lineCounts } from './counts.js';
 
 /** Lists the functions and lines of a file that never ran. */

@@ -6,11 +6,11 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { decodedMappings, encodedMap, presortedDecodedMap, TraceMap } from '@jridgewell/trace-mapping';
 import type { AnyNode } from 'acorn';
 import { convert, type Options } from 'ast-v8-to-istanbul';
+import { loadParser } from '../../environment/build-tools.js';
+import { packageRoot } from '../../environment/package-root.js';
 import type { Bundle } from '../../programs/async/node/bundle.js';
+import { bundleCoverage } from '../../programs/async/node/bundle-coverage.js';
 import { PROGRAM_SCRIPT } from '../../programs/async/port.js';
-import { packageRoot } from '../files/package-root.js';
-import { loadParser } from '../load/build-tools.js';
-import { userCode } from '../load/load-settings.js';
 import type { Counted } from './counts.js';
 
 /** A bundle's source map gives the runtime's own modules no name, and the converter needs one. */
@@ -29,7 +29,7 @@ export async function recordCoverage(): Promise<() => Promise<readonly Counted[]
   await session.post('Profiler.enable');
   await session.post('Profiler.startPreciseCoverage', { callCount: true, detailed: true });
   const bundles = new Map<string, { readonly bundle: Bundle; readonly directory: string }>();
-  userCode.onCoveredBundle = (bundle, directory) =>
+  bundleCoverage.onBundle = (bundle, directory) =>
     bundles.set(bundle.code, { bundle, directory: realpathSync(directory) });
   return async () => {
     const { result } = await session.post('Profiler.takePreciseCoverage');

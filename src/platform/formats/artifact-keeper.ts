@@ -1,7 +1,7 @@
+import { OutputError } from '../../environment/write-all.js';
 import type { RunResult, ScenarioResult } from '../../runner/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { findingOf } from '../../verdicts/verdicts.js';
-import { OutputError } from '../files/write-all.js';
 import type { Selection } from '../load/select.js';
 import type { OnWarning } from '../operations/options.js';
 import { artifactNames, artifactOf, artifactPath, type OutputOptions, outputDirOf, writeArtifact } from './artifact.js';

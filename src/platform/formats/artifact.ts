@@ -1,9 +1,9 @@
 import { statSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative } from 'node:path';
+import { forwardSlashes } from '../../environment/files.js';
+import { makeDirectory, writeFileAtomically } from '../../environment/sink.js';
 import { UsageError } from '../../options/usage-error.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { forwardSlashes } from '../files/files.js';
-import { makeDirectory, writeFileAtomically } from '../files/sink.js';
 import type { Artifact } from './artifact-document.js';
 
 export { type Artifact, artifactOf, changesOf } from './artifact-document.js';

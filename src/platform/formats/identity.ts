@@ -1,11 +1,10 @@
-import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { buildIdentity, hashOf } from '../../environment/build-identity.js';
+import { isFile } from '../../environment/files.js';
 import type { Subject } from '../../jobs/subject.js';
 import { binariesOf } from '../../programs/wasm/node/binaries.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { isFile } from '../files/files.js';
-import { packageRoot } from '../files/package-root.js';
 import { programHomeOf } from '../load/program-home.js';
 
 /** Hashes that identify a scenario and its protocol code. The hashes do not depend on the location of the files. */
@@ -45,7 +44,7 @@ export async function identityOf(subject: Subject): Promise<Identity> {
   if (!isUserCode) return { scenario, protocol: null };
   const home = programHomeOf(source, subject.changes);
   const named = wordsIn(document.protocol).map((word) => resolve(home, word));
-  const { localModules } = await import('../load/imports.js');
+  const { localModules } = await import('../../environment/imports.js');
   const files = await Promise.all(named.map((file) => (/\.[cm]?[jt]sx?$/.test(file) ? localModules(file) : [file])));
   // Git may convert line endings on checkout.
   const contents = [...new Set(files.flat())]
@@ -64,20 +63,7 @@ export async function identityOfAll(subjects: readonly Subject[]): Promise<Ident
   };
 }
 
-/** A hash of splitbrain's own code, including the built-in protocols. Two builds can share a version number. */
-export function buildIdentity(): string | null {
-  const chunks = join(packageRoot(), 'dist', 'chunks');
-  // Hashing the file names is enough, because the name of each chunk contains a hash of its content.
-  return existsSync(chunks) ? hashOf(readdirSync(chunks).sort()) : null;
-}
-
 function wordsIn(value: unknown): readonly string[] {
   if (typeof value === 'string') return [value, ...value.split(/\s+/)];
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(wordsIn) : [];
-}
-
-function hashOf(parts: readonly string[]): string {
-  const hash = createHash('sha256');
-  for (const part of parts) hash.update(`${part.length}:`).update(part);
-  return hash.digest('hex').slice(0, 16);
 }

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
+import { readText } from '../../environment/text-file.js';
 import { UsageError } from '../../options/usage-error.js';
-import { readText } from '../files/text-file.js';
 
 export const count = v.pipe(v.number(), v.safeInteger('a whole number'), v.minValue(0));
 

@@ -3,8 +3,8 @@ import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import { CAVEAT_KINDS } from '../../metrics/caveats/caveat.js';
 import type { Comparison } from '../../report/results/comparison.js';
 import type { Diagnostic, RunResult } from '../../runner/result.js';
-import { SUBJECTS, SYMPTOMS } from '../../runner/run-result.js';
 import type { RemarkKind } from '../../runner/verdict/facts.js';
+import { SUBJECTS, SYMPTOMS } from '../../verdicts/fact-details.js';
 import { type FactKind, table } from '../../verdicts/table.js';
 import { changesSchema, count, sourceSchema } from './read-document.js';
 

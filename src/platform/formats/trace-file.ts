@@ -1,10 +1,10 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
+import { readText } from '../../environment/text-file.js';
 import { UsageError } from '../../options/usage-error.js';
 import { byName } from '../../report/faults-in-words.js';
 import type { TraceSetting } from '../../report/traces/trace-setting.js';
 import type { TraceRow } from '../../runner/result.js';
-import { readText } from '../files/text-file.js';
 
 const HOW_TO_WRITE = 'Write a trace with: splitbrain run SCENARIO --seed N --trace FILE.ndjson';
 

@@ -1,11 +1,11 @@
 import { dirname, resolve } from 'node:path';
+import { checkInstallation } from '../../environment/build-tools.js';
+import { entryModule } from '../../environment/package-root.js';
 import type { Isolation } from '../../jobs/job.js';
 import type { Subject } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import { hasUserClasses } from '../../protocols/kit/built-in.js';
 import { customProtocolPath } from '../../scenario/load.js';
-import { entryModule } from '../files/package-root.js';
-import { checkInstallation } from '../load/build-tools.js';
 import { compileSubmission, isolated } from './isolation.js';
 import { watchModuleState } from './module-state.js';
 

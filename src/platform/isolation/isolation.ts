@@ -7,12 +7,12 @@ import { existsSync } from 'node:fs';
 import module from 'node:module';
 import { basename, relative, resolve } from 'node:path';
 import type * as Esbuild from 'esbuild';
+import { loadEsbuild } from '../../environment/build-tools.js';
+import { importsOf } from '../../environment/imports.js';
 import { UsageError } from '../../options/usage-error.js';
 import type { NodeClass, ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { Host } from '../../sim/node.js';
-import { loadEsbuild } from '../load/build-tools.js';
 import { importUserFile } from '../load/custom-protocol.js';
-import { importsOf } from '../load/imports.js';
 import { isPure, PERMITTED } from './pure-modules.js';
 import { finish, UnfinishedAwait, withoutAwait } from './top-level-await.js';
 

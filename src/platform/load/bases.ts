@@ -1,12 +1,12 @@
 import { realpathSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import { bundledFile, locateScenario } from '../../environment/bundled-paths.js';
+import { forwardSlashes } from '../../environment/files.js';
+import { readText } from '../../environment/text-file.js';
 import type { ScenarioSource } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import { configFilesOf } from '../../scenario/text/config-files.js';
 import { basesOf, partsOf, topLevelField, withBase } from '../../scenario/text/extends.js';
-import { bundledFile, locateScenario } from '../files/bundled-paths.js';
-import { forwardSlashes } from '../files/files.js';
-import { readText } from '../files/text-file.js';
 import { withConfigFiles } from './config-files.js';
 
 const MAX_DEPTH = 20;

@@ -1,5 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { parseConfig } from '../../environment/product-config.js';
+import { readText } from '../../environment/text-file.js';
 import type { ScenarioSource } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import { findPreset, presets } from '../../protocols/presets/index.js';
@@ -10,8 +12,6 @@ import { parseExtended } from '../../scenario/text/extends.js';
 import { Problems, positionOf } from '../../scenario/text/problem.js';
 import { type MapTree, type ScalarTree, sourceOf, textOf, valueAt } from '../../scenario/text/tree.js';
 import { parseYaml } from '../../scenario/text/yaml.js';
-import { readText } from '../files/text-file.js';
-import { parseConfig } from '../formats/product-config.js';
 
 /**
  * Reads the configuration files that the presets of one scenario file name, and appends their keys to its text.

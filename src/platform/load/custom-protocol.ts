@@ -2,26 +2,15 @@ import { existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { BuildFailure } from 'esbuild';
+import { CustomProtocolError } from '../../environment/custom-protocol-error.js';
+import { userCode } from '../../environment/load-settings.js';
+import { entryModule } from '../../environment/package-root.js';
 import { ProtocolSourceError } from '../../protocols/kit/check-source.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
-import { entryModule } from '../files/package-root.js';
 import { problemsOfDefinition } from './custom-definition.js';
-import { userCode } from './load-settings.js';
 import { HOOKS_NEED_THREAD } from './module-hooks.js';
 import { importWithHooks, REVISION_MARK } from './protocol-hooks.js';
 import { enableTypeScript } from './typescript.js';
-
-/** An error in a user's protocol file. The caller adds the position in the scenario that names the file. */
-export class CustomProtocolError extends Error {
-  /** The path as written in the scenario. */
-  readonly path: string;
-
-  constructor(path: string, message: string) {
-    super(message);
-    this.name = 'CustomProtocolError';
-    this.path = path;
-  }
-}
 
 /**
  * Loads the protocol that a scenario names by path (`protocol: { use: ./lock.js }`), relative to the scenario file.
@@ -60,7 +49,7 @@ export async function importUserFile(path: string, file: string): Promise<{ read
 
 /** Finds a syntax error in a file or in its local imports, because Node reports none of their positions. */
 async function syntaxErrorIn(file: string, path: string): Promise<string | null> {
-  const { loadEsbuild } = await import('./build-tools.js');
+  const { loadEsbuild } = await import('../../environment/build-tools.js');
   const options = { bundle: true, write: false, packages: 'external', format: 'esm', logLevel: 'silent' } as const;
   try {
     await loadEsbuild().build({ ...options, entryPoints: [file], absWorkingDir: realpathSync(dirname(file)) });
@@ -104,7 +93,7 @@ async function prepareReload(file: string): Promise<void> {
   const { revision } = userCode;
   const isReload = revisions.size > 0 && revision > 0 && revisions.get(file) !== revision;
   revisions.set(file, revision);
-  if (isReload) await (await import('./imports.js')).forgetCommonJs(file);
+  if (isReload) await (await import('../../environment/imports.js')).forgetCommonJs(file);
 }
 
 /** Lists the problems on a single line, because a code frame follows. */

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
 import { releaseWith } from '../../compat/artifacts.js';
+import { forwardSlashes } from '../../environment/files.js';
 import { parseSeed } from '../../jobs/seeds/seeds.js';
 import type { Changes, Subject } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
@@ -8,7 +9,6 @@ import { hostOf } from '../../plugin/host-of.js';
 import { reusableSearchPath } from '../../programs/native/node/recorded-path.js';
 import { changedBinaries, changedMachine } from '../../programs/wasm/node/binaries.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { forwardSlashes } from '../files/files.js';
 import type { Artifact } from '../formats/artifact.js';
 import type { CommonOptions } from '../operations/options.js';
 import { parseChanges } from './changes.js';

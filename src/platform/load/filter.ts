@@ -1,7 +1,7 @@
-import { nearest } from '../../options/nearest.js';
 import { NothingSelected, UsageError } from '../../options/usage-error.js';
 import { labelOf } from '../../report/label.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { nearest } from '../../text/nearest.js';
 
 /** Options that select among the scenarios that were found. */
 export interface FilterOptions {

@@ -1,9 +1,9 @@
 /** Finds the operations in a protocol's source whose results ECMAScript leaves to the processor and the engine. */
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { isFile } from '../files/files.js';
-import { loadParser } from './build-tools.js';
-import { localModules } from './imports.js';
+import { loadParser } from '../../environment/build-tools.js';
+import { isFile } from '../../environment/files.js';
+import { localModules } from '../../environment/imports.js';
 
 const FUNCTION = '(?:a?(?:sin|cos|tan)h?|atan2|cbrt|exp|expm1|hypot|log|log1p|log2|log10|pow)';
 const INEXACT = new RegExp(`^${FUNCTION}$`);

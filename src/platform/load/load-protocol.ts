@@ -1,10 +1,11 @@
+import { CustomProtocolError } from '../../environment/custom-protocol-error.js';
 import { suggestName } from '../../options/synonyms.js';
 import { UsageError } from '../../options/usage-error.js';
 import { definesPrograms } from '../../programs/scenario/named-programs.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { protocols } from '../../protocols/registry.js';
 import { isProtocolFile } from '../../scenario/registry.js';
-import { CustomProtocolError, loadCustomProtocol } from './custom-protocol.js';
+import { loadCustomProtocol } from './custom-protocol.js';
 
 /**
  * Loads a protocol by name or by path.

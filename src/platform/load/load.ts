@@ -1,5 +1,8 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
+import { locateScenario } from '../../environment/bundled-paths.js';
+import { CustomProtocolError } from '../../environment/custom-protocol-error.js';
+import { readText } from '../../environment/text-file.js';
 import { type Changes, type ScenarioSource, type Subject, subjectOf } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import {
@@ -18,8 +21,6 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { ownText, topLevelField } from '../../scenario/text/extends.js';
 import { formatProblem } from '../../scenario/text/frame.js';
 import type { Problem } from '../../scenario/text/problem.js';
-import { locateScenario } from '../files/bundled-paths.js';
-import { readText } from '../files/text-file.js';
 import { PROJECT_FILES } from '../project/names.js';
 import { baseFilesOf, withBases } from './bases.js';
 import { withConfigOfFlag } from './config-files.js';
@@ -106,7 +107,7 @@ async function linkProblem(
     await servers.link(resolve(programHomeOf({ file, text }, changes), basename(file)));
     return null;
   } catch (error) {
-    if (!(error instanceof (await import('./custom-protocol.js')).CustomProtocolError)) throw error;
+    if (!(error instanceof CustomProtocolError)) throw error;
     return problemOf(
       { message: error.message, path: error.path, field: /\.[cm]?[jt]s$/.test(error.path) ? 'driver' : 'run' },
       file,
@@ -190,7 +191,7 @@ async function customProtocol(
     }
     return definition;
   } catch (error) {
-    if (!(error instanceof loader.CustomProtocolError)) throw error;
+    if (!(error instanceof CustomProtocolError)) throw error;
     // An error in a program is reported at its definition file, if the scenario names one.
     const named = { message: error.message, path: path ?? error.path, field: path === null ? 'main' : 'use' };
     return problemOf(named, file, ownText(text), overrides);

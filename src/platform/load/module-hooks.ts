@@ -1,6 +1,6 @@
 import module from 'node:module';
 import { join } from 'node:path';
-import { packageRoot } from '../files/package-root.js';
+import { packageRoot } from '../../environment/package-root.js';
 
 /** Before Node 22.15, module hooks run in a separate thread, and their `next` functions return promises. */
 export const HOOKS_NEED_THREAD = !('registerHooks' in module);

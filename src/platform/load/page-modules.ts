@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { init, parse } from 'es-module-lexer';
+import { loadEsbuild } from '../../environment/build-tools.js';
+import { sourceOf } from '../../environment/imports.js';
 import { UsageError } from '../../options/usage-error.js';
 import type { CarriedModules } from '../../report/page/opening.js';
-import { loadEsbuild } from './build-tools.js';
-import { sourceOf } from './imports.js';
 
 /** @throws UsageError if a file imports a package or a Node module, which a page cannot provide */
 export async function carriedModules(file: string): Promise<CarriedModules> {

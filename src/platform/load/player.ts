@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { packageRoot } from '../../environment/package-root.js';
 import { UsageError } from '../../options/usage-error.js';
 import { asyncProgramsOf } from '../../programs/scenario/named-programs.js';
 import type { CarriedModules } from '../../report/page/opening.js';
@@ -7,7 +8,6 @@ import type { Source } from '../../report/page/sweep-page.js';
 import type { PlayerAssets } from '../../report/reporters/reporter.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { customProtocolPath } from '../../scenario/load.js';
-import { packageRoot } from '../files/package-root.js';
 import { changesOf } from '../formats/artifact.js';
 import type { RecordingPlan } from '../sweeps/record-for-report.js';
 import { type Changes, namesExecutables, type ScenarioSource } from './load.js';

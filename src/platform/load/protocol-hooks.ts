@@ -1,5 +1,5 @@
 import type * as Files from 'node:fs';
-import { entryModule } from '../files/package-root.js';
+import { entryModule } from '../../environment/package-root.js';
 import { type Next, registerHooks } from './module-hooks.js';
 import { stripsTypes, usesTsx } from './typescript.js';
 

@@ -1,5 +1,6 @@
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { findFiles } from '../../environment/files.js';
 import type { Changes, ScenarioSource, Subject } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import { quoted } from '../../report/reproduce.js';
@@ -7,7 +8,6 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { visibleLines } from '../../text/display.js';
 import { INLINE_FILE } from '../../text/names.js';
 import { plural } from '../../text/quantities.js';
-import { findFiles } from '../files/files.js';
 import type { CommonOptions } from '../operations/options.js';
 import { applyFilter, type Filter } from './filter.js';
 import { isUserCode, loadSource, namesExecutables, readSources } from './load.js';

@@ -4,7 +4,7 @@ import module from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Esbuild from 'esbuild';
-import { checkInstallation } from './build-tools.js';
+import { checkInstallation } from '../../environment/build-tools.js';
 import { HOOKS_NEED_THREAD, type Next, registerHooks } from './module-hooks.js';
 
 // TypeScript is compiled with esbuild on every version of Node, because Node's own type stripping rejects enums and

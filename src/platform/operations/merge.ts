@@ -1,3 +1,4 @@
+import { findReports } from '../../environment/files.js';
 import { eachSeed, seedsInWords, selectSeeds } from '../../jobs/seeds/seeds.js';
 import type { Subject } from '../../jobs/subject.js';
 import { LATENCY } from '../../metrics/availability/operation-latency.js';
@@ -10,7 +11,6 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import { isUnreliable, worstVerdict } from '../../verdicts/verdicts.js';
 import { version } from '../../version.js';
-import { findReports } from '../files/files.js';
 import { identityOf, type Origin } from '../formats/identity.js';
 import { matchShards } from '../formats/match-shards.js';
 import { readReport, readShard, type ShardReport } from '../formats/read-report.js';

@@ -1,4 +1,4 @@
-import type { InspectInput } from '../../programs/jobs/inspect.js';
+import type { InspectInput } from '../../jobs/programs/inspect.js';
 import { formatTimeline } from '../../report/counterexample/format-timeline.js';
 import { notationOf } from '../../report/counterexample/notation.js';
 import { plainPainter } from '../../report/painter.js';

@@ -1,3 +1,4 @@
+import { nothingIn } from '../../environment/files.js';
 import type { FailureDetail } from '../../report/failure.js';
 import { plainPainter } from '../../report/painter.js';
 import { usual } from '../../report/reporters/default-text.js';
@@ -5,7 +6,6 @@ import { skippedDocument } from '../../report/reporters/json-report.js';
 import type { RunResult, ScenarioResult, Verdict } from '../../runner/result.js';
 import { comparedVerdict, hasCounterexample } from '../../verdicts/verdicts.js';
 import { version } from '../../version.js';
-import { nothingIn } from '../files/files.js';
 import type { ScenarioInput } from '../load/select.js';
 import type { Stop, StopReason } from '../pool/stop.js';
 import { discardingStore } from '../sweeps/run-spool.js';

@@ -1,4 +1,5 @@
 import { dirname, relative, resolve } from 'node:path';
+import { forwardSlashes } from '../../environment/files.js';
 import { atLeastOne } from '../../jobs/seeds/seeds.js';
 import { shrunkDocument } from '../../jobs/shrink/shrink-job.js';
 import type { Subject } from '../../jobs/subject.js';
@@ -9,7 +10,6 @@ import { shrunkComment, shrunkLines } from '../../report/counterexample/shrunk.j
 import type { Shrunk, StopName } from '../../report/results/shrinking.js';
 import { customProtocolPath } from '../../scenario/load.js';
 import { type Document, writeDocument } from '../../scenario/text/document.js';
-import { forwardSlashes } from '../files/files.js';
 import { chooseRun, type OneRun, type SeedChoice } from '../load/failing-seed.js';
 import type { ScenarioInput } from '../load/select.js';
 import { type WorkerPool, withPool } from '../pool/pool.js';

@@ -1,3 +1,4 @@
+import { findFiles, nothingIn } from '../../environment/files.js';
 import type { FaultEntry, Target } from '../../faults/fault.js';
 import type { ScenarioSource } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
@@ -7,7 +8,6 @@ import { countSeeds } from '../../scenario/sections/seeds.js';
 import { formatProblem } from '../../scenario/text/frame.js';
 import { visibleLines } from '../../text/display.js';
 import { worstVerdict } from '../../verdicts/verdicts.js';
-import { findFiles, nothingIn } from '../files/files.js';
 import { parseChanges } from '../load/changes.js';
 import { fixFile } from '../load/fix-file.js';
 import { loadSource, readSources } from '../load/load.js';

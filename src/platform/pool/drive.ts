@@ -1,7 +1,7 @@
+import { hasRoom, tuneEngine } from '../../environment/engine.js';
 import type { Job, JobEnd, StopCause } from '../../jobs/job.js';
 import type { Subject } from '../../jobs/subject.js';
 import type { Turn } from '../../runner/turns.js';
-import { hasRoom, tuneEngine } from './engine.js';
 import { type JobName, jobs, type UpdateOf } from './jobs.js';
 
 /** The maximum time for which a job delays signals, timers and messages, provided that the job yields frequently. */

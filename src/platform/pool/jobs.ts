@@ -26,11 +26,11 @@ export const jobs = {
   },
   record: async () => (await import('../../jobs/record.js')).recordJob,
   inspect: async () => {
-    const { inspectJob } = await import('../../programs/jobs/inspect.js');
-    const { writeEntries } = await import('../files/export-directory.js');
+    const { inspectJob } = await import('../../jobs/programs/inspect.js');
+    const { writeEntries } = await import('../formats/export-directory.js');
     return inspectJob(writeEntries);
   },
-  windows: async () => (await import('../../programs/jobs/windows.js')).windowsJob,
+  windows: async () => (await import('../../jobs/programs/windows.js')).windowsJob,
   explain: async () => (await import('../../jobs/explain/explain-failure.js')).explainJob,
   shrink: async () => (await import('../../jobs/shrink/shrink-job.js')).shrinkJob,
   'describe-shrunk': async () => (await import('../../jobs/shrink/shrink-job.js')).describeShrunkJob,

@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
 import type { Readable } from 'node:stream';
-import { childLauncher } from '../files/package-root.js';
-import { heapLimit } from './engine.js';
+import { heapLimit } from '../../environment/engine.js';
+import { childLauncher } from '../../environment/package-root.js';
 import { parseSample, SAMPLES_FD } from './heartbeat.js';
 import type { Request, Response } from './messages.js';
 import { WorkerWatchdog } from './worker-watchdog.js';

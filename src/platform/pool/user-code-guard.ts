@@ -1,4 +1,4 @@
-import { userCode } from '../load/load-settings.js';
+import { userCode } from '../../environment/load-settings.js';
 
 /**
  * Limits what a user's protocol file can do to this process, starting when the first one is loaded. Only the binary and

@@ -1,13 +1,13 @@
 /** The entry point of a worker process. A worker runs one job at a time in its main thread. */
 
+import { allowEngineFlags } from '../../environment/engine.js';
+import { userCode } from '../../environment/load-settings.js';
 import type { Subject } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import { presentable } from '../../sim/plain-data.js';
 import type { recordCoverage } from '../coverage/recorder.js';
 import { type Loaded, loadSource } from '../load/load.js';
-import { userCode } from '../load/load-settings.js';
 import { drive } from './drive.js';
-import { allowEngineFlags } from './engine.js';
 import { type Phase, startHeartbeat } from './heartbeat.js';
 import type { LoadRequest, Request, Response } from './messages.js';
 import { containUserCode, StrayWork } from './user-code-guard.js';

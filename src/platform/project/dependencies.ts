@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { locateScenario } from '../../environment/bundled-paths.js';
+import { findFiles, isFile } from '../../environment/files.js';
+import { localModules } from '../../environment/imports.js';
 import type { Changes, ScenarioSource } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import { asyncProgramsOf } from '../../programs/scenario/named-programs.js';
 import { programWords } from '../../programs/scenario/program-words.js';
 import { goSourcesOf } from '../../programs/wasm/node/go-sources.js';
 import { customProtocolPath } from '../../scenario/load.js';
-import { locateScenario } from '../files/bundled-paths.js';
-import { findFiles, isFile } from '../files/files.js';
 import { baseFilesOf, configPathsOf } from '../load/bases.js';
-import { localModules } from '../load/imports.js';
 import { readSources } from '../load/load.js';
 import { programHomeOf } from '../load/program-home.js';
 

@@ -1,5 +1,8 @@
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
+import { bundledFile } from '../../environment/bundled-paths.js';
+import { forwardSlashes } from '../../environment/files.js';
+import { readText } from '../../environment/text-file.js';
 import { atLeastOne, parseRanges } from '../../jobs/seeds/seeds.js';
 import { TOLERANCE } from '../../options/tolerance.js';
 import { UsageError } from '../../options/usage-error.js';
@@ -19,9 +22,6 @@ import {
 } from '../../scenario/text/tree.js';
 import { parseYaml } from '../../scenario/text/yaml.js';
 import { parseDuration } from '../duration.js';
-import { bundledFile } from '../files/bundled-paths.js';
-import { forwardSlashes } from '../files/files.js';
-import { readText } from '../files/text-file.js';
 import { InvalidScenarioError } from '../load/select.js';
 
 /**

@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { reloadProtocols } from '../../environment/load-settings.js';
 import type { Changes } from '../../jobs/subject.js';
-import { reloadProtocols } from '../load/load-settings.js';
 import { Stop } from '../pool/stop.js';
 import { type Dependencies, dependenciesOf, scenarioFiles } from './dependencies.js';
 

@@ -1,10 +1,10 @@
 import { closeSync, mkdtempSync, openSync, readSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { OutputError, writeAll } from '../../environment/write-all.js';
 import { UsageError } from '../../options/usage-error.js';
 import type { RunResult } from '../../runner/result.js';
 import type { RunStore } from '../../runner/sweep/sweep.js';
-import { OutputError, writeAll } from '../files/write-all.js';
 
 /** Text is buffered up to about this length before it is written. */
 const CHUNK = 1 << 20;

@@ -1,7 +1,7 @@
 // The public types include the fields that this module adds to them.
 import '../../programs/scenario/support.js';
 
-import { nearest } from '../../options/nearest.js';
+import { reloadProtocols, userCode } from '../../environment/load-settings.js';
 import { NothingSelected, UsageError } from '../../options/usage-error.js';
 import { plainPainter } from '../../report/painter.js';
 import { jsonReport } from '../../report/reporters/json.js';
@@ -9,11 +9,11 @@ import { skippedLines } from '../../report/skipped.js';
 import { defaultReport } from '../../report/terminal/default-report.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { MemoryStore } from '../../runner/sweep/sweep.js';
+import { nearest } from '../../text/nearest.js';
 import { commandVerdict, hasCounterexample } from '../../verdicts/verdicts.js';
 import { version } from '../../version.js';
 import type { OutputOptions } from '../formats/artifact.js';
 import { ArtifactKeeper } from '../formats/artifact-keeper.js';
-import { reloadProtocols, userCode } from '../load/load-settings.js';
 import { pathOrSource, type ScenarioInput } from '../load/select.js';
 import { type PreparedSweep, type SweepOptions, withSweep } from '../operations/sweep.js';
 import { explainFailures } from '../sweeps/explain-failures.js';

@@ -1,6 +1,6 @@
 import { dirname, resolve } from 'node:path';
 import type { AnyNode } from 'acorn';
-import { forwardSlashes, isFile } from '../files/files.js';
+import { forwardSlashes, isFile } from '../../environment/files.js';
 import { dependenciesOf, scenarioFiles } from '../project/dependencies.js';
 
 const ENTRY_POINTS = ['splitbrain/vitest', 'splitbrain/check', 'splitbrain/node'];

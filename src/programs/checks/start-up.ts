@@ -1,7 +1,7 @@
 // The start-up precedes time 0. It lasts until every node that starts first has reached the mark `ready`.
 
-import type { StartUpPhase } from '../../plugin/host-plugin.js';
 import type { RunawayGuard } from '../../runner/checks/runaway-guard.js';
+import type { StartUpPhase } from '../../runner/host-plugin.js';
 import type { ObservedRun } from '../../runner/observed-run.js';
 import type { SeedFact } from '../../runner/verdict/seed-facts.js';
 import type { Scenario } from '../../scenario/scenario.js';

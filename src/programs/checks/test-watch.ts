@@ -1,7 +1,7 @@
 import { TESTS } from '../../plugin/check-names.js';
 import { hostOf } from '../../plugin/host-of.js';
-import type { RunContext } from '../../plugin/host-plugin.js';
 import { whyUnfinished } from '../../runner/checks/unfinished-test.js';
+import type { RunContext } from '../../runner/host-plugin.js';
 import type { ProgramEnd, RunResult } from '../../runner/run-result.js';
 import { gapIn } from './gaps.js';
 import { incompleteRun, START_UP } from './start-up.js';

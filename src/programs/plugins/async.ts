@@ -1,5 +1,5 @@
-import type { HostPlugin } from '../../plugin/host-plugin.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
+import type { HostPlugin } from '../../runner/host-plugin.js';
 import { AsyncRun } from '../checks/program-run.js';
 import { startPlanOf } from '../checks/start-up.js';
 import { readAsyncPrograms } from '../scenario/async-programs.js';

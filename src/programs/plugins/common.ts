@@ -1,5 +1,5 @@
 // What the plugins of several kinds of program have in common.
-import type { HostPlugin } from '../../plugin/host-plugin.js';
+import type { HostPlugin } from '../../runner/host-plugin.js';
 import type { Programs } from '../../scenario/registry.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { ProgramRun } from '../checks/program-run.js';

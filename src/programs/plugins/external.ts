@@ -1,4 +1,4 @@
-import type { HostPlugin } from '../../plugin/host-plugin.js';
+import type { HostPlugin } from '../../runner/host-plugin.js';
 import { namesProgram, readProgramOptions, readPrograms } from '../scenario/external.js';
 import { EXTERNAL_PROGRAMS } from '../shared/capabilities.js';
 import { checkedProgramsOf, forAllPrograms, UNCONFINED_PROGRAM } from './common.js';

@@ -1,6 +1,6 @@
-import { withSelectedHost } from '../../plugin/host-of.js';
-import type { HostPlugin } from '../../plugin/host-plugin.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
+import type { HostPlugin } from '../../runner/host-plugin.js';
+import { withSelectedHost } from '../../scenario/host-loader.js';
 import type { Registry } from '../../scenario/registry.js';
 import { asyncPlugin } from './async.js';
 import { externalPlugin } from './external.js';

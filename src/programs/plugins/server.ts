@@ -1,5 +1,5 @@
 import { withHost } from '../../plugin/host-of.js';
-import type { HostPlugin } from '../../plugin/host-plugin.js';
+import type { HostPlugin } from '../../runner/host-plugin.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { ProtocolChoice, Reading } from '../../scenario/sections/cast.js';
 import { type MapTree, textOf, valueAt } from '../../scenario/text/tree.js';

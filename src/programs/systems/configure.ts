@@ -1,8 +1,9 @@
 /** Builds a system's configuration files from the user's files, the scenario's settings and the system's overrides. */
-import { isMisspelling, nearest } from '../../options/nearest.js';
+
 import { defaultOf } from '../../scenario/fields/leaf.js';
 import { didYouMean, type Problems } from '../../scenario/text/problem.js';
 import { dataOf, described, type MapEntry, type Span, type Tree, textOf } from '../../scenario/text/tree.js';
+import { isMisspelling, nearest } from '../../text/nearest.js';
 import { type ConfigText, configText } from './config-text.js';
 import { type ConfigDefinition, type Data, type DataMap, type Guarantee, settingsOf } from './definition.js';
 import type { InstalledSystem, SystemSupport } from './support.js';

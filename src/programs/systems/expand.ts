@@ -3,9 +3,9 @@
 import { nothingLost } from '../../checkers/nothing-lost.js';
 import { appliesByDefault } from '../../checkers/property.js';
 import { withHost } from '../../plugin/host-of.js';
-import type { Expanded } from '../../plugin/host-plugin.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { SCENARIO_FIELDS } from '../../scenario/fields/table.js';
+import type { Expanded } from '../../scenario/host-loader.js';
 import { findWorkload, isProtocolFile } from '../../scenario/registry.js';
 import type { ProtocolChoice, Reading, SystemInUse } from '../../scenario/sections/cast.js';
 import { readNodes } from '../../scenario/sections/nodes.js';

@@ -2,7 +2,7 @@
  * Finds the applications' messages in the TCP segments of a run. It reads only the bytes, so it works for every host,
  * and it runs only while a trace is recorded, so it cannot change the run.
  */
-import type { Decoded, WireDecoder } from '../../plugin/host-plugin.js';
+import type { Decoded, WireDecoder } from '../../plugin/wire-decoder.js';
 import type { Message, NodeId } from '../../sim/message.js';
 import { asText } from '../../text/bytes.js';
 import { HTTP_START, http } from './http.js';

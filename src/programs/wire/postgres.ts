@@ -1,6 +1,6 @@
 // The PostgreSQL protocol, version 3.
 
-import type { Decoded } from '../../plugin/host-plugin.js';
+import type { Decoded } from '../../plugin/wire-decoder.js';
 import { asText, oneLine, utf8 } from '../../text/bytes.js';
 import { integerOf, type Parser, type Protocol, type Stream, UnknownBytes } from './stream.js';
 

@@ -1,6 +1,6 @@
 // The Redis serialization protocol, versions 2 and 3.
 
-import type { Decoded } from '../../plugin/host-plugin.js';
+import type { Decoded } from '../../plugin/wire-decoder.js';
 import { bytesInWords, oneLine } from '../../text/bytes.js';
 import { type Parser, type Protocol, type Stream, UnknownBytes } from './stream.js';
 

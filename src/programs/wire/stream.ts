@@ -1,4 +1,4 @@
-import type { Decoded } from '../../plugin/host-plugin.js';
+import type { Decoded } from '../../plugin/wire-decoder.js';
 import { PREVIEW_BYTES } from '../../text/bytes.js';
 
 /** A parser that yields whenever it needs more bytes. */

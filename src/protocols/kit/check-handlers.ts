@@ -1,4 +1,4 @@
-import { nearest } from '../../options/nearest.js';
+import { nearest } from '../../text/nearest.js';
 import { classesOf, type Report } from './check-rules.js';
 
 type NodeClasses = ReturnType<typeof classesOf>;

@@ -1,5 +1,5 @@
 import type { Field } from '../../options/fields.js';
-import { nearest } from '../../options/nearest.js';
+import { nearest } from '../../text/nearest.js';
 import { describe, isRecord, type Report } from './check-rules.js';
 
 /** The type of the default value, and an example of one, for each option type. */

@@ -1,6 +1,6 @@
 import { genericProperties } from '../../checkers/registry.js';
 import type { Unit } from '../../metrics/statistics/statistics.js';
-import { nearest } from '../../options/nearest.js';
+import { nearest } from '../../text/nearest.js';
 import type { PictureDefinition } from './picture.js';
 
 export type Report = (problem: string) => void;

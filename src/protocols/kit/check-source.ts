@@ -1,4 +1,4 @@
-import { nearest } from '../../options/nearest.js';
+import { nearest } from '../../text/nearest.js';
 import { conflictingAliases, FIELD_ALIASES, withAliases } from './aliases.js';
 import { checkHandlers } from './check-handlers.js';
 import { checkOptions } from './check-options.js';

@@ -1,6 +1,6 @@
 // Programs that use sockets exchange TCP segments. Reports show the application's messages instead.
 
-import type { Decoded } from '../../plugin/host-plugin.js';
+import type { Decoded } from '../../plugin/wire-decoder.js';
 import type { TraceRow } from '../../runner/result.js';
 import { bytesInWords } from '../../text/bytes.js';
 import type { Sentence } from '../counterexample/narrate.js';

@@ -1,4 +1,3 @@
-import { nearest } from '../../options/nearest.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { NodeDisk } from '../../sim/disk/node-disk.js';
 import { StoredLog } from '../../sim/disk/stored-log.js';
@@ -6,6 +5,7 @@ import type { Listener } from '../../sim/listening/listener.js';
 import type { Observations } from '../../sim/listening/observation.js';
 import type { NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
+import { nearest } from '../../text/nearest.js';
 
 /** Compares the role and log names that nodes use with the names in the protocol definition, to catch misspellings. */
 export class DefinitionWatch implements Listener {

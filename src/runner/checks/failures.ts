@@ -1,9 +1,9 @@
 import { ConvergesOnError } from '../../checkers/liveness/same-state.js';
 import type { Violation } from '../../checkers/property.js';
 import { NOT_SIMULATED } from '../../plugin/check-names.js';
-import type { ProgramFailure } from '../../plugin/host-plugin.js';
 import { describeCurrentEvent } from '../../sim/events/describe-event.js';
 import { causeOfException } from '../../text/causes.js';
+import type { ProgramFailure } from '../host-plugin.js';
 import type { ObservedRun } from '../observed-run.js';
 import { stackWithinRun } from '../stack.js';
 import { ExampleError, STEPS } from '../steps/example-error.js';

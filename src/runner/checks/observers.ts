@@ -7,8 +7,6 @@ import { faultOf } from '../../faults/traits.js';
 import { type WorldMark, WorldMarks } from '../../faults/world-marks.js';
 import type { MetricsContext } from '../../metrics/metric.js';
 import { decidesOnce } from '../../metrics/protocol/ballots.js';
-import { hostOf } from '../../plugin/host-of.js';
-import type { HostedRun } from '../../plugin/host-plugin.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import { ReplicatedLogs } from '../../sim/replicated-logs.js';
@@ -16,6 +14,8 @@ import type { Simulation } from '../../sim/simulation.js';
 import type { World } from '../../sim/world.js';
 import { HistoryRecorder } from '../../workloads/history-recorder.js';
 import { FloodWatch } from '../extra-load.js';
+import type { HostedRun } from '../host-plugin.js';
+import { pluginOf } from '../host-plugin.js';
 import { LivenessWatch } from '../liveness/liveness.js';
 import { PermanentFailures } from '../liveness/permanent-failures.js';
 import { RemainingWorld } from '../liveness/surviving-cluster.js';
@@ -76,7 +76,7 @@ export function observersOf(
   { strict = false, withoutMetrics = false, searchBudget = undefined as number | undefined } = {},
 ): Observers {
   const { protocol, clients } = scenario;
-  const host = hostOf(protocol);
+  const host = pluginOf(protocol);
   const history = new HistoryRecorder(world);
   const model = clients.workload?.model ?? null;
   const judge = new PropertyChecker(

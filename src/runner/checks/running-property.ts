@@ -1,7 +1,7 @@
 import { type PropertyDefinition, RESPONSES } from '../../checkers/property.js';
-import { nearest } from '../../options/nearest.js';
 import { customCallbacks, type Listener } from '../../sim/listening/listener.js';
 import { callbackNames } from '../../sim/listening/listener-index.js';
+import { nearest } from '../../text/nearest.js';
 import type { UserListener } from './user-listener.js';
 
 /** Returns the key that is used to count how often nodes enter a role. */

@@ -1,8 +1,9 @@
 import { entryOf } from '../../collections/maps.js';
 import { currentKind } from '../../compat/fact-kinds.js';
 import { withWarnings } from '../../sim/warnings.js';
+import type { Symptom } from '../../verdicts/fact-details.js';
 import type { FactKind } from '../../verdicts/table.js';
-import type { RunFact, RunResult, Symptom } from '../run-result.js';
+import type { RunFact, RunResult } from '../run-result.js';
 import type { Fact, RemarkKind } from '../verdict/facts.js';
 import { factsOf, isCodeWarning, isStop, isUndecided, type SeedFact } from '../verdict/seed-facts.js';
 import { SeedTally } from './tally.js';

@@ -1,5 +1,5 @@
-import { withReconciledThreshold } from '../../compat/outage-threshold.js';
 import { withReconciledProtocol } from '../../protocols/kit/aliases.js';
+import { withReconciledThreshold } from '../../scenario/outage-threshold.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { scenarioVerdict } from '../../verdicts/verdicts.js';
 import { checkExpectations } from '../checks/expectations.js';

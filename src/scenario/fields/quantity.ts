@@ -1,4 +1,4 @@
-import { nearest } from '../../options/nearest.js';
+import { nearest } from '../../text/nearest.js';
 import { shortened } from '../text/tree.js';
 
 /** A type of quantity that is written with a unit, such as a duration or a rate. */

@@ -1,5 +1,5 @@
-import { editDistance, nearest } from '../../options/nearest.js';
 import { isInexact, suggestName, synonymsOf } from '../../options/synonyms.js';
+import { editDistance, nearest } from '../../text/nearest.js';
 import type { MapEntry, Span } from '../text/tree.js';
 
 /** A change to the text of a scenario file. `at` is the offset of a map entry's key, or of a list item. */

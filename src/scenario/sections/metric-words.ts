@@ -1,5 +1,5 @@
 import type { Metric } from '../../metrics/metric.js';
-import { editDistance, nearest } from '../../options/nearest.js';
+import { editDistance, nearest } from '../../text/nearest.js';
 
 /** Stop words that do not help to identify a metric. */
 const stopWords = new Set(

@@ -1,7 +1,7 @@
 import type { Field, Fields, ValuesOf } from '../../options/fields.js';
-import { nearest } from '../../options/nearest.js';
 import { findPreset, presets } from '../../protocols/presets/index.js';
 import { kindOfKey, type Preset, settingAt, withoutSection } from '../../protocols/presets/preset.js';
+import { nearest } from '../../text/nearest.js';
 import { offering, removing } from '../fixes/fix.js';
 import { findProtocol } from '../registry.js';
 import { flattened } from '../text/config-files.js';

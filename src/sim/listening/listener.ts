@@ -1,4 +1,4 @@
-import { nearest } from '../../options/nearest.js';
+import { nearest } from '../../text/nearest.js';
 import type { Message, Microseconds, NodeId } from '../message.js';
 import { type CustomObservation, type Observation, type Observations, standardKinds } from './observation.js';
 

@@ -1,4 +1,4 @@
-import { named } from '../../options/named.js';
+import { named } from '../../collections/named.js';
 import type { Core } from '../core.js';
 import { SimulationEvent, TIMEOUT } from '../events/event.js';
 import type { Microseconds } from '../message.js';

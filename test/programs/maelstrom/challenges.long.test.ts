@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { challengeNamed, scenarioText } from '../../../src/programs/external/node/maelstrom/scenario-file.js';
+import { challengeNamed, scenarioText } from '../../../src/platform/maelstrom/scenario-file.js';
 import { writeDocument } from '../../../src/scenario/text/document.js';
 import { loadWith } from '../../protocols/programs/fake-program.js';
 import { fieldsOf } from './command-line.js';

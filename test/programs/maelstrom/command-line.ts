@@ -1,6 +1,6 @@
 import { createProgram } from '../../../src/cli/program.js';
-import { scenarioText } from '../../../src/programs/external/node/maelstrom/scenario-file.js';
-import { type ScenarioFields, translate } from '../../../src/programs/external/node/maelstrom/translate.js';
+import { scenarioText } from '../../../src/platform/maelstrom/scenario-file.js';
+import { type ScenarioFields, translate } from '../../../src/platform/maelstrom/translate.js';
 import { runSeed } from '../../../src/runner/run.js';
 import { type FakeProgram, loadWith } from '../../protocols/programs/fake-program.js';
 

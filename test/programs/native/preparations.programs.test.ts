@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { userCode } from '../../../src/platform/load/load-settings.js';
+import { userCode } from '../../../src/environment/load-settings.js';
 import { InstalledSoftware } from '../../../src/programs/native/node/installed-software.js';
 import { cachedPreparation } from '../../../src/programs/native/node/preparations.js';
 import { directoryImage } from '../../../src/programs/os/fs/image.js';

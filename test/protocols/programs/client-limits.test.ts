@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { ChatterWatch } from '../../../src/jobs/programs/chatter-watch.js';
 import { runOne } from '../../../src/jobs/seeds/run-one.js';
-import { ChatterWatch } from '../../../src/programs/jobs/chatter-watch.js';
 import { withoutPause } from '../../../src/runner/turns.js';
 import { type Input, loadWith } from './in-process.js';
 

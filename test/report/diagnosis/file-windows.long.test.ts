@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { inspectWindows } from '../../../src/programs/jobs/windows.js';
+import { inspectWindows } from '../../../src/jobs/programs/windows.js';
 import { fileWindowsIn } from '../../../src/programs/report/find-windows.js';
 import { diagnose } from '../../../src/report/index.js';
 import { windowInWords } from '../../../src/report/processes/file-windows.js';

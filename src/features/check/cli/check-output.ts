@@ -1,7 +1,7 @@
-import { writeReports } from '../../../cli/command-output.js';
-import type { ReporterChoice } from '../../../cli/reporters.js';
-import { createPainter } from '../../../cli/terminal/painter.js';
-import { warn } from '../../../cli/terminal/terminal.js';
+import { writeReports } from '../../../cli-kit/command-output.js';
+import { createPainter } from '../../../cli-kit/painter.js';
+import type { ReporterChoice } from '../../../cli-kit/reporters.js';
+import { warn } from '../../../cli-kit/terminal.js';
 import { playerPage } from '../../../platform/load/player.js';
 import type { CheckReport } from '../../../report/index.js';
 

@@ -1,9 +1,9 @@
-import type { GlobalFlags } from '../../../cli/common-options.js';
-import { type ExitCode, exitCodeOf } from '../../../cli/exit-code.js';
-import { checkWritable } from '../../../cli/outputs.js';
-import { parseReporters } from '../../../cli/reporters.js';
-import { signals } from '../../../cli/signals.js';
-import { statusLine, warn } from '../../../cli/terminal/terminal.js';
+import type { GlobalFlags } from '../../../cli-kit/common-options.js';
+import { type ExitCode, exitCodeOf } from '../../../cli-kit/exit-code.js';
+import { checkWritable } from '../../../cli-kit/outputs.js';
+import { parseReporters } from '../../../cli-kit/reporters.js';
+import { signals } from '../../../cli-kit/signals.js';
+import { statusLine, warn } from '../../../cli-kit/terminal.js';
 import { worstOf } from '../../../report/reporters/histories.js';
 import { megabytes, share } from '../../../text/quantities.js';
 import { checkHistories } from '../node/index.js';

@@ -4,9 +4,9 @@ import { transactionModels } from '../../../checkers/transactions/index.js';
 import { isRecord } from '../../../models/json.js';
 import type { Effect, Json, Model } from '../../../models/model.js';
 import { modelNamed, models } from '../../../models/registry.js';
-import { nearest } from '../../../options/nearest.js';
 import { UsageError } from '../../../options/usage-error.js';
 import { importUserFile } from '../../../platform/load/custom-protocol.js';
+import { nearest } from '../../../text/nearest.js';
 
 /**
  * Loads the model that `--model` names, either a built-in one or the default export of a file.

@@ -3,9 +3,9 @@ import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { type EventTaker, HistoryProblem, HistoryReader, type ParsedEvent } from '../../../checkers/histories/index.js';
 import { migrate, storedFormats } from '../../../compat/stored-format.js';
+import { hasRoom, tuneEngine } from '../../../environment/engine.js';
+import { EncodingProblem, TextReader } from '../../../environment/text-file.js';
 import { UsageError } from '../../../options/usage-error.js';
-import { EncodingProblem, TextReader } from '../../../platform/files/text-file.js';
-import { hasRoom, tuneEngine } from '../../../platform/pool/engine.js';
 import { historyError } from '../options.js';
 
 /**

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname } from 'node:path/posix';
+import { expand, forwardSlashes, noSuchFile } from '../../../environment/files.js';
+import { isPattern } from '../../../environment/glob.js';
 import { UsageError } from '../../../options/usage-error.js';
-import { expand, forwardSlashes, noSuchFile } from '../../../platform/files/files.js';
-import { isPattern } from '../../../platform/files/glob.js';
 
 /** File extensions of histories, optionally gzipped. */
 const historyFile = /\.(edn|ndjson|jsonl|json|log|txt|jepsen|fressian)(\.gz)?$/i;

@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
-import { refuseOverwriting } from '../../../cli/outputs.js';
-import { type ProjectFlags, projectOf } from '../../../cli/project.js';
-import type { ReporterChoice } from '../../../cli/reporters.js';
-import type { ReportingPlan } from '../../../cli/reporting.js';
+import { refuseOverwriting } from '../../../cli-kit/outputs.js';
+import { type ProjectFlags, projectOf } from '../../../cli-kit/project.js';
+import type { ReporterChoice } from '../../../cli-kit/reporters.js';
+import type { ReportingPlan } from '../../../cli-kit/reporting.js';
+import { forwardSlashes } from '../../../environment/files.js';
 import { UsageError } from '../../../options/usage-error.js';
-import { forwardSlashes } from '../../../platform/files/files.js';
 import type { SweepOptions } from '../../../platform/operations/sweep.js';
 import { baseline as baselineReporter } from '../../../report/reporters/baseline.js';
 import { json } from '../../../report/reporters/json.js';

@@ -1,6 +1,6 @@
-import { commandReporters, writeCommandReport } from '../../../cli/command-output.js';
-import { commonOptions, type GlobalFlags } from '../../../cli/common-options.js';
-import { type ExitCode, exitCodeOf } from '../../../cli/exit-code.js';
+import { commandReporters, writeCommandReport } from '../../../cli-kit/command-output.js';
+import { commonOptions, type GlobalFlags } from '../../../cli-kit/common-options.js';
+import { type ExitCode, exitCodeOf } from '../../../cli-kit/exit-code.js';
 import { type CompareOptions, compare } from '../node/index.js';
 import { comparisonReport } from '../report/report.js';
 import { tolerancesOf } from './baseline.js';

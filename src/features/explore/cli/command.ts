@@ -1,8 +1,8 @@
-import { commandReporters, writeCommandReport } from '../../../cli/command-output.js';
-import { commonOptions, type GlobalFlags } from '../../../cli/common-options.js';
-import { type ExitCode, exitCodeOf } from '../../../cli/exit-code.js';
-import { elapsed, whileShown } from '../../../cli/sweep/progress.js';
-import { warn } from '../../../cli/terminal/terminal.js';
+import { commandReporters, writeCommandReport } from '../../../cli-kit/command-output.js';
+import { commonOptions, type GlobalFlags } from '../../../cli-kit/common-options.js';
+import { type ExitCode, exitCodeOf } from '../../../cli-kit/exit-code.js';
+import { elapsed, whileShown } from '../../../cli-kit/progress.js';
+import { warn } from '../../../cli-kit/terminal.js';
 import { plainPainter } from '../../../report/painter.js';
 import type { CommandReport } from '../../../report/reporters/command-report.js';
 import { plural, withCommas } from '../../../report/terminal/text.js';

@@ -1,9 +1,8 @@
 import { totalmem } from 'node:os';
+import { OutputError } from '../../../environment/write-all.js';
 import { parseInteger } from '../../../jobs/seeds/seeds.js';
 import type { Subject } from '../../../jobs/subject.js';
-import { nearest } from '../../../options/nearest.js';
 import { UsageError } from '../../../options/usage-error.js';
-import { OutputError } from '../../../platform/files/write-all.js';
 import {
   artifactNames,
   artifactOf,
@@ -21,6 +20,7 @@ import { hostOf } from '../../../plugin/host-of.js';
 import { labelOf } from '../../../report/label.js';
 import { plainPainter } from '../../../report/painter.js';
 import type { Answer } from '../../../scenario/sections/examples/answer.js';
+import { nearest } from '../../../text/nearest.js';
 import { verdictOfFact } from '../../../verdicts/verdicts.js';
 import { goalOf } from '../answer-question.js';
 import { type Question, twoLeaders } from '../exploration.js';

@@ -1,10 +1,10 @@
-import { commandReporters, writeCommandReport } from '../../../cli/command-output.js';
-import { commonOptions, type GlobalFlags } from '../../../cli/common-options.js';
-import { type ExitCode, exitCodeOf } from '../../../cli/exit-code.js';
-import { projectOf, scenariosOf } from '../../../cli/project.js';
-import { finalLine } from '../../../cli/sweep/progress.js';
-import { checkDeferral, resolveShard, type ShardFlags } from '../../../cli/sweep/shard-flags.js';
-import { warn } from '../../../cli/terminal/terminal.js';
+import { commandReporters, writeCommandReport } from '../../../cli-kit/command-output.js';
+import { commonOptions, type GlobalFlags } from '../../../cli-kit/common-options.js';
+import { type ExitCode, exitCodeOf } from '../../../cli-kit/exit-code.js';
+import { finalLine } from '../../../cli-kit/progress.js';
+import { projectOf, scenariosOf } from '../../../cli-kit/project.js';
+import { checkDeferral, resolveShard, type ShardFlags } from '../../../cli-kit/shard-flags.js';
+import { warn } from '../../../cli-kit/terminal.js';
 import { type HuntOptions, hunt } from '../node/index.js';
 import { huntReport } from '../report.js';
 import { withHuntProgress } from './gate.js';

@@ -1,8 +1,8 @@
-import { type ProjectFlags, projectOf } from '../../../cli/project.js';
-import { signals } from '../../../cli/signals.js';
-import { spokenRate, spokenSeconds, whileShown } from '../../../cli/sweep/progress.js';
-import type { SweepContext } from '../../../cli/sweep/sweep-reporting.js';
-import { warn } from '../../../cli/terminal/terminal.js';
+import { spokenRate, spokenSeconds, whileShown } from '../../../cli-kit/progress.js';
+import { type ProjectFlags, projectOf } from '../../../cli-kit/project.js';
+import { signals } from '../../../cli-kit/signals.js';
+import type { SweepContext } from '../../../cli-kit/sweep-reporting.js';
+import { warn } from '../../../cli-kit/terminal.js';
 import { forSweep, selectScenarios } from '../../../platform/load/select.js';
 import type { CommandReport } from '../../../report/reporters/command-report.js';
 import { plural, withCommas } from '../../../report/terminal/text.js';

@@ -1,5 +1,5 @@
 import { entryOf } from '../../../collections/maps.js';
-import { storageOf } from '../../../programs/jobs/windows.js';
+import { storageOf } from '../../../jobs/programs/windows.js';
 import type { ByteRange } from '../../../programs/os/fs/file-crash.js';
 import type { RegularFile } from '../../../programs/os/fs/inodes.js';
 import type { Storage } from '../../../programs/os/fs/storage.js';

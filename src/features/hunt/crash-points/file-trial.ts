@@ -1,5 +1,5 @@
 import { appendTo } from '../../../collections/maps.js';
-import { callOn, storageOf } from '../../../programs/jobs/windows.js';
+import { callOn, storageOf } from '../../../jobs/programs/windows.js';
 import { partOf } from '../../../programs/report/find-windows.js';
 import { pathInWords, UNDONE } from '../../../report/processes/file-records.js';
 import { type FileOperation, fileOperationOf } from '../../../report/processes/file-windows.js';

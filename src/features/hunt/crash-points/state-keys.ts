@@ -1,4 +1,4 @@
-import { storageOf } from '../../../programs/jobs/windows.js';
+import { storageOf } from '../../../jobs/programs/windows.js';
 import { Fingerprints, type ScratchFiles } from '../../../programs/os/fs/fingerprint.js';
 import type { CrashState } from '../../../sim/disk/disk-health.js';
 import type { Listener } from '../../../sim/listening/listener.js';

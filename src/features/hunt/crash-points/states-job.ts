@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../collections/maps.js';
 import type { Job } from '../../../jobs/job.js';
-import { storageOf } from '../../../programs/jobs/windows.js';
+import { storageOf } from '../../../jobs/programs/windows.js';
 import type { ScratchFiles } from '../../../programs/os/fs/fingerprint.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Listener } from '../../../sim/listening/listener.js';

@@ -2,8 +2,8 @@
 
 import { crash } from '../../../faults/verbs/crash.js';
 import { disk } from '../../../faults/verbs/disk.js';
+import { neededToPass } from '../../../jobs/programs/windows.js';
 import { faultsOf } from '../../../jobs/shrink/passes.js';
-import { neededToPass } from '../../../programs/jobs/windows.js';
 import { suspectsIn } from '../../../programs/report/find-windows.js';
 import { type FileOperation, fileOperationOf } from '../../../report/processes/file-windows.js';
 import type { FaultEpisode, TraceRow } from '../../../runner/result.js';

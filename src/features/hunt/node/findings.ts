@@ -1,3 +1,4 @@
+import { OutputError } from '../../../environment/write-all.js';
 import { forbiddenMarkOf } from '../../../jobs/shrink/forbidden-marks.js';
 import { type Subject, subjectOf } from '../../../jobs/subject.js';
 import { UsageError } from '../../../options/usage-error.js';
@@ -5,7 +6,6 @@ import type { Corpus } from '../../../platform/corpus/corpus.js';
 import type { Original } from '../../../platform/corpus/original.js';
 import { describeRerun, type RerunPlan, rerun } from '../../../platform/corpus/rerun.js';
 import { type Signature, signatureOf } from '../../../platform/corpus/signature.js';
-import { OutputError } from '../../../platform/files/write-all.js';
 import { artifactOf, artifactPath, writeArtifact } from '../../../platform/formats/artifact.js';
 import { parseChanges } from '../../../platform/load/changes.js';
 import type { OnWarning } from '../../../platform/operations/options.js';

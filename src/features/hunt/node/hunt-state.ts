@@ -2,10 +2,10 @@ import { closeSync, existsSync, openSync, rmSync, statSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as v from 'valibot';
 import { migrate, storedFormats } from '../../../compat/stored-format.js';
+import { makeDirectory, reasonOf, writeFileAtomically } from '../../../environment/sink.js';
+import { OutputError } from '../../../environment/write-all.js';
 import { UsageError } from '../../../options/usage-error.js';
 import type { Corpus } from '../../../platform/corpus/corpus.js';
-import { makeDirectory, reasonOf, writeFileAtomically } from '../../../platform/files/sink.js';
-import { OutputError } from '../../../platform/files/write-all.js';
 import { count, parseDocument, readJson } from '../../../platform/formats/read-document.js';
 
 /** The position of a hunt, from which a later hunt resumes. */

@@ -1,7 +1,8 @@
 import { existsSync, statSync } from 'node:fs';
+import { buildIdentity } from '../../../environment/build-identity.js';
+import { bundledFile, locateScenario } from '../../../environment/bundled-paths.js';
 import { UsageError } from '../../../options/usage-error.js';
-import { bundledFile, locateScenario } from '../../../platform/files/bundled-paths.js';
-import { buildIdentity, type Identity, identityOf, identityOfAll } from '../../../platform/formats/identity.js';
+import { type Identity, identityOf, identityOfAll } from '../../../platform/formats/identity.js';
 import { parseChanges } from '../../../platform/load/changes.js';
 import { filterOf } from '../../../platform/load/filter.js';
 import { loadProtocol } from '../../../platform/load/load-protocol.js';

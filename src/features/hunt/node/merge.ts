@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { findReports } from '../../../platform/files/files.js';
+import { findReports } from '../../../environment/files.js';
 import { requireAllShards } from '../../../platform/formats/match-shards.js';
 import { readHuntShard } from '../../../platform/formats/read-report.js';
 import type { MergeOptions } from '../../../platform/operations/merge.js';

@@ -4,9 +4,10 @@
  */
 import { release } from 'node:os';
 import { resolve } from 'node:path';
+import { buildIdentity } from '../../../environment/build-identity.js';
+import { readCached, writeCached } from '../../../environment/cache.js';
 import type { Subject } from '../../../jobs/subject.js';
-import { readCached, writeCached } from '../../../platform/files/cache.js';
-import { buildIdentity, identityOf } from '../../../platform/formats/identity.js';
+import { identityOf } from '../../../platform/formats/identity.js';
 import { ProgramInputs, type ProjectAnswers } from '../../../programs/async/node/inputs.js';
 import { type Observations, processorModel, softwareByNode } from '../../../programs/native/node/installed-software.js';
 import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';

@@ -1,8 +1,8 @@
-import { commonOptions, type GlobalFlags } from '../../../cli/common-options.js';
-import { type ExitCode, exitCode } from '../../../cli/exit-code.js';
-import { attempt, checkWritable, STANDARD_OUTPUT, writeOutput } from '../../../cli/outputs.js';
-import { elapsed, whileShown } from '../../../cli/sweep/progress.js';
-import { warn } from '../../../cli/terminal/terminal.js';
+import { commonOptions, type GlobalFlags } from '../../../cli-kit/common-options.js';
+import { type ExitCode, exitCode } from '../../../cli-kit/exit-code.js';
+import { attempt, checkWritable, STANDARD_OUTPUT, writeOutput } from '../../../cli-kit/outputs.js';
+import { elapsed, whileShown } from '../../../cli-kit/progress.js';
+import { warn } from '../../../cli-kit/terminal.js';
 import { UsageError } from '../../../options/usage-error.js';
 import { plainPainter } from '../../../report/painter.js';
 import { usual } from '../../../report/reporters/default-text.js';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { type ExitCode, exitCode } from '../../../cli/exit-code.js';
-import { warn } from '../../../cli/terminal/terminal.js';
+import { type ExitCode, exitCode } from '../../../cli-kit/exit-code.js';
+import { warn } from '../../../cli-kit/terminal.js';
 import { quoted } from '../../../report/reproduce.js';
 import { type CreateLabOptions, createLab } from '../node/create-lab.js';
 

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import type { Answer } from '../../../cli/exit-code.js';
-import { collect, examples } from '../../../cli/help.js';
+import type { Answer } from '../../../cli-kit/exit-code.js';
+import { collect, examples } from '../../../cli-kit/help.js';
 
 export function addLab(program: Command, answer: Answer): void {
   program

@@ -1,7 +1,7 @@
 import { constants, copyFileSync, existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { makeDirectory } from '../../../environment/sink.js';
 import { UsageError } from '../../../options/usage-error.js';
-import { makeDirectory } from '../../../platform/files/sink.js';
 import { labFiles, openLab } from './lab.js';
 
 /** Options of `createLab`. */

@@ -1,9 +1,9 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, posix, sep } from 'node:path';
+import { makeDirectory, writeFileAtomically } from '../../../environment/sink.js';
+import { OutputError } from '../../../environment/write-all.js';
 import { parseDuration } from '../../../platform/duration.js';
-import { makeDirectory, writeFileAtomically } from '../../../platform/files/sink.js';
-import { OutputError } from '../../../platform/files/write-all.js';
 import { playerPage } from '../../../platform/load/player.js';
 import type { CommonOptions } from '../../../platform/operations/options.js';
 import { pageOf } from '../../../report/page/opening.js';

@@ -1,7 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
-import { childLauncher } from '../../../platform/files/package-root.js';
+import { childLauncher } from '../../../environment/package-root.js';
 import { seconds } from '../../../text/quantities.js';
 import { CPU_FD } from './cpu-meter.js';
 import type { GraderMessage, GraderRequest, ScenarioOutcome } from './messages.js';

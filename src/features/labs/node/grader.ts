@@ -2,9 +2,10 @@
  * The entry point of the process that grades one submission. In contrast to a sweep, the calling process runs none of
  * the user's code, not even its top-level statements.
  */
+
+import { allowEngineFlags } from '../../../environment/engine.js';
 import { UsageError } from '../../../options/usage-error.js';
 import { InvalidScenarioError } from '../../../platform/load/select.js';
-import { allowEngineFlags } from '../../../platform/pool/engine.js';
 import { resetResponseTimeout } from '../../../programs/external/node/launcher.js';
 import { startCpuMeter } from './cpu-meter.js';
 import type { GraderMessage, GraderRequest } from './messages.js';

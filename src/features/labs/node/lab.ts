@@ -2,9 +2,9 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { parse } from 'yaml';
+import { packageRoot } from '../../../environment/package-root.js';
+import { readText } from '../../../environment/text-file.js';
 import { UsageError } from '../../../options/usage-error.js';
-import { packageRoot } from '../../../platform/files/package-root.js';
-import { readText } from '../../../platform/files/text-file.js';
 import { MANIFEST } from './submission-rules.js';
 
 const name = v.pipe(v.string(), v.regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'expected a name in kebab-case'));

@@ -11,7 +11,7 @@ export async function importWarnings(scenarioFiles: readonly string[]): Promise<
   const folders = new Set(scenarioFiles.flatMap((file) => [resolve(dirname(file)), resolve(dirname(file), '..')]));
   const labs = [...folders].filter((folder) => existsSync(join(folder, MANIFEST)));
   if (labs.length === 0) return [];
-  const { localModules, specifiersOf } = await import('../../../platform/load/imports.js');
+  const { localModules, specifiersOf } = await import('../../../environment/imports.js');
   const submitted = (await Promise.all(labs.map(submittedIn))).flat();
   const files = new Set((await Promise.all(submitted.map(localModules))).flat());
   return [...files].flatMap((file) =>

@@ -1,7 +1,7 @@
 import { dirname, resolve } from 'node:path';
+import { entryModule } from '../../../environment/package-root.js';
 import type { Subject } from '../../../jobs/subject.js';
 import { UsageError } from '../../../options/usage-error.js';
-import { entryModule } from '../../../platform/files/package-root.js';
 import { type CompiledSubmission, compileSubmission, isolated } from '../../../platform/isolation/isolation.js';
 import { watchModuleState } from '../../../platform/isolation/module-state.js';
 import { parseChanges } from '../../../platform/load/changes.js';

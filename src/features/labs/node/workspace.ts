@@ -1,7 +1,7 @@
 import { execFile, spawnSync } from 'node:child_process';
 import { copyFileSync, existsSync, readFileSync, statSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
-import { makeDirectory } from '../../../platform/files/sink.js';
+import { makeDirectory } from '../../../environment/sink.js';
 import { filesIn, type Lab, labFiles } from './lab.js';
 
 /** The submission cannot run, and scores no points. */

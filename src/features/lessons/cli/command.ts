@@ -1,7 +1,7 @@
-import { type ExitCode, exitCode } from '../../../cli/exit-code.js';
-import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../../../cli/outputs.js';
-import { createPainter } from '../../../cli/terminal/painter.js';
-import { columnsOf, print, warn } from '../../../cli/terminal/terminal.js';
+import { type ExitCode, exitCode } from '../../../cli-kit/exit-code.js';
+import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../../../cli-kit/outputs.js';
+import { createPainter } from '../../../cli-kit/painter.js';
+import { columnsOf, print, warn } from '../../../cli-kit/terminal.js';
 import { UsageError } from '../../../options/usage-error.js';
 import { playerPage } from '../../../platform/load/player.js';
 import { pageOf } from '../../../report/page/opening.js';
@@ -61,7 +61,7 @@ async function writeCourse(directory: string, names: readonly string[], options:
   );
   print(`Wrote a site with ${plural(lessons, 'lesson')} and ${plural(scenarios, 'scenario')}.`);
   print(`Put ${directory} on any web server, or open ${index}.`);
-  if (options.open) await (await import('../../../cli/open-file.js')).openFile(index);
+  if (options.open) await (await import('../../../cli-kit/open-file.js')).openFile(index);
   return exitCode.pass;
 }
 
@@ -74,7 +74,7 @@ async function writePage(names: readonly string[], { output, open, title }: Lear
   checkWritable([file]);
   await writeOutput(file, [pageOf(playerPage(), { lessons, title })]);
   if (file !== STANDARD_OUTPUT) print(`Wrote ${file}. Open it in a browser. The file is self-contained.`);
-  if (open) await (await import('../../../cli/open-file.js')).openFile(file);
+  if (open) await (await import('../../../cli-kit/open-file.js')).openFile(file);
   return exitCode.pass;
 }
 

@@ -1,11 +1,11 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
-import { nearest } from '../../../options/nearest.js';
+import { expand } from '../../../environment/files.js';
+import { packageRoot } from '../../../environment/package-root.js';
+import { readText } from '../../../environment/text-file.js';
 import { UsageError } from '../../../options/usage-error.js';
-import { expand } from '../../../platform/files/files.js';
-import { packageRoot } from '../../../platform/files/package-root.js';
-import { readText } from '../../../platform/files/text-file.js';
 import { customProtocolPath } from '../../../scenario/load.js';
+import { nearest } from '../../../text/nearest.js';
 import type { Lesson } from '../lesson.js';
 import { type LessonError, readLesson } from '../read-lesson.js';
 

@@ -1,5 +1,5 @@
 import { createInterface } from 'node:readline';
-import { columnsOf, print } from '../../../cli/terminal/terminal.js';
+import { columnsOf, print } from '../../../cli-kit/terminal.js';
 import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { Painter } from '../../../report/painter.js';
 import { cut, hang, paragraph, wrap } from '../../../report/terminal/text.js';

@@ -1,5 +1,5 @@
 import type { CallExpression, FunctionExpression, Node, Statement } from 'acorn';
-import { loadParser, loadWalker } from '../../../platform/load/build-tools.js';
+import { loadParser, loadWalker } from '../../../environment/build-tools.js';
 import {
   ASYNC_HELPER,
   isAsyncCall,

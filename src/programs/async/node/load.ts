@@ -1,8 +1,8 @@
 import { realpathSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { CustomProtocolError } from '../../../environment/custom-protocol-error.js';
+import { userCode } from '../../../environment/load-settings.js';
 import { UsageError } from '../../../options/usage-error.js';
-import { CustomProtocolError } from '../../../platform/load/custom-protocol.js';
-import { userCode } from '../../../platform/load/load-settings.js';
 import { ProtocolSourceError } from '../../../protocols/kit/check-source.js';
 import type { AsyncPrograms, ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { CarriedModules } from '../../../report/page/opening.js';
@@ -10,6 +10,7 @@ import { NotSimulatedError } from '../../shared/errors.js';
 import { defineAsync, type LinkedPrograms, sourceWithoutFile } from '../define.js';
 import { PROGRAM_SCRIPT, type Project } from '../port.js';
 import { type Bundle, bundleProgram } from './bundle.js';
+import { bundleCoverage } from './bundle-coverage.js';
 import { bundledCode } from './inputs.js';
 import { POSTGRES } from './modules.js';
 import { bootPostgres, findPglite } from './postgres.js';
@@ -35,7 +36,7 @@ async function bundlesOf({ main, replace }: AsyncPrograms, directory: string): P
   const bundles: Record<string, Bundle> = {};
   for (const file of typeof main === 'string' ? [main] : Object.values(main)) {
     bundles[file] ??= await bundleProgram(file, replace, directory);
-    userCode.onCoveredBundle?.(bundles[file], directory);
+    bundleCoverage.onBundle?.(bundles[file], directory);
   }
   cache.bundles.set(key, bundles);
   return bundles;

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import module from 'node:module';
 import { join } from 'node:path';
-import { packageRoot } from '../../../platform/files/package-root.js';
+import { packageRoot } from '../../../environment/package-root.js';
 import type { Shape } from '../guest/missing.js';
 
 /** The directory of the compiled runtime and modules. */

@@ -2,14 +2,14 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { cachedDataVersionTag } from 'node:v8';
 import vm from 'node:vm';
-import { readCached, writeCached } from '../../../platform/files/cache.js';
-import { userCode } from '../../../platform/load/load-settings.js';
-import { limitHeapGrowth } from '../../../platform/pool/engine.js';
+import { readCached, writeCached } from '../../../environment/cache.js';
+import { limitHeapGrowth } from '../../../environment/engine.js';
 import { NotSimulatedError } from '../../shared/errors.js';
 import type { StartProcess } from '../guest/runtime.js';
 import type { ProgramCode } from '../guest/system.js';
 import { type Launch, PROGRAM_SCRIPT } from '../port.js';
 import { type Bundle, isLarge } from './bundle.js';
+import { bundleCoverage } from './bundle-coverage.js';
 import { runtimeDirectory } from './modules.js';
 import { Snapshot } from './snapshot.js';
 
@@ -44,7 +44,7 @@ interface Pool {
 function createPool(bundle: Bundle): Pool {
   const options = { filename: PROGRAM_SCRIPT };
   // Cached bytecode has no coverage counters.
-  if (!isLarge(bundle) || userCode.onCoveredBundle !== null)
+  if (!isLarge(bundle) || bundleCoverage.onBundle !== null)
     return { script: new vm.Script(bundle.code, options), idle: [], missingKey: null };
   limitHeapGrowth();
   // The key includes the code, because V8 itself checks only the length of the source. The version tag covers V8's

@@ -1,6 +1,6 @@
 import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
-import { headerOf, problemWithInterpreterLine } from '../../../platform/files/script-header.js';
+import { headerOf, problemWithInterpreterLine } from '../../../environment/script-header.js';
 import type { GoBuild, ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { Programs } from '../../../scenario/registry.js';
 import { Servers } from '../../servers/node/servers.js';

@@ -12,7 +12,7 @@ import {
 } from 'node:fs';
 import { cpus, homedir } from 'node:os';
 import { basename, delimiter, dirname, isAbsolute, join } from 'node:path';
-import { stampOf } from '../../../platform/files/cache.js';
+import { stampOf } from '../../../environment/cache.js';
 import { digestOf } from '../../wasm/node/go-build.js';
 import type { InstalledEntry, Software } from '../tracer.js';
 import { readRange, SystemFiles } from './system-files.js';

@@ -4,9 +4,9 @@
  */
 import { release } from 'node:os';
 import { deserialize, serialize } from 'node:v8';
-import { readCached, writeCached } from '../../../platform/files/cache.js';
-import { buildIdentity } from '../../../platform/formats/identity.js';
-import { userCode } from '../../../platform/load/load-settings.js';
+import { buildIdentity } from '../../../environment/build-identity.js';
+import { readCached, writeCached } from '../../../environment/cache.js';
+import { userCode } from '../../../environment/load-settings.js';
 import { printable } from '../../../text/display.js';
 import { type DirectoryImage, type Image, PAGE_BYTES } from '../../os/fs/image.js';
 import type { Prepared } from '../../servers/preparation.js';

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import { headerOf, problemWithInterpreterLine } from '../../../platform/files/script-header.js';
+import { CustomProtocolError } from '../../../environment/custom-protocol-error.js';
+import { headerOf, problemWithInterpreterLine } from '../../../environment/script-header.js';
 import type { AsyncPrograms, ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import { defineAsync, sourceWithoutFile } from '../../async/define.js';
 import { readDirectoryImage } from '../../native/node/directory-image.js';
@@ -211,7 +212,7 @@ export class Servers implements ServerSupport {
     if (this.firstNative !== null) await this.linkNative(this.firstNative);
     for (const [program, { files }] of this.programs) {
       const { linkPrograms } = await import('../../async/node/load.js');
-      const { localModules } = await import('../../../platform/load/imports.js');
+      const { localModules } = await import('../../../environment/imports.js');
       await linkPrograms(files, scenario);
       // The hash covers only the user's sources, so that it stays the same when splitbrain's own modules change.
       const modules = await localModules(resolve(this.directory, program));
@@ -225,10 +226,7 @@ export class Servers implements ServerSupport {
   private async linkNative(program: string): Promise<void> {
     const { problemWithMachine, serverAt } = await import('../../native/node/host.js');
     const problem = problemWithMachine();
-    if (problem !== null) {
-      const { CustomProtocolError } = await import('../../../platform/load/custom-protocol.js');
-      throw new CustomProtocolError(program, `${program} cannot run, because ${problem}`);
-    }
+    if (problem !== null) throw new CustomProtocolError(program, `${program} cannot run, because ${problem}`);
     for (const server of this.servers.values())
       if ('path' in server) this.executables.set(server.path, serverAt(server.path, this.native.software));
   }

@@ -1,7 +1,7 @@
 import type { Fields } from '../../../checkers/histories/fields.js';
-import { nearest } from '../../../options/nearest.js';
 import type { Observation } from '../../../sim/listening/observation.js';
 import type { Host } from '../../../sim/node.js';
+import { nearest } from '../../../text/nearest.js';
 import { exampleOf, fieldsOf, GROUP_ROLE, isKind, KIND_NAMES, type Kind, problemWithFields } from './kinds.js';
 import { readerOf } from './values.js';
 

@@ -1,6 +1,6 @@
 /** Converts environment variables and command-line flags, which presets accept too, to a YAML configuration file. */
 
-import { parseConfig, unquoted } from '../../../platform/formats/product-config.js';
+import { parseConfig, unquoted } from '../../../environment/product-config.js';
 import type { ConfigDefinition } from '../definition.js';
 import { matchesKey } from '../key-patterns.js';
 

@@ -1,9 +1,9 @@
 /** Finds and reads the folders of systems. */
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { packageRoot } from '../../../environment/package-root.js';
+import { readText } from '../../../environment/text-file.js';
 import { UsageError } from '../../../options/usage-error.js';
-import { packageRoot } from '../../../platform/files/package-root.js';
-import { readText } from '../../../platform/files/text-file.js';
 import { sentences } from '../../../scenario/text/frame.js';
 import { Problems } from '../../../scenario/text/problem.js';
 import { sourceOf } from '../../../scenario/text/tree.js';

@@ -2,8 +2,8 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { readText } from '../../../environment/text-file.js';
 import { UsageError } from '../../../options/usage-error.js';
-import { readText } from '../../../platform/files/text-file.js';
 import { isProtocolFile } from '../../../scenario/registry.js';
 import {
   isExecutable,

@@ -15,7 +15,7 @@ import {
 import { homedir, tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { userCode } from '../../../platform/load/load-settings.js';
+import { userCode } from '../../../environment/load-settings.js';
 import { overlayForDependencies } from './go-dependencies.js';
 import { type Overlay, overlayForLibrary } from './go-overlay.js';
 import { BuildError, type BuildKind, type GoPackage, GoTool } from './go-tool.js';

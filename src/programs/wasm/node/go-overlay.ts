@@ -1,7 +1,7 @@
 /** The changes to Go's runtime and standard library. The added files are in `overlay/`, which the package includes. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { packageRoot } from '../../../platform/files/package-root.js';
+import { packageRoot } from '../../../environment/package-root.js';
 import type { GoBuild } from '../../../protocols/kit/definition.js';
 import { BuildError, type GoTool } from './go-tool.js';
 

@@ -1,7 +1,7 @@
 import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
-import { userCode } from '../../../platform/load/load-settings.js';
-import { tuneWebAssembly } from '../../../platform/pool/engine.js';
+import { tuneWebAssembly } from '../../../environment/engine.js';
+import { userCode } from '../../../environment/load-settings.js';
 import type { GoBuild } from '../../../protocols/kit/definition.js';
 import { problemWithPlatform } from '../../native/node/native-programs.js';
 import type { GoTarget } from '../../servers/options.js';

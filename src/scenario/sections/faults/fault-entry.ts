@@ -12,6 +12,7 @@ import { readLeaf } from '../../fields/leaf.js';
 import { onOneLine } from '../../fixes/apply.js';
 import { offering, removing, renamedTo, renames, replacing } from '../../fixes/fix.js';
 import { splitting } from '../../fixes/split.js';
+import { loaderOf } from '../../host-loader.js';
 import { findFault } from '../../registry.js';
 import { asMap, listed, readGiven, unknownField, unknownName } from '../../text/section.js';
 import { entryOf, type MapEntry, type MapTree, type Tree, textOf, valueAt, withEntry } from '../../text/tree.js';
@@ -200,7 +201,7 @@ function lackOf(
   if (!cooperates.includes(verb)) {
     const message = `'${verb}' requires protocol support, which ${name} does not provide`;
     const usual = `a different fault, or a definition with cooperates: ['${verb}']`;
-    return { message, expected: hostOf(protocol).insteadOfCooperation ?? usual };
+    return { message, expected: loaderOf(protocol).insteadOfCooperation ?? usual };
   }
   if (subject.kind !== 'membership') return null;
   if (receives.Reconfigure !== true) {

@@ -1,6 +1,6 @@
 import type { Modifier, NamedParts } from '../../../faults/definition.js';
 import { suggestName } from '../../../options/synonyms.js';
-import { hostOf } from '../../../plugin/host-of.js';
+import { loaderOf } from '../../host-loader.js';
 import { asMap, readGiven, unknownName } from '../../text/section.js';
 import { described, type Tree, textOf } from '../../text/tree.js';
 import type { Cast, Reading } from '../cast.js';
@@ -63,7 +63,7 @@ function readOptions(
   const { problems } = reading;
   const map = asMap(tree, 'options', problems, `options of ${protocol.name}, as in { name: value }`);
   if (map === null) return null;
-  const own = hostOf(protocol).readOptions?.(map, cast, servers, reading);
+  const own = loaderOf(protocol).readOptions?.(map, cast, servers, reading);
   return own ?? readGiven(map, protocol.options, protocol.name, problems);
 }
 
@@ -129,7 +129,7 @@ function readProcess(tree: Tree, cast: Cast, reading: Reading): string | null {
     });
     return null;
   }
-  if (!hostOf(cast.protocol).runsNativePrograms?.(cast, reading))
+  if (!loaderOf(cast.protocol).runsNativePrograms?.(cast, reading))
     problems.error(tree.span, "'process' applies only to native programs, and this scenario runs none", {
       suggestion: "Remove 'process' to kill the whole node.",
     });
@@ -138,7 +138,7 @@ function readProcess(tree: Tree, cast: Cast, reading: Reading): string | null {
 
 function readOperatorCommand(tree: Tree, cast: Cast, reading: Reading): NamedParts['command'] {
   const { problems } = reading;
-  if (!hostOf(cast.protocol).runsNativePrograms?.(cast, reading))
+  if (!loaderOf(cast.protocol).runsNativePrograms?.(cast, reading))
     problems.error(tree.span, 'a command can run only beside a native program, and this scenario runs none', {
       expected: "a protocol with 'system', or with 'speaks: sockets' and a Linux executable",
     });

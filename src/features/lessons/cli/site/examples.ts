@@ -1,9 +1,9 @@
 import { basename, dirname, isAbsolute, posix, relative, resolve } from 'node:path';
 import { parse } from 'yaml';
+import { locateScenario } from '../../../../environment/bundled-paths.js';
+import { forwardSlashes } from '../../../../environment/files.js';
+import { packageRoot } from '../../../../environment/package-root.js';
 import { UsageError } from '../../../../options/usage-error.js';
-import { locateScenario } from '../../../../platform/files/bundled-paths.js';
-import { forwardSlashes } from '../../../../platform/files/files.js';
-import { packageRoot } from '../../../../platform/files/package-root.js';
 import { parseChanges } from '../../../../platform/load/changes.js';
 import { loadSource, readSources } from '../../../../platform/load/load.js';
 import { carriedProtocol } from '../../../../platform/load/player.js';

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { Marked } from 'marked';
-import { packageRoot } from '../../../../platform/files/package-root.js';
+import { packageRoot } from '../../../../environment/package-root.js';
 import type { Example } from '../../../../report/page/shelf.js';
 import { escaped, staticPage } from './static-page.js';
 

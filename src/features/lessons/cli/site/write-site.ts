@@ -1,10 +1,10 @@
 import { existsSync, lstatSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { bundledPaths } from '../../../../environment/bundled-paths.js';
+import { packageRoot } from '../../../../environment/package-root.js';
+import { makeDirectory, writeFileAtomically } from '../../../../environment/sink.js';
 import { UsageError } from '../../../../options/usage-error.js';
-import { bundledPaths } from '../../../../platform/files/bundled-paths.js';
-import { packageRoot } from '../../../../platform/files/package-root.js';
-import { makeDirectory, writeFileAtomically } from '../../../../platform/files/sink.js';
 import { playerPage } from '../../../../platform/load/player.js';
 import { pageOf } from '../../../../report/page/opening.js';
 import type { Example, Shelf } from '../../../../report/page/shelf.js';

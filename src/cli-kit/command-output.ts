@@ -1,0 +1,69 @@
+import { UsageError } from '../options/usage-error.js';
+import { type Painter, plainPainter, reporters } from '../report/index.js';
+import type { CommandReport } from '../report/reporters/command-report.js';
+import type { Reporter } from '../report/reporters/reporter.js';
+import { version } from '../version.js';
+import { attempt, checkWritable, refuseOverwriting, sinkFor } from './outputs.js';
+import { parseReporters, type ReporterChoice } from './reporters.js';
+import { columnsOf, forPeople } from './terminal.js';
+
+/**
+ * Parses the `--reporter` flags of a command that is not a sweep.
+ *
+ * @param options `hasPage`: the command has an HTML report; `inputs`: reports that it reads
+ * @throws UsageError if a reporter supports only sweeps, or its file cannot be written
+ */
+export function commandReporters(
+  flags: readonly string[] = [],
+  { hasPage = false, inputs = [] as readonly string[] } = {},
+): readonly ReporterChoice[] {
+  const choices = parseReporters(flags);
+  const isSupported = ({ command, needsPlayer }: Reporter) => command !== undefined && (hasPage || !needsPlayer);
+  const unsupported = choices.find(({ reporter }) => !isSupported(reporter));
+  if (unsupported !== undefined) {
+    const names = reporters.filter(isSupported).map(({ name }) => name);
+    throw new UsageError(`This command has no ${unsupported.reporter.name} report.`, `Reporters: ${names.join(', ')}.`);
+  }
+  refuseOverwriting(inputs, choices);
+  checkWritable(choices.map(({ file }) => file).filter((file) => file !== null));
+  return choices;
+}
+
+/** Returns whether every report was written. */
+export async function writeCommandReport(
+  report: CommandReport,
+  choices: readonly ReporterChoice[],
+  painter: Painter,
+): Promise<boolean> {
+  const needsPage = choices.some(({ reporter }) => reporter.needsPlayer);
+  const page = needsPage ? (await import('../platform/load/player.js')).playerPage() : '';
+  return writeReports(choices, painter, ({ reporter }, layout) =>
+    reporter.command!(report, { ...layout, version, page }),
+  );
+}
+
+/**
+ * Writes one report per reporter. Reports in files are 80 columns wide and have no colours. Returns whether all reports
+ * were written.
+ */
+export async function writeReports(
+  choices: readonly ReporterChoice[],
+  painter: Painter,
+  format: (choice: ReporterChoice, layout: { readonly painter: Painter; readonly columns: number }) => string,
+  onWritten?: (choice: ReporterChoice) => void,
+): Promise<boolean> {
+  let isComplete = true;
+  for (const choice of choices) {
+    const isFile = choice.file !== null;
+    const layout = isFile ? { painter: plainPainter, columns: 80 } : { painter, columns: columnsOf(process.stdout) };
+    const text = format(choice, layout);
+    const isWritten = await attempt(async () => {
+      const sink = sinkFor(choice);
+      await sink.write(choice.reporter.isForPeople && !isFile ? forPeople(text) : text);
+      sink.close();
+    });
+    if (isWritten) onWritten?.(choice);
+    else isComplete = false;
+  }
+  return isComplete;
+}

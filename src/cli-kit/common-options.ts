@@ -1,0 +1,18 @@
+import { createPainter } from './painter.js';
+import { type ProjectFlags, projectOf } from './project.js';
+import { signals } from './signals.js';
+import { warn } from './terminal.js';
+
+/** Flags that every command accepts. */
+export interface GlobalFlags extends ProjectFlags {
+  readonly color?: boolean;
+}
+
+/** Converts a command's flags to library options, and adds Ctrl-C handling, colours and a destination for warnings. */
+export async function commonOptions<Flags extends GlobalFlags>(
+  flags: Flags & { readonly signal?: AbortSignal | undefined },
+) {
+  const signal = flags.signal ?? signals.listen();
+  const { outputDir } = await projectOf(flags);
+  return { outputDir, ...flags, signal, painter: await createPainter(flags.color), onWarning: warn };
+}

@@ -1,0 +1,19 @@
+import { spawn } from 'node:child_process';
+import { resolve } from 'node:path';
+import { warn } from './terminal.js';
+
+const openers: Readonly<Partial<Record<NodeJS.Platform, string>>> = { darwin: 'open', win32: 'explorer.exe' };
+
+/** Opens a file with the system's default application. */
+export async function openFile(file: string): Promise<void> {
+  const opener = openers[process.platform] ?? 'xdg-open';
+  await new Promise<void>((done) => {
+    const child = spawn(opener, [resolve(file)], { detached: true, stdio: 'ignore' });
+    child.once('spawn', done);
+    child.once('error', () => {
+      warn(`Cannot run ${opener}. Open ${file} in a browser yourself.`);
+      done();
+    });
+    child.unref();
+  });
+}

@@ -1,0 +1,190 @@
+import { statSync } from 'node:fs';
+import { relative, resolve } from 'node:path';
+import { forwardSlashes } from '../environment/files.js';
+import { appendTo, type Sink, writeChunks } from '../environment/sink.js';
+import type { Stop } from '../platform/pool/stop.js';
+import {
+  type FailureDetail,
+  type JsonObject,
+  type Painter,
+  type PlayerAssets,
+  plainPainter,
+  type ReportContext,
+  type ReportLines,
+  type Summary,
+} from '../report/index.js';
+import type { CommandReport } from '../report/reporters/command-report.js';
+import { type Provenance, reportDocument } from '../report/reporters/json-report.js';
+import type { RunResult, ScenarioResult } from '../runner/result.js';
+import type { Scenario } from '../scenario/scenario.js';
+import { hasCounterexample } from '../verdicts/verdicts.js';
+import { version } from '../version.js';
+import { attempt, sinkFor } from './outputs.js';
+import type { ReporterChoice } from './reporters.js';
+import { forPeople, warn } from './terminal.js';
+
+export interface ReportingPlan {
+  readonly reporters: readonly ReporterChoice[];
+  readonly painter: Painter;
+  /** The width of standard output. */
+  readonly columns: number;
+  readonly quiet: boolean;
+  /** The shard's metadata for the JSON report, or null for an unsharded sweep. */
+  readonly shard: JsonObject | null;
+  /** The results of the regression scenarios of `--keep`. Every report lists them after the results of the sweep. */
+  readonly regressions?: readonly ScenarioResult[];
+  readonly provenance?: Provenance | undefined;
+  /** Compares the sweep's JSON report with `--baseline`. */
+  readonly compare?: ((document: JsonObject) => Promise<CommandReport>) | null;
+  /** Runs the hunt of `--hunt`. */
+  readonly hunt?: ((signal: AbortSignal) => Promise<CommandReport>) | undefined;
+  readonly skipped?: readonly Scenario[];
+  /** Arguments that matched no scenario file. */
+  readonly unmatched?: readonly string[];
+  /** Replays failures to collect their counterexamples. */
+  readonly explanations: (failed: readonly ScenarioResult[], stop: Stop) => Promise<Explanations>;
+  /** Loads the player that HTML reports embed. */
+  readonly player: (results: readonly ScenarioResult[], stop: Stop) => Promise<PlayerAssets>;
+}
+
+/** The failure details per scenario. Scenarios without such details have no entry. */
+export type Explanations = ReadonlyMap<ScenarioResult, FailureDetail>;
+
+interface Output extends ReporterChoice {
+  readonly sink: Sink;
+}
+
+/** Writes all reports of a sweep. Streaming reporters write during the sweep, and the others at its end. */
+export class Reporting {
+  /** Set by `finish` if there is a baseline. */
+  comparison: CommandReport | undefined;
+  /** Set by `finish` if the sweep is followed by a hunt. */
+  hunt: CommandReport | undefined;
+  private readonly plan: ReportingPlan;
+  private readonly outputs: readonly Output[];
+  private explanations: Explanations = new Map();
+  private player: PlayerAssets | null = null;
+  /** Serialises the writes of streaming reporters. */
+  private streamed: Promise<void> = Promise.resolve();
+  /** Outputs that have failed. Each failure is reported once, and the output is then skipped. */
+  private readonly broken = new Set<Output>();
+
+  constructor(plan: ReportingPlan) {
+    this.plan = plan;
+    this.outputs = plan.reporters.map((choice) => ({ ...choice, sink: sinkFor(choice) }));
+    this.stream((lines) => lines.head(version));
+  }
+
+  /** True if a reporter needs the individual runs after the sweep has ended. */
+  get needsRuns(): boolean {
+    return this.plan.compare != null || this.outputs.some(({ reporter }) => reporter.needsRuns === true);
+  }
+
+  run(scenario: Scenario, run: RunResult): void {
+    this.stream((lines) => lines.run(scenario, run));
+  }
+
+  scenario(result: ScenarioResult): void {
+    this.stream((lines) => lines.scenario(result));
+  }
+
+  private stream(line: (lines: ReportLines) => string): void {
+    for (const output of this.outputs) {
+      const { lines } = output.reporter;
+      if (lines === undefined) continue;
+      const text = line(lines);
+      this.streamed = this.streamed.then(() => this.attempt(output, () => output.sink.write(text)));
+    }
+  }
+
+  private async attempt(output: Output, write: () => Promise<void>): Promise<void> {
+    if (!this.broken.has(output) && !(await attempt(write))) this.broken.add(output);
+  }
+
+  /**
+   * @param stop limits the time spent collecting counterexamples
+   * @returns whether every report was written completely
+   */
+  async finish(ofSweep: readonly ScenarioResult[], stop: Stop): Promise<boolean> {
+    const { regressions = [], compare, provenance } = this.plan;
+    const results = [...ofSweep, ...regressions];
+    for (const result of regressions) {
+      for (const run of result.runs) this.run(result.scenario, run);
+      this.scenario(result);
+    }
+    await this.streamed;
+    this.comparison = await compare?.(reportDocument(results, { version, provenance }));
+    this.hunt = await this.plan.hunt?.(stop.signal);
+    const summaries = this.outputs.flatMap(({ reporter: { summary } }) =>
+      summary !== undefined && process.env[summary.variable] ? [summary] : [],
+    );
+    const explaining = this.outputs.filter(({ reporter }) => reporter.needsCounterexamples || reporter.needsPlayer);
+    await this.write(
+      this.outputs.filter((output) => !explaining.includes(output)),
+      results,
+    );
+    const failed = results.filter(hasCounterexample);
+    if (failed.length > 0 && explaining.length + summaries.length > 0)
+      this.explanations = await this.plan.explanations(failed, stop);
+    if (explaining.some(({ reporter }) => reporter.needsPlayer)) this.player = await this.plan.player(results, stop);
+    await this.write(explaining, results);
+    const summarised = await attempt(async () => {
+      for (const summary of new Set(summaries)) this.summarise(summary, results);
+    });
+    return summarised && this.broken.size === 0;
+  }
+
+  private async write(outputs: readonly Output[], results: readonly ScenarioResult[]): Promise<void> {
+    for (const output of outputs) {
+      await this.attempt(output, async () => {
+        await writeChunks(output.sink, this.chunksOf(output, results));
+        output.sink.close();
+      });
+      const isPage = output.file !== null && output.reporter.needsPlayer === true;
+      if (isPage && !this.broken.has(output)) warn(`Wrote ${output.file}. Open it in a browser.`);
+    }
+  }
+
+  private summarise({ variable, mostBytes, text }: Summary, results: readonly ScenarioResult[]): void {
+    const file = process.env[variable]!;
+    const written = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
+    // Use only half of the remaining space, because later commands append to the same file.
+    const room = Math.floor((mostBytes - written) / 2);
+    appendTo(file, text(results, this.contextOf(file), room), `${variable} names this file.`);
+  }
+
+  private *chunksOf({ reporter, file }: Output, results: readonly ScenarioResult[]): Iterable<string> {
+    // Omit regression scenarios that now pass, because the log already lists them. Including them would replace the
+    // detailed report of a single scenario with a summary table.
+    const isFixed = (result: ScenarioResult) => result.verdict === 'pass' && this.plan.regressions?.includes(result);
+    const isTerminal = reporter.isForPeople && reporter.extension === 'txt';
+    const shown = isTerminal && !results.every(isFixed) ? results.filter((result) => !isFixed(result)) : results;
+    const chunks = reporter.report?.(shown, this.contextOf(file)) ?? [];
+    if (file !== null || !reporter.isForPeople) yield* chunks;
+    else for (const chunk of chunks) yield forPeople(chunk);
+  }
+
+  private contextOf(file: string | null): ReportContext {
+    const { painter, columns, quiet, shard, provenance, skipped = [], unmatched } = this.plan;
+    return {
+      ...(file === null ? { painter, columns } : { painter: plainPainter, columns: 80 }),
+      version,
+      shard,
+      quiet,
+      skipped,
+      unmatched,
+      provenance,
+      comparison: this.comparison,
+      hunt: this.hunt,
+      player: this.player,
+      pathOf: inRepository,
+      failureOf: (result) => this.explanations.get(result) ?? null,
+    };
+  }
+}
+
+/** GitHub expects paths relative to the repository root, regardless of the directory in which the command ran. */
+function inRepository(file: string): string {
+  const root = process.env.GITHUB_WORKSPACE;
+  return root ? forwardSlashes(relative(root, resolve(file))) : file;
+}

@@ -1,0 +1,65 @@
+// What the loader asks of the host of real programs. `runner/host-plugin.ts` adds what a run needs.
+
+import type { HostCapabilities } from '../plugin/capabilities.js';
+import { hasHost, hostOf, withHost } from '../plugin/host-of.js';
+import type { ProtocolDefinition } from '../protocols/kit/definition.js';
+import type { Programs } from './registry.js';
+import type { Scenario } from './scenario.js';
+import type { Cast, ProtocolChoice, Reading, ServerPlan } from './sections/cast.js';
+import type { Problems } from './text/problem.js';
+import type { MapTree, Tree } from './text/tree.js';
+
+/** Reads the scenarios of one kind of program. If a host lacks a method that reads a field, the loader refuses that field. */
+export interface HostLoader extends HostCapabilities {
+  // Choosing the host. The loader asks each plugin of its registry in turn.
+
+  /** Whether a definition that has no host yet, such as a user's, asks for this one. */
+  isSelectedBy?(definition: ProtocolDefinition): boolean;
+  /** Rewrites this host's shorthands, if the file has any, before it is read. Returns null if a problem was reported. */
+  expand?(root: MapTree, reading: Reading): Expanded | null | undefined;
+  /** Whether the section `protocol` names programs of this kind instead of a definition. */
+  isNamedIn?(protocol: MapTree): boolean;
+  /** Reads such a section. Returns null if a problem was reported. */
+  readProtocol?(protocol: MapTree, root: MapTree, reading: Reading): ProtocolChoice | null;
+
+  // Reading the rest of a scenario.
+
+  /** Reads the options that `options` or a deployment gives to some of the servers. */
+  readOptions?(options: MapTree, cast: Cast, servers: readonly ServerPlan[], reading: Reading): Scenario['options'];
+  /** Reads `run.tests`, and returns the roles that must finish. */
+  readTests?(tests: Tree, choice: ProtocolChoice, problems: Problems): readonly string[];
+  /** Reads `clients.from`, and returns the names of the nodes that report their own operations. */
+  readReportingNodes?(
+    clients: MapTree,
+    choice: ProtocolChoice,
+    servers: readonly ServerPlan[],
+    problems: Problems,
+  ): readonly string[];
+  /** Whether a fault can kill one process of a node, or run a command beside it. */
+  runsNativePrograms?(cast: Cast, reading: Reading): boolean;
+  /** Lets a scenario that is derived from a loaded one name the same programs, without access to files. */
+  programsOf?(scenario: Scenario): Programs;
+  /** What to write instead of a fault that needs the cooperation of a node class. */
+  readonly insteadOfCooperation?: string;
+}
+
+export interface Expanded {
+  readonly root: MapTree;
+  /** Adds what the shorthands say about the protocol that they have become. */
+  refine(choice: ProtocolChoice): ProtocolChoice;
+}
+
+/** Returns the host of a protocol's nodes, with the methods that read a scenario. Node classes have none of these methods. */
+export function loaderOf(protocol: ProtocolDefinition): HostLoader {
+  return hostOf(protocol);
+}
+
+/** Gives a definition the host that it asks for. Returns the same object if it has a host already, or asks for none. */
+export function withSelectedHost(
+  definition: ProtocolDefinition,
+  plugins: readonly HostLoader[] = [],
+): ProtocolDefinition {
+  if (hasHost(definition)) return definition;
+  const host = plugins.find((plugin) => plugin.isSelectedBy?.(definition));
+  return host === undefined ? definition : withHost(definition, host);
+}
