@@ -1,5 +1,5 @@
 import type { Scenario } from '../../scenario/scenario.js';
-import { CommandError, passesTime } from '../../scenario/text/step-syntax.js';
+import { CommandError, parseCommand, passesTime } from '../../scenario/text/step-syntax.js';
 import type { Core } from '../../sim/core.js';
 import { SortedList } from '../../sim/events/event-queue.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
@@ -86,19 +86,28 @@ export class Script extends Steering {
     return this.pending().flatMap(({ timer, node }) => (timer === null ? [] : { timer, node: node as NodeId }));
   }
 
+  /**
+   * Returns the timers that must start again. `fire` skips time, which uses up the delays of the other timers, so they
+   * would all expire at once. If time has passed normally since then, this concerns only those that are still overdue.
+   */
+  private skippedTimers() {
+    const commands = this.scenario.steps!.map(({ command }) => command);
+    const lastSkip = commands.findLastIndex((command) => parseCommand(command).verb === 'fire');
+    if (lastSkip === -1) return [];
+    const hasResumed = commands.slice(lastSkip).some(passesTime);
+    return this.timers().filter(({ timer }) => !hasResumed || timer.deadline < this.now);
+  }
+
   private handBack(): void {
     const { core, queue, now } = this;
-    const timers = this.timers();
-    const goesOnPlaying = passesTime(this.scenario.steps!.at(-1)!.command);
+    const skipped = this.skippedTimers();
     this.isFinished = true;
     core.queue = new SortedList();
     for (const event of queue.events.splice(0)) {
       event.time = Math.max(event.time, now);
       core.enqueue(event);
     }
-    // Firing one timer skips past the deadlines of others. Unless they start again, they would all fire at once.
-    for (const { timer, node } of timers) {
-      if (goesOnPlaying && timer.deadline >= now) continue;
+    for (const { timer, node } of skipped) {
       this.run.simulation.timers.set(this.machine(node), timer.name, this.delaysUs.get(timer.sequence)!, timer.about);
     }
   }
