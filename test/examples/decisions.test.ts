@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { reasonsOf } from '../../src/report/narration/reasons.js';
 import { keyMoments } from '../../src/report/narration/summary.js';
 import { recorded } from '../runner/scenario-of.js';
-import { example } from './example.js';
+import { example, logs } from './example.js';
 
 const TRANSFER = 'request c1 coordinator1 transfer participant1 participant2';
 const threePhase = (...steps: string[]) => ({ protocol: 'three-phase-commit', nodes: 2, steps: [TRANSFER, ...steps] });
@@ -101,6 +101,15 @@ const QUESTIONS: readonly (readonly [title: string, fields: object, sentences: r
     { protocol: 'paxos', steps: ['fire n1 Propose', 'duplicate n1 n2 Prepare', 'deliver n1 n2 Prepare'] },
     ['n2 ignores Prepare from n1 for ballot (1, n1): it has already promised this ballot'],
   ],
+  [
+    'a fenced primary',
+    { protocol: 'primary-backup', nodes: 2, steps: 'play 500ms, cut n1 view1, play 500ms, request c1 n1 write x = 1' },
+    [
+      'view1 deposes n1 as primary: it suspects n1, so it starts view 3 without a primary',
+      'n1 stops serving: n2 reports view 3, in which it may no longer be the primary',
+      'n1 does not serve c1: it has seen view 3, in which it may no longer be the primary; it cannot refer the client to another server',
+    ],
+  ],
 ];
 
 const DECISIONS = ['invoke', 'ok', 'fail', 'paxos:learn', 'transaction:decided'];
@@ -129,4 +138,11 @@ it.each([
     expect(decisions.filter((row) => reasons.get(row)?.because == null).slice(0, 3)).toEqual([]);
     expect([...reasons.values()].filter(({ importance }) => importance === 'breach')).toEqual([]);
   }
+});
+
+it('the summary tells no suspicion that comes only from a given vote', () => {
+  const scenario = example({ given: logs([1, 1], [1], [1]) });
+  const { trace } = recorded(scenario);
+  expect(trace.map(({ kind }) => kind)).toContain('suspect');
+  expect(keyMoments(trace, scenario, {}).filter(({ text }) => text.includes('suspects'))).toEqual([]);
 });

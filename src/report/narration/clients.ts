@@ -55,6 +55,6 @@ function redirectionIn(
   const { type, result } = (message ?? {}) as Partial<Reply>;
   if (type !== 'Reply' || result?.outcome !== 'redirect') return;
   const hint = typeof result.hint === 'number' ? servers[result.hint]?.name : result.hint;
-  const note = hint == null ? 'it knows no other server to try' : `it refers the client to ${hint}`;
+  const note = hint == null ? 'it cannot refer the client to another server' : `it refers the client to ${hint}`;
   return { weight: 2, tone: 'warn', text: `${node} does not serve ${to}`, note };
 }

@@ -1,3 +1,4 @@
+import { entryOf } from '../../collections/maps.js';
 import type { FaultDefinition } from '../../faults/definition.js';
 import { faultNamed } from '../../faults/traits.js';
 import type { TraceRow } from '../../runner/result.js';
@@ -26,6 +27,8 @@ class SuspicionWatch {
   /** The nodes that have acted. A node that joins later is not running, although it has not crashed. */
   private readonly started = new Set<string>();
   private readonly trustedAgain = new Set<string>();
+  /** For each node, the nodes from which it has received a message. */
+  private readonly heardFrom = new Map<string, Set<unknown>>();
   private readonly haveLied = new Set<unknown>();
 
   constructor(narration: Narration) {
@@ -39,6 +42,7 @@ class SuspicionWatch {
     }
     if (node === null || kind === 'drop') return;
     this.started.add(node);
+    if (kind === 'deliver') entryOf(this.heardFrom, node, () => new Set()).add(row.from);
     if (kind === 'crash' || kind === 'restart' || kind === 'pause' || kind === 'resume') this.changes.set(node, row);
     if (kind === 'crash') {
       this.captioned.delete(node);
@@ -57,6 +61,7 @@ class SuspicionWatch {
   }
 
   private suspect(by: string, suspect: string, timeUs: number): Draft | undefined {
+    if (this.comesFromGivenState(by, suspect)) return;
     const observers = this.suspectedBy.get(suspect) ?? new Set<string>();
     const isNew = !observers.has(by);
     this.suspectedBy.set(suspect, observers.add(by));
@@ -71,11 +76,19 @@ class SuspicionWatch {
     if (count === 1) return { weight: 1, tone: 'warn', text: `${by} suspects ${suspect}`, note: note() };
     if (count === others.length) {
       const tone = this.isRunning(suspect) ? 'warn' : 'good';
-      return { weight: 3, tone, text: `All ${count} other running nodes suspect ${suspect}`, note: note() };
+      const all = count === 2 ? 'Both' : `All ${count}`;
+      return { weight: 3, tone, text: `${all} other running nodes suspect ${suspect}`, note: note() };
     }
     if (count !== Math.ceil(others.length / 2)) return;
     const text = `${count} of ${others.length} other running nodes suspect ${suspect}`;
     return { weight: 2, tone: 'warn', text, note: note() };
+  }
+
+  /** A given state can name a former leader, whose silence is no news if it is running and has never been heard. */
+  private comesFromGivenState(by: string, suspect: string): boolean {
+    const { given, protocol } = this.narration;
+    if (given === undefined || protocol.isDetector === true) return false;
+    return !this.changes.has(suspect) && !this.heardFrom.get(by)?.has(suspect);
   }
 
   private isRunning(node: string): boolean {

@@ -86,10 +86,11 @@ const headlines: readonly Claim[] = [
   ],
   [/^(\S+) suspects (\S+)$/, (p, node, suspect) => is(p, 'suspect', node) && p.row.suspect === suspect],
   [
-    /^(?:All|(\d+) of) (\d+) other running nodes suspect (\S+)$/,
+    /^(?:All |(\d+) of )?(\d+|Both) other running nodes suspect (\S+)$/,
     ({ facts, at }, some, all, suspect) => {
       const { others, suspecting } = facts.suspicionsOf(at, suspect);
-      return others.length === Number(all) && suspecting.length === Number(some ?? all);
+      const count = all === 'Both' ? 2 : Number(all);
+      return others.length === count && suspecting.length === Number(some ?? count);
     },
   ],
   [
@@ -285,7 +286,7 @@ const notes: readonly Claim[] = [
     /^it still acts as the (\S+)$/,
     ({ facts, at, row }, role) => facts.last(at, 'role crash', { node: row.node })?.role === role,
   ],
-  [/^it knows no other server to try$/, ({ row }) => (row.message as Reply).result.outcome === 'redirect'],
+  [/^it cannot refer the client to another server$/, ({ row }) => (row.message as Reply).result.outcome === 'redirect'],
   [
     /^it refers the client to (\S+)$/,
     ({ facts, row }, name) => {

@@ -164,7 +164,9 @@ export const actions: readonly ReasonClaim[] = [
   ],
   [/^(?:still )?suspects (\S+)$/, (d, peer) => d.after.suspected.includes(peer)],
   [/^trusts (\S+) again$/, (d, peer) => d.before.suspected.includes(peer) && !d.after.suspected.includes(peer)],
-  [/^deposes (\S+) in view (\d+)$/, (d) => [d.before.primary, d.before.number + 1]],
+  [/^deposes (\S+) as primary$/, (d) => [d.before.primary]],
+  [/^stops serving$/, (d) => d.after.view > d.before.view],
+  [/^does not serve (\S+)$/, ({ row }) => row.message.result.outcome === 'redirect' && [row.to]],
   [/^promotes (\S+) in view (\d+)$/, (d) => [d.after.primary, d.after.number]],
   [/^promotes no replica yet$/, (d) => d.after.primary === null],
   [/^cannot replace (\S+)$/, (d, primary) => d.after.suspected.includes(primary) && [d.after.primary]],
@@ -469,7 +471,25 @@ const detection: readonly ReasonClaim[] = [
   [/^the last ping arrived (.+) ago$/, (d, time) => d.isAgo(time, d.got('Ping', d.row.suspect).at(-1))],
 ];
 
+function confirmationsOf(d: Decision) {
+  const { number, backups, deposed } = d.row.kind === 'cell' ? oldView(d) : d.after;
+  const pings = [...backups, deposed]
+    .filter((name) => name && !d.after.suspected.includes(name))
+    .flatMap((name) => d.got('Ping', name).slice(-1));
+  const reports = pings
+    .filter(({ message }) => message.view === number)
+    .map(({ from, message: { position } }) =>
+      position.length === 0
+        ? `${from} (log is empty)`
+        : `${from} (log ends at entry ${position.length} of view ${position.view})`,
+    );
+  return [number, list(reports)];
+}
+
 const primaryBackup: readonly ReasonClaim[] = [
+  [/^it starts view (\d+) without a primary$/, ({ row: { value } }) => value.primary === null && [value.number]],
+  [/^(\S+) reports view (\d+), in which it may no longer be the primary$/, (d) => [d.trigger.from, d.after.view]],
+  [/^it has seen view (\d+), in which it may no longer be the primary$/, (d) => [d.after.view]],
   [/^it suspects (.+)$/, (d, names) => names.split(', ').every((name) => d.after.suspected.includes(name))],
   [/^(\S+) reports that it is stopping$/, ({ trigger }) => trigger.message.leaving === true && [trigger.from]],
   [
@@ -492,22 +512,8 @@ const primaryBackup: readonly ReasonClaim[] = [
     ({ after }) => after.backups.every((name: string) => after.suspected.includes(name)) && [after.number],
   ],
   [/^too few replicas have voted for a failover$/, (d) => Boolean(d.options.voting) && d.row.name === 'too-few-votes'],
-  [
-    /^view (\d+) is confirmed by (.+)$/,
-    (d) => {
-      const { number, backups, deposed } = d.row.kind === 'cell' ? oldView(d) : d.after;
-      const pings = [...backups, deposed]
-        .filter((name) => name && !d.after.suspected.includes(name))
-        .flatMap((name) => d.got('Ping', name).slice(-1));
-      const reports = pings
-        .filter(({ message }) => message.view === number)
-        .map(
-          ({ from, message: { position } }) =>
-            `${from} (log ends at entry ${position.length} of view ${position.view})`,
-        );
-      return [number, list(reports) || 'no live candidate'];
-    },
-  ],
+  [/^view (\d+) is confirmed by (.+)$/, confirmationsOf],
+  [/^no live candidate has confirmed view (\d+)$/, (d) => confirmationsOf(d).filter(Boolean)],
   [/^the primary had reached entry (\d+), and maxLag is (\d+)$/, (d) => [d.after.primaryLength, d.options.maxLag]],
   [/^view (\d+) has (.+) as its primary$/, ({ after }) => [after.view, after.primary ?? 'no replica']],
   [/^(\S+) is in view (\d+)$/, (d) => [d.trigger.from, d.after.view]],

@@ -59,7 +59,9 @@ function explained(text: string, seed = 1, node?: typeof Raft): string {
   const sentences = [...reasonsOf(trace, scenario)].map(([row, { action, because }]) => {
     const decision = new Decision(facts, trace.indexOf(row), action, states);
     const parts =
-      because?.replace('this breaks the rule, because ', '').split(/, (?:but|so(?= it asks| it tells)) /) ?? [];
+      because
+        ?.replace('this breaks the rule, because ', '')
+        .split(/, (?:but|so(?= it asks| it tells| it starts view)) /) ?? [];
     const sentence = `${row.node} ${action}: ${because}`;
     for (const claim of [
       confirm(actions, action, decision),

@@ -1,3 +1,4 @@
+import type { Reply } from '../../../../models/client.js';
 import { addedOption } from '../../../kit/added-options.js';
 import {
   breach,
@@ -15,6 +16,8 @@ import {
 import type { PicturedEvent } from '../../../kit/picture.js';
 import type { Entry, Replicate, ReplicateAck, View } from '../messages.js';
 
+const MAYBE_DEPOSED = 'in which it may no longer be the primary';
+
 /** Explains why one replica commits, rejects or delays an update. */
 export class ReplicaReasons {
   private readonly context: ExplainerContext;
@@ -23,6 +26,8 @@ export class ReplicaReasons {
   private view: View | undefined;
   private readonly acknowledged = new Map<unknown, number>();
   private committed = 0;
+  /** The newer view that a backup has reported to this primary, until the view service says who leads it. */
+  private fencedBy: number | null = null;
 
   constructor(context: ExplainerContext) {
     this.context = context;
@@ -37,7 +42,13 @@ export class ReplicaReasons {
         return this.enterRole(event, handler);
       case 'deliver View':
         if ((event.message as View).number >= (this.view?.number ?? 0)) this.view = event.message as View;
+        if (this.fencedBy !== null && this.view!.number >= this.fencedBy) this.fencedBy = null;
         return;
+      case 'cell view':
+        return this.isPrimary && labelOf(trigger) === 'deliver ReplicateAck' ? this.stopServing(trigger!) : undefined;
+      case 'send Reply':
+        if (this.fencedBy === null || (event.message as Reply).result.outcome !== 'redirect') return;
+        return step('fenced', `does not serve ${event.to}`, `it has seen view ${this.fencedBy}, ${MAYBE_DEPOSED}`);
       case 'deliver ReplicateAck':
         return this.isPrimary ? this.acknowledge(event, handler) : undefined;
       case 'commit':
@@ -73,6 +84,13 @@ export class ReplicaReasons {
     }
   }
 
+  private stopServing({ from, message }: PicturedEvent): Reason | undefined {
+    const wasServing = this.fencedBy === null;
+    this.fencedBy = (message as ReplicateAck).view;
+    if (!wasServing) return;
+    return notable('stop serving', 'stops serving', `${from} reports view ${this.fencedBy}, ${MAYBE_DEPOSED}`);
+  }
+
   /** Whenever the backups change, a heartbeat of the unchanged primary can arrive after the new view. */
   private fence(trigger: PicturedEvent, disk: TracedDisk | undefined): Reason {
     const { from } = trigger;
@@ -88,6 +106,7 @@ export class ReplicaReasons {
   private enterRole({ kind, role }: PicturedEvent, { trigger }: Handler): Reason | undefined {
     const wasPrimary = this.isPrimary;
     this.isPrimary = role === 'primary';
+    this.fencedBy = null;
     if (!this.isPrimary) this.acknowledged.clear();
     if (kind === 'crash') this.view = undefined;
     if (kind === 'crash' || !wasPrimary || this.isPrimary) return;

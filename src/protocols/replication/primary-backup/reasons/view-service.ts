@@ -86,7 +86,7 @@ export class ViewServiceReasons {
   private change(old: ViewState, next: ViewState): Reason | undefined {
     if (next.number !== old.number + 1) return;
     const inView = `in view ${next.number}`;
-    if (old.primary !== null && next.primary === null) return this.depose(old, `deposes ${old.primary} ${inView}`);
+    if (old.primary !== null && next.primary === null) return this.depose(old, `deposes ${old.primary} as primary`);
     if (next.primary === null) return;
     if (next.primary !== old.primary)
       return notable('promotion', `promotes ${next.primary} ${inView}`, this.candidatesIn(old));
@@ -108,7 +108,12 @@ export class ViewServiceReasons {
     const { primary, acknowledged } = view;
     const { uncleanElection, failback } = this.context.options;
     if (!acknowledged && !uncleanElection) return breach('failover', action, whyIrreplaceable(view));
-    if (this.suspected.has(primary)) return notable('failover', action, `it suspects ${primary}`);
+    if (this.suspected.has(primary))
+      return notable(
+        'failover',
+        action,
+        `it suspects ${primary}, so it starts view ${view.number + 1} without a primary`,
+      );
     if (this.pingOf(primary)?.successor !== undefined)
       return notable('switchover', action, `${primary} asks for a switchover`);
     return notable('failback', action, failback ? 'failback is set, and the first replica is a backup again' : null);
@@ -122,9 +127,11 @@ export class ViewServiceReasons {
     const reports = [...new Set([...backups, deposed])].flatMap((replica) => {
       const ping = this.pingOf(replica);
       if (ping?.view !== number || this.suspected.has(replica)) return [];
+      if (ping.position.length === 0) return `${replica} (log is empty)`;
       return `${replica} (log ends at entry ${ping.position.length} of view ${ping.position.view})`;
     });
-    return `view ${number} is confirmed by ${reports.length === 0 ? 'no live candidate' : namesOf(reports)}`;
+    if (reports.length === 0) return `no live candidate has confirmed view ${number}`;
+    return `view ${number} is confirmed by ${namesOf(reports)}`;
   }
 }
 
