@@ -56,6 +56,11 @@ export interface Entry {
   readonly details: readonly { readonly title: string; readonly lines: readonly string[] }[];
 }
 
+/** An entry with a display name for its category. */
+export interface Named extends Omit<Entry, 'kind'> {
+  readonly kind: string;
+}
+
 type Protocols = readonly ProtocolDefinition[];
 
 /** Returns the built-in protocols, plus the user's protocol if there is one. */
@@ -189,7 +194,7 @@ function describeProtocol(protocol: ProtocolDefinition): Entry {
       Properties: protocol.properties.map(({ name, about }) => `${displayName(name)}: ${withKind(name, about)}`),
       'Liveness properties': livenessInWords(protocol),
       'Tolerated faults': [protocol.survives.join(', ')],
-      'Lasting faults': lastingFaultsOf(protocol),
+      'Permanent faults': lastingFaultsOf(protocol),
       Workloads: [protocol.workloads.join(', ')],
       'Runtime roles': [protocol.heldRoles.join(', ')],
       Messages: [Object.keys(protocol.receives).join(', ')],

@@ -1,17 +1,17 @@
 /** The glossary that `explain` and `list words` print. `docs/reference/glossary.md` is generated from it. */
 export const glossary: Readonly<Record<string, string>> = {
   // Faults
-  fault: 'A malfunction of one component, such as a crash, a lost message or a lost disk write.',
+  fault:
+    'A malfunction of one component, such as a crash or a lost message. Metrics count a fault, and any others that begin before the service has recovered, as one.',
   failure: 'Incorrect behaviour that a user can observe. Fault tolerance prevents faults from causing failures.',
   partition: 'A network fault that splits the nodes into groups. The groups keep running but cannot reach each other.',
   'byzantine fault': 'Arbitrary behaviour by a node, such as lying or sending conflicting messages to different peers.',
   'split brain': 'A state in which two nodes both act as the leader and both serve clients.',
-  'lasting fault': 'A fault whose effect does not end, such as a crash `for: forever` or a wiped disk.',
+  'permanent fault':
+    'A fault whose effect does not end, such as a crash `for: forever` or a wiped disk. Liveness properties leave out a node that it stops, or cuts off from a majority.',
   'disruptive fault':
     'A fault that crashes or pauses a node, cuts links, blocks a disk, deploys a program or costs the leader its role.',
-  'degrading fault':
-    'A fault under which the service may answer and then stall again: `link`, `disk`, `slow` or `flood`.',
-  'fault model': 'The faults that a protocol is designed to tolerate.',
+  'fault model': 'The faults that a protocol is designed to tolerate. `splitbrain explain PROTOCOL` lists them.',
   'blocked disk': 'A disk on which no sync completes. The `disk` fault causes it with `stall: true`.',
 
   // Detection and recovery
@@ -24,24 +24,15 @@ export const glossary: Readonly<Record<string, string>> = {
 
   // Measurements
   metric: 'A measurement in virtual time, such as `recovery-time`, or a count or fraction, such as `availability`.',
-  sample: 'One value of a metric. A run can give several, such as one for each incident.',
+  sample: 'One value of a metric. A run can give several, such as one for each fault.',
   'censored sample':
     'A sample whose run ended before the measured event. Reports show the observed part as a lower limit.',
   percentile: 'The value that a given fraction of the samples does not exceed: half for `p50`, and 99 % for `p99`.',
   bound: 'A limit on a metric, set with `atMost` or `atLeast` under `expect.metrics`.',
   answer: 'A response in which an operation succeeds, or the data model refuses it, as with an overdraft.',
-  served: 'An operation is served if it is answered within the outage threshold, including its retries.',
-  wait: "The time from a client's invocation of an operation until it gets an answer.",
-  stall: 'A period in which more clients wait throughout than others are served.',
-  'abnormal stall': 'A stall that exceeds the limit, which is three times the median latency without faults.',
-  outage: 'A stall that lasts longer than the outage threshold.',
+  outage: 'A period, longer than the outage threshold, in which more clients wait for an answer than get one.',
   'outage threshold':
     'The longest wait that still counts as service, 1 s by default. The field `expect.deadline` sets it.',
-  incident: 'A fault, together with any others that begin before the service has recovered.',
-  interruption: 'A part of an incident without service: the wait for the first answer, a vacancy or an outage.',
-  vacancy: 'The period from the loss of a leader until some node works as the leader again.',
-  disabled: 'A node is disabled if it has stopped, or is cut off from a majority.',
-  observer: 'A server that can detect that another server has stopped or is cut off.',
   'start-up': 'The period from the start of a run until the first answer.',
 
   // Replication and agreement
@@ -57,8 +48,9 @@ export const glossary: Readonly<Record<string, string>> = {
   view: 'The name for an epoch in primary-backup and PBFT. Each view has a number and a primary.',
   lease: 'A lock or other right that expires after a fixed time. Leases are safe only if clock drift is bounded.',
   consensus: 'The problem of making several nodes agree on one value even though some of them may fail.',
-  'in doubt': 'A participant is in doubt from its yes vote until it learns whether the transaction commits.',
-  role: 'A fixed role, such as `coordinator`, says which code a node runs. A node enters and leaves a held role, such as `leader`.',
+  'in doubt':
+    'A participant is in doubt from its yes vote until it learns whether the transaction commits. It is blocked if that decision does not arrive in time.',
+  role: 'The code that a node runs, such as `coordinator` or `participant`. In the API, `role` also names a state that a node enters and leaves, such as `leader`.',
 
   // Guarantees
   log: 'The sequence of commands that every replica applies in the same order.',
@@ -66,7 +58,7 @@ export const glossary: Readonly<Record<string, string>> = {
   durable: 'Stored on disk so that it survives a crash. A write is not durable until it has been synced.',
   safety: 'A property which states that something bad never happens. A single state can violate a safety property.',
   liveness:
-    'A property which states that something good eventually happens. In splitbrain, each liveness property has a time bound (`eventually`, `within`).',
+    'A property which states that something good eventually happens. Scenarios list these under `expect.eventually`, with a deadline or with `within: forever`.',
   invariant:
     'A safety property that must hold in every state of a run. Scenarios list invariants under `expect.always`.',
   assertion:
@@ -76,36 +68,32 @@ export const glossary: Readonly<Record<string, string>> = {
   'eventual consistency': 'The guarantee that replicas converge once writes stop. Until then, reads may disagree.',
 
   // Verdicts
-  property: 'A safety or liveness condition that splitbrain checks. Reports also call it a check.',
-  expectation: 'An entry of `expect`, such as a property, a bound on a metric or a mark that must be reached.',
+  property: 'A safety or liveness condition that every run must satisfy.',
+  check: 'Anything under `expect`: a property, a bound on a metric, or a mark that must or must not be reached.',
   violation: 'Evidence from a run that a property does not hold.',
-  verdict: 'The result of a run or a sweep: pass, fail or inconclusive.',
+  verdict: 'The result of a seed or a scenario: pass, fail or inconclusive.',
   inconclusive: 'The verdict if evidence is missing, or if a gap in the simulator may have caused a failure.',
+  diagnostic:
+    'A remark in a report about missing evidence or a probable mistake. `splitbrain explain` looks it up by its words.',
   warning: 'A remark about something that may be wrong. It fails a run only with `--deny-warnings`.',
   note: 'A remark that qualifies a result, and never changes the verdict.',
-  deadline: 'The time `within` which a liveness property must hold.',
-  window: 'The period from an event, such as a fault or settle, to the deadline of a liveness property.',
-  continuation:
-    'The part of a run after its end. No message is lost at random in it, and it shows whether unfinished work ever completes.',
-  'recovery period':
-    "The unit in which a continuation is limited: the longest of 2 s, three protocol timeouts, the clients' timeout and the `within` of `progress`.",
-  stopped: 'An operation or a liveness property has stopped if it does not work again during the continuation.',
-  hang: 'A loss of progress from which a system does not recover.',
-  listed: 'A property is listed if the scenario names it under `expect`.',
+  deadline:
+    'The time `within` which a liveness property must hold. The field `expect.deadline` is something else: the outage threshold.',
+  'extra time':
+    'Time that a run gets after its settle phase if something has not recovered yet. No message is lost at random in it, so it shows whether the system is slow or stuck. Metrics do not cover it.',
+  'permanent outage':
+    'Some operations, a server or a liveness property do not work again, even in the extra time. `expect.mayStop` allows that.',
   implied:
-    'A liveness property is implied if it is checked without a deadline although it is not listed. A stop is then a warning.',
-  demanded:
-    'A stop is demanded if its property is listed. For `progress`, it must also affect all reads or all updates.',
-  tolerated: 'A fault is tolerated if it ends, or if the protocol declares that it tolerates this lasting fault.',
-  lost: 'A node is lost if a lasting fault stops it, or cuts it off from a majority. Liveness properties leave it out.',
-  blocked: 'A participant is blocked if it has voted yes, and has to wait for a decision that does not arrive in time.',
-  baseline: 'A stored report with which `--baseline` compares the figures of a sweep.',
-  regression: 'A shrunk scenario that is kept as a test, or a figure that is worse than its baseline.',
+    'A liveness property is implied if splitbrain checks it although the scenario does not list it. It has no deadline, and its violation is a warning.',
+  baseline: 'A stored report with which `--baseline` compares the verdicts and metrics of new runs.',
+  gate: 'The command that a CI job runs: the scenarios, the saved regressions and a hunt, with one exit code.',
+  regression: 'A shrunk scenario that is kept as a test, or a metric that is worse than its baseline.',
 
   // Testing
-  scenario: 'A YAML file that describes a cluster, its workload, the faults and the expectations.',
+  scenario: 'A YAML file that describes a cluster, its workload, the faults and the checks.',
   run: 'One simulation of a scenario with one seed.',
-  client: 'A simulated user of the system, such as c1. It has one operation in flight at a time.',
+  client:
+    'A simulated user of the system, such as c1. It has one operation in flight at a time, or up to 1,000 with `arrivals: open`.',
   workload: 'The operations that the clients invoke, and the data model that defines their results.',
   operation: 'One request of a client, from its invocation to its response, including retries.',
   history: 'The invocations and responses of all client operations in a run.',
@@ -116,14 +104,15 @@ export const glossary: Readonly<Record<string, string>> = {
   matrix: 'A list of values for each of several parameters. Each combination of values runs as a separate scenario.',
   shard: 'The part of a sweep or hunt that `--shard` selects, usually for one machine.',
   preset: 'A configuration of a built-in protocol with the settings of a real product.',
-  engine: 'The core of the simulator: the event queue, network, disks and clocks.',
   world: 'In the API, the simulated nodes, network, disks and clocks of a run.',
   seed: 'The number that determines every random choice in a run. The same scenario and seed always produce the same run.',
-  sweep: 'The runs of a scenario over a range of seeds. Metrics and some expectations apply to the whole sweep.',
+  sweep: 'The runs of a scenario over a range of seeds. Metrics and some checks apply to all seeds together.',
   'virtual time':
     'The simulated clock. Virtual time jumps from one event to the next, so simulating minutes can take only milliseconds.',
   'trace hash': 'A hash of all events in a run. Comparing trace hashes shows whether two runs were identical.',
-  settle: 'The last phase of a run. Faults are healed when it starts, and the system must recover before it ends.',
+  'fault phase': 'The first part of a run, in which faults are injected. `run.for` sets its length.',
+  settle:
+    'The phase after `run.for`. All faults but the permanent ones end when it starts, and the system should recover in it. Extra time may follow.',
   nemesis: 'The part of a scenario that injects faults at random. The name comes from Jepsen.',
   mark: 'A named coverage point that a run can reach, such as a split vote. `expect.sometimes` and `expect.never` check marks.',
   'planted bug':
@@ -139,6 +128,7 @@ export const glossary: Readonly<Record<string, string>> = {
   configuration:
     'In a hunt, the protocol, options and workload that several scenarios share. In a protocol, the members of the cluster.',
   probe: "A trial run in which `splitbrain hunt` measures a protocol's timing.",
+  work: "The measure of a hunt's budget. It counts simulated events instead of seconds, so it is the same on every machine.",
   finding:
     'The failures that have the same property and the same cause, such as the same error at the same place in a program.',
   corpus: 'A directory in which `splitbrain hunt` stores its findings and progress.',
@@ -146,6 +136,11 @@ export const glossary: Readonly<Record<string, string>> = {
     "Bounded model checking. `splitbrain explore` searches the possible event orderings within a scenario's budgets.",
   deviation:
     'A departure from the default schedule in `splitbrain explore`, such as a lost or reordered message, an early timer or a crash.',
+
+  // Teaching
+  picture: "The player's drawing of a protocol's state, such as the logs of Raft or the ballots of Paxos.",
+  'worked example':
+    'A scenario that starts from a `given` state or takes written `steps`, like a figure in a textbook.',
 
   // Real programs
   'native program': 'An unmodified Linux executable that runs as a node.',
@@ -156,38 +151,56 @@ export const glossary: Readonly<Record<string, string>> = {
   'thread delay': 'A short, random delay of a native thread at a system call. The field `stalls` controls it.',
 };
 
-/** Other names for glossary terms, including those that earlier releases printed. */
+/** Other names for glossary terms. */
 export const synonyms: Readonly<Record<string, readonly string[]>> = {
+  hunt: ['fuzzing', 'fuzz'],
+  explore: ['model checking'],
+  mark: ['coverage point'],
+  check: ['expectation'],
+  'censored sample': ['censored', 'lower limit'],
+  'permanent outage': ['hang'],
+  settle: ['settle phase'],
+};
+
+/** Words that lead to a term without being listed: its other forms, and the terms of earlier releases. */
+const related: Readonly<Record<string, readonly string[]>> = {
   leader: ['office', 'office holder', 'leadership'],
   'planted bug': ['mistake'],
   counterexample: ['story'],
   'bundled scenario': ['gallery'],
-  hunt: ['fuzzing', 'fuzz'],
   'generated scenario': ['world'],
-  explore: ['model checking'],
+  world: ['engine'],
   deviation: ['surprise', 'accident'],
-  mark: ['coverage point'],
-  'lasting fault': ['lasting'],
-  'disruptive fault': ['disruptive'],
-  'degrading fault': ['degrading', 'degrade', 'degraded'],
-  'censored sample': ['censored', 'lower limit'],
+  fault: ['incident', 'degrading fault', 'degrading', 'degrade', 'degraded'],
+  'permanent fault': ['permanent', 'lasting fault', 'lasting', 'lost'],
+  'disruptive fault': ['disruptive', 'disabled'],
+  'fault model': ['tolerated'],
+  failover: ['vacancy'],
+  suspicion: ['observer'],
+  metric: ['figure'],
   percentile: ['p50', 'p90', 'p99'],
-  answer: ['answered'],
-  'abnormal stall': ['abnormal', 'limit'],
+  answer: ['answered', 'served'],
+  outage: ['wait', 'stall', 'abnormal stall', 'abnormal', 'limit', 'interruption'],
+  'in doubt': ['blocked'],
   finding: ['cause'],
   role: ['fixed role', 'held role'],
-  property: ['check'],
+  check: ['listed'],
+  deadline: ['window'],
+  'extra time': ['continuation', 'recovery period'],
+  'permanent outage': ['stop', 'stopped', 'demanded'],
+  diagnostic: ['fact'],
+  work: ['costly'],
   violation: ['violated'],
   verdict: ['pass', 'fail'],
   shrinking: ['shrink', 'shrunk'],
-  settle: ['settle phase'],
 };
 
 /** Finds the glossary terms for a name or synonym, ignoring case, hyphens and the ending of a plural. */
 export function glossaryTerms(name: string): readonly string[] {
   const wanted = folded(name);
   const matches = (word: string) => [word, `${word}s`, word.replace(/y$/, 'ies')].includes(wanted);
-  return Object.keys(glossary).filter((term) => [term, ...(synonyms[term] ?? [])].map(folded).some(matches));
+  const namesOf = (term: string) => [term, ...(synonyms[term] ?? []), ...(related[term] ?? [])];
+  return Object.keys(glossary).filter((term) => namesOf(term).map(folded).some(matches));
 }
 
 function folded(name: string): string {

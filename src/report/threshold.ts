@@ -109,7 +109,7 @@ function reasonFor(threshold: Threshold, format: Format): string {
   const failure = tried.find(({ value, verdict }) => value === lastFailing && verdict === 'fail');
   if (failure !== undefined)
     return `The scenario fails at ${lastFailing}, where ${failureInWords(failure, plotted, format)}.`;
-  return `${lastFailing} is inconclusive (${decidedBy}). To see that sweep, pass --set ${path}=${lastFailing}.`;
+  return `${lastFailing} is inconclusive (${decidedBy}). To see those runs, pass --set ${path}=${lastFailing}.`;
 }
 
 export function thresholdLines(result: ScenarioResult, painter: Painter, columns: number): readonly string[] {

@@ -148,7 +148,7 @@ export interface RunFact {
 export interface RunExplanation {
   /** What kept the cluster from working when a liveness property failed, or else during the longest outage. */
   readonly obstacle?: string | undefined;
-  /** True if the lasting faults exceed what the protocol declares that it tolerates. */
+  /** True if the permanent faults exceed what the protocol declares that it tolerates. */
   readonly exceedsTolerance?: boolean | undefined;
   /** The time of the first decision, if no ballot started within `expect.deadline`. */
   readonly lateDecisionUs?: number | undefined;

@@ -38,80 +38,111 @@ const NOTE_IN_SHARDS = { part: 'note', regression: 'note' } as const;
 
 const safety = {
   violated: {
+    says: ['violated in'],
     when: "A seed violates a property, reaches a mark in `never`, throws an exception, fails a test's assertion, or deadlocks an async program.",
     severity: 'fail',
   },
   'not-seen': {
+    says: ['in none of'],
     when: 'No seed reaches a mark in `sometimes`, or violates a property in `violated`.',
     severity: 'fail',
     except: { 'selected-seed': 'note', part: 'note', 'out-of-time': 'inconclusive' },
   },
   'violated-when-shifted': {
+    says: ['is violated if the faults start'],
     when: 'The scenario holds as written, but a [rerun with later faults](metrics.md#faults-at-a-fixed-time) violates a safety property or throws.',
     severity: 'warning',
     except: { 'selected-seed': 'note' },
     code: 'protocol',
   },
   'known-finding': {
+    says: ['known finding', 'known to fail'],
     when: 'A failure is listed in `expect.known`, or a listed one does not occur.',
     severity: 'note',
     code: 'known-finding',
   },
-  restarted: { when: 'A program exits, and its `restart` policy starts it again.', severity: 'note' },
-  'excused-exit': { when: 'A program exits after a disk error with `may-exit`.', severity: 'note' },
+  restarted: {
+    says: ['its restart policy started it again'],
+    when: 'A program exits, and its `restart` policy starts it again.',
+    severity: 'note',
+  },
+  'excused-exit': {
+    says: ['an exit after a disk error'],
+    when: 'A program exits after a disk error with `may-exit`.',
+    severity: 'note',
+  },
   'gap-near-failure': {
+    says: ['the feature that is not simulated'],
     when: 'A seed fails, but the failing node, or one that is connected to it, used something that is not simulated.',
     severity: 'inconclusive',
     code: 'undecided',
   },
   'gap-elsewhere': {
+    says: ['had no contact with the node that failed'],
     when: 'A seed fails, and only an unconnected node used something that is not simulated. The failure stands.',
     severity: 'note',
   },
 } as const;
 
 const liveness = {
-  late: { when: 'A liveness property misses its `within` deadline.', severity: 'fail' },
+  late: {
+    says: ['not within'],
+    when: 'A liveness property misses its `within` deadline.',
+    severity: 'fail',
+  },
   'may-stop': {
-    when: 'Something is not checked, because `mayStop` covers it, its node is lost, or the lasting faults exceed what the protocol tolerates.',
+    says: [
+      'was not checked',
+      'exceed what the protocol tolerates',
+      'a permanent outage is allowed',
+      'allowed outage found',
+    ],
+    when: 'Something is not checked, because `mayStop` covers it, its node is permanently down or cut off, or the permanent faults exceed what the protocol tolerates.',
     severity: 'note',
   },
   'same-in-control': {
-    when: 'A running server does not respond to clients, and some server neither serves nor answers them in the control.',
+    says: ['never serves clients even without the faults'],
+    when: 'A running server does not respond to clients, and some server neither serves nor answers them in the same seed without faults.',
     severity: 'note',
   },
   'always-rejected': {
-    when: 'The servers reject every retry with `fail` and that is no failure, or some operations never work even in the control.',
+    says: ['are all rejected'],
+    when: 'The servers reject every retry with `fail` and that is no failure, or some operations never work even without faults.',
     severity: 'warning',
     code: 'protocol',
   },
   'stopped-working': {
-    when: 'Something stops for good or a test hangs, and nothing excuses it.',
+    says: ['stopped working', 'get no result', 'is running but does not'],
+    when: 'Something stops for good or a test hangs, and neither `mayStop` nor a permanent fault allows that.',
     severity: 'fail',
   },
   'undeclared-stop': {
-    when: 'Anything else stops, such as the keys of a lost server, a server that the others hide, or an operation that the clients give up.',
+    says: ['stopped for good', 'permanent outage found', 'not everything works again', 'a server stopped responding'],
+    when: 'A part of the service stops for good, and the scenario does not say whether it may. Examples are the keys of a lost server, a server that the others hide, and an operation that the clients give up.',
     severity: 'warning',
     code: 'protocol',
   },
   'test-unfinished': {
-    when: 'A test does not finish in the continuation, and that is no failure, for example because a fault keeps it down.',
+    says: ['tests did not finish', 'finished in other seeds'],
+    when: 'A test does not finish in the extra time, and that is no failure, for example because a fault keeps it down.',
     severity: 'inconclusive',
     code: 'undecided',
   },
   'slow-convergence': {
-    when: 'In a hunt without `run.settle`, replicas converge only in the continuation.',
+    when: 'In a hunt without `run.settle`, replicas converge only in the extra time after the run.',
     severity: 'warning',
     code: 'protocol',
   },
   'needed-more-time': {
-    when: 'A test finishes, an operation works again, or a leader returns, only well into the continuation.',
+    says: ['given extra time'],
+    when: 'A test finishes, an operation works again, or a leader returns, only well into the extra time after the run.',
     severity: 'note',
   },
 } as const;
 
 const evidence = {
   undecided: {
+    says: ['not decided', 'cannot be checked for'],
     when: 'A check cannot be completed in some seed, for example because its budget runs out or no final read succeeds.',
     severity: 'inconclusive',
     code: 'undecided',
@@ -121,141 +152,170 @@ const evidence = {
     severity: 'note',
   },
   'idle-check': {
+    says: ['nothing to check', 'no samples', 'too little was checked'],
     when: 'A check that the scenario lists examines nothing, a bound has no samples, or `progress` sees no operation.',
     severity: 'inconclusive',
     except: NOTE_IN_PARTS,
     code: 'nothing-checked',
   },
   'idle-own-check': {
+    says: ['examined nothing'],
     when: 'A property that you wrote, but did not list, examines nothing. Or no operation succeeds, and no check needs one.',
     severity: 'warning',
     except: NOTE_IN_PARTS,
     code: 'nothing-checked',
   },
   'idle-excuse': {
+    says: ['Correct the name, or remove it'],
     when: 'A name in `mayStop` matches no operation.',
     severity: 'warning',
     except: NOTE_IN_PARTS,
     code: 'nothing-checked',
   },
   'not-covered': {
+    says: ['could not have failed', 'leaves out', 'the options do not guarantee them'],
     when: 'A check that splitbrain chose examines nothing or leaves something out, a list in `expect` omits a guaranteed property, or a named nemesis spares a role.',
     severity: 'note',
     code: 'nothing-checked',
   },
   'nothing-checked': {
+    says: ['no property examined anything', 'too little was checked'],
     when: 'No check examines anything and no test finishes, and the scenario does not set `always: []`.',
     severity: 'inconclusive',
     except: NOTE_IN_SHARDS,
     code: 'nothing-checked',
   },
   'no-success': {
+    says: ['provides no evidence of correctness', 'too little was checked'],
     when: 'Safety is checked, but no update succeeds, or a type other than `cas` is invoked ten times and never succeeds.',
     severity: 'inconclusive',
     except: NOTE_IN_SHARDS,
     code: 'nothing-checked',
   },
   'silent-client': {
+    says: ["remove the role from 'clients.from'"],
     when: 'A role in `clients.from` reports no operation in any seed.',
     severity: 'inconclusive',
     except: NOTE_IN_PARTS,
     code: 'nothing-checked',
   },
   'unread-assertions': {
+    says: ['its assertions are not checked'],
     when: 'A program uses an Antithesis SDK, but has no events file.',
     severity: 'inconclusive',
     code: 'undecided',
   },
   'silent-sdk': {
+    says: ['has written no record'],
     when: 'A running program has an Antithesis SDK, but has written no record.',
     severity: 'warning',
     code: 'nothing-checked',
   },
   'never-served': {
+    says: ['no update succeeded in'],
     when: 'In most seeds of a hunt, no update succeeds.',
     severity: 'inconclusive',
     code: 'nothing-checked',
   },
   'not-calibrated': {
+    says: ['The hunt therefore assumed a timeout'],
     when: 'In the probe of a hunt without clients, no node becomes leader, replaces a crashed leader or suspects a crashed peer.',
     severity: 'inconclusive',
     code: 'nothing-checked',
   },
   'hardly-served': {
+    says: ['of the operations got a response'],
     when: 'In most seeds of a hunt, fewer than 20 % of the operations get a response.',
     severity: 'warning',
     code: 'nothing-checked',
   },
   'short-timeout': {
+    says: ['arrived after its timeout'],
     when: "A client's first ten responses all arrive after its timeout.",
     severity: 'warning',
     code: 'short-timeout',
   },
   'only-known-findings': {
+    says: ['every seed ended at a known finding'],
     when: 'Every seed ends early at a known finding.',
     severity: 'inconclusive',
     except: { part: 'note' },
     code: 'known-finding',
   },
   'maybe-test': {
+    says: ['is meant to run for ever'],
     when: 'No property is checked, and a program that may be a test never finishes loading.',
     severity: 'inconclusive',
     except: NOTE_IN_SHARDS,
     code: 'nothing-checked',
   },
   'maybe-server': {
+    says: ['is meant to run for ever'],
     when: 'No property is checked, and a program that has loaded neither listens nor finishes.',
     severity: 'warning',
     except: NOTE_IN_SHARDS,
     code: 'nothing-checked',
   },
   'idle-fault': {
+    says: ['never fired', 'had no effect', 'not every fault fired'],
     when: 'A fault, or a kind of fault in the nemesis, never fires or has no effect in any seed.',
     severity: 'inconclusive',
     except: { ...NOTE_IN_PARTS, 'only-seed': 'warning' },
     code: 'no-effect',
   },
-  'empty-fault': { when: 'The size or the duration of a fault is 0.', severity: 'inconclusive' },
+  'empty-fault': {
+    says: ['Increase the value, or remove the fault'],
+    when: 'The size or the duration of a fault is 0.',
+    severity: 'inconclusive',
+  },
   'empty-nemesis': {
+    says: ['tolerates none of its faults'],
     when: 'The protocol tolerates none of the faults of a named nemesis.',
     severity: 'inconclusive',
     except: NOTE_IN_PARTS,
     code: 'never-fired',
   },
   'control-variant': {
+    says: ['had no effect'],
     when: 'A variant turns a fault off, as with `loss: 0%`. Another variant must give the fault an effect, unless some did not run.',
     severity: 'warning',
     except: NOTE_IN_PARTS,
     code: 'no-effect',
   },
   'idle-by-chance': {
-    when: 'A part of the nemesis has no effect in a sweep of fewer than ten seeds.',
+    says: ['To test this kind of fault, run more seeds'],
+    when: 'A part of the nemesis has no effect in fewer than ten seeds.',
     severity: 'note',
     code: 'no-effect',
   },
   'weak-nemesis': {
+    says: ['makes no node lie', 'lets no node fail'],
     when: 'A named nemesis cannot stop a node or makes none lie, or one of several entries of a kind has no effect.',
     severity: 'warning',
     except: NOTE_IN_PARTS,
     code: 'never-fired',
   },
   'untested-faults': {
+    says: ['after every test had finished'],
     when: 'Every fault starts after the tests have finished, no property is checked, and no node restarts.',
     severity: 'inconclusive',
     except: { ...NOTE_IN_PARTS, 'only-seed': 'warning' },
     code: 'no-effect',
   },
   'early-fault': {
+    says: ['before the cluster had formed'],
     when: 'The first fault is scheduled after time 0, but strikes before the cluster has formed.',
     severity: 'note',
   },
   'late-fault': {
+    says: ['started after the decision', 'after every test had finished'],
     when: 'Some fault starts after the tests have finished, or after the only decision of a run. A restart after the decision gets only a note.',
     severity: 'warning',
     except: NOTE_IN_PARTS,
     code: 'no-effect',
   },
   'probable-mistake': {
+    says: ['no seed exercised'],
     when: 'The scenario or the code has a probable mistake, such as an unused setting or a test that leaves requests pending.',
     severity: 'warning',
     code: 'protocol',
@@ -264,31 +324,37 @@ const evidence = {
 
 const scope = {
   'seeds-not-run': {
+    says: ['did not run'],
     when: 'Some seeds did not run, or their worker died.',
     severity: 'inconclusive',
     code: 'seeds-not-run',
   },
   'budget-spent': {
+    says: ['did not run'],
     when: 'Some seeds ran, and `--time-budget` left no time for the others.',
     severity: 'note',
     code: 'seeds-not-run',
   },
   'points-not-tried': {
+    says: ['the search did not finish'],
     when: '`hunt --crash-points` finds no file operation, cannot check some point, or ends before it has finished a point of each kind.',
     severity: 'inconclusive',
     code: 'seeds-not-run',
   },
   'not-reproducible': {
+    says: ['was not reproducible', 'it ran differently the second time'],
     when: 'Two runs of one seed differ, with `--check-determinism` or in an external program. That seed also fails.',
     severity: 'inconclusive',
     code: 'nondeterminism',
   },
   'spot-check-differs': {
+    says: ['the run is not deterministic'],
     when: 'Two runs of the first seed differ in the [default check](node-api.md#determinism) of any other code.',
     severity: 'warning',
     code: 'protocol',
   },
   'search-answer': {
+    says: ['that passes is', 'that were tried passes'],
     when: 'A search with `find` has confirmed a value, or has found none that passes.',
     severity: 'note',
   },
@@ -296,60 +362,84 @@ const scope = {
 } as const;
 
 const bounds = {
-  'sample-out-of-bounds': { when: 'A sample misses a bound on every sample, or on the worst one.', severity: 'fail' },
+  'sample-out-of-bounds': {
+    says: ['beyond a bound'],
+    when: 'A sample misses a bound on every sample, or on the worst one.',
+    severity: 'fail',
+  },
   'statistic-out-of-bounds': {
+    says: ['beyond a bound', 'can be checked only over all seeds'],
     when: 'A mean or a percentile misses its bound.',
     severity: 'fail',
     except: { 'selected-seed': 'inconclusive', part: 'note', 'out-of-time': 'inconclusive' },
   },
   'sample-cut-off': {
+    says: ['the observed part meets the bound'],
     when: 'The run ends during a measurement, and the observed part meets a bound on every sample.',
     severity: 'inconclusive',
   },
   'statistic-cut-off': {
+    says: ['the observed part meets the bound', 'samples are unfinished'],
     when: 'The run ends during a measurement, and the observed part meets a bound on a mean or a percentile.',
     severity: 'inconclusive',
     except: { part: 'note' },
   },
   'percentile-uncertain': {
+    says: ['too few for'],
     when: 'The [interval of a percentile](metrics.md#confidence-in-a-percentile) has values on both sides of its bound, and no seed fails.',
     severity: 'note',
   },
   'confidence-not-reached': {
+    says: ['too few for'],
     when: 'The interval of a percentile has values on both sides of a bound that sets `confidence`.',
     severity: 'inconclusive',
     except: NOTE_IN_PARTS,
   },
   'bound-in-doubt': {
+    says: ['meets its bound only because'],
     when: 'A bound holds only because of a fixed fault time, a settle phase that splitbrain added, or something unobserved.',
     severity: 'inconclusive',
   },
   'bound-misleads': {
+    says: ['meets its bound', 'is a percentile of means'],
     when: 'A bound holds, but related evidence disagrees: the events that its metric omits or pools, the metric that supersedes it, or two shifted reruns. Or a bound is on a percentile of means.',
     severity: 'warning',
   },
   'figure-misleads': {
-    when: 'The same applies to a figure without a bound, the bound relies on a settle phase that you set, or a run with `--seed` raises a doubt that only a sweep can settle.',
+    says: ['is not the whole answer', 'depends on the fixed time'],
+    when: 'A metric without a bound leaves out something that the message names. Or a bound relies on a settle phase that you set, or a run with `--seed` raises a doubt that needs more seeds.',
     severity: 'note',
   },
 } as const;
 
 const tools = {
-  regression: { when: '`compare` finds a new failure, or a metric that is significantly worse.', severity: 'fail' },
+  regression: {
+    says: ['regressed'],
+    when: '`compare` finds a new failure, or a metric that is significantly worse.',
+    severity: 'fail',
+  },
   'not-compared': {
+    says: ['not compared', 'missing from the new report'],
     when: '`compare` lacks a scenario, a check, a metric or enough seeds, or the new result is inconclusive.',
     severity: 'inconclusive',
   },
   'not-in-baseline': {
+    says: ['is not in the baseline'],
     when: '`run` or `merge` covers every scenario of its baseline, and also a scenario that the baseline lacks.',
     severity: 'warning',
   },
-  'failed-before': { when: '`compare` finds only failures that the baseline has too.', severity: 'note' },
+  'failed-before': {
+    says: ['also failed in the baseline'],
+    when: '`compare` finds only failures that the baseline has too.',
+    severity: 'note',
+  },
   'slower-seed': {
+    says: ['much worse than any seed'],
     when: '`compare` finds seeds that are much slower than any in the baseline, but too few for significance.',
     severity: 'warning',
   },
   'worse-seed': {
+    says: ['much worse than any seed'],
     when: '`compare` finds a seed that is much worse in a count or a rate, or within the tolerance.',
     severity: 'note',
   },

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { catalogue, kinds } from '../../src/cli/catalogue.js';
 import { explainCommand } from '../../src/cli/commands/explain.js';
@@ -6,6 +6,8 @@ import { listCommand } from '../../src/cli/commands/list.js';
 import { glossaryTerms } from '../../src/cli/glossary.js';
 import { print } from '../../src/cli-kit/terminal.js';
 import type { UsageError } from '../../src/options/usage-error.js';
+import { type Row, table } from '../../src/verdicts/table.js';
+import { swept } from '../report/swept.js';
 
 vi.mock('../../src/cli-kit/terminal.js', async (original) => ({ ...(await original<object>()), print: vi.fn() }));
 afterEach(() => vi.mocked(print).mockClear());
@@ -53,7 +55,7 @@ describe('explain', () => {
     ['office', 'leader'],
     ['controls', 'control'],
     ['surprises', 'deviation'],
-    ['vacancies', 'vacancy'],
+    ['vacancies', 'failover'],
     ['start-up', 'start-up'],
     ['story', 'counterexample'],
     ['world', 'generated scenario'],
@@ -86,13 +88,47 @@ describe('explain knows', () => {
 
   it('everything that the definition of a metric counts its samples by', async () => {
     const units = catalogue().flatMap(({ about }) => /^Per (\w+):/.exec(about)?.[1] ?? []);
-    expect(units).toContain('incident');
+    expect(units).toContain('fault');
     expect(await unknownAmong(units)).toEqual([]);
   });
 
   it('the words with which reports name their results', async () => {
     const words = ['artifact', 'continuation', 'control', 'recovery period', 'outage threshold', 'fault model', 'p99'];
     expect(await unknownAmong([...words, 'inconclusive', 'warning', 'note', 'in doubt', 'trace'])).toEqual([]);
+  });
+});
+
+describe('a line of a report', () => {
+  it.each([
+    ['a fault that never fires', 'faults: [{ when: { mark: split-vote }, crash: any }]\nnodes: 1'],
+    ['an early fault', 'faults: [{ at: 1ms, crash: n1, for: 1s }]'],
+    ['a permanent isolation', 'faults: [{ at: 1s, isolate: n1, for: forever }]'],
+    ['a property that could not fail', 'expect: { always: [all, lease-exclusive] }'],
+  ])('about %s leads to its diagnostic', async (_, text) => {
+    const diagnostics = swept(`protocol: raft\n${text}`).diagnostics.filter(({ kind }) => kind !== 'remark');
+    expect(diagnostics).not.toHaveLength(0);
+    for (const { kind, message } of diagnostics) expect(await explain(`◌ ${message}`)).toContain(`${kind}  diagnostic`);
+  });
+
+  it('has each phrase under which a diagnostic is listed', () => {
+    const files = readdirSync('src', { recursive: true, encoding: 'utf8' });
+    const source = files
+      .filter((file) => file.endsWith('.ts') && !file.startsWith('verdicts'))
+      .map((file) => readFileSync(`src/${file}`, 'utf8'))
+      .join('');
+    const phrases = Object.values<Row>(table).flatMap(({ says = [] }) => says);
+    expect(phrases.filter((phrase) => !source.includes(phrase))).toEqual([]);
+  });
+
+  it.each(['nothing-checked', 'too little was checked', 'Too little'])('can be looked up as "%s"', async (words) => {
+    expect(await explain(words)).toMatch(/nothing-checked {2}diagnostic.*exit code 3/s);
+  });
+
+  it('has only symbols that can be looked up', async () => {
+    const files = readdirSync('test/journeys', { recursive: true, encoding: 'utf8' });
+    const reports = files.filter((file) => file.endsWith('.txt')).map((file) => readFileSync(`test/journeys/${file}`));
+    const drawn = reports.join('').match(/[«»\u2190-\u24ff\u25a0-\u2bff]/g)!;
+    expect(await unknownAmong([...drawn, '◌', '«', '◆'])).toEqual([]);
   });
 });
 
@@ -105,7 +141,7 @@ describe('an unknown name', () => {
   );
 
   it.each([
-    ['incidnet', 'incident'],
+    ['failvoer', 'failover'],
     ['lineariz', 'linearizable'],
     ['netsplit', 'partition'],
   ])('%s gets the suggestion %s', async (name, meant) => {

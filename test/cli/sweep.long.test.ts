@@ -167,7 +167,7 @@ describe('a sweep over workers', () => {
     const { run } = small.seeds;
     const missing = `${40 - run} of 40 seeds did not run`;
     expect(read('a.xml')).toContain(`message="${missing}. `);
-    expect(read('a.xml')).toContain('message="40 of 40 seeds did not run. Let the sweep run to its end"');
+    expect(read('a.xml')).toContain('message="40 of 40 seeds did not run. Let all seeds run"');
     expect(read('a.txt')).toContain(missing);
     for (const table of [read('a.md'), stdout]) {
       expect(table).toMatch(new RegExp(`\\b${run} (ran|passed), ${40 - run} not run`));

@@ -8,6 +8,7 @@ import type { Field } from '../../src/options/fields.js';
 import { KINDS } from '../../src/programs/shared/observations/kinds.js';
 import { reportedLiveness, reportedSafety } from '../../src/programs/shared/observations/properties.js';
 import type { BugDefinition, ProtocolDefinition } from '../../src/protocols/kit/definition.js';
+import { symbols } from '../../src/report/symbols.js';
 import { displayName, withKind } from '../../src/text/names.js';
 import { table as facts, type Row, type Scope, type Severity } from '../../src/verdicts/table.js';
 
@@ -27,7 +28,8 @@ export function withBlocks(text: string, blocks: Blocks): string {
 /** The generated part of `docs/reference/glossary.md`. */
 export function glossaryBlocks(): Blocks {
   const rows = Object.entries(glossary).sort(([one], [other]) => (one < other ? -1 : 1));
-  return { glossary: table(['Term', 'Meaning'], rows) };
+  const legend = Object.entries(symbols).map(([symbol, meaning]) => [`\`${symbol}\``, meaning]);
+  return { glossary: table(['Term', 'Meaning'], rows), symbols: table(['Symbol', 'Meaning'], legend) };
 }
 
 /** The generated parts of `docs/reference/properties.md`. */

@@ -9,7 +9,7 @@ import { scenariosOf } from '../runner/scenario-of.js';
 import { episode } from './runs.js';
 
 describe('a rate during faults', () => {
-  it('has one sample per lasting fault, and takes its baseline from the time before the first fault', () => {
+  it('has one sample per permanent fault, and takes its baseline from the time before the first fault', () => {
     const times = [5, 10, 15, 25, 26, 29, 30, 60, 95, 100, 110];
     const spans = [
       [10, 30],

@@ -183,7 +183,7 @@ describe('a report of one scenario', () => {
   it('reports a missed expectation over all seeds', () => {
     const missed = expectation('metric', 'recovery-time.p99', { verdict: 'fail', detail: '1.20 s', firstSeed: 7 });
     const text = report([{ ...passed, verdict: 'fail', expectations: [...passing.slice(0, 8), missed] }], 80);
-    expect(text).toContain('✖ FAIL  1 expectation failed in a sweep of 200 seeds');
+    expect(text).toContain('✖ FAIL  1 check failed in 200 seeds');
     expect(text).toContain('✖ recovery-time.p99 at most 900 ms  1.20 s');
     expect(text).toContain('replay scenarios/raft/leader-crash.yaml --seed 7\n');
   });

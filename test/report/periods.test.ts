@@ -58,7 +58,9 @@ describe('a recovery that the end of the run cuts short', () => {
     const results = swept(cutShort);
     const report = defaultReport(results, layout);
     expect(report).toMatch(/recovery-time .* ≥ 2\.01 s\n/);
-    expect(report).toMatch(/2 runs were continued without random loss, and the service answered again by\s+3\.\d+ s/);
+    expect(report).toMatch(
+      /2 runs were given extra time without random loss, and the service answered again by\s+3\.\d+ s/,
+    );
     const [{ metrics, runs }] = JSON.parse(jsonReport(results, { version: '0' })).scenarios;
     expect(metrics['recovery-time']).toMatchObject({ max: null, lowerLimits: { max: 2010 } });
     expect(runs[0].metrics['recovery-time']).toMatchObject([{ period: { fromMs: 1000, untilMs: 3010 } }]);

@@ -261,7 +261,7 @@ describe('eventually', () => {
     const result = raft('{ progress: true, within: 5s, after: settle }', forEver);
     expect(result.verdict).toBe('inconclusive');
     expect(result.expectations[0]!.detail).toBe(
-      "nothing to check: the run ended before the deadline of this expectation. Increase 'run.settle'",
+      "nothing to check: the run ended before the deadline of this check. Increase 'run.settle'",
     );
   });
 

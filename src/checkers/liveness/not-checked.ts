@@ -7,7 +7,7 @@ export function notChecked(property: string, why: string, part?: string): string
   return `${property} was not checked${part === undefined ? '' : ` for ${part}`}, because ${why}`;
 }
 
-/** @param excess what the lasting faults have taken, as in "no coordinator is left" */
+/** @param excess what the permanent faults have taken, as in "no coordinator is left" */
 export function beyondTolerance(excess: string): string {
-  return `the lasting faults exceed what the protocol tolerates: ${excess}`;
+  return `the permanent faults exceed what the protocol tolerates: ${excess}`;
 }

@@ -22,21 +22,18 @@ import {
   type Entry,
   fieldEntries,
   markEntries,
+  type Named,
   optionEntries,
   protocolsWith,
 } from '../catalogue.js';
 import { faultSyntaxEntries, recipeEntries } from '../fault-syntax.js';
 import { glossaryTerms } from '../glossary.js';
+import { entriesInText, reportEntries } from '../report-words.js';
 
 interface ExplainOptions {
   /** An additional protocol whose names can be explained. The examples use its roles and messages. */
   readonly protocol?: string;
   readonly color?: boolean;
-}
-
-/** A catalogue entry with a display name for its category. */
-interface Named extends Omit<Entry, 'kind'> {
-  readonly kind: string;
 }
 
 const singular: Readonly<Record<Entry['kind'], string>> = {
@@ -84,15 +81,17 @@ export async function explainCommand(name: string, options: ExplainOptions): Pro
   // name.
   const isTaken = named.some(({ kind }) => kind !== singular.words);
   const syntax = [...faultSyntaxEntries(), ...recipeEntries(chosen, options.protocol ?? chosen.name)];
-  const found = [
+  const ofReports = reportEntries();
+  const exact = [
     ...named,
     ...fields.filter((entry) =>
       entry.kind === 'option' ? entry.name === name : !isTaken && `.${entry.name}`.endsWith(`.${name}`),
     ),
-    ...syntax.filter((entry) => entry.name === name),
+    ...[...syntax, ...ofReports].filter((entry) => entry.name === name),
   ];
+  const found = exact.length > 0 ? exact : entriesInText(name);
   if (found.length === 0)
-    throw new UsageError(`Unknown name '${name}'.`, hintFor(name, [...entries, ...fields, ...syntax]));
+    throw new UsageError(`Unknown name '${name}'.`, hintFor(name, [...entries, ...fields, ...syntax, ...ofReports]));
   const painter = await createPainter(options.color);
   const columns = Math.min(100, columnsOf(process.stdout));
   print(found.map((entry) => formatEntry(entry, painter, columns)).join('\n\n'));

@@ -33,14 +33,16 @@ export function addExplain(program: Command, answer: Answer): void {
   program
     .command('explain')
     .description(
-      'Describe a protocol, property, metric, fault, workload, bug, reporter, scenario field or glossary term.',
+      'Describe a protocol, property, metric, fault, workload, bug, reporter, scenario field, glossary term, diagnostic or symbol.',
     )
-    .argument('<name>', 'a name from `list`, a coverage mark, or a scenario field')
+    .argument('<name>', 'a name from `list`, a coverage mark, a scenario field, or words from a report')
     .option('--protocol <name>', 'also look up names in this protocol file, and adapt the examples to this protocol')
     .addHelpText(
       'after',
       examples(
         ['splitbrain explain election-safety', 'describe a property'],
+        ['splitbrain explain "never fired"', 'look up words from a report'],
+        ['splitbrain explain symbols', 'list the symbols of reports and diagrams'],
         ['splitbrain explain recovery-time', 'describe a metric'],
         ['splitbrain explain raft', 'describe a protocol, with its options, properties and bugs'],
       ),

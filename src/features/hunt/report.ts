@@ -100,8 +100,8 @@ function warningsOf(result: HuntResult): number {
 /** What a hunt has found if no seed has failed. */
 function outcomeOfPass(result: HuntResult): string {
   const { stops = [] } = result;
-  if (stops.some(({ severity }) => severity !== 'note')) return 'stop found';
-  if (stops.length > 0) return 'excused stop found';
+  if (stops.some(({ severity }) => severity !== 'note')) return 'permanent outage found';
+  if (stops.length > 0) return 'allowed outage found';
   const hasRemark = diagnosticsOf(result).some((each) => each.severity === 'warning' || isAcceptedFinding(each));
   return hasRemark ? 'no failure' : 'nothing found';
 }
@@ -304,7 +304,7 @@ function stopLines(stop: StopFinding, columns: number): readonly string[] {
 }
 
 function stopName({ property, severity }: StopFinding): string {
-  return `${property} stops${severity === 'note' ? ' with an excuse' : ''}`;
+  return `${property} stops${severity === 'note' ? ', as allowed' : ''}`;
 }
 
 function timeoutText({ ms, isAssumed }: NonNullable<HuntEvidence['timeout']>): string {

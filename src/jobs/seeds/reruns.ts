@@ -50,7 +50,7 @@ function* withDeterminismChecked(
     const divergence = `✖ NONDETERMINISM  ${scenario.name}, seed ${result.seed}: ${description}`;
     return { ...outcome, result: failedBy(found, result), divergence };
   }
-  const message = `the run is not deterministic: ${description}\nA seed that fails in this sweep may pass when it is run alone`;
+  const message = `the run is not deterministic: ${description}\nA seed that fails here may pass when it is run alone`;
   return { ...outcome, result: withFacts(result, [{ kind: 'spot-check-differs', property: DETERMINISM, message }]) };
 }
 

@@ -19,7 +19,7 @@ export const recovery = defineMetrics(
     [RECOVERY_TIME]: {
       unit: 'ms',
       about:
-        'Per incident: time until service has resumed, or 0 if it was not interrupted. Of several interruptions, the longest counts. Under a degrading fault, how long the service was degraded. In Paxos, per fault before the decision: time until a node learns it.',
+        'Per fault: time until service has resumed, or 0 if it was not interrupted. Overlapping faults count as one. Of several interruptions, the longest counts. Under a `link`, `disk`, `slow` or `flood` fault, how long the service was degraded. In Paxos, per fault before the decision: time until a node learns it.',
       revision: 6,
       words: ['recovery', 'recover', 'mttr', 'rto'],
       mainFigure: { rank: 1, statistic: 'p50' },
@@ -31,14 +31,14 @@ export const recovery = defineMetrics(
     },
     'recovery-time.leader': {
       unit: 'ms',
-      about: 'Recovery time for incidents in which the leader is lost.',
+      about: 'Recovery time for faults in which the leader is lost.',
       revision: 6,
       isDetail: true,
     },
-    'recovery-time.other': { unit: 'ms', about: 'Recovery time for all other incidents.', revision: 6, isDetail: true },
+    'recovery-time.other': { unit: 'ms', about: 'Recovery time for all other faults.', revision: 6, isDetail: true },
     [UNAVAILABILITY]: {
       unit: 'ms',
-      about: 'Per incident: its longest stall.',
+      about: 'Per fault: the longest time without service. It is a duration, and not the complement of `availability`.',
       revision: 6,
       words: ['unavailable'],
       isDetail: true,
@@ -56,7 +56,7 @@ export const recovery = defineMetrics(
     'fault-tolerance': {
       unit: 'share',
       about:
-        'Per incident: 1 if the run was safe and service was down for at most the `progress` bound, otherwise 0. The default bound grows with the timeouts, so set `within` to compare settings.',
+        'Per fault: 1 if the run was safe and service was down for at most the `progress` bound, otherwise 0. The default bound grows with the timeouts, so set `within` to compare settings.',
       revision: 6,
       moreIsBetter: true,
       words: ['tolerance', 'tolerated'],

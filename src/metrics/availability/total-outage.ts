@@ -17,7 +17,7 @@ export const totalOutage = defineMetrics(
     },
     [TOTAL_OUTAGE_PER_FAULT]: {
       unit: 'ms',
-      about: 'Per incident: the sum of its outages.',
+      about: 'Per fault: the sum of its outages.',
       revision: 2,
       isDetail: true,
     },

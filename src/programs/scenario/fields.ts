@@ -42,7 +42,8 @@ export const LOG_PATTERN_FIELDS = {
   match: {
     kind: 'special',
     special: 'pattern',
-    about: 'the lines to which the rule applies; groups named `role` and `epoch` capture a held role and its epoch',
+    about:
+      'the lines to which the rule applies; groups named `role` and `epoch` capture a state, such as leader, and its epoch',
     default: null,
     required: true,
   },

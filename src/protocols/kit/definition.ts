@@ -252,7 +252,7 @@ export interface ProtocolDefinition {
    * trial runs with the default options, and requires progress only during the faults from which those runs recovered.
    */
   readonly progressDespite?: (options: Readonly<Record<string, unknown>>) => readonly PersistentFault[];
-  /** @internal Lasting faults that take this away exceed what the protocol tolerates. */
+  /** @internal Permanent faults that take this away exceed what the protocol tolerates. */
   readonly leastCluster?: LeastCluster;
   /** The fault types that need support from the protocol, such as `reconfigure`. */
   readonly cooperates: readonly string[];

@@ -3,6 +3,7 @@ import { plural } from '../../text/quantities.js';
 import { endingOf, hitInWords, interceptedInWords } from '../faults-in-words.js';
 import { fileRecordInWords, pathInWords } from '../processes/file-records.js';
 import { reportedStepInWords } from '../processes/reported-steps.js';
+import type { Glyph } from '../symbols.js';
 import { printable } from '../terminal/text.js';
 import { keyChangeOf } from './disk-changes.js';
 import { alterationOf, contentOf, typeOf } from './message-fields.js';
@@ -215,7 +216,7 @@ function custom(row: TraceRow): Sentence {
   return say('•', 'plain', word(kind.replaceAll(':', ' ')), content === '' ? null : content);
 }
 
-function say(glyph: string, tone: Tone, text: string, note: string | null = null): Sentence {
+function say(glyph: Glyph, tone: Tone, text: string, note: string | null = null): Sentence {
   return { glyph, tone, text, note };
 }
 

@@ -8,6 +8,7 @@ import { endingOf } from '../faults-in-words.js';
 import { FileCopies, type FileEvent } from '../processes/file-copies.js';
 import { lossesIn } from '../processes/file-records.js';
 import { isTransport, summaryOf } from '../processes/segments.js';
+import type { Glyph } from '../symbols.js';
 import { cutAtWord, printable } from '../terminal/text.js';
 import { Copies } from './copies.js';
 import type { FaultyValue } from './faulty-value.js';
@@ -209,7 +210,7 @@ export class ServerHistory {
     this.earlyResponse = { ...this.rowOf(step, '→', 'warn', text), note: sent.note };
   }
 
-  rowOf(step: Step, glyph: string, tone: Tone, text: string, brief = text): ValueEvent {
+  rowOf(step: Step, glyph: Glyph, tone: Tone, text: string, brief = text): ValueEvent {
     const { role } = this.standings.get(step) ?? { role: this.role };
     const context = [role === null ? null : `as ${role}`, this.causeOf(step)].filter((part) => part !== null);
     const note = context.length === 0 || triggerOf(step).kind === 'crash' ? null : printable(context.join(', '));

@@ -11,7 +11,7 @@ export interface ShownVerdict {
 export function outcomeOfSeed(checked: ScenarioResult): ShownVerdict {
   const verdict = shownVerdict(checked);
   const vacuous =
-    verdict === checked.verdict ? [] : ['nothing is checked: this run neither meets nor violates any expectation'];
+    verdict === checked.verdict ? [] : ['nothing is checked: this run neither passes nor fails any check'];
   return { verdict, reasons: [...vacuous, ...reasonsOf(checked)] };
 }
 

@@ -38,7 +38,7 @@ export class FormationWatch implements Listener, FaultWatcher {
     if (this.early === null || this.firstLeaderUs === null) return [];
     const { path, verb } = this.early.entry;
     const message =
-      `${path} (${verb}) struck before the cluster had formed, so its figures include start-up. ` +
+      `${path} (${verb}) struck before the cluster had formed, so its metrics include start-up. ` +
       'To measure a running cluster, start the fault later';
     return [{ kind: 'early-fault', property: path, message }];
   }

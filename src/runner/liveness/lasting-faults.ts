@@ -10,7 +10,7 @@ import type { ObservedRun } from '../observed-run.js';
 import { replicasOf } from '../replicas.js';
 import { cutBy } from './permanent-failures.js';
 
-/** How the lasting faults of a run compare with what the protocol declares. A run without any is `tolerated`. */
+/** How the permanent faults of a run compare with what the protocol declares. A run without any is `tolerated`. */
 export type Tolerance = 'tolerated' | 'exceeded' | 'unknown';
 
 /** Whether the effect of a fault outlasts the run. */
@@ -18,7 +18,7 @@ function isLasting(entry: FaultEntry | NemesisEntry, isEndless: boolean): boolea
   return faultOf(entry).isLasting?.(entry.modifiers) ?? isEndless;
 }
 
-/** Whether some run of a scenario can have a lasting fault. */
+/** Whether some run of a scenario can have a permanent fault. */
 export function hasLastingFault(scenario: Scenario): boolean {
   const entries = [...scenario.faults, ...(scenario.nemesis?.entries ?? [])];
   return entries.some((entry) => isLasting(entry, entry.lasts === 'forever'));
@@ -49,7 +49,7 @@ export function toleranceOf(run: ObservedRun): Tolerance {
   return others.length === 0 || (cutsOneLink && kinds.includes('link-cut')) ? 'tolerated' : 'unknown';
 }
 
-/** Says what the lasting faults have taken from a run whose tolerance is `exceeded`. */
+/** Says what the permanent faults have taken from a run whose tolerance is `exceeded`. */
 export function excessOf(run: Pick<ObservedRun, 'scenario' | 'simulation'>): string {
   return lacksLeastCluster(run) ? run.scenario.protocol.leastCluster!.lack : 'too many servers are lost';
 }

@@ -1,4 +1,4 @@
-// A lasting fault can leave a node running, but out of reach. Liveness does not apply to that node, and a pass says so.
+// A permanent fault can leave a node running, but out of reach. Liveness does not apply to that node, and a pass says so.
 import { allDecided } from '../../checkers/liveness/all-decided.js';
 import { converged } from '../../checkers/liveness/converged.js';
 import { eventualStrongAccuracy } from '../../checkers/liveness/eventual-strong-accuracy.js';
@@ -13,7 +13,7 @@ export function leftOutBy(property: string, world: World, remaining: World): str
   if (property === eventualStrongAccuracy.name) {
     const running = world.servers.filter((node) => world.isUp(node));
     const isCut = running.some((one) => running.some((other) => !areInTouch(world, one, other)));
-    return isCut ? notChecked(property, 'a lasting fault keeps them apart', 'the ends of a cut link') : null;
+    return isCut ? notChecked(property, 'a permanent fault keeps them apart', 'the ends of a cut link') : null;
   }
   const counted = subjectsOf(property, remaining);
   const isLeftOut = (node: NodeId) => !counted.includes(node) && world.isUp(node) && !world.hasLied(node);
@@ -21,7 +21,7 @@ export function leftOutBy(property: string, world: World, remaining: World): str
     .filter(isLeftOut)
     .map((node) => world.nameOf(node));
   if (names.length === 0) return null;
-  const why = `a lasting fault keeps ${names.length === 1 ? 'it' : 'them'} from working with a majority`;
+  const why = `a permanent fault keeps ${names.length === 1 ? 'it' : 'them'} from working with a majority`;
   return notChecked(property, why, names.join(', '));
 }
 

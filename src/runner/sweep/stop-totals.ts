@@ -42,7 +42,7 @@ export class StopTotals {
     }
     if (!this.hasSeveralLines) return unmatched;
     const line = lineFor(this.needed!, scenario);
-    const message = `to accept every stop in the seeds that ran, write this under 'expect': ${line}`;
+    const message = `to accept every permanent outage in the seeds that ran, write this under 'expect': ${line}`;
     return [...unmatched, { kind: 'remark', message }];
   }
 }

@@ -63,7 +63,7 @@ export function kindOfStop({ source }: Obligation, stop: Stop): FactKind {
   if (stop.isUnsupported) return 'always-rejected';
   const isDemanded = source === 'listed' && stop.isWhole === true;
   const isTolerated = stop.tolerance === 'tolerated';
-  // Rejecting requests is a right response to a lasting fault, unless the protocol claims to tolerate that fault.
+  // Rejecting requests is a right response to a permanent fault, unless the protocol claims to tolerate that fault.
   if (stop.isRejected) return isDemanded && isTolerated ? 'stopped-working' : 'always-rejected';
   return isDemanded || isTolerated ? 'stopped-working' : 'undeclared-stop';
 }

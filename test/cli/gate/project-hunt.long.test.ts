@@ -80,7 +80,7 @@ it('gives a stop that is only a warning a headline, a shrunk file and a command,
   const { code, stdout } = cli(
     'hunt ./store.js --seeds 8 --jobs 1 --shard 1/1 --reporter default --reporter json=1.json',
   );
-  expect([code, stdout]).toEqual([0, expect.stringMatching(/^◌ STOP FOUND/)]);
+  expect([code, stdout]).toEqual([0, expect.stringMatching(/^◌ PERMANENT OUTAGE FOUND/)]);
   expect(stdout).toContain('leader in 8 seeds');
   expect(stdout).not.toContain('nothing is checked');
   const [, command] = /^Reproduce: splitbrain (.*)$/m.exec(stdout)!;

@@ -64,7 +64,7 @@ it.each([
   };
   const scenario = loadTest(program, '-w unique-ids --node-count 1 --time-limit 2 --availability total');
   const result = resultOfSeed(scenario, runSeed(scenario, 1).result);
-  expect([result.verdict, seedsOf(result)]).toEqual(['fail', '1 expectation failed in a sweep of 1 seed']);
+  expect([result.verdict, seedsOf(result)]).toEqual(['fail', '1 check failed in 1 seed']);
   const { example, timeline } = explainMissedBound(scenario, whatWasMissed(result), false)!;
   expect(example).toMatch(/^seed 1: 1 of \d+ operations did not succeed/);
   expect(spaceTime(timeline, plainPainter, 200).join('\n')).toMatch(expected);

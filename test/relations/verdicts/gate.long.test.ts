@@ -39,7 +39,7 @@ describe('the hunt of a configuration', () => {
   it.each([
     ['forever', 'fail'],
     ['100ms', 'pass'],
-  ])('keeps mayStop unless it removes a lasting fault: a crash for %s gives %s', async (length, verdict) => {
+  ])('keeps mayStop unless it removes a permanent fault: a crash for %s gives %s', async (length, verdict) => {
     const eventually = [{ 'own-liveness': true, within: 'forever' }];
     const fields = {
       faults: [{ at: '1s', crash: 'n1', for: length }],
@@ -83,7 +83,7 @@ it("does not suggest mayStop for the nodes that a user's property blames", async
 it('continues a run for at least expect.leastWait', async () => {
   const eventually = [{ leader: 'one', within: 'forever' }];
   const [file] = scenarios('leader', 'scenario', { expect: { always: [], eventually, leastWait: '100s' } });
-  expect((await library.run(file!, { pool })).text).toMatch(/continued\s+until\s+10\d\./);
+  expect((await library.run(file!, { pool })).text).toMatch(/extra\s+time\s+until\s+10\d\./);
 });
 
 it('keeps a failure if a harmless jump of a clock is added', async () => {

@@ -133,7 +133,7 @@ describe('the default deadline of progress on a lossy network', () => {
     expect(outcomeOf(scenarioOf(`${fields}\nnetwork: { loss: 1% }`, slow)).found).toEqual(['progress']);
   });
 
-  it('is still missed after a lasting fault, even if every request is lost before it would be ignored', () => {
+  it('is still missed after a permanent fault, even if every request is lost before it would be ignored', () => {
     const rest = `${fields}\nnetwork: { loss: 90% }\nfaults: [{ at: 500ms, crash: n1, for: forever }]`;
     const { result } = outcomeOf(
       scenarioOf(

@@ -38,7 +38,7 @@ describe('operations that stop for good', () => {
   ])('are named by the widest group that has stopped: %s', (name, extent, matches) => {
     const { result, text, showsContinuation } = run(ignoring(matches), { wanted: NO_DEADLINE });
     expect(result.violations).toMatchObject([{ property: 'progress', extent }]);
-    expect(text).toMatch(new RegExp(`^${name} stopped working. They last worked at 0.*The run was continued`));
+    expect(text).toMatch(new RegExp(`^${name} stopped working. They last worked at 0.*The run was given extra time`));
     expect(showsContinuation).toBe(true);
   });
 
@@ -167,7 +167,7 @@ describe('a silent server that the others hide', () => {
 });
 
 describe('mayStop: [all]', () => {
-  it('is suggested only after a lasting fault', () => {
+  it('is suggested only after a permanent fault', () => {
     const faults = '{ at: 1s, crash: n1, for: forever }';
     expect(run(() => 'serve', { wanted: NO_DEADLINE, faults }).text).toContain('mayStop: [all]');
     expect(

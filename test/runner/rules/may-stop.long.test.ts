@@ -102,7 +102,7 @@ describe('a lost shard', () => {
 it('suggests no excuse to a reader who cannot change the expectations', () => {
   const scenario = load({ faults: RESTART, options: 'ignores: x3' }).scenarios[0]!;
   const { result } = runSeed({ ...scenario, expect: { ...scenario.expect, areFixed: true } }, 1);
-  expect(result.violations[0]!.message).toMatch(/continued until [\d.]+ s$/);
+  expect(result.violations[0]!.message).toMatch(/given extra time until [\d.]+ s$/);
 });
 
 describe('a sweep', () => {
@@ -136,7 +136,7 @@ describe('a sweep', () => {
   });
 });
 
-describe('updates that stop beside a lasting fault', () => {
+describe('updates that stop beside a permanent fault', () => {
   const fields = {
     nodes: 1,
     options: 'ignores: write',

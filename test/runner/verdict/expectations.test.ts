@@ -170,7 +170,7 @@ describe('a liveness property', () => {
     [`${IDLE} no time window`, afterCrash, firing('pause', 'crash')],
     ['pass', forever, {}],
     [`${IDLE} a run in real time`, forever, {}, { protocol: { keepsRealTime: () => true } }],
-    ['not-judged: the lasting faults exceed', forever, withFact('may-stop')],
+    ['not-judged: the permanent faults exceed', forever, withFact('may-stop')],
     ['pass', forever, withFact('may-stop'), declared],
     [`${IDLE} no reports`, { ...forever, property: 'safe' }, {}, program],
     ['pass', { ...forever, property: 'safe' }, { eventually: [[1]] }, program],

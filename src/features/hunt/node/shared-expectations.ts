@@ -10,7 +10,7 @@ import type { EventuallyExpectation, Scenario } from '../../../scenario/scenario
 import { hasDeadline } from '../../../scenario/sections/eventually.js';
 import { inUs } from '../generate/random-options.js';
 
-/** A scenario with a lasting fault declares `mayStop` for that fault, which the hunt removes. */
+/** A scenario with a permanent fault declares `mayStop` for that fault, which the hunt removes. */
 export function dropsMayStop(scenario: Scenario): boolean {
   return scenario.expect.mayStop !== undefined && hasLastingFault(scenario);
 }
@@ -64,7 +64,7 @@ export function droppedExpectations(sources: readonly Subject[], reached: Readon
   const stops = scenarios.filter(dropsMayStop).map(
     (scenario): Fact => ({
       kind: 'remark',
-      message: `the 'mayStop' of ${labelOf(scenario)} was removed together with its lasting faults`,
+      message: `the 'mayStop' of ${labelOf(scenario)} was removed together with its permanent faults`,
     }),
   );
   return [...marks, ...stops];

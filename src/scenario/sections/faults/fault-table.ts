@@ -75,7 +75,7 @@ export const TRIGGER_EVENTS = {
   },
   deliver: { about: 'before a message of this type is handled', beside: ['from', 'to', 'where'] },
   observe: {
-    about: 'when a node reports an observation of this kind or enters this held role',
+    about: 'when a node reports an observation of this kind or enters this state, such as leader',
     beside: ['node', 'uptime'],
   },
   mark: { about: 'when a node reaches this coverage mark', beside: ['node'] },
