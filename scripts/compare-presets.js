@@ -1,4 +1,4 @@
-// Prints the table "Failovers" of docs/evidence/fidelity.md. Build first, and install etcd and Patroni.
+// Prints the table of test/fidelity/failovers.md. Build first, and install etcd and Patroni.
 //   node scripts/compare-presets.js [--product etcd|patroni …] [--kind preset|system …] [TEXT …]
 // Each cell counts the seeds in which another node became the leader. TEXT selects the faults that contain it.
 import { readFileSync } from 'node:fs';

@@ -450,9 +450,6 @@ const tools = {
   },
 } as const;
 
-/** The rows, grouped by the rule that they apply. */
-export const rules = { safety, liveness, evidence, scope, bounds, tools };
-
 export const table = { ...safety, ...liveness, ...evidence, ...scope, ...bounds, ...tools } satisfies Record<
   string,
   Row

@@ -74,7 +74,7 @@ describe('the README', () => {
 
   it('states the current version and the numbers of protocols and planted bugs', () => {
     expect(text).toContain(`splitbrain-${version}.tgz`);
-    expect(text).toContain(`heartbeat detectors and ${protocols.length - 5} other built-in`);
+    expect(text).toContain(`${protocols.length - 5} further protocols`);
     const source = readFileSync(join(root, 'docs/evidence/bug-detection.md'), 'utf8');
     expect(source).toContain(`include ${protocols.flatMap(({ bugs }) => bugs).length} planted bugs`);
     expect(source).toContain(/(\d+ of the \d+) planted bugs/.exec(text)![1]);

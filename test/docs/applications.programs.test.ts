@@ -7,11 +7,12 @@ import { sampled } from '../size.js';
 
 const read = (...path: readonly string[]) => readFileSync(join(root, ...path), 'utf8');
 const guide = read('docs/real-software/applications.md');
-const OPERATIONS = ['etcd/replace-member.yaml', 'postgres/switchover.yaml'];
+const SWITCHOVER = 'postgres/switchover.yaml';
+const OPERATIONS = ['etcd/replace-member.yaml', SWITCHOVER];
 
 it('the guides show the files of their examples', () => {
   for (const name of ['load.py', 'power-cut.yaml']) expect(guide).toContain(read('examples/python-service', name));
-  for (const name of OPERATIONS) expect(read('docs/real-software/operations.md')).toContain(read('examples', name));
+  expect(read('docs/real-software/systems.md')).toContain(read('examples', SWITCHOVER));
 });
 
 describe.runIf(isSupported)('the guide', () => {

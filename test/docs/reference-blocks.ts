@@ -56,7 +56,7 @@ export function cliBlocks(): Blocks {
   };
 }
 
-/** The generated part of `docs/reference/aliases.md`. */
+/** The generated part of `docs/reference/upgrading.md`. */
 export function aliasBlocks(): Blocks {
   const aliases: readonly (readonly [kind: string, name: string, old: string])[] = [
     ['Flag', '--max-deviations', '--surprises'],

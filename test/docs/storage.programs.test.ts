@@ -46,8 +46,7 @@ describe.runIf(isSupported)('the guide to testing a storage engine', () => {
     const quoted = guide.match(/^ +(n1 was killed|at compact|- \{ when).*$/gm)!;
     expect(quoted).toHaveLength(3);
     for (const line of quoted) expect(flat(stdout)).toContain(flat(line));
-    const reference = readFileSync(join(root, 'docs/reference/crash-points.md'), 'utf8');
-    expect(stdout).toContain(/- ".*"/.exec(reference)![0]);
+    expect(stdout).toContain(/- ".*"/.exec(guide)![0]);
     expect(stdout).toContain('loses it: truncates /home/log.new');
     expect(stdout).not.toMatch(/did not require|Wake timer/);
     expect(code).toBe(1);

@@ -8,7 +8,7 @@ import { runSeed } from '../../src/runner/run.js';
 import { Sweep } from '../../src/runner/sweep/sweep.js';
 import { scenariosOf } from '../runner/scenario-of.js';
 
-const page = readFileSync(new URL('../../docs/evidence/fidelity.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('./failovers.md', import.meta.url), 'utf8');
 
 /** Returns the cells of the preset and of the system, which have the form `failovers/seeds`. */
 function cellsOf(fault: string, productIndex: number): readonly string[] {
@@ -33,7 +33,7 @@ function keepsTheLeader({ concerns }: Difference): boolean {
 }
 
 describe.each(Object.keys(PRODUCTS).map((product, index) => ({ product, index })))(
-  'the preset $product (docs/evidence/fidelity.md)',
+  'the preset $product (failovers.md)',
   ({ product, index }) => {
     it.each(FAILOVER_FAULTS.filter((fault) => appliesTo(product, fault)))(
       'agrees with the product on a failover after %s, or says that it differs',

@@ -63,7 +63,7 @@ test('the examples in docs/reference/scenario.md are valid', () => {
 
 test.each([
   ['docs/reference/cli.md', cliBlocks()] as const,
-  ['docs/reference/aliases.md', aliasBlocks()] as const,
+  ['docs/reference/upgrading.md', aliasBlocks()] as const,
   ['docs/reference/glossary.md', glossaryBlocks()] as const,
   ['docs/reference/properties.md', propertyBlocks()] as const,
   ['docs/reference/events.md', observationBlocks()] as const,

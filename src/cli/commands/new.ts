@@ -87,7 +87,7 @@ function newProgram(name: string, language: string, directory: string): ExitCode
     throw new UsageError(
       `There is no library for '${language}'.`,
       meant === null
-        ? `Languages: ${names.join(', ')}. For other languages, see docs/reference/external-programs.md#wire-protocol.`
+        ? `Languages: ${names.join(', ')}. For other languages, see docs/real-software/maelstrom.md#wire-protocol.`
         : `Did you mean '${meant}'?`,
     );
   }

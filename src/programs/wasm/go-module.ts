@@ -167,7 +167,7 @@ function exportsFor(imports: readonly string[], functions: ReadonlyMap<string, n
     const index = functions.get(symbol);
     if (index !== undefined) return exportOf(name, FUNCTION, index);
     throw new UnsupportedModule(
-      `was built by an unsupported Go version: it has no function ${symbol}. See docs/reference/external-programs.md for the tested versions`,
+      `was built by an unsupported Go version: it has no function ${symbol}. See docs/real-software/maelstrom.md for the tested versions`,
     );
   });
 }

@@ -84,7 +84,7 @@ describe.runIf(isSupported)('a system', () => {
   }
 });
 
-// test/fidelity/failovers.long.test.ts checks the presets against the same table in docs/evidence/fidelity.md.
+// test/fidelity/failovers.long.test.ts checks the presets against the same table in failovers.md.
 describe.runIf(isSupported)('a leader whose disk hangs', () => {
   for (const [system, isReplaced] of [
     ['etcd', true],
@@ -120,9 +120,9 @@ describe.runIf(isSupported && has('redis-server'))('the system redis', () => {
     expect(code).toBe(0);
   });
 
-  it('gives the comparison in the README', async () => {
-    const readme = readFileSync(join(root, 'README.md'), 'utf8');
-    const [, source, table] = /```yaml\n(scenario: redis-.*?)```.*?```text\n(.*?)```/s.exec(readme)!;
+  it('gives the comparison in the guide', async () => {
+    const guide = readFileSync(join(root, 'docs/real-software/systems.md'), 'utf8');
+    const [, source, table] = /```yaml\n(scenario: redis-.*?)```.*?```text\n(.*?)```/s.exec(guide)!;
     // Fewer than half of the seeds lose a write, so all ten are needed.
     const { verdict, text } = await sweep(written({ 'a.yaml': source! }));
     expect(verdict).toBe('pass');
