@@ -1,0 +1,59 @@
+// The recovery is an incident's longest interruption, which need not be the wait for the first answer. `../incidents.ts`
+// states what the histories in the comments have in common.
+
+import { lengthOf, longestOf, merged, type Period, partOf } from '../periods.js';
+import type { LongestSpell } from '../spell.js';
+import type { Symptoms } from './symptoms.js';
+
+/** Returns periods in which the service was interrupted. None of them may start before `recoverySoFar` does. */
+type Interruptions = (symptoms: Symptoms) => readonly Period[];
+
+/** Each entry can only lengthen the recovery. */
+const OTHER_INTERRUPTIONS: readonly Interruptions[] = [
+  earlierRecovery,
+  timeWithoutLeader,
+  laterOutages,
+  restartsOfRollout,
+];
+
+/** Interruptions that overlap count as one. If several are equally long, the result is the earliest. */
+export function longestInterruption(wait: Period, symptoms: Symptoms): Period {
+  const all = [wait, ...OTHER_INTERRUPTIONS.flatMap((interruptionsOf) => interruptionsOf(symptoms))];
+  const joined = merged(all.toSorted((a, b) => a.fromUs - b.fromUs));
+  return longestOf(joined, joined[0]!.fromUs);
+}
+
+/** A failover ends at 1.2 s, and a harmless fault joins the incident at 1.21 s. The recovery is still 200 ms, not 0. */
+function earlierRecovery({ recoverySoFar }: Symptoms): readonly Period[] {
+  return [recoverySoFar];
+}
+
+/**
+ * The cluster has no leader until 1.2 s, but no client asks before 1.9 s. A write would have waited, so the recovery is
+ * 200 ms, not 0.
+ */
+function timeWithoutLeader({ step, recoverySoFar }: Symptoms): readonly Period[] {
+  return step.leaderless.map((period) => partOf(period, recoverySoFar.fromUs, step.untilUs));
+}
+
+/** The first write succeeds at once, but another waits from 2 s to 4 s. The recovery is those 2 s, not 0. */
+function laterOutages({ outages }: Symptoms): readonly Period[] {
+  return outages;
+}
+
+/**
+ * A `deploy` restarts a follower first, and reaches the leader at 3 s. A write then waits for 300 ms, which is long
+ * after the first answer and too short for an outage. The recovery is those 300 ms, not 0.
+ */
+function restartsOfRollout({ step, abnormal }: Symptoms): readonly Period[] {
+  return abnormal.filter((stall) => stall.fromUs < step.rolloutEndUs);
+}
+
+/**
+ * A lossy link lets the first write pass, and stalls others from 2 s to 2.2 s and from 2.3 s to 2.5 s. The recovery is
+ * the longest *spell* that such stalls fill by half or more, here 500 ms. A spell includes times at which the service
+ * works, so it is compared with the interruptions, and not joined to them.
+ */
+export function withDegradation(interruption: Period, spell: LongestSpell): Period {
+  return lengthOf(spell.longest) > lengthOf(interruption) ? spell.longest : interruption;
+}
