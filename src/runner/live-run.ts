@@ -28,6 +28,7 @@ export class LiveRun implements ObservedRun {
   readonly simulation: Simulation;
   readonly observers: Observers;
   readonly faults: Injector;
+  readonly episodes: Injector['episodes'];
   readonly contacts: Contacts;
   /** The end of the settle phase. */
   readonly endUs: Microseconds;
@@ -50,13 +51,10 @@ export class LiveRun implements ObservedRun {
     this.simulation = simulation;
     this.observers = observers;
     this.faults = injector;
+    this.episodes = injector.episodes;
     this.contacts = contacts;
     this.endUs = scenario.run.forUs + scenario.run.settleUs;
     this.runawayGuard = new RunawayGuard(scenario.nodes.length);
-  }
-
-  get episodes(): Injector['episodes'] {
-    return this.faults.episodes;
   }
 
   /** Whether the option `stopAtViolation` has ended the run. */
