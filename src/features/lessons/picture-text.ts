@@ -2,6 +2,7 @@ import { ClusterFollower } from '../../picture/cluster-follower.js';
 import { type Actor, latestFields, valueAt } from '../../picture/tracks.js';
 import type { ClusterPicture } from '../../protocols/kit/picture.js';
 import { valueInWords } from '../../report/counterexample/states.js';
+import type { TraceRow } from '../../runner/result.js';
 import { SteppedRun } from '../../runner/stepped-run.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { FAULT } from '../../sim/events/event.js';
@@ -13,6 +14,10 @@ export interface PictureText {
   readonly lines: readonly string[];
   /** The servers that have written something that a crash would lose. */
   readonly unsynced: readonly string[];
+  readonly servers: readonly { readonly name: string; readonly labels: readonly string[] }[];
+  readonly table:
+    | (Omit<NonNullable<ClusterPicture['table']>, 'rows'> & { readonly rows: readonly (readonly string[])[] })
+    | undefined;
 }
 
 /** Records a lesson's run as the player does, and returns a function that describes its picture at any time. */
@@ -20,26 +25,41 @@ export function picturesOf(scenario: Scenario): (timeUs: number) => PictureText 
   const run = new SteppedRun(scenario, seedOf(scenario), { record: true });
   const follower = new ClusterFollower(run.simulation, scenario);
   run.start();
-  do {
-    const { current } = run.simulation;
-    follower.follow(run.record()!.trace, current === null || current.kind === FAULT ? null : current.node);
-  } while (run.advance());
+  do followEvent(follower, run);
+  while (run.advance());
   run.simulation.stop();
-  const { trace } = run.record()!;
+  return recordedPictures(follower, run.record()!.trace);
+}
+
+/** Records the effects of the event that the run has just processed. */
+export function followEvent(follower: ClusterFollower, run: SteppedRun): void {
+  const { current } = run.simulation;
+  follower.follow(run.record()!.trace, current === null || current.kind === FAULT ? null : current.node);
+}
+
+export function recordedPictures(
+  follower: ClusterFollower,
+  trace: readonly TraceRow[],
+): (timeUs: number) => PictureText {
   const servers = follower.actors().filter(({ isServer }) => isServer);
   const { cluster } = follower.picture();
   return (timeUs) => {
     const row = trace.findLastIndex((each) => each.timeUs <= timeUs) + 1;
     const { headline, detail, notes, table }: ClusterPicture = JSON.parse(valueAt(cluster, row) ?? '{}');
+    const labelsOf = (server: Actor) =>
+      [...labelOf(server, row), notes?.[server.name]?.text].flatMap((text) => text || []);
     const ofServer = (server: Actor): readonly string[] =>
-      [...labelOf(server, row), notes?.[server.name]?.text, ...logOf(server, row, follower.isReplicated)].flatMap(
-        (text) => (text ? `${server.name} ${text}` : []),
-      );
-    const rows = (table?.rows ?? []).map((cells) =>
-      cells.map((cell) => (typeof cell === 'string' ? cell : cell.text)).join(' '),
-    );
+      [...labelsOf(server), ...logOf(server, row, follower.isReplicated)].map((text) => `${server.name} ${text}`);
+    const rows = (table?.rows ?? []).map((cells) => cells.map((cell) => (typeof cell === 'string' ? cell : cell.text)));
     return {
-      lines: [headline?.text ?? [], detail ?? [], rows, ...servers.map(ofServer)].flat(),
+      lines: [
+        headline?.text ?? [],
+        detail ?? [],
+        rows.map((cells) => cells.join(' ')),
+        ...servers.map(ofServer),
+      ].flat(),
+      servers: servers.map((server) => ({ name: server.name, labels: labelsOf(server) })),
+      table: table && { ...table, rows },
       unsynced: servers.filter(({ atRisk }) => valueAt(atRisk, row)?.length).map(({ name }) => name),
     };
   };

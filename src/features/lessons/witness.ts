@@ -1,20 +1,15 @@
 import { inFormerWording } from '../../compat/wording.js';
 import { defaultRegistry } from '../../programs/default-registry.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
-import { attempt } from '../../report/counterexample/attempt.js';
 import { describeTrace } from '../../report/counterexample/counterexample.js';
 import { type Notation, notationOf } from '../../report/counterexample/notation.js';
-import { logsAsText } from '../../report/figures/log-text.js';
 import { captionsOf } from '../../report/narration/captions.js';
-import { drawnLogOf } from '../../report/narration/traced-disks.js';
-import { narratorContextOf } from '../../report/traces/trace-setting.js';
 import type { RunRecord, RunResult, ScenarioResult, TraceRow } from '../../runner/result.js';
 import { runSeed } from '../../runner/run.js';
 import { resultOfSeed } from '../../runner/sweep/sweep.js';
 import { loadScenarios, type Override } from '../../scenario/load.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { formatProblem } from '../../scenario/text/frame.js';
-import { printable } from '../../text/display.js';
 import { transactionName } from '../../text/transaction-name.js';
 
 /** An event of a run, worded as `replay` prints it. */
@@ -25,20 +20,19 @@ export interface Line {
    * notation, and then with it.
    */
   readonly text: string;
-  /** The text for students, in the protocol's notation and with the meaning of a mark instead of its name. */
+  /** The event in the protocol's notation. */
   readonly shown: string;
   /** True for a caption of the player. A link refers to a caption only if no event matches it. */
   readonly isCaption?: true;
-  /** True for a caption that explains why a node refuses, waits or breaks a rule. */
-  readonly isReason?: boolean;
+  /** The trace row, unless the line is a caption or a violation. */
+  readonly row?: TraceRow;
 }
 
 /** The events and metrics of a lesson's run. */
 export interface RunSummary {
   readonly lines: readonly Line[];
   readonly metrics: ScenarioResult['metrics'];
-  /** Draws the logs at a time, for a terminal. */
-  logsAt(timeUs: number, columns: number): readonly string[];
+  readonly trace: readonly TraceRow[];
 }
 
 /**
@@ -72,7 +66,7 @@ export function summaryOf(scenario: Scenario): RunSummary {
   return {
     lines: linesOf(scenario, result, record!),
     metrics: resultOfSeed(scenario, result).metrics,
-    logsAt: (untilUs, columns) => logsAsText(record!.trace, scenario, { untilUs }, columns),
+    trace: record!.trace,
   };
 }
 
@@ -81,31 +75,34 @@ export function linesOf(
   { violations }: Pick<RunResult, 'violations'>,
   { trace }: Pick<RunRecord, 'trace'>,
 ): readonly Line[] {
-  const { leaderRole = null, marks, picture } = scenario.protocol;
-  const context = narratorContextOf(trace, scenario);
-  const forStudents = ({ kind, node, name, index, entry }: TraceRow) => {
-    if (kind === 'mark' && Object.hasOwn(marks, String(name))) return `${node}: ${marks[String(name)]}`;
-    if (kind !== 'append' || name !== drawnLogOf(scenario)) return undefined;
-    const label = attempt(() => picture?.log?.entry?.(entry, context));
-    return label && printable(`${node} appends entry ${index}${label.title ? `: ${label.title}` : ''}`);
-  };
+  const { leaderRole = null } = scenario.protocol;
   const described = (notation?: Notation) =>
     describeTrace(trace, leaderRole, undefined, notation)
       .filter(({ weight, row }) => weight !== 'detail' || SAID.has(row.kind))
-      .map(({ timeUs, node, text, note, row }) => ({ timeUs, row, text: [node, text, note].join(' ').trim() }));
+      .map(({ timeUs, node, text, note, row }) => ({
+        timeUs,
+        row,
+        text: [node, text, note].join(' ').trim(),
+        shown: [node, text, note && `(${note})`].join(' ').trim(),
+      }));
   const plain = described();
-  const lines = described(notationOf(scenario)).map(({ timeUs, row, text }, at) => ({
+  const lines = described(notationOf(scenario)).map(({ timeUs, row, text, shown }, at) => ({
     timeUs,
     text: text === plain[at]!.text ? text : `${plain[at]!.text}\n${text}`,
-    shown: forStudents(row) ?? text,
+    shown,
+    row,
   }));
   const broken = violations.map(({ atUs, property, message }) => {
-    return { timeUs: atUs, text: `${property}: ${message}`, shown: `${property}: ${message}` };
+    return { timeUs: atUs, text: `${property}: ${message}`, shown: `The property ${property} is violated: ${message}` };
   });
-  const captions = captionsOf(trace, scenario).map(({ timeUs, text, note, kind, tone }): Line => {
-    const isReason = kind === 'step' && note !== null && (tone === 'warn' || tone === 'bad');
-    return { timeUs, text, shown: isReason ? `${text}: ${note}` : text, isCaption: true, isReason };
-  });
+  const captions = captionsOf(trace, scenario).map(
+    ({ timeUs, text, note }): Line => ({
+      timeUs,
+      text,
+      shown: note === null ? text : `${text}: ${note}`,
+      isCaption: true,
+    }),
+  );
   return [...lines, ...broken, ...captions].sort((a, b) => a.timeUs - b.timeUs);
 }
 
@@ -142,6 +139,11 @@ export function hasWords(line: string, words: string): boolean {
 
 /** Returns the times of a sequence of events, with null for any event that does not occur after the previous one. */
 export function timesOf(lines: readonly Line[], moments: readonly string[]): readonly (number | null)[] {
+  return linkedLines(lines, moments).map((line) => line?.timeUs ?? null);
+}
+
+/** Finds the line of each event of a sequence. */
+export function linkedLines(lines: readonly Line[], moments: readonly string[]): readonly (Line | null)[] {
   let from = 0;
   return moments.map((words) => {
     const matches = (line: Line, index: number): boolean => index >= from && saysSo(line.text, words);
@@ -149,6 +151,6 @@ export function timesOf(lines: readonly Line[], moments: readonly string[]): rea
     const at = event === -1 ? lines.findIndex(matches) : event;
     if (at === -1) return null;
     from = at + 1;
-    return lines[at]!.timeUs;
+    return lines[at]!;
   });
 }

@@ -1,18 +1,19 @@
 import { createInterface } from 'node:readline';
 import { columnsOf, print } from '../../../cli-kit/terminal.js';
+import { entryOf } from '../../../collections/maps.js';
 import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { Painter } from '../../../report/painter.js';
-import { cut, hang, paragraph, wrap } from '../../../report/terminal/text.js';
-import { COMMANDS } from '../../../scenario/text/step-syntax.js';
-import { instant } from '../../../text/quantities.js';
-import { type Block, momentsIn } from '../blocks.js';
+import { paragraph } from '../../../report/terminal/text.js';
+import type { Block } from '../blocks.js';
 import { examine } from '../examine.js';
 import { type Exercise, type Lesson, type Option, type Puzzle, type Step, solved } from '../lesson.js';
 import { blockLines, terminalText } from '../lesson-text.js';
-import { attemptOf, positionLines, scenarioOfPuzzle, withMessageNamed } from '../puzzle.js';
-import { type Line, type RunSummary, saysSo, scenarioOf, summaryOf, timesOf } from '../witness.js';
+import { attemptOf, scenarioOfPuzzle, withMessageNamed } from '../puzzle.js';
+import { effectLines, helpLines, positionLines } from '../puzzle-text.js';
+import { RunText } from '../run-text.js';
+import { scenarioOf } from '../witness.js';
 
-/** Runs a lesson in the terminal. Each step asks a question, shows what the run did, and explains it. */
+/** Runs a lesson in the terminal. Each step shows a state, asks a question, and explains what the run did. */
 export async function takeLesson(lesson: Lesson, painter: Painter, custom?: ProtocolDefinition): Promise<void> {
   const reader = createInterface({ input: process.stdin });
   try {
@@ -32,7 +33,7 @@ class Teacher {
   private readonly columns: number;
   private readonly typed: AsyncIterator<string>;
   private readonly custom: ProtocolDefinition | undefined;
-  private readonly runs = new Map<number, RunSummary & { readonly times: readonly (number | null)[] }>();
+  private readonly runs = new Map<number, RunText>();
 
   constructor(
     lesson: Lesson,
@@ -67,6 +68,7 @@ class Teacher {
     const change = run === null ? null : this.lesson.runs[run]!.change;
     if (change !== null && exercise === null)
       print(`${this.painter.dim(`  The same run, with  ${change.split('\n').join('\n                      ')}`)}\n\n`);
+    if (question !== null) this.list(this.runOf(run!).stateAt(before));
     this.say(before);
     if (question !== null) await this.question(step, question);
     if (exercise !== null) await this.exercise(exercise);
@@ -100,76 +102,34 @@ class Teacher {
       choice = Number(await this.ask(`  Your answer (1 to ${options.length}, or q to quit): `));
     const right = options.findIndex(({ isRight }) => isRight);
     print('');
-    this.show(step);
     const { good, bad } = this.painter;
     const verdict =
       choice - 1 === right ? good('✔ Correct') : `${bad(`✖ You chose ${choice}.`)} The correct answer is ${right + 1}`;
     print(`  ${verdict}: ${terminalText(options[right]!.parts)}\n\n`);
     this.say(options[choice - 1]!.feedback);
+    const run = this.runOf(step.run!);
+    this.list(run.eventsIn(step.after));
+    this.list(run.changedLogs(step.before, step.after));
   }
 
-  /** Prints the events between the question and the end of the explanation. */
-  private show({ run, before, after }: Step): void {
-    const { lines, times, logsAt } = this.runOf(run!);
-    const [from = 0] = momentsIn(before)
-      .map(({ index }) => times[index] ?? 0)
-      .slice(-1);
-    const [until = from] = momentsIn(after)
-      .map(({ index }) => times[index] ?? 0)
-      .slice(-1);
-    const highlighted = momentsIn(after);
-    const rows = lines
-      .filter(({ timeUs }) => timeUs > from && timeUs <= until)
-      .map((line) => {
-        const isHighlighted = highlighted.some(
-          ({ says, index }) => line === lines.find(({ timeUs, text }) => timeUs === times[index] && saysSo(text, says)),
-        );
-        return { ...line, isHighlighted, more: 0 };
-      })
-      .filter(
-        ({ isHighlighted, isCaption, isReason, text }) =>
-          isHighlighted || isReason || (!isCaption && !ROUTINE.test(text)),
-      )
-      .map((row) => ({ ...row, text: row.shown }));
-    for (const { timeUs, text, isHighlighted, more } of drawnTogether(rows)) {
-      const time = `${instant(timeUs)}  `;
-      const note = more === 0 ? '' : `  (and ${more} more)`;
-      const room = this.columns - 4 - time.length - note.length;
-      const shown =
-        hang(
-          time,
-          wrap(text, room).map((line) => cut(line, room)),
-        ).join('\n    ') + note;
-      print(`  ${isHighlighted ? `▸ ${this.painter.bold(shown)}` : `  ${this.painter.dim(shown)}`}`);
-    }
-    print('');
-    const logs = logsAt(until, this.columns - 2);
-    if (logs.length > 0) this.list(logs);
-  }
-
-  private runOf(index: number) {
-    const known = this.runs.get(index);
-    if (known !== undefined) return known;
+  private runOf(index: number): RunText {
     const { text, moments } = this.lesson.runs[index]!;
-    const summary = summaryOf(scenarioOf(text, this.custom));
-    const run = { ...summary, times: timesOf(summary.lines, moments) };
-    this.runs.set(index, run);
-    return run;
+    return entryOf(this.runs, index, () => new RunText(scenarioOf(text, this.custom), moments, this.columns - 2));
   }
 
   private async puzzle(puzzle: Puzzle, text: string): Promise<void> {
-    const { good, bad, dim } = this.painter;
+    const { good, bad } = this.painter;
     const scenario = scenarioOfPuzzle(puzzle, text, this.custom);
     const { verb, target } = puzzle.goal;
     const wrapped = (words: string) => paragraph(words, this.columns - 2, 0).split('\n');
-    const task = `${verb === 'reach' ? 'Reach' : 'Violate'} ${target}. Type a command, or one of: help, hint, undo, ? (show a solution), q (quit).`;
+    const task = `${verb === 'reach' ? 'Reach' : 'Violate the property'} ${target}. Type a command, or one of: help, hint, undo, ? (show a solution), q (quit).`;
     let commands: readonly string[] = [];
     let attempt = attemptOf(scenario, puzzle, commands);
-    this.list([...wrapped(task), '', ...positionLines(attempt.position, this.columns - 2)]);
+    this.list([...wrapped(task), '', ...positionLines(scenario, attempt, this.columns - 2)]);
     while (!attempt.isSolved) {
       const typed = withMessageNamed(await this.ask('  > '), attempt.position);
       if (typed === 'hint') this.list(wrapped(puzzle.hint));
-      if (typed === 'help') this.list(Object.entries(COMMANDS).map((command) => command.join(' ')));
+      if (typed === 'help') this.list(helpLines());
       if (['', 'hint', 'help'].includes(typed)) continue;
       if (typed === '?')
         this.list(['A solution, from the start:', ...puzzle.solution.map((command) => `  ${command}`)]);
@@ -179,14 +139,13 @@ class Teacher {
         this.list(wrapped(next.refusal.reason).map(bad));
         continue;
       }
-      const events = typed === '?' ? [] : next.events.slice(attempt.events.length).slice(-12);
-      this.list(events.flatMap(wrapped).map((line) => dim(cut(line, this.columns - 2))));
+      if (typed !== '?' && typed !== 'undo') this.list(effectLines(scenario, attempt, next, this.columns - 2));
       [commands, attempt] = [wanted, next];
       this.list(attempt.violations.flatMap(({ property, message }) => wrapped(`✖ ${property}: ${message}`)));
       this.list(
         attempt.isSolved
           ? [good(`✔ Solved in ${commands.length} commands.`)]
-          : positionLines(attempt.position, this.columns - 2),
+          : positionLines(scenario, attempt, this.columns - 2),
       );
     }
   }
@@ -227,35 +186,4 @@ class Teacher {
       }
     }
   }
-}
-
-/** Matches routine events, and events that report what happened to a single message. */
-const ROUTINE =
-  /reaches|answered|completed|locked|accessed|appends|writes| succeeds|committed|^c\d+ | from \S+ to \S+ /;
-
-interface Row extends Line {
-  /** True if the lesson's explanation refers to this timeline row. */
-  readonly isHighlighted: boolean;
-  /** The number of similar timeline rows that were merged into this row. */
-  more: number;
-}
-
-/**
- * Merges timeline rows that differ only in node names and numbers. Rows on opposite sides of a highlighted row are
- * never merged.
- */
-function drawnTogether(rows: readonly Row[]): readonly Row[] {
-  const drawn: Row[] = [];
-  const alike = new Map<string, Row>();
-  for (const row of rows) {
-    const shape = row.text.replace(/^\S+ /, '').replace(/\b\d+\b/g, '#');
-    const first = alike.get(shape);
-    if (row.isHighlighted) alike.clear();
-    else if (first !== undefined) {
-      first.more++;
-      continue;
-    } else alike.set(shape, row);
-    drawn.push(row);
-  }
-  return drawn;
 }

@@ -1,0 +1,61 @@
+import type { TraceRow } from '../../runner/result.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { instant } from '../../text/quantities.js';
+import { type Block, momentsIn } from './blocks.js';
+import { type PictureText, picturesOf } from './picture-text.js';
+import { sentencesOf } from './sentences.js';
+import { logLines, sectionLines, separated, stateLines } from './state-text.js';
+import { type Line, linkedLines, summaryOf } from './witness.js';
+
+/** Shows in a terminal what the player shows beside a lesson's text. */
+export class RunText {
+  private readonly scenario: Scenario;
+  private readonly columns: number;
+  private readonly trace: readonly TraceRow[];
+  private readonly linked: readonly (Line | null)[];
+  private readonly pictureAt: (timeUs: number) => PictureText;
+  private readonly sentenceOf: (line: Line) => string;
+
+  /** @param moments the words of each event that the lesson links to */
+  constructor(scenario: Scenario, moments: readonly string[], columns: number) {
+    const { lines, trace } = summaryOf(scenario);
+    this.scenario = scenario;
+    this.columns = columns;
+    this.trace = trace;
+    this.linked = linkedLines(lines, moments);
+    this.pictureAt = picturesOf(scenario);
+    this.sentenceOf = sentencesOf(scenario, trace);
+  }
+
+  /** The state at the last event that a text links to, which is where the player pauses. */
+  stateAt(text: readonly Block[]): readonly string[] {
+    const pause = this.linkedIn(text).at(-1);
+    if (pause === undefined) return [];
+    const state = stateLines(`Servers at ${instant(pause.timeUs)}`, this.pictureAt(pause.timeUs), this.columns);
+    return separated(state, this.logsAt(text));
+  }
+
+  /** One sentence for each event that a text links to. */
+  eventsIn(text: readonly Block[]): readonly string[] {
+    const rows = this.linkedIn(text).map((line) => [instant(line.timeUs), this.sentenceOf(line)] as const);
+    // Two links can lead to the same decision.
+    const distinct = new Map(rows.map((row) => [row.join(), row]));
+    return sectionLines('What happens', [...distinct.values()], this.columns);
+  }
+
+  /** The logs at the end of an explanation, unless they are still those of its question. */
+  changedLogs(question: readonly Block[], explanation: readonly Block[]): readonly string[] {
+    const logs = this.logsAt(explanation);
+    const withoutTitle = (lines: readonly string[]) => lines.slice(1).join('\n');
+    return withoutTitle(logs) === withoutTitle(this.logsAt(question)) ? [] : logs;
+  }
+
+  private logsAt(text: readonly Block[]): readonly string[] {
+    const pause = this.linkedIn(text).at(-1);
+    return pause === undefined ? [] : logLines(this.scenario, this.trace, pause.timeUs, this.columns);
+  }
+
+  private linkedIn(text: readonly Block[]): readonly Line[] {
+    return momentsIn(text).flatMap(({ index }) => this.linked[index] ?? []);
+  }
+}

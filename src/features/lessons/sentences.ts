@@ -1,0 +1,51 @@
+import { attempt } from '../../report/counterexample/attempt.js';
+import type { Caption } from '../../report/narration/caption.js';
+import { captionsOf } from '../../report/narration/captions.js';
+import { drawnLogOf } from '../../report/narration/traced-disks.js';
+import { narratorContextOf } from '../../report/traces/trace-setting.js';
+import type { TraceRow } from '../../runner/result.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { printable } from '../../text/display.js';
+import type { Line } from './witness.js';
+
+/** These rows only record a decision, which the caption of a neighbouring row words better. */
+const isBookkeeping = ({ kind }: TraceRow): boolean => kind === 'mark' || kind === 'cell' || kind === 'append';
+
+export function sentenceOf({ text, note }: Pick<Caption, 'text' | 'note'>): string {
+  return note === null ? text : `${text}: ${note}`;
+}
+
+/** Returns a function that words an event of a lesson's run for a student, with its reason if the protocol gives one. */
+export function sentencesOf(scenario: Scenario, trace: readonly TraceRow[]): (line: Line) => string {
+  const { marks, picture } = scenario.protocol;
+  // With `steps`, every decision is captioned, as in a worked example.
+  const captions = captionsOf(trace, { ...scenario, steps: [] });
+  const context = narratorContextOf(trace, scenario);
+  const isOfMark = ({ note, nodes }: Caption) => note === `on ${nodes[0]}`;
+  const decisions = captions.filter((caption) => !isOfMark(caption));
+
+  const nearestDecision = (row: TraceRow) => {
+    const position = trace.indexOf(row) + 1;
+    const distanceOf = (caption: Caption) => Math.abs(caption.row - position);
+    return decisions
+      .filter(({ timeUs, nodes }) => timeUs === row.timeUs && nodes[0] === row.node)
+      .sort((a, b) => distanceOf(a) - distanceOf(b))[0];
+  };
+  const appended = ({ kind, node, name, index, entry }: TraceRow) => {
+    if (kind !== 'append' || name !== drawnLogOf(scenario)) return undefined;
+    const label = attempt(() => picture?.log?.entry?.(entry, context));
+    return label && printable(`${node} appends entry ${index}${label.title ? `: ${label.title}` : ''}`);
+  };
+
+  return ({ row, shown }) => {
+    if (row === undefined) return shown;
+    const own = decisions.find((caption) => trace[caption.row - 1] === row);
+    if (own !== undefined) return sentenceOf(own);
+    const entry = appended(row);
+    if (entry !== undefined) return entry;
+    const decision = isBookkeeping(row) ? nearestDecision(row) : undefined;
+    if (decision !== undefined) return sentenceOf(decision);
+    const name = String(row.name);
+    return row.kind === 'mark' && Object.hasOwn(marks, name) ? `On ${row.node}, ${marks[name]}` : shown;
+  };
+}
