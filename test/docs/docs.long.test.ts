@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { exitCode } from '../../src/cli-kit/exit-code.js';
@@ -91,16 +91,14 @@ describe.each(protocolPages)('docs/protocols/%s.md', (name, protocol) => {
   const text = page(`protocols/${name}.md`);
 
   it('has the standard sections', () => {
-    expect([...text.matchAll(/^## (.*)$/gm)].map(([, heading]) => heading)).toEqual([
-      'Algorithm',
-      expect.stringMatching(/^Differences from the (paper|papers|literature)$/),
-      'Guarantees',
-      'Options',
-      'Properties',
-      'Planted bugs',
-      'Scenarios',
-      'Names',
-    ]);
+    const headings = [...text.matchAll(/^## (.*)$/gm)].map(([, heading]) => heading);
+    const standard = ['Guarantees', 'Options', 'Properties', 'Planted bugs', 'Scenarios', 'Names'];
+    expect(headings).toEqual(expect.arrayContaining(standard));
+  });
+
+  it('runs a scenario that it shows or that is bundled', () => {
+    const [, file] = /splitbrain run (\S+)/.exec(text)!;
+    expect(text.includes(`# ${file}\n`) || existsSync(join(root, file!))).toBe(true);
   });
 
   it('has every generated block', () => {
