@@ -49,9 +49,11 @@ export function writeFiles(text: string, directory: string): void {
   }
 }
 
-/** Writes the files of a page next to a copy of the bundled scenarios, as in a checkout. */
+/** Writes the files of a page next to a copy of the bundled scenarios and example protocols, as in a checkout. */
 export function layOut(text: string, directory: string): void {
-  cpSync(join(root, 'scenarios'), join(directory, 'scenarios'), { recursive: true });
+  for (const folder of ['scenarios', 'examples/protocols']) {
+    cpSync(join(root, folder), join(directory, folder), { recursive: true });
+  }
   writeFiles(text, directory);
 }
 

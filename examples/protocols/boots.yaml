@@ -1,0 +1,3 @@
+scenario: boots
+protocol: ./boots.js
+expect: { sometimes: [started] }
