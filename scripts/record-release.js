@@ -5,8 +5,10 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { join } from 'node:path';
 import { defaultRegistry, loadScenarios, runSeed, version } from '../dist/index.js';
 import { root, withLibrary } from './library.js';
+import { ReleaseRecords } from './release-records.js';
 
-const release = join(root, 'test', 'released', version);
+const records = new ReleaseRecords(join(root, 'test', 'released'));
+const release = join(records.directory, version);
 const files = join(release, 'files');
 if (existsSync(files)) {
   console.error(`${files} already exists, and release records are never changed. Did you bump the version?`);
@@ -114,7 +116,7 @@ const answers = commands
   .filter(({ command, code }) => code !== 2 && !command.includes('typed'));
 rmSync(join(files, 'splitbrain-failures'), { recursive: true, force: true });
 
-const write = (name, value) => writeFileSync(join(release, name), `${JSON.stringify(value, null, 2)}\n`);
-write('gallery.json', gallery());
-write('commands.json', { options: flags(), answers });
+records.write(version, 'gallery.json', gallery());
+records.write(version, 'commands.json', { options: flags(), answers });
+records.removeCopies(version);
 console.log(`${release}: commit it with the release.`);

@@ -1,7 +1,8 @@
 import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { ReleaseRecords } from '../../scripts/release-records.js';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { runSeed } from '../../src/runner/run.js';
 import { formatProblem, loadScenarios } from '../../src/scenario/index.js';
@@ -10,11 +11,6 @@ import { sampled } from '../size.js';
 import { changedRuns } from './changed-runs.js';
 
 /** The data that `node scripts/record-release.js` wrote. */
-interface Gallery {
-  /** For each file, its text and the trace hash of seed 1 per variant ('' if it has no variants). */
-  readonly [file: string]: { readonly text: string; readonly hashes: Readonly<Record<string, string>> };
-}
-
 interface Commands {
   /** The options of each command. */
   readonly options: Readonly<Record<string, readonly string[]>>;
@@ -34,7 +30,12 @@ interface Report {
 }
 
 const here = join(root, 'test', 'released');
-const releases = readdirSync(here).filter((name) => existsSync(join(here, name, 'gallery.json')));
+const records = new ReleaseRecords(here);
+const releases = records.releases();
+const paths = new Map(releases.map((release) => [release, records.filesOf(release)]));
+
+const filesOf = (release: string): readonly string[] => [...paths.get(release)!.keys()];
+const pathOf = (release: string, file: string): string => paths.get(release)!.get(file)!;
 
 /** The releases share most of their scenarios, so each runs a different sample, and a new release adds little time. */
 const step = 2 * releases.length;
@@ -50,9 +51,9 @@ function readJson<Content>(...path: readonly string[]): Content {
 }
 
 /** Creates a user's directory with the files of a release and this splitbrain installed. */
-function folderOf(release: string, files: readonly string[] = readdirSync(join(here, release, 'files'))): string {
+function folderOf(release: string, files: readonly string[] = filesOf(release)): string {
   const directory = temporaryDirectory();
-  for (const file of files) cpSync(join(here, release, 'files', file), join(directory, file));
+  for (const file of files) cpSync(pathOf(release, file), join(directory, file));
   mkdirSync(join(directory, 'node_modules'));
   symlinkSync(root, join(directory, 'node_modules', 'splitbrain'), 'junction');
   return directory;
@@ -65,11 +66,10 @@ function words(command: string): readonly string[] {
 
 /** The files of a release that a text names, with the files that these name. An import of `a.js` may mean `a.ts`. */
 function filesNamedIn(text: string, release: string): readonly string[] {
-  const folder = join(here, release, 'files');
   const namedIn = (naming: string) =>
-    readdirSync(folder).filter((file) => naming.includes(file) || naming.includes(file.replace(/\.ts$/, '.js')));
+    filesOf(release).filter((file) => naming.includes(file) || naming.includes(file.replace(/\.ts$/, '.js')));
   const files = new Set(namedIn(text));
-  for (const file of files) for (const named of namedIn(readFileSync(join(folder, file), 'utf8'))) files.add(named);
+  for (const file of files) for (const named of namedIn(readFileSync(pathOf(release, file), 'utf8'))) files.add(named);
   return [...files];
 }
 
@@ -80,7 +80,7 @@ function answerTo(command: string, release: string): Answer & { readonly directo
 }
 
 function contentsOf(release: string, files: readonly string[]): string {
-  return JSON.stringify(files.map((file) => readFileSync(join(here, release, 'files', file), 'utf8')));
+  return JSON.stringify(files.map((file) => readFileSync(pathOf(release, file), 'utf8')));
 }
 
 const listedInputs = new Set<string>();
@@ -97,7 +97,7 @@ const compilations = new Map<string, SpawnSyncReturns<string>>();
 
 /** Compiles the TypeScript files of a release. Releases with the same files share the result. */
 function compiled(release: string): SpawnSyncReturns<string> {
-  const sources = readdirSync(join(here, release, 'files')).filter((file) => file.endsWith('.ts'));
+  const sources = filesOf(release).filter((file) => file.endsWith('.ts'));
   const key = contentsOf(release, filesNamedIn(['tsconfig.json', ...sources].join(' '), release));
   if (!compilations.has(key)) {
     const compiler = join(root, 'node_modules', 'typescript', 'bin', 'tsc');
@@ -110,7 +110,7 @@ const fieldsByScenario = new Map<string, ReadonlyMap<unknown, ReadonlySet<string
 
 /** The fields of each kind of line in today's trace of a release's scenario. */
 function traceFieldsOf(release: string): ReadonlyMap<unknown, ReadonlySet<string>> {
-  const scenario = readFileSync(join(here, release, 'files', 'leader-crash.yaml'), 'utf8');
+  const scenario = readFileSync(pathOf(release, 'leader-crash.yaml'), 'utf8');
   if (fieldsByScenario.has(scenario)) return fieldsByScenario.get(scenario)!;
   const { directory } = answerTo('run leader-crash.yaml --seed 1 --trace today.ndjson', release);
   const fields = new Map<unknown, Set<string>>();
@@ -135,7 +135,7 @@ it('has at least one recorded release', () => {
 });
 
 describe.each(releases)('backward compatibility with %s', (release) => {
-  const gallery = readJson<Gallery>(here, release, 'gallery.json');
+  const gallery = records.galleryOf(release);
   const { options, answers, programs = {} } = readJson<Commands>(here, release, 'commands.json');
   const changed = (changedRuns[release] ?? []).flatMap(({ files }) => files);
 
@@ -179,7 +179,7 @@ describe.each(releases)('backward compatibility with %s', (release) => {
 
   it('a stored failure is still the same failure', () => {
     const { stdout } = answerTo('replay failure.json --until 1ms', release);
-    const { violation } = readJson<{ violation: { property: string } }>(here, release, 'files', 'failure.json');
+    const { violation } = readJson<{ violation: { property: string } }>(pathOf(release, 'failure.json'));
     expect(stdout).toContain(`✖ FAIL`);
     expect(stdout).toContain(`\n${violation.property}  `);
     if (!changed.includes('raft/leader-crash.yaml')) expect(stdout).toContain('This run matches the artifact');
@@ -201,7 +201,7 @@ describe.each(releases)('backward compatibility with %s', (release) => {
 
   it('a trace keeps the fields that programs read', () => {
     const fields = traceFieldsOf(release);
-    const then = linesOf(here, release, 'files', 'trace.ndjson');
+    const then = linesOf(pathOf(release, 'trace.ndjson'));
     expect(then.length).toBeGreaterThan(20);
     const missing = then.flatMap(({ kind, ...rest }) =>
       Object.keys(rest).flatMap((field) => (fields.get(kind)?.has(field) ? [] : [`${kind}.${field}`])),
