@@ -73,7 +73,7 @@ async function pageFrom(simulator, entry, folders, rules) {
       ...rules,
     ].join('; '),
     style,
-    simulator: gzipSync(simulator.code, { level: 9 }).toString('base64'),
+    simulator: simulator.compressed,
     licences: licencesOf([...simulator.modules, ...player.modules]).join('\n\n---\n\n'),
     script,
   };
@@ -87,7 +87,8 @@ const STAGE = ['player', 'cluster', 'branch', 'editor'];
 export async function buildPage() {
   const directory = join(root, 'dist/web');
   mkdirSync(directory, { recursive: true });
-  const simulator = await bundle('web/simulation/worker.ts');
+  const { code, modules } = await bundle('web/simulation/worker.ts');
+  const simulator = { modules, compressed: gzipSync(code, { level: 9 }).toString('base64') };
   const write = async (name, folders, rules) =>
     writeFileSync(join(directory, `${name}.html`), await pageFrom(simulator, `web/${name}/main.tsx`, folders, rules));
   await write('player', [...STAGE, 'report', 'lesson', 'histories'], []);

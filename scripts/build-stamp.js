@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSy
 import { dirname, join } from 'node:path';
 
 const INPUTS = [
-  ...['bin', 'lessons', 'scenarios', 'schema', 'scripts', 'src', 'web'],
+  ...['bin', 'lessons', 'scenarios', 'schema/report.json', 'scripts', 'src', 'web'],
   ...['LICENSE', 'package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json'],
 ];
 
@@ -34,8 +34,9 @@ export function digestOf(root, paths) {
  * @param {'code' | 'types'} part
  */
 function outputsOf(root, part) {
+  if (part === 'types') return ['dist/types'];
   const names = existsSync(join(root, 'dist')) ? readdirSync(join(root, 'dist')).sort() : [];
-  return names.filter((name) => (name === 'types') === (part === 'types')).map((name) => join('dist', name));
+  return [...names.filter((name) => name !== 'types').map((name) => join('dist', name)), 'schema/scenario.json'];
 }
 
 /**

@@ -1,7 +1,6 @@
 // Builds dist/: one bundle shared by the library and the CLI, its bytecode cache, the HTML page, and the type
-// declarations. `--no-types` omits the declarations, which the unit tests do not read.
-import { execFile, spawn } from 'node:child_process';
-import { once } from 'node:events';
+// declarations. It also writes schema/scenario.json. `--no-types` omits the declarations, which unit tests do not read.
+import { execFile } from 'node:child_process';
 import { readdirSync, rmSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { join, normalize, relative } from 'node:path';
@@ -10,7 +9,9 @@ import { promisify } from 'node:util';
 import { rolldown } from 'rolldown';
 import { buildAsyncRuntime } from './build-async.js';
 import { browserPackages, buildPage } from './build-page.js';
+import { buildSchema } from './build-schema.js';
 import { unlessBuilt } from './build-stamp.js';
+import { buildTypes } from './build-types.js';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -155,22 +156,13 @@ async function precompile() {
   await promisify(execFile)(process.execPath, ['scripts/precompile.js'], { cwd: root, env });
 }
 
-async function declareTypes() {
-  rmSync(`${root}dist/types`, { recursive: true, force: true });
-  const compiler = fileURLToPath(new URL('../node_modules/typescript/bin/tsc', import.meta.url));
-  // The other steps occupy the other cores, and collecting garbage would take a third of the compiler's time.
-  const child = spawn(process.execPath, [compiler, '-p', 'tsconfig.build.json', '--singleThreaded'], {
-    env: { GOGC: 'off', GOMEMLIMIT: '1GiB', ...process.env },
-    cwd: root,
-    stdio: 'inherit',
-  });
-  const [code] = await once(child, 'exit');
-  if (code !== 0) throw new Error('The compiler could not write the type declarations.');
+async function buildLibrary() {
+  await bundle();
+  await Promise.all([precompile(), buildSchema()]);
 }
 
 async function buildCode() {
-  await bundle();
-  await Promise.all([precompile(), buildAsyncRuntime(), buildPage()]);
+  await Promise.all([buildLibrary(), buildAsyncRuntime(), buildPage()]);
 }
 
 /**
@@ -186,5 +178,5 @@ const needsTypes = !isSettingUpCheckout() && !process.argv.includes('--no-types'
 
 await Promise.all([
   unlessBuilt(root, 'code', buildCode),
-  ...(needsTypes ? [unlessBuilt(root, 'types', declareTypes)] : []),
+  ...(needsTypes ? [unlessBuilt(root, 'types', buildTypes)] : []),
 ]);

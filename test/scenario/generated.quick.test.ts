@@ -20,9 +20,9 @@ import { aliasBlocks, cliBlocks } from '../docs/reference-blocks.js';
 
 // These tests fail if a generated file is stale. To regenerate: `npx vitest run test/scenario/generated.quick.test.ts -u`.
 
-test('schema/scenario.json matches the field tables', async () => {
-  const schema = `${JSON.stringify(scenarioSchema(defaultRegistry()), null, 2)}\n`;
-  await expect(schema).toMatchFileSnapshot('../../schema/scenario.json');
+test('the build writes schema/scenario.json from the field tables', () => {
+  const written = readFileSync(new URL('../../schema/scenario.json', import.meta.url), 'utf8');
+  expect(JSON.parse(written)).toEqual(scenarioSchema(defaultRegistry()));
 });
 
 test("the schema's patterns use no lookaround, which some languages do not support", () => {
