@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest';
+import { plainPainter } from '../../src/report/painter.js';
+import { defaultReport } from '../../src/report/terminal/default-report.js';
+import { runSeed } from '../../src/runner/run.js';
+import { Sweep } from '../../src/runner/sweep/sweep.js';
+import { scenariosOf } from '../runner/scenario-of.js';
+
+it('prints a remark once, below the names of all variants that have it', () => {
+  const text = `scenario: a
+protocol: raft
+run: { for: 1s, settle: 2s }
+faults: [{ at: 1ms, crash: n1, for: 100ms }]
+variants: { three: { nodes: 3 }, later: { faults.0.at: 800ms }, five: { nodes: 5 } }`;
+  const results = scenariosOf(text).map((scenario) => {
+    const sweep = new Sweep(scenario, { seedsArePartial: false });
+    sweep.add(runSeed(scenario, 1).result);
+    return sweep.finish();
+  });
+  const blocks = defaultReport(results, { painter: plainPainter, columns: 200 }).split('\n\n');
+  const remarks = blocks.filter((block) => block.includes('before the cluster had formed'));
+  expect(remarks).toEqual([expect.stringMatching(/^.*three.*\n.*five.*\n◌/)]);
+});
