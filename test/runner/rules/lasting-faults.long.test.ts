@@ -49,7 +49,9 @@ it.each([
   expect(notesOf(resultOf(fields, { ...fault, for: '1s' }, { eventually }))).not.toContain('was not checked');
 });
 
-it.each([{}, { eventually: [{ 'all-decided': true, within: 'forever' }] }])(
+const DECIDES_IN_THE_END = { eventually: [{ 'all-decided': true, within: 'forever' }] };
+
+it.each([{}, DECIDES_IN_THE_END, { ...DECIDES_IN_THE_END, mayStop: ['all'] }])(
   'an excuse does not make a pass of a Paxos in which nothing happened, if it expects %j',
   (expectations) => {
     const result = resultOf({ protocol: 'paxos' }, { at: '0s', crash: { all: 'proposer' } }, expectations);
