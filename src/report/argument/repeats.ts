@@ -1,3 +1,4 @@
+import { instant } from '../../text/quantities.js';
 import type { SliceRow } from '../diagnosis/slice-row.js';
 import { LATE_US } from '../diagnosis/space-time.js';
 
@@ -27,5 +28,7 @@ export function withoutRepeats(told: readonly ToldRow[]): readonly SliceRow[] {
 function repeats({ row, isNamed }: ToldRow, group: readonly ToldRow[]): boolean {
   // The joined row shows only the first time, so a delay that may matter needs a row of its own.
   if (isNamed || row.node === null || row.timeUs - group[0]!.row.timeUs >= LATE_US) return false;
+  // A lane must not end or begin before its node does.
+  if (row.life !== null && instant(row.timeUs) !== instant(group[0]!.row.timeUs)) return false;
   return group.every((other) => other.row.text === row.text && other.row.node !== row.node);
 }

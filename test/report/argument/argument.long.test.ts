@@ -121,7 +121,16 @@ describe('what several nodes do', () => {
   };
 
   it('shares a row only if it happens at about the same time', () => {
-    const rows = withoutRepeats([crashOf('n1', 0), crashOf('n2', 1_000), crashOf('n3', 3_000_000)]);
+    const voteOf = (node: string, timeUs: number) => ({
+      row: { ...crashOf(node, timeUs).row, text: 'votes', life: null },
+      isNamed: false,
+    });
+    const rows = withoutRepeats([voteOf('n1', 0), voteOf('n2', 7_000), voteOf('n3', 3_000_000)]);
+    expect(rows.map(({ node, text }) => `${node} ${text}`)).toEqual(['n1 votes; so does n2', 'n3 votes']);
+  });
+
+  it('never shows a crash before its time', () => {
+    const rows = withoutRepeats([crashOf('n1', 0), crashOf('n2', 100), crashOf('n3', 7_000)]);
     expect(rows.map(({ node, text }) => `${node} ${text}`)).toEqual(['n1 crashes; so does n2', 'n3 crashes']);
   });
 });

@@ -57,6 +57,21 @@ export function accumulatedBefore(
 }
 
 /**
+ * Returns each named node's last observation about the subject of a user's message, such as `order 7`. In a conflict,
+ * these are the two sides, however many observations about other subjects have followed.
+ */
+export function sidesOf(steps: readonly Step[], violation: RunViolation, topics: Topics): readonly Step[] {
+  if (violation.kind !== 'safety' || violation.topics !== undefined) return [];
+  const isLabelled = ([name, value]: Field) => isScalar(value) && topics.labels(name, value);
+  const observing = steps.filter(
+    ({ timeUs, rows }) =>
+      timeUs <= violation.atUs && rows.some(({ row }) => isCustom(row) && fieldsOf(row).some(isLabelled)),
+  );
+  const sides = violation.nodes.flatMap((node) => observing.findLast((step) => step.node === node) ?? []);
+  return sides.slice(0, OBSERVATIONS_AT_MOST);
+}
+
+/**
  * Returns the other messages that a node received between its first message with the identifier and its observation,
  * because a race with one of them may be the cause. Returns none if there are so many that they are routine traffic.
  */
@@ -80,6 +95,10 @@ export function isCustom({ kind }: TraceRow): boolean {
   return kind.includes(':') && !['console:output', 'test:fault', 'test:recovery'].includes(kind);
 }
 
+function isScalar(value: unknown): value is string | number {
+  return typeof value === 'string' || typeof value === 'number';
+}
+
 function fieldsOf({ timeUs: _time, kind: _kind, node: _node, ...fields }: TraceRow): readonly Field[] {
   return Object.entries(fields);
 }
@@ -87,7 +106,6 @@ function fieldsOf({ timeUs: _time, kind: _kind, node: _node, ...fields }: TraceR
 /** A field is an identifier if its name says so, or if the violation's message has its name and value, as in `order 7`. */
 function identifiersOf(row: TraceRow, topics: Topics): readonly Field[] {
   return fieldsOf(row).filter(
-    ([name, value]) =>
-      (typeof value === 'string' || typeof value === 'number') && (IDENTIFIER.test(name) || topics.labels(name, value)),
+    ([name, value]) => isScalar(value) && (IDENTIFIER.test(name) || topics.labels(name, value)),
   );
 }

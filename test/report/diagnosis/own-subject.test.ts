@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest';
+import { diagnose } from '../../../src/report/index.js';
+
+it("a user's conflict shows what each side reported about its subject, however much followed", () => {
+  const learns = (ms: number, node: string, order: number, outcome: string) => [
+    { timeUs: ms * 1_000, kind: 'timeout', node, timer: 'Poll' },
+    { timeUs: ms * 1_000, kind: 'order:learned', node, order, outcome },
+  ];
+  const others = Array.from({ length: 20 }, (_, index) => [
+    ...learns(100 + index * 20, 'n1', 10 + index, 'paid'),
+    ...learns(110 + index * 20, 'n3', 7, 'pending'),
+  ]);
+  const trace = [...learns(10, 'n1', 7, 'paid'), ...others.flat(), ...learns(900, 'n2', 7, 'cancelled')];
+  const message = 'order 7 has two outcomes';
+  const violation = { kind: 'safety', property: 'one-outcome', message, atUs: 900_000, expected: false } as const;
+  const { timeline } = diagnose(trace, { ...violation, nodes: ['n1', 'n2'] }, [], null);
+  expect(timeline.filter(({ node }) => node === 'n1').map(({ timeUs }) => timeUs)).toEqual([10_000]);
+});
