@@ -81,6 +81,8 @@ export const glossary: Readonly<Record<string, string>> = {
     'The time `within` which a liveness property must hold. The field `expect.deadline` is something else: the outage threshold.',
   'extra time':
     'Time that a run gets after its settle phase if something has not recovered yet. No message is lost at random in it, so it shows whether the system is slow or stuck. Metrics do not cover it.',
+  'recovery period':
+    "The unit of extra time: 2 s, unless three protocol timeouts, the clients' timeout or the `within` of `progress` is longer.",
   'permanent outage':
     'Some operations, a server or a liveness property do not work again, even in the extra time. `expect.mayStop` allows that.',
   implied:
@@ -88,6 +90,9 @@ export const glossary: Readonly<Record<string, string>> = {
   baseline: 'A stored report with which `--baseline` compares the verdicts and metrics of new runs.',
   gate: 'The command that a CI job runs: the scenarios, the saved regressions and a hunt, with one exit code.',
   regression: 'A shrunk scenario that is kept as a test, or a metric that is worse than its baseline.',
+  gone: 'A saved regression is GONE if its bug would probably have shown in the seeds that now pass.',
+  unconfirmed:
+    'A saved regression is UNCONFIRMED if it passes, but its seeds might have missed the bug. The exit code is 0. Keep the file, and run a longer hunt to look for the bug again.',
 
   // Testing
   scenario: 'A YAML file that describes a cluster, its workload, the faults and the checks.',
@@ -186,7 +191,7 @@ const related: Readonly<Record<string, readonly string[]>> = {
   role: ['fixed role', 'held role'],
   check: ['listed'],
   deadline: ['window'],
-  'extra time': ['continuation', 'recovery period'],
+  'extra time': ['continuation'],
   'permanent outage': ['stop', 'stopped', 'demanded'],
   diagnostic: ['fact'],
   work: ['costly'],

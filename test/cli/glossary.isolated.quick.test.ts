@@ -102,7 +102,7 @@ describe('a line of a report', () => {
   it.each([
     ['a fault that never fires', 'faults: [{ when: { mark: split-vote }, crash: any }]\nnodes: 1'],
     ['an early fault', 'faults: [{ at: 1ms, crash: n1, for: 1s }]'],
-    ['a permanent isolation', 'faults: [{ at: 1s, isolate: n1, for: forever }]'],
+    ['a permanent isolation', 'faults: [{ at: 1s, isolate: n1, for: forever }]\nexpect: { implied: [converged] }'],
     ['a property that could not fail', 'expect: { always: [all, lease-exclusive] }'],
   ])('about %s leads to its diagnostic', async (_, text) => {
     const diagnostics = swept(`protocol: raft\n${text}`).diagnostics.filter(({ kind }) => kind !== 'remark');
