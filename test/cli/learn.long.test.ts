@@ -26,7 +26,7 @@ describe('splitbrain learn', () => {
     expect(stdout).toMatch(
       /✖ You chose 2\. The correct answer is 1: n2[\s\S]*✔ Correct: None of them[\s\S]*✖ Not yet[\s\S]*✔ It passes, with all 30 seeds/,
     );
-    expect(stdout).toContain('▸ 0.183 s  n2 leader of term 1');
+    expect(stdout).toMatch(/n2 {2}candidate.*Your answer.*✖ You chose.*0\.183 s {2}n2 is the leader of term 1/s);
     expect(stdout).not.toMatch(/.{81}/);
   });
 
@@ -36,12 +36,22 @@ describe('splitbrain learn', () => {
     };
     const { status, stdout } = take('1\n2\n?\n');
     expect(status).toBe(0);
-    expect(stdout).toContain('n3 votes for n5 in term 4  (and 1 more)');
+    expect(stdout).toContain('n5 is the leader of term 4');
+    expect(stdout).not.toContain('votes for n5');
     expect(stdout).not.toMatch(/AppendEntries from \S+ to|type Request/);
     expect(stdout).toMatch(/Logs at .*\n +index +1 +2/);
     expect(stdout).toMatch(/This passes: seeds: 1\.\.\d+\n[\s\S]+\n$/);
     expect(take('1\nq\n').stdout).toMatch(/\n {2}You stopped at step 2 of 3\.\n$/);
     expect(take('1\n2\n').stdout).toMatch(/\n {2}You stopped at step 3 of 3\.\n$/);
+  });
+
+  it('shows the state that a question asks about, and explains its symbols', () => {
+    const { stdout } = spawnSync(process.execPath, [binary, 'learn', 'the-duel'], {
+      cwd: root,
+      input: 'q\n',
+      encoding: 'utf8',
+    });
+    expect(stdout).toMatch(/\(1, n1\) +value-1 +● +○.*○ promised · ● accepted\s+⬚ marks a write.*Your answer/s);
   });
 
   it('plays a puzzle from typed commands', () => {

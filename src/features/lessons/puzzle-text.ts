@@ -3,9 +3,9 @@ import type { PicturedMessage } from '../../protocols/kit/picture.js';
 import { attempt } from '../../report/counterexample/attempt.js';
 import { wordsOf } from '../../report/counterexample/counterexample.js';
 import { contentOf } from '../../report/counterexample/message-fields.js';
-import { operationInWords } from '../../report/counterexample/narrate.js';
 import { notationOf } from '../../report/counterexample/notation.js';
 import { hitInWords } from '../../report/faults-in-words.js';
+import { requestInWords } from '../../report/narration/clients.js';
 import { effectsOf } from '../../report/narration/effects.js';
 import { printable } from '../../report/terminal/text.js';
 import { narratorContextOf } from '../../report/traces/trace-setting.js';
@@ -54,10 +54,12 @@ export function positionLines(
 ): readonly string[] {
   const { nodes, messages, events, faults, requests, nowUs } = position;
   const inFlight = messages.map((message, index) => [String(index + 1), messageInWords(message, scenario)] as const);
-  const timers = nodes.flatMap(({ name }) => {
-    const commands = events.filter(({ node }) => node === name).map(({ command }) => command);
-    return commands.length === 0 ? [] : [[name, commands.join(', ')] as const];
-  });
+  const timers = nodes
+    .filter(({ isServer }) => isServer)
+    .flatMap(({ name }) => {
+      const commands = events.filter(({ node }) => node === name).map(({ command }) => command);
+      return commands.length === 0 ? [] : [[name, commands.join(', ')] as const];
+    });
   const active = faults.map(({ id, verb, nodes: names, cut }) => [`end ${id}`, hitInWords(verb, names, cut)] as const);
   const clients = requests.clients.map(({ name, servers }) => {
     const server = servers.length === 1 ? servers[0] : 'SERVER';
@@ -67,9 +69,9 @@ export function positionLines(
     stateLines('Servers', picture, columns),
     logLines(scenario, trace, nowUs, columns),
     sectionLines('Messages in flight (deliver, drop or duplicate NUMBER)', inFlight, columns),
-    sectionLines('Timers', timers, columns),
-    sectionLines('Faults', active, columns),
-    sectionLines('Clients', clients, columns),
+    sectionLines('Timers that you can fire', timers, columns),
+    sectionLines('Faults that you can end', active, columns),
+    sectionLines('Requests that you can send', clients, columns),
   );
 }
 
@@ -84,7 +86,7 @@ function messageInWords({ from, to, type, content }: PendingMessage, scenario: S
   const { epochName = 'epoch' } = picture!;
   const { operation } = message as Partial<Request>;
   const facts = [
-    operation !== undefined && operationInWords({ ...operation }),
+    operation !== undefined && requestInWords({ ...operation }),
     label.text === undefined && label.answer,
     message.transaction === undefined
       ? typeof message[epochName] === 'number' && `${epochName} ${message[epochName]}`

@@ -1,3 +1,5 @@
+import { groupBy } from '../../collections/maps.js';
+import { TraceContext } from '../../report/counterexample/trace-context.js';
 import type { TraceRow } from '../../runner/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { instant } from '../../text/quantities.js';
@@ -6,6 +8,8 @@ import { type PictureText, picturesOf } from './picture-text.js';
 import { sentencesOf } from './sentences.js';
 import { logLines, sectionLines, separated, stateLines } from './state-text.js';
 import { type Line, linkedLines, summaryOf } from './witness.js';
+
+const LOG_CHANGES: ReadonlySet<unknown> = new Set(['append', 'truncate', 'commit']);
 
 /** Shows in a terminal what the player shows beside a lesson's text. */
 export class RunText {
@@ -32,7 +36,7 @@ export class RunText {
     const pause = this.linkedIn(text).at(-1);
     if (pause === undefined) return [];
     const state = stateLines(`Servers at ${instant(pause.timeUs)}`, this.pictureAt(pause.timeUs), this.columns);
-    return separated(state, this.logsAt(text));
+    return separated(state, this.cutsAt(pause.timeUs), this.logsAt(text));
   }
 
   /** One sentence for each event that a text links to. */
@@ -43,11 +47,20 @@ export class RunText {
     return sectionLines('What happens', [...distinct.values()], this.columns);
   }
 
-  /** The logs at the end of an explanation, unless they are still those of its question. */
-  changedLogs(question: readonly Block[], explanation: readonly Block[]): readonly string[] {
-    const logs = this.logsAt(explanation);
-    const withoutTitle = (lines: readonly string[]) => lines.slice(1).join('\n');
-    return withoutTitle(logs) === withoutTitle(this.logsAt(question)) ? [] : logs;
+  /** The logs at the end of a text that is about a change to them. */
+  changedLogs(text: readonly Block[]): readonly string[] {
+    return this.linkedIn(text).some(({ row }) => LOG_CHANGES.has(row?.kind)) ? this.logsAt(text) : [];
+  }
+
+  private cutsAt(timeUs: number): readonly string[] {
+    const context = new TraceContext();
+    for (const row of this.trace) if (row.timeUs <= timeUs) context.follow(row);
+    const names = [...new Set(this.trace.flatMap(({ node }) => node ?? []))].sort();
+    const unreachable = (from: string) => names.filter((to) => context.isCut(from, to)).join(', ');
+    const rows = [...groupBy(names, unreachable)]
+      .filter(([others]) => others !== '')
+      .map(([others, group]) => [group.join(', '), `cannot reach ${others}`] as const);
+    return sectionLines('Network', rows, this.columns);
   }
 
   private logsAt(text: readonly Block[]): readonly string[] {

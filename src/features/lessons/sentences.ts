@@ -1,7 +1,6 @@
 import { attempt } from '../../report/counterexample/attempt.js';
 import type { Caption } from '../../report/narration/caption.js';
 import { captionsOf } from '../../report/narration/captions.js';
-import { drawnLogOf } from '../../report/narration/traced-disks.js';
 import { narratorContextOf } from '../../report/traces/trace-setting.js';
 import type { TraceRow } from '../../runner/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -12,7 +11,8 @@ import type { Line } from './witness.js';
 const isBookkeeping = ({ kind }: TraceRow): boolean => kind === 'mark' || kind === 'cell' || kind === 'append';
 
 export function sentenceOf({ text, note }: Pick<Caption, 'text' | 'note'>): string {
-  return note === null ? text : `${text}: ${note}`;
+  if (note === null) return text;
+  return text.includes(': ') ? `${text}; ${note}` : `${text}: ${note}`;
 }
 
 /** Returns a function that words an event of a lesson's run for a student, with its reason if the protocol gives one. */
@@ -26,19 +26,19 @@ export function sentencesOf(scenario: Scenario, trace: readonly TraceRow[]): (li
 
   const nearestDecision = (row: TraceRow) => {
     const position = trace.indexOf(row) + 1;
-    const distanceOf = (caption: Caption) => Math.abs(caption.row - position);
-    return decisions
-      .filter(({ timeUs, nodes }) => timeUs === row.timeUs && nodes[0] === row.node)
-      .sort((a, b) => distanceOf(a) - distanceOf(b))[0];
+    const simultaneous = decisions.filter(({ timeUs, nodes }) => timeUs === row.timeUs && nodes[0] === row.node);
+    // A node usually writes first, and then reports its decision.
+    return simultaneous.find((caption) => caption.row > position) ?? simultaneous.at(-1);
   };
   const appended = ({ kind, node, name, index, entry }: TraceRow) => {
-    if (kind !== 'append' || name !== drawnLogOf(scenario)) return undefined;
+    if (kind !== 'append' || name !== scenario.protocol.replicatedLog) return undefined;
     const label = attempt(() => picture?.log?.entry?.(entry, context));
     return label && printable(`${node} appends entry ${index}${label.title ? `: ${label.title}` : ''}`);
   };
 
   return ({ row, shown }) => {
     if (row === undefined) return shown;
+    if (row.kind === 'ok') return shown.replace(`${row.node} `, `${row.node}'s `);
     const own = decisions.find((caption) => trace[caption.row - 1] === row);
     if (own !== undefined) return sentenceOf(own);
     const entry = appended(row);

@@ -1,11 +1,14 @@
 import { NOT_SYNCED } from '../../protocols/kit/picture-labels.js';
 import { aligned, logsAsText } from '../../report/figures/log-text.js';
+import { drawnLogOf } from '../../report/narration/traced-disks.js';
 import { hang, left, printable, widest, wrap } from '../../report/terminal/text.js';
 import type { TraceRow } from '../../runner/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { PictureText } from './picture-text.js';
 
 const NARROWEST_TEXT = 20;
+const COLOUR_KEY = /^(green|red|colour):/;
+const PARTITION_KEY = '| separates groups of nodes that cannot reach each other';
 
 /** Formats a titled list whose texts wrap beside their heads. An empty list has no lines. */
 export function sectionLines(
@@ -17,7 +20,8 @@ export function sectionLines(
   const width = widest(rows.map(([head]) => head));
   const room = Math.max(NARROWEST_TEXT, columns - width - 4);
   const lines = rows.flatMap(([head, text]) => hang(`  ${left(head, width)}  `, text === '' ? [''] : wrap(text, room)));
-  return [title, ...lines.map((line) => line.trimEnd())];
+  const key = rows.some(([, text]) => /partition .* \| /i.test(text)) ? [`  ${PARTITION_KEY}`] : [];
+  return [title, ...lines.map((line) => line.trimEnd()), ...key];
 }
 
 /** Draws the servers and the table of a picture for a terminal. */
@@ -31,19 +35,20 @@ export function stateLines(title: string, { servers, table }: PictureText, colum
 function tableLines(table: PictureText['table'], columns: number): readonly string[] {
   if (table === undefined || table.rows.length === 0) return [];
   const cells = [table.columns, ...table.rows].map((row) => table.columns.map((_, at) => printable(row[at] ?? '')));
-  // The mark of an unsynced write is explained only where it occurs.
-  const keys = table.legend?.split(' · ').filter((key) => !key.startsWith(NOT_SYNCED)) ?? [];
-  const legend = keys.length === 0 ? [] : wrap(printable(`Key: ${keys.join(' · ')}`), columns - 2);
+  // The mark of an unsynced write is explained only where it occurs, and this table has no colours.
+  const keys = table.legend?.split(' · ').filter((key) => !key.startsWith(NOT_SYNCED) && !COLOUR_KEY.test(key)) ?? [];
+  const legend = keys.length === 0 ? [] : wrap(printable(`In each cell: ${keys.join(' · ')}`), columns - 2);
   return ['', printable(table.title), ...[...aligned(cells, '  '), ...legend].map((line) => `  ${line}`)];
 }
 
-/** Draws the logs, indented under their title like the other sections. */
+/** Draws the replicated logs, indented under their title like the other sections. */
 export function logLines(
   scenario: Scenario,
   trace: readonly TraceRow[],
   untilUs: number,
   columns: number,
 ): readonly string[] {
+  if (drawnLogOf(scenario) !== scenario.protocol.replicatedLog) return [];
   return logsAsText(trace, scenario, { untilUs }, columns - 2).map((line, at) => (at === 0 ? line : `  ${line}`));
 }
 

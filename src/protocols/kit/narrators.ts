@@ -14,7 +14,7 @@ export function electionNarrator(rule: PollRule, noun: string, { isShortExample 
     const poll = polls.count(event);
     if (poll === undefined) return;
     first ??= poll;
-    const note = `they are ${[...poll.responses.keys()].sort().join(', ')}`;
+    const note = `the voters are ${[...poll.responses.keys()].sort().join(', ')}`;
     return {
       text: `${event.node} has ${noun} from ${countOf(poll)}`,
       note,
@@ -123,5 +123,5 @@ class Replication {
 }
 
 function holdersOf({ holders }: FollowedEntry): string {
-  return `appended by ${[...holders].sort().join(', ')}`;
+  return `it has been appended by ${[...holders].sort().join(', ')}`;
 }

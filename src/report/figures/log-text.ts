@@ -21,7 +21,7 @@ export function logsAsText(
     const state = logStateOf(trace, setting, part, count);
     if (state === null) break;
     const showsEpochs = state.logs.some(({ cells }) => cells?.some(({ text, colour }) => Number(text) === colour));
-    const key = showsEpochs ? `number: ${setting.protocol.picture?.epochName ?? 'epoch'}` : state.legend;
+    const key = showsEpochs ? `each entry shows its ${setting.protocol.picture?.epochName ?? 'epoch'}` : state.legend;
     const legend = printable([key, ...legendOf(state, BRACKETS)].filter(Boolean).join(' · '));
     lines = [`Logs at ${instant(state.timeUs)}`, ...tableOf(state), ...wrap(legend, columns)];
     if (widest(lines) <= columns) break;

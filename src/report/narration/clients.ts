@@ -21,7 +21,7 @@ export const operations: Topic = (narration) => {
       if (!followsAll && followed.size > 0) return;
       followed.set(key, row);
       open.add(row);
-      return { weight: 2, tone: 'plain', text: `${node} invokes ${operationInWords(row)}` };
+      return { weight: 2, tone: 'plain', text: `${node} invokes ${requestInWords(row)}` };
     }
     const invoked = followed.get(key);
     if (invoked === undefined) return;
@@ -41,6 +41,13 @@ export const operations: Topic = (narration) => {
     return { weight: 2, tone: 'warn', text: `${subject} ${hasFailed ? 'fails' : 'has an unknown outcome'}` };
   };
 };
+
+/** Words an operation for a sentence, in which the fields of a transfer would be hard to read. */
+export function requestInWords(operation: Readonly<Record<string, unknown>>): string {
+  const { from, to, amount } = (operation.value ?? {}) as Readonly<Record<string, unknown>>;
+  if (operation.f !== 'transfer' || [from, to, amount].includes(undefined)) return operationInWords(operation);
+  return `transfer of ${amount} from account ${from} to account ${to}`;
+}
 
 function unanswered(invoked: readonly TraceRow[]): Draft | undefined {
   if (invoked.length === 0) return;

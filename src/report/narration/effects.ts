@@ -2,13 +2,17 @@ import type { TraceRow } from '../../runner/result.js';
 import { narrate, type Words } from '../counterexample/narrate.js';
 import type { TimelineRow } from '../counterexample/timeline.js';
 import { plural } from '../terminal/text.js';
-import type { TraceSetting } from '../traces/trace-setting.js';
+import { isShortExample, type TraceSetting } from '../traces/trace-setting.js';
+import type { Caption } from './caption.js';
 import { captionsOf } from './captions.js';
 
 /** The number of events that are described after a command. */
 const MOST_EFFECTS = 8;
 
 const CLIENT_EVENTS: ReadonlySet<string> = new Set(['invoke', 'ok', 'fail']);
+
+/** These rows add nothing to a decision that their node makes at the same moment. */
+const BY_PRODUCTS: ReadonlySet<string> = new Set(['mark', 'role', 'vote']);
 
 /** Ranks that continue the weights of captions, for the rows that have none. */
 const RANKS = { mechanics: 0, event: 1, client: 2 } as const;
@@ -26,14 +30,20 @@ export function effectsOf(
   firstRow: number,
 ): readonly TimelineRow[] {
   // A session consists of steps, so every decision is captioned as in a worked example.
-  const captions = captionsOf(trace, { ...setting, steps: [] }).filter(({ row }) => row > firstRow);
+  const example = { ...setting, steps: [] };
+  const tellsResults = isShortExample(trace, example);
+  const captions = captionsOf(trace, example).filter(({ row }) => row > firstRow);
   const hasReasons = setting.protocol.picture?.explainers !== undefined;
+  const isDecision = ({ kind, row }: Caption) => kind === 'step' || trace[row - 1]!.kind !== 'mark';
+  const hasDecision = ({ node, timeUs }: TraceRow) =>
+    captions.some((caption) => caption.timeUs === timeUs && caption.nodes[0] === node && isDecision(caption));
   const all = trace.slice(firstRow).flatMap((row, offset): readonly Effect[] => {
     const own = captions.filter((caption) => caption.row === firstRow + offset + 1);
     // The reasons already cover what the protocol reports to its own checks, such as `transaction:locked`.
     if (own.length === 0 && hasReasons && row.kind.includes(':')) return [];
+    if (BY_PRODUCTS.has(row.kind) && !own.some(isDecision) && hasDecision(row)) return [];
     // The timeline's words for an operation include its result.
-    if (own.length === 0 || CLIENT_EVENTS.has(row.kind)) return [uncaptioned(row, setting, words)];
+    if (own.length === 0 || (CLIENT_EVENTS.has(row.kind) && !tellsResults)) return [uncaptioned(row, setting, words)];
     return own.map(({ timeUs, text, note, tone, weight }) => ({
       timeUs,
       node: null,
@@ -65,6 +75,8 @@ function uncaptioned(row: TraceRow, { protocol: { marks } }: TraceSetting, words
   const { timeUs, node, kind } = row;
   const line = { timeUs, node, ...narrate(row, words) };
   if (CLIENT_EVENTS.has(kind)) return { ...line, rank: RANKS.client };
+  // The subject of this sentence is the message.
+  if (kind === 'drop') return { ...line, node: null, rank: row.reason === 'blocked' ? RANKS.mechanics : RANKS.event };
   if (line.tone === 'dim') return { ...line, note: null, rank: RANKS.mechanics };
   const isDescribed = kind === 'mark' && Object.hasOwn(marks, String(row.name));
   return { ...line, ...(isDescribed && { text: `· ${marks[String(row.name)]}` }), rank: RANKS.event };

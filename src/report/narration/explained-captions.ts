@@ -25,9 +25,10 @@ export class ExplainedCaptions {
   private readonly counts = new Map<string, number>();
 
   constructor(trace: readonly TraceRow[], setting: TraceSetting) {
-    this.reasons = reasonsOf(trace, setting);
+    const repeats: TraceRow[] = [];
+    this.reasons = reasonsOf(trace, setting, (row) => repeats.push(row));
     this.isExample = isWorkedExample(setting);
-    this.explained = new Set(this.isExample ? [...this.reasons.keys()].map(momentOf) : []);
+    this.explained = new Set(this.isExample ? [...this.reasons.keys(), ...repeats].map(momentOf) : []);
     this.tellsSteps = setting.tellsSteps === true;
     this.quota = setting.nodes.length * (this.isExample ? EXAMPLE_ROUNDS : 1);
   }
@@ -42,9 +43,10 @@ export class ExplainedCaptions {
     const weight = this.weigh(reason);
     const same = drafts.find((draft) => draft.text === text || draft.text.startsWith(`${text}: `));
     if (same === undefined) {
-      return weight === null
-        ? drafts
-        : [...drafts, { text, note: because, tone: TONES[importance], weight, kind: 'step' }];
+      if (weight === null) return drafts;
+      const own: Draft = { text, note: because, tone: TONES[importance], weight, kind: 'step' };
+      // The other caption of a suspicion counts the nodes that share it, including this one.
+      return row.kind === 'suspect' ? [own, ...drafts] : [...drafts, own];
     }
     // The note of a normal step is a less exact form of the reason.
     const note = same.kind === 'step' ? (because ?? same.note ?? null) : noteOf(because, same.note ?? null);

@@ -18,7 +18,7 @@ export const faults: Topic = (narration) => {
   /** The latest leader. A node that has been replaced may still believe that it is the leader. */
   let leader: TraceRow | null = null;
   const subject = (node: string | null) =>
-    leader?.node === node && context.roleOf(node) === leaderRole && node !== leaderRole
+    leader?.node === node && context.roleOf(node) === leaderRole && !String(node).startsWith(String(leaderRole))
       ? `${node}, the ${leaderRole},`
       : node;
   const draftOf = (row: TraceRow): Draft | undefined => {

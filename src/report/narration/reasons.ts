@@ -21,8 +21,16 @@ export const TONES: Readonly<Record<Reason['importance'], Tone>> = {
   breach: 'bad',
 };
 
-/** Explains the decisions in a trace, if its protocol has explainers. Timelines and captions both show the result. */
-export function reasonsOf(trace: readonly TraceRow[], setting: TraceSetting): Reasons {
+/**
+ * Explains the decisions in a trace, if its protocol has explainers. Timelines and captions both show the result.
+ *
+ * @param onRepeat receives each row that is left out because its node still waits for the same reason
+ */
+export function reasonsOf(
+  trace: readonly TraceRow[],
+  setting: TraceSetting,
+  onRepeat?: (row: TraceRow) => void,
+): Reasons {
   const reasons = new Map<TraceRow, Reason>();
   const explainers = setting.protocol.picture?.explainers?.({ ...narratorContextOf(trace, setting), span });
   if (explainers === undefined) return reasons;
@@ -51,7 +59,8 @@ export function reasonsOf(trace: readonly TraceRow[], setting: TraceSetting): Re
       const handler = { trigger: context.triggerOf(row), disk: disks.of(node), isLoss, ...lookAhead(trace, at) };
       // A protocol that borrows the picture can have messages and writes of another shape.
       const reason = explainers.map((explain) => attempt(() => explain(row, handler))).find(Boolean);
-      if (reason !== undefined && !isRepeated(node, reason)) reasons.set(row, asPrintable(reason));
+      if (reason !== undefined && isRepeated(node, reason)) onRepeat?.(row);
+      else if (reason !== undefined) reasons.set(row, asPrintable(reason));
     }
     disks.follow(row);
   }

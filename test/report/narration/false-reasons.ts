@@ -490,6 +490,7 @@ const primaryBackup: readonly ReasonClaim[] = [
   [/^it starts view (\d+) without a primary$/, ({ row: { value } }) => value.primary === null && [value.number]],
   [/^(\S+) reports view (\d+), in which it may no longer be the primary$/, (d) => [d.trigger.from, d.after.view]],
   [/^it has seen view (\d+), in which it may no longer be the primary$/, (d) => [d.after.view]],
+  [/^a ping has arrived$/, ({ trigger, row }) => trigger.message.type === 'Ping' && trigger.from === row.trusted],
   [/^it suspects (.+)$/, (d, names) => names.split(', ').every((name) => d.after.suspected.includes(name))],
   [/^(\S+) reports that it is stopping$/, ({ trigger }) => trigger.message.leaving === true && [trigger.from]],
   [

@@ -170,7 +170,7 @@ export const stepHeadlines: readonly Claim[] = [
 
 export const stepNotes: readonly Claim[] = [
   [/^it took (.+)$/, ({ facts, at, row }, time) => isDuration(time, row.timeUs - facts.upTo(at, 'invoke')[0]!.timeUs)],
-  [/^they are (.+)$/, (p, names) => responders(p).join(', ') === names],
+  [/^the voters are (.+)$/, (p, names) => responders(p).join(', ') === names],
   [
     /^it needs promises from (\d+) of (\d+)$/,
     (p, some, all) => quorumOf(p, 1) === Number(some) && acceptorsOf(p) === Number(all),
@@ -186,7 +186,7 @@ export const stepNotes: readonly Claim[] = [
   ],
   [/^(\S+) voted (\S+)$/, ({ row }, node, vote) => row.from === node && messageOf(row).vote === vote],
   [
-    /^appended by (.+)$/,
+    /^it has been appended by (.+)$/,
     ({ facts, at, row, text }, names) => {
       const index = Number(/entry (\d+)/.exec(text)![1]);
       return names.split(', ').every((node) => facts.entry(at, node, index) === facts.entry(at, row.node, index));

@@ -3,7 +3,7 @@ import { columnsOf, print } from '../../../cli-kit/terminal.js';
 import { entryOf } from '../../../collections/maps.js';
 import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { Painter } from '../../../report/painter.js';
-import { paragraph } from '../../../report/terminal/text.js';
+import { paragraph, wrap } from '../../../report/terminal/text.js';
 import type { Block } from '../blocks.js';
 import { examine } from '../examine.js';
 import { type Exercise, type Lesson, type Option, type Puzzle, type Step, solved } from '../lesson.js';
@@ -66,14 +66,22 @@ class Teacher {
     const { title, before, question, exercise, puzzle, after, run } = step;
     print(`${this.painter.accent(`${number}/${this.lesson.steps.length}`)}  ${this.painter.bold(title)}\n\n`);
     const change = run === null ? null : this.lesson.runs[run]!.change;
-    if (change !== null && exercise === null)
-      print(`${this.painter.dim(`  The same run, with  ${change.split('\n').join('\n                      ')}`)}\n\n`);
+    if (change !== null && exercise === null) this.showChange(change);
     if (question !== null) this.list(this.runOf(run!).stateAt(before));
     this.say(before);
     if (question !== null) await this.question(step, question);
     if (exercise !== null) await this.exercise(exercise);
     if (puzzle !== null) await this.puzzle(puzzle, this.lesson.runs[run!]!.text);
     this.say(after);
+  }
+
+  private showChange(change: string): void {
+    const removal = /\bnull\b/.test(change) ? ' (null removes a setting)' : '';
+    const lines = [
+      `The same scenario, with these settings${removal}:`,
+      ...change.split('\n').map((line) => `  ${line}`),
+    ];
+    this.list(lines.map((line) => this.painter.dim(line)));
   }
 
   private say(blocks: readonly Block[]): void {
@@ -103,13 +111,14 @@ class Teacher {
     const right = options.findIndex(({ isRight }) => isRight);
     print('');
     const { good, bad } = this.painter;
-    const verdict =
-      choice - 1 === right ? good('✔ Correct') : `${bad(`✖ You chose ${choice}.`)} The correct answer is ${right + 1}`;
-    print(`  ${verdict}: ${terminalText(options[right]!.parts)}\n\n`);
+    const isRight = choice - 1 === right;
+    const verdict = isRight ? '✔ Correct' : `✖ You chose ${choice}. The correct answer is ${right + 1}`;
+    const lines = wrap(`${verdict}: ${terminalText(options[right]!.parts)}`, this.columns - 2);
+    this.list(lines.map((line) => (isRight ? good(line) : bad(line))));
     this.say(options[choice - 1]!.feedback);
     const run = this.runOf(step.run!);
     this.list(run.eventsIn(step.after));
-    this.list(run.changedLogs(step.before, step.after));
+    this.list(run.changedLogs(step.after));
   }
 
   private runOf(index: number): RunText {
@@ -140,8 +149,12 @@ class Teacher {
         continue;
       }
       if (typed !== '?' && typed !== 'undo') this.list(effectLines(scenario, attempt, next, this.columns - 2));
+      const known = new Set(typed === '?' ? [] : attempt.violations.map(({ property }) => property));
+      const violations = next.violations.filter(({ property }) => !known.has(property));
       [commands, attempt] = [wanted, next];
-      this.list(attempt.violations.flatMap(({ property, message }) => wrapped(`✖ ${property}: ${message}`)));
+      this.list(
+        violations.flatMap(({ property, message }) => wrapped(`The property ${property} is violated: ${message}`)),
+      );
       this.list(
         attempt.isSolved
           ? [good(`✔ Solved in ${commands.length} commands.`)]
@@ -155,7 +168,7 @@ class Teacher {
     const { head, value: given, answers } = exercise;
     const [answer = null] = answers;
     const name = head.trim();
-    const task = `Enter a value to replace ${given} so that the scenario passes. Type ? to see a solution, or q to quit.`;
+    const task = `Enter a value to replace ${given} in the line marked "# ?", so that the scenario passes. Type ? to see a solution, or q to quit.`;
     print(`${exercise.text.replace(/^/gm, '    ')}\n\n${paragraph(task, this.columns, 2)}\n\n`);
     for (;;) {
       const value = await this.ask(`  ${name} `);

@@ -34,7 +34,8 @@ export class ViewServiceReasons {
         return;
       case 'trust':
         this.suspected.delete(event.trusted);
-        return;
+        if (labelOf(trigger) !== 'deliver Ping' || trigger!.from !== event.trusted) return;
+        return step('trust', `trusts ${event.trusted} again`, 'a ping has arrived');
       case 'suspect':
         this.suspected.add(event.suspect);
         return step('suspicion', `suspects ${event.suspect}`, this.whySuspected(event, trigger));
