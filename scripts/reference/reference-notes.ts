@@ -28,13 +28,27 @@ export const VALUE_NOTES: readonly string[] = [
   'A distribution is a range, or one of these maps:',
 ];
 
+/** The text after the table of a section, by the section's path. */
+export const SECTION_NOTES: Readonly<Record<string, string>> = {
+  run: [
+    'The default phases grow if a scenario does not fit into them:',
+    '',
+    '- If a fault would be cut short, the 10 s are counted from the end of the last fault. With `at: 2s, for: 60s`, the fault phase lasts 72 s. ' +
+      'A repeated fault fires at least twice, and a deployment to `all` or to a list reaches its last node.',
+    '- The timeouts may be too long for a failover or a detection after a fault, or for an election in the fault phase. Most protocols then get ' +
+      'six timeouts for the fault phase, and three to settle. A crash of the leader with `electionTimeout: 5..10s` gives phases of 60 s and 30 s. ' +
+      'A failure detector settles for twice as long, because it must also stay right after its deadline.',
+    '- The settle phase covers every deadline that you set for it.',
+  ].join('\n'),
+};
+
 /** The reference sections on fault timing and targets. */
 export const TARGET_NOTES: readonly string[] = [
   '[When faults meet](combined-faults.md) has the rules for faults that overlap, or that start or end at the same instant.',
   '### Targets',
   [
     '- A node (`n2`). The network faults `partition`, `isolate`, `block` and `link` also accept a client (`c1`).',
-    '- A [fixed or held role](../start/concepts.md#roles). For `leader`, `primary` and `coordinator`, the fault selects the live node in that role with the highest term, ballot or epoch. For other roles, the fault selects ' +
+    '- A [role or state](../start/concepts.md#roles). For `leader`, `primary` and `coordinator`, the fault selects the live node in that role with the highest term, ballot or epoch. For other roles, the fault selects ' +
       'a random node that has the role. If no node holds the role, the fault waits until one does, and further starts of its entry are skipped meanwhile.',
     '- A selector: `any` (one random live node), `{ any: 2 }`, `{ any: 2, of: follower }`, `{ all: follower }`, `all`, `minority` ' +
       '(⌊(n−1)/2⌋ random nodes) or `majority` (⌊n/2⌋+1 random nodes). These selectors choose among replicas and participants, and leave out a coordinator or view service. A paused node is not live.',

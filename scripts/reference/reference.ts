@@ -23,6 +23,7 @@ import {
   NAMED_NEMESIS_NOTES,
   NEMESIS_NOTES,
   OPENING_NOTES,
+  SECTION_NOTES,
   TARGET_NOTES,
   TRIGGER_NOTES,
   VALUE_NOTES,
@@ -31,6 +32,7 @@ import {
 
 /** Generates the scenario reference page, in Markdown, from the validator's field tables. */
 export function scenarioReference(registry: Registry): string {
+  const { clients, ...otherFields } = SCENARIO_FIELDS;
   return [
     ...OPENING_NOTES,
     ...VALUE_NOTES,
@@ -44,7 +46,7 @@ export function scenarioReference(registry: Registry): string {
     '## Top-level fields',
     fieldTable(SCENARIO_FIELDS),
     '[Program fields](programs.md) lists the fields of `protocol` for programs, systems and presets.',
-    ...sections(SCENARIO_FIELDS),
+    ...sections(otherFields),
     '## Faults',
     'Each entry of `faults` has one timing (`at` or `when`) and one fault verb. Modifiers go at the same level as the verb. An instantaneous fault does not accept `for`.',
     fieldTable(TIMING_FIELDS),
@@ -88,6 +90,8 @@ export function scenarioReference(registry: Registry): string {
       ['Mark', 'Reached when'],
       Object.entries(worldMarks).map(([name, about]) => [`\`${name}\``, about]),
     ),
+    '## Client fields',
+    ...sections({ clients }),
     '## Workloads',
     table(
       ['Workload', 'Meaning', 'Operations'],
@@ -115,7 +119,13 @@ function sections(fields: Shapes, parent = ''): readonly string[] {
     if (shape.kind !== 'section' && shape.kind !== 'list') return [];
     const path = `${parent}${name}`;
     const short = shape.kind === 'section' && shape.shorthand ? `A scalar value sets \`${shape.shorthand}\`.` : '';
-    return [`### \`${path}\``, short, fieldTable(shape.fields, fields), ...sections(shape.fields, `${path}.`)];
+    return [
+      `### \`${path}\``,
+      short,
+      fieldTable(shape.fields, fields),
+      SECTION_NOTES[path] ?? '',
+      ...sections(shape.fields, `${path}.`),
+    ];
   });
 }
 

@@ -99,8 +99,8 @@ describe('a project with the tarball and the pinned packages of examples/', () =
     expect(code, output).toBe(0);
   });
 
-  it('runs the test of docs/ci/library.md with node:test', () => {
-    expect(read('docs/ci/library.md')).toContain(read('examples/shop/shop.test.js'));
+  it('runs the test of docs/real-software/async.md with node:test', () => {
+    expect(read('docs/real-software/async.md')).toContain(read('examples/shop/shop.test.js'));
     const { code, output } = node('--test', 'shop/shop.test.js');
     expect(code, output).toBe(0);
   });

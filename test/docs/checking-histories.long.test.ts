@@ -9,7 +9,6 @@ import { root, temporaryDirectory } from '../cli/binary.js';
 import { layOut, names, page, rows, section, withRealOutput } from './excerpts.js';
 
 const text = page('scenarios/checking-histories.md');
-const reference = page('reference/histories.md');
 
 /** To refresh the output: vitest run test/docs -u */
 it('shows what its commands print', async () => {
@@ -21,8 +20,8 @@ it('shows what its commands print', async () => {
 });
 
 it('states every condition as the code does, and the models that it applies to', () => {
-  const listed = rows(section(reference, 'Conditions'));
-  expect(names(section(reference, 'Conditions'))).toEqual(['linearizable', ...conditions.map(({ name }) => name)]);
+  const listed = rows(section(text, 'Conditions'));
+  expect(names(section(text, 'Conditions'))).toEqual(['linearizable', ...conditions.map(({ name }) => name)]);
   for (const { name, about, refusal, model: ownModel } of conditions) {
     const meant = (ownModel ? [ownModel] : models).filter((model) => refusal(model) === null).map(({ name }) => name);
     const [, states, applies] = listed.find(([first]) => first === name)!;
@@ -32,16 +31,16 @@ it('states every condition as the code does, and the models that it applies to',
 });
 
 it('names every model', () => {
-  const named = section(reference, 'Models');
+  const named = section(text, 'Models');
   expect(models.filter(({ name }) => !named.includes(`\`${name}\``))).toEqual([]);
 });
 
-it('quotes the output of its example program', () => {
-  const directory = temporaryDirectory();
-  layOut(text, directory);
+it.each(['linearizability.mjs', 'transactions.mjs'])('examples/histories/%s prints what its comment says', (name) => {
   const library = pathToFileURL(join(root, 'dist', 'index.js')).href;
-  const program = readFileSync(join(directory, 'check.js'), 'utf8').replace("'splitbrain'", `'${library}'`);
+  const program = readFileSync(join(root, 'examples', 'histories', name), 'utf8').replace(
+    "'splitbrain'",
+    `'${library}'`,
+  );
   const { stdout } = spawnSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' });
-  const said = /^This program prints `([^`]*)`/m.exec(section(text, 'From a program'))![1];
-  expect(said).toBe(stdout.trim());
+  expect(program).toContain(`// Prints \`${stdout.trim()}\``);
 });

@@ -25,13 +25,17 @@ describe.each([...pages, '../README.md', '../CONTRIBUTING.md', '../SECURITY.md',
   },
 );
 
-describe('word limit', () => {
-  /** Counts as `wc -w` does. */
-  const words = (path: string) => page(path).match(/\S+/g)!.length;
+/** To make room for a new topic, give another one a single home, or move its internals to the code. */
+const WRITTEN_WORDS_AT_MOST = 76_000;
+const GENERATED_PAGES = ['library', 'programs', 'scenario', 'system-calls'].map((name) => `reference/${name}.md`);
+const GENERATED_BLOCK = /^<!-- ([\w-]+) -->\n.*?^<!-- \/\1 -->$/gms;
 
-  it('no page outside reference/ has more than 3,000 words', () => {
-    expect(pages.filter((path) => !path.startsWith('reference/') && words(path) > 3_000)).toEqual([]);
-  });
+it('the written words of the manual stay within their total', () => {
+  const written = pages
+    .filter((path) => !path.startsWith('internals/') && !GENERATED_PAGES.includes(path))
+    .map((path) => page(path).replace(GENERATED_BLOCK, ''));
+  const words = written.join('\n').match(/\S+/g)!;
+  expect(words.length).toBeLessThanOrEqual(WRITTEN_WORDS_AT_MOST);
 });
 
 /** A page that needs an installed package or other programs has a separate test file, which runs its commands. */
@@ -102,7 +106,7 @@ describe.each(protocolPages)('docs/protocols/%s.md', (name, protocol) => {
   });
 
   it('has every generated block', () => {
-    const closed = [...text.matchAll(/^<!-- ([\w-]+) -->\n.*?^<!-- \/\1 -->$/gms)].map(([, block]) => block);
+    const closed = [...text.matchAll(GENERATED_BLOCK)].map(([, block]) => block);
     expect(closed).toEqual(Object.keys(protocolBlocks(protocol)));
   });
 });

@@ -185,8 +185,8 @@ function namesOf(protocol: ProtocolDefinition): string {
   const names: Readonly<Record<string, readonly string[]>> = {
     'Default size': [countedRole === undefined ? `nodes: ${nodes}` : `nodes: { ${counts.join(', ')} }`],
     Workloads: protocol.workloads,
-    'Fixed roles': Object.keys(roles),
-    'Held roles': heldRoles,
+    Roles: Object.keys(roles),
+    States: heldRoles,
     Messages: Object.keys(protocol.receives),
     Timers: Object.keys(protocol.timers),
     'Persistent state': protocol.disk,
