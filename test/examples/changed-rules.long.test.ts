@@ -11,15 +11,25 @@ const text = page('teaching/changing-a-rule.md');
 // `test/docs/docs.long.test.ts` runs the changed protocols.
 it.each([
   ['Raft', 'raft'],
-  ['Paxos', 'paxos'],
-  ['Multi-Paxos', 'multi-paxos'],
   ['Two-phase commit', 'two-phase-commit'],
-  ['Three-phase commit', 'three-phase-commit'],
-  ['Primary-backup', 'primary-backup'],
-  ['The heartbeat detector', 'heartbeat'],
 ])('the example under "%s" passes with the built-in protocol', (heading, protocol) => {
   const [, yaml] = /^```yaml\n(.*?)^```$/ms.exec(section(text, heading))!;
   const [scenario] = scenariosOf(yaml!.replace(/\.\/[\w-]+\.mjs/, protocol));
+  expect(runSeed(scenario!, 1).result.verdict).toBe('pass');
+});
+
+it.each([
+  ['broken-promise', 'paxos', 'n2 votes for X in ballot (1, n1) this breaks the rule'],
+  ['no-adoption', 'multi-paxos', 'n3 proposes no-op in slot 1 this breaks the rule'],
+  ['own-state', 'three-phase-commit', 'ac1-agreement'],
+  ['hasty', 'primary-backup', '0 of its backups (n2, n3) acknowledged it'],
+  ['no-margin', 'heartbeat', 'a false positive'],
+])('the example %s fails, but passes with the built-in %s', (name, protocol, sentence) => {
+  const file = `examples/changed-rules/${name}.yaml`;
+  const { code, stdout } = splitbrain(['replay', file, '--summary']);
+  expect(code).toBe(1);
+  expect(stdout.replace(/\s+/g, ' ')).toContain(sentence);
+  const [scenario] = scenariosOf(readFileSync(file, 'utf8').replace(`./${name}.mjs`, protocol));
   expect(runSeed(scenario!, 1).result.verdict).toBe('pass');
 });
 

@@ -28,7 +28,9 @@ export function sentencesOf(scenario: Scenario, trace: readonly TraceRow[]): (li
     const position = trace.indexOf(row) + 1;
     const simultaneous = decisions.filter(({ timeUs, nodes }) => timeUs === row.timeUs && nodes[0] === row.node);
     // A node usually writes first, and then reports its decision.
-    return simultaneous.find((caption) => caption.row > position) ?? simultaneous.at(-1);
+    return (
+      simultaneous.find((caption) => caption.row > position) ?? simultaneous.findLast(({ kind }) => kind === 'step')
+    );
   };
   const appended = ({ kind, node, name, index, entry }: TraceRow) => {
     if (kind !== 'append' || name !== scenario.protocol.replicatedLog) return undefined;
