@@ -15,6 +15,12 @@ function series(before: number[], after: number[], fields: Partial<Series> = {})
 const compared = (values: Series, tests = 1) => compareMetric(values, { tests, tolerance: 0.1, replayOf: String });
 
 describe('the comparison of a metric', () => {
+  it('never says that a fraction may have grown by more than 100 %', () => {
+    const { change } = compared(series(Array(15).fill(0), [0, ...Array(14).fill(1)], { unit: 'share' }));
+    expect(change.high).toBe(1);
+    expect(change.low).toBeLessThan(change.estimate);
+  });
+
   it.each<[number, number, Partial<Series>, string]>([
     [100, 100, {}, 'unchanged'],
     [100, 99, {}, 'better'],

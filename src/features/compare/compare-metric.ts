@@ -40,7 +40,14 @@ export function compareMetric(series: Series, plan: MetricPlan): MetricCompariso
   const relative = (value: number) => (isGeometric ? Math.expm1(value) : value / (Math.abs(base) || 1));
   const difference = (isPaired ? pairedDifference : unpairedDifference)(scaledBefore, scaledAfter);
   const { low, high } = intervalOf(difference, ALPHA / Math.max(1, tests));
-  const change = { estimate: relative(difference.estimate), low: relative(low), high: relative(high) };
+  // The interval is symmetric, but two fractions cannot differ by more than 100 %.
+  const isFraction = unit === 'share' && [...before, ...after].every((value) => value >= 0 && value <= 1);
+  const possible = (end: number) => (isFraction ? Math.min(1, Math.max(-1, end)) : end);
+  const change = {
+    estimate: relative(difference.estimate),
+    low: relative(possible(low)),
+    high: relative(possible(high)),
+  };
   const pValue = Math.min(1, pValueOf(difference) * Math.max(1, tests));
   const worsening = moreIsBetter ? -change.estimate : change.estimate;
   // For a success rate, the tolerance applies to the error rate. Otherwise, a drop from 100% to 91% would be within a
