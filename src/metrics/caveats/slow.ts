@@ -14,11 +14,17 @@ export interface SlowPeriod extends Period {
   readonly isThroughout: boolean;
 }
 
-/** A few late operations are chance. */
+/** Under a light load, the only two writes during a fault may both be late by chance. */
 const FEWEST_LATE = 3;
+
+/** Under a heavy load, three late writes among many are only the tail of the latency. */
 const LEAST_LATE_FRACTION = 0.2;
-/** Late operations must be this many times more frequent than outside faults, and the period this many times longer than one wait. */
-const CLEAR_FACTOR = 2;
+
+/** If a lossy network always delays a third of the writes, a fault is to blame only if it delays two thirds. */
+const ABOVE_USUAL_FACTOR = 2;
+
+/** Three clients that wait for one failover are all late. A slow period is at least this many times one wait. */
+const FEWEST_WAITS = 2;
 
 /** Writes and reads are examined separately, because a replica may answer reads while no write succeeds. */
 interface OperationClass {
@@ -60,8 +66,7 @@ function slowPeriodIn(
     const invoked = invokedIn(window, operations);
     const late = invoked.filter(isLate);
     const fraction = late.length / invoked.length;
-    const isSlow =
-      late.length >= FEWEST_LATE && fraction >= Math.max(LEAST_LATE_FRACTION, CLEAR_FACTOR * usualLateFraction);
+    const isSlow = areOftenLate(late.length, fraction, usualLateFraction);
     return { late, fraction, isSlow, silenceUs: longestSilence(invoked, answersUs, service) };
   });
   const slow = parts.filter(({ isSlow }) => isSlow);
@@ -70,15 +75,28 @@ function slowPeriodIn(
   const fromUs = late.reduce((first, { invokedUs }) => Math.min(first, invokedUs), service.endUs);
   const untilUs = late.reduce((last, { endedUs }) => Math.max(last, endedUs ?? service.endUs), 0);
   const silenceUs = Math.max(...parts.map((part) => part.silenceUs));
-  const meanLatencyUs = late.reduce((sum, each) => sum + latencyOf(each, service), 0) / late.length;
-  // Otherwise the late operations have all waited for the end of one outage.
-  if (untilUs - fromUs < CLEAR_FACTOR * Math.max(silenceUs, meanLatencyUs)) return null;
+  if (isSingleWait({ fromUs, untilUs }, late, silenceUs, service)) return null;
   return {
     fromUs,
     untilUs,
     silenceUs,
     isThroughout: slow.some(({ fraction }) => fraction > 1 / 2),
   };
+}
+
+function areOftenLate(count: number, fraction: number, usualFraction: number): boolean {
+  return count >= FEWEST_LATE && fraction >= LEAST_LATE_FRACTION && fraction >= ABOVE_USUAL_FACTOR * usualFraction;
+}
+
+/** Whether the late operations have all waited for the end of one outage. */
+function isSingleWait(
+  period: Period,
+  late: readonly ClientOperation[],
+  silenceUs: Microseconds,
+  service: Service,
+): boolean {
+  const meanLatencyUs = late.reduce((sum, each) => sum + latencyOf(each, service), 0) / late.length;
+  return lengthOf(period) < FEWEST_WAITS * Math.max(silenceUs, meanLatencyUs);
 }
 
 /** An operation without an answer waits until another one of its class gets one. */

@@ -8,10 +8,14 @@ import { merged, overlapping, type Period } from '../timeline/periods.js';
 import type { Caveat } from './caveat.js';
 import { invokedIn } from './slow.js';
 
-/** Fewer operations may fail by chance. */
+/** If a fault ends just after the bound, the few operations in between may all fail by chance. */
 const FEWEST_OPERATIONS = 10;
-/** Failures must be this many times more frequent than without faults, because contention causes some too. */
-const CLEAR_FACTOR = 2;
+
+/** If one of two clients is cut off, half of the operations fail although the service is back. */
+const TOLERATED_FRACTION = 1 / 2;
+
+/** If contention always aborts a third of the transactions, a fault is to blame only above two thirds. */
+const ABOVE_USUAL_FACTOR = 2;
 
 type Check = (incident: Incident, boundUs: Microseconds) => readonly Caveat[];
 
@@ -37,7 +41,7 @@ function checkOf(operations: readonly ClientOperation[], run: MeasuredRun): Chec
     (each) => each.invokedUs >= disturbances.measuredFromUs && met(faulty, each).length === 0,
   );
   const usualFraction = calm.filter(hasFailed).length / Math.max(1, calm.length);
-  const toleratedFraction = Math.max(1 / 2, CLEAR_FACTOR * usualFraction);
+  const toleratedFraction = Math.max(TOLERATED_FRACTION, ABOVE_USUAL_FACTOR * usualFraction);
   const recoveries = incidents.map(({ recovery }) => recovery);
 
   return ({ faults, mainFault, recovery }, boundUs) => {

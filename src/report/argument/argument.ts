@@ -1,5 +1,6 @@
 // The counterexample of the default report is the argument that a person would make. It begins with the events that the
 // violation names, and adds what explains them, in the order of `explainingPoints`, until the screen is full.
+// test/report/argument/limits.test.ts has a trace for each constant.
 
 import { stopsNodes } from '../../faults/traits.js';
 import type { FaultEpisode, TraceRow } from '../../runner/result.js';
@@ -14,19 +15,46 @@ import { restartsBefore, writesBefore } from './lost-state.js';
 import { withoutRepeats } from './repeats.js';
 import { Teller } from './teller.js';
 
-/** With the header, the verdict and the commands, this many lines fill a report of 45. */
+/**
+ * A diverging log can have dozens of relevant writes. With the header, the verdict and the commands, this many lines
+ * fill a report of 45. Only the named events and missing restarts may exceed the limit.
+ */
 const LINES_AT_MOST = 20;
-/** Without a reason that names the mistake, the reader has to find it among the messages and writes. */
+
+/**
+ * If a coordinator never resends its decision, no step names the mistake. The reader has to find it among the messages
+ * and writes, and so gets more of them. The same holds for every protocol that gives no reasons.
+ */
 const LINES_WITHOUT_REASONS = 32;
-/** The needed faults before these are less important than the deciding messages. */
+
+/**
+ * A failure under a nemesis may need dozens of crashes, which would fill the screen. Only this many faults rank above
+ * the elections and the deciding messages. The others get the lines that are left.
+ */
 const LATEST_FAULTS = 3;
+
 /** The width of a row's text on a terminal of 80 columns, less the room that wrapping wastes. */
 const TEXT_COLUMNS = 46;
-/** A shorter argument is filled up with the messages and writes that lead to it. */
+
+/**
+ * If Paxos chooses two values without any fault, the named events only repeat the violation. An argument with fewer
+ * points than this is filled up with the nearest causes, such as the proposal of one of those values.
+ */
 const POINTS_AT_LEAST = { withReasons: 3, withoutReasons: 6 } as const;
-/** Causes beyond this distance explain a cause, and no longer the violation. */
+
+/**
+ * Causes beyond this distance explain a cause, and no longer the violation. If a proposer adopts the wrong value, the
+ * promises that it has received matter, but not the crash that delayed an earlier ballot.
+ */
 const FARTHEST_CAUSE = 2;
+
+/** Ten leaders may come and go between a write and its loss. The latest two show who took over from whom. */
 const LATEST_ELECTIONS = 2;
+
+/**
+ * A node that breaks one rule often makes others break further ones. Breaches rank above everything else, so without a
+ * limit they could displace the faults.
+ */
 const KINDS_OF_BREACH = 2;
 
 export function argumentOf(facts: Case): readonly SliceRow[] {
@@ -34,11 +62,9 @@ export function argumentOf(facts: Case): readonly SliceRow[] {
   const named = namedPoints(facts);
   const namedSteps = new Set(named.map(({ step }) => step));
   const causes = facts.relevant.filter((point) => !isBesideThePoint(point, facts));
-  const decisions = causes.filter(
-    (point) => point.distance <= FARTHEST_CAUSE && teller.isDecision(point) && !isRoutineVote(point, named),
-  );
+  const decisions = causes.filter((point) => isNearDecision(point, named, teller));
   const rows = new Map<Step, SliceRow>();
-  let linesLeft = facts.isStall || isToldByState(facts) ? LINES_WITHOUT_REASONS : LINES_AT_MOST;
+  let linesLeft = mostLinesFor(facts);
   const add = (point: Point): void => {
     if (rows.has(point.step)) return;
     const row = teller.tell(point, namedSteps.has(point.step));
@@ -48,11 +74,23 @@ export function argumentOf(facts: Case): readonly SliceRow[] {
   };
   const points = facts.isStall ? facts.relevant : merged([...named, ...explainingPoints(facts, named), ...decisions]);
   for (const point of points) add(point);
-  const fewest = facts.reasons.size > 0 ? POINTS_AT_LEAST.withReasons : POINTS_AT_LEAST.withoutReasons;
+  const fewest = fewestPointsFor(facts);
   for (const point of causes) if (rows.size < fewest && !isClientAtWork(point.step)) add(point);
   for (const step of missingRestarts([...rows.keys()], facts)) rows.set(step, teller.tell(pointAt(step), false));
   const told = [...rows].toSorted(([a], [b]) => a.index - b.index);
   return withoutRepeats(told.map(([step, row]) => ({ row, isNamed: namedSteps.has(step) })));
+}
+
+function mostLinesFor(facts: Case): number {
+  return facts.isStall || isToldByState(facts) ? LINES_WITHOUT_REASONS : LINES_AT_MOST;
+}
+
+function fewestPointsFor({ reasons }: Case): number {
+  return reasons.size > 0 ? POINTS_AT_LEAST.withReasons : POINTS_AT_LEAST.withoutReasons;
+}
+
+function isNearDecision(point: RelevantStep, named: readonly Point[], teller: Teller): boolean {
+  return point.distance <= FARTHEST_CAUSE && teller.isDecision(point) && !isRoutineVote(point, named);
 }
 
 /** A lane that ends with a crash must not reappear without a row for the restart. */
