@@ -54,7 +54,7 @@ export const table: Readonly<Record<string, Permissions>> = {
   compat: { directories: ['options', 'scenario'], types: ['verdicts'], packages: [] },
   runner: { directories: below('runner'), types: [], packages: [] },
   report: {
-    directories: ['verdicts', 'compat', 'plugin', 'faults', 'metrics'],
+    directories: ['verdicts', 'models', 'compat', 'plugin', 'faults', 'metrics'],
     types: below('report'),
     packages: ['cli-table3'],
   },

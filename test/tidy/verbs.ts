@@ -10,6 +10,7 @@ const observations = [
   ...['src/report/narration/', 'src/report/figures/', 'src/report/traces/sequence.ts'],
   ...[
     'src/runner/recording/trace-recorder.ts',
+    'src/models/durable-writes.ts',
     'src/scenario/sections/faults/trigger.ts',
     'src/features/hunt/generate/one-off-faults.ts',
   ],

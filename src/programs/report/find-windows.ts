@@ -1,7 +1,7 @@
 // Finds the places among a program's file operations at which a fault stopped the program or made a call fail.
 import { entryOf, groupBy } from '../../collections/maps.js';
 import { faultNamed } from '../../faults/traits.js';
-import { DISK_WRITES } from '../../report/counterexample/disk-changes.js';
+import { DISK_WRITES } from '../../models/durable-writes.js';
 import { lossesIn, pathInWords, undoneIn } from '../../report/processes/file-records.js';
 import {
   type FileOperation,

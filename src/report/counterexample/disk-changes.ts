@@ -1,9 +1,6 @@
 import type { TraceRow } from '../../runner/result.js';
 import type { KeyWrite } from '../../sim/disk/key-write.js';
 
-/** The kinds of trace rows that record a disk write. */
-export const DISK_WRITES: ReadonlySet<string> = new Set(['cell', 'map', 'append', 'truncate', 'compact']);
-
 /** A write to one variable on a disk. */
 export interface DiskChange {
   /** The program's own name for the variable, such as `votedFor`, `decisions[t1]`, `log entry 12` or `log/205`. */

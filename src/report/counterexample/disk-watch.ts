@@ -1,9 +1,10 @@
 import { appendTo } from '../../collections/maps.js';
 import { faultNamed } from '../../faults/traits.js';
+import { DurableWrites } from '../../models/durable-writes.js';
 import type { TraceRow } from '../../runner/result.js';
 import { plural } from '../../text/quantities.js';
 import { fileRecordOf, lossesIn, undoneIn } from '../processes/file-records.js';
-import { DISK_WRITES, keyChangeOf } from './disk-changes.js';
+import { keyChangeOf } from './disk-changes.js';
 import type { Notation } from './notation.js';
 import { valueInWords } from './states.js';
 
@@ -17,10 +18,10 @@ const MOST_FILES = 6;
 
 /**
  * Tracks the disks of a recorded run: which writes are not yet durable, which writes are lost in a crash, and which
- * data is present after a restart. A sync makes writes durable in the order in which they were made.
+ * data is present after a restart.
  */
 export class DiskWatch {
-  private readonly pending = new Map<string, TraceRow[]>();
+  private writes = new DurableWrites();
   private readonly durable = new Map<string, Map<string, unknown>>();
   /** True if the trace contains disk syncs. In a trace without syncs, every write is durable immediately. */
   private readonly syncs: boolean;
@@ -41,7 +42,7 @@ export class DiskWatch {
     this.syncs = rows.some(({ kind }) => kind === 'durable');
     // Each write is annotated with whether a later crash loses it, so the whole trace must be scanned first.
     for (const row of rows) this.follow(row);
-    this.pending.clear();
+    this.writes = new DurableWrites();
     this.durable.clear();
     this.altered.clear();
   }
@@ -52,10 +53,10 @@ export class DiskWatch {
       for (const node of row.nodes as readonly string[]) this.altered.add(node);
     }
     if (row.node === null) return null;
-    if (DISK_WRITES.has(row.kind)) this.write(row.node, row);
-    else if (row.kind === 'durable') this.sync(row.node, Number(row.writes));
-    else if (row.kind === 'crash') return this.describeCrash(row.node, row);
-    else if (row.kind === 'restart') return this.found(row.node);
+    if (row.kind === 'crash') return this.describeCrash(row.node, row);
+    if (row.kind === 'restart') return this.found(row.node);
+    const durable = this.syncs ? this.writes.onEvent(row).durable : [row];
+    for (const write of durable) this.settle(row.node, write);
     return null;
   }
 
@@ -64,23 +65,10 @@ export class DiskWatch {
    * later crash loses that write.
    */
   doomed(node: string, timeUs: number): string | null {
-    const last = this.pendingOf(node).findLast(
-      (row) => row.kind === 'cell' && row.timeUs === timeUs && this.lost.has(row),
-    );
+    const last = this.writes
+      .unsyncedOf(node)
+      .findLast((row) => row.kind === 'cell' && row.timeUs === timeUs && this.lost.has(row));
     return last === undefined ? null : `${describe([last], this.format)}, not yet durable`;
-  }
-
-  private write(node: string, row: TraceRow): void {
-    const pending = this.pending.get(node);
-    if (!this.syncs) this.settle(node, row);
-    else if (pending === undefined) this.pending.set(node, [row]);
-    else pending.push(row);
-  }
-
-  private sync(node: string, count: number): void {
-    const pending = this.pendingOf(node);
-    for (const row of pending.slice(0, count)) this.settle(node, row);
-    this.pending.set(node, pending.slice(count));
   }
 
   private settle(node: string, row: TraceRow): void {
@@ -90,12 +78,7 @@ export class DiskWatch {
   }
 
   private describeCrash(node: string, row: TraceRow): DiskNote | null {
-    const undone = undoneIn(row);
-    this.pending.set(
-      node,
-      this.pendingOf(node).filter(({ name, entry }) => fileRecordOf(name, entry) === null),
-    );
-    const writes = this.crash(node, Number(row.lostWrites ?? 0) - undone.length);
+    const writes = this.writesLostIn(node, row);
     const files = lossesIn(row);
     const shown =
       files.length > MOST_FILES ? [...files.slice(0, MOST_FILES), `${files.length - MOST_FILES} more`] : files;
@@ -107,13 +90,15 @@ export class DiskWatch {
    * Returns the writes that were lost in a crash. Returns null for a torn write, because the trace then records only
    * the number of lost writes.
    */
-  private crash(node: string, lost: number): readonly TraceRow[] | null {
-    const pending = this.pendingOf(node);
-    this.pending.set(node, []);
-    for (const row of pending.slice(0, Math.max(0, pending.length - lost))) this.settle(node, row);
-    if (lost === 0 || pending.length !== lost) return null;
-    for (const row of pending) this.lost.add(row);
-    return pending;
+  private writesLostIn(node: string, crash: TraceRow): readonly TraceRow[] | null {
+    // The crash itself lists the changes to files that it undoes.
+    this.writes.forget(node, ({ name, entry }) => fileRecordOf(name, entry) !== null);
+    const lostWrites = Number(crash.lostWrites ?? 0) - undoneIn(crash).length;
+    const { durable, lost } = this.writes.onEvent({ ...crash, lostWrites });
+    for (const write of durable) this.settle(node, write);
+    if (lostWrites === 0 || durable.length + lost.length !== lostWrites) return null;
+    for (const write of lost) this.lost.add(write);
+    return lost;
   }
 
   private found(node: string): DiskNote | null {
@@ -121,10 +106,6 @@ export class DiskWatch {
     const cells = [...(this.durable.get(node) ?? [])].slice(0, 4);
     if (cells.length === 0) return null;
     return (format) => `on disk: ${cells.map(([name, value]) => `${name} ${format(value)}`).join(', ')}`;
-  }
-
-  private pendingOf(node: string): readonly TraceRow[] {
-    return this.pending.get(node) ?? [];
   }
 }
 

@@ -1,5 +1,6 @@
+import { DISK_WRITES } from '../../models/durable-writes.js';
 import type { TraceRow } from '../../runner/result.js';
-import { changeOf, DISK_WRITES } from '../counterexample/disk-changes.js';
+import { changeOf } from '../counterexample/disk-changes.js';
 import { valueInWords } from '../counterexample/states.js';
 import { endingOf } from '../faults-in-words.js';
 import { fileRecordOf, undoneIn } from '../processes/file-records.js';

@@ -1,7 +1,7 @@
 import { appendTo } from '../../collections/maps.js';
+import { DISK_WRITES } from '../../models/durable-writes.js';
 import type { TraceRow } from '../../runner/result.js';
 import type { DescribedRow } from '../counterexample/counterexample.js';
-import { DISK_WRITES } from '../counterexample/disk-changes.js';
 import { messageTypeOf, type Step, triggerOf } from './step.js';
 
 interface Passed {

@@ -1,11 +1,11 @@
 import { entryOf } from '../../collections/maps.js';
 import { faultNamed } from '../../faults/traits.js';
+import { DISK_WRITES } from '../../models/durable-writes.js';
 import type { Handler, Reason } from '../../protocols/kit/narration/reasons.js';
 import type { TraceRow } from '../../runner/result.js';
 import { printable } from '../../text/display.js';
 import { span } from '../../text/quantities.js';
 import { attempt } from '../counterexample/attempt.js';
-import { DISK_WRITES } from '../counterexample/disk-changes.js';
 import type { Tone } from '../counterexample/timeline.js';
 import { startsHandler, TraceContext } from '../counterexample/trace-context.js';
 import { narratorContextOf, type TraceSetting } from '../traces/trace-setting.js';

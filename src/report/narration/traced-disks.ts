@@ -1,7 +1,7 @@
 import { entryOf } from '../../collections/maps.js';
+import { DISK_WRITES } from '../../models/durable-writes.js';
 import type { TracedDisk } from '../../protocols/kit/narration/reasons.js';
 import type { TraceRow } from '../../runner/result.js';
-import { DISK_WRITES } from '../counterexample/disk-changes.js';
 import { ReplacedDisks, replacesDisks } from '../counterexample/replaced-disks.js';
 import type { TraceSetting } from '../traces/trace-setting.js';
 

@@ -10,10 +10,10 @@ import type { MetricExpectation, Scenario } from '../../scenario/scenario.js';
 import { type Bound, duration, figure } from '../../text/quantities.js';
 import { asRange } from '../../text/written-durations.js';
 import type { FactKind } from '../../verdicts/table.js';
-import { judged } from '../checks/expectations.js';
 import { isFixed, shiftedMetrics, startOf } from '../experiments/shift.js';
 import type { RunResult, ShiftedRun } from '../run-result.js';
 import type { Fact } from '../verdict/facts.js';
+import { boundsBrokenBy } from './caveats/met-bounds.js';
 import type { Evidence } from './evidence.js';
 import { seedCount } from './wording.js';
 
@@ -168,16 +168,6 @@ function isOnEverySample({ stat }: MetricExpectation): boolean {
 
 /** If this many reruns are worse than every seed, chance is an unlikely explanation. */
 const MANY_RERUNS = 3;
-
-/** Returns the bounds that the sweep meets, and that other samples miss because they are worse. */
-function boundsBrokenBy(other: SampleCounts, name: string, { scenario, evidence }: Totals) {
-  const { unit, moreIsBetter } = metricNamed(name, evidence.metrics);
-  const own = evidence.samples.of(name);
-  return scenario.expect.metrics.filter((bound) => {
-    if (bound.metric !== name || own.count === 0 || !judged(bound, own, unit).isMet) return false;
-    return judged(bound, other, unit)[moreIsBetter ? 'tooLow' : 'tooHigh'];
-  });
-}
 
 function timeRange(fromUs: number, widthUs: number): string {
   const rounded = (timeUs: number) => Math.round(timeUs / 1000) * 1000;

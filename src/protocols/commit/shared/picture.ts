@@ -1,7 +1,7 @@
 import { entryOf } from '../../../collections/maps.js';
+import { DurableWrites } from '../../../models/durable-writes.js';
 import { plural } from '../../../text/quantities.js';
 import { transactionName } from '../../../text/transaction-name.js';
-import { DurableWrites } from '../../kit/durable-writes.js';
 import type {
   ClusterPainter,
   ClusterPicture,

@@ -1,6 +1,6 @@
+import { DurableWrites } from '../../../models/durable-writes.js';
 import { isEqual } from '../../../sim/plain-data.js';
 import { plural } from '../../../text/quantities.js';
-import { DurableWrites } from '../../kit/durable-writes.js';
 import type {
   ClusterPainter,
   ClusterPicture,

@@ -1,6 +1,6 @@
 import { entryOf } from '../../../collections/maps.js';
 import type { Request } from '../../../models/client.js';
-import { DurableWrites } from '../../kit/durable-writes.js';
+import { DurableWrites } from '../../../models/durable-writes.js';
 import type {
   ClusterPicture,
   PictureContext,

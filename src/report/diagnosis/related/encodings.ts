@@ -1,6 +1,8 @@
 // A report may say that a server lacks a value only if the value would have been visible in the server's data.
+
+import { DISK_WRITES } from '../../../models/durable-writes.js';
 import type { TraceRow } from '../../../runner/result.js';
-import { changeOf, DISK_WRITES } from '../../counterexample/disk-changes.js';
+import { changeOf } from '../../counterexample/disk-changes.js';
 import { fileRecordOf } from '../../processes/file-records.js';
 import { isControlSegment } from '../../processes/segments.js';
 import { holds, holdsInMessage, type Sought } from '../holds.js';
