@@ -15,11 +15,12 @@ import type { SealedResult } from './phases/seal.js';
 import { continueStartUp } from './phases/start-up.js';
 import type { RunOptions } from './run-options.js';
 import type { Script } from './steps/script.js';
+import { EVENTS_A_TURN, type Interruptible } from './turns.js';
 import { workSoFar } from './work.js';
 
 /**
  * The state that the phases of one seed share; `run.ts` has their order. A phase calls the protocol's code only through
- * `advance`, `intervene` or `guarded`, which turn an exception into a violation and do nothing after one.
+ * the methods of this class, which turn an exception into a violation and do nothing after one.
  */
 export class LiveRun implements ObservedRun {
   readonly scenario: Scenario;
@@ -30,7 +31,7 @@ export class LiveRun implements ObservedRun {
   readonly faults: Injector;
   readonly episodes: Injector['episodes'];
   readonly contacts: Contacts;
-  /** The end of the settle phase. */
+  /** The end of the settle phase. `finish` sets the clock to this time, so no earlier phase may pass it. */
   readonly endUs: Microseconds;
   /** Whether the run cannot go on, because the protocol has thrown an exception or real programs have not started. */
   hasFailed = false;
@@ -85,6 +86,19 @@ export class LiveRun implements ObservedRun {
       this.fail(error);
       return false;
     }
+  }
+
+  /** Executes every event up to a time, and sets the clock to that time unless the run fails. */
+  *runUntil(untilUs: Microseconds, afterEvent?: () => void): Interruptible<void> {
+    const events = afterEvent === undefined ? EVENTS_A_TURN : 1;
+    yield 'events';
+    while (this.advance(events, untilUs)) {
+      afterEvent?.();
+      yield 'events';
+    }
+    if (!this.hasFailed) this.simulation.advanceTo(untilUs);
+    afterEvent?.();
+    yield 'judgement';
   }
 
   /** Sets the clock and acts on the simulation between two events. Returns false if the run has failed. */

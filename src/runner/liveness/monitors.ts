@@ -1,0 +1,103 @@
+import type { LivenessMonitor } from '../../checkers/liveness/monitor.js';
+import { ProgressDespiteLoss, progress } from '../../checkers/liveness/progress.js';
+import type { LivenessContext, LivenessProperty } from '../../checkers/liveness/property.js';
+import { findLiveness } from '../../checkers/liveness/registry.js';
+import { ConvergesOnError } from '../../checkers/liveness/same-state.js';
+import { isBuiltIn } from '../../checkers/property.js';
+import { rethrowIfInternal } from '../../invariants/assert.js';
+import { losesAtRandom, losesMessages } from '../../scenario/loses-messages.js';
+import type { EventuallyExpectation, Scenario } from '../../scenario/scenario.js';
+import { allLiveness, hasDeadline } from '../../scenario/sections/eventually.js';
+import type { Listener } from '../../sim/listening/listener.js';
+import { withoutCallback } from '../../sim/listening/listener-index.js';
+import type { NodeId } from '../../sim/message.js';
+import { ReplicatedLogs } from '../../sim/replicated-logs.js';
+import type { World } from '../../sim/world.js';
+import type { PropertyChecker } from '../checks/violations.js';
+import { replicasOf } from '../replicas.js';
+import { stackWithinRun } from '../stack.js';
+import type { Excuses } from './may-stop.js';
+
+export interface Monitors {
+  /** One property and one monitor for each entry of `allLiveness`, in its order. */
+  readonly properties: readonly LivenessProperty[];
+  readonly monitors: readonly LivenessMonitor[];
+  /** The monitors and the listeners that they depend on. */
+  readonly listeners: readonly Listener[];
+}
+
+/** Creates the monitors that decide whether a liveness property holds in a window. */
+export function monitorsOf(
+  world: World,
+  remaining: World,
+  scenario: Scenario,
+  excuses: Excuses,
+  judge: PropertyChecker,
+): Monitors {
+  const logs: ReplicatedLogs[] = [];
+  const { protocol } = scenario;
+  const { convergesOn, leaderRole = null } = protocol;
+  const context: LivenessContext = {
+    world,
+    remaining,
+    leaderRole,
+    office: leaderRole,
+    mayStop: (operation) => excuses.coversOperation(operation),
+    losesMessages: losesMessages(scenario),
+    clientsGoOn: scenario.clients.count > 0 && scenario.clients.untilUs === null,
+    model: scenario.clients.workload?.model ?? null,
+    held: convergesOn === undefined ? null : (node) => replicaState(convergesOn, world, node),
+    replicatedLogs() {
+      if (protocol.replicatedLog === null) throw new Error(`${protocol.name} names no replicatedLog`);
+      const replicas = replicasOf(scenario, world);
+      const isLost = (node: NodeId) => !remaining.servers.includes(node);
+      const watched = new ReplicatedLogs(world, protocol.replicatedLog, replicas, undefined, isLost);
+      logs.push(watched);
+      return watched;
+    },
+  };
+  const expectations = allLiveness(scenario.expect);
+  const properties = expectations.map((expectation) => propertyOf(expectation, scenario));
+  const monitors = properties.map((property, index) => {
+    const isImplied = index >= scenario.expect.eventually.length;
+    const entry = expectations[index]!;
+    // A default deadline must allow for the scenario's own loss.
+    if (property === progress && entry.position === null && hasDeadline(entry) && losesAtRandom(scenario))
+      return new ProgressDespiteLoss(context, scenario.clients.timeoutUs);
+    return validMonitor(property.name, property.create(isImplied ? { ...context, isImplied } : context), judge);
+  });
+  // A user's monitor may have any method, so an `onLate` in it need not be meant as that callback.
+  const listening = monitors.map((monitor, index) =>
+    isBuiltIn(properties[index]!) ? monitor : withoutCallback(monitor, 'onLate'),
+  );
+  return { properties, monitors, listeners: [...logs, ...listening] };
+}
+
+function replicaState(convergesOn: (world: World, node: NodeId) => unknown, world: World, node: NodeId): unknown {
+  try {
+    return convergesOn(world, node);
+  } catch (error) {
+    rethrowIfInternal(error);
+    throw new ConvergesOnError(`convergesOn failed for ${world.nameOf(node)}: ${stackWithinRun(error)}`);
+  }
+}
+
+/**
+ * Returns the monitor if it is valid. Otherwise, this function fails the run and returns a monitor that does nothing.
+ */
+function validMonitor(
+  name: string,
+  monitor: Partial<LivenessMonitor> | undefined,
+  judge: PropertyChecker,
+): LivenessMonitor {
+  if (typeof monitor?.begin === 'function' && typeof monitor.end === 'function') return monitor as LivenessMonitor;
+  const message = `the monitor ${name} could not begin: its create() must return an object with begin(window) and end(window)`;
+  judge.record({ property: 'exception', kind: 'error', nodes: [], message, atUs: 0 });
+  return { begin: () => {}, end: () => ({ kind: 'idle' }) };
+}
+
+function propertyOf({ property: name }: EventuallyExpectation, { protocol }: Scenario): LivenessProperty {
+  const property = findLiveness(name, protocol);
+  if (property === null) throw new Error(`${protocol.name} has no liveness property called '${name}'`);
+  return property;
+}
