@@ -41,7 +41,7 @@ const layers: Readonly<Record<string, Layer>> = {
   'programs/systems': { imports: [...LOADING, 'programs/scenario'] },
   'programs/checks': { imports: CHECKING },
   'programs/plugins': { imports: [...CHECKING, 'programs/systems', 'programs/checks', 'programs/wire'] },
-  'programs/report': { imports: ['faults', 'report'], types: ['sim', 'runner'] },
+  'programs/report': { imports: ['models', 'faults', 'report'], types: ['sim', 'runner'] },
   // The files that lie directly in the directory.
   programs: { imports: ['protocols', 'scenario', 'programs/external', 'programs/plugins'] },
 };
