@@ -6,7 +6,7 @@ import { instant } from '../../text/quantities.js';
 import { type Block, momentsIn } from './blocks.js';
 import { type PictureText, picturesOf } from './picture-text.js';
 import { sentencesOf } from './sentences.js';
-import { logLines, sectionLines, separated, stateLines } from './state-text.js';
+import { logLines, sectionLines, separated, stateLines, withLegend } from './state-text.js';
 import { type Line, linkedLines, summaryOf } from './witness.js';
 
 const LOG_CHANGES: ReadonlySet<unknown> = new Set(['append', 'truncate', 'commit']);
@@ -44,7 +44,7 @@ export class RunText {
     const rows = this.linkedIn(text).map((line) => [instant(line.timeUs), this.sentenceOf(line)] as const);
     // Two links can lead to the same decision.
     const distinct = new Map(rows.map((row) => [row.join(), row]));
-    return sectionLines('What happens', [...distinct.values()], this.columns);
+    return withLegend(sectionLines('What happens', [...distinct.values()], this.columns));
   }
 
   /** The logs at the end of a text that is about a change to them. */

@@ -7,8 +7,11 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { PictureText } from './picture-text.js';
 
 const NARROWEST_TEXT = 20;
+const SYMBOLS = {
+  [NOT_SYNCED]: 'marks a write that is not synced to disk yet',
+  '|': 'separates the sides of a partition',
+};
 const COLOUR_KEY = /^(green|red|colour):/;
-const PARTITION_KEY = '| separates groups of nodes that cannot reach each other';
 
 /** Formats a titled list whose texts wrap beside their heads. An empty list has no lines. */
 export function sectionLines(
@@ -20,16 +23,20 @@ export function sectionLines(
   const width = widest(rows.map(([head]) => head));
   const room = Math.max(NARROWEST_TEXT, columns - width - 4);
   const lines = rows.flatMap(([head, text]) => hang(`  ${left(head, width)}  `, text === '' ? [''] : wrap(text, room)));
-  const key = rows.some(([, text]) => /partition .* \| /i.test(text)) ? [`  ${PARTITION_KEY}`] : [];
-  return [title, ...lines.map((line) => line.trimEnd()), ...key];
+  return [title, ...lines.map((line) => line.trimEnd())];
 }
 
 /** Draws the servers and the table of a picture for a terminal. */
 export function stateLines(title: string, { servers, table }: PictureText, columns: number): readonly string[] {
   const labels = servers.map(({ name, labels }) => [name, printable(labels.join(' · '))] as const);
   const lines = [...sectionLines(title, labels, columns), ...tableLines(table, columns)];
-  const hasUnsynced = lines.some((line) => line.includes(NOT_SYNCED));
-  return hasUnsynced ? [...lines, `  ${NOT_SYNCED} marks a write that is not synced to disk yet`] : lines;
+  return withLegend(lines);
+}
+
+/** Explains the symbols that occur in a section. */
+export function withLegend(lines: readonly string[]): readonly string[] {
+  const used = Object.entries(SYMBOLS).filter(([symbol]) => lines.some((line) => line.includes(symbol)));
+  return [...lines, ...used.map(([symbol, meaning]) => `  ${symbol} ${meaning}`)];
 }
 
 function tableLines(table: PictureText['table'], columns: number): readonly string[] {
