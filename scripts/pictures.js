@@ -25,9 +25,9 @@ async function click(page, name) {
 const pictures = {
   player: ['playground.html#scenario=examples/figure-8&at=714ms&present'],
   branch: [
-    'playground.html#scenario=raft/leader-crash&present',
+    'playground.html#scenario=raft/intro&present',
     async (page) => {
-      await click(page, 'Crash n4');
+      await click(page, 'Crash n1');
       while (!(await page.textContent('.caption')).includes('votes for')) await click(page, 'Next decision');
     },
   ],

@@ -29,6 +29,8 @@ export interface Animation {
   readonly isReplicated: boolean;
   /** True if the scenario has a given state or steps. */
   readonly isWorkedExample?: boolean;
+  /** True if it has a given state or steps that do more than send requests. */
+  readonly isScripted?: boolean;
   /** True if the protocol can start from logs that the user has edited. */
   readonly hasEditableLogs?: boolean;
   readonly seed: number;
@@ -131,7 +133,12 @@ export interface Messages {
 export type Chapter = Omit<Caption, 'nodes'> & {
   readonly nodes: readonly number[];
   readonly compared: readonly ComparedEntry[];
+  /** The index in `Animation.messages` of the message whose arrival caused the decision. */
+  readonly cause?: number | undefined;
 };
+
+/** Returns true if a caption reports what a node did, as opposed to what happened to it. */
+export const isOfNode = ({ kind }: Pick<Caption, 'kind'>): boolean => kind !== 'fault' && kind !== 'violation';
 
 /** A log entry on which a decision depends. The index is `last` for the last entry, whichever that is. */
 export interface ComparedEntry {

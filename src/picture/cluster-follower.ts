@@ -37,7 +37,7 @@ export class ClusterFollower {
     const isBundled = protocols.some(
       (protocol) => protocol.picture === picture && protocol.node === scenario.protocol.node,
     );
-    const logName = picture.log === null ? null : (picture.log?.name ?? replicatedLog);
+    const logName = picture.log === null || picture.log?.isInTable ? null : (picture.log?.name ?? replicatedLog);
     const anyName = picture.log?.anyName === true;
     const names = new NodeNames(simulation, nodeFields);
     const ids = [...new Set([...simulation.servers, ...simulation.clients])];

@@ -39,6 +39,7 @@ const results = {
   'cluster().draw': v.strictObject({
     headline: v.optional(coloured),
     detail: text,
+    isReady: flag,
     notes: v.optional(v.record(v.string(), coloured)),
     arrows: v.optional(v.array(v.strictObject({ from: v.string(), to: v.string(), colour }))),
     order: v.optional(texts),
@@ -78,13 +79,15 @@ export class Painter {
     return definition.formatEpoch && this.call('formatEpoch', () => definition.formatEpoch!(epoch, context));
   }
 
-  /** Replaces the objects that have their own notation with strings, at any depth. */
+  /** Replaces the objects and IDs that have their own notation with strings, at any depth. */
   withNotation(value: unknown): unknown {
     const { definition } = this;
-    if (definition.formatValue === undefined || typeof value !== 'object' || value === null) return value;
+    if (typeof value === 'string') return definition.formatText?.(value) ?? value;
+    const hasNotation = definition.formatValue !== undefined || definition.formatText !== undefined;
+    if (!hasNotation || typeof value !== 'object' || value === null) return value;
     if (Array.isArray(value)) return value.map((item) => this.withNotation(item));
     return (
-      this.call('formatValue', () => definition.formatValue!(value as Status)) ??
+      this.call('formatValue', () => definition.formatValue?.(value as Status)) ??
       Object.fromEntries(Object.entries(value).map(([name, field]) => [name, this.withNotation(field)]))
     );
   }

@@ -2,7 +2,7 @@
 import type { MeasuredPeriod } from '../metrics/metric.js';
 import type { ExpectationResult, ScenarioResult } from '../runner/result.js';
 import { asSeconds } from '../text/written-durations.js';
-import { extentInWords, shownPeriodOf } from './measured-periods.js';
+import { extentInWords, type ShownPeriod, shownPeriodOf } from './measured-periods.js';
 import { reproduceCommand } from './reproduce.js';
 import { hang, wrap } from './terminal/text.js';
 
@@ -28,7 +28,11 @@ export function reproduceLines(
   return [...hang(PERIOD_LABEL, wrap(text, columns - PERIOD_LABEL.length)), `Reproduce: ${command}`];
 }
 
-function worstPeriodOf({ scenario, evidence }: ScenarioResult, { kind, name }: ExpectationResult) {
+/** Returns the period of the sample that misses a bound by the most, or null if the metric measures no periods. */
+export function worstPeriodOf(
+  { scenario, evidence }: ScenarioResult,
+  { kind, name }: ExpectationResult,
+): ShownPeriod | null {
   const index = kind === 'metric' ? scenario.expect.metrics.findIndex((bound) => bound.name === name) : -1;
   const sample = evidence.worstSample(index);
   return sample === null ? null : shownPeriodOf(scenario.expect.metrics[index]!.metric, sample, scenario);

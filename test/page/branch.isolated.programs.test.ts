@@ -118,6 +118,7 @@ describe.skipIf(missing !== null)('the stage', () => {
     }
     await page.getByLabel('n1 is down').check();
     expect(await answerTo('Who can win?')).toMatch(/^n2, n4, n5 can be the next leader\./);
+    expect(await page.textContent('.grounds li')).toBe('n2: elected by n2, n3, n6, n7');
     expect(await accessibilityProblems(page)).toEqual([]);
 
     await page.getByLabel('Term of entry 5 on n3').fill('2');

@@ -89,12 +89,20 @@ describe.skipIf(missing !== null)('the player', () => {
     },
   );
 
+  it('keeps the tabs and the title of a failed run within the window', async () => {
+    const { page } = await visit(pageFor('examples/figure-8'), '#bug=commits-earlier-terms');
+    await page.getByRole('button', { name: 'Counterexample' }).waitFor();
+    expect(await layoutProblems(page)).not.toContain('side is cut off');
+    await page.setViewportSize({ width: 390, height: 800 });
+    expect(await legibilityProblems(page, 0)).not.toContain("'figure-8' is cut short");
+  });
+
   it('labels every node, and keeps the current row of the timeline in view', async () => {
     const { page } = await visit(pageFor('two-phase-commit/coordinator-crash-in-doubt'), '#at=1.326s');
     await page.setViewportSize(sizes[0]!);
     const labels = await clusterText(page);
     expect(labels.filter((text) => text === 'in doubt' || text.startsWith('locks '))).toHaveLength(6);
-    expect(await page.textContent('.label[data-of=coordinator1]')).toBe('down');
+    expect(await page.locator('.label[data-of=coordinator1] text').allTextContents()).toEqual(['coordinator1', 'down']);
 
     const row = (await page.locator('.timeline [aria-current]').boundingBox())!;
     const list = (await page.locator('.timeline').boundingBox())!;

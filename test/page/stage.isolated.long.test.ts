@@ -4,12 +4,13 @@ import { describe, expect, it } from 'vitest';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { loadScenarios } from '../../src/scenario/index.js';
 import { instant } from '../../src/text/quantities.js';
-import { captionAfter } from '../../web/animation.js';
+import { captionAfter, valueAt } from '../../web/animation.js';
 import { middleOfLink } from '../../web/cluster/curves.js';
 import { leadershipOf, sideInWords } from '../../web/cluster/headlines.js';
 import { flightsAt } from '../../web/cluster/in-flight.js';
 import { sidesAt, troubledLinks } from '../../web/cluster/sides.js';
 import { decisionsOf, momentOfLink } from '../../web/player/decisions.js';
+import { welcomingMoment } from '../../web/player/first-moment.js';
 import { orderOf } from '../../web/player/order.js';
 import { logLegendOf } from '../../web/player/pictures/legend.js';
 import { record } from '../../web/simulation/record.js';
@@ -143,5 +144,22 @@ it('a key press stops at each value that a new leader adopts, although they shar
   const decisions = decisionsOf(animation);
   const elected = decisions.find(({ chapter }) => chapter.kind === 'election')!;
   const told = decisions.filter(({ row }) => row === elected.row).map(({ chapter }) => chapter.text);
-  expect(told.join('\n')).toMatch(/^n2 is the leader.* A .*slot 1.* no-op .*slot 2.* C .*slot 3/s);
+  expect(told.join('\n')).toMatch(/n2 is the leader.* A .*slot 1.* no-op .*slot 2.* C .*slot 3/s);
+});
+
+it.each([1, 2, 3, 4])('a busy page of primary-backup opens on a cluster that can fail over, in seed %i', (seed) => {
+  const fields = 'clients: { count: 5, rate: 50/s }, network: { latency: 5..15ms }, run: { for: 500ms, settle: 0s }';
+  const order = orderOf(`{ scenario: a, protocol: primary-backup, ${fields} }`, seed);
+  const [scenario] = loadScenarios({ ...order, registry: defaultRegistry() }).scenarios;
+  const { row, timeUs } = welcomingMoment(record(scenario!, order, { onProgress() {}, onGlimpse() {} }).animation);
+  const from = { rows: row, atUs: timeUs };
+  const { animation } = steer(scenario!, { order, from, setup: [], commands: ['crash n1'], aheadMs: 500 });
+  expect(animation.chapters.map(({ text }) => text)).toContainEqual(expect.stringMatching(/^n[23] is the primary/));
+});
+
+it('labels a fenced primary with the view that it led', () => {
+  const { animation } = recorded('protocol: primary-backup, steps: [play 500ms, cut n1 view1, play 500ms]');
+  const { row } = momentOfLink(animation, { timeUs: 1_000_000, row: null, told: null });
+  const { label, epoch } = animation.actors[0]!;
+  expect(valueAt(label, row)!.text).toBe(`primary of view ${valueAt(epoch, row)}, fenced`);
 });

@@ -105,7 +105,7 @@ async function extend(): Promise<boolean> {
   return isPlayed && state.animation.value!.endUs > endUs;
 }
 
-/** Goes to the next decision. In a puzzle, the next event is played instead once there is no later decision. */
+/** Goes to the next decision. If there is none, the stage stays in place and says so, but a puzzle plays its next event. */
 export async function advance(): Promise<void> {
   if (jump(1) || isBusy.value) return;
   if (isPuzzle()) {
@@ -114,8 +114,16 @@ export async function advance(): Promise<void> {
     else await act('next');
     return;
   }
+  if (state.lessonTimesUs.value !== null) {
+    // A lesson asks its question about the end of the visible part.
+    state.show(state.limitUs.value);
+    return;
+  }
+  if (state.isAtLastStop.value || state.progress.value !== null) return;
+  state.playing.value = false;
+  const from = moment.value;
   if (branch.value !== null && (await extend()) && jump(1)) return;
-  state.show(state.limitUs.value);
+  state.lastStop.value = from;
 }
 
 /** Goes to the previous decision, or to the start if there is none. */

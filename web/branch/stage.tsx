@@ -51,6 +51,7 @@ const inspecting: Hands = { describe: (subject) => `Inspect ${nameOf(subject)}`,
 function hintOf(isRecording: boolean): string {
   if (isRecording) return 'This run is a recording, so you cannot change it.';
   if (clickOpensMenu.value || isPuzzle()) return 'Select a node or a message to act on it.';
+  if (matchMedia('(pointer: coarse)').matches) return 'Tap to crash a server or drop a message.';
   return 'Click to crash a server or drop a message. Right-click for more.';
 }
 

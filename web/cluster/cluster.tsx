@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { clusterAt } from '../animation.js';
+import { clusterAt, isOfNode } from '../animation.js';
 import { theme } from '../player/pictures/theme.js';
 import * as state from '../player/state.js';
 import { FONT_SIZE, FONT_WEIGHT, heightOf, type PlacedLabel } from './labels.js';
@@ -45,6 +45,8 @@ function sceneOf(width: number, height: number): Scene | null {
   const { row, timeUs } = state.moment.value;
   const chapter = state.chapter.value;
   const isRecent = chapter !== null && timeUs - chapter.timeUs < MENTION_LASTS * shown.latencyUs;
+  const isStill = !state.playing.value && state.moment.value !== state.welcome.value;
+  const isDeciding = isStill && chapter?.timeUs === timeUs && chapter.nodes.length > 0 && isOfNode(chapter);
   return {
     shown,
     row,
@@ -56,6 +58,7 @@ function sceneOf(width: number, height: number): Scene | null {
     cluster: clusterAt(shown, row),
     colours: theme(),
     mentioned: isRecent ? chapter.nodes : [],
+    decision: isDeciding ? chapter : null,
     chosen: state.showsPanels.value ? state.node.value : null,
     waits: waitsOf(shown, timeUs),
   };
@@ -77,12 +80,12 @@ function Drawing({ width, height, hands }: DrawingProps) {
       <Ranges scene={scene} />
       <Cuts scene={scene} />
       <Relations scene={scene} />
-      {messages.map(({ index, curve, colour, isLost, isOfClient }) => (
+      {messages.map(({ index, curve, colour, isLost, isOfClient, emphasis }) => (
         <Arrow
           key={index}
           curve={curve}
           colour={colour}
-          kind={isLost ? 'lost' : isOfClient ? 'of-client' : 'message'}
+          kind={`${isLost ? 'lost' : isOfClient ? 'of-client' : 'message'} ${emphasis}`}
         />
       ))}
       {scene.shown.actors.map(({ name, isServer }, index) => {
@@ -93,7 +96,7 @@ function Drawing({ width, height, hands }: DrawingProps) {
         <Text key={index} label={label} />
       ))}
       {messages.map((message) => (
-        <Pill key={message.index} message={message} hands={message.isLost ? undefined : hands} />
+        <Pill key={message.index} message={message} hands={isInFlight(message) ? hands : undefined} />
       ))}
     </svg>
   );
@@ -118,13 +121,19 @@ function Text({ label: { left, top, width, lines, side, of } }: { readonly label
   );
 }
 
+const isInFlight = ({ isLost, hasArrived }: DrawnMessage): boolean => !isLost && !hasArrived;
+
 function Pill({ message, hands }: { readonly message: DrawnMessage; readonly hands: Hands | undefined }) {
-  const { pill, colour, id, isLost } = message;
+  const { pill, colour, id, isLost, emphasis } = message;
   if (pill === null) return null;
   const { left, top, width, height, text } = pill;
   const subject = { message: id };
   return (
-    <g class={isLost ? 'pill lost' : 'pill'} data-message={isLost ? undefined : id} {...targetOf(hands, subject, text)}>
+    <g
+      class={`pill ${isLost ? 'lost' : emphasis}`}
+      data-message={isInFlight(message) ? id : undefined}
+      {...targetOf(hands, subject, text)}
+    >
       {hands && <title>{hands.describe(subject)}</title>}
       <rect x={left} y={top} width={width} height={height} rx={height / 2} stroke={colour} />
       <rect

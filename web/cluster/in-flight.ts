@@ -1,6 +1,6 @@
 import type { Animation } from '../animation.js';
 
-/** A message that is in flight, or has just been lost. */
+/** A message that is in flight, or has just arrived or been lost. */
 export interface Flight {
   /** The index in `Animation.messages`. */
   readonly index: number;
@@ -11,6 +11,7 @@ export interface Flight {
   /** The fraction of the way that it has travelled. */
   readonly progress: number;
   readonly isLost: boolean;
+  readonly hasArrived?: true;
 }
 
 /** A lost message stays in the picture for this many message latencies. */
@@ -49,4 +50,11 @@ export function flightsAt({ messages, actors, latencyUs }: Animation, row: numbe
         isLost,
       };
     });
+}
+
+/** Adds a message that has just been delivered, unless it has no arrow or is among the flights already. */
+export function withArrival({ messages }: Animation, flights: readonly Flight[], index = -1): readonly Flight[] {
+  const [from = -1, to = -1] = [messages.from[index], messages.to[index]];
+  if (from < 0 || to < 0 || from === to || flights.some((flight) => flight.index === index)) return flights;
+  return [...flights, { index, from, to, id: '', progress: 1, isLost: false, hasArrived: true }];
 }

@@ -1,6 +1,7 @@
 import { type Animation, clusterAt, countUpTo } from '../animation.js';
 import type { Point } from './curves.js';
 import { LINE_HEIGHT, type Side } from './labels.js';
+import { inscriptionOf } from './names.js';
 import { quartersOf, reachableSides, sidesAt } from './sides.js';
 
 /** The position and radius of a node, and the sides on which its label may be. */
@@ -102,9 +103,10 @@ function labelLinesOf(shown: Animation): number {
   if (lines === undefined) {
     const notes = shown.picture?.cluster.values.some((json) => json.includes('"notes":{"')) ? 1 : 0;
     lines = 1;
-    for (const { label, isByzantine, fixedRole } of shown.actors) {
+    for (const { name, label, isByzantine, fixedRole } of shown.actors) {
       if (fixedRole !== shown.actors[0]!.fixedRole) continue;
-      const others = 1 + notes + (isByzantine?.values.includes(true) ? 1 : 0);
+      const forName = inscriptionOf(name) === name ? 0 : 1;
+      const others = 1 + forName + notes + (isByzantine?.values.includes(true) ? 1 : 0);
       for (const { details = [] } of label?.values ?? []) lines = Math.max(lines, others + details.length);
     }
     labelLines.set(shown, lines);
@@ -197,15 +199,17 @@ function inColumns(columns: readonly (readonly number[])[], area: Area, places: 
   // A tall column has its labels on the right, and a short one has them below its nodes.
   const margin = Math.min(60, area.width / 6);
   const forLabels = Math.min(230, area.width / 2.3);
+  // A message within the last column needs room for its name.
+  const forPills = Math.min(80, area.width / 4);
   const first = area.left + margin;
-  const last = area.left + area.width - (isTall(columns.at(-1)!) ? forLabels : margin);
+  const last = area.left + area.width - (isTall(columns.at(-1)!) ? forLabels : forPills);
   columns.forEach((nodes, column) => {
     const even =
       columns.length === 1 ? area.left + area.width / 2 : first + ((last - first) * column) / (columns.length - 1);
     const x =
       isTall(nodes) && column < columns.length - 1 ? Math.max(first, Math.min(even, last - forLabels - 30)) : even;
     const room = area.height / nodes.length;
-    const lift = isTall(nodes) ? 0 : Math.max(0, Math.min(room / 2 - size - 6, size + 6 + 2 * LINE_HEIGHT - room / 2));
+    const lift = isTall(nodes) ? 0 : Math.max(0, Math.min(room / 2 - size - 6, size + 10 + 3 * LINE_HEIGHT - room / 2));
     nodes.forEach((node, index) => {
       // An arc keeps the messages between the nodes of a column visible.
       const bulge = isTall(nodes) ? 44 * (Math.sin((Math.PI * (index + 0.5)) / nodes.length) - 0.6) : 0;

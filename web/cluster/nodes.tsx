@@ -1,9 +1,9 @@
 import { type Actor, countUpTo } from '../animation.js';
 import { looksOf } from '../player/pictures/looks.js';
 import { inkOn } from '../player/pictures/theme.js';
-import { short } from '../words.js';
 import { FONT_SIZE } from './labels.js';
 import { NAMED_SIZE } from './layout.js';
+import { inscriptionOf } from './names.js';
 import type { Scene } from './scene.js';
 import { type Hands, targetOf } from './target.js';
 
@@ -31,7 +31,7 @@ export function Server({ scene, index, hands }: NodeProps) {
       class={`node ${state}`}
       data-node={actor.name}
       transform={`translate(${x} ${y})`}
-      {...targetOf(hands, subject, short(actor.name))}
+      {...targetOf(hands, subject, inscriptionOf(actor.name))}
     >
       {hands && <title>{hands.describe(subject)}</title>}
       {mentioned.includes(index) && <circle class="halo" r={size * 1.36} fill={isDown ? colours.bad : colour} />}
@@ -68,7 +68,7 @@ export function Client({ scene: { shown, layout, colours, waits }, index, hands 
       class="node client"
       data-node={name}
       transform={`translate(${x} ${y})`}
-      {...targetOf(hands, { node: name }, short(name))}
+      {...targetOf(hands, { node: name }, inscriptionOf(name))}
     >
       {hands && <title>{hands.describe({ node: name })}</title>}
       <circle class="ring" r={size + 4} />
@@ -85,7 +85,7 @@ export function Client({ scene: { shown, layout, colours, waits }, index, hands 
 }
 
 function Name({ name, size, colour }: { readonly name: string; readonly size: number; readonly colour: string }) {
-  const text = short(name);
+  const text = inscriptionOf(name);
   const fontSize = Math.min(Math.max(FONT_SIZE, size * 0.62), (size * 2.6) / text.length);
   return (
     <text class="name" font-size={fontSize} fill={colour}>

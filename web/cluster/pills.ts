@@ -1,12 +1,15 @@
 import { ANSWER_SIGNS, messageLabelOf } from '../animation.js';
 import { colourOf } from '../player/pictures/theme.js';
 import { type Curve, curveBetween, type Point, pointOn } from './curves.js';
-import { type Flight, flightsAt } from './in-flight.js';
+import { type Flight, flightsAt, withArrival } from './in-flight.js';
 import { type Box, crosses, FONT_SIZE, type Labels } from './labels.js';
 import type { Scene } from './scene.js';
 import { textWidth } from './text-width.js';
 
 type Pill = Box & { readonly text: string };
+
+/** At a decision, the message that caused it and those that it sends stand out, and all others fade. */
+type Emphasis = 'cause' | 'normal' | 'faded';
 
 /** A message in the picture: an arrow to its destination, and a pill on that arrow if there is room for one. */
 export interface DrawnMessage extends Flight {
@@ -14,6 +17,7 @@ export interface DrawnMessage extends Flight {
   readonly colour: string;
   /** True if a client sends or receives it. */
   readonly isOfClient: boolean;
+  readonly emphasis: Emphasis;
   readonly pill: Pill | null;
 }
 
@@ -48,12 +52,13 @@ const NAME_LIMITS = [Number.POSITIVE_INFINITY, 2, 0];
 
 /** Places the messages after everything else. */
 export function messagesOf(scene: Scene, labels: Labels, isMoving: boolean): readonly DrawnMessage[] {
-  const { shown, row, timeUs, layout, colours } = scene;
+  const { shown, row, timeUs, layout, colours, decision } = scene;
   const { places } = layout;
-  const routes = flightsAt(shown, row, timeUs)
+  const routes = withArrival(shown, flightsAt(shown, row, timeUs), decision?.cause)
     .slice(-MOST_DRAWN)
     .map((flight) => ({
       ...flight,
+      emphasis: emphasisOf(flight, scene),
       curve: curveBetween(places[flight.from]!, places[flight.to]!, places),
       colour: flight.isLost ? colours.bad : colourOf(messageLabelOf(shown, flight.index).colour, colours),
       isOfClient: !shown.actors[flight.from]!.isServer || !shown.actors[flight.to]!.isServer,
@@ -71,6 +76,13 @@ export function messagesOf(scene: Scene, labels: Labels, isMoving: boolean): rea
   return messages;
 }
 
+function emphasisOf({ index, from }: Flight, { shown, decision }: Scene): Emphasis {
+  if (decision === null) return 'normal';
+  if (index === decision.cause) return 'cause';
+  const isEffect = decision.nodes.includes(from) && shown.messages.sentUs[index] === decision.timeUs;
+  return isEffect ? 'normal' : 'faded';
+}
+
 interface Placing {
   readonly mostNames: number;
   /** While time passes, a pill must not jump along its arrow. It shrinks instead, and may pass over a label. */
@@ -86,11 +98,12 @@ function withPills(
   const { mostNames, isMoving } = placing;
   const written: string[] = [];
   return routes.map((route) => {
-    const { index, curve, isLost } = route;
+    const { index, curve, isLost, emphasis } = route;
     const { text, answer } = messageLabelOf(shown, index);
     const sign = isLost ? '✕' : answer === undefined ? '' : ANSWER_SIGNS[answer];
     const name = isLost ? `lost: ${shown.messages.types[shown.messages.type[index]!]}` : text;
-    const isNamed = written.length < mostNames && (routes.length <= MOST_NAMED.all || !written.includes(name));
+    const isWorthNaming = routes.length <= MOST_NAMED.all || (emphasis !== 'faded' && !written.includes(name));
+    const isNamed = emphasis === 'cause' || (isWorthNaming && written.length < mostNames);
     const boxesFor = (words: string) =>
       isMoving ? [pillAt(pointOn(curve, fractionOf(route)), words)] : boxesAlong(route, words, routes);
     const place = (words: string) => boxesFor(words).find((box) => labels.reserve(box));
@@ -121,8 +134,9 @@ function boxesAlong(route: Route, text: string, all: readonly Route[]): readonly
     .map(({ box }) => box);
 }
 
-/** The messages of the node that has just decided something are placed first, and those of clients last. */
-function rankOf({ from, isLost, isOfClient }: Route, { mentioned }: Scene): number {
+/** The cause of a decision is placed first, then the messages of the deciding node, and those of clients last. */
+function rankOf({ from, isLost, isOfClient, emphasis }: Route, { mentioned }: Scene): number {
+  if (emphasis === 'cause') return -1;
   if (isOfClient) return 3;
   if (isLost) return 2;
   return mentioned.includes(from) ? 0 : 1;

@@ -1,5 +1,5 @@
 import type { ClusterPicture } from '../../src/protocols/kit/picture.js';
-import type { Animation } from '../animation.js';
+import type { Animation, Chapter } from '../animation.js';
 import type { Theme } from '../player/pictures/theme.js';
 import type { Layout } from './layout.js';
 
@@ -15,6 +15,8 @@ export interface Scene {
   readonly colours: Theme;
   /** The nodes that the caption is about. */
   readonly mentioned: readonly number[];
+  /** The decision that a node makes at this very moment, if the picture stands still at one. */
+  readonly decision: Chapter | null;
   /** The node whose state the details show. */
   readonly chosen: number | null;
   /** How long each client has been waiting, if that is unusually long. */

@@ -8,6 +8,7 @@ import { inWords, span } from '../words.js';
 import { leadershipOf, sideInWords } from './headlines.js';
 import { FONT_SIZE, type Label, Labels, type Line } from './labels.js';
 import { CLIENTS_WITH_NAMES, NAMED_SIZE, SERVERS_WITH_NAMES } from './layout.js';
+import { inscriptionOf } from './names.js';
 import type { Scene } from './scene.js';
 import { quartersOf, troubledLinks } from './sides.js';
 
@@ -102,15 +103,16 @@ function labelOfServer({ shown, row, colours, layout, cluster, chosen, mentioned
     return { ...place, radius: place.size + 2, lines: isOfInterest ? [name] : [] };
   }
   const note = cluster.notes?.[actor.name];
-  const lines: Line[] = [];
+  const isNamedInside = inscriptionOf(actor.name) === actor.name;
+  const lines: Line[] = isNamedInside ? [] : [{ text: actor.name, colour: colours.ink, weight: 700 }];
   if (state === 'down') lines.push({ text: 'down', colour: colours.bad, weight: 700 });
   else {
     if (state === 'paused') lines.push({ text: 'paused', colour: colours.warn, weight: 700 });
     if (isByzantine) lines.push({ text: 'Byzantine', colour: colours.bad, weight: 700 });
-    const first = `${isLeader ? '★ ' : ''}${text}`;
+    const first = `${isLeader && isHighlighted ? '★ ' : ''}${text}`;
     const look = isHighlighted ? { colour: textColour(colour, colours), weight: 700 } : { colour: colours.ink };
-    // A server that has not announced a role has the role `node`.
-    if (first !== '' && first !== 'node') lines.push({ text: first, ...look });
+    // A server that has not announced a role has the role `node`, and a name such as `acceptor1` states its role.
+    if (first !== 'node' && !actor.name.startsWith(text)) lines.push({ text: first, ...look });
   }
   if (note?.text !== undefined)
     lines.push({ text: note.text, colour: textColour(colourOf(note.colour, colours), colours) });

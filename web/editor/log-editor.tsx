@@ -1,4 +1,3 @@
-import { cut } from '../../src/report/terminal/text.js';
 import { beforeEditing } from '../branch/branch.js';
 import { download } from '../player/download.js';
 import { EDITED_FILE, editedOrder } from '../player/order.js';
@@ -9,8 +8,6 @@ import { answered, ask, change, type DraftServer, draft, MOST_SERVERS, pending }
 import { LogGrid } from './grid.js';
 
 const EMPTY: DraftServer = { cells: [], term: '', isDown: false };
-/** A longer line, such as a schedule, is folded to a summary of this length. */
-const [LONGEST_OPEN, SUMMARY] = [180, 44];
 const TONES = { yes: 'good', no: 'bad', unknown: 'warn' } as const;
 
 /** Puts the edited logs on the stage, unless they cannot occur. In that case, the answer says why. */
@@ -57,8 +54,18 @@ export function LogEditor() {
       </section>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable with the keyboard */}
       <section class="grounds" aria-label="Reason and assumptions" tabIndex={0}>
-        <Lines title="Reason" lines={answer?.reason ?? []} />
-        <Lines title="Assumed" lines={answer?.assumptions ?? []} />
+        {answer !== null && (
+          <>
+            <h2>Reason</h2>
+            <Lines lines={answer.reason} />
+          </>
+        )}
+        {answer !== null && answer.assumptions.length > 0 && (
+          <details>
+            <summary>Assumptions</summary>
+            <Lines lines={answer.assumptions} />
+          </details>
+        )}
       </section>
       <div class="controls" role="toolbar" aria-label="Questions">
         <button type="button" class="primary" onClick={() => ask('occurs')}>
@@ -81,25 +88,12 @@ export function LogEditor() {
   );
 }
 
-function Lines({ title, lines }: { readonly title: string; readonly lines: readonly string[] }) {
-  if (lines.length === 0) return null;
+function Lines({ lines }: { readonly lines: readonly string[] }) {
   return (
-    <>
-      <h2>{title}</h2>
-      <ul>
-        {lines.map((line) => (
-          <li key={line}>
-            {line.length <= LONGEST_OPEN ? (
-              line
-            ) : (
-              <details>
-                <summary>{cut(line, SUMMARY)}</summary>
-                {line}
-              </details>
-            )}
-          </li>
-        ))}
-      </ul>
-    </>
+    <ul>
+      {lines.map((line) => (
+        <li key={line}>{line}</li>
+      ))}
+    </ul>
   );
 }

@@ -1,3 +1,6 @@
+import { epochInWords, valueAt } from '../animation.js';
+import { canAct } from '../branch/branch.js';
+import { leadershipOf } from '../cluster/headlines.js';
 import { span } from '../words.js';
 import * as state from './state.js';
 
@@ -7,6 +10,14 @@ const { animation, moment, playing } = state;
 export function Caption() {
   const { timeUs } = moment.value;
   const now = moment.value === state.welcome.value ? null : state.chapter.value;
+  if (state.isAtLastStop.value) {
+    return (
+      <div class="caption plain" aria-live="polite">
+        <strong>{canAct.value ? 'Nothing new happens until you act' : 'Nothing new happens in this run'}</strong>
+        <span>{now !== null && `Last decision: ${now.text}`}</span>
+      </div>
+    );
+  }
   return (
     <div class={`caption ${now?.tone ?? 'plain'}`} aria-live={playing.value ? 'off' : 'polite'}>
       <strong>{now?.text ?? situation()}</strong>
@@ -20,9 +31,18 @@ export function Caption() {
 
 /** Describes the cluster before the user has seen a decision. */
 function situation(): string {
-  const { row } = moment.value;
-  const election = animation.value!.chapters.findLast((each) => each.kind === 'election' && each.row <= row);
-  return election?.text ?? 'The run begins';
+  const { row, timeUs } = moment.value;
+  const shown = animation.value!;
+  const isElected = shown.chapters.some((each) => each.kind === 'election' && each.row <= row);
+  // A leader can enter a later epoch without an election, so the election's own sentence may be out of date.
+  const leadership = isElected ? leadershipOf(shown, row, [...shown.actors.keys()]) : null;
+  const leader = shown.actors[leadership?.leader ?? -1];
+  if (leader !== undefined) {
+    const epoch = valueAt(leader.epoch, row) ?? 0;
+    return `${leader.name} is the ${shown.leaderRole}${epoch > 0 ? ` of ${epochInWords(shown, epoch)}` : ''}`;
+  }
+  const latest = timeUs > 0 || shown.isDetector ? state.chapter.value : null;
+  return latest?.text ?? 'The run begins';
 }
 
 function invitation(): string {

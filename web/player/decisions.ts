@@ -2,36 +2,27 @@ import { instant } from '../../src/text/quantities.js';
 import { type Animation, type Chapter, countUpTo } from '../animation.js';
 import type { Moment } from './state.js';
 
-/** The end of the event in which a caption's action took place. */
+/** The moment at which the stage shows a caption. */
 export interface Decision extends Moment {
   readonly chapter: Chapter;
 }
 
-/**
- * Returns the stops of the step keys. A caption that only leads up to a more important one in the same event, as the
- * last vote does to the victory, is skipped. So is a sentence that repeats the previous one.
- */
+/** Returns the stops of the step keys: every caption that is told, unless it repeats the previous one. */
 export function decisionsOf(
   { steps, time, chapters }: Animation,
   told: readonly Chapter[] = chapters.filter(({ weight }) => weight > 1),
 ): readonly Decision[] {
-  const all = told.map((chapter) => ({
-    chapter,
-    timeUs: chapter.timeUs,
-    row: steps[countUpTo(steps, chapter.row - 1)] ?? time.length,
-  }));
-  const main = all.filter(({ row, chapter }, at) => {
-    for (let later = at + 1; all[later]?.row === row; later += 1) {
-      const { weight, kind } = all[later]!.chapter;
-      // A violation does not hide the decision that caused it.
-      if (weight > chapter.weight && kind !== 'violation') return false;
-    }
-    return true;
-  });
-  return main.filter(({ chapter: { text, note } }, at) => {
-    const previous = main[at - 1]?.chapter;
-    return text !== previous?.text || note !== previous.note;
-  });
+  const eventOf = ({ row }: Chapter) => countUpTo(steps, row - 1);
+  const faults = told.filter(({ kind }) => kind === 'fault');
+  const firstFaults = new Map(faults.toReversed().map((fault) => [eventOf(fault), fault.row]));
+  return told
+    .filter(({ text, note }, at) => text !== told[at - 1]?.text || note !== told[at - 1]?.note)
+    .map((chapter) => {
+      const event = eventOf(chapter);
+      // Nodes are pictured only between events. After an event that ends in a crash, the deciding node is already down.
+      const precedesFault = event > 0 && chapter.row < (firstFaults.get(event) ?? 0);
+      return { chapter, timeUs: chapter.timeUs, row: steps[precedesFault ? event - 1 : event] ?? time.length };
+    });
 }
 
 /** Returns the position of a moment among the decisions. A moment between two decisions has a fraction. */
@@ -101,22 +92,4 @@ export function momentOfLink(animation: Animation, { timeUs, row, told }: Linked
   let last = exact.row;
   while (last < time.length && isMeant(time[last]!)) last += 1;
   return last === exact.row ? exact : { timeUs: time[last - 1]!, row: last };
-}
-
-/** Enough operations to put something in the logs, and few enough for the logs to be visible from their start. */
-const FIRST_OPERATIONS = 3;
-
-/**
- * Returns the moment at which a run opens if nothing else is asked for. If the cluster elects a leader before the first
- * fault, that is once the leader has served a few operations. Any other run opens at its start.
- */
-export function welcomingMoment(animation: Animation): Moment {
-  const { isWorkedExample, chapters, faults, operations, steps, violations } = animation;
-  const troubleUs = Math.min(...faults.map(({ startUs }) => startUs), violations[0]?.timeUs ?? animation.untilUs);
-  const elected = chapters.find(({ kind, timeUs }) => kind === 'election' && timeUs < troubleUs);
-  if (isWorkedExample || elected === undefined) return { timeUs: 0, row: steps[0] ?? 0 };
-  const servedUs = operations
-    .flatMap(({ outcome, endUs }) => (outcome === 'done' && endUs! < troubleUs ? endUs! : []))
-    .sort((a, b) => a - b);
-  return momentAt(animation, Math.max(elected.timeUs, ...servedUs.slice(0, FIRST_OPERATIONS)));
 }

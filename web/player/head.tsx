@@ -9,6 +9,7 @@ const { animation } = state;
 /** The description and the verdict give away the ending, so they wait for it, or for a user who opens the details. */
 const isOver = computed(() => {
   if (animation.value === null || state.showsPanels.value) return true;
+  if (state.isAtLastStop.value && state.branch.value === null) return true;
   const { violations, endUs } = animation.value;
   const endingUs = violations[0]?.timeUs ?? (state.branch.value === null ? endUs : Number.POSITIVE_INFINITY);
   return state.moment.value.timeUs >= endingUs;

@@ -18,9 +18,15 @@ export function Help() {
     ['+ −', 'zoom the diagram (or use the mouse wheel)'],
     ['/', 'search the timeline'],
     ['drag', "a fault's red handle in the overview to rerun with the fault at a different time"],
+    ['★ ▲ ✖', 'on the time bar: an election, a fault and the first violation'],
+    ['arc', "a server's timer (horns mark a Byzantine server)"],
+    ['✓ ✗', 'a reply that grants or refuses a request'],
+    ['frame', 'a log entry on which the decision depends'],
+    ['+12', 'log entries that do not fit (a thin grey bar is a snapshot)'],
+    ['● ▲', 'matchIndex and nextIndex at the leader with the highest term'],
   ];
   return (
-    <dialog open class="help" aria-label="Keys">
+    <dialog open class="help" aria-label="Keys and marks">
       {rows.map(([key, does]) => (
         <p key={key}>
           <kbd>{key}</kbd> {does}

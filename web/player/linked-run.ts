@@ -9,10 +9,10 @@ export function reportedRun({ scenarios, sources }: SweepPage, index: number, se
   const scenario = scenarios[index];
   if (scenario === undefined) return null;
   const { isPlayable, ...source } = sources[scenario.source]!;
-  const { recording, violated = null } = scenario.toWatch.find((each) => each.seed === seed) ?? {};
+  const { recording, around = null, violated = null } = scenario.toWatch.find((each) => each.seed === seed) ?? {};
   if (!isPlayable && recording === undefined) return null;
   const order = { ...source, ...scenario.choice, seed, key: String(index), recording };
-  return { order, around: violated === null ? null : 'violation' };
+  return { order, around: violated === null ? around : 'violation' };
 }
 
 /** Returns the page's run that the URL selects, or null if the page should show no run. */

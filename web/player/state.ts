@@ -53,6 +53,9 @@ export const progress = signal<number | null>(null);
 export const moment = signal<Moment>({ timeUs: 0, row: 0 });
 /** The moment at which the run opened by itself. While the player is still there, the caption says how to use it. */
 export const welcome = signal<Moment | null>(null);
+/** The moment at which the user asked for the next decision, and there was none. */
+export const lastStop = signal<Moment | null>(null);
+export const isAtLastStop = computed(() => moment.value === lastStop.value);
 /** The branch on the stage, or null while the stage shows the recorded run. */
 export const branch = signal<Branch | null>(null);
 /** The parameters of a link that may describe a branch, until the run from which it begins is ready. */

@@ -1,6 +1,5 @@
 import { useComputed, useSignal } from '@preact/signals';
 import { countUpTo, type ListedRow } from '../animation.js';
-import { short } from '../words.js';
 import { useRowWindow } from './row-window.js';
 import * as state from './state.js';
 
@@ -79,7 +78,7 @@ function Row({ row, after }: { readonly row: ListedRow; readonly after: number }
     <li class={`${row.tone} ${after === 0 ? 'now' : after > 0 ? 'later' : ''}`}>
       <button type="button" aria-current={after === 0 ? 'step' : undefined} onClick={() => state.show(row.timeUs)}>
         <time>{(row.timeUs / 1e6).toFixed(3)}</time>
-        <b title={row.node ?? ''}>{short(row.node ?? '')}</b>
+        <b>{row.node}</b>
         <i>{row.glyph}</i>
         <span>
           {row.text}

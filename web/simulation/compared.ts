@@ -15,8 +15,8 @@ export function comparedEntries(rows: readonly TraceRow[], count: number): reado
   if (row?.node == null) return [];
   const { node, kind } = row;
   if (kind === 'commit' || kind === 'append') return [{ node, index: Number(row.index) }];
-  const trigger = triggerOf(rows, count - 1);
-  if (trigger?.kind !== 'deliver') return [];
+  const trigger = rows[deliveryBehind(rows, count)];
+  if (trigger === undefined) return [];
   const sender = String(trigger.from);
   const { term, lastLogIndex, prevLogIndex } = trigger.message as PicturedMessage;
   if (typeof prevLogIndex === 'number') return [node, sender].map((each) => ({ node: each, index: prevLogIndex }));
@@ -32,12 +32,12 @@ export function comparedEntries(rows: readonly TraceRow[], count: number): reado
   ];
 }
 
-/** Returns the row that began the handler to which a row belongs. */
-function triggerOf(rows: readonly TraceRow[], at: number): TraceRow | undefined {
-  const { node, timeUs } = rows[at]!;
-  for (let earlier = at; rows[earlier]?.timeUs === timeUs; earlier -= 1) {
+/** Returns the index of the delivery whose handler produced the last of the first `count` rows, or -1. */
+export function deliveryBehind(rows: readonly TraceRow[], count: number): number {
+  const { node, timeUs } = rows[count - 1]!;
+  for (let earlier = count - 1; rows[earlier]?.timeUs === timeUs; earlier -= 1) {
     const row = rows[earlier]!;
-    if (row.node === node && startsHandler(row)) return row;
+    if (row.node === node && startsHandler(row)) return row.kind === 'deliver' ? earlier : -1;
   }
-  return undefined;
+  return -1;
 }

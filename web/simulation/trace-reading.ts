@@ -6,9 +6,9 @@ import type { ShownPeriod } from '../../src/report/measured-periods.js';
 import { captionsOf } from '../../src/report/narration/captions.js';
 import type { TraceSetting } from '../../src/report/traces/trace-setting.js';
 import type { RunViolation, TraceRow } from '../../src/runner/result.js';
-import type { FaultBand, Link } from '../animation.js';
+import { type FaultBand, isOfNode, type Link } from '../animation.js';
 import { columnsOf } from './columns.js';
-import { comparedEntries } from './compared.js';
+import { comparedEntries, deliveryBehind } from './compared.js';
 import { answersOf, operationsOf } from './operations.js';
 
 interface Outcome {
@@ -26,8 +26,9 @@ export function readingOf(rows: readonly TraceRow[], setting: TraceSetting, outc
   const { violations, periods, numberOf, endUs, tellsSteps = true } = outcome;
   const { protocol } = setting;
   const words = wordsOf(rows, protocol.leaderRole, notationOf(setting));
+  const columns = columnsOf(rows, numberOf);
   return {
-    ...columnsOf(rows, numberOf),
+    ...columns,
     title: setting.name,
     protocol: protocol.name,
     // Any program may announce a leader. If no node announces any role, the protocol is assumed to have no leader.
@@ -38,6 +39,7 @@ export function readingOf(rows: readonly TraceRow[], setting: TraceSetting, outc
       ...caption,
       nodes: caption.nodes.map((name) => numberOf.get(name) ?? -1),
       compared: caption.weight > 1 && caption.kind !== 'violation' ? comparedEntries(rows, caption.row) : [],
+      cause: isOfNode(caption) ? columns.passage[deliveryBehind(rows, caption.row)] : undefined,
     })),
     violations: violations.map((violation) => {
       const { property, message, kind, atUs, logIndex } = violation;

@@ -119,6 +119,8 @@ export interface LogPicture<State = Status> {
    * needs this, because its students choose the name of the log.
    */
   readonly anyName?: boolean;
+  /** @internal True if the cluster's table says what the log holds. Only figures and summaries then draw the log. */
+  readonly isInTable?: true;
   /** Explains the colours and letters of the entries. */
   readonly legend?: string;
   /** Labels an entry. Equal entries must have equal labels. */
@@ -176,6 +178,8 @@ export interface ClusterPicture {
   readonly headline?: PictureText;
   /** A second line below the headline. */
   readonly detail?: string;
+  /** @internal False while a crash of the main server would not show how the protocol handles it. No page opens then. */
+  readonly isReady?: boolean;
   /** One more line for the label of a node, such as its replication lag. */
   readonly notes?: Readonly<Record<string, PictureText>>;
   /** Relations between nodes, such as a suspicion or the next hop. */

@@ -30,10 +30,10 @@ export type HistoriesPage = readonly {
 export interface RunOpening {
   readonly order: Order;
   /**
-   * The initial playback position, which is either a time in microseconds or the first violation. If the value is null,
-   * the player chooses the position.
+   * The initial playback position: a time in microseconds, the first violation, or the first harm that the picture
+   * reports, such as a lost write. If the value is null, the player chooses the position.
    */
-  readonly around: number | 'violation' | null;
+  readonly around: number | 'violation' | 'harm' | null;
   /**
    * The run that demonstrates the planted bug. The value is null if there is no such run or if the page already shows
    * it.

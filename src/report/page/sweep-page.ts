@@ -1,5 +1,6 @@
 import type { Diagnostic, ExpectationResult, ScenarioResult, Verdict } from '../../runner/result.js';
 import { labelOf } from '../label.js';
+import { worstPeriodOf } from '../missed-period.js';
 import { plainPainter } from '../painter.js';
 import type { GateRow } from '../reporters/command-report.js';
 import { gateRows, gateTotals, gateVerdict, partsOf } from '../reporters/gate.js';
@@ -72,6 +73,8 @@ export interface ScenarioPage {
   readonly toWatch: readonly {
     readonly seed: number;
     readonly violated: string | null;
+    /** Where to open a seed that misses the bound of a metric. */
+    readonly around?: number | 'harm';
     readonly recording?: string | undefined;
   }[];
   readonly failure: FailurePage | null;
@@ -152,7 +155,8 @@ function checkRow(description: Description): CheckRow {
   return { kind, verdict, text: description.text, outcome: outcomeOf(description) };
 }
 
-export function seedsToWatch({ runs, expectations }: ScenarioResult): ScenarioPage['toWatch'] {
+export function seedsToWatch(result: ScenarioResult): ScenarioPage['toWatch'] {
+  const { runs, expectations } = result;
   const failing: { readonly seed: number; readonly violated: string | null }[] = [];
   let first: number | null = null;
   for (const { seed, verdict, violations } of runs) {
@@ -164,5 +168,7 @@ export function seedsToWatch({ runs, expectations }: ScenarioResult): ScenarioPa
   if (failing.length > 0 || first === null) return failing;
   // If the sweep failed even though every run passed, the best example is the seed that is furthest outside the bound.
   const missed = expectations.find(({ verdict, firstSeed }) => verdict === 'fail' && firstSeed !== null);
-  return [{ seed: missed?.firstSeed ?? first, violated: null }];
+  const example = { seed: missed?.firstSeed ?? first, violated: null };
+  if (missed?.kind !== 'metric') return [example];
+  return [{ ...example, around: worstPeriodOf(result, missed)?.fromUs ?? 'harm' }];
 }

@@ -1,6 +1,5 @@
 import { instant } from '../../../src/text/quantities.js';
 import type { Animation } from '../../animation.js';
-import { short } from '../../words.js';
 import { animation, before, dragged, horizonUs, moment, zoomUs } from '../state.js';
 import { drawBandLabels, drawSpans, spansOf } from './bands.js';
 import type { Frame } from './canvas.js';
@@ -53,7 +52,7 @@ function overviewOf(shown: Animation, { pen: target, width, height }: Frame, col
     const band = { spans: spansOf(shown, actor, colours), y, lane, fromUs: 0, toUs: shown.endUs, x };
     drawSpans(pen, band);
     drawBandLabels(pen, band);
-    if (lane >= 10) label(pen, short(actor.name), y + 3.5, colours.soft);
+    if (lane >= 10) label(pen, actor.name, y + 3.5, colours.soft);
   });
   if (lane < 10) label(pen, `all ${servers.length}`, top + 10, colours.soft);
   pen.textAlign = 'center';

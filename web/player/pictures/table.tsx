@@ -1,7 +1,6 @@
 import { useComputed } from '@preact/signals';
 import type { ClusterPicture, PictureText } from '../../../src/protocols/kit/picture.js';
 import { type Animation, valueAt } from '../../animation.js';
-import { short } from '../../words.js';
 import { animation, moment } from '../state.js';
 import { colourOf, textColour, theme } from './theme.js';
 
@@ -13,7 +12,6 @@ export function ClusterTable() {
   const json = useComputed(() => valueAt(animation.value?.picture?.cluster, moment.value.row) ?? '{}');
   const { table }: ClusterPicture = JSON.parse(json.value);
   if (table === undefined) return null;
-  const isNode = (name: string) => animation.value!.actors.some((actor) => actor.name === name);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable with the keyboard
     <section class="facts" aria-label={table.title} tabIndex={0}>
@@ -28,7 +26,7 @@ export function ClusterTable() {
             <tr>
               {table.columns.map((name, column) => (
                 <th key={column} scope="col">
-                  {isNode(name) ? short(name) : name}
+                  {name}
                 </th>
               ))}
             </tr>

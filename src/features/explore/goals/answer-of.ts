@@ -1,5 +1,6 @@
 import { appendTo } from '../../../collections/maps.js';
 import type { Ruling } from '../../../protocols/kit/examples.js';
+import { TraceContext } from '../../../report/counterexample/trace-context.js';
 import { SEPARATOR } from '../../../report/terminal/answer.js';
 import { commandOf } from '../../../runner/steps/interpreter.js';
 import type { ScheduledStep } from '../../../runner/steps/scheduled-step.js';
@@ -106,7 +107,7 @@ function claimOfOutcomes(
     ),
     reason: [
       ...(overview?.(found) ?? []),
-      ...grouped(possible.map(({ outcome, schedule }) => [outcome, stepsInWords(schedule.steps)])),
+      ...grouped(possible.map((run) => [run.outcome, votersInWords(run) ?? stepsInWords(run.schedule.steps)])),
       ...(isComplete ? reasonsAgainst(rulings, result) : [whyIncomplete(result, endedBy)]),
     ],
     outcomes: [
@@ -127,6 +128,16 @@ function possibleInWords(possible: SearchedOutcomes['possible'], scenario: Scena
   );
   const untolerated = `a lost or late message, which ${scenario.protocol.name} does not tolerate`;
   return [...sentence(false, ''), ...sentence(true, ` only after another crash, or ${untolerated}`), ...violations];
+}
+
+/** Names the voters in the run that elects a server. Returns null if the outcome is not the result of an election. */
+function votersInWords({ outcome, played }: SearchedOutcomes['possible'][number]): string | null {
+  const trace = played.record?.trace ?? [];
+  const context = new TraceContext();
+  for (const row of trace) context.follow(row);
+  const elected = trace.findLast(({ kind, node }) => kind === 'role' && node === outcome);
+  const voters = context.votersFor(outcome, elected?.epoch);
+  return voters.length === 0 ? null : `elected by ${voters.join(', ')}`;
 }
 
 /** Outcomes that have the same reason share a line. */

@@ -126,6 +126,7 @@ class TransactionPainter implements ClusterPainter<State> {
       ]);
     return {
       ...this.headlineOf(participants.filter((_, index) => doubts[index]!.length > 0).map(({ name }) => name)),
+      isReady: doubts.flat().some(awaitsDecision),
       notes: Object.fromEntries(participants.flatMap((node, index) => this.noteOf(node, doubts[index]!.length > 0))),
       table: {
         title: 'Transactions',
@@ -179,6 +180,13 @@ function decisionOf({ coordinator, sites }: Transaction): string | PictureText {
   return outcome === undefined ? 'none' : { text: outcome, colour: colours[outcome] };
 }
 
+/** Returns true if every participant has voted yes, and the coordinator has not decided. */
+function awaitsDecision({ coordinator, sites }: Transaction): boolean {
+  return [...sites].every(([site, { vote, outcome }]) =>
+    site === coordinator ? outcome === undefined : vote === 'yes',
+  );
+}
+
 function isInconsistent({ sites }: Transaction): boolean {
   const outcomes = [...sites.values()].map(({ outcome }) => outcome);
   return outcomes.includes('commit') && outcomes.includes('abort');
@@ -201,7 +209,7 @@ const recordLabels: Readonly<Record<LogRecord['record'], EntryLabel>> = {
   end: { text: 'E', colour: 0 },
 };
 
-/** The picture of two-phase and three-phase commit. */
+/** The picture of two-phase commit. */
 export const commitPicture: PictureDefinition<State> = {
   epochName: 'incarnation',
   formatText: transactionName,
@@ -217,7 +225,8 @@ export const commitPicture: PictureDefinition<State> = {
   },
   log: {
     name: 'log',
-    legend: 'Start · Prepared · PreCommit · Commit · Abort · End',
+    isInTable: true,
+    legend: 'Start · Prepared · Commit · Abort · End',
     entry: ({ record, transaction }: LogRecord) => ({
       ...recordLabels[record],
       title: `${record} ${transactionName(transaction)}`,
@@ -231,4 +240,10 @@ export const commitPicture: PictureDefinition<State> = {
     return kind === 'transaction:decided' ? `decides to ${outcome} ${transactionName(transaction)}` : undefined;
   },
   narrators: (context) => [transactionNarrator(context)],
+};
+
+/** Three-phase commit has one more kind of log record. */
+export const threePhasePicture: PictureDefinition<State> = {
+  ...commitPicture,
+  log: { ...commitPicture.log, legend: 'Start · Prepared · PreCommit · Commit · Abort · End' },
 };

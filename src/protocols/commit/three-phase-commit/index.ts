@@ -5,7 +5,7 @@ import type { Surroundings } from '../../kit/definition.js';
 import { commitMarks } from '../shared/marks.js';
 import type { ThreePhaseMessage } from '../shared/messages.js';
 import { type CommitOptions, commitOptions } from '../shared/options.js';
-import { commitPicture } from '../shared/picture.js';
+import { threePhasePicture } from '../shared/picture.js';
 import { abortValidity } from '../shared/properties/abort-validity.js';
 import { agreement } from '../shared/properties/agreement.js';
 import { appliedIsCommitted } from '../shared/properties/applied-is-committed.js';
@@ -99,7 +99,7 @@ export const threePhaseCommit = defineBuiltInProtocol<
     acknowledgements: ['DecisionAck'],
   },
   survives: ['crash', 'restart', 'heal'],
-  picture: { ...commitPicture, explainers: threePhaseExplainers },
+  picture: { ...threePhasePicture, explainers: threePhaseExplainers },
   bugs: threePhaseBugs,
   workloads: ['bank', 'txn'],
 });

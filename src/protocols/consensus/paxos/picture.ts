@@ -111,6 +111,7 @@ class BallotPainter implements ClusterPainter<State> {
     const inPhase = (phase: State['phase']) => nodes.filter(({ status }) => status?.phase === phase);
     return {
       ...(chosen.length === 0 ? this.undecided(proposals, acceptors.length) : headlineOf(chosen, acceptors.length)),
+      isReady: inPhase('accepting').length > 0,
       notes: {
         ...pollNotes(this.phase1, 'promises received', inPhase('preparing')),
         ...pollNotes(this.phase2, 'votes received', inPhase('accepting')),

@@ -14,11 +14,12 @@ import type {
 import { answered, colouredBy, describeCommand, entryOfEpoch, listed } from '../../kit/picture-labels.js';
 import type { Entry } from './messages.js';
 
-/** Replicas report `view` and `committed`, and the view service reports `number` and `suspected`. */
+/** Replicas report `view` and `committed`, and the view service reports `number`, `acknowledged` and `suspected`. */
 type State = {
   readonly view?: number;
   readonly committed?: number;
   readonly number?: number;
+  readonly acknowledged?: boolean;
   readonly suspected?: readonly string[];
   readonly primary?: string | null;
   readonly backups: readonly string[];
@@ -80,6 +81,7 @@ class ReplicationPainter implements ClusterPainter<State> {
     const others = replicas.filter((replica) => replica !== reference && replica.role !== 'witness');
     return {
       ...risk,
+      isReady: nodes.some(({ status }) => status?.acknowledged === true && status.backups.length > 0),
       notes: Object.fromEntries(others.map((replica) => [replica.name, lagOf(replica, reference)])),
       arrows: primary?.status?.backups.map((to) => ({ from: primary.name, to, colour: primary.epoch })) ?? [],
     };
@@ -134,11 +136,15 @@ function lagOf(replica: Replica, primary: Replica): PictureText {
 export const primaryBackupPicture: PictureDefinition<State> = {
   layout: 'circle',
   epochName: 'view',
-  node({ name, role, status }) {
+  node({ name, role, epoch, status }) {
     const { view, number = 0, suspected = [], primary = null, backups } = status!;
     // A replica keeps the role `backup` outside the view, but it cannot be promoted until it has rejoined.
     const isOutside = view !== undefined && primary !== null && primary !== name && !backups.includes(name);
     if (role === 'witness') return { text: role, colour: 'plain' };
+    if (role === 'primary' && view !== undefined && view > epoch) {
+      const details = [`has seen view ${view}`];
+      return { text: `primary of view ${epoch}, fenced`, details, colour: epoch, isHighlighted: false };
+    }
     if (isOutside) return { text: `not in view ${view}`, colour: 'plain' };
     if (view !== undefined) return { text: view === 0 ? role : `${role} · view ${view}`, colour: view };
     const details = [`view ${number}`, ...(suspected.length === 0 ? [] : [`suspects ${listed(suspected)}`])];

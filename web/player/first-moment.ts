@@ -1,0 +1,56 @@
+// The moment at which a run opens, if no link selects one.
+import { type Animation, type Chapter, clusterAt } from '../animation.js';
+import { momentAt } from './decisions.js';
+import type { Moment } from './state.js';
+
+/** Enough operations to put something in the logs, and few enough for the logs to be visible from their start. */
+const FIRST_OPERATIONS = 3;
+
+const momentAfter = ({ time }: Animation, row: number): Moment => ({ row, timeUs: time[row - 1] ?? 0 });
+
+/**
+ * Returns the first moment at which a click on the main server shows how the protocol handles a crash. That moment must
+ * precede the run's own faults. A scripted run opens at its start, because each of its steps matters.
+ */
+export function welcomingMoment(animation: Animation): Moment {
+  const { isScripted, faults, steps, violations, picture } = animation;
+  const start = { timeUs: 0, row: steps[0] ?? 0 };
+  if (isScripted) return start;
+  const troubleUs = Math.min(...faults.map(({ startUs }) => startUs), violations[0]?.timeUs ?? animation.untilUs);
+  // A detector's first heartbeats leave at time 0.
+  if (animation.isDetector && troubleUs > 0) return momentAt(animation, 0);
+  const earliest = servingMoment(animation, troubleUs) ?? start;
+  const changes = Array.from(picture?.cluster.at ?? [], (row) => momentAfter(animation, row));
+  const later = changes.filter(({ row, timeUs }) => row > earliest.row && timeUs < troubleUs);
+  return [earliest, ...later].find(({ row }) => clusterAt(animation, row).isReady !== false) ?? earliest;
+}
+
+/** Returns the moment at which the first leader has served a few operations, or null if none is elected in time. */
+function servingMoment(animation: Animation, beforeUs: number): Moment | null {
+  const { chapters, operations } = animation;
+  const elected = chapters.find(({ kind, timeUs }) => kind === 'election' && timeUs < beforeUs);
+  if (elected === undefined) return null;
+  const servedUs = operations
+    .flatMap(({ outcome, endUs }) => (outcome === 'done' && endUs! < beforeUs ? endUs! : []))
+    .sort((a, b) => a - b);
+  return momentAt(animation, Math.max(elected.timeUs, ...servedUs.slice(0, FIRST_OPERATIONS)));
+}
+
+/** Returns the first moment with a red headline, such as `2 writes missing`. The headline becomes its sentence. */
+export function firstHarm(animation: Animation): Moment | null {
+  const row = animation.picture?.cluster.at.find((each) => clusterAt(animation, each).headline?.colour === 'bad');
+  if (row === undefined) return null;
+  const moment = momentAfter(animation, row);
+  const { headline, detail: note = null } = clusterAt(animation, row);
+  const chapter: Chapter = {
+    ...moment,
+    text: headline!.text,
+    note,
+    tone: 'bad',
+    weight: 3,
+    kind: 'other',
+    nodes: [],
+    compared: [],
+  };
+  return { ...moment, chapter };
+}
