@@ -26,7 +26,7 @@ const PILL_HEIGHT = 20;
 const PILL_PADDING = 16;
 /** The size of a pill without text. */
 const DOT = 13;
-/** With more messages than this, each name is written only once, and with more than `some`, none is. */
+/** With more messages than this, each name is written only once, and with more than `some`, only a cause is. */
 const MOST_NAMED = { all: 6, some: 24 };
 /** What it costs a pill to cover another message's arrow, as a fraction of the way along its own. */
 const COVERING_COST = 0.2;
@@ -48,7 +48,7 @@ const STOPS = Array.from({ length: 19 }, (_, step) => 0.08 + step * 0.04);
 type Route = Omit<DrawnMessage, 'pill'>;
 
 /** The numbers of names that are tried, until every message has a pill. */
-const NAME_LIMITS = [Number.POSITIVE_INFINITY, 2, 0];
+const NAME_LIMITS = [Number.POSITIVE_INFINITY, 2, 1, 0];
 
 /** Places the messages after everything else. */
 export function messagesOf(scene: Scene, labels: Labels, isMoving: boolean): readonly DrawnMessage[] {
@@ -68,7 +68,8 @@ export function messagesOf(scene: Scene, labels: Labels, isMoving: boolean): rea
   // The arrowheads stay visible.
   for (const { curve } of isCrowd ? [] : routes) labels.avoid(pointOn(curve, 0.96), 5);
   let messages: readonly DrawnMessage[] = [];
-  for (const mostNames of isCrowd ? [0] : NAME_LIMITS) {
+  const causes = routes.filter(({ emphasis }) => emphasis === 'cause').length;
+  for (const mostNames of isCrowd ? [causes] : NAME_LIMITS) {
     labels.releaseAll();
     messages = withPills(routes, scene, labels, { mostNames, isMoving });
     if (messages.every(({ pill, isLost }) => pill !== null || isLost)) break;
@@ -103,7 +104,7 @@ function withPills(
     const sign = isLost ? '✕' : answer === undefined ? '' : ANSWER_SIGNS[answer];
     const name = isLost ? `lost: ${shown.messages.types[shown.messages.type[index]!]}` : text;
     const isWorthNaming = routes.length <= MOST_NAMED.all || (emphasis !== 'faded' && !written.includes(name));
-    const isNamed = emphasis === 'cause' || (isWorthNaming && written.length < mostNames);
+    const isNamed = isWorthNaming && written.length < mostNames;
     const boxesFor = (words: string) =>
       isMoving ? [pillAt(pointOn(curve, fractionOf(route)), words)] : boxesAlong(route, words, routes);
     const place = (words: string) => boxesFor(words).find((box) => labels.reserve(box));

@@ -22,10 +22,11 @@ export function targetOf(hands: Hands | undefined, subject: Subject, visible: st
   const use = ({ shiftKey, currentTarget }: { readonly shiftKey: boolean; readonly currentTarget: Element }) =>
     hands[shiftKey ? 'offer' : 'select'](subject, currentTarget);
   const action = hands.describe(subject);
+  const saysVisible = visible === '' || `${action} `.includes(` ${visible} `);
   return {
     role: 'button',
     tabindex: 0,
-    'aria-label': action.includes(visible) ? action : `${action}: ${visible}`,
+    'aria-label': saysVisible ? action : `${action}: ${visible}`,
     onClick: use,
     onContextMenu(event) {
       event.preventDefault();
