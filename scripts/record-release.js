@@ -63,7 +63,8 @@ async function writeProtocolFiles() {
   const folder = {
     write: (name, text) => writeFileSync(join(files, name), text),
     run(command) {
-      if (command.startsWith('npx splitbrain ')) commands.push(command.slice('npx splitbrain '.length));
+      const runsFileOfPage = command.startsWith('npx splitbrain ') && !command.includes('node_modules/');
+      if (runsFileOfPage) commands.push(command.slice('npx splitbrain '.length));
       return '';
     },
   };
