@@ -192,7 +192,7 @@ const related: Readonly<Record<string, readonly string[]>> = {
   check: ['listed'],
   deadline: ['window'],
   'extra time': ['continuation'],
-  'permanent outage': ['stop', 'stopped', 'demanded'],
+  'permanent outage': ['stopped', 'demanded'],
   diagnostic: ['fact'],
   work: ['costly'],
   violation: ['violated'],
