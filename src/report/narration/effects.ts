@@ -38,13 +38,16 @@ export function effectsOf(
   const hasDecision = ({ node, timeUs }: TraceRow) =>
     captions.some((caption) => caption.timeUs === timeUs && caption.nodes[0] === node && isDecision(caption));
   const all = trace.slice(firstRow).flatMap((row, offset): readonly Effect[] => {
-    const own = captions.filter((caption) => caption.row === firstRow + offset + 1);
+    const own = captions.filter(
+      (caption) => caption.row === firstRow + offset + 1 && !(hasReasons && isEcho(caption, row)),
+    );
     // The reasons already cover what the protocol reports to its own checks, such as `transaction:locked`.
     if (own.length === 0 && hasReasons && row.kind.includes(':')) return [];
     if (BY_PRODUCTS.has(row.kind) && !own.some(isDecision) && hasDecision(row)) return [];
     // The timeline's words for an operation include its result.
     if (own.length === 0 || (CLIENT_EVENTS.has(row.kind) && !tellsResults)) return [uncaptioned(row, setting, words)];
-    return own.map(({ timeUs, text, note, tone, weight }) => ({
+    const told = own.some(isDecision) ? own.filter(isDecision) : own;
+    return told.map(({ timeUs, text, note, tone, weight }) => ({
       timeUs,
       node: null,
       glyph: ' ',
@@ -54,7 +57,7 @@ export function effectsOf(
       rank: weight,
     }));
   });
-  const notable = withoutRepeats(all.filter(({ rank }) => rank > RANKS.mechanics));
+  const notable = all.filter(({ rank }) => rank > RANKS.mechanics);
   const candidates = notable.length > 0 ? notable : all;
   const isTrouble = ({ tone }: Effect) => Number(tone === 'warn' || tone === 'bad');
   const ranked = candidates.toSorted((a, b) => b.rank - a.rank || isTrouble(b) - isTrouble(a));
@@ -65,10 +68,9 @@ export function effectsOf(
   return [...shown, { ...shown.at(-1)!, node: null, tone: 'dim', text: plural(omitted, 'more event'), note: null }];
 }
 
-/** A decision may be captioned twice: with its reason when it is made, and without one when its message leaves. */
-function withoutRepeats(effects: readonly Effect[]): readonly Effect[] {
-  const explained = new Set(effects.filter(({ note }) => note !== null).map(({ text }) => text));
-  return effects.filter(({ node, text, note }) => node !== null || note !== null || !explained.has(text));
+/** A response that has waited for a sync can repeat its decision in other words, and after its consequences. */
+function isEcho({ note }: Caption, { kind }: TraceRow): boolean {
+  return kind === 'send' && note === null;
 }
 
 function uncaptioned(row: TraceRow, { protocol: { marks } }: TraceSetting, words: Words): Effect {
