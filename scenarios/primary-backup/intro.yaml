@@ -12,3 +12,5 @@ steps:
   - request c1 n1 write x = 2
   - play 100ms
   - request c1 n1 write x = 3
+  - play 100ms
+  - request c1 n1 write x = 4

@@ -119,11 +119,16 @@ export async function advance(): Promise<void> {
     state.show(state.limitUs.value);
     return;
   }
-  if (state.isAtLastStop.value || state.progress.value !== null) return;
+  if (state.isAtLastStop.value || state.isGliding.value || state.progress.value !== null) return;
   state.playing.value = false;
   const from = moment.value;
   if (branch.value !== null && (await extend()) && jump(1)) return;
-  state.lastStop.value = from;
+  if (moment.value !== from) return;
+  // The stop is a copy, so that a return to the last decision shows its sentence again.
+  batch(() => {
+    state.lastStop.value = { ...from };
+    moment.value = state.lastStop.value;
+  });
 }
 
 /** Goes to the previous decision, or to the start if there is none. */

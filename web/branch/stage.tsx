@@ -4,6 +4,7 @@ import { valueAt } from '../animation.js';
 import { Cluster } from '../cluster/cluster.js';
 import type { Hands, Subject } from '../cluster/target.js';
 import * as state from '../player/state.js';
+import { isTouchScreen } from '../player/viewport.js';
 import { act, canAct, isPuzzle, refusal } from './branch.js';
 import { Menu, menu, openMenu } from './menu.js';
 
@@ -51,7 +52,7 @@ const inspecting: Hands = { describe: (subject) => `Inspect ${nameOf(subject)}`,
 function hintOf(isRecording: boolean): string {
   if (isRecording) return 'This run is a recording, so you cannot change it.';
   if (clickOpensMenu.value || isPuzzle()) return 'Select a node or a message to act on it.';
-  if (matchMedia('(pointer: coarse)').matches) return 'Tap to crash a server or drop a message.';
+  if (isTouchScreen()) return 'Tap to crash a server or drop a message.';
   return 'Click to crash a server or drop a message. Right-click for more.';
 }
 

@@ -43,9 +43,9 @@ function sceneOf(width: number, height: number): Scene | null {
   const shown = state.animation.value;
   if (shown === null) return null;
   const { row, timeUs } = state.moment.value;
-  const chapter = state.chapter.value;
+  const chapter = state.toldChapter.value;
   const isRecent = chapter !== null && timeUs - chapter.timeUs < MENTION_LASTS * shown.latencyUs;
-  const isStill = !state.playing.value && state.moment.value !== state.welcome.value;
+  const isStill = !state.playing.value;
   const isDeciding = isStill && chapter?.timeUs === timeUs && chapter.nodes.length > 0 && isOfNode(chapter);
   return {
     shown,

@@ -3,13 +3,14 @@ import { canAct } from '../branch/branch.js';
 import { leadershipOf } from '../cluster/headlines.js';
 import { span } from '../words.js';
 import * as state from './state.js';
+import { isTouchScreen } from './viewport.js';
 
 const { animation, moment, playing } = state;
 
 /** Shows one sentence for the current decision, and its reason. */
 export function Caption() {
   const { timeUs } = moment.value;
-  const now = moment.value === state.welcome.value ? null : state.chapter.value;
+  const now = state.toldChapter.value;
   if (state.isAtLastStop.value) {
     return (
       <div class="caption plain" aria-live="polite">
@@ -47,5 +48,6 @@ function situation(): string {
 
 function invitation(): string {
   if (state.lessonTimesUs.value !== null) return animation.value!.about;
+  if (isTouchScreen()) return 'Use the buttons below to step through the decisions.';
   return 'Press → for the next decision, or the space bar to play.';
 }

@@ -33,7 +33,12 @@ function servingMoment(animation: Animation, beforeUs: number): Moment | null {
   const servedUs = operations
     .flatMap(({ outcome, endUs }) => (outcome === 'done' && endUs! < beforeUs ? endUs! : []))
     .sort((a, b) => a - b);
-  return momentAt(animation, Math.max(elected.timeUs, ...servedUs.slice(0, FIRST_OPERATIONS)));
+  const servingUs = Math.max(elected.timeUs, ...servedUs.slice(0, FIRST_OPERATIONS));
+  if (!animation.isWorkedExample) return momentAt(animation, servingUs);
+  // Steps leave a pause between requests, in which the followers learn what is committed.
+  const nextUs = Math.min(beforeUs, operations.find(({ startUs }) => startUs > servingUs)?.startUs ?? beforeUs);
+  const last = chapters.findLast(({ timeUs }) => timeUs < nextUs)!;
+  return momentAt(animation, Math.max(servingUs, last.timeUs));
 }
 
 /** Returns the first moment with a red headline, such as `2 writes missing`. The headline becomes its sentence. */

@@ -132,6 +132,8 @@ export const chapter = computed<Chapter | null>(() => {
   const step = latest?.kind === 'step' ? normalSteps.value.findLast((each) => each.row <= row) : undefined;
   return step !== undefined && step.timeUs > latest!.timeUs && !landmarks.value.includes(step) ? step : latest;
 });
+/** The chapter that the stage tells and marks. A page that has just opened describes the cluster instead. */
+export const toldChapter = computed(() => (moment.value === welcome.value ? null : chapter.value));
 const normalSteps = computed(() => animation.value?.chapters.filter(({ kind }) => kind === 'step') ?? []);
 
 /** Several nodes can act at the same instant. Returns the caption of the node that the lesson's text is about. */

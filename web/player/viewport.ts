@@ -10,3 +10,5 @@ addEventListener('resize', () => {
 
 /** True if the player covers the rest of its page, such as the playground's editor. `#present` in the URL selects this. */
 export const presenting = signal(new URLSearchParams(location.hash.slice(1)).has('present'));
+
+export const isTouchScreen = (): boolean => matchMedia('(pointer: coarse)').matches;

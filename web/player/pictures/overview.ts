@@ -52,7 +52,7 @@ function overviewOf(shown: Animation, { pen: target, width, height }: Frame, col
     const band = { spans: spansOf(shown, actor, colours), y, lane, fromUs: 0, toUs: shown.endUs, x };
     drawSpans(pen, band);
     drawBandLabels(pen, band);
-    if (lane >= 10) label(pen, actor.name, y + 3.5, colours.soft);
+    if (lane >= 10) label(pen, actor.name, y + 3.5, colours.soft, false, lane);
   });
   if (lane < 10) label(pen, `all ${servers.length}`, top + 10, colours.soft);
   pen.textAlign = 'center';

@@ -4,6 +4,9 @@ import { type Animation, valueAt } from '../../animation.js';
 import { animation, moment } from '../state.js';
 import { colourOf, textColour, theme } from './theme.js';
 
+/** Headings with more characters than this in total, such as the names of five acceptors, are written vertically. */
+const WIDEST_HEADINGS = 56;
+
 export const hasTable = ({ picture }: Animation) => picture?.hasTable === true;
 
 /** Shows the table of the protocol's picture at the current time, such as the ballots of Paxos. */
@@ -22,7 +25,7 @@ export function ClusterTable() {
         <p>None yet.</p>
       ) : (
         <table>
-          <thead>
+          <thead class={table.columns.join('').length > WIDEST_HEADINGS ? 'vertical' : undefined}>
             <tr>
               {table.columns.map((name, column) => (
                 <th key={column} scope="col">

@@ -4,10 +4,17 @@ import { SMALLEST_FONT, sans, type Theme } from './theme.js';
 /** The width of the column of node names, left of the time axis. It has room for `coordinator1`. */
 export const gutter = 92;
 
-/** Writes the name of a lane in the gutter. */
-export function label(pen: CanvasRenderingContext2D, text: string, y: number, colour: string, bold = false) {
+/** Writes the name of a lane in the gutter. The text shrinks if the lane's `room` is less than its height. */
+export function label(
+  pen: CanvasRenderingContext2D,
+  text: string,
+  y: number,
+  colour: string,
+  bold = false,
+  room = SMALLEST_FONT,
+) {
   pen.fillStyle = colour;
-  pen.font = `${bold ? 700 : 500} ${SMALLEST_FONT}px ${sans}`;
+  pen.font = `${bold ? 700 : 500} ${Math.min(SMALLEST_FONT, Math.floor(room))}px ${sans}`;
   pen.textAlign = 'right';
   pen.fillText(text, gutter - 6, y, gutter - 6);
   pen.textAlign = 'left';
