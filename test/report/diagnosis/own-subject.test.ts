@@ -13,6 +13,6 @@ it("a user's conflict shows what each side reported about its subject, however m
   const trace = [...learns(10, 'n1', 7, 'paid'), ...others.flat(), ...learns(900, 'n2', 7, 'cancelled')];
   const message = 'order 7 has two outcomes';
   const violation = { kind: 'safety', property: 'one-outcome', message, atUs: 900_000, expected: false } as const;
-  const { timeline } = diagnose(trace, { ...violation, nodes: ['n1', 'n2'] }, [], null);
+  const { timeline } = diagnose(trace, { ...violation, nodes: ['n1', 'n2'], status: {} }, [], null);
   expect(timeline.filter(({ node }) => node === 'n1').map(({ timeUs }) => timeUs)).toEqual([10_000]);
 });
