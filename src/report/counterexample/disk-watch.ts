@@ -109,10 +109,14 @@ export class DiskWatch {
   }
 }
 
+/** A node may lose a whole batch of slots, which would fill the diagram. */
+const MAP_ENTRIES_AT_MOST = 3;
+
 /** Summarizes writes, such as `votedFor = n2, log 12..14`, showing only the last value of each cell. */
 function describe(rows: readonly TraceRow[], format: Format): string {
   const cells = new Map<string, string>();
   const appended = new Map<string, number[]>();
+  const entries = new Set<string>();
   let others = 0;
   for (const row of rows) {
     const name = String(row.name);
@@ -120,11 +124,12 @@ function describe(rows: readonly TraceRow[], format: Format): string {
     if (key !== undefined) cells.set(key, format(key));
     else if (row.kind === 'cell') cells.set(name, `${name} = ${format(row.value)}`);
     else if (row.kind === 'append') appendTo(appended, name, Number(row.index));
+    else if (row.kind === 'map' && entries.size < MAP_ENTRIES_AT_MOST) entries.add(`${name}[${format(row.key)}]`);
     else others++;
   }
   const logs = [...appended].map(([name, indexes]) => `${name} ${rangeInWords(indexes[0]!, indexes.at(-1)!)}`);
   const rest = others === 0 ? [] : [`${plural(others, 'more write')}`];
-  return [...cells.values(), ...logs, ...rest].join(', ');
+  return [...cells.values(), ...entries, ...logs, ...rest].join(', ');
 }
 
 /** Formats a range as `12` or `12..31`. */

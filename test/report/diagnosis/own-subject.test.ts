@@ -16,3 +16,14 @@ it("a user's conflict shows what each side reported about its subject, however m
   const { timeline } = diagnose(trace, { ...violation, nodes: ['n1', 'n2'], status: {} }, [], null);
   expect(timeline.filter(({ node }) => node === 'n1').map(({ timeUs }) => timeUs)).toEqual([10_000]);
 });
+
+it('a crash names the entry of a map that it loses', () => {
+  const trace = [
+    { timeUs: 1_000, kind: 'timeout', node: 'n1', timer: 'Decide' },
+    { timeUs: 1_000, kind: 'map', node: 'n1', name: 'committed', key: 3, value: true },
+    { timeUs: 1_500, kind: 'crash', node: 'n1', lostWrites: 1 },
+  ];
+  const violation = { kind: 'safety', property: 'kept', message: 'it is gone', atUs: 1_500, expected: false } as const;
+  const { timeline } = diagnose(trace, { ...violation, nodes: ['n1'], status: {} }, [], null);
+  expect(timeline.map(({ text }) => text).join()).toContain('lost: committed[3]');
+});
