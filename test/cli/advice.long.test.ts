@@ -30,6 +30,21 @@ const CASES: Readonly<Record<string, Case>> = {
     advice: /add the fault '(.*?)'/,
     edit: ['[]', '[$1]'],
   },
+  'an outage without a settle phase': {
+    scenario: [
+      'protocol: raft',
+      'run: { for: 2s, settle: 0s, seed: 1 }',
+      'faults: [{ at: 1s, crash: majority, for: forever }]',
+    ],
+    advice: /To check it, remove 'run.settle'/,
+    edit: ['settle: 0s, ', ''],
+    code: 1,
+  },
+  'a settle phase that is shorter than an election': {
+    scenario: ['protocol: raft', 'run: { for: 1s, settle: 50ms, seed: 1 }', 'faults: [{ at: 950ms, crash: leader }]'],
+    advice: /To allow the usual time, remove 'run.settle'/,
+    edit: ['settle: 50ms, ', ''],
+  },
   'a detector whose crash ends': {
     scenario: ['protocol: heartbeat', 'network: { loss: 5% }', SHORT, 'faults: [{ at: 1..2s, crash: n3 }]'],
     advice: /unless it has '(.*?)'/,
@@ -182,4 +197,11 @@ it('a protocol that reports no commands gets a note on exactly-once, which is in
   expect(code, stderr).toBe(0);
   expect(stdout.match(/.*exactly-once/g)).toEqual([expect.stringMatching(/^◌/)]);
   expect(splitbrain(['run', 'a.yaml', '--set', 'expect.always=[all, exactly-once]'], { directory }).code).toBe(3);
+});
+
+it('--set accepts the name that messages give a fault', () => {
+  const scenario = ['scenario: a', ...RAFT, 'faults: [{ at: 1s, crash: n1 }]'].join('\n');
+  const directory = directoryWith({ 'a.yaml': scenario });
+  const { stdout } = splitbrain(['run', 'a.yaml', '--set', 'faults[0].crash=n3'], { directory });
+  expect(stdout).toContain('after crash of n3');
 });

@@ -25,5 +25,10 @@ export function parseOverride(text: string): Override {
   if (at <= 0) {
     throw new UsageError(`--set takes path=value, not '${text}'.`, 'For example: --set network.loss=5% --set nodes=3');
   }
-  return { path: text.slice(0, at).trim(), value: text.slice(at + 1).trim() };
+  // Messages name an entry as `faults[0]`, so a user may copy that form.
+  const path = text
+    .slice(0, at)
+    .trim()
+    .replace(/^(faults|nemesis)\[(\d+)\]/, '$1.$2');
+  return { path, value: text.slice(at + 1).trim() };
 }

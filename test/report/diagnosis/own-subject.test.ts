@@ -19,6 +19,8 @@ it("a user's conflict shows what each side reported about its subject, however m
 
 it('a crash names the entry of a map that it loses', () => {
   const trace = [
+    { timeUs: 0, kind: 'map', node: 'n1', name: 'committed', key: 2, value: true },
+    { timeUs: 500, kind: 'durable', node: 'n1', writes: 1 },
     { timeUs: 1_000, kind: 'timeout', node: 'n1', timer: 'Decide' },
     { timeUs: 1_000, kind: 'map', node: 'n1', name: 'committed', key: 3, value: true },
     { timeUs: 1_500, kind: 'crash', node: 'n1', lostWrites: 1 },
