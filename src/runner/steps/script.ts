@@ -5,6 +5,7 @@ import { SortedList } from '../../sim/events/event-queue.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import { ExampleError } from './example-error.js';
 import { Interpreter } from './interpreter.js';
+import { dueUsOf } from './scheduled-queue.js';
 import type { ScheduledStep } from './scheduled-step.js';
 import { type SteeredRun, Steering } from './steering.js';
 
@@ -53,7 +54,7 @@ export class Script extends Steering {
     super();
     this.scenario = scenario;
     this.run = run;
-    this.remaining = scheduledSteps(this, scenario);
+    this.remaining = this.allSteps();
     this.attach(core);
     this.queue.adopt(core.queue, core.time);
     core.queue = this.queue;
@@ -86,21 +87,31 @@ export class Script extends Steering {
     return this.pending().flatMap(({ timer, node }) => (timer === null ? [] : { timer, node: node as NodeId }));
   }
 
+  private *allSteps(): Generator<ScheduledStep, void> {
+    yield* scheduledSteps(this, this.scenario);
+    if (this.restartsTimers()) return;
+    // Any step can pass the time at which another event is due. The engine cannot go back to that time, so such events
+    // happen now, as they would at the start of a `wait`.
+    while (this.isRunning && !this.run.hasFailed) {
+      const [first] = this.pending();
+      if (first === undefined || dueUsOf(first) >= this.now) return;
+      yield this.stepFor(first);
+    }
+  }
+
   /**
-   * Returns the timers that must start again. `fire` skips time, which uses up the delays of the other timers, so they
-   * would all expire at once. If time has passed normally since then, this concerns only those that are still overdue.
+   * `fire` skips time, which uses up the delays of the other timers, so they would all expire at once. They start again
+   * at the end of the steps, unless time has passed normally since then.
    */
-  private skippedTimers() {
+  private restartsTimers(): boolean {
     const commands = this.scenario.steps!.map(({ command }) => command);
-    const lastSkip = commands.findLastIndex((command) => parseCommand(command).verb === 'fire');
-    if (lastSkip === -1) return [];
-    const hasResumed = commands.slice(lastSkip).some(passesTime);
-    return this.timers().filter(({ timer }) => !hasResumed || timer.deadline < this.now);
+    const lastFire = commands.findLastIndex((command) => parseCommand(command).verb === 'fire');
+    return lastFire > commands.findLastIndex(passesTime);
   }
 
   private handBack(): void {
     const { core, queue, now } = this;
-    const skipped = this.skippedTimers();
+    const skipped = this.restartsTimers() ? this.timers() : [];
     this.isFinished = true;
     core.queue = new SortedList();
     for (const event of queue.events.splice(0)) {
