@@ -30,7 +30,7 @@ export function programReference(): string {
     fieldTable(LOG_PATTERN_FIELDS),
     '## Systems',
     'A [system](../real-software/systems.md) supplies `speaks`, `run`, `prepare`, `ready` and `driver`, and accepts the other fields above. ' +
-      'Any further key is a setting of the product, or an input such as `init`. `splitbrain explain NAME` lists the common ones.',
+      'Any further key is a setting of that system, or an input such as `init`. `splitbrain explain NAME` lists the common ones.',
     fieldTable(SYSTEM_FIELDS),
     '## Async programs',
     'See [Async programs](../real-software/async.md).',
@@ -39,7 +39,7 @@ export function programReference(): string {
     'These fields apply with [`speaks: maelstrom`](../real-software/maelstrom.md).',
     fieldTable(EXTERNAL_FIELDS, SERVER_FIELDS),
     '## Presets',
-    'A [preset](../scenarios/presets.md) runs no program. Any further key is a setting of the product or an option of its protocol.',
+    'A [preset](../scenarios/presets.md) runs no program. Any further key is a setting of the system that it models, such as etcd, or an option of the underlying protocol.',
     fieldTable(PRESET_FIELDS, SYSTEM_FIELDS),
   ];
   return `${blocks.join('\n\n')}\n`;

@@ -1,8 +1,9 @@
-// What `explain` knows about the lines of a report: its diagnostics and its symbols.
+// What `explain` knows about the lines of a report: their headings, diagnostics and symbols.
 
 import { symbols } from '../report/symbols.js';
 import { type Row, type Scope, type Severity, table } from '../verdicts/table.js';
 import type { Entry, Named } from './catalogue.js';
+import { reportLines } from './report-lines.js';
 
 const RESULTS: Readonly<Record<Severity, string>> = {
   fail: 'a failure (exit code 1)',
@@ -25,17 +26,20 @@ const SYMBOL_FORMS: Readonly<Record<string, string>> = { '█': '▁▂▃▄▅
 
 const rows: readonly (readonly [string, Row])[] = Object.entries(table);
 
-/** The diagnostics under their names in the JSON report, and the legend of symbols. */
+const headings = Object.entries(reportLines).map(([name, about]) => entry(name, 'line of a report', about, []));
+
+/** The diagnostics under their names in the JSON report, the headings of lines, and the legend of symbols. */
 export function reportEntries(): readonly Named[] {
   const lines = Object.entries(symbols).map(([symbol, meaning]) => `${symbol}  ${meaning}`);
   const legend = entry('symbols', 'legend', 'The symbols of reports and diagrams.', [{ title: 'Meanings', lines }]);
-  return [...rows.map(diagnosticEntry), legend];
+  return [...rows.map(diagnosticEntry), ...headings, legend];
 }
 
-/** Looks up text from a report: a whole line, a few of its words, a symbol, or the code of a diagnostic. */
+/** Looks up text from a report: a whole line, a few of its words, or the code of a diagnostic. */
 export function entriesInText(text: string): readonly Named[] {
   const diagnostics = rows.filter(([, { says = [], code }]) => code === text || says.some(isQuotedIn(text)));
-  return diagnostics.length > 0 ? diagnostics.map(diagnosticEntry) : symbolEntries(text);
+  const sentences = headings.filter(({ name }) => name.includes(' ') && isQuotedIn(text)(name));
+  return [...diagnostics.map(diagnosticEntry), ...sentences];
 }
 
 function isQuotedIn(text: string): (phrase: string) => boolean {
@@ -48,7 +52,7 @@ function isQuotedIn(text: string): (phrase: string) => boolean {
 }
 
 /** Finds the symbols that stand alone in the text, so that the `_` of a mistyped name is not one. */
-function symbolEntries(text: string): readonly Named[] {
+export function symbolEntries(text: string): readonly Named[] {
   const drawn = text.split(/\s+/).flatMap((word) => (/\p{L}/u.test(word) ? [] : [...word]));
   return Object.entries(symbols)
     .filter(([symbol]) => drawn.some((each) => each === symbol || SYMBOL_FORMS[symbol]?.includes(each)))

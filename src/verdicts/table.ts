@@ -385,12 +385,12 @@ const bounds = {
     except: { part: 'note' },
   },
   'percentile-uncertain': {
-    says: ['too few for'],
+    says: ['seeds are too few for'],
     when: 'The [interval of a percentile](metrics.md#confidence-in-a-percentile) has values on both sides of its bound, and no seed fails.',
     severity: 'note',
   },
   'confidence-not-reached': {
-    says: ['too few for'],
+    says: ['seeds are too few for'],
     when: 'The interval of a percentile has values on both sides of a bound that sets `confidence`.',
     severity: 'inconclusive',
     except: NOTE_IN_PARTS,

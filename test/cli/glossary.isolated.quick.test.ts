@@ -128,6 +128,15 @@ describe('a line of a report', () => {
     expect(await explain(words)).toMatch(/nothing-checked {2}diagnostic.*exit code 3/s);
   });
 
+  it.each([
+    ['  failover-time   new leader elected       169    218 ms', 'failover-time  metric'],
+    ['  requests 272 ok (90.7 /s), 0 failed', 'requests  line of a report'],
+    ['In this seed, the failure needs the crash of n2', 'the failure needs  line of a report'],
+    ['Artifact:  splitbrain-failures/a-1.json', 'artifact  glossary term'],
+  ])('can be pasted whole: %s', async (line, title) => {
+    expect(await explain(line)).toContain(title);
+  });
+
   it('has only symbols that can be looked up', async () => {
     const files = readdirSync('test/journeys', { recursive: true, encoding: 'utf8' });
     const reports = files.filter((file) => file.endsWith('.txt')).map((file) => readFileSync(`test/journeys/${file}`));

@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { livenessProperties } from '../../src/checkers/liveness/registry.js';
 import { genericProperties } from '../../src/checkers/registry.js';
 import { glossary } from '../../src/cli/glossary.js';
+import { reportLines } from '../../src/cli/report-lines.js';
 import { metricsOf } from '../../src/metrics/registry.js';
 import type { Field } from '../../src/options/fields.js';
 import { KINDS } from '../../src/programs/shared/observations/kinds.js';
@@ -29,7 +30,11 @@ export function withBlocks(text: string, blocks: Blocks): string {
 export function glossaryBlocks(): Blocks {
   const rows = Object.entries(glossary).sort(([one], [other]) => (one < other ? -1 : 1));
   const legend = Object.entries(symbols).map(([symbol, meaning]) => [`\`${symbol}\``, meaning]);
-  return { glossary: table(['Term', 'Meaning'], rows), symbols: table(['Symbol', 'Meaning'], legend) };
+  return {
+    glossary: table(['Term', 'Meaning'], rows),
+    lines: table(['Words', 'Meaning'], Object.entries(reportLines)),
+    symbols: table(['Symbol', 'Meaning'], legend),
+  };
 }
 
 /** The generated parts of `docs/reference/properties.md`. */

@@ -28,7 +28,7 @@ import {
 } from '../catalogue.js';
 import { faultSyntaxEntries, recipeEntries } from '../fault-syntax.js';
 import { glossaryTerms } from '../glossary.js';
-import { entriesInText, reportEntries } from '../report-words.js';
+import { entriesInText, reportEntries, symbolEntries } from '../report-words.js';
 
 interface ExplainOptions {
   /** An additional protocol whose names can be explained. The examples use its roles and messages. */
@@ -71,6 +71,22 @@ export async function explainCommand(name: string, options: ExplainOptions): Pro
       details: [],
     })),
   ];
+  const syntax = [...faultSyntaxEntries(), ...recipeEntries(chosen, options.protocol ?? chosen.name)];
+  const index = { entries, fields, others: [...syntax, ...reportEntries()] };
+  // A line of a table begins with the name of what it shows, and two spaces, a colon or a number follow that name.
+  const [, heading = ''] = /^\W*([\w.-]+)(?: {2}|:| \d)/.exec(name.toLowerCase()) ?? [];
+  const readings = [entriesNamed(name, index), entriesInText(name), entriesNamed(heading, index), symbolEntries(name)];
+  const found = readings.find((reading) => reading.length > 0);
+  if (found === undefined) throw new UsageError(`Unknown name '${name}'.`, hintFor(name, Object.values(index).flat()));
+  const painter = await createPainter(options.color);
+  const columns = Math.min(100, columnsOf(process.stdout));
+  print(found.map((entry) => formatEntry(entry, painter, columns)).join('\n\n'));
+  return exitCode.pass;
+}
+
+type Index = Readonly<Record<'entries' | 'fields' | 'others', readonly Named[]>>;
+
+function entriesNamed(name: string, { entries, fields, others }: Index): readonly Named[] {
   const terms = glossaryTerms(name);
   const named = entries.filter((entry) =>
     entry.kind === singular.words
@@ -80,22 +96,13 @@ export async function explainCommand(name: string, options: ExplainOptions): Pro
   // A field can be looked up by the last part of its path, unless another item (other than a glossary term) has that
   // name.
   const isTaken = named.some(({ kind }) => kind !== singular.words);
-  const syntax = [...faultSyntaxEntries(), ...recipeEntries(chosen, options.protocol ?? chosen.name)];
-  const ofReports = reportEntries();
-  const exact = [
+  return [
     ...named,
     ...fields.filter((entry) =>
       entry.kind === 'option' ? entry.name === name : !isTaken && `.${entry.name}`.endsWith(`.${name}`),
     ),
-    ...[...syntax, ...ofReports].filter((entry) => entry.name === name),
+    ...others.filter((entry) => entry.name === name),
   ];
-  const found = exact.length > 0 ? exact : entriesInText(name);
-  if (found.length === 0)
-    throw new UsageError(`Unknown name '${name}'.`, hintFor(name, [...entries, ...fields, ...syntax, ...ofReports]));
-  const painter = await createPainter(options.color);
-  const columns = Math.min(100, columnsOf(process.stdout));
-  print(found.map((entry) => formatEntry(entry, painter, columns)).join('\n\n'));
-  return exitCode.pass;
 }
 
 /** Any word can be looked up, so a name that only resembles it is usually unrelated, and is not suggested. */

@@ -126,7 +126,7 @@ function privileged(name: string): Declaration {
   return syscall(
     {},
     ({ kernel, process }) => kernel.gaps.refuseProbe(process, what, E.EPERM),
-    'Fails with EPERM, as a gap.',
+    'Fails with EPERM, and is reported as not simulated.',
   );
 }
 

@@ -123,7 +123,7 @@ export const OPTION_GROUPS: readonly OptionGroup[] = [
   },
   {
     treatment: 'multicast',
-    note: 'Refused with ENODEV, as a gap.',
+    note: 'Refused with ENODEV, and reported as not simulated.',
     names: ['IP_ADD_MEMBERSHIP', 'MCAST_JOIN_GROUP', 'IPV6_ADD_MEMBERSHIP'],
   },
   {
