@@ -95,7 +95,7 @@ export class TimerService {
       machine.backlog.push(event);
       return;
     }
-    if (machine.eventLoop?.defers(event) === true) return;
+    if (machine.eventLoop?.queueIfBusy(event) === true) return;
     timer.active = false;
     timer.queued = null;
     core.count(event, timer.hash);
