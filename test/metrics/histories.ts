@@ -1,4 +1,6 @@
-// Hand-made histories, in milliseconds. A write usually takes 10, the outage threshold is 1000, and a run ends at 10000.
+// Hand-made histories. Every time is in milliseconds, even in a field whose name ends in `Us`: `fromUs: 1000` means 1 s.
+// Nothing converts them, so a constant in microseconds in the code under test would be 1000 times too long here.
+// A write usually takes 10, the outage threshold is 1000, and a run ends at 10000.
 import { Service } from '../../src/metrics/availability/service.js';
 import type { MeasuredRun } from '../../src/metrics/metric.js';
 import { disturbancesOf } from '../../src/metrics/timeline/disturbances.js';

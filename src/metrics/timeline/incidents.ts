@@ -14,6 +14,11 @@
 //     which stalls and outages a fault owns      `symptoms.ts`
 //     which faults share a sample                `lastsUntil` in `open-incident.ts`
 //     whether a sample exists, or is finished    `close.ts`
+//     only the value of the sample               `recoveryTimeOf` in `availability/outage-metrics.ts`
+//
+// The first three rows change an incident's `recovery`, which is more than the sample. It also decides whether the next
+// fault joins the incident, and how far `unavailability` looks for a stall. A rule that must affect neither belongs in
+// `recoveryTimeOf`.
 //
 // If a change alters samples, raise the `revision` of the metrics in `availability/outage-metrics.ts`, so that they are
 // not compared with older baselines.
@@ -52,11 +57,16 @@ export function incidentsOf(
 
 /** Measures an incident up to the next fault. It looks at each step once, so a long chain of faults takes linear time. */
 function extend(incident: OpenIncident, step: Step): void {
+  // The order matters. The symptoms must see the incident as it was before this step.
   const symptoms = symptomsOf(step, incident);
   addStep(incident, symptoms);
+
+  // The recovery reads `incident.spell`, which `addStep` has just extended.
   const wait = waitForFirstAnswer(symptoms);
   if (wait.unaskedUs !== undefined) incident.unaskedByEnd.set(wait.untilUs, wait.unaskedUs);
   incident.recovery = withDegradation(longestInterruption(wait, symptoms), incident.spell);
+
+  // The longest stall comes last, because it reads the new recovery and the outages of this step.
   incident.longestStall = longestStallAfter(symptoms, incident);
 }
 

@@ -16,6 +16,7 @@ export interface OpenIncident {
   readonly spell: LongestSpell;
   /** For the end of each wait, the time that it leaves out. This matters only if the recovery has the same end. */
   readonly unaskedByEnd: Map<Microseconds, Microseconds>;
+  /** The basis of the sample. Through `lastsUntil`, it also decides which later faults join the incident. */
   recovery: Period;
   longestStall: Period;
   /** The end of the last stall that has delayed a first answer. */
