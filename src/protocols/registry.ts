@@ -19,7 +19,7 @@ import { quorumReplication } from './replication/quorum-replication/index.js';
 import { checkpointing } from './resilience/checkpointing/index.js';
 import { loadBalancer } from './resilience/load-balancer/index.js';
 
-/** The protocols that come with splitbrain, in the order in which they are listed. */
+/** The protocols that come with splitbrain, in the order of `splitbrain list protocols`. */
 export const protocols: readonly ProtocolDefinition[] = [
   raft,
   paxos,
