@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { captionsOf } from '../../src/report/narration/captions.js';
 import { runSeed } from '../../src/runner/run.js';
 import { randomStream } from '../../src/sim/random/random.js';
 import { example, RAFT } from './example.js';
@@ -34,6 +35,14 @@ describe('the end of a script', () => {
   it.each(['n1', 'n2', 'n3'])('does not expire the timers that firing the timer of %s has skipped', (name) => {
     const candidates = answersOf({}, `fire ${name} Election`).filter(({ role }) => role === 'candidate');
     expect(candidates.map(({ node }) => node)).toEqual([name]);
+  });
+
+  it('says which timers expire because a step has skipped their deadlines', () => {
+    const options = { n1: { electionTimeout: '400ms' } };
+    const scenario = example({ options, steps: 'fire n1 Election, play 5ms' });
+    const captions = captionsOf(runSeed(scenario, 1, { record: true }).record!.trace, scenario);
+    const overdue = captions.filter(({ note }) => note?.includes('a step skipped time'));
+    expect(overdue.flatMap(({ nodes }) => nodes).sort()).toEqual(['n2', 'n3']);
   });
 });
 

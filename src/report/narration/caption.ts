@@ -46,6 +46,7 @@ export function noteOf(...parts: readonly (string | null | false)[]): string | n
 export function causeOf(row: TraceRow, context: TraceContext): string | null {
   const trigger = context.triggerOf(row);
   if (trigger === undefined) return null;
+  if (trigger.overdue === true) return `its ${trigger.timer} timer was overdue, because a step skipped time`;
   if (trigger.kind === 'timeout') return `its ${trigger.timer} timer expired`;
   return `it received ${typeOf(trigger.message) ?? 'a message'} from ${trigger.from}`;
 }

@@ -27,6 +27,7 @@ import { TimelineRecorder } from '../recording/timeline-recorder.js';
 import { TraceRecorder, type TraceWindow } from '../recording/trace-recorder.js';
 import { ValueDigest } from '../recording/value-digest.js';
 import { replicasOf } from '../replicas.js';
+import { isOverdue } from '../steps/scheduled-queue.js';
 import { DecisionWatch } from './decision-watch.js';
 import { DefinitionWatch } from './definition-watch.js';
 import { FormationWatch } from './formation-watch.js';
@@ -127,10 +128,11 @@ export function observersOf(
   );
   const window = typeof record === 'object' ? record : null;
   const bodyOf = protocol.clientBodies?.(scenario.options, model);
+  const isTimerOverdue = () => scenario.steps !== undefined && isOverdue(simulation().current);
   const trace =
     record === false
       ? null
-      : new TraceRecorder(world, protocol.nodeFields, window, strict, bodyOf, host.createDecoder?.());
+      : new TraceRecorder(world, protocol.nodeFields, window, strict, bodyOf, host.createDecoder?.(), isTimerOverdue);
   const honest = (listener: Listener) => (mayLie(scenario) ? ignoringByzantine(listener, world) : listener);
   const digest = new ValueDigest();
   const listeners: Listener[] = [

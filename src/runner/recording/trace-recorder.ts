@@ -88,6 +88,7 @@ export class TraceRecorder implements Listener, FaultWatcher {
   private readonly numbers = new Map<NodeId, MessageNumbers>();
   /** Whether messages and writes are frozen before listeners see them. */
   private readonly isStrict: boolean;
+  private readonly isTimerOverdue: (() => boolean) | undefined;
   private sent = 0;
   private readonly decoder: WireDecoder | undefined;
   /** The original of the altered message that a Byzantine node is about to send. */
@@ -97,6 +98,7 @@ export class TraceRecorder implements Listener, FaultWatcher {
   /**
    * @param window null to keep every row
    * @param bodyOf the result of the protocol's `clientBodies`
+   * @param isTimerOverdue whether a step has skipped the deadline of the timer that is expiring
    */
   constructor(
     world: World,
@@ -105,7 +107,9 @@ export class TraceRecorder implements Listener, FaultWatcher {
     isStrict = false,
     bodyOf?: (message: Message) => object | undefined,
     decoder?: WireDecoder,
+    isTimerOverdue?: () => boolean,
   ) {
+    this.isTimerOverdue = isTimerOverdue;
     this.bodyOf = bodyOf;
     this.decoder = decoder;
     this.isStrict = isStrict;
@@ -205,7 +209,8 @@ export class TraceRecorder implements Listener, FaultWatcher {
   }
 
   onTimeout(node: NodeId, timer: string): void {
-    this.keepRow({ timeUs: this.world.now(), kind: 'timeout', node: this.world.nameOf(node), timer });
+    const row = { timeUs: this.world.now(), kind: 'timeout', node: this.world.nameOf(node), timer };
+    this.keepRow(this.isTimerOverdue?.() ? { ...row, overdue: true } : row);
   }
 
   onCell(node: NodeId, name: string, written: unknown): void {

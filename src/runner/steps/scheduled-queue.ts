@@ -95,3 +95,8 @@ function isToItself({ kind, from, node }: SimulationEvent): boolean {
 export function dueUsOf({ timer, time }: SimulationEvent): Microseconds {
   return timer === null ? time : timer.deadline;
 }
+
+/** Whether an event that is being processed is a timer whose deadline has already passed. */
+export function isOverdue(event: SimulationEvent | null): boolean {
+  return event !== null && event.time > dueUsOf(event);
+}

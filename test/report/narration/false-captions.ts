@@ -203,6 +203,10 @@ const notes: readonly Claim[] = [
         .upTo(at, 'fault', { phase: 'start' })
         .some((each) => namesFault(fault, each) && isDuration(time, row.timeUs - each.timeUs)),
   ],
+  [
+    /^its (.+) timer was overdue, because a step skipped time$/,
+    ({ facts, at }, timer) => facts.trigger(at)?.timer === timer && facts.trigger(at)?.overdue === true,
+  ],
   [/^its (.+) timer expired$/, ({ facts, at }, timer) => facts.trigger(at)?.timer === timer],
   [
     /^it received (\S+) from (\S+)$/,
