@@ -4,7 +4,7 @@ export const OPENING_NOTES: readonly string[] = [
   'Only `scenario` and ' +
     "`protocol` are required. [Scenarios and faults](../scenarios/faults.md) has examples, and each [protocol's page](../README.md#protocols) " +
     'lists its options and names.',
-  'Nodes are named `n1`, `n2`, …, or after their role if the protocol has fixed roles: `coordinator1`, `participant1`, `view1`. ' +
+  'Nodes are named `n1`, `n2`, …, or after their role if the protocol has roles: `coordinator1`, `participant1`, `view1`. ' +
     'Clients are named `c1`, `c2`, ….',
 ];
 
@@ -78,7 +78,7 @@ export const TRIGGER_NOTES: readonly string[] = [
     '- All writes by one handler count as one event. A sync also counts as one event.',
     "- Triggers on a program's files have [their own rules](machine.md#faults-between-system-calls).",
     '- The fault can target the `sender` or `receiver`. For an event without a message, both names refer to the node on which the event occurred.',
-    "- `observe` accepts the protocol's held roles and its custom observations, whose names contain a colon (`lock:granted`). It also accepts these standard observations: OBSERVED.",
+    "- `observe` accepts the protocol's states and its custom observations, whose names contain a colon (`lock:granted`). It also accepts these standard observations: OBSERVED.",
   ].join('\n'),
 ];
 
@@ -95,7 +95,7 @@ export const NAMED_NEMESIS_NOTES: readonly string[] = [
   '`default` and `hostile` are the *named nemeses*. They stop nodes as follows:',
   [
     "- They stop at most as many nodes at once as the protocol's `tolerates` allows. The default is a minority, or one node in a cluster of one or two.",
-    '- The cluster consists of the fixed role whose size `nodes: 3` sets. For programs, this is the first role. Only `hostile` also stops other roles, such as a coordinator.',
+    '- The cluster consists of the role whose size `nodes: 3` sets. For programs, this is the first role. Only `hostile` also stops other roles, such as a coordinator.',
     '- In a cluster of one or two, they spare a program that has not yet accepted a request, because it may be a [test](roles.md#tests). `run.tests` removes the doubt.',
   ].join('\n'),
 ];

@@ -181,7 +181,7 @@ const SPECIAL_EXAMPLES: Readonly<Record<Exclude<SpecialName, ProgramValue>, stri
   commands: '`[[{ write: 1 }], [{ read: x1 }]]`',
   workload: 'a workload name (see below)',
   mix: '`{ read: 3, write: 1 }`',
-  'link-ends': '`n1`, `[n2, c1]`, a fixed role, or `any`',
+  'link-ends': '`n1`, `[n2, c1]`, a role, or `any`',
   faults: 'a list of entries (see below)',
   nemesis: 'a list of entries, `{ swarm: true, faults: [ … ] }`, `hostile` or `default`',
   bug: 'the name of a planted bug',

@@ -34,7 +34,7 @@ export function addNode(program: Command, answer: Answer): void {
   program
     .command('node')
     .description('Run one node of a protocol for Maelstrom, in real time, over standard input and output.')
-    .requiredOption('--protocol <name>', 'a protocol without fixed roles, such as raft')
+    .requiredOption('--protocol <name>', 'a protocol without roles, such as raft')
     .option('--workload <name>', 'the Maelstrom workload', 'lin-kv')
     .option('--set <option=value>', 'set a protocol option (repeatable)', collect)
     .addHelpText(

@@ -112,7 +112,7 @@ export const NODE_FIELDS = {
   },
   logs: {
     kind: 'list',
-    about: 'rules that derive held roles, marks and other observations from standard output and error',
+    about: 'rules that derive states, marks and other observations from standard output and error',
     default: 'none',
     fields: LOG_PATTERN_FIELDS,
   },
