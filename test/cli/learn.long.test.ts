@@ -16,7 +16,7 @@ describe('splitbrain learn', () => {
   });
 
   it('asks questions, shows the run, and explains why a solution is wrong', () => {
-    const input = '2\nperhaps\n3\n150..151ms\n150..300ms\n';
+    const input = '2\nperhaps\n3\n1\n150..160ms\n150..300ms\n';
     const { status, stdout } = spawnSync(process.execPath, [binary, 'learn', 'who-leads'], {
       cwd: root,
       input,
@@ -24,7 +24,7 @@ describe('splitbrain learn', () => {
     });
     expect(status).toBe(0);
     expect(stdout).toMatch(
-      /✖ You chose 2\. The correct answer is 1: n2[\s\S]*✔ Correct: None of them[\s\S]*✖ Not yet[\s\S]*✔ It passes, with all 30 seeds/,
+      /✖ You chose 2\. The correct answer is 1: n2[\s\S]*✔ Correct: None of them[\s\S]*✖ That value cannot be used here\s+1 has no unit[\s\S]*✖ Not yet[\s\S]*must be at most\s+300 ms[\s\S]*✔ Solved\s+The 30 runs/,
     );
     expect(stdout).toMatch(/n2 {2}candidate.*Your answer.*✖ You chose.*0\.183 s {2}n2 is the leader of term 1/s);
     expect(stdout).not.toMatch(/.{81}/);
@@ -40,7 +40,7 @@ describe('splitbrain learn', () => {
     expect(stdout).not.toContain('votes for n5');
     expect(stdout).not.toMatch(/AppendEntries from \S+ to|type Request/);
     expect(stdout).toMatch(/Logs at .*\n +index +1 +2/);
-    expect(stdout).toMatch(/This passes: seeds: 1\.\.\d+\n[\s\S]+\n$/);
+    expect(stdout).toMatch(/A solution is seeds: 1\.\.\d+\n[\s\S]+\n$/);
     expect(take('1\nq\n').stdout).toMatch(/\n {2}You stopped at step 2 of 3\.\n$/);
     expect(take('1\n2\n').stdout).toMatch(/\n {2}You stopped at step 3 of 3\.\n$/);
   });
@@ -52,6 +52,16 @@ describe('splitbrain learn', () => {
       encoding: 'utf8',
     });
     expect(stdout).toMatch(/\(1, n1\) +value-1 +● +○.*○ promised · ● accepted\s+⬚ marks a write.*Your answer/s);
+  });
+
+  it.each([
+    ['backup-basics', '1\n1\n1\n0\n', /✖ Not yet\s+In run 1, time ran out/, /mayStop|settle|scenario:/],
+    ['break-it', '?\n', /A solution.*agreement is violated/s, /Solved|promise-kept/],
+    ['no-order-explains-it', 'q\n', /c2 invoked write x1 = \d+, which is still in progress/, /.{81}/],
+  ])('tells a student of %s what the step needs, and no more', (name, input, needed, needless) => {
+    const { stdout } = spawnSync(process.execPath, [binary, 'learn', name], { cwd: root, input, encoding: 'utf8' });
+    expect(stdout).toMatch(needed);
+    expect(stdout).not.toMatch(needless);
   });
 
   it('plays a puzzle from typed commands', () => {

@@ -22,7 +22,7 @@ it.each([
   ['broken-promise', 'paxos', 'n2 votes for X in ballot (1, n1) this breaks the rule'],
   ['no-adoption', 'multi-paxos', 'n3 proposes no-op in slot 1 this breaks the rule'],
   ['own-state', 'three-phase-commit', 'ac1-agreement'],
-  ['hasty', 'primary-backup', '0 of its backups (n2, n3) acknowledged it'],
+  ['hasty', 'primary-backup', 'no backup acknowledged it'],
   ['no-margin', 'heartbeat', 'a false positive'],
 ])('the example %s fails, but passes with the built-in %s', (name, protocol, sentence) => {
   const file = `examples/changed-rules/${name}.yaml`;

@@ -18,7 +18,7 @@ const QUESTIONS: readonly (readonly [title: string, fields: object, sentences: r
       'coordinator1 sends PreCommit for T1: participant1, participant2 voted yes',
       'participant1 pre-commits T1: coordinator1 sent PreCommit',
       'participant2 leads the termination protocol to abort T1: it is uncertain, and no other site has responded',
-      'participant2 decides to abort T1: no other participant is known to be uncertain',
+      'participant2 decides to abort T1: it leads the termination protocol, and has no other participant to wait for',
       'participant1 leads the termination protocol to commit T1: it is pre-committed, and no other site has responded',
     ],
   ],

@@ -192,12 +192,10 @@ function Task({ exercise }: { readonly exercise: Exercise }) {
       </button>
       <div role="status">
         {problems.length > 0 && <p class="mark fail">✖ {brief(problems[0]!)}</p>}
-        {mark?.isSolved === true && (
-          <p class="mark pass">✔ It passes, {mark.seeds === 1 ? 'with its seed' : `with all ${mark.seeds} seeds`}.</p>
-        )}
+        {mark?.isSolved === true && <p class="mark pass">✔ Solved. {mark.feedback}</p>}
         {mark?.isSolved === false && (
           <p class="mark fail">
-            ✖ Not yet: {brief(mark.reasons[0] ?? '')}
+            ✖ Not yet: {mark.feedback}
             {mark.seed !== null && (
               <button type="button" onClick={() => showSeed(solved(exercise, tried.value!), mark.seed!)}>
                 Show seed {mark.seed}

@@ -6,6 +6,7 @@ import { runSeed } from '../../runner/run.js';
 import { Sweep } from '../../runner/sweep/sweep.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import { commandVerdict, isVacuousPass } from '../../verdicts/verdicts.js';
+import { failureInWords, successInWords, unmet, unmetInWords } from './feedback.js';
 import { scenariosOf } from './witness.js';
 
 /** The combined result of running every seed and variant of an exercise or a playground scenario. */
@@ -18,6 +19,8 @@ export interface Mark {
   readonly seeds: number;
   /** The reasons why the scenario did not pass, with one sentence for each. */
   readonly reasons: readonly string[];
+  /** What the student of an exercise reads after the verdict. */
+  readonly feedback: string;
   readonly warnings: readonly string[];
   /** A seed and variant that demonstrate the failure. `seed` is null if no single seed demonstrates it. */
   readonly seed: number | null;
@@ -60,23 +63,20 @@ export function examine(
     isSolved: verdict === 'pass',
     isVacuous: results.some(isVacuousPass),
     seeds,
-    reasons: worst === undefined ? [] : whyNotPassed(worst, text),
+    reasons: worst === undefined ? [] : whyNotPassed(worst),
+    feedback: worst === undefined ? successInWords(results) : failureInWords(worst),
     warnings: [...new Set(warnings.map(diagnosticText))],
     seed: worst === undefined ? null : seedToShow(worst),
     variant: worst?.scenario.variant ?? null,
   };
 }
 
-function whyNotPassed(result: ScenarioResult, text: string): readonly string[] {
+function whyNotPassed(result: ScenarioResult): readonly string[] {
   const { scenario, evidence, diagnostics } = result;
   const failure = evidence.firstFailure;
   const reasons = [
     ...(failure === null ? [] : [`seed ${failure.seed}: ${failure.violation.message}`]),
-    ...unmet(result).map(({ kind, name, detail, line }) => {
-      const bound = kind === 'metric' && line !== null ? text.split('\n')[line - 1] : undefined;
-      if (bound !== undefined) return `${name} is ${detail}, but the scenario asks for '${bound.trim()}'`;
-      return `${name}${kind === 'violated' ? ' was violated' : kind === 'metric' ? ' is' : ':'} ${detail}`;
-    }),
+    ...unmet(result).map((expectation) => unmetInWords(expectation, result)),
     ...diagnostics.filter(({ severity }) => severity === 'inconclusive').map(diagnosticText),
   ];
   return scenario.variant === null ? reasons : reasons.map((reason) => `${scenario.variant}: ${reason}`);
@@ -86,9 +86,4 @@ function seedToShow(result: ScenarioResult): number | null {
   return (
     result.evidence.firstFailure?.seed ?? unmet(result).find(({ firstSeed }) => firstSeed !== null)?.firstSeed ?? null
   );
-}
-
-/** Returns the expectations that determined the verdict. */
-function unmet({ expectations, verdict }: ScenarioResult) {
-  return expectations.filter((expectation) => expectation.verdict === verdict);
 }

@@ -1,5 +1,6 @@
 import { groupBy } from '../../collections/maps.js';
 import { TraceContext } from '../../report/counterexample/trace-context.js';
+import { requestInWords } from '../../report/narration/clients.js';
 import type { TraceRow } from '../../runner/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { instant } from '../../text/quantities.js';
@@ -10,6 +11,8 @@ import { logLines, sectionLines, separated, stateLines, withLegend } from './sta
 import { type Line, linkedLines, summaryOf } from './witness.js';
 
 const LOG_CHANGES: ReadonlySet<unknown> = new Set(['append', 'truncate', 'commit']);
+const OPERATION_ENDS: ReadonlySet<string> = new Set(['ok', 'fail', 'info']);
+const MOST_OPERATIONS = 6;
 
 /** Shows in a terminal what the player shows beside a lesson's text. */
 export class RunText {
@@ -37,6 +40,22 @@ export class RunText {
     if (pause === undefined) return [];
     const state = stateLines(`Servers at ${instant(pause.timeUs)}`, this.pictureAt(pause.timeUs), this.columns);
     return separated(state, this.cutsAt(pause.timeUs), this.logsAt(text));
+  }
+
+  /** The latest client operations at the same event, which the player draws on its timelines. */
+  operationsAt(text: readonly Block[]): readonly string[] {
+    const pause = this.linkedIn(text).at(-1);
+    if (pause === undefined) return [];
+    const past = this.trace.filter(({ timeUs }) => timeUs <= pause.timeUs);
+    const ends = past.filter(({ kind }) => OPERATION_ENDS.has(kind));
+    const latest = past.filter(({ kind }) => kind === 'invoke').slice(-MOST_OPERATIONS);
+    const rows = latest.map((invoked) => {
+      const end = ends.find(({ process, sequence }) => process === invoked.process && sequence === invoked.sequence);
+      const outcome =
+        end === undefined ? 'is still in progress' : `${outcomeOf(invoked, end)} at ${instant(end.timeUs)}`;
+      return [instant(invoked.timeUs), `${invoked.node} invoked ${requestInWords(invoked)}, which ${outcome}`] as const;
+    });
+    return sectionLines('Latest operations', rows, this.columns);
   }
 
   /** One sentence for each event that a text links to. */
@@ -71,4 +90,11 @@ export class RunText {
   private linkedIn(text: readonly Block[]): readonly Line[] {
     return momentsIn(text).flatMap(({ index }) => this.linked[index] ?? []);
   }
+}
+
+function outcomeOf(invoked: TraceRow, { kind, value }: TraceRow): string {
+  if (kind === 'info') return 'it gave up on';
+  if (kind === 'fail') return 'failed';
+  // An operation with an argument is an update, whose result says little.
+  return invoked.value == null ? `returned ${JSON.stringify(value ?? null)}` : 'succeeded';
 }

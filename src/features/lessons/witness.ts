@@ -9,7 +9,9 @@ import { runSeed } from '../../runner/run.js';
 import { resultOfSeed } from '../../runner/sweep/sweep.js';
 import { loadScenarios, type Override } from '../../scenario/load.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { formatProblem } from '../../scenario/text/frame.js';
+import { formatProblem, sentences } from '../../scenario/text/frame.js';
+import type { Problem } from '../../scenario/text/problem.js';
+import { printable } from '../../text/display.js';
 import { transactionName } from '../../text/transaction-name.js';
 
 /** An event of a run, worded as `replay` prints it. */
@@ -35,10 +37,22 @@ export interface RunSummary {
   readonly trace: readonly TraceRow[];
 }
 
+/** The message describes and locates every problem, for the author of a lesson. */
+export class InvalidScenario extends Error {
+  /** The first error without its position, for a student who does not see the file. */
+  readonly firstError: string;
+
+  constructor(problems: readonly Problem[], text: string) {
+    super(problems.map((problem) => formatProblem(problem, text)).join('\n\n'));
+    const first = problems.find(({ severity }) => severity === 'error');
+    this.firstError = first === undefined ? this.message : printable(sentences(first));
+  }
+}
+
 /**
  * @param custom the lesson's own protocol
  * @param line the line of the lesson at which the text starts, for error messages
- * @throws Error that describes and locates the problems in the scenario
+ * @throws InvalidScenario
  */
 export function scenariosOf(
   text: string,
@@ -49,7 +63,7 @@ export function scenariosOf(
 ): readonly Scenario[] {
   const placed = '\n'.repeat(line - 1) + text;
   const { scenarios, problems } = loadScenarios({ file, text: placed, overrides, registry: defaultRegistry(custom) });
-  if (scenarios.length === 0) throw new Error(problems.map((problem) => formatProblem(problem, placed)).join('\n\n'));
+  if (scenarios.length === 0) throw new InvalidScenario(problems, placed);
   return scenarios;
 }
 

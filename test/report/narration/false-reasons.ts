@@ -520,7 +520,7 @@ const primaryBackup: readonly ReasonClaim[] = [
   [/^(\S+) is in view (\d+)$/, (d) => [d.trigger.from, d.after.view]],
   [/^view (\d+) has no backups$/, ({ after }) => after.backups.length === 0 && [after.view]],
   [
-    /^(\d+) of its backups \((.+)\) acknowledged it, and (\S+) mode needs (\d+)$/,
+    /^(.+) acknowledged it, and (\S+) mode needs (\d+)$/,
     (d) => {
       const { backups } = d.after;
       const { mode, acks } = d.options;
@@ -532,8 +532,7 @@ const primaryBackup: readonly ReasonClaim[] = [
           ({ timeUs, from, message }) => timeUs > sinceUs && backups.includes(from) && message.held >= +d.subject,
         );
       return [
-        senders(held).length,
-        list(backups),
+        held.length === 0 ? 'no backup' : list(backups.filter((name: string) => senders(held).includes(name))),
         mode,
         { asynchronous: 0, synchronous: backups.length }[mode as string] ?? acks,
       ];

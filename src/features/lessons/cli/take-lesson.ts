@@ -3,7 +3,7 @@ import { columnsOf, print } from '../../../cli-kit/terminal.js';
 import { entryOf } from '../../../collections/maps.js';
 import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { Painter } from '../../../report/painter.js';
-import { paragraph, wrap } from '../../../report/terminal/text.js';
+import { paragraph, plural, wrap } from '../../../report/terminal/text.js';
 import type { Block } from '../blocks.js';
 import { examine } from '../examine.js';
 import { type Exercise, type Lesson, type Option, type Puzzle, type Step, solved } from '../lesson.js';
@@ -11,7 +11,7 @@ import { blockLines, terminalText } from '../lesson-text.js';
 import { attemptOf, scenarioOfPuzzle, withMessageNamed } from '../puzzle.js';
 import { effectLines, helpLines, positionLines } from '../puzzle-text.js';
 import { RunText } from '../run-text.js';
-import { scenarioOf } from '../witness.js';
+import { InvalidScenario, scenarioOf } from '../witness.js';
 
 /** Runs a lesson in the terminal. Each step shows a state, asks a question, and explains what the run did. */
 export async function takeLesson(lesson: Lesson, painter: Painter, custom?: ProtocolDefinition): Promise<void> {
@@ -65,9 +65,8 @@ class Teacher {
   private async step(step: Step, number: number): Promise<void> {
     const { title, before, question, exercise, puzzle, after, run } = step;
     print(`${this.painter.accent(`${number}/${this.lesson.steps.length}`)}  ${this.painter.bold(title)}\n\n`);
-    const change = run === null ? null : this.lesson.runs[run]!.change;
-    if (change !== null && exercise === null) this.showChange(change);
     if (question !== null) this.list(this.runOf(run!).stateAt(before));
+    if (question !== null && step.showsTimelines) this.list(this.runOf(run!).operationsAt(before));
     this.say(before);
     if (question !== null) await this.question(step, question);
     if (exercise !== null) await this.exercise(exercise);
@@ -75,17 +74,12 @@ class Teacher {
     this.say(after);
   }
 
-  private showChange(change: string): void {
-    const removal = /\bnull\b/.test(change) ? ' (null removes a setting)' : '';
-    const lines = [
-      `The same scenario, with these settings${removal}:`,
-      ...change.split('\n').map((line) => `  ${line}`),
-    ];
-    this.list(lines.map((line) => this.painter.dim(line)));
-  }
-
   private say(blocks: readonly Block[]): void {
     this.list(blockLines(blocks, this.columns - 2, this.painter));
+  }
+
+  private wrapped(text: string): readonly string[] {
+    return paragraph(text, this.columns - 2, 0).split('\n');
   }
 
   private list(lines: readonly string[]): void {
@@ -130,14 +124,13 @@ class Teacher {
     const { good, bad } = this.painter;
     const scenario = scenarioOfPuzzle(puzzle, text, this.custom);
     const { verb, target } = puzzle.goal;
-    const wrapped = (words: string) => paragraph(words, this.columns - 2, 0).split('\n');
     const task = `${verb === 'reach' ? 'Reach' : 'Violate the property'} ${target}. Type a command, or one of: help, hint, undo, ? (show a solution), q (quit).`;
     let commands: readonly string[] = [];
     let attempt = attemptOf(scenario, puzzle, commands);
-    this.list([...wrapped(task), '', ...positionLines(scenario, attempt, this.columns - 2)]);
+    this.list([...this.wrapped(task), '', ...positionLines(scenario, attempt, this.columns - 2)]);
     while (!attempt.isSolved) {
       const typed = withMessageNamed(await this.ask('  > '), attempt.position);
-      if (typed === 'hint') this.list(wrapped(puzzle.hint));
+      if (typed === 'hint') this.list(this.wrapped(puzzle.hint));
       if (typed === 'help') this.list(helpLines());
       if (['', 'hint', 'help'].includes(typed)) continue;
       if (typed === '?')
@@ -145,58 +138,57 @@ class Teacher {
       const wanted = typed === '?' ? puzzle.solution : typed === 'undo' ? commands.slice(0, -1) : [...commands, typed];
       const next = attemptOf(scenario, puzzle, wanted);
       if (next.refusal !== null) {
-        this.list(wrapped(next.refusal.reason).map(bad));
+        this.list(this.wrapped(next.refusal.reason).map(bad));
         continue;
       }
+      if (next.isSolved && typed !== '?') this.list([good(`✔ Solved in ${plural(wanted.length, 'command')}.`)]);
       if (typed !== '?' && typed !== 'undo') this.list(effectLines(scenario, attempt, next, this.columns - 2));
-      const known = new Set(typed === '?' ? [] : attempt.violations.map(({ property }) => property));
-      const violations = next.violations.filter(({ property }) => !known.has(property));
+      const known = new Set(attempt.violations.map(({ property }) => property));
+      const endsWithViolation = next.isSolved && verb === 'violate';
+      const violations = next.violations.filter(({ property }) =>
+        endsWithViolation ? property === target : !known.has(property),
+      );
       [commands, attempt] = [wanted, next];
       this.list(
-        violations.flatMap(({ property, message }) => wrapped(`The property ${property} is violated: ${message}`)),
+        violations.flatMap(({ property, message }) => this.wrapped(`The property ${property} is violated: ${message}`)),
       );
-      this.list(
-        attempt.isSolved
-          ? [good(`✔ Solved in ${commands.length} commands.`)]
-          : positionLines(scenario, attempt, this.columns - 2),
-      );
+      if (!attempt.isSolved) this.list(positionLines(scenario, attempt, this.columns - 2));
     }
   }
 
   private async exercise(exercise: Exercise): Promise<void> {
-    const { good, bad } = this.painter;
-    const { head, value: given, answers } = exercise;
-    const [answer = null] = answers;
-    const name = head.trim();
-    const task = `Enter a value to replace ${given} in the line marked "# ?", so that the scenario passes. Type ? to see a solution, or q to quit.`;
-    print(`${exercise.text.replace(/^/gm, '    ')}\n\n${paragraph(task, this.columns, 2)}\n\n`);
+    const [answer] = exercise.answers;
+    const name = exercise.head.trim();
+    const task = `The setting is now "${name} ${exercise.value}". Type a new value, or one of: show (the whole scenario), ? (show a solution), q (quit).`;
+    this.list(this.wrapped(task));
     for (;;) {
       const value = await this.ask(`  ${name} `);
       if (value === '') continue;
-      if (value === '?') {
-        print(
-          answer === null
-            ? '\n  This lesson does not include a solution.\n\n'
-            : `\n  This passes: ${name} ${answer}\n\n`,
-        );
-        if (answer === null) continue;
+      print('');
+      if (value === 'show') {
+        this.list(exercise.text.split('\n'));
+      } else if (value === '?') {
+        this.list([
+          answer === undefined ? 'This lesson does not include a solution.' : `A solution is ${name} ${answer}`,
+        ]);
+        if (answer !== undefined) return;
+      } else if (this.tryAnswer(solved(exercise, value))) {
         return;
       }
-      try {
-        const { isSolved, seeds, reasons } = examine(solved(exercise, value), this.custom);
-        if (isSolved) {
-          print(`\n  ${good('✔ It passes')}, with ${seeds === 1 ? 'its seed' : `all ${seeds} seeds`}.\n\n`);
-          return;
-        }
-        print(
-          `\n  ${bad('✖ Not yet')}\n${reasons
-            .slice(0, 2)
-            .map((each) => paragraph(each, this.columns, 4))
-            .join('\n')}\n\n`,
-        );
-      } catch (error) {
-        print(`\n${(error as Error).message}\n\n`);
-      }
+    }
+  }
+
+  /** Prints the verdict on the student's scenario, and returns true if it solves the exercise. */
+  private tryAnswer(text: string): boolean {
+    const { good, bad } = this.painter;
+    try {
+      const { isSolved, feedback } = examine(text, this.custom);
+      this.list([isSolved ? good('✔ Solved') : bad('✖ Not yet'), ...this.wrapped(feedback)]);
+      return isSolved;
+    } catch (error) {
+      const reason = error instanceof InvalidScenario ? error.firstError : (error as Error).message;
+      this.list([bad('✖ That value cannot be used here'), ...this.wrapped(reason)]);
+      return false;
     }
   }
 }

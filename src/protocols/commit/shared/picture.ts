@@ -130,7 +130,7 @@ class TransactionPainter implements ClusterPainter<State> {
       notes: Object.fromEntries(participants.flatMap((node, index) => this.noteOf(node, doubts[index]!.length > 0))),
       table: {
         title: 'Transactions',
-        legend: `vote · state · ${NOT_SYNCED_LEGEND}`,
+        legend: `vote, if cast · state · ${NOT_SYNCED_LEGEND}`,
         columns: ['id', 'decision', ...participants.map(({ name }) => name)],
         rows,
       },
@@ -143,7 +143,9 @@ class TransactionPainter implements ClusterPainter<State> {
       const written = entry as LogRecord | undefined;
       return node === site && written?.transaction === name && written.record !== 'end';
     });
-    return isUnsynced && typeof cell !== 'string' ? { ...cell, text: `${NOT_SYNCED} ${cell.text}` } : cell;
+    if (!isUnsynced || typeof cell === 'string') return cell;
+    // The mark belongs to the state, and not to the vote before it.
+    return { ...cell, text: cell.text.replace(/^(.* · )?/, `$1${NOT_SYNCED} `) };
   }
 
   private headlineOf(inDoubt: readonly string[]): ClusterPicture {

@@ -155,7 +155,7 @@ class TerminationReasons {
         if (!isLeading || labelOf(trigger) === 'deliver Decision') return;
         const because = acknowledgements.isAwaited
           ? acknowledgements.describe()
-          : 'no other participant is known to be uncertain';
+          : 'it leads the termination protocol, and has no other participant to wait for';
         return notable('resolution', decisionIn(event), because);
       }
       default:

@@ -144,8 +144,9 @@ export class ReplicaReasons {
   private copiesOf(index: number): string {
     const { backups, number } = this.view!;
     if (backups.length === 0) return `view ${number} has no backups`;
-    const count = `${this.holdersOf(index).length} of its backups (${namesOf(backups)})`;
-    return `${count} acknowledged it, and ${this.context.options.mode} mode needs ${this.needed()}`;
+    const holders = this.holdersOf(index);
+    const names = holders.length === 0 ? 'no backup' : namesOf(holders);
+    return `${names} acknowledged it, and ${this.context.options.mode} mode needs ${this.needed()}`;
   }
 }
 

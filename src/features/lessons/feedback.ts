@@ -1,0 +1,57 @@
+import { metricNamed } from '../../metrics/metric.js';
+import { metricsOf } from '../../metrics/registry.js';
+import type { ExpectationResult, ScenarioResult } from '../../runner/result.js';
+import { limit } from '../../text/quantities.js';
+
+const STATISTICS: Readonly<Record<string, string>> = { min: 'lowest', mean: 'mean', p50: 'median', max: 'highest' };
+const SENTENCE_END = /\.(?:\s+[A-Z]|$)/;
+
+/** Returns the expectations that determined the verdict. */
+export function unmet({ expectations, verdict }: ScenarioResult): readonly ExpectationResult[] {
+  return expectations.filter((expectation) => expectation.verdict === verdict);
+}
+
+/** Says why an exercise is solved. Its goal may be to find a violation. */
+export function successInWords(results: readonly ScenarioResult[]): string {
+  const found = results.flatMap(({ expectations }) => expectations).find(({ kind }) => kind === 'violated');
+  if (found !== undefined) return `The property ${found.name} was violated ${found.detail}.`;
+  const runs = results.reduce((sum, { seeds }) => sum + seeds.run, 0);
+  return runs === 1 ? 'The run meets the goal.' : `The ${runs} runs meet the goal.`;
+}
+
+/** Says what went wrong. A report goes on to suggest changes to the scenario, which a student cannot make. */
+export function failureInWords(result: ScenarioResult): string {
+  const [fact] = firstReasonOf(result).split(SENTENCE_END);
+  const { variant } = result.scenario;
+  return variant === null ? `${fact}.` : `${variant}: ${fact}.`;
+}
+
+function firstReasonOf(result: ScenarioResult): string {
+  const failure = result.evidence.firstFailure;
+  if (failure !== null) {
+    // A missed deadline is counted from a phase of the run, such as `settle`, which lessons do not teach.
+    const what = failure.violation.message.replace(/^not within .*?\): /, 'time ran out: ');
+    return `In run ${failure.seed}, ${what}`;
+  }
+  const [expectation] = unmet(result);
+  if (expectation !== undefined) return unmetInWords(expectation, result);
+  return result.diagnostics.find(({ severity }) => severity === result.verdict)?.message ?? 'Nothing was checked';
+}
+
+export function unmetInWords({ kind, name, detail, verdict }: ExpectationResult, { scenario }: ScenarioResult): string {
+  const { protocol, expect } = scenario;
+  if (kind === 'violated') return `The property ${name} was violated ${detail}`;
+  if (verdict !== 'fail') return `${name}: ${detail}`;
+  if (kind === 'never' && Object.hasOwn(protocol.marks, name))
+    return `This must never happen, but it did: ${protocol.marks[name]}`;
+  const bound = expect.metrics.find((each) => kind === 'metric' && each.name === name);
+  if (bound === undefined) return `${name}: ${detail}`;
+  const { metric, stat, atLeast, atMost } = bound;
+  const { unit } = metricNamed(metric, metricsOf(protocol));
+  const limits = [
+    atLeast !== null && `at least ${limit(atLeast, unit)}`,
+    atMost !== null && `at most ${limit(atMost, unit)}`,
+  ].filter(Boolean);
+  const value = stat === null ? 'value' : `${STATISTICS[stat] ?? stat} value`;
+  return `The ${value} of ${metric} is ${detail}, but it must be ${limits.join(' and ')}`;
+}
