@@ -128,7 +128,7 @@ export function observersOf(
   );
   const window = typeof record === 'object' ? record : null;
   const bodyOf = protocol.clientBodies?.(scenario.options, model);
-  const isTimerOverdue = () => scenario.steps !== undefined && isOverdue(simulation().current);
+  const isTimerOverdue = () => isOverdue(simulation().current, simulation().core.queue);
   const trace =
     record === false
       ? null

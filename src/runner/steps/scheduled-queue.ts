@@ -96,7 +96,7 @@ export function dueUsOf({ timer, time }: SimulationEvent): Microseconds {
   return timer === null ? time : timer.deadline;
 }
 
-/** Whether an event that is being processed is a timer whose deadline has already passed. */
-export function isOverdue(event: SimulationEvent | null): boolean {
-  return event !== null && event.time > dueUsOf(event);
+/** Whether the event that is being processed is a timer whose deadline a step of a script or of a user has skipped. */
+export function isOverdue(event: SimulationEvent | null, queue: EventQueue): boolean {
+  return queue instanceof ScheduledQueue && queue.keepsDelays && event !== null && event.time > dueUsOf(event);
 }
