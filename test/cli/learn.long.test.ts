@@ -24,7 +24,7 @@ describe('splitbrain learn', () => {
     });
     expect(status).toBe(0);
     expect(stdout).toMatch(
-      /✖ You chose 2\. The correct answer is 1: n2[\s\S]*✔ Correct: None of them[\s\S]*✖ That value cannot be used here\s+1 has no unit[\s\S]*✖ Not yet[\s\S]*must be at most\s+300 ms[\s\S]*✔ Solved\s+The 30 runs/,
+      /✖ You chose 2\. The correct answer is 1: n2[\s\S]*✔ Correct: None of them[\s\S]*✖ That value cannot be used here\s+1 has no unit[\s\S]*✖ Not yet[\s\S]*✔ Solved\s+The 30 runs/,
     );
     expect(stdout).toMatch(/n2 {2}candidate.*Your answer.*✖ You chose.*0\.183 s {2}n2 is the leader of term 1/s);
     expect(stdout).not.toMatch(/.{81}/);
@@ -56,6 +56,7 @@ describe('splitbrain learn', () => {
 
   it.each([
     ['backup-basics', '1\n1\n1\n0\n', /✖ Not yet\s+In run 1, time ran out/, /mayStop|settle|scenario:/],
+    ['commit-basics', '1\n1\n1\n1\n60ms\n', /abort-rate is 100 %, but it must be at most 0 %/, /atMost|voteYes/],
     ['break-it', '?\n', /A solution.*agreement is violated/s, /Solved|promise-kept/],
     ['no-order-explains-it', 'q\n', /c2 invoked write x1 = \d+, which is still in progress/, /.{81}/],
   ])('tells a student of %s what the step needs, and no more', (name, input, needed, needless) => {

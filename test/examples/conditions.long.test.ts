@@ -38,7 +38,7 @@ it.each([
 it('a logged decision on a site that is down does not end the blocking', () => {
   const fields = { protocol: 'two-phase-commit', nodes: 2, steps: CRASHED };
   expect(answerTo('outcomes', fields).answer).toContain('The transaction is blocked');
-  expect(summaryOf(fields)).toContain('asked for the outcome, but did not learn it');
+  expect(summaryOf(fields)).toContain('must wait for the outcome of T1');
 });
 
 it.each([
