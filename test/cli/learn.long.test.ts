@@ -55,7 +55,7 @@ describe('splitbrain learn', () => {
   });
 
   it.each([
-    ['backup-basics', '1\n1\n1\n0\n', /✖ Not yet\s+In run 1, time ran out/, /mayStop|settle|scenario:/],
+    ['backup-basics', '1\n1\n1\n0\n', /✖ Not yet\s+Run 1 misses the goal.*"Settle"/s, /mayStop|scenario:/],
     ['commit-basics', '1\n1\n1\n1\n60ms\n', /abort-rate is 100 %, but it must be at most 0 %/, /atMost|voteYes/],
     ['break-it', '?\n', /A solution.*agreement is violated/s, /Solved|promise-kept/],
     ['no-order-explains-it', 'q\n', /c2 invoked write x1 = \d+, which is still in progress/, /.{81}/],

@@ -4,6 +4,7 @@ import type { ExpectationResult, ScenarioResult } from '../../runner/result.js';
 import { limit } from '../../text/quantities.js';
 
 const STATISTICS: Readonly<Record<string, string>> = { min: 'lowest', mean: 'mean', p50: 'median', max: 'highest' };
+const SETTLE_EXPLAINED = '"Settle" is the last phase of a run, in which no new fault occurs.';
 const SENTENCE_END = /\.(?:\s+[A-Z]|$)/;
 
 /** Returns the expectations that determined the verdict. */
@@ -23,16 +24,18 @@ export function successInWords(results: readonly ScenarioResult[]): string {
 export function failureInWords(result: ScenarioResult): string {
   const [fact] = firstReasonOf(result).split(SENTENCE_END);
   const { variant } = result.scenario;
-  return variant === null ? `${fact}.` : `${variant}: ${fact}.`;
+  const sentence = variant === null ? `${fact}.` : `${variant}: ${fact}.`;
+  return missesSettleDeadline(result) ? `${sentence} ${SETTLE_EXPLAINED}` : sentence;
+}
+
+function missesSettleDeadline({ scenario, evidence }: ScenarioResult): boolean {
+  const violated = evidence.firstFailure?.violation.property;
+  return scenario.expect.eventually.some(({ property, after }) => property === violated && after.kind === 'settle');
 }
 
 function firstReasonOf(result: ScenarioResult): string {
   const failure = result.evidence.firstFailure;
-  if (failure !== null) {
-    // A missed deadline is counted from a phase of the run, such as `settle`, which lessons do not teach.
-    const what = failure.violation.message.replace(/^not within .*?\): /, 'time ran out: ');
-    return `In run ${failure.seed}, ${what}`;
-  }
+  if (failure !== null) return `Run ${failure.seed} misses the goal: ${failure.violation.message}`;
   const [expectation] = unmet(result);
   if (expectation !== undefined) return unmetInWords(expectation, result);
   return result.diagnostics.find(({ severity }) => severity === result.verdict)?.message ?? 'Nothing was checked';
