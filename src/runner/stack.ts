@@ -1,5 +1,5 @@
 /** Matches the stack frames of the run's caller, which differ between a worker and the main thread. */
-const CALLER = /\n\s+at (async )?(new )?(Live|Stepped)Run[. (][\s\S]*$/;
+const CALLER = /\n\s+at (async )?(new )?(LiveRun|SteppedRun|runAfterEnd|resultOfRun)[. (][\s\S]*$/;
 
 /** Matches the errors of JavaScript engines for an object that lacks a private field or method of its class. */
 const PRIVATE_ACCESS = /private (member|field|method)|^Receiver must be an instance of class/;

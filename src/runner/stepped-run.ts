@@ -37,7 +37,8 @@ export class SteppedRun extends LiveRun {
     }
     const endUs = Math.min(untilUs, this.endUs);
     start(this);
-    while (this.advance(EVENTS_A_TURN, endUs)) yield 'events';
+    do yield 'events';
+    while (this.advance(EVENTS_A_TURN, endUs));
     return this.hasFailed ? this.simulation.now() : endUs;
   }
 
