@@ -1,4 +1,5 @@
 import { SuspicionPainter } from '../protocols/detection/shared/picture.js';
+import { startsFault } from '../protocols/kit/narration/interrupted.js';
 import type { MessageLabel, PictureDefinition, PicturedMessage } from '../protocols/kit/picture.js';
 import { protocols } from '../protocols/registry.js';
 import { NodeNames } from '../runner/recording/node-names.js';
@@ -26,7 +27,8 @@ export class ClusterFollower {
   private readonly labelOfRow: number[] = [];
   private hasTable = false;
 
-  constructor(simulation: Simulation, scenario: Scenario) {
+  /** With `recordsHiddenLog`, a log is recorded even if the stage shows a table in its place. */
+  constructor(simulation: Simulation, scenario: Scenario, { recordsHiddenLog = false } = {}) {
     const { replicatedLog, nodeFields, isDetector } = scenario.protocol;
     const picture: PictureDefinition =
       scenario.protocol.picture ?? (isDetector ? { cluster: () => new SuspicionPainter() } : {});
@@ -37,7 +39,8 @@ export class ClusterFollower {
     const isBundled = protocols.some(
       (protocol) => protocol.picture === picture && protocol.node === scenario.protocol.node,
     );
-    const logName = picture.log === null || picture.log?.isInTable ? null : (picture.log?.name ?? replicatedLog);
+    const omitsLog = picture.log === null || (picture.log?.isInTable && !recordsHiddenLog);
+    const logName = omitsLog ? null : (picture.log?.name ?? replicatedLog);
     const anyName = picture.log?.anyName === true;
     const names = new NodeNames(simulation, nodeFields);
     const ids = [...new Set([...simulation.servers, ...simulation.clients])];
@@ -59,10 +62,17 @@ export class ClusterFollower {
    */
   follow(rows: readonly TraceRow[], active: number | null): void {
     const { touched, followers, painter, labelOfRow } = this;
+    const firstRow = labelOfRow.length + 1;
     let isChanged = false;
+    let isInterrupted = false;
     while (labelOfRow.length < rows.length) {
       const row = rows[labelOfRow.length]!;
       labelOfRow.push(row.kind === 'send' ? this.labelOf(row.message as PicturedMessage) : 0);
+      if (startsFault(row) && !isInterrupted) {
+        isInterrupted = true;
+        // The fault may undo what this event has decided, so the table is also recorded before it.
+        if (isChanged && this.hasTable) this.draw(firstRow);
+      }
       if (painter.onEvent(row)) isChanged = true;
       // A fault can change any node, for example by making it Byzantine.
       if (row.node === null) for (const server of this.servers) touched.add(server);
@@ -75,10 +85,13 @@ export class ClusterFollower {
     for (const follower of touched) if (follower.sample(rows.length)) isChanged = true;
     touched.clear();
     if (this.isReplicated) for (const server of this.servers) server.sampleCommittedPrefix(rows.length);
-    if (!isChanged || painter.definition.cluster === undefined) return;
-    const cluster = painter.draw(this.servers.map(({ pictured }) => pictured));
+    if (isChanged && painter.definition.cluster !== undefined) this.draw(rows.length);
+  }
+
+  private draw(row: number): void {
+    const cluster = this.painter.draw(this.servers.map(({ pictured }) => pictured));
     this.hasTable ||= cluster.table !== undefined;
-    this.cluster.set(rows.length, JSON.stringify(cluster));
+    this.cluster.set(row, JSON.stringify(cluster));
   }
 
   private labelOf(message: PicturedMessage): number {

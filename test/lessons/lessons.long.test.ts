@@ -46,3 +46,14 @@ describe('a step that pauses before its votes are synced', () => {
     expect(findings.map(({ text }) => text).join('\n')).toContain('(0.086 s), writes of n2, n3, n4, n5 are not synced');
   });
 });
+
+it.each([
+  ['participant2 synced prepared 0.3.1', true],
+  ['participant2 synced commit 0.3.1', false],
+])('a claim may name a log that a table replaces, and a transaction by its ID: %s', (claim, holds) => {
+  const markdown = readFileSync(new URL('06-in-doubt.md', directory), 'utf8')
+    .replace('#shows "2 participants in doubt"', `#shows "${claim}"`)
+    .replace(/## The coordinator recovers.*/s, '');
+  const findings = checkLesson(readLesson('in-doubt', markdown).lesson, 'in-doubt');
+  expect(findings.find(({ text }) => text.includes(claim))).toMatchObject({ holds });
+});

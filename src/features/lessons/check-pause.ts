@@ -30,7 +30,7 @@ export function checkPause(
   const timeUs = times[pause.index] ?? null;
   // A moment that never happens has its own error.
   if (timeUs === null) return [];
-  const { lines, unsynced } = pictureAt(timeUs);
+  const { lines, unsynced, displayed } = pictureAt(timeUs);
   const when = `at the pause (${instant(timeUs)})`;
   if (claims.length === 0) {
     if (unsynced.length === 0) return [];
@@ -41,7 +41,8 @@ export function checkPause(
   }
   return claims.flatMap(({ says, line }) =>
     says.split(/\s*;\s*/).map((words): LessonProblem => {
-      if (lines.some((shown) => hasWords(shown, words)))
+      const wanted = words.split(' ').map(displayed).join(' ');
+      if (lines.some((shown) => hasWords(shown, wanted)))
         return { holds: true, line, text: `${when}, the picture shows "${words}"` };
       const [subject] = words.split(' ');
       const related = lines.filter((shown) => shown.startsWith(`${subject} `));

@@ -12,6 +12,8 @@ import { seedOf } from './witness.js';
 export interface PictureText {
   /** The headline, and one line for each line of a label, each row of the table and each log entry. */
   readonly lines: readonly string[];
+  /** Returns a word as the picture writes it, such as the name of a transaction for its ID. */
+  readonly displayed: (word: string) => string;
   /** The servers that have written something that a crash would lose. */
   readonly unsynced: readonly string[];
   readonly servers: readonly { readonly name: string; readonly labels: readonly string[] }[];
@@ -23,7 +25,7 @@ export interface PictureText {
 /** Records a lesson's run as the player does, and returns a function that describes its picture at any time. */
 export function picturesOf(scenario: Scenario): (timeUs: number) => PictureText {
   const run = new SteppedRun(scenario, seedOf(scenario), { record: true });
-  const follower = new ClusterFollower(run.simulation, scenario);
+  const follower = new ClusterFollower(run.simulation, scenario, { recordsHiddenLog: true });
   run.start();
   do followEvent(follower, run);
   while (run.advance());
@@ -60,6 +62,7 @@ export function recordedPictures(
       ].flat(),
       servers: servers.map((server) => ({ name: server.name, labels: labelsOf(server) })),
       table: table && { ...table, rows },
+      displayed: (word) => follower.painter.definition.formatText?.(word) ?? word,
       unsynced: servers.filter(({ atRisk }) => valueAt(atRisk, row)?.length).map(({ name }) => name),
     };
   };
