@@ -113,7 +113,7 @@ it.each([[['flush']], [BLOCKED], [['flush except Vote', 'restart coordinator1']]
 
 it.each([
   [/nextIndex for n1 to 3.*nextIndex for n1 to 2/s, REPAIR],
-  [/leader of term 6: n1, n3 voted for it/, REPAIR],
+  [/leader of term 6: it has votes from n1, n3/, REPAIR],
   [/participant1 must wait.*asks coordinator1, participant2/, transaction(BLOCKED)],
   [/coordinator1 resends the decision to commit.*found its commit record/, transaction(BLOCKED)],
   [/n1 restarts.*the settle phase begins/, CHOSEN],

@@ -61,7 +61,7 @@ const QUESTIONS: readonly (readonly [title: string, fields: object, sentences: r
     'a value that a new leader of Multi-Paxos adopts',
     multiPaxos(...WRITE, 'deliver n1 n2 Accept', 'drop', 'crash n1', 'fire n3 Leader'),
     [
-      'n1 is the leader of ballot (1, n1): n1, n2 voted for it',
+      'n1 is the leader of ballot (1, n1): it has votes from n1, n2',
       'n3 proposes write x = 1 in slot 1: the highest vote in the promises of n2, n3 is for write x = 1 in (1, n1)',
       'n3 learns write x = 1 in slot 1: it has the votes of n2, n3 in (2, n3)',
     ],

@@ -122,7 +122,7 @@ describe.skipIf(missing !== null)('a page of `view`', () => {
       earlier.push((await page.textContent('.caption'))!);
     }
     expect(earlier.join()).toContain('this breaks the rule');
-    expect(await page.textContent('.caption')).toContain('n1 is the leader of term 7n1, n2, n5 voted for it');
+    expect(await page.textContent('.caption')).toContain('n1 is the leader of term 7it has votes from n1, n2, n5');
   });
 
   it('links from a caught bug to a demonstration of its impact', async () => {

@@ -28,7 +28,7 @@ export const leadership: Topic = (narration) => {
     const inEpoch = (word: string) => (Number(epoch) > 0 ? ` ${word} ${epochInWords(epoch, words)}` : '');
     if (role === leaderRole && before !== role) {
       const voters = context.votersFor(node, epoch).filter((voter) => voter === node || received.has(voter, row));
-      const note = noteOf(voters.length > 0 && `${voters.join(', ')} voted for it`, fault && since(fault, timeUs));
+      const note = noteOf(voters.length > 0 && `it has votes from ${voters.join(', ')}`, fault && since(fault, timeUs));
       fault = null;
       return { weight: 3, tone: 'good', kind: 'election', text: `${node} is the ${role}${inEpoch('of')}`, note };
     }

@@ -180,7 +180,7 @@ const notes: readonly Claim[] = [
     ({ row }, names) => !linksOf(row).some((link) => link.split('>').some((end) => names.split(', ').includes(end))),
   ],
   [
-    /^(.+) voted for it$/,
+    /^it has votes from (.+)$/,
     ({ facts, at, row }, names) => {
       const votes = facts.upTo(at, 'vote', { candidate: row.node, epoch: row.epoch });
       const replies = facts.upTo(at, 'deliver', { node: row.node }).filter(({ message }) => {

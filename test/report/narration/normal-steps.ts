@@ -175,6 +175,13 @@ export const stepNotes: readonly Claim[] = [
     /^it needs promises from (\d+) of (\d+)$/,
     (p, some, all) => quorumOf(p, 1) === Number(some) && acceptorsOf(p) === Number(all),
   ],
+  [
+    /^it has learned no value$/,
+    ({ facts, at, row: { node } }) => {
+      const crashedUs = facts.upTo(at, 'crash', { node }).at(-1)?.timeUs ?? -1;
+      return facts.upTo(at, 'paxos:learn', { node }).every(({ timeUs }) => timeUs <= crashedUs);
+    },
+  ],
   [/^no promise reports an earlier vote$/, (p) => reportedVotes(p).length === 0],
   [
     /^(\S+) reports a vote for it in ballot (.+)$/,

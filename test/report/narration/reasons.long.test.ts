@@ -61,7 +61,7 @@ function explained(text: string, seed = 1, node?: typeof Raft): string {
     const parts =
       because
         ?.replace('this breaks the rule, because ', '')
-        .split(/, (?:but|so(?= it asks| it tells| it starts view)) /) ?? [];
+        .split(/, (?:but|so(?= it asks| it tells| it starts view)) |; (?=backups must)/) ?? [];
     const sentence = `${row.node} ${action}: ${because}`;
     for (const claim of [
       confirm(actions, action, decision),

@@ -45,7 +45,7 @@ function proposerNarrator(context: NarratorContext, acceptors: number): Narrator
       ballots.set(node, ballotNotation.formatEpoch!(Number(event.epoch), context));
       return {
         text: `${node} starts ballot ${ballots.get(node)}`,
-        note: `it needs promises from ${quorum} of ${acceptors}`,
+        note: `it has learned no value; it needs promises from ${quorum} of ${acceptors}`,
         weight,
       };
     }

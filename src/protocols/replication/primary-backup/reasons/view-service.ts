@@ -89,8 +89,10 @@ export class ViewServiceReasons {
     const inView = `in view ${next.number}`;
     if (old.primary !== null && next.primary === null) return this.depose(old, `deposes ${old.primary} as primary`);
     if (next.primary === null) return;
-    if (next.primary !== old.primary)
-      return notable('promotion', `promotes ${next.primary} ${inView}`, this.candidatesIn(old));
+    if (next.primary !== old.primary) {
+      const because = `${this.candidatesIn(old)}; backups must catch up to rejoin`;
+      return notable('promotion', `promotes ${next.primary} ${inView}`, because);
+    }
     const removed = old.backups.filter((backup) => !next.backups.includes(backup) && this.suspected.has(backup));
     if (removed.length > 0)
       return notable(
@@ -131,7 +133,7 @@ export class ViewServiceReasons {
       if (ping.position.length === 0) return `${replica} (log is empty)`;
       return `${replica} (log ends at entry ${ping.position.length} of view ${ping.position.view})`;
     });
-    if (reports.length === 0) return `no live candidate has confirmed view ${number}`;
+    if (reports.length === 0) return `no ping from a live candidate has confirmed view ${number}`;
     return `view ${number} is confirmed by ${namesOf(reports)}`;
   }
 }
