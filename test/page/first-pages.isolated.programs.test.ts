@@ -89,6 +89,7 @@ describe.skipIf(missing !== null)('the stage', () => {
     expect((await press(page, 'f')).sentence).toContain('crashes');
     expect((await press(page, 'ArrowLeft')).sentence).toContain('coordinator1 decides to commit');
     expect(await page.locator('.node.down').count()).toBe(0);
+    expect(await page.locator('td').allTextContents()).toContain('⬚ commit');
   });
 
   it('singles out the cause of a decision, and stays in place after the last one', async () => {
@@ -100,8 +101,11 @@ describe.skipIf(missing !== null)('the stage', () => {
     expect(await page.locator('.arrow:not(.faded)').count()).toBe(1);
 
     while (!stop.sentence.includes('is the leader')) stop = await press(page, 'ArrowRight');
-    const end = { seconds: stop.seconds, sentence: 'Nothing new happens until you act' };
+    const end = { seconds: stop.seconds, sentence: 'No further decisions until you act' };
+    const endOfBar = await page.getAttribute('.position', 'max');
     expect(await press(page, 'ArrowRight')).toEqual(end);
+    expect(await page.getAttribute('.position', 'max')).toBe(endOfBar);
+    expect(await page.textContent('.caption')).toContain('Click n1 to restart it');
   });
 
   it("opens a report's seed with the most lost writes at the loss", async () => {

@@ -2,6 +2,7 @@
 // so the player steps through a branch as it does through any other run.
 import { batch, effect, signal, untracked } from '@preact/signals';
 import type { Order } from '../../src/report/page/opening.js';
+import type { Animation } from '../animation.js';
 import { decisionsOf, mainOf, momentOfLink } from '../player/decisions.js';
 import { linkedMoment, linkedPoint } from '../player/link.js';
 import { jump } from '../player/playback.js';
@@ -45,6 +46,11 @@ let requests = 0;
 
 /** A puzzle has no recorded run, and its cluster does nothing by itself. */
 export const isPuzzle = (): boolean => branch.value?.request.takesSteps === true;
+
+/** Returns the run from which the stage has branched, or null if there is none. */
+export function runBeforeBranch(): Animation | null {
+  return branch.value === null ? null : (recorded?.animation ?? null);
+}
 
 /** Lessons and recordings can only be watched. */
 export const canAct = signal(false);
@@ -122,8 +128,12 @@ export async function advance(): Promise<void> {
   if (state.isAtLastStop.value || state.isGliding.value || state.progress.value !== null) return;
   state.playing.value = false;
   const from = moment.value;
-  if (branch.value !== null && (await extend()) && jump(1)) return;
+  const shown = snapshot(from);
+  const isExtended = branch.value !== null && (await extend());
+  if (isExtended && jump(1)) return;
   if (moment.value !== from) return;
+  // An extension without a decision is discarded, because it would only rescale the time bar.
+  if (isExtended) restore(shown);
   // The stop is a copy, so that a return to the last decision shows its sentence again.
   batch(() => {
     state.lastStop.value = { ...from };

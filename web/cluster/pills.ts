@@ -42,6 +42,14 @@ const DOT_SHIFTS = [
   [DOT / 2, 0],
   [-DOT / 2, 0],
 ] as const;
+/** Unless it is faded, a name may likewise lie just above or below its arrow. */
+const NAME_SHIFTS = [
+  [0, 0],
+  [0, PILL_HEIGHT / 2],
+  [0, -PILL_HEIGHT / 2],
+  [0, PILL_HEIGHT],
+  [0, -PILL_HEIGHT],
+] as const;
 const SHIFT_COST = 100;
 const STOPS = Array.from({ length: 19 }, (_, step) => 0.08 + step * 0.04);
 
@@ -121,18 +129,26 @@ function boxesAlong(route: Route, text: string, all: readonly Route[]): readonly
   const wanted = fractionOf(route);
   const others =
     all.length > MOST_NAMED.some ? [] : all.filter(({ from, to }) => from !== route.from || to !== route.to);
-  const shifts = text === '' ? DOT_SHIFTS : DOT_SHIFTS.slice(0, 1);
+  const shifts = shiftsOf(route, text);
   return [wanted, ...STOPS]
     .flatMap((fraction) => {
       const { x, y } = pointOn(route.curve, fraction);
-      return shifts.map(([right, down], shift) => {
+      return shifts.map(([right, down]) => {
         const box = pillAt({ x: x + right, y: y + down }, text);
         const covered = others.filter(({ curve }) => coversCurve(box, curve)).length;
-        return { box, cost: Math.abs(fraction - wanted) + COVERING_COST * covered + (shift === 0 ? 0 : SHIFT_COST) };
+        return {
+          box,
+          cost: Math.abs(fraction - wanted) + COVERING_COST * covered + SHIFT_COST * Math.hypot(right, down),
+        };
       });
     })
     .sort((a, b) => a.cost - b.cost)
     .map(({ box }) => box);
+}
+
+function shiftsOf({ emphasis }: Route, text: string): readonly (readonly [right: number, down: number])[] {
+  if (text === '') return DOT_SHIFTS;
+  return emphasis === 'faded' ? [[0, 0]] : NAME_SHIFTS;
 }
 
 /** The cause of a decision is placed first, then the messages of the deciding node, and those of clients last. */

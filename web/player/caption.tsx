@@ -14,8 +14,8 @@ export function Caption() {
   if (state.isAtLastStop.value) {
     return (
       <div class="caption plain" aria-live="polite">
-        <strong>{canAct.value ? 'Nothing new happens until you act' : 'Nothing new happens in this run'}</strong>
-        <span>{now !== null && `Last decision: ${now.text}`}</span>
+        <strong>{canAct.value ? 'No further decisions until you act' : 'No further decisions in this run'}</strong>
+        <span>{outlook()}</span>
       </div>
     );
   }
@@ -44,6 +44,15 @@ function situation(): string {
   }
   const latest = timeUs > 0 || shown.isDetector ? state.chapter.value : null;
   return latest?.text ?? 'The run begins';
+}
+
+/** Says what follows the last decision, and how to go on. */
+function outlook(): string {
+  const routine = 'Any remaining messages are routine.';
+  const { actors } = animation.value!;
+  const crashed = actors.find(({ isServer, up }) => isServer && valueAt(up, moment.value.row) === 'down');
+  if (crashed === undefined || !canAct.value) return routine;
+  return `${routine} ${isTouchScreen() ? 'Tap' : 'Click'} ${crashed.name} to restart it.`;
 }
 
 function invitation(): string {

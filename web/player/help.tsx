@@ -9,6 +9,7 @@ export function Help() {
     ['space', 'play or pause'],
     ['click', 'crash or restart a server, or drop a message'],
     ['right-click', 'other actions (also shift-click and shift-enter)'],
+    ['hover', 'show the label of a log entry or a message'],
     ['a', 'deliver all messages'],
     ['u r', 'undo or redo'],
     ['e f v', 'next election, fault or violation'],

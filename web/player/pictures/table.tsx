@@ -1,7 +1,7 @@
 import { useComputed } from '@preact/signals';
 import type { ClusterPicture, PictureText } from '../../../src/protocols/kit/picture.js';
 import { type Animation, valueAt } from '../../animation.js';
-import { animation, moment } from '../state.js';
+import { animation, type Moment, moment } from '../state.js';
 import { colourOf, textColour, theme } from './theme.js';
 
 /** Headings with more characters than this in total, such as the names of five acceptors, are written vertically. */
@@ -12,7 +12,7 @@ export const hasTable = ({ picture }: Animation) => picture?.hasTable === true;
 /** Shows the table of the protocol's picture at the current time, such as the ballots of Paxos. */
 export function ClusterTable() {
   // Depend on the JSON instead of the time, so that the table is rendered only when it changes.
-  const json = useComputed(() => valueAt(animation.value?.picture?.cluster, moment.value.row) ?? '{}');
+  const json = useComputed(() => valueAt(animation.value?.picture?.cluster, rowOfTable(moment.value)) ?? '{}');
   const { table }: ClusterPicture = JSON.parse(json.value);
   if (table === undefined) return null;
   return (
@@ -60,4 +60,9 @@ function Cell({ content }: { readonly content: string | PictureText }) {
   const isPlain = (content.colour ?? 'plain') === 'plain';
   const style = { color: textColour(colourOf(content.colour, colours), colours), fontWeight: isPlain ? 400 : 650 };
   return <span style={style}>{content.text}</span>;
+}
+
+/** If a decision triggers a fault, the stage stops before its event, but the table includes the decision. */
+function rowOfTable({ row, timeUs, chapter }: Moment): number {
+  return chapter?.timeUs === timeUs ? Math.max(row, chapter.row) : row;
 }

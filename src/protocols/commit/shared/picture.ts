@@ -163,7 +163,7 @@ class TransactionPainter implements ClusterPainter<State> {
     const holders = [...(this.locking.get(name) ?? [])];
     if (holders.length === 0) return [];
     const accounts = [...new Set(holders.flatMap(({ sites }) => [...sites.get(name)!.accounts]))].sort();
-    return [[name, { text: accounts.length === 0 ? 'holds a lock' : `locks ${listed(accounts, 'keys')}` }]];
+    return [[name, { text: locksInWords(accounts) }]];
   }
 
   private cellOf(transaction: Transaction, site: string, isInDoubt: boolean): string | PictureText {
@@ -175,6 +175,11 @@ class TransactionPainter implements ClusterPainter<State> {
     if (outcome !== undefined) return { text: after(outcome), colour: vote === 'no' ? 'bad' : colours[outcome] };
     return this.locking.get(site)?.has(transaction) ? { text: after('locked'), colour: 'accent' } : (vote ?? '');
   }
+}
+
+function locksInWords(accounts: readonly string[]): string {
+  if (accounts.length === 0) return 'holds a lock';
+  return accounts.length === 1 ? `locks key ${accounts[0]}` : `locks ${listed(accounts, 'keys')}`;
 }
 
 function decisionOf({ coordinator, sites }: Transaction): string | PictureText {
