@@ -134,7 +134,7 @@ function nodesInWords(protocol: ProtocolDefinition): string {
   if (roles === undefined) return total;
   const counts = Object.entries(roles).map(([role, count]) => `${role}: ${count}`);
   const byRole = `{ ${counts.join(', ')} }`;
-  if (countedRole === undefined) return `${total}, without fixed roles. To assign roles, write nodes: ${byRole}`;
+  if (countedRole === undefined) return `${total}, without separate roles. To assign roles, write nodes: ${byRole}`;
   return `${total}: ${byRole}. A number in \`nodes\` counts only the role ${countedRole}.`;
 }
 

@@ -83,7 +83,7 @@ describe('nodes', () => {
     ['nodes: 0', '3:8  0 is too small. Expected a whole number from 1.'],
     ['nodes: five', "3:8  'five' is not a count. Expected a whole number from 1."],
     ['nodes: 1000000', '3:8  1000000 nodes are too many. Expected at most 1000.'],
-    ['nodes: { follower: 3 }', '3:8  raft has no fixed roles. Expected a count of nodes such as 5.'],
+    ['nodes: { follower: 3 }', '3:8  raft has no separate roles. Expected a count of nodes such as 5.'],
   ])('%s is rejected', (text, heading) => {
     expect(problemsOf(text)).toEqual([heading]);
   });

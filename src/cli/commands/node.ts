@@ -30,7 +30,7 @@ export async function nodeCommand({ protocol, workload, set = [] }: NodeOptions)
   const { protocol: definition, options } = scenario;
   if (typeof definition.node !== 'function') {
     throw new UsageError(
-      `The nodes of ${protocol} have fixed roles, which Maelstrom cannot assign.`,
+      `The nodes of ${protocol} have separate roles, which Maelstrom cannot assign.`,
       'Choose a protocol whose nodes are identical, such as raft.',
     );
   }

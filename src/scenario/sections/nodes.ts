@@ -59,7 +59,7 @@ function readCount(tree: Tree, { atLeast, atMost }: Bounds, problems: Problems):
 function readCounts(map: MapTree, protocol: ProtocolDefinition, problems: Problems): Counts | null {
   const { roles, singleRoles = [], name } = protocol;
   if (roles === undefined) {
-    problems.error(map.span, `${name} has no fixed roles`, { expected: 'a count of nodes such as 5' });
+    problems.error(map.span, `${name} has no separate roles`, { expected: 'a count of nodes such as 5' });
     return null;
   }
   const counts = new Map(Object.entries(roles));
