@@ -40,6 +40,8 @@ it('the written words of the manual stay within their total', () => {
 
 /** A page that needs an installed package or other programs has a separate test file, which runs its commands. */
 function hasOwnTest(path: string): boolean {
+  // The test of that name belongs to the guide to Raft libraries.
+  if (path === 'protocols/raft.md') return false;
   // The node API page continues the project of the first protocol guide.
   const tested = path === 'reference/node-api.md' ? 'protocols/your-own-protocol.md' : path;
   return readdirSync(join(root, 'test', 'docs')).some((file) => file.startsWith(`${basename(tested, '.md')}.`));
