@@ -83,6 +83,7 @@ const unsafe = join(root, 'scenarios', 'primary-backup', 'paused-primary-unfence
 // Record the output files of a run.
 run(['run', 'leader-crash.yaml', '--seeds', '1..6', '--shard', '1/2', '--reporter', 'json=shard-1.json']);
 run(['run', 'leader-crash.yaml', '--seeds', '1..6', '--shard', '2/2', '--reporter', 'json=shard-2.json']);
+run(['run', 'leader-crash.yaml', '--seeds', '1..10', '--reporter', 'baseline=baseline.json']);
 run(['run', 'leader-crash.yaml', '--seed', '1', '--bug', 'vote-not-persisted']);
 writeFileSync(
   join(files, 'failure.json'),
@@ -107,6 +108,7 @@ const commands = [
   ...protocolCommands,
   'replay failure.json --until 200ms',
   'merge shard-1.json shard-2.json --quiet',
+  'compare baseline.json baseline.json',
   'check history.ndjson --model register',
   'check stale-read.ndjson --model register',
 ];
