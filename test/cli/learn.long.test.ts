@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { binary, root, splitbrain, temporaryDirectory } from './binary.js';
@@ -27,7 +27,14 @@ describe('splitbrain learn', () => {
       /✖ You chose 2\. The correct answer is 1: n2[\s\S]*✔ Correct: None of them[\s\S]*✖ That value cannot be used here\s+1 has no unit[\s\S]*✖ Not yet[\s\S]*✔ Solved\s+The 30 runs/,
     );
     expect(stdout).toMatch(/n2 {2}candidate.*Your answer.*✖ You chose.*0\.183 s {2}n2 is the leader of term 1/s);
-    expect(stdout).not.toMatch(/.{81}/);
+    expect(stdout).not.toMatch(/.{81}|scenario: /);
+  });
+
+  it("shows the YAML of a teacher's own lesson, to which its text may refer", () => {
+    const file = join(temporaryDirectory(), 'mine.md');
+    copyFileSync(join(root, 'lessons/01-who-leads.md'), file);
+    const { stdout } = spawnSync(process.execPath, [binary, 'learn', file], { input: '1\n3\n', encoding: 'utf8' });
+    expect(stdout).toMatch(/The same run, with:.*electionTimeout: 166ms.*scenario: no-more-ties/s);
   });
 
   it('abridges a long run, shows a solution, and quits on request', () => {

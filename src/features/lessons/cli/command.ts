@@ -37,7 +37,8 @@ export async function learnCommand(names: readonly string[], options: LearnOptio
     const [file, ...others] = names.flatMap((name) => filesOf(name));
     if (others.length > 0) throw new UsageError('The terminal shows one lesson at a time.', 'Name one, or add --open.');
     const lesson = lessonIn(file!);
-    await takeLesson(lesson, painter, (await protocolOf(lesson, file!))?.definition);
+    const custom = (await protocolOf(lesson, file!))?.definition;
+    await takeLesson(lesson, painter, { custom, isBundled: lessonFiles().includes(file!) });
     return exitCode.pass;
   }
   const lessons = lessonFiles().map(lessonIn);

@@ -13,12 +13,19 @@ import { effectLines, helpLines, positionLines } from '../puzzle-text.js';
 import { RunText } from '../run-text.js';
 import { InvalidScenario, scenarioOf } from '../witness.js';
 
+interface LessonOrigin {
+  /** The protocol that the lesson's scenarios load from a file. */
+  readonly custom: ProtocolDefinition | undefined;
+  /** A bundled lesson states its settings in sentences. A teacher's own text may refer to its YAML, so that is shown. */
+  readonly isBundled: boolean;
+}
+
 /** Runs a lesson in the terminal. Each step shows a state, asks a question, and explains what the run did. */
-export async function takeLesson(lesson: Lesson, painter: Painter, custom?: ProtocolDefinition): Promise<void> {
+export async function takeLesson(lesson: Lesson, painter: Painter, origin: LessonOrigin): Promise<void> {
   const reader = createInterface({ input: process.stdin });
   try {
     const columns = Math.min(80, columnsOf(process.stdout));
-    await new Teacher(lesson, painter, columns, reader[Symbol.asyncIterator](), custom).teach();
+    await new Teacher(lesson, painter, columns, reader[Symbol.asyncIterator](), origin).teach();
   } finally {
     reader.close();
   }
@@ -33,6 +40,7 @@ class Teacher {
   private readonly columns: number;
   private readonly typed: AsyncIterator<string>;
   private readonly custom: ProtocolDefinition | undefined;
+  private readonly isBundled: boolean;
   private readonly runs = new Map<number, RunText>();
 
   constructor(
@@ -40,9 +48,10 @@ class Teacher {
     painter: Painter,
     columns: number,
     typed: AsyncIterator<string>,
-    custom?: ProtocolDefinition,
+    { custom, isBundled }: LessonOrigin,
   ) {
     this.custom = custom;
+    this.isBundled = isBundled;
     this.lesson = lesson;
     this.painter = painter;
     this.columns = columns;
@@ -65,6 +74,8 @@ class Teacher {
   private async step(step: Step, number: number): Promise<void> {
     const { title, before, question, exercise, puzzle, after, run } = step;
     print(`${this.painter.accent(`${number}/${this.lesson.steps.length}`)}  ${this.painter.bold(title)}\n\n`);
+    const change = run === null || exercise !== null ? null : this.lesson.runs[run]!.change;
+    if (change !== null && !this.isBundled) this.list(['The same run, with:', ...change.split('\n')]);
     if (question !== null) this.list(this.runOf(run!).stateAt(before));
     if (question !== null && step.showsTimelines) this.list(this.runOf(run!).operationsAt(before));
     this.say(before);
@@ -160,6 +171,7 @@ class Teacher {
     const [answer] = exercise.answers;
     const name = exercise.head.trim();
     const task = `The setting is now "${name} ${exercise.value}". Type a new value, or one of: show (the whole scenario), ? (show a solution), q (quit).`;
+    if (!this.isBundled) this.list(exercise.text.split('\n'));
     this.list(this.wrapped(task));
     for (;;) {
       const value = await this.ask(`  ${name} `);
