@@ -3,5 +3,8 @@
 import { checkLinearizability, modelNamed } from 'splitbrain';
 
 const read = { process: 0, f: 'read', key: 'x', value: null, timeUs: 0 };
-const history = [{ ...read, type: 'invoke' }, { ...read, type: 'ok', value: 1 }];
+const history = [
+  { ...read, type: 'invoke' },
+  { ...read, type: 'ok', value: 1 },
+];
 console.log(checkLinearizability(history, modelNamed('register')).verdict);

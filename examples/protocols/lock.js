@@ -63,6 +63,21 @@ export default defineProtocol({
   node: Member,
   receives: { Acquire: true, Cancel: true, Grant: true },
   timers: { GiveUp: true },
-  properties: [{ name: 'one-holder', about: 'One holder.', source: 'mutual exclusion', create: (context) => new OneHolder(context) }],
-  bugs: [{ name: 'stale-grant', about: 'Accepts any grant.', source: 'example', caughtBy: 'one-holder', node: AcceptsAnyGrant }],
+  properties: [
+    {
+      name: 'one-holder',
+      about: 'One holder.',
+      source: 'mutual exclusion',
+      create: (context) => new OneHolder(context),
+    },
+  ],
+  bugs: [
+    {
+      name: 'stale-grant',
+      about: 'Accepts any grant.',
+      source: 'example',
+      caughtBy: 'one-holder',
+      node: AcceptsAnyGrant,
+    },
+  ],
 });
