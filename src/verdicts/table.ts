@@ -173,7 +173,14 @@ const evidence = {
     code: 'nothing-checked',
   },
   'not-covered': {
-    says: ['could not have failed', 'liveness is not checked if', 'leaves out', 'the options do not guarantee them'],
+    says: [
+      'could not have failed',
+      'had nothing to examine',
+      'lost over',
+      'liveness is not checked if',
+      'leaves out',
+      'the options do not guarantee them',
+    ],
     when: 'A check that splitbrain chose examines nothing or leaves something out, a list in `expect` omits a guaranteed property, or a named nemesis spares a role.',
     severity: 'note',
     code: 'nothing-checked',

@@ -132,6 +132,8 @@ describe('a line of a report', () => {
     ['  failover-time   new leader elected       169    218 ms', 'failover-time  metric'],
     ['  requests 272 ok (90.7 /s), 0 failed', 'requests  line of a report'],
     ['In this seed, the failure needs the crash of n2', 'the failure needs  line of a report'],
+    ['blocked in 0 of 2 seeds', 'blocked  line of a report'],
+    ['Cause: the leader was waiting for its disk', 'cause  line of a report'],
     ['Artifact:  splitbrain-failures/a-1.json', 'artifact  glossary term'],
   ])('can be pasted whole: %s', async (line, title) => {
     expect(await explain(line)).toContain(title);

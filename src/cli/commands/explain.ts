@@ -73,8 +73,8 @@ export async function explainCommand(name: string, options: ExplainOptions): Pro
   ];
   const syntax = [...faultSyntaxEntries(), ...recipeEntries(chosen, options.protocol ?? chosen.name)];
   const index = { entries, fields, others: [...syntax, ...reportEntries()] };
-  // A line of a table begins with the name of what it shows, and two spaces, a colon or a number follow that name.
-  const [, heading = ''] = /^\W*([\w.-]+)(?: {2}|:| \d)/.exec(name.toLowerCase()) ?? [];
+  // A line of a report begins with the name of what it shows. Its numbers or its colon tell it from a mistyped name.
+  const [, heading = ''] = /^\W*([\w.-]+)(?::| .*\d| {2})/.exec(name.toLowerCase()) ?? [];
   const readings = [entriesNamed(name, index), entriesInText(name), entriesNamed(heading, index), symbolEntries(name)];
   const found = readings.find((reading) => reading.length > 0);
   if (found === undefined) throw new UsageError(`Unknown name '${name}'.`, hintFor(name, Object.values(index).flat()));

@@ -1,0 +1,15 @@
+import { expect, it } from 'vitest';
+import { swept } from './swept.js';
+
+it.each([
+  ['1s', '0%', ['strong-completeness']],
+  ['forever', '20%', ['eventual-strong-accuracy']],
+  ['forever', '0%', []],
+])("a detector's pass names its unchecked guarantee (crash for %s, loss %s)", (length, loss, unchecked) => {
+  const { verdict, report } = swept(`protocol: heartbeat
+network: { loss: ${loss} }
+run: { for: 3s }
+faults: [{ at: 1s, crash: n2, for: ${length} }]`);
+  expect(verdict).toBe('pass');
+  expect(report.match(/\S+(?= had nothing to examine)/g) ?? []).toEqual(unchecked);
+});
