@@ -12,8 +12,11 @@ interface Case {
   readonly edit: readonly [string, string];
   /** The exit code afterwards. It is 1 if the advice is meant to expose a failure. */
   readonly code?: number;
+  /** The start of a note on something else that the first message has named, and that the advice does not address. */
+  readonly remains?: string;
 }
 
+const ACCURACY_UNDER_LOSS = '◌ eventual-strong-accuracy had nothing to';
 const SHORT = 'run: { for: 2s, settle: 2s, seeds: 1..2 }';
 const RAFT = ['protocol: raft', 'nodes: 3', 'clients: { count: 2, rate: 20/s }', SHORT];
 const ASYNCHRONOUS = [
@@ -29,6 +32,7 @@ const CASES: Readonly<Record<string, Case>> = {
     scenario: ['protocol: heartbeat', 'network: { loss: 5% }', SHORT, 'faults: []'],
     advice: /add the fault '(.*?)'/,
     edit: ['[]', '[$1]'],
+    remains: ACCURACY_UNDER_LOSS,
   },
   'an outage without a settle phase': {
     scenario: [
@@ -49,6 +53,7 @@ const CASES: Readonly<Record<string, Case>> = {
     scenario: ['protocol: heartbeat', 'network: { loss: 5% }', SHORT, 'faults: [{ at: 1..2s, crash: n3 }]'],
     advice: /unless it has '(.*?)'/,
     edit: ['n3', 'n3, $1'],
+    remains: ACCURACY_UNDER_LOSS,
   },
   'a detector whose fault has a fixed time': {
     scenario: ['protocol: { use: heartbeat, timeout: 150ms }', SHORT, 'faults: [{ at: 1s, crash: n3, for: forever }]'],
@@ -153,6 +158,7 @@ it.each(Object.entries(CASES))('the advice on %s removes its message, and causes
   const {
     advice,
     edit: [old, replacement],
+    remains,
     code = 0,
   } = each;
   const scenario = ['scenario: advice', ...each.scenario].join('\n');
@@ -161,7 +167,7 @@ it.each(Object.entries(CASES))('the advice on %s removes its message, and causes
   expect(before.text).not.toContain('always: []');
   const after = reportOf(scenario.replace(old, replacement.replace('$1', advice.exec(before.text)![1]!)));
   expect(after.text).not.toMatch(advice);
-  expect(before.notes, after.text).toEqual(expect.arrayContaining(after.notes));
+  expect([...before.notes, remains], after.text).toEqual(expect.arrayContaining(after.notes));
   expect(after.code, after.text).toBe(code);
 });
 

@@ -213,7 +213,9 @@ expect: { metrics: { recovery-time.max: { atMost: 25s } } }`;
     const reportOf = (text: string) =>
       splitbrain(['run', written({ 'a.yaml': text }), '--seed', '1', '--deny-warnings']);
     expect(reportOf(beat('10s'))).toMatchObject({ code: 0, stdout: expect.stringContaining('only because') });
-    expect(reportOf(beat('10s', '{ atMost: 3100ms }')).stdout).not.toContain('◌');
+    expect(reportOf(beat('10s', '{ atMost: 3100ms }')).stdout).not.toMatch(
+      /◌ (?!eventual-strong-accuracy had nothing)/,
+    );
   });
 
   it('gets a note without a bound even in the worst phase, which the suggested range ends', async () => {
@@ -240,7 +242,7 @@ expect: { metrics: { recovery-time.max: { atMost: 25s } } }`;
       splitbrain(['run', 'a.yaml', '--shard', `${part}/3`, '--reporter', `json=${part}.json`], { directory });
     const { stdout } = splitbrain(['merge', '1.json', '2.json', '3.json', '--reporter', 'json'], { directory });
     const whole = (await library.run(join(directory, 'a.yaml'), { jobs: 1 })).scenarios[0]!;
-    expect(whole.diagnostics).toHaveLength(1);
+    expect(whole.diagnostics.map(({ kind }) => kind)).toEqual(['not-covered', 'bound-in-doubt']);
     expect(JSON.parse(stdout).scenarios[0].diagnostics).toEqual(whole.diagnostics);
   });
 });
