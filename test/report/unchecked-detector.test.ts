@@ -13,3 +13,7 @@ faults: [{ at: 1s, crash: n2, for: ${length} }]`);
   expect(verdict).toBe('pass');
   expect(report.match(/\S+(?= had nothing to examine)/g) ?? []).toEqual(unchecked);
 });
+
+it('names the unchecked guarantee under a nemesis too', () => {
+  expect(swept('protocol: heartbeat\nnemesis: default').report).toContain('strong-completeness had nothing to examine');
+});
