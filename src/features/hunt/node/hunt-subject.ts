@@ -261,7 +261,7 @@ export function savingPlanOf(subject: Subject, plan: HuntPlan, options: HuntOpti
 export function withReplay(diagnostics: readonly Diagnostic[], artifact: string | null): readonly Diagnostic[] {
   return diagnostics.map((each) =>
     each.code === 'undecided' && artifact !== null
-      ? { ...each, message: `${each.message}. To see that seed: splitbrain replay ${quoted(artifact)}` }
+      ? { ...each, message: `${each.message}. To see that seed: npx splitbrain replay ${quoted(artifact)}` }
       : each,
   );
 }
