@@ -31,7 +31,7 @@ export function sweepReporting(
   {
     origin,
     ...plan
-  }: Pick<ReportingPlan, 'reporters' | 'painter' | 'quiet' | 'shard' | 'compare' | 'hunt'> & {
+  }: Pick<ReportingPlan, 'reporters' | 'painter' | 'quiet' | 'shard' | 'compare' | 'baselines' | 'hunt'> & {
     readonly origin: Origin | null;
   },
 ): Reporting {
@@ -57,9 +57,9 @@ export function sweepReporting(
   });
 }
 
-function provenanceOf({ build, runId, identities }: Origin, kept: Rerun): Provenance {
+function provenanceOf({ build, runId, isSelection, identities }: Origin, kept: Rerun): Provenance {
   return {
-    ofReport: { ...(build && { build }), ...(runId && { runId }) },
+    ofReport: { ...(build && { build }), ...(runId && { runId }), ...(isSelection && { isSelection }) },
     ofScenario: (result) => {
       const identity = identities.get(result.scenario);
       return { ...(identity && { identity }), ...(kept.results.includes(result) && { kept: true }) };

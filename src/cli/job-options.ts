@@ -1,5 +1,7 @@
 /** Selects the options of one CI job from those that a workflow gives to all its jobs. `ci/sweep.sh` uses it. */
-import type { Option } from 'commander';
+import { Command, type Option } from 'commander';
+import { type ProjectFlags, projectOf } from '../cli-kit/project.js';
+import { UsageError } from '../options/usage-error.js';
 import { splitWords, unquoted } from '../text/shell-words.js';
 import { createProgram } from './program.js';
 
@@ -61,4 +63,20 @@ export function optionsOfJob(job: CiJob, given: readonly string[]): JobOptions {
     else skipped.push(name);
   }
   return { words, skipped };
+}
+
+/** Returns the argument of a job that names no scenarios. It is empty if the project file supplies them. */
+export async function defaultScenarios(job: CiJob, given: readonly string[]): Promise<string> {
+  const parser = new Command().option('--project [file]').option('--no-project');
+  parser.parseOptions([...given]);
+  const { project } = parser.opts<{ project?: ProjectFlags['project'] | true }>();
+  try {
+    const { scenarios, hunt } = await projectOf(project === undefined || project === true ? {} : { project });
+    const listed = job === 'hunt' ? (hunt?.scenarios ?? scenarios) : scenarios;
+    return listed?.length ? '' : 'scenarios';
+  } catch (error) {
+    // The job's own command reports an invalid project file.
+    if (error instanceof UsageError) return '';
+    throw error;
+  }
 }

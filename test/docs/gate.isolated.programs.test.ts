@@ -23,11 +23,11 @@ faults: [{ at: 900ms, isolate: candidate, for: 50ms }]
 `;
 
 /** Creates a project with scenarios and an `npx` that runs this splitbrain. */
-function project(scenario: string): string {
+function project(scenario: string, settings = ''): string {
   const directory = temporaryDirectory();
   mkdirSync(join(directory, 'scenarios'));
   writeFileSync(join(directory, 'scenarios', 'a.yaml'), scenario);
-  writeFileSync(join(directory, 'splitbrain.yaml'), 'hunt: { seeds: 12, corpus: splitbrain-regressions }\n');
+  writeFileSync(join(directory, 'splitbrain.yaml'), `${settings}hunt: { seeds: 12, corpus: splitbrain-regressions }\n`);
   mkdirSync(join(directory, 'bin'));
   writeFileSync(join(directory, 'bin', 'npx'), `#!/bin/sh\nshift 2\nexec "${process.execPath}" "${binary}" "$@"\n`);
   chmodSync(join(directory, 'bin', 'npx'), 0o755);
@@ -80,6 +80,13 @@ describe('the actions of the workflows', () => {
   });
 });
 
+it('every upload survives a rerun of its job', () => {
+  type Step = { uses?: string; with?: { overwrite?: boolean } };
+  const steps = [action.runs, ...Object.values(workflow.jobs)].flatMap((job): readonly Step[] => job.steps);
+  const uploads = steps.filter(({ uses }) => uses?.startsWith('actions/upload-artifact'));
+  expect(new Set(uploads.map((step) => step.with?.overwrite))).toEqual(new Set([true]));
+});
+
 it('a job that needs shards also runs after one has failed', () => {
   const jobs = [workflow, ...blocks].flatMap(({ jobs = {} }) => Object.values<{ needs?: string; if?: string }>(jobs));
   expect(jobs.filter(({ needs }) => needs).map((job) => job.if)).toEqual(['${{ always() }}', '${{ always() }}']);
@@ -93,7 +100,7 @@ describe.skipIf(process.platform === 'win32')('ci/github.yml', () => {
       .replace('${{ matrix.shard }}', shard);
 
   it('leaves the verdict to the last job, which refuses the reports of another run', () => {
-    const directory = project(inconclusive);
+    const directory = project(inconclusive, 'scenarios: [scenarios]\n');
     for (const shard of workflow.jobs.shard.strategy.matrix.shard) {
       expect(shell(directory, stepOf('shard', 1, shard), { GITHUB_ACTIONS: 'true' }).code).toBe(0);
     }
@@ -110,7 +117,7 @@ describe.skipIf(process.platform === 'win32')('ci/github.yml', () => {
   });
 
   it('fails both jobs if a shard could not run', () => {
-    const directory = project('scenario: broken\n');
+    const directory = project('scenario: broken\n', 'scenarios: [scenarios]\n');
     expect([stepOf('shard', 1, 1), stepOf('report', 1)].map((step) => shell(directory, step).code)).toEqual([2, 2]);
   });
 });
@@ -206,6 +213,19 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
     expect(existsSync(join(directory, 'splitbrain-regressions/store-linearizable.yaml'))).toBe(true);
   });
 
+  it.each(['', 'scenarios'])("follows the project's hunt settings with the scenarios '%s'", (scenarios) => {
+    const directory = project(passing);
+    writeFileSync(join(directory, 'store.js'), store({ isDurable: false }));
+    writeFileSync(join(directory, 'hunted.yaml'), calmScenario('./store.js'));
+    writeFileSync(
+      join(directory, 'splitbrain.yaml'),
+      'scenarios: [scenarios]\nhunt: { scenarios: [hunted.yaml], corpus: kept }\n',
+    );
+    const inputs = { 'inputs.scenarios': scenarios, 'inputs.hunt': '1m', 'inputs.options': '--bail' };
+    expect(step(directory, 'Run scenarios', inputs).code).toBe(1);
+    expect(existsSync(join(directory, 'kept/store-linearizable.yaml'))).toBe(true);
+  });
+
   it('only hunts if `hunt` is a duration, and ignores the seeds of the sweep', () => {
     const directory = project(calmScenario('../store.js'));
     writeFileSync(join(directory, 'store.js'), store({ isDurable: false }));
@@ -274,7 +294,7 @@ describe.skipIf(process.platform === 'win32')('the GitLab jobs', () => {
     symlinkSync(root, join(directory, 'node_modules', 'splitbrain'));
     const script = (name: string) => gitlab[name].script.join('\n');
     for (const index of ['1', '2']) {
-      const environment = { ...gitlab['.splitbrain'].variables, CI_NODE_INDEX: index, CI_NODE_TOTAL: '2' };
+      const environment = { CI_NODE_INDEX: index, CI_NODE_TOTAL: '2' };
       expect(shell(directory, script('splitbrain'), environment).code).toBe(0);
     }
     const { code, stdout } = shell(directory, script('splitbrain-report'));

@@ -8,7 +8,7 @@ import {
 import { histogramOf } from '../../metrics/statistics/histogram.js';
 import type { MetricComparison } from '../../report/results/comparison.js';
 import type { Series } from './series.js';
-import { isSuccessRate, TOLERANCE_MARGIN } from './tolerance.js';
+import { exceedsTolerance } from './tolerance.js';
 
 /**
  * The significance level, which is the probability that chance alone makes a comparison report a significant change in
@@ -50,10 +50,7 @@ export function compareMetric(series: Series, plan: MetricPlan): MetricCompariso
   };
   const pValue = Math.min(1, pValueOf(difference) * Math.max(1, tests));
   const worsening = moreIsBetter ? -change.estimate : change.estimate;
-  // For a success rate, the tolerance applies to the error rate. Otherwise, a drop from 100% to 91% would be within a
-  // tolerance of 10%.
-  const allowed = isSuccessRate(series) ? (tolerance * (1 - base)) / base : tolerance;
-  const isTolerated = base !== 0 && worsening <= allowed + TOLERANCE_MARGIN;
+  const isTolerated = !exceedsTolerance({ unit, moreIsBetter, before: base, change, tolerance });
   const isUnchanged = pValue >= ALPHA || (series.isRedefined === true && worsening < 0);
   const outcome = isUnchanged ? 'unchanged' : worsening < 0 ? 'better' : isTolerated ? 'worse' : 'regression';
   return {

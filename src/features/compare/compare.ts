@@ -61,7 +61,7 @@ export function compareScenarios(
       return slowSeeds(each, worse, { tests: changed, tolerance: tolerance(each.name + SLOW_SEEDS), replayOf }) ?? [];
     });
     const metrics = [...means, ...tails];
-    const found = [
+    const remarks = [
       ...remarksOn({ before, after }, isComplete),
       ...(before && after && !after.kept ? listed('checked only in the baseline', uncheckedOf(before, after)) : []),
       ...listed('measured in the baseline, but in too few seeds of the new report', unmeasured),
@@ -69,7 +69,6 @@ export function compareScenarios(
       // A regression of a mean already names its worst seed.
       ...(means.some(({ outcome }) => outcome === 'regression') ? [] : worseRemarks(worse, tolerance, replayOf)),
     ];
-    const remarks = denyWarnings ? deniedWarnings(found) : found;
     const verdict = worstVerdict([
       verdictOfFact(metrics.some(({ outcome }) => outcome === 'regression') ? 'regression' : null),
       ...remarks.map(({ severity }) => verdictOfSeverity(severity)),
@@ -87,7 +86,19 @@ export function compareScenarios(
     };
     return worse.length === 0 ? compared : { ...compared, worseSeeds: worse.map(({ seed }) => seed) };
   });
-  return { verdict: worstVerdict(scenarios.map(({ verdict }) => verdict)), confidence: 1 - ALPHA, tests, scenarios };
+  const verdict = worstVerdict(scenarios.map(({ verdict }) => verdict));
+  const comparison = { verdict, confidence: 1 - ALPHA, tests, scenarios };
+  return denyWarnings ? withDeniedRemarks(comparison) : comparison;
+}
+
+/** Applies `--deny-warnings` to a comparison. */
+export function withDeniedRemarks(comparison: Comparison): Comparison {
+  const scenarios = comparison.scenarios.map((scenario) => {
+    const remarks = deniedWarnings(scenario.remarks);
+    const verdict = worstVerdict([scenario.verdict, ...remarks.map(({ severity }) => verdictOfSeverity(severity))]);
+    return { ...scenario, verdict, remarks };
+  });
+  return { ...comparison, verdict: worstVerdict(scenarios.map(({ verdict }) => verdict)), scenarios };
 }
 
 /**

@@ -1,6 +1,7 @@
 import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
 import { TOLERANCE } from '../../options/tolerance.js';
 import { UsageError } from '../../options/usage-error.js';
+import type { MetricComparison } from '../../report/results/comparison.js';
 import { displayName, keyFor } from '../../text/names.js';
 import { nearest } from '../../text/nearest.js';
 import type { Unit } from '../../text/quantities.js';
@@ -52,6 +53,19 @@ export function parseTolerance(texts: readonly string[], metrics: readonly strin
 
 /** Prevents a rounding error from pushing a change that equals the tolerance over the limit. */
 export const TOLERANCE_MARGIN = 1e-12;
+
+/** True if the estimate of a change is worse than the tolerance allows, whether or not the change is significant. */
+export function exceedsTolerance(
+  metric: Pick<MetricComparison, 'unit' | 'moreIsBetter' | 'before' | 'change' | 'tolerance'>,
+): boolean {
+  const { moreIsBetter, before, change, tolerance } = metric;
+  const worsening = moreIsBetter ? -change.estimate : change.estimate;
+  if (before === 0) return worsening > 0;
+  // For a success rate, the tolerance applies to the error rate. Otherwise, a drop from 100% to 91% would be within a
+  // tolerance of 10%.
+  const allowed = isSuccessRate(metric) ? (tolerance * (1 - before)) / before : tolerance;
+  return worsening > allowed + TOLERANCE_MARGIN;
+}
 
 /** The tolerance of such a metric applies to its error rate. */
 export function isSuccessRate({

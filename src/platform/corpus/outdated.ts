@@ -8,6 +8,7 @@ import { diagnosticOf } from '../../runner/verdict/facts.js';
 import { loadScenarios } from '../../scenario/index.js';
 import { registryWith } from '../../scenario/registry-with.js';
 import { Node } from '../../sim/node.js';
+import { PROGRAM } from '../../text/commands.js';
 import { InvalidScenarioError } from '../load/select.js';
 
 /** Returns the inconclusive result of a saved file that no longer loads, for example because a message was renamed. */
@@ -29,7 +30,7 @@ export function outdatedResult(file: string, error: UsageError): ScenarioResult 
     diagnosticOf({
       kind: 'undecided',
       message: `this regression file is outdated: ${problem.split('\n')[0]!.replace(/\.$/, '')}`,
-      remedy: `Update or delete it. To see all errors: splitbrain validate ${quoted(file)}`,
+      remedy: `Update or delete it. To see all errors: ${PROGRAM} validate ${quoted(file)}`,
     }),
   );
   return sweep.finish();

@@ -28,14 +28,19 @@ export type Identity = {
 export interface Origin {
   readonly build: string | null;
   readonly runId: string | null;
+  /** True if the sweep ran only some scenarios of a project that has a baseline. */
+  readonly isSelection: boolean;
   readonly identities: ReadonlyMap<Scenario, Identity | null>;
 }
 
 /** Call this before the seeds run, because files may be edited during the sweep. */
-export async function originOf(subjects: readonly Subject[], runId: string | undefined): Promise<Origin> {
+export async function originOf(
+  subjects: readonly Subject[],
+  { runId, isSelection = false }: { readonly runId?: string | undefined; readonly isSelection?: boolean },
+): Promise<Origin> {
   const identities = new Map<Scenario, Identity>();
   for (const subject of subjects) identities.set(subject.scenario, await identityOf(subject));
-  return { build: buildIdentity(), runId: runId ?? null, identities };
+  return { build: buildIdentity(), runId: runId ?? null, isSelection, identities };
 }
 
 export async function identityOf(subject: Subject): Promise<Identity> {

@@ -11,6 +11,7 @@ import type { TraceRow } from '../../runner/result.js';
 import type { SeedRun } from '../../runner/run.js';
 import { resultOfSeed } from '../../runner/sweep/sweep.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { PROGRAM } from '../../text/commands.js';
 import { jsonLines } from './json-lines.js';
 import { readTrace, settingOfTrace } from './trace-file.js';
 
@@ -76,7 +77,7 @@ export function orderOfTrace(file: string): Order {
   const recording = pack(
     run,
     trace,
-    `To save only the start of the trace, run: splitbrain replay ${file} --until DURATION --trace FILE`,
+    `To save only the start of the trace, run: ${PROGRAM} replay ${file} --until DURATION --trace FILE`,
   );
   return {
     file: '',

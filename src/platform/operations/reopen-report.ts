@@ -27,7 +27,7 @@ export async function reopenReport(
   options: { readonly runId?: string | undefined; readonly denyWarnings?: boolean | undefined },
 ) {
   const stored = parseDocument(sweepReport, document, file, HINT);
-  const { build, runId, scenarios: parts } = stored;
+  const { build, runId, isSelection, scenarios: parts } = stored;
   if (options.runId !== undefined && runId !== options.runId)
     throw new UsageError(`${file} does not belong to run '${options.runId}'.`);
   const subjects: Subject[] = [];
@@ -55,7 +55,7 @@ export async function reopenReport(
     skipped,
   };
   const identities = new Map(scenarios.map((scenario, index) => [scenario, parts[index]!.identity]));
-  const origin: Origin = { build, runId, identities };
+  const origin: Origin = { build, runId, isSelection, identities };
   const changes: Changes = subjects[0]?.changes ?? { overrides: [], bug: null, variant: null };
   const strict = parts.some(({ runs }) => runs.some(({ payloadHash }) => payloadHash !== null));
   return { selection, changes, strict, results, origin, comparison: stored.comparison, hunt: stored.hunt };

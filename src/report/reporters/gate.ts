@@ -27,7 +27,16 @@ export function gateVerdict(results: readonly ScenarioResult[], gate: Gate): Ver
 }
 
 /** Returns a row for each hunt and each scenario, with the worst verdicts first. */
-export function gateRows(results: readonly ScenarioResult[], { comparison, hunt }: Gate): readonly GateRow[] {
+export function gateRows(results: readonly ScenarioResult[], gate: Gate): readonly GateRow[] {
+  const { scenarios, others } = pairedRows(results, gate);
+  return [...(gate.hunt?.rows ?? []), ...scenarios, ...others].sort(byVerdict);
+}
+
+/** Returns the row of each result, in the same order, and the rows of the scenarios that only the baseline has. */
+export function pairedRows(
+  results: readonly ScenarioResult[],
+  { comparison }: Gate,
+): { readonly scenarios: readonly GateRow[]; readonly others: readonly GateRow[] } {
   const compared = new Set(comparison?.rows);
   const scenarios = results.map(rowOf).map((own) => {
     const other = [...compared].find(({ label, file }) => label === own.label && file === own.file);
@@ -35,7 +44,7 @@ export function gateRows(results: readonly ScenarioResult[], { comparison, hunt 
     compared.delete(other);
     return byVerdict(other, own) < 0 ? other : own;
   });
-  return [...(hunt?.rows ?? []), ...scenarios, ...compared].sort(byVerdict);
+  return { scenarios, others: [...compared] };
 }
 
 /** Names a scenario by its file and its variant, such as `tests/crash.yaml[nodes=3]`. */

@@ -32,12 +32,61 @@ it('no printed command drops a scenario that did not run', () => {
   for (const command of [
     'run tests/a.yaml --baseline full.json',
     'run --variant one --baseline full.json',
-    'merge a.json',
+    'merge a.json --baseline full.json',
     'compare base.json a.json',
   ]) {
     const result = cli(command);
     expect([result.code, renewalIn(result)], command).toEqual([1, undefined]);
+    expect(result.stdout, command).toContain('Run it too');
   }
+});
+
+it('the printed command accepts a scenario that was renamed in a copy of its file', () => {
+  const { cli, write } = recordedProject();
+  write('renamed.yaml', detector('renamed'));
+  const command = 'run tests/a.yaml renamed.yaml --baseline full.json';
+  const result = cli(command);
+  expect(result.code).toBe(3);
+  cli(renewalIn(result)!.replace('npx splitbrain ', ''));
+  expect(cli(command).code).toBe(0);
+});
+
+it('shards print a command that repeats their sweep', () => {
+  const { cli } = recordedProject();
+  const sweep = 'run tests --seeds 1..11 --set protocol.timeout=600ms';
+  cli(`${sweep} --shard 1/1 --reporter json=shard.json`);
+  expect(renewalIn(cli('merge shard.json --baseline full.json'))).toBe(
+    `npx splitbrain ${sweep} --reporter json=full.json`,
+  );
+});
+
+it.each(['baseline=base.json', 'json=base.json', 'baseline=full.json'])(
+  'a stopped sweep keeps the baseline %s',
+  (reporter) => {
+    const { cli, read } = recordedProject();
+    const file = reporter.split('=')[1]!;
+    const before = read(file);
+    const { code, stderr } = cli(`run --seeds 1..1000000 --time-budget 1ms --reporter ${reporter}`);
+    expect(stderr).toContain(`The baseline ${file} was not replaced`);
+    expect([0, 3]).toContain(code);
+    expect(read(file)).toBe(before);
+  },
+);
+
+it('a large change that is not significant is shown, and passes', () => {
+  const { cli } = project({
+    'tests/a.yaml': `scenario: a
+protocol: paxos
+network: { latency: 1..40ms }
+run: { for: 1s, settle: 2s, seeds: 1..10 }`,
+  });
+  cli('run --reporter baseline=base.json');
+  const command = 'run --baseline base.json --seeds 11..20 --set network.latency=1..55ms';
+  for (const options of ['', ' --quiet', ' --reporter markdown']) {
+    const { code, stdout } = cli(command + options);
+    expect([code, stdout]).toEqual([0, expect.stringMatching(/decision-time .* \+[\d.]+% .*needs more seeds/)]);
+  }
+  expect(cli(`${command} --tolerance 500%`).stdout).not.toContain('needs more seeds');
 });
 
 it('a job that names its scenarios and its baseline notices a removed scenario', () => {

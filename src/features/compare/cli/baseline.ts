@@ -5,11 +5,12 @@ import type { ReporterChoice } from '../../../cli-kit/reporters.js';
 import type { ReportingPlan } from '../../../cli-kit/reporting.js';
 import { forwardSlashes } from '../../../environment/files.js';
 import { UsageError } from '../../../options/usage-error.js';
+import type { Selection } from '../../../platform/load/select.js';
 import type { SweepOptions } from '../../../platform/operations/sweep.js';
 import { baseline as baselineReporter } from '../../../report/reporters/baseline.js';
 import { json } from '../../../report/reporters/json.js';
 import { quoted } from '../../../report/reproduce.js';
-import type { Scenario } from '../../../scenario/scenario.js';
+import { PROGRAM } from '../../../text/commands.js';
 import type { CompareOptions } from '../node/index.js';
 
 /** The flags with which `run` and `merge` compare their report with an earlier one. */
@@ -26,6 +27,19 @@ export interface BaselineFlags extends Pick<CompareOptions, 'tolerance' | 'denyW
 /** Returns the project's tolerances, followed by those on the command line, which therefore take precedence. */
 export async function tolerancesOf(flags: BaselineFlags): Promise<readonly string[]> {
   return [...((await projectOf(flags)).tolerance ?? []), flags.tolerance ?? []].flat();
+}
+
+/** Returns the files to which the reporters write a baseline. The project's baseline may also be a JSON report. */
+export async function baselinesAmong(
+  reporters: readonly ReporterChoice[],
+  flags: ProjectFlags,
+): Promise<readonly string[]> {
+  const { baseline } = await projectOf(flags);
+  return reporters.flatMap(({ reporter, file }) => {
+    if (file === null) return [];
+    const isOfProject = baseline !== undefined && resolve(file) === resolve(baseline);
+    return reporter === baselineReporter || isOfProject ? [file] : [];
+  });
 }
 
 /** The arguments that repeat a sweep with the same scenarios and seeds, or null if no command can renew the baseline. */
@@ -54,7 +68,7 @@ function flagsNamed<Flags>(names: readonly (keyof Flags & string)[], flags: Flag
  */
 export async function baselineOf(
   flags: BaselineFlags & Pick<SweepOptions, 'shard' | 'seed' | 'grep' | 'tag' | 'variant'>,
-  scenarios: readonly Scenario[],
+  { scenarios, skipped = [] }: Selection,
   reporters: readonly ReporterChoice[],
   commandFor: (isOfProject: boolean) => readonly string[] | null,
 ): Promise<NonNullable<ReportingPlan['compare']> | null> {
@@ -97,6 +111,7 @@ export async function baselineOf(
   const { comparisonReport } = await import('../report/report.js');
   if (command === null) return async (document) => comparisonReport(await compare(document));
   const { name } = stored.isBaseline ? baselineReporter : json;
-  const accept = `npx splitbrain ${[...command, '--reporter', `${name}=${forwardSlashes(baseline)}`].map(quoted).join(' ')}`;
-  return async (document) => comparisonReport(withAccept(await compare(document), accept, baseline, hasAllVariants));
+  const accept = `${PROGRAM} ${[...command, '--reporter', `${name}=${forwardSlashes(baseline)}`].map(quoted).join(' ')}`;
+  const scope = { hasAllVariants, skipped, isWholeProject: isOfProject };
+  return async (document) => comparisonReport(withAccept(await compare(document), accept, baseline, scope));
 }

@@ -5,7 +5,7 @@ import { metricsOf } from '../../../metrics/registry.js';
 import { readSweep, scenariosIn } from '../../../platform/formats/read-report.js';
 import type { CommonOptions } from '../../../platform/operations/options.js';
 import { plainPainter } from '../../../report/painter.js';
-import type { Comparison } from '../../../report/results/comparison.js';
+import type { Comparison, ScenarioComparison } from '../../../report/results/comparison.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { copyCommand } from '../../../text/commands.js';
 import { compareScenarios } from '../compare.js';
@@ -30,6 +30,9 @@ interface GateOptions extends CompareOptions {
   /** True if the sweep is known to have every variant of its files. */
   readonly hasAllVariants: boolean;
 }
+
+const RUN_IT_TOO =
+  'its file still exists. Run it too, or record a baseline without it, with run --reporter baseline=FILE';
 
 type Place = Pick<Scenario, 'name' | 'file'>;
 
@@ -90,25 +93,42 @@ export async function prepareComparison(
   };
 }
 
+/** What is known of the sweep that would record a new baseline. */
+interface RenewalScope {
+  /** True if it has every variant of its files. */
+  readonly hasAllVariants?: boolean;
+  /** True if it runs every scenario that the project lists. */
+  readonly isWholeProject?: boolean;
+  readonly skipped?: readonly Pick<Scenario, 'name' | 'variant'>[];
+}
+
 /**
- * Adds the command that replaces the baseline, if that would turn a scenario's verdict into a pass. The command must not
- * drop a scenario that has merely not run.
- *
- * @param hasAllVariants true if the new report is known to have every variant of its files
+ * Adds the command that replaces the baseline, if that would turn a scenario's verdict into a pass. If the command would
+ * drop a scenario that has merely not run, a remark on that scenario gives the remedy instead.
  */
 export function withAccept(
   comparison: Comparison,
   accept: string,
   baseline: string,
-  hasAllVariants = false,
+  { hasAllVariants = false, isWholeProject = false, skipped = [] }: RenewalScope = {},
 ): Comparison {
   const { scenarios } = comparison;
   const helps = scenarios.some(({ verdict, after }) => {
     return verdict !== 'pass' && (after === null || (after.verdict === 'pass' && after.seeds >= LEAST_SEEDS));
   });
+  if (!helps) return comparison;
   const ran = scenarios.filter(({ after }) => after !== null);
-  const drops = scenarios.some((each) => each.after === null && mayStillExist(each, ran, baseline, hasAllVariants));
-  return helps && !drops ? { ...comparison, accept } : comparison;
+  const leftOut = scenarios
+    .filter(({ after }) => after === null)
+    .filter((old) => !skipped.some(({ name, variant }) => name === old.name && variant === old.variant))
+    .filter((old) => mayStillExist(old, ran, baseline, hasAllVariants));
+  // A scenario may have been renamed in a copy of its file, so each new scenario accounts for one that did not run.
+  const added = scenarios.filter(({ before }) => before === null);
+  if (isWholeProject || leftOut.length <= added.length) return { ...comparison, accept };
+  const remedy = { severity: 'note', message: RUN_IT_TOO, replay: null } as const;
+  const withRemedy = (each: ScenarioComparison) =>
+    leftOut.includes(each) ? { ...each, remarks: [...each.remarks, remedy] } : each;
+  return { ...comparison, scenarios: scenarios.map(withRemedy) };
 }
 
 /** Tells a scenario that a sweep has left out from one that was renamed or removed. */

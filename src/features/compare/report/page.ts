@@ -12,6 +12,7 @@ import {
   relatedLines,
   scopeOf,
   summaryOf,
+  undecidedOf,
   worstSeedOf,
 } from './words.js';
 
@@ -25,7 +26,7 @@ export function comparisonPage(comparison: Comparison): ComparisonPage {
       (comparison.scenarios.length === 1 ? scenario.metrics.length > 0 : hasTable(scenario)),
     remarks: scenario.remarks,
     worstSeed: worstSeedOf(scenario),
-    main: mainChangeOf(scenario).map(rowOf),
+    main: [...mainChangeOf(scenario), ...undecidedOf(scenario)].map(rowOf),
     related: relatedLines(scenario),
     metrics: scenario.metrics.map(rowOf),
   }));

@@ -19,14 +19,17 @@ import {
   reasonOf,
   relatedLines,
   scopeOf,
+  undecidedOf,
   worstSeedLines,
   worstSeedOf,
 } from './words.js';
 
 /** Converts a comparison to the format that reporters accept. */
 export function comparisonReport(comparison: Comparison): CommandReport {
-  const notable = comparison.scenarios.filter(({ worseSeeds = [], remarks }) => {
-    return worseSeeds.length > 0 || remarks.some(({ severity }) => severity === 'warning');
+  const notable = comparison.scenarios.filter((scenario) => {
+    const { worseSeeds = [], remarks } = scenario;
+    const hasWarning = remarks.some(({ severity }) => severity === 'warning');
+    return hasWarning || worseSeeds.length > 0 || undecidedOf(scenario).length > 0;
   });
   return {
     command: 'compare',
@@ -94,10 +97,11 @@ function detailsMarkdown(comparison: Comparison): string {
 function scenarioMarkdown(scenario: ScenarioComparison, legend: string): string {
   const { remarks } = scenario;
   const row = (cells: readonly string[]) => `| ${cells.map(escaped).join(' | ')} |`;
+  const shown = [...changedOf(scenario), ...undecidedOf(scenario)];
   const table = [
     row(['metric', ...COLUMNS, '']),
     '|---|--:|--:|--:|---|---|',
-    ...changedOf(scenario).map((metric) => row([nameOf(metric), ...cellsOf(metric)])),
+    ...shown.map((metric) => row([nameOf(metric), ...cellsOf(metric)])),
   ];
   const commands = [
     ...remarks.flatMap(({ replay }) => (replay ? `Reproduce: ${replay}` : [])),
@@ -108,8 +112,6 @@ function scenarioMarkdown(scenario: ScenarioComparison, legend: string): string 
     ...(hasTable(scenario) ? [table.join('\n'), escaped(legend)] : []),
     commands.length === 0 ? '' : fenced(commands.join('\n')),
   ].filter((block) => block !== '');
-  const contents = hasTable(scenario)
-    ? plural(changedOf(scenario).length, 'changed metric')
-    : plural(remarks.length, 'note');
+  const contents = hasTable(scenario) ? plural(shown.length, 'changed metric') : plural(remarks.length, 'note');
   return folded(`${labelOfCompared(scenario)} against the baseline: ${contents} (${scopeOf(scenario)})`, blocks);
 }

@@ -16,6 +16,7 @@ import {
   relatedLines,
   scopeOf,
   summaryOf,
+  undecidedOf,
   worstSeedOf,
 } from './words.js';
 
@@ -43,7 +44,7 @@ export function scenarioLines(
 ): readonly string[] {
   const paints = { unchanged: String, better: painter.good, worse: painter.warn, regression: painter.bad };
   const related = verbose ? [] : relatedLines(scenario).flatMap((line) => wrap(line, columns - 4));
-  const shown = verbose ? changedOf(scenario) : mainChangeOf(scenario);
+  const shown = [...(verbose ? changedOf(scenario) : mainChangeOf(scenario)), ...undecidedOf(scenario)];
   const rows = shown.map((metric) => {
     const [before, after, change, interval, outcome] = cellsOf(metric);
     const paint = (cell: string) => cell && paints[metric.outcome](cell);

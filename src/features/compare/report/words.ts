@@ -4,7 +4,7 @@ import type { Comparison, MetricComparison, ScenarioComparison } from '../../../
 import { plural, printable } from '../../../report/terminal/text.js';
 import { displayLabel } from '../../../text/names.js';
 import { changeSize, distinctFigures, figure, share } from '../../../text/quantities.js';
-import { TOLERANCE_MARGIN } from '../tolerance.js';
+import { exceedsTolerance, TOLERANCE_MARGIN } from '../tolerance.js';
 
 // This module defines the wording that all comparison reports share.
 
@@ -16,7 +16,8 @@ const WORST_FIRST: readonly MetricComparison['outcome'][] = ['regression', 'wors
 const RELATED = { regression: 'also regressed', worse: 'worse, but tolerated', better: 'better' } as const;
 const CORRECTNESS = ['failing-seeds', 'known-seeds', LOST_WRITES];
 
-export const ACCEPT = 'If the change is intended, or a scenario was renamed or removed, record a new baseline:';
+export const ACCEPT =
+  'If the change is intended, or a scenario was renamed, skipped or removed, record a new baseline:';
 
 /** Formats a summary, such as `3 scenarios against the baseline: 1 regression`. It counts scenarios, not metrics. */
 export function summaryOf({ scenarios }: Comparison): string {
@@ -38,7 +39,7 @@ export function legendOf({ confidence, tests }: Comparison): string {
   const intervals = `${share(confidence)} confidence, corrected for ${plural(tests, 'test')}`;
   return (
     "Each value is the mean over all seeds. Durations use the geometric mean, unless a seed's value is 0. " +
-    `Intervals: ${intervals}. Metrics without a significant change are omitted.`
+    `Intervals: ${intervals}. Other metrics have no significant change.`
   );
 }
 
@@ -65,6 +66,16 @@ export function changedOf({ metrics }: ScenarioComparison): readonly MetricCompa
       (a, b) =>
         severity(a) - severity(b) || rankOf(a) - rankOf(b) || a.name.split('.').length - b.name.split('.').length,
     );
+}
+
+/** Returns the main figures that seem worse than their tolerance allows, but whose change is not significant. */
+export function undecidedOf({ metrics }: ScenarioComparison): readonly MetricComparison[] {
+  return metrics.filter(isUndecided).sort((a, b) => rankOf(a) - rankOf(b));
+}
+
+function isUndecided(metric: MetricComparison): boolean {
+  if (metric.outcome !== 'unchanged' || !exceedsTolerance(metric)) return false;
+  return metricsOf({}).some(({ name, mainFigure }) => name === metric.name && mainFigure !== undefined);
 }
 
 /** Wrong results come first, and then the figures in the order that other reports use. A part ranks as its metric does. */
@@ -101,7 +112,7 @@ export function reasonOf(scenario: ScenarioComparison): string {
 }
 
 export function hasTable(scenario: ScenarioComparison): boolean {
-  return changedOf(scenario).length > 0;
+  return changedOf(scenario).length + undecidedOf(scenario).length > 0;
 }
 
 export function nameOf({ name }: MetricComparison): string {
@@ -111,10 +122,8 @@ export function nameOf({ name }: MetricComparison): string {
 /** Returns one table cell for each entry of `COLUMNS`, followed by a cell for the outcome. */
 export function cellsOf(metric: MetricComparison): readonly [string, string, string, string, string] {
   const { before, after, unit, change, tolerance, outcome } = metric;
-  const means =
-    outcome === 'unchanged'
-      ? ([figure(before, unit), figure(after, unit)] as const)
-      : distinctFigures(before, after, unit);
+  const isShown = outcome !== 'unchanged' || isUndecided(metric);
+  const means = isShown ? distinctFigures(before, after, unit) : ([figure(before, unit), figure(after, unit)] as const);
   // A tolerated change may exceed the tolerance by a rounding error, which must not be shown.
   const isAtTolerance = outcome === 'worse' && Math.abs(Math.abs(change.estimate) - tolerance) <= TOLERANCE_MARGIN;
   const estimate = isAtTolerance ? Math.sign(change.estimate) * tolerance : change.estimate;
@@ -124,9 +133,9 @@ export function cellsOf(metric: MetricComparison): readonly [string, string, str
   };
   return [
     ...means,
-    outcome === 'unchanged' ? '~' : amount(estimate),
+    isShown ? amount(estimate) : '~',
     change.low === change.high ? '' : `[${amount(change.low)}, ${amount(change.high)}]`,
-    outcomes[outcome],
+    isUndecided(metric) ? 'needs more seeds' : outcomes[outcome],
   ];
 }
 
