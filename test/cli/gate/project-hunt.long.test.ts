@@ -27,6 +27,21 @@ it('hunts each configuration once, says what it skipped, and gives the same resu
   expect(cli('hunt --grep broken')).toMatchObject({ code: 3, stdout: expect.stringContaining('nothing was hunted') });
 });
 
+it('hunts a planted bug if no correct scenario is selected, and otherwise prints a command that does', () => {
+  const planted = 'scenario: planted\nprotocol: raft\nbug: grants-any-log\nnodes: 3\nrun: { for: 1s, seed: 1 }\n';
+  const { cli, json } = project({
+    'planted.yaml': planted,
+    'known.yaml': `${planted}expect: { violated: [leader-completeness] }\n`,
+  });
+  expect(json('hunt planted.yaml tests --seeds 1').skipped).toMatchObject([{ reason: 'enables a planted bug' }]);
+  const { stdout } = cli('run known.yaml --hunt');
+  expect(stdout.replace(/\s+/g, ' ')).toContain('npx splitbrain hunt known.yaml');
+  expect(cli('run planted.yaml --hunt')).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining('hunt of planted.yaml  violates'),
+  });
+});
+
 it('fails a sweep until the finding is fixed, and stores no position', () => {
   const { directory, cli, write } = project({ 'store.js': store({ isDurable: false }) });
   const failed = cli('run --hunt --reporter json=report.json');

@@ -38,12 +38,14 @@ export function configurationsOf(selection: Selection) {
   const skipped: SkippedHunt[] = (selection.skipped ?? []).map((scenario) => {
     return { name: labelOf(scenario), file: scenario.file, reason: 'sets skip' };
   });
+  // Among correct scenarios, a planted bug is an example. A user who selects nothing else wants the hunt to find it.
+  const hasOnlyBugs = selection.subjects.every(({ scenario }) => scenario.bug !== null);
   for (const subject of selection.subjects) {
     const { scenario } = subject;
     const document = configurationOf(subject);
     const key = keyOf(document, subject);
     const same = found.find((each) => equalJson(each.key, key));
-    const whyNot = whyNotHunted(subject);
+    const whyNot = whyNotHunted(subject, hasOnlyBugs);
     if (whyNot === undefined) same?.sources.push(subject);
     const reason = whyNot ?? (same && `has the same configuration as ${same.derivedFrom}`);
     if (reason !== undefined) skipped.push({ name: labelOf(scenario), file: scenario.file, reason });
@@ -68,10 +70,11 @@ export function withoutNamedNemesis(subject: Subject): Subject {
   return withDocument(subject, without(subject.document, ['nemesis']));
 }
 
-function whyNotHunted({ scenario: { expect, bug, protocol, options, steps }, changes }: Subject): string | undefined {
+function whyNotHunted({ scenario, changes }: Subject, huntsBugs: boolean): string | undefined {
+  const { expect, bug, protocol, options, steps } = scenario;
   if (steps !== undefined) return "has 'given' or 'steps'";
   if (expect.violated.length > 0) return 'expects a violation';
-  if (bug !== null && changes.bug === null) return 'enables a planted bug';
+  if (bug !== null && changes.bug === null && !huntsBugs) return 'enables a planted bug';
   return protocol.keepsRealTime?.(options) ? 'runs in real time' : undefined;
 }
 

@@ -1,3 +1,4 @@
+import type { Subject } from '../../../jobs/subject.js';
 import { Corpus } from '../../../platform/corpus/corpus.js';
 import { regressionLines } from '../../../platform/corpus/keep.js';
 import { attemptText, describeRerun, NOTHING_RERUN } from '../../../platform/corpus/rerun.js';
@@ -5,6 +6,7 @@ import type { Selection } from '../../../platform/load/select.js';
 import { budgetMsOf } from '../../../platform/operations/options.js';
 import type { WorkerPool } from '../../../platform/pool/pool.js';
 import { Stop } from '../../../platform/pool/stop.js';
+import { quoted } from '../../../report/reproduce.js';
 import { diagnosticOf } from '../../../runner/verdict/facts.js';
 import { plural } from '../../../text/quantities.js';
 import { commandVerdict, verdictOfFact, worstVerdict } from '../../../verdicts/verdicts.js';
@@ -112,7 +114,7 @@ export async function huntSelection(selection: Selection, plan: HuntPlan, option
       ? [
           {
             message: 'nothing was hunted, because every scenario was skipped',
-            remedy: 'Name one scenario to hunt it anyway',
+            remedy: remedyForSkipped(unsaved),
           },
         ]
       : []),
@@ -126,6 +128,14 @@ export async function huntSelection(selection: Selection, plan: HuntPlan, option
     stopped: outcomes.findLast(({ stopped }) => stopped !== null)?.stopped ?? null,
     isSaved: outcomes.every(({ isSaved }) => isSaved),
   };
+}
+
+/** Only `hunt` with a single scenario skips nothing, so the remedy spells out that command, also for `run --hunt`. */
+function remedyForSkipped(subjects: readonly Subject[]): string {
+  const scenario = subjects.find(({ scenario: { steps } }) => steps === undefined)?.scenario;
+  if (scenario === undefined) return 'Select a scenario that can be hunted';
+  const variant = scenario.variant === null ? '' : ` --variant ${quoted(scenario.variant)}`;
+  return `To hunt one of them anyway: npx splitbrain hunt ${quoted(scenario.file)}${variant}`;
 }
 
 /** A hunt that did less than it was asked to do cannot pass. */
