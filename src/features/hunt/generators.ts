@@ -20,6 +20,8 @@ export interface GeneratorVersion {
   readonly needsDeclaredNames: boolean;
   /** It gives some turns to replicas that differ in distance and disk speed. */
   readonly variesReplicas: boolean;
+  /** It stays within the limits that the scenario's own faults set; see `written-faults.ts`. */
+  readonly fitsWrittenFaults: boolean;
 }
 
 const ONE: GeneratorVersion = {
@@ -33,6 +35,7 @@ const ONE: GeneratorVersion = {
   confirmsRecovery: false,
   needsDeclaredNames: false,
   variesReplicas: false,
+  fitsWrittenFaults: false,
 };
 const TWO: GeneratorVersion = { ...ONE, about: 'adds recurring faults', probes: true };
 const THREE: GeneratorVersion = {
@@ -51,6 +54,7 @@ const SIX: GeneratorVersion = {
   needsDeclaredNames: true,
   variesReplicas: true,
 };
+const SEVEN: GeneratorVersion = { ...SIX, about: "fits the scenario's own faults", fitsWrittenFaults: true };
 
 export const GENERATORS: Readonly<Record<number, GeneratorVersion>> = {
   1: ONE,
@@ -59,6 +63,7 @@ export const GENERATORS: Readonly<Record<number, GeneratorVersion>> = {
   4: FOUR,
   5: FIVE,
   6: SIX,
+  7: SEVEN,
 };
 
-export const DEFAULT_GENERATOR = 6;
+export const DEFAULT_GENERATOR = 7;

@@ -35,6 +35,11 @@ export function countsTowardsLimit(entry: Document, protocol: ProtocolDefinition
   return protocol.tolerates !== undefined && counts;
 }
 
+/** Like `countsTowardsLimit`, but also true for Byzantine behaviour. */
+export function makesFaulty(entry: Document, protocol: ProtocolDefinition): boolean {
+  return countsTowardsLimit(entry, protocol) || faultOfEntry(entry).lies !== undefined;
+}
+
 /** Whether a protocol tolerates both Byzantine behaviour and lost messages. */
 export function isAsynchronousByzantine({ lies, survives }: ProtocolDefinition): boolean {
   return lies !== undefined && survives.includes(verbOfSection('network'));

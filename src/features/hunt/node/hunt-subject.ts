@@ -17,6 +17,7 @@ import { presetNotes } from '../../../runner/sweep/caveats/presets.js';
 import { diagnosticOf } from '../../../runner/verdict/facts.js';
 import { isCostly } from '../../../runner/work.js';
 import { commandVerdict, findingOf, scenarioVerdict } from '../../../verdicts/verdicts.js';
+import { BaseScenario } from '../generate/base-scenario.js';
 import { ExercisedChecks } from '../generate/checks/exercised.js';
 import { DEFAULT_PROFILE } from '../generate/profile.js';
 import { hasCostlySeeds } from '../generate/programs/cost.js';
@@ -29,6 +30,7 @@ import { GENERATORS } from '../generators.js';
 import { calibrationFacts, timeoutOf } from './calibration.js';
 import { type FindingsPlan, findingsOf, type SavingPlan, saveArtifact, worthShrinking } from './findings.js';
 import { readPosition, START, savePosition } from './hunt-state.js';
+import { omittedFaultFacts } from './omitted-faults.js';
 import { generatorFlagsOf, generatorVersionOf, type HuntLimits, type HuntOptions, positionKeyOf } from './options.js';
 import { SeedBudget } from './seed-budget.js';
 import { droppedExpectations } from './shared-expectations.js';
@@ -98,7 +100,8 @@ export async function huntSubject(
   // The next hunt must meet a finding again if the corpus lacks it.
   const isSaved = areSaved && (resumed === null || (await attempt(savePosition(resumed, key, position), options)));
   // A failure ends the search early, and shows that the faults had an effect.
-  const gaps = seeds.failed > 0 ? [] : [...calibrationFacts(subject, settings.profile), ...checks.facts];
+  const omitted = omittedFaultFacts(BaseScenario.of(subject, settings.version), tally.droppedKinds);
+  const gaps = seeds.failed > 0 ? [] : [...calibrationFacts(subject, settings.profile), ...checks.facts, ...omitted];
   const ofPreset = presetNotes({ scenario: subject.scenario, evidence: { marks: new Set(marks) } });
   const remarks = [...gaps, ...ofPreset, ...droppedExpectations(plan.sources ?? [], tally.marks)].map((fact) =>
     diagnosticOf(fact),

@@ -1,0 +1,100 @@
+import { createHash } from 'node:crypto';
+import { expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { BaseScenario } from '../../src/features/hunt/generate/base-scenario.js';
+import { makesFaulty } from '../../src/features/hunt/generate/fault-entries.js';
+import { DEFAULT_PROFILE } from '../../src/features/hunt/generate/profile.js';
+import { SEEDS_PER_SCENARIO } from '../../src/features/hunt/generate/result.js';
+import { type GeneratedScenario, ScenarioGenerator } from '../../src/features/hunt/generate/scenario-generator.js';
+import { changesMembers } from '../../src/features/hunt/generate/written-faults.js';
+import { DEFAULT_GENERATOR } from '../../src/features/hunt/generators.js';
+import { omittedFaultFacts } from '../../src/features/hunt/node/omitted-faults.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
+import type { Document } from '../../src/scenario/index.js';
+import { hasDeadline } from '../../src/scenario/sections/eventually.js';
+
+function baseOf(protocol: string, fields: string, version = DEFAULT_GENERATOR): BaseScenario {
+  const document = { scenario: 'a', protocol: { use: protocol }, ...parse(`{ ${fields} }`) };
+  return new BaseScenario(document, 'a.yaml', defaultRegistry(), version);
+}
+
+function generate(base: BaseScenario, count = 30): readonly GeneratedScenario[] {
+  const generator = new ScenarioGenerator(base, { name: '1', profile: { ...DEFAULT_PROFILE, hasLeader: true } });
+  return Array.from({ length: count }, (_, index) => generator.of(1 + index * SEEDS_PER_SCENARIO));
+}
+
+it.each([
+  ['paxos', 'faults: [{ at: 1s, crash: n1, for: 1s }]', 2],
+  ['paxos', 'faults: [{ at: 2s, crash: n1, for: 10s }]', 12],
+  ['two-phase-commit', 'faults: [{ at: 2s, crash: coordinator, for: 2s }]', 4],
+  ['raft', 'faults: [{ at: 1..9s, crash: n5, for: 1s }]', 10],
+  ['raft', 'faults: [{ at: 1s, repeatEvery: 3s, times: 4, pause: n1, for: 1s }]', 11],
+  ['raft', 'faults: [{ when: { send: RequestVote, delay: 5s }, crash: sender, for: 2s }]', 7],
+  ['heartbeat', 'nemesis: [{ crash: any, every: 2s, for: 1s, between: [6s, end] }]', 9],
+])('every scenario of %s with %s has time for the fault, and no strategy is dropped', (protocol, fields, seconds) => {
+  for (const { scenario, dropped } of generate(baseOf(protocol, fields), 12)) {
+    expect(scenario.run.forUs).toBeGreaterThanOrEqual(seconds * 1_000_000);
+    expect(dropped).toEqual([]);
+  }
+});
+
+it.each([
+  ['{ at: 2s, crash: { any: 2 }, for: forever }', [5]],
+  ['{ at: 2s, crash: n5, for: 1s }', [5]],
+  ['{ at: 2s, reconfigure: { add: n6 } }', [5]],
+  ['{ at: 2s, crash: leader, for: 1s }', expect.arrayContaining([3, 5])],
+])('the size of the cluster varies only if %s allows it', (fault, sizes) => {
+  const generated = generate(baseOf('raft', `faults: [${fault}]`));
+  expect([...new Set(generated.map(({ document }) => document.nodes))]).toEqual(sizes);
+});
+
+it('checks progress after a permanent fault without a deadline, unless it changes the members', () => {
+  const generated = generate(baseOf('raft', 'faults: [{ at: 2s, crash: { any: 2 }, for: forever }]'));
+  const scenarios = generated.map(({ scenario }) => scenario);
+  expect(scenarios.some(({ faults }) => faults.some(changesMembers))).toBe(true);
+  for (const { faults, expect: expected } of scenarios) {
+    expect(expected.eventually.filter(hasDeadline)).toEqual([]);
+    expect(expected.eventually.some(({ property }) => property === 'progress')).toBe(!faults.some(changesMembers));
+  }
+});
+
+it('demands no progress while a written fault lasts', () => {
+  const generated = generate(baseOf('raft', 'faults: [{ at: 1s, crash: majority, for: 8s }]'), 60);
+  const operations = generated.filter(({ kind }) => kind === 'operations');
+  const deadlines = operations.flatMap(({ scenario }) => scenario.expect.eventually.filter(hasDeadline));
+  expect(new Set(deadlines.map(({ after }) => after.kind))).toEqual(new Set(['settle']));
+});
+
+it('adds no faulty node to a written one if the protocol limits their number, and says so', () => {
+  const base = baseOf('pbft', 'faults: [{ at: 1s, byzantine: n1, equivocate: true }]');
+  for (const { document } of generate(base)) {
+    const [, ...added] = [document.faults, document.nemesis ?? []].flat() as Document[];
+    expect(added.filter((entry) => makesFaulty(entry, base.scenario.protocol))).toEqual([]);
+  }
+  expect(omittedFaultFacts(base, new Set())).toMatchObject([{ message: expect.stringContaining('no node faulty') }]);
+});
+
+it.each(['raft', 'paxos', 'two-phase-commit', 'primary-backup', 'heartbeat', 'pbft'])(
+  'generator 7 gives %s the scenarios of generator 6 if no fault is written',
+  (protocol) => {
+    const documentsOf = (version: number) => generate(baseOf(protocol, '', version)).map(({ document }) => document);
+    expect(documentsOf(7)).toEqual(documentsOf(6));
+  },
+);
+
+// The digests are those of 1.0.0.
+it.each([
+  ['raft', '{ at: 2s, crash: { any: 2 }, for: forever }', '0080e1672a19079c'],
+  ['two-phase-commit', '{ at: 2s, crash: coordinator, for: 3s }', '4c9a4af40d68aebe'],
+])('generator 6 keeps its scenarios of %s with %s', (protocol, fault, digest) => {
+  const documents = generate(baseOf(protocol, `faults: [${fault}]`, 6), 12).map(({ document }) => document);
+  expect(createHash('sha256').update(JSON.stringify(documents)).digest('hex').slice(0, 16)).toBe(digest);
+});
+
+it('an older generator runs the written scenario if none of its own fits, and says so', () => {
+  const base = baseOf('paxos', 'faults: [{ at: 1s, crash: n1, for: 1s }]', 1);
+  const { kind, scenario, dropped } = new ScenarioGenerator(base, { name: '1', profile: null }).of(1);
+  expect(kind).toBe('as-written');
+  expect(scenario.faults).toHaveLength(1);
+  expect(omittedFaultFacts(base, new Set(dropped))).toMatchObject([{ message: expect.stringContaining('as written') }]);
+});
