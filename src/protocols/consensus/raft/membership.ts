@@ -50,6 +50,8 @@ export class MembershipChanges extends Feature {
    * committed.
    */
   private removalRound = 0;
+  /** True while a leader whose removal has committed is still updating the log of its successor. */
+  private isLeaving = false;
 
   // --- All servers: a configuration takes effect as soon as it is in the log (4.1) -----------------------------------
 
@@ -138,7 +140,7 @@ export class MembershipChanges extends Feature {
   private updateIdleRole(): void {
     const { raft } = this;
     const isLearner = this.configurations.slice(-2).some(({ learners }) => learners?.includes(raft.id));
-    const rests = !raft.isMember && (this.configurations.length === 1 || isLearner);
+    const rests = !raft.isMember && !this.isLeaving && (this.configurations.length === 1 || isLearner);
     if (rests && raft.role !== 'idle') {
       raft.becomeFollower();
       raft.role = 'idle';
@@ -185,6 +187,7 @@ export class MembershipChanges extends Feature {
   /** Starts the next queued change if it is safe to do so, skipping changes that would have no effect. */
   beginChange(): void {
     const { raft } = this;
+    if (this.isLeaving) return;
     while (raft.role === 'leader' && this.newcomer === null && this.changes.length > 0 && this.mayReconfigure()) {
       this.begin(this.changes[0]!);
     }
@@ -325,11 +328,28 @@ export class MembershipChanges extends Feature {
     this.use();
   }
 
-  /** "A leader that is removed from the configuration steps down once the Cnew entry is committed" (4.2.2). */
+  /**
+   * "A leader that is removed from the configuration steps down once the Cnew entry is committed" (4.2.2). A successor
+   * that lacks later entries could lose the election, so the leader then completes a transfer first (3.10).
+   */
   private leave(): void {
     this.host.mark('leader-removed');
     const next = this.mostUpToDate();
-    if (this.options.handOver && next !== null) this.raft.transfer.handOver(next);
+    if (!this.options.handOver || next === null) return;
+    const { transfer } = this.raft;
+    if (transfer.hasWholeLog(next)) {
+      transfer.handOver(next);
+      return;
+    }
+    transfer.begin(next);
+    this.isLeaving = transfer.isUnderWay;
+  }
+
+  /** Makes a removed leader idle once its transfer has ended, whether or not the transfer succeeded. */
+  finishLeaving(): void {
+    if (!this.isLeaving) return;
+    this.isLeaving = false;
+    this.updateIdleRole();
   }
 
   /** Returns the other member with the highest matchIndex, or null if no other member may lead. */

@@ -113,8 +113,8 @@ export const raftOptions = {
     kind: 'flag',
     default: true,
     about:
-      'make a removed leader transfer leadership to the most up-to-date server, so that the cluster does not wait for an ' +
-      'election timeout (thesis, section 3.10)',
+      'make a removed leader transfer leadership to a server that has its whole log, so that the cluster does not wait ' +
+      'for an election timeout (thesis, section 3.10)',
   },
   catchUpRounds: {
     kind: 'count',

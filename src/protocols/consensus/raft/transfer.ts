@@ -36,8 +36,16 @@ export class Transfer extends Feature {
   continueWith(server: NodeId): void {
     const { raft } = this;
     if (server !== this.successor) return;
-    if (raft.progress[server]!.matchIndex < raft.log.length) raft.sendNewEntries(server);
-    else this.handOver(server);
+    if (!this.hasWholeLog(server)) {
+      raft.sendNewEntries(server);
+      return;
+    }
+    this.handOver(server);
+    raft.membership.finishLeaving();
+  }
+
+  hasWholeLog(server: NodeId): boolean {
+    return this.raft.progress[server]!.matchIndex >= this.raft.log.length;
   }
 
   /** Sends TimeoutNow and relinquishes the lease, because the target may be elected before the lease expires. */
@@ -51,6 +59,7 @@ export class Transfer extends Feature {
   onTransferTimeout(): void {
     this.host.mark('transfer-aborted');
     this.successor = null;
+    this.raft.membership.finishLeaving();
   }
 
   stopLeading(): void {

@@ -187,6 +187,33 @@ describe('removing a server (thesis, section 4.2.2)', () => {
   });
 });
 
+describe('a removed leader whose successor lacks an entry', () => {
+  function leaving(): Server {
+    const server = leaderOf(0, 1, 2).receive(0, ask('remove', 0));
+    return server.receive(CLIENT, request(1)).receive(1, stored(1, 2)).receive(2, stored(1, 2));
+  }
+
+  it('appends nothing more, and sends TimeoutNow only when the successor has its whole log', () => {
+    const server = leaving().receive(CLIENT, request(2)).receive(0, ask('remove', 2));
+    expect(server.terms).toHaveLength(3);
+    expect(receivers(server, 'TimeoutNow')).toEqual([]);
+    server.receive(1, stored(1, 3));
+    expect(receivers(server, 'TimeoutNow')).toEqual([1]);
+    expect(server.status.role).toBe('idle');
+  });
+
+  it.each([
+    ['the transfer times out', (server: Server) => server.raft.onTransferTimeout()],
+    ['it learns of a later term', (server: Server) => server.receive(2, stored(2, 2))],
+  ])('becomes idle if %s', (_, happen) => {
+    const server = leaving();
+    expect(server.status.role).toBe('leader');
+    happen(server);
+    expect(server.status.role).toBe('idle');
+    expect(server.host.timers.has('Election')).toBe(false);
+  });
+});
+
 describe('leadership transfer (thesis, section 3.10)', () => {
   it('catches the target up, rejects commands in the meantime and sends TimeoutNow', () => {
     const server = leaderOf(0, 1, 2);
