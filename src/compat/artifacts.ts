@@ -13,6 +13,8 @@ export interface DefaultsMarks {
   readonly hasFittedDefaults?: true;
   /** Set if a preset derives its options after the scenario's overrides, as it has since 0.9.0. */
   readonly derivesAfterOverrides?: true;
+  /** Set if the presets of Raft state `handOver`, as they have since 1.1.0. */
+  readonly presetsStateHandOver?: true;
 }
 
 export function defaultsMarksOf({ nemesis, run }: Scenario): DefaultsMarks {
@@ -22,6 +24,7 @@ export function defaultsMarksOf({ nemesis, run }: Scenario): DefaultsMarks {
     ...(nemesis?.entries.some(({ mayStopOne }) => mayStopOne) && { hasFullMix: true }),
     ...(former.phases === undefined && { hasFittedDefaults: true }),
     ...(former.derivesAfterOverrides === undefined && { derivesAfterOverrides: true }),
+    ...(former.presetOptions === undefined && { presetsStateHandOver: true }),
   };
 }
 
@@ -30,8 +33,10 @@ export function releaseWith({
   hasFullMix,
   hasFittedDefaults,
   derivesAfterOverrides,
+  presetsStateHandOver,
 }: DefaultsMarks): string | undefined {
-  if (hasFittedDefaults) return derivesAfterOverrides ? undefined : '0.8.0';
+  if (presetsStateHandOver) return undefined;
+  if (hasFittedDefaults) return derivesAfterOverrides ? '1.0.0' : '0.8.0';
   return hasFullMix ? '0.7.0' : '0.4.0';
 }
 

@@ -17,11 +17,18 @@ const NEW_IN_PRESETS_0_9 = [
   'catchUpRounds',
 ];
 
+/** The presets of Raft inherited `handOver`, so a removed leader transferred its leadership. */
+const UNTIL_1_0: Pick<Defaults, 'presetOptions'> = {
+  presetOptions: (_preset, { handOver: _, ...others }) => others,
+};
+
 /** A preset derived its options from the product's settings alone, and left more options at the protocol's defaults. */
 const UNTIL_0_8: Pick<Defaults, 'derivesAfterOverrides' | 'presetOptions'> = {
   derivesAfterOverrides: false,
-  presetOptions: (_preset, options) =>
-    Object.fromEntries(Object.entries(options).filter(([name]) => !NEW_IN_PRESETS_0_9.includes(name))),
+  presetOptions: (preset, options) => {
+    const entries = Object.entries(UNTIL_1_0.presetOptions(preset, options));
+    return Object.fromEntries(entries.filter(([name]) => !NEW_IN_PRESETS_0_9.includes(name)));
+  },
 };
 
 /** Only presets, systems and faults with a late start lengthened the phases, and no deadline outlasted the run. */
@@ -50,6 +57,7 @@ const FORMER_DEFAULTS: readonly (readonly [releases: RegExp, defaults: Partial<D
   [/^0\.[0-4]\./, UNTIL_0_4],
   [/^0\.[5-7]\./, UNTIL_0_7],
   [/^0\.8\./, UNTIL_0_8],
+  [/^(0\.9|1\.0)\./, UNTIL_1_0],
 ];
 
 /** Returns the defaults in which a release differs from this one. */

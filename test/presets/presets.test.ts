@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { defaultsMarksOf, releaseWith } from '../../src/compat/artifacts.js';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { loadScenarios } from '../../src/scenario/index.js';
-import { load, runsOf, scenarioOf } from './run.js';
+import { load, median, runsOf, scenarioOf } from './run.js';
 
 describe('a preset', () => {
   it("takes the product's units, and options of its protocol as overrides", () => {
@@ -63,6 +63,28 @@ describe('a preset', () => {
       loadScenarios({ file: 'test.yaml', text, registry: defaultRegistry(), release }).scenarios[0]!;
     expect(loadAs(releaseWith(defaultsMarksOf(loadAs(release)))).options.quorumTimeout).toBe(quorumTimeout);
   });
+
+  it.each([
+    [undefined, false],
+    ['1.0.0', true],
+    ['0.9.0', true],
+    ['0.8.0', true],
+    ['0.4.0', true],
+  ])('keeps the handOver of the release %s in an artifact', (release, handOver) => {
+    const text = 'scenario: test\nprotocol: { preset: consul }';
+    const loadAs = (release: string | undefined) =>
+      loadScenarios({ file: 'test.yaml', text, registry: defaultRegistry(), release }).scenarios[0]!;
+    expect(loadAs(releaseWith(defaultsMarksOf(loadAs(release)))).options.handOver).toBe(handOver);
+  });
+
+  it.each(['{ preset: etcd }', '{ preset: consul, raft_multiplier: 1 }'])(
+    '%s waits for an election timeout after its leader is removed',
+    (protocol) => {
+      const faults = 'faults: [{ at: 5s, reconfigure: { remove: leader } }]\nrun: { for: 9s }';
+      const runs = runsOf(`protocol: ${protocol}\nclients: { count: 1, rate: 10/s }\n${faults}`, 3);
+      expect(median(runs, 'failover-time')).toBeGreaterThan(900_000);
+    },
+  );
 
   it.each(['etcd', 'zookeeper', 'consul', 'patroni'])(
     '%s survives the default nemesis without tuning or warnings',

@@ -4,9 +4,9 @@ const DEFAULT_MULTIPLIER = 5;
 const HEARTBEATS_PER_TIMEOUT = 10;
 
 /**
- * Sources: `DefaultRaftMultiplier` and `MaxRaftMultiplier` in Consul's config.go; `DefaultConfig`, `randomTimeout` and the heartbeat
- * loop of replication.go in hashicorp/raft. The changelog of Consul 0.7.0 gives the default of `leave_on_terminate` for servers, and
- * pull request 21758 added pre-vote.
+ * Sources: `DefaultRaftMultiplier` and `MaxRaftMultiplier` in Consul's config.go; `DefaultConfig`, `randomTimeout`, `leaderLoop` and
+ * the heartbeat loop of replication.go in hashicorp/raft. The changelog of Consul 0.7.0 gives the default of `leave_on_terminate` for
+ * servers, and pull request 21758 added pre-vote.
  */
 export const consul = definePreset({
   name: 'consul',
@@ -54,6 +54,8 @@ export const consul = definePreset({
       electionTimeout: `${timeout}..${2 * timeout}ms`,
       preVote: !raft_prevote_disabled,
       transferOnStop: leave_on_terminate,
+      // Only `Server.Leave` transfers leadership. A leader that is removed just steps down.
+      handOver: false,
       leaderCheck: 'periodic',
       failoverOnDisconnect: false,
       heartbeatsWaitForDisk: false,
