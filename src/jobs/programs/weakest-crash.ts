@@ -17,6 +17,9 @@ import { Trial } from '../shrink/trial.js';
 
 const POWER_FAILURES: readonly string[] = [crash.verb, restart.verb];
 
+/** A crash keeps a random subset of the unsynced changes, so a pass on ext4 counts only if it survives these too. */
+const WORST_CRASHES = ['lost', 'latest', 'partial'] as const;
+
 /** A rerun fails if it repeats the violation, or if it violates another safety property, which is then named. */
 interface Rerun {
   readonly outcome: 'fail' | 'pass' | 'unknown';
@@ -59,8 +62,11 @@ export function* findWeakestCrash(
   if (!hasFiles) return null;
   const withExt4 = { ...listed, protocol: { ...(listed.protocol as Fields), fileSystem: 'ext4' } };
   const { fileSystem } = (options[PROCESS_OPTION] ?? options) as ProcessOptions;
-  const { outcome: onExt4, ...ext4Details }: Rerun =
-    fileSystem === 'ext4' ? { outcome: 'fail' } : yield* rerun(withExt4);
+  let rerunOnExt4: Rerun = fileSystem === 'ext4' ? { outcome: 'fail' } : yield* rerun(withExt4);
+  for (const unsynced of WORST_CRASHES)
+    if (rerunOnExt4.outcome === 'pass')
+      rerunOnExt4 = yield* rerun(withPowerFailuresAs(withExt4, (entry) => asCrash(entry, unsynced)));
+  const { outcome: onExt4, ...ext4Details } = rerunOnExt4;
   if (onExt4 === 'unknown') return null;
   return { kind: onExt4 === 'fail' ? 'ext4' : 'posix', survives: [...new Set([kill.verb, ...others])], ...ext4Details };
 }
@@ -77,7 +83,16 @@ function withPowerFailuresAs(document: Document, replace: (entry: Fields) => rea
 }
 
 function asKill(entry: Fields): readonly Fields[] {
+  return [withVerb(entry, kill.verb)];
+}
+
+function asCrash(entry: Fields, unsynced: string): readonly Fields[] {
+  return [{ ...withVerb(entry, crash.verb), unsynced }];
+}
+
+/** Keeps only the target and the timing of a power failure. */
+function withVerb(entry: Fields, verb: string): Fields {
   const timing = Object.entries(entry).filter(([key]) => !POWER_FAILURES.includes(key) && !(key in crash.modifiers));
   const target = entry[crash.verb] ?? entry[restart.verb];
-  return [{ ...Object.fromEntries(timing), [kill.verb]: target, ...(restart.verb in entry && { for: '1us' }) }];
+  return { ...Object.fromEntries(timing), [verb]: target, ...(restart.verb in entry && { for: '1us' }) };
 }

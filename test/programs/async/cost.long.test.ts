@@ -99,6 +99,21 @@ describe('a program that loses a file in a power failure', () => {
     expect(weakest?.kind).toBe('posix');
   });
 
+  it('is not advised to rely on ext4 if it never syncs, although some crashes on ext4 keep its data', async () => {
+    const main = program(`const fs = await import('node:fs');
+      if (node.disk.get('started') && fs.readFileSync('data', 'utf8') !== 'c') throw new Error('lost');
+      await node.disk.set('started', true);
+      for (const text of 'abc') fs.writeFileSync('data', text);
+      node.handle('Nothing', () => {});`);
+    const crash = { at: '1s', crash: 'n1', for: '10ms' };
+    const subject = await subjectIn(project({ 'main.ts': main }), { faults: [crash] });
+    const kinds = Array.from({ length: 12 }, (_, index) => {
+      const plan = { ...subject, file: subject.scenario.file, seed: index + 1, strict: false };
+      return withoutPause(findWeakestCrash(plan, runSeed(plan.scenario, plan.seed, { record: true })))?.kind;
+    });
+    expect(new Set(kinds)).toEqual(new Set([undefined, 'ext4']));
+  });
+
   it('is shrunk in a few runs if its work makes it costly', async () => {
     const search = new ShrinkSearch(await planOf(5_000_000));
     search.run();
