@@ -138,6 +138,7 @@ export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unkn
         hasDirectLoopback: false,
         random: () => host.random(),
         send: (to, segment) => send(to, segment as Message as Envelope),
+        blockingSync: () => (isBlocked() ? this.#blockingSync : null),
         enter: (input) => this.dispatch(['network', input]),
       }),
       epochMs: this.machine.epochUs / 1000,

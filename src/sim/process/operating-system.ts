@@ -8,6 +8,12 @@ export interface SystemTimer {
   readonly id: number;
 }
 
+/** @internal What an ended process has left in its sockets. Its peers receive all of it with the connection reset. */
+export interface OrphanedSockets extends Message {
+  /** The packets that were still in the send buffers. */
+  readonly unsent?: readonly { readonly to: NodeId; readonly message: Message }[];
+}
+
 /** The state of a node that outlives its processes, such as the page cache. A crash discards it. */
 export interface OperatingSystem {
   /** If true, unsynced disk writes stay pending when a process ends, so that only a crash loses them. */

@@ -72,3 +72,25 @@ it('`path` is refused with a fault that affects the whole disk', async () => {
   const { problems } = await load(project({ 'main.ts': '' }), { faults });
   expect(problems.join()).toContain("'path' applies only to 'corrupt' and 'error'");
 });
+
+it.each([
+  ['during the sync', '1200ms', '', 'before'],
+  ['during the sync, although the program has exited', '1200ms', 'process.exit();', 'before'],
+  ['after the sync', '1500ms', '', 'before after'],
+  ['after the sync and an exit', '1500ms', 'process.exit();', 'before after'],
+])('a kill %s keeps only what was sent outside a synchronous sync', async (_, at, rest, received) => {
+  const directory = project({
+    'server.ts': `import fs from 'node:fs'; import net from 'node:net';
+      net.createServer((socket) => {
+        socket.write('before');
+        fs.writeFileSync('a', 'x', { flush: true });
+        socket.write(' after');
+        ${rest}
+      }).listen(7000);`,
+    'client.ts': `import net from 'node:net'; import { text } from 'node:stream/consumers';
+      setTimeout(async () => console.log(await text(net.connect(7000, 'server1'))), 1000);`,
+  });
+  const protocol = { main: { server: './server.ts', client: './client.ts' } };
+  const fields = { protocol, disk: { sync: '300ms' }, faults: [{ at, kill: 'server1' }] };
+  expect(simulate(await scenarioOf(directory, fields)).output).toEqual([received]);
+});

@@ -2,6 +2,7 @@ import type { Message, Microseconds } from '../../../sim/message.js';
 import type { ResetNotice } from '../../../sim/node.js';
 import { copyToKernel, copyToProgram } from '../data.js';
 import { fail } from '../errno.js';
+import type { BlockingSync } from './blocked-writes.js';
 import { type Occupation, prevents, type Reuse } from './lingering.js';
 import { type Address, ANY_IP, ipOf, isLoopbackIp, LOOPBACK_IP, resolveHost, resolveIp } from './names.js';
 import type { Binding, Ports } from './ports.js';
@@ -23,6 +24,8 @@ export interface NetProgram {
   random(): number;
   /** Sends an unreliable message. */
   send(to: number, segment: Segment): void;
+  /** Returns the sync for which the program is blocked, if it goes on running during such a sync. */
+  blockingSync?(): BlockingSync | null;
   /** Calls `input`, which may call the listeners of the program's sockets, and then lets the program run. */
   enter(input: () => void): void;
 }
@@ -54,7 +57,7 @@ export class Endpoint implements ConnectionOwner {
   /** The calls of listeners that a pause has delayed, in order. Null if nothing has happened during a pause. */
   #missed: (() => void)[] | null = null;
   #lastId: number | null = null;
-  #orphans: readonly OrphanedConnection[] | null = null;
+  #orphans: readonly (() => OrphanedConnection)[] | null = null;
 
   constructor(stack: NetStack, program: NetProgram) {
     this.#stack = stack;
@@ -244,6 +247,10 @@ export class Endpoint implements ConnectionOwner {
     return this.#stack.environment.departureTime(to);
   }
 
+  blockingSync(): BlockingSync | null {
+    return this.program.blockingSync?.() ?? null;
+  }
+
   startTimer(delayUs: Microseconds, callback: () => void): number {
     return this.#stack.startTimer(this, delayUs, callback);
   }
@@ -343,7 +350,7 @@ export class Endpoint implements ConnectionOwner {
    */
   orphans(): readonly OrphanedConnection[] {
     this.#orphans ??= [...this.#connections.values()].flatMap((connection) => connection.orphan() ?? []);
-    return this.#orphans;
+    return this.#orphans.map((remainder) => remainder());
   }
 
   /**

@@ -1,4 +1,5 @@
-import type { Message } from '../../../sim/message.js';
+import type { Message, NodeId } from '../../../sim/message.js';
+import type { OrphanedSockets } from '../../../sim/process/operating-system.js';
 import { copyToKernel } from '../data.js';
 
 /** The largest payload of a UDP datagram over IPv4. */
@@ -36,11 +37,17 @@ export interface OrphanedConnection {
   readonly $to: number;
   /** The data that the peer has not acknowledged. The end of the stream follows it. Null resets the connection. */
   readonly segments: readonly Segment[] | null;
+  /** The sequence number of the last segment that has been sent. The later ones were still in the send buffer. */
+  readonly sent: number;
 }
 
 /** Copies a stack's orphans into the message that the kernel passes from `orphanedSockets` to `onConnectionReset`. */
 export function orphansMessage(connections: readonly OrphanedConnection[]): Message {
-  return copyToKernel({ type: 'TcpOrphans', connections }) as Message;
+  const copies = copyToKernel(connections) as readonly OrphanedConnection[];
+  const unsent = copies.flatMap(({ peer, segments, sent }) =>
+    (segments ?? []).filter(({ $seq }) => $seq! > sent).map((message) => ({ to: peer as NodeId, message })),
+  );
+  return { type: 'TcpOrphans', connections: copies, unsent } as OrphanedSockets;
 }
 
 export function orphansIn(message: Message | undefined): readonly OrphanedConnection[] | undefined {

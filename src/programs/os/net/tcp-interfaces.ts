@@ -1,5 +1,6 @@
 /** How a TCP connection talks to the application above it and to the stack below it. */
 import type { Microseconds } from '../../../sim/message.js';
+import type { BlockingSync } from './blocked-writes.js';
 import type { Occupation } from './lingering.js';
 import type { Segment } from './segment.js';
 import type { Connection } from './tcp.js';
@@ -35,6 +36,8 @@ export interface ConnectionOwner {
   send(to: number, segment: Segment): void;
   /** See `Host.departureTime`. */
   departureTime(to: number): Microseconds | null;
+  /** Returns the sync for which the program is blocked, if there is one. */
+  blockingSync(): BlockingSync | null;
   /** Starts a timer and returns its ID. */
   startTimer(delayUs: Microseconds, callback: () => void): number;
   stopTimer(id: number): void;

@@ -1,5 +1,6 @@
 import type { Microseconds } from '../../../sim/message.js';
 import { copyToProgram, prefixOf } from '../data.js';
+import { type BlockedWrite, withoutBlockedWrites } from './blocked-writes.js';
 import { ByteQueue } from './byte-queue.js';
 import { LINGER_US, type Occupation, type Reuse } from './lingering.js';
 import type { Address } from './names.js';
@@ -57,6 +58,7 @@ export class Connection {
   readonly #outbox = new ByteQueue();
   #sent = 0;
   #isSending = false;
+  #blockedWrites: BlockedWrite[] = [];
   #end: 'queued' | 'sent' | null = null;
   /** Segments and their retransmission timers, by sequence number. Sequence number 0 belongs to TcpOpen. */
   readonly #unacked = new Map<number, Unacknowledged>();
@@ -171,7 +173,14 @@ export class Connection {
   write(bytes: Uint8Array): number {
     const count = Math.min(bytes.length, this.writableBytes);
     this.#outbox.push(new Uint8Array(prefixOf(bytes, count)));
+    this.#noteWrite(count);
     return count;
+  }
+
+  #noteWrite(size: number): void {
+    const sync = this.#owner.blockingSync();
+    if (this.#blockedWrites.at(-1)?.sync.isDone) this.#blockedWrites = [];
+    if (sync !== null) this.#blockedWrites.push({ sync, size });
   }
 
   /** Sends as much of the send buffer as the window allows. The rest follows as the peer acknowledges it. */
@@ -195,7 +204,9 @@ export class Connection {
    * @param type the name of the segment in traces and triggers
    */
   send(type: string, value: unknown): void {
-    if (this.#state === 'open') this.#sendNext({ type, $seq: this.#sent + 1, data: value });
+    if (this.#state !== 'open') return;
+    this.#noteWrite(1);
+    this.#sendNext({ type, $seq: this.#sent + 1, data: value });
   }
 
   /** Returns the receive buffer without emptying it. */
@@ -279,18 +290,23 @@ export class Connection {
     else this.#fail(this.#hasReceivedEnd ? 'EPIPE' : 'ECONNRESET');
   }
 
-  /** Called when the process ends. Returns what the peer will still receive. */
-  orphan(): OrphanedConnection | null {
+  /**
+   * Called when the program ends. The result returns what the peer will still receive. It is a function because a
+   * process that exits first waits for its syncs, and may be killed in that time.
+   */
+  orphan(): (() => OrphanedConnection) | null {
     if (this.#state !== 'open') return null;
-    const ends = { peer: this.peer, $to: this.#peerId! };
-    if (this.#inbox.length > 0 || this.isQueued) return { ...ends, segments: null };
+    const ends = { peer: this.peer, $to: this.#peerId!, sent: this.#sent };
+    if (this.#inbox.length > 0 || this.isQueued) return () => ({ ...ends, segments: null });
     if ((this.#hasEndedFirst || !this.#hasReceivedEnd) && !this.socket?.resetsOnClose)
       this.#owner.linger(this.#occupationAfter(this.#closedByProgramUs ?? this.#owner.now()));
     const last: Outgoing[] = [...this.#unacked.values()].map(({ segment }) => segment);
     // If a fault ends the process at the moment when it sends a segment, the stream ends before that segment.
-    if (this.#outbox.length > 0 && !this.#isSending)
-      last.push({ type: 'TcpData', $seq: this.#sent + 1, data: this.#outbox.peek() });
-    return { ...ends, segments: last.map((segment) => ({ ...segment, $from: this.id })) };
+    for (let $seq = this.#sent + 1; this.#outbox.length > 0 && !this.#isSending; $seq += 1)
+      last.push({ type: 'TcpData', $seq, data: this.#outbox.take(this.#owner.segmentBytes) });
+    const segments = last.map((segment) => ({ ...segment, $to: ends.$to, $from: this.id }));
+    const writes = [...this.#blockedWrites];
+    return () => ({ ...ends, segments: withoutBlockedWrites(segments, writes) });
   }
 
   /** Handles the last segments of a peer whose process has ended. They arrive again whenever this end sends anything. */
