@@ -125,7 +125,7 @@ it('prints a command that continues a search that reached its limit', () => {
   writeFileSync(join(directory, 'stuck.yaml'), stuck);
   const first = splitbrain(['shrink', 'stuck.yaml', '--seed', '1', '--max-runs', '2', '-o', 'a.yaml'], { directory });
   expect(readFileSync(join(directory, 'a.yaml'), 'utf8')).toContain('Shrinking did not finish');
-  const [, command] = /^Continue: splitbrain (.*)$/m.exec(first.stdout)!;
+  const [, command] = /^Continue: npx splitbrain (.*)$/m.exec(first.stdout)!;
   const second = splitbrain(command!.split(' '), { directory });
   expect([second.code, second.stdout]).toEqual([0, expect.stringContaining('Nothing more could be removed')]);
 });

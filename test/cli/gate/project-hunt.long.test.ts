@@ -98,7 +98,7 @@ it('gives a stop that is only a warning a headline, a shrunk file and a command,
   expect([code, stdout]).toEqual([0, expect.stringMatching(/^◌ PERMANENT OUTAGE FOUND/)]);
   expect(stdout).toContain('leader in 8 seeds');
   expect(stdout).not.toContain('nothing is checked');
-  const [, command] = /^Reproduce: splitbrain (.*)$/m.exec(stdout)!;
+  const [, command] = /^Reproduce: npx splitbrain (.*)$/m.exec(stdout)!;
   expect(cli(command!).stdout).toContain('no node is leader');
   const [stop] = (json('merge 1.json') as HuntResult).stops!;
   expect(stop).toMatchObject({ property: 'leader', severity: 'warning', isShrunk: true, needs: 'crash' });
