@@ -8,6 +8,7 @@ import { layoutProblems } from './audit.js';
 import { missing, visit } from './browser.js';
 
 const PRESSES = 10;
+const LAST_SENTENCE = 'No further decisions until you act';
 const SEEDS = sized([1, 2], [1, 2, 3, 4, 5, 6]);
 
 /** Each protocol, its most important server, and what typically follows when that server crashes. */
@@ -38,6 +39,14 @@ async function stopOf(page: Page): Promise<Stop> {
 async function press(page: Page, key: string): Promise<Stop> {
   await page.keyboard.press(key);
   return stopOf(page);
+}
+
+/** Presses → until the page says that nothing more happens, or at most `limit` times. Returns the sentences. */
+async function pressToEnd(page: Page, limit = 40): Promise<string> {
+  const sentences = [(await stopOf(page)).sentence];
+  while (sentences.length <= limit && sentences.at(-1) !== LAST_SENTENCE)
+    sentences.push((await press(page, 'ArrowRight')).sentence);
+  return sentences.join('\n');
 }
 
 /** Returns the decisions that `replay --summary` prints, without their reasons. */
@@ -92,7 +101,7 @@ describe.skipIf(missing !== null)('the stage', () => {
     expect(await page.locator('td').allTextContents()).toContain('⬚ commit');
   });
 
-  it('singles out the cause of a decision, and stays in place after the last one', async () => {
+  it('singles out the cause of a decision, and stops soon after the last one', async () => {
     const { page } = await visit(pageOf('raft/intro'), '', { details: false });
     await page.click('[data-node=n1]');
     let stop = await stopOf(page);
@@ -101,11 +110,36 @@ describe.skipIf(missing !== null)('the stage', () => {
     expect(await page.locator('.arrow:not(.faded)').count()).toBe(1);
 
     while (!stop.sentence.includes('is the leader')) stop = await press(page, 'ArrowRight');
-    const end = { seconds: stop.seconds, sentence: 'No further decisions until you act' };
     const endOfBar = await page.getAttribute('.position', 'max');
+    const end = await press(page, 'ArrowRight');
+    expect(end).toEqual({ seconds: expect.closeTo(stop.seconds, 1), sentence: LAST_SENTENCE });
     expect(await press(page, 'ArrowRight')).toEqual(end);
     expect(await page.getAttribute('.position', 'max')).toBe(endOfBar);
     expect(await page.textContent('.caption')).toContain('Click n1 to restart it');
+  });
+
+  it.each(['raft', 'primary-backup'])('fails over twice in a row in %s, from the last stop', async (protocol) => {
+    const { page, troubles } = await visit(pageOf(`${protocol}/intro`), '', { details: false });
+    let leader = 'n1';
+    for (const _failover of [1, 2]) {
+      await page.click(`[data-node=${leader}]`);
+      const story = await pressToEnd(page);
+      expect(story).toMatch(new RegExp(`^(?!${leader})n\\d is the (leader|primary).*${LAST_SENTENCE}$`, 'ms'));
+      leader = /^(n\d) is the (leader|primary)/m.exec(story)![1]!;
+    }
+    expect(troubles).toEqual([]);
+  });
+
+  it('goes on while a proposer without a majority starts further ballots', async () => {
+    const file = join(temporaryDirectory(), 'alone.yaml');
+    writeFileSync(
+      file,
+      `{ scenario: alone, protocol: { use: paxos, proposers: 1 }, nodes: 3, network: { latency: 5ms }, run: { for: 2s, settle: 1s }, faults: [{ at: 0s, isolate: n1, for: forever }], expect: { eventually: [] } }`,
+    );
+    const { page } = await visit(pageOf(file), '', { details: false });
+    const story = await pressToEnd(page, 24);
+    expect(story).toContain('n1 starts ballot (5, n1)');
+    expect(story).not.toContain(LAST_SENTENCE);
   });
 
   it("opens a report's seed with the most lost writes at the loss", async () => {

@@ -4,13 +4,13 @@ import { describe, expect, it } from 'vitest';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { loadScenarios } from '../../src/scenario/index.js';
 import { instant } from '../../src/text/quantities.js';
-import { captionAfter, valueAt } from '../../web/animation.js';
+import { type Animation, captionAfter, valueAt } from '../../web/animation.js';
 import { middleOfLink } from '../../web/cluster/curves.js';
 import { leadershipOf, sideInWords } from '../../web/cluster/headlines.js';
 import { flightsAt } from '../../web/cluster/in-flight.js';
 import { sidesAt, troubledLinks } from '../../web/cluster/sides.js';
 import { decisionsOf, momentOfLink } from '../../web/player/decisions.js';
-import { welcomingMoment } from '../../web/player/first-moment.js';
+import { knowsWelcomingMoment, welcomingMoment } from '../../web/player/first-moment.js';
 import { orderOf } from '../../web/player/order.js';
 import { logLegendOf } from '../../web/player/pictures/legend.js';
 import { record } from '../../web/simulation/record.js';
@@ -155,6 +155,25 @@ it.each([1, 2, 3, 4])('a busy page of primary-backup opens on a cluster that can
   const from = { rows: row, atUs: timeUs };
   const { animation } = steer(scenario!, { order, from, setup: [], commands: ['crash n1'], aheadMs: 500 });
   expect(animation.chapters.map(({ text }) => text)).toContainEqual(expect.stringMatching(/^n[23] is the primary/));
+});
+
+it.each([
+  'raft/intro',
+  'paxos/intro',
+  'two-phase-commit/intro',
+  'primary-backup/intro',
+  'heartbeat/intro',
+  'primary-backup/primary-crash',
+])('%s opens at the same moment, whichever recording arrives first', (name) => {
+  const text = readFileSync(new URL(`../../scenarios/${name}.yaml`, import.meta.url), 'utf8');
+  const [scenario] = loadScenarios({ file: 'a.yaml', text, registry: defaultRegistry() }).scenarios;
+  const partial: Animation[] = [];
+  const onGlimpse = ({ animation }: { readonly animation: Animation }) => partial.push(animation);
+  const { animation } = record(scenario!, { seed: 1, strict: false }, { onProgress() {}, onGlimpse, patienceMs: 0 });
+  // A run without faults opens only when it is whole, unless it is long.
+  expect(partial.some(knowsWelcomingMoment)).toBe(scenario!.faults.length > 0);
+  for (const each of partial.filter(knowsWelcomingMoment))
+    expect(welcomingMoment(each)).toEqual(welcomingMoment(animation));
 });
 
 it('labels a fenced primary with the view that it led', () => {

@@ -25,6 +25,29 @@ export function decisionsOf(
     });
 }
 
+/**
+ * Adds the details that follow the last main decision, apart from coverage marks. A decision becomes a detail once many
+ * of its kind have been told, and without these stops the run would seem to end there.
+ */
+export function withLastDetails({ chapters }: Animation, told: readonly Chapter[]): readonly Chapter[] {
+  const lastRow = told.at(-1)?.row ?? 0;
+  return [...told, ...chapters.filter(({ row, tone }) => row > lastRow && tone !== 'accent')];
+}
+
+/** A value that changes more often than this after the last decision follows the workload, and never settles. */
+const MOST_SETTLING_CHANGES = 8;
+
+/** Returns the moment at which the cluster has finished reacting to everything up to `from`. */
+export function settledMoment(animation: Animation, from: Moment): Moment {
+  const { actors, picture, time } = animation;
+  const tracks = actors.flatMap(({ label, role, epoch, status }) => [label, role, epoch, ...Object.values(status)]);
+  const lastChangesUs = [picture?.cluster, ...tracks].map((track) => {
+    const rows = track?.at.filter((row) => row > from.row) ?? [];
+    return rows.length === 0 || rows.length > MOST_SETTLING_CHANGES ? 0 : time[rows.at(-1)! - 1]!;
+  });
+  return momentAt(animation, Math.max(from.timeUs, ...lastChangesUs));
+}
+
 /** Returns the position of a moment among the decisions. A moment between two decisions has a fraction. */
 function positionOf(decisions: readonly Decision[], { row, timeUs, chapter }: Moment): number {
   const same = decisions.findIndex(

@@ -6,17 +6,31 @@ import type { Moment } from './state.js';
 /** Enough operations to put something in the logs, and few enough for the logs to be visible from their start. */
 const FIRST_OPERATIONS = 3;
 
+/** The first moment lies within this many trace rows, so that a long run can open before it is fully simulated. */
+const OPENING_ROWS = 20_000;
+
 const momentAfter = ({ time }: Animation, row: number): Moment => ({ row, timeUs: time[row - 1] ?? 0 });
+
+/** Returns the time before which the run must open, or infinity if the recording has not reached such a time. */
+function openingLimitUs({ faults, violations, time }: Animation): number {
+  const never = Number.POSITIVE_INFINITY;
+  return Math.min(...faults.map(({ startUs }) => startUs), violations[0]?.timeUs ?? never, time[OPENING_ROWS] ?? never);
+}
+
+/** Returns false for a partial recording whose `welcomingMoment` may differ from that of the whole run. */
+export function knowsWelcomingMoment(animation: Animation): boolean {
+  return animation.verdict !== null || animation.isScripted || openingLimitUs(animation) < animation.untilUs;
+}
 
 /**
  * Returns the first moment at which a click on the main server shows how the protocol handles a crash. That moment must
  * precede the run's own faults. A scripted run opens at its start, because each of its steps matters.
  */
 export function welcomingMoment(animation: Animation): Moment {
-  const { isScripted, faults, steps, violations, picture } = animation;
+  const { isScripted, steps, picture } = animation;
   const start = { timeUs: 0, row: steps[0] ?? 0 };
   if (isScripted) return start;
-  const troubleUs = Math.min(...faults.map(({ startUs }) => startUs), violations[0]?.timeUs ?? animation.untilUs);
+  const troubleUs = Math.min(openingLimitUs(animation), animation.untilUs);
   // A detector's first heartbeats leave at time 0.
   if (animation.isDetector && troubleUs > 0) return momentAt(animation, 0);
   const earliest = servingMoment(animation, troubleUs) ?? start;

@@ -12,7 +12,7 @@ import {
   type TimelineRow,
 } from '../animation.js';
 import type { Branch } from '../branch/steered.js';
-import { decisionsOf } from './decisions.js';
+import { decisionsOf, withLastDetails } from './decisions.js';
 
 /** The current playback position, as a number of trace rows and a virtual time. */
 export interface Moment {
@@ -115,9 +115,13 @@ const landmarks = computed<readonly Chapter[]>(() => {
 });
 const landmarkTimes = computed(() => landmarks.value.map(({ timeUs }) => timeUs));
 /** The moments at which a key press stops. */
-export const decisions = computed(() =>
-  animation.value === null ? [] : decisionsOf(animation.value, landmarks.value),
-);
+export const decisions = computed(() => {
+  const shown = animation.value;
+  if (shown === null) return [];
+  // A lesson tells only a part of its run, and a partial recording does not know its last main decision.
+  const isToldToEnd = lessonTimesUs.value === null && progress.value === null;
+  return decisionsOf(shown, isToldToEnd ? withLastDetails(shown, landmarks.value) : landmarks.value);
+});
 
 /** The most recent key moment (chapter) at the current playback time. */
 export const chapter = computed<Chapter | null>(() => {
