@@ -53,7 +53,7 @@ export class AllTheSame implements LivenessMonitor {
   warning: string | null = null;
   private readonly world: World;
   private readonly held: (node: NodeId) => unknown;
-  private readonly advice: string;
+  private readonly clientsGoOn: boolean;
   /**
    * For each open liveness window, the time at which all replicas had the same state, or null if that has not happened
    * yet.
@@ -66,7 +66,7 @@ export class AllTheSame implements LivenessMonitor {
   constructor(world: World, held: (node: NodeId) => unknown, clientsGoOn = false) {
     this.world = world;
     this.held = held;
-    this.advice = clientsGoOn ? ' Clients are still writing; use `clients: { until: settle }` to stop them.' : '';
+    this.clientsGoOn = clientsGoOn;
   }
 
   begin({ id }: Window): void {
@@ -100,7 +100,10 @@ export class AllTheSame implements LivenessMonitor {
     }
     const nodes = this.firstThatDiffer()!;
     const [one, other] = nodes.map((node) => this.world.nameOf(node));
-    return { kind: 'late', nodes, message: `${one} and ${other} have different state.${this.advice}` };
+    const message = `${one} and ${other} have different state.`;
+    if (!this.clientsGoOn) return { kind: 'late', nodes, message };
+    const advice = 'Clients are still writing; use `clients: { until: settle }` to stop them.';
+    return { kind: 'late', nodes, message: `${message} ${advice}`, mayBeLoad: true };
   }
 
   private look(): void {
@@ -133,6 +136,7 @@ export const converged: LivenessProperty = {
   whyNotJudged: ({ name, replicatedLog, convergesOn }) =>
     replicatedLog === null && convergesOn === undefined ? `${name} has no replicated log that could converge` : null,
   whyIdle: "fewer than two servers were up, their states are empty, or no server observes 'commit'",
+  mustLast: true,
   create: ({ remaining, held, clientsGoOn, replicatedLogs }) =>
     held === null ? new Converged(remaining, replicatedLogs()) : new AllTheSame(remaining, held, clientsGoOn),
 };

@@ -23,6 +23,8 @@ export type WindowOutcome =
       readonly message: string;
       /** @internal */
       readonly topics?: ViolationTopics;
+      /** @internal True if a correct protocol can have this outcome for as long as its clients keep writing. */
+      readonly mayBeLoad?: boolean;
       /** The events that the counterexample should show. They are given if the cause is a wrong result, not a stall. */
       readonly evidence?: readonly Moment[];
     }

@@ -8,11 +8,11 @@ import type { ClientOperation } from '../../workloads/history-recorder.js';
 import type { Overdue } from '../checks/violations.js';
 import type { Interruptible } from '../turns.js';
 import { type Answer, obligationOf } from './answer.js';
-import { outcomeAfter } from './conditions.js';
 import type { Continuation } from './continuation.js';
 import { pursue } from './goal.js';
 import { retry } from './retries.js';
 import { continuedUntil } from './stop-wording.js';
+import { outcomeAfter } from './windows.js';
 
 /** Waits for the rest of each deadline. Returns an answer for each one that is met. */
 export function* awaitDeadlines(run: Continuation): Interruptible<readonly Answer[]> {

@@ -56,5 +56,6 @@ export const fullyReplicated: LivenessProperty = {
   about: 'every write that was acknowledged before the liveness window began is on all replicas of its key',
   source: 'DeCandia et al. 2007, section 4.7',
   needsClients: true,
+  mustLast: true,
   create: ({ world }) => new FullyReplicated(world),
 };

@@ -71,5 +71,6 @@ export const caughtUp: LivenessProperty = {
   about: 'every live replica has all the updates that any live replica had at the start of the liveness window',
   source: 'Demers et al., "Epidemic Algorithms for Replicated Database Maintenance", 1987',
   whyIdle: 'nothing had been written',
+  mustLast: true,
   create: ({ world }) => new CaughtUp(world),
 };

@@ -61,5 +61,6 @@ export const handedOver: LivenessProperty = {
   about: 'fallback nodes have delivered their hints to the intended replicas',
   source: 'DeCandia et al., "Dynamo: Amazon\'s Highly Available Key-value Store", 2007: hinted handoff',
   whyIdle: 'no hints were stored',
+  mustLast: true,
   create: ({ world }) => new HandedOver(world),
 };

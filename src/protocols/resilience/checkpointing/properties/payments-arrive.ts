@@ -68,5 +68,6 @@ export const paymentsArrive: LivenessProperty = {
   about: 'every payment that was made before the liveness window began has arrived, unless it was rolled back',
   source: 'Chandy & Lamport, "Distributed Snapshots", 1985: channels are reliable',
   whyIdle: 'no payments had been made',
+  mustLast: true,
   create: ({ world, remaining }) => new PaymentsArrive(world, remaining),
 };

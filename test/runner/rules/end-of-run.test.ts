@@ -1,0 +1,147 @@
+import { describe, expect, it } from 'vitest';
+import { defaultRegistry, defineProtocol, loadScenarios, protocols, runSeed, Sweep } from '../../../src/api/index.js';
+
+const builtIn = (name: string) => protocols.find((each) => each.name === name)!;
+const derived = (name: string, changes: object) =>
+  defineProtocol({ ...builtIn(name), name: 'own', bugs: [], ...changes });
+
+function sweepOf(text: string, own?: ReturnType<typeof derived>) {
+  const registry = own === undefined ? defaultRegistry() : defaultRegistry(own);
+  const { scenarios, problems } = loadScenarios({ file: 'end.yaml', text: `scenario: end\n${text}`, registry });
+  expect(scenarios, problems[0]?.message).toHaveLength(1);
+  const { result } = runSeed(scenarios[0]!, 1);
+  const sweep = new Sweep(scenarios[0]!, { seedsArePartial: false });
+  sweep.add(result);
+  const { verdict, diagnostics } = sweep.finish();
+  const remarks = diagnostics.map(({ severity, message }) => `${severity}: ${message}`).join('\n');
+  return { verdict, remarks, violated: result.violations.map(({ property }) => property) };
+}
+
+const SHORT = 'clients: { count: 1, rate: 10/s }\nrun: { for: 2s, settle: 1s }\n';
+
+describe('an excuse for permanent faults', () => {
+  const FOREVER = 'eventually: [{ progress: true, within: forever }]';
+
+  it.each([
+    ['two-phase-commit', 'coordinator'],
+    ['raft', 'majority'],
+    ['primary-backup', '[view1, primary]'],
+  ])('yields to expect.violated in %s', (protocol, target) => {
+    const scenario = `protocol: ${protocol}\n${SHORT}faults: [{ at: 1s, crash: ${target}, for: forever }]\n`;
+    expect(sweepOf(`${scenario}expect: { ${FOREVER} }`)).toMatchObject({ verdict: 'pass', violated: [] });
+    const expected = sweepOf(`${scenario}expect: { ${FOREVER}, violated: [progress] }`);
+    expect(expected).toMatchObject({ verdict: 'pass', violated: ['progress'] });
+  });
+
+  it('still covers the properties that are not expected to be violated', () => {
+    const listed = 'eventually: [{ leader: one, within: forever }, { progress: true, within: forever }]';
+    const faults = 'faults: [{ at: 1s, crash: all, for: forever }]';
+    const result = sweepOf(`protocol: raft\n${SHORT}${faults}\nexpect: { ${listed}, violated: [progress] }`);
+    expect(result).toMatchObject({ verdict: 'pass', violated: ['progress'] });
+  });
+
+  const half = derived('raft', { tolerates: (size: number) => Math.floor(size / 2) });
+  const withFault = (fault: string) =>
+    sweepOf(
+      `protocol: ./own.mjs\nnodes: 4\n${SHORT}faults: [{ at: 1s, ${fault}, for: forever }]\nexpect: { ${FOREVER} }`,
+      half,
+    );
+
+  it("yields to a derived protocol's own tolerance", () => {
+    expect(withFault('crash: [n1, n2]')).toMatchObject({ verdict: 'fail', violated: ['progress'] });
+  });
+
+  it.each(['crash: [n1, n2, n3]', 'partition: [[n1], [n2], [n3], [n4]]'])(
+    'remains beyond that tolerance: %s',
+    (fault) => {
+      expect(withFault(fault)).toMatchObject({ verdict: 'pass', violated: [] });
+    },
+  );
+});
+
+describe('a property that is listed only for an early window', () => {
+  const Raft = builtIn('raft').node;
+  const resigns = derived('raft', {
+    node: class extends Raft {
+      onElectionTimeout(...parameters) {
+        if (this.wallClock() < 1_000_000) super.onElectionTimeout(...parameters);
+      }
+    },
+  });
+  const scenario = (fault: string, more = '') =>
+    `protocol: ./own.mjs\nnodes: 3\nclients: { count: 0 }\nrun: { for: 2s, settle: 1s }\nfaults: [{ at: 1500ms, ${fault} }]\n` +
+    `expect: { eventually: [{ leader: one, within: 1s, after: start }]${more} }`;
+
+  it('fails if it never holds after faults that the protocol tolerates', () => {
+    expect(sweepOf(scenario('restart: leader'), resigns).violated).toEqual(['leader']);
+  });
+
+  it('passes if the permanent faults exceed that tolerance', () => {
+    expect(sweepOf(scenario('crash: all, for: forever'), resigns).verdict).toBe('pass');
+  });
+
+  it('passes if the scenario turns off the implied check', () => {
+    expect(sweepOf(scenario('restart: leader', ', implied: []'), resigns).verdict).toBe('pass');
+  });
+
+  it("only warns if it is a user's property, which may make no sense in other windows", () => {
+    const early = {
+      name: 'early',
+      about: 'the window begins with the run',
+      source: 'none',
+      create: () => ({
+        begin() {},
+        end: ({ fromUs }) =>
+          fromUs === 0 ? { kind: 'met', tookUs: 0 } : { kind: 'late', nodes: [], message: 'too late.' },
+      }),
+    };
+    const text = `protocol: ./own.mjs\nnodes: 3\n${SHORT}expect: { eventually: [{ early: true, within: 1s, after: start }] }`;
+    const { verdict, remarks } = sweepOf(text, derived('raft', { liveness: [early], monitors: undefined }));
+    expect(verdict).toBe('pass');
+    expect(remarks).toMatch(/warning: .*too late.*implied: \[\]/);
+  });
+});
+
+describe('replicas that differ at the end of the run', () => {
+  const Replica = builtIn('multi-primary').node;
+  const goesDeaf = derived('multi-primary', {
+    node: class extends Replica {
+      onPush(...parameters) {
+        if (this.wallClock() < 1_500_000) super.onPush(...parameters);
+      }
+      onNews(...parameters) {
+        if (this.wallClock() < 1_500_000) super.onNews(...parameters);
+      }
+    },
+  });
+
+  it('get a note instead of a failure if clients are still writing', () => {
+    const text =
+      'protocol: ./own.mjs\nnodes: 2\nclients: { count: 1, rate: 5/s }\nrun: { for: 1s, settle: 2s }\n' +
+      'expect: { eventually: [converged], implied: [] }';
+    const { verdict, remarks } = sweepOf(text, goesDeaf);
+    expect(verdict).toBe('pass');
+    expect(remarks).toContain('converged was not checked for the end of the run');
+  });
+});
+
+describe('a detector that declares no timeout', () => {
+  const { options } = builtIn('heartbeat');
+  const plain = Object.entries(options).map(([name, option]) => [name, { ...option, delaysRecovery: false }]);
+  const silent = derived('heartbeat', { options: Object.fromEntries(plain), recoversWithinUs: undefined });
+  const scenario = (timeout: string) =>
+    `protocol: { use: ./own.mjs, period: 30s, timeout: ${timeout} }\nnodes: 3\nrun: { for: 200s, settle: 0s }\n` +
+    'faults: [{ at: 50s, crash: n1, for: forever }, { at: 199s, crash: n2, for: forever }]\n' +
+    'expect: { eventually: [{ strong-completeness: true, within: 100s, after: crash }] }';
+
+  it('gets the rest of its deadline before it must stay right', () => {
+    expect(sweepOf(scenario('90s'), silent)).toMatchObject({ verdict: 'pass', violated: [] });
+  });
+
+  it('is watched for as long as its deadline', () => {
+    const text =
+      'protocol: { use: ./own.mjs, period: 30s, timeout: 29s }\nnodes: 2\nrun: { for: 65s, settle: 70s }\n' +
+      'expect: { eventually: [{ eventual-strong-accuracy: true, within: 70s, after: settle }] }';
+    expect(sweepOf(text, silent).violated).toEqual(['eventual-strong-accuracy']);
+  });
+});
