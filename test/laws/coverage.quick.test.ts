@@ -7,6 +7,8 @@ import { EVENTS, FAULT_FEATURES, FEATURES, fieldsOf, VERBS } from './grid/featur
 import { FAULTS, TRIGGERS } from './grid/samples.js';
 import type { Law } from './law.js';
 import { distinct, without } from './model/collections.js';
+import { LIVENESS_PROPERTIES } from './verdicts/judge.js';
+import { SUBJECTS } from './verdicts/subjects.js';
 
 /** These act only on the processes and files of real programs, which a probe does not have. See `test/programs`. */
 const FOR_PROGRAMS = [
@@ -39,6 +41,13 @@ describe('the laws', () => {
     expect(without(all, [...inGrid, ...FOR_PROGRAMS]), 'Add a sample to grid/samples.ts').toEqual([]);
   });
 
+  it('give every liveness property a lasting defect, beside its correct control', () => {
+    const withDefect = SUBJECTS.filter(({ defects }) => Object.keys(defects).length > 0).map(
+      ({ property }) => property,
+    );
+    expect(distinct(withDefect), 'Add a row to verdicts/subjects.ts').toEqual(distinct(LIVENESS_PROPERTIES));
+  });
+
   it('have different names', () => {
     expect(distinct(laws.map(({ name }) => name))).toHaveLength(laws.length);
   });
@@ -49,6 +58,12 @@ describe('the laws', () => {
       .filter((file) => file.endsWith('.ts'))
       .filter((file) => /from '(\.\.\/)+src\//.test(readFileSync(join(import.meta.dirname, file), 'utf8')))
       .map((file) => file.replaceAll(sep, '/'));
-    expect(distinct(importers)).toEqual(['grid/features.ts', 'probes/mesh.ts', 'probes/probe.ts', 'simulate.ts']);
+    expect(distinct(importers)).toEqual([
+      'grid/features.ts',
+      'probes/mesh.ts',
+      'probes/probe.ts',
+      'simulate.ts',
+      'verdicts/judge.ts',
+    ]);
   });
 });
