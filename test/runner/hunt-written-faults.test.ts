@@ -58,6 +58,39 @@ it('checks progress after a permanent fault without a deadline, unless it change
   }
 });
 
+it('checks the liveness of a protocol that replaces a lost node only if no generated fault interrupts that', () => {
+  const base = baseOf('primary-backup', 'faults: [{ at: 1s, crash: primary, for: forever }]');
+  const checked = generate(base).filter(({ scenario }) => scenario.expect.eventually.length > 0);
+  expect(checked).not.toEqual([]);
+  for (const { scenario } of checked) expect(scenario).toMatchObject({ faults: [{ verb: 'crash' }], nemesis: null });
+});
+
+it('checks liveness behind a permanent cut only with the written options', () => {
+  const base = baseOf('raft', 'faults: [{ at: 1s, block: { from: all, to: leader }, for: forever }]');
+  const checked = generate(base).filter(({ scenario }) => scenario.expect.eventually.length > 0);
+  expect(checked).not.toEqual([]);
+  for (const { document } of checked) expect(document.protocol).toEqual({ use: 'raft' });
+});
+
+it.each([
+  ['{ at: 1s, crash: n1, for: 1s }', true],
+  ['{ at: 1s, reconfigure: { remove: n1 } }', false],
+])('adds permanent faults to %s only if it leaves the cluster as it was', (fault, isAdded) => {
+  const faults = generate(baseOf('raft', `faults: [${fault}]`), 12).flatMap(({ scenario }) => scenario.faults);
+  expect(faults.some(({ lasts }) => lasts === 'forever')).toBe(isAdded);
+});
+
+it("checks a detector's accuracy despite a written cut", () => {
+  const [first] = generate(baseOf('heartbeat', 'faults: [{ at: 1s, isolate: n1, for: forever }]'), 1);
+  expect(first!.scenario.expect.eventually.map(({ property }) => property)).toContain('eventual-strong-accuracy');
+});
+
+it('accepts a fault outside the model of the protocol if the scenario expects a violation', () => {
+  const fields = 'faults: [{ at: 1s, isolate: coordinator }], expect: { violated: [ac1-agreement] }';
+  const [first] = generate(baseOf('three-phase-commit', fields), 1);
+  expect(first!.scenario.expect.always.map(({ property }) => property)).toContain('ac1-agreement');
+});
+
 it('demands no progress while a written fault lasts', () => {
   const generated = generate(baseOf('raft', 'faults: [{ at: 1s, crash: majority, for: 8s }]'), 60);
   const operations = generated.filter(({ kind }) => kind === 'operations');
@@ -77,7 +110,8 @@ it('adds no faulty node to a written one if the protocol limits their number, an
 it.each(['raft', 'paxos', 'two-phase-commit', 'primary-backup', 'heartbeat', 'pbft'])(
   'generator 7 gives %s the scenarios of generator 6 if no fault is written',
   (protocol) => {
-    const documentsOf = (version: number) => generate(baseOf(protocol, '', version)).map(({ document }) => document);
+    const documentsOf = (version: number) =>
+      generate(baseOf(protocol, '', version), 12).map(({ document }) => document);
     expect(documentsOf(7)).toEqual(documentsOf(6));
   },
 );

@@ -67,6 +67,11 @@ export function probedNodes({ tolerates, nodes }: ProtocolDefinition): number {
   return tolerates === undefined ? 3 : nodes;
 }
 
+/** A protocol that replaces failed nodes instead of outvoting them must finish one repair before the next failure. */
+export function repairsInTurn({ roles, tolerates }: ProtocolDefinition): boolean {
+  return roles !== undefined || tolerates !== undefined;
+}
+
 /** Omits the messages and stored values that a trigger cannot name, because the definition does not list them. */
 export function withDeclaredNames(profile: Profile, { receives, disk }: ProtocolDefinition): Profile {
   const types = Object.keys(receives);

@@ -1,24 +1,28 @@
 // Derives the limits that the user's own faults set for every generated scenario.
 
 import type { FaultEntry } from '../../../faults/fault.js';
-import { faultOf, takesOut } from '../../../faults/traits.js';
+import { faultOf, stopsNodes, takesOut } from '../../../faults/traits.js';
+import { isolate } from '../../../faults/verbs/cuts.js';
 import { hasLastingFault } from '../../../runner/liveness/lasting-faults.js';
 import type { Document } from '../../../scenario/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { latest } from '../../../scenario/sections/faults/schedule.js';
 import type { Microseconds } from '../../../sim/message.js';
-import { probedNodes } from './profile.js';
+import { probedNodes, repairsInTurn } from './profile.js';
 
 export interface WrittenLimits {
   /** The shortest fault phase in which every written fault runs as written. */
   readonly leastForUs: Microseconds;
   /** Whether the faults have their meaning only in a cluster of the scenario's own size. */
   readonly keepsCluster: boolean;
-  /**
-   * Whether a fault is permanent. Generated options may then leave too few nodes for a quorum, and only a check
-   * without a deadline compares the loss with what the protocol tolerates.
-   */
+  /** Whether a fault is permanent. Only a check without a deadline compares the loss with what the protocol tolerates. */
   readonly arePermanent: boolean;
+  /** Whether the recovery from a permanent fault may depend on the options, the hardware or the clients' patience. */
+  readonly needOwnSettings: boolean;
+  /** Whether any further fault may interrupt the repair after a permanent one, and rightly stop the service for good. */
+  readonly mustActAlone: boolean;
+  /** Whether the faults leave a healthy cluster, which still tolerates a generated permanent fault. */
+  readonly leaveNoDamage: boolean;
   /** Whether the faults may make as many nodes faulty as the protocol's `tolerates` allows. */
   readonly useTolerance: boolean;
 }
@@ -39,6 +43,13 @@ export function writtenLimitsOf(scenario: Scenario, accepts: (fields: Document) 
   const useTolerance =
     protocol.tolerates !== undefined &&
     entries.some((entry) => takesOut(entry) || faultOf(entry).cutsLinks || faultOf(entry).lies !== undefined);
+  // `leastCluster` says all that a protocol needs, unless a view service or a master must also replace the lost node.
+  const needsOnlyQuorum = protocol.leastCluster !== undefined && protocol.appointingRole === undefined;
+  const mustActAlone = arePermanent && repairsInTurn(protocol) && !needsOnlyQuorum;
+  const onlyLosesNodes = (entry: Pick<FaultEntry, 'verb' | 'modifiers'>) =>
+    stopsNodes(entry) || entry.verb === isolate.verb || (protocol.isDetector && faultOf(entry).cutsLinks);
+  const endless = entries.filter(({ lasts }) => lasts === 'forever');
+  const areTolerated = entries.every((entry) => protocol.survives.includes(entry.verb) && !changesMembers(entry));
   const neededUs = Math.min(run.forUs, lastEndUs(scenario));
   return {
     // The loader also knows what the other fields need, such as the phases of the clients.
@@ -46,6 +57,9 @@ export function writtenLimitsOf(scenario: Scenario, accepts: (fields: Document) 
     keepsCluster:
       arePermanent || entries.some(changesMembers) || useTolerance || !accepts({ nodes: probedNodes(protocol) }),
     arePermanent,
+    needOwnSettings: mustActAlone || !endless.every(onlyLosesNodes),
+    mustActAlone,
+    leaveNoDamage: areTolerated && !arePermanent && endless.length === 0 && !repairsInTurn(protocol),
     useTolerance,
   };
 }

@@ -1,7 +1,7 @@
 import type { Fact } from '../../../runner/verdict/facts.js';
 import type { BaseScenario } from '../generate/base-scenario.js';
 
-const REMEDY = 'To try those faults, also hunt the scenario without its own';
+const REMEDY = 'To search further, also hunt the scenario without its faults';
 
 /** Says which faults a hunt has left out because of what the user wrote. */
 export function omittedFaultFacts(base: BaseScenario, droppedKinds: ReadonlySet<string>): readonly Fact[] {
