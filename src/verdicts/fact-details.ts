@@ -5,5 +5,15 @@ export const SYMPTOMS = ['unconfirmed', 'rejected', 'no-result', 'stopped', 'sil
 export type Symptom = (typeof SYMPTOMS)[number];
 
 /** The type of thing that a fact names in its field `property`. */
-export const SUBJECTS = ['property', 'callback', 'fault', 'node', 'role', 'excuse', 'metric', 'run'] as const;
+export const SUBJECTS = [
+  'property',
+  'callback',
+  'fault',
+  'node',
+  'role',
+  'excuse',
+  'metric',
+  'run',
+  'comparison',
+] as const;
 export type FactSubject = (typeof SUBJECTS)[number];

@@ -37,6 +37,10 @@ export function examinedIn(
     examined[property.name] = counts;
     if (total(counts) === 0) idle.push(idleFact('property', property.name, property.whyIdle));
   }
+  for (const { name, whyUnfailable } of judge.properties) {
+    const isListed = scenario.expect.always.some(({ property, position }) => property === name && position !== null);
+    if (isListed && whyUnfailable !== null) idle.push(idleFact('comparison', name, whyUnfailable));
+  }
   for (const role of reportingRoles(scenario)) {
     if (!history.latestOperations.some(({ client }) => (scenario.nodes[client]?.role ?? 'node') === role))
       idle.push(idleFact('role', operationsOf(role), `the role ${role} reported no operation`));

@@ -20,12 +20,15 @@ export class RunningProperty {
   /** True if the requests of a worked example gave the property nothing to check. */
   lacksRequests = false;
   hasViolate = false;
+  /** Says why the property could not have failed, until it has compared something. */
+  whyUnfailable: string | null;
   private readonly subject: PropertyDefinition['subject'];
   private readonly leaderRole: string | null;
 
   constructor(property: PropertyDefinition, leaderRole: string | null) {
     this.name = property.name;
     this.subject = property.subject;
+    this.whyUnfailable = property.whyUnfailable ?? null;
     this.readsHistory = property.subject?.callback === RESPONSES.callback;
     this.leaderRole = leaderRole;
   }

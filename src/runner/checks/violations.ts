@@ -270,6 +270,9 @@ export class PropertyChecker {
         this.record({ property: name, kind: 'safety', cause, nodes: [node], message, atUs, evidence });
       },
       leavesOut: (message) => this.report({ kind: 'not-covered', property: name, message }),
+      compared: () => {
+        running.whyUnfailable = null;
+      },
       [INTERNALS]: { running, history, violate },
     };
     return Object.defineProperties(context, TRACKED) as typeof context & PropertyContext;

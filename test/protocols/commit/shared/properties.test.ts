@@ -266,6 +266,19 @@ describe('prepared-is-durable', () => {
     expect(aborted.sync(1).vote(1, 'yes').said).toEqual([]);
   });
 
+  it('requires the prepare record to have every account that the commit writes', () => {
+    const story = new Story(preparedIsDurable).begin();
+    story.world
+      .diskOf(id(1))
+      .log('log')
+      .append({ record: 'prepared', transaction: 't', writes: { a: 1 } });
+    const access = (account: string, mode: string) =>
+      story.tell('onTransactionAccessed', id(1), { transaction: 't', account, mode }).said;
+    story.sync(1).vote(1, 'yes').decide(1, 'commit');
+    expect([...access('a', 'write'), ...access('b', 'read')]).toEqual([]);
+    expect(access('b', 'write')).toEqual([expect.stringMatching(/^n2 wrote b .* prepare record lacks that write/)]);
+  });
+
   it('requires no record for no and read-only votes', () => {
     expect(new Story(preparedIsDurable).begin().vote(1, 'no').vote(2, 'read-only').said).toEqual([]);
   });

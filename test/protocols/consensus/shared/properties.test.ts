@@ -89,6 +89,25 @@ describe('agreement', () => {
     expect(run.messages).toEqual([]);
   });
 
+  it('is violated if one value is learned and another is chosen, in either order', () => {
+    const choose = (run: Acceptors) => [0, 1, 2].reduce((each, node) => each.votes(node, 1, [1, 0], 'a'), run);
+    const expected = ['n4 learned b in instance 1, but a quorum voted for a in ballot (1, n1).'];
+    expect(choose(new Acceptors(agreement)).learns(3, 1, 'b').messages).toEqual(expected);
+    expect(choose(new Acceptors(agreement).learns(3, 1, 'b')).messages).toEqual(expected);
+    expect(choose(new Acceptors(agreement).learns(3, 1, 'a')).messages).toEqual([]);
+  });
+
+  it('is violated by a second chosen value, whose learner does not violate learn-only-chosen', () => {
+    const violationsOf = (property: PropertyDefinition) => {
+      const run = new Acceptors(property);
+      for (const node of [0, 1, 2]) run.votes(node, 1, [1, 0], 'a');
+      for (const node of [2, 3, 4]) run.votes(node, 1, [2, 1], 'b');
+      return run.learns(4, 1, 'b').messages;
+    };
+    expect(violationsOf(agreement)[0]).toContain('two values were chosen');
+    expect(violationsOf(learnOnlyChosen)).toEqual([]);
+  });
+
   it('counts a vote that survives a torn write', () => {
     const run = new Acceptors(agreement);
     for (const node of [0, 1, 2]) run.votes(node, 1, [1, 0], 'a');

@@ -58,7 +58,9 @@ export class AbortValidity
     const begun = this.begun.get(transaction);
     if (begun?.by !== node) return;
     this.begun.delete(transaction);
-    if (outcome === 'commit' || this.lastTroubleUs >= begun.atUs || this.ledger.isRefused(transaction)) return;
+    if (this.lastTroubleUs >= begun.atUs || this.ledger.isRefused(transaction)) return;
+    this.context.compared?.();
+    if (outcome === 'commit') return;
     reportViolation(this.context, [node], {
       text:
         `${this.context.world.nameOf(node)} aborted transaction ${transactionName(transaction)}, although no participant voted no and there was no ` +
@@ -73,5 +75,6 @@ export const abortValidity: PropertyDefinition = {
   about: 'If all participants vote yes and there is no fault, message loss or timeout, the transaction commits.',
   source: 'Bernstein, Hadzilacos & Goodman 1987, section 7.3, AC4; Babaoğlu & Toueg 1993, section 2, AC3',
   subject: DECIDED,
+  whyUnfailable: 'every transaction met a no vote, a fault, a lost message or a timeout',
   create: (context) => new AbortValidity(context),
 };

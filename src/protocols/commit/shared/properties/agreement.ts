@@ -8,6 +8,7 @@ import { DECIDED, type FirmDecision } from './ledger.js';
 class AtomicAgreement extends DecisionChecker {
   protected override check(decision: FirmDecision): void {
     const { entry, outcome } = decision;
+    if (entry.decisions.length > 1) this.context.compared?.();
     const other = entry.decisions.find((each) => each.outcome !== outcome && this.counts(each));
     if (other === undefined || !this.counts(decision)) return;
     const [one, two] = [other, decision].map(
@@ -44,5 +45,6 @@ export const agreement: PropertyDefinition = {
   about: 'No coordinator or participant commits a transaction that another node aborts.',
   source: 'Bernstein, Hadzilacos & Goodman 1987, section 7.3, AC1; Babaoğlu & Toueg 1993, section 2',
   subject: DECIDED,
+  whyUnfailable: 'no two nodes decided the same transaction',
   create: (context) => new AtomicAgreement(context),
 };

@@ -6,8 +6,9 @@ import { DECIDED, type FirmDecision } from './ledger.js';
 class CommitValidity extends DecisionChecker {
   protected override check(decision: FirmDecision): void {
     const { entry, outcome } = decision;
-    if (outcome === 'commit' && !entry.participants.every((node) => this.ledger.agrees(node, entry)))
-      this.report(decision);
+    if (outcome !== 'commit') return;
+    this.context.compared?.();
+    if (!entry.participants.every((node) => this.ledger.agrees(node, entry))) this.report(decision);
   }
 
   private report(decision: FirmDecision): void {
@@ -40,5 +41,6 @@ export const commitValidity: PropertyDefinition = {
   about: 'A transaction is committed only if every participant voted yes.',
   source: 'Bernstein, Hadzilacos & Goodman 1987, section 7.3, AC3; Babaoğlu & Toueg 1993, section 2, AC2',
   subject: DECIDED,
+  whyUnfailable: 'no transaction was committed',
   create: (context) => new CommitValidity(context),
 };

@@ -37,6 +37,7 @@ class LockedUntilDecided
     const written = entry as ParticipantRecord;
     if (written.record !== 'prepared') return;
     const { transaction, writes } = written;
+    this.context.compared?.();
     this.undecided[node]!.push({ transaction, writes, index, atUs: this.context.world.now() });
   }
 
@@ -82,5 +83,6 @@ export const lockedUntilDecided: PropertyDefinition = {
     "Until a participant knows the outcome of a prepared transaction, no other transaction accesses that transaction's write set, even across restarts.",
   source:
     'Bernstein, Hadzilacos & Goodman 1987, section 3.1 (strict two-phase locking) and section 7.4 (recovery of an in-doubt participant)',
+  whyUnfailable: 'no participant prepared a transaction',
   create: (context) => new LockedUntilDecided(context),
 };

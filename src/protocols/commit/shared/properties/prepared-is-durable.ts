@@ -1,12 +1,13 @@
 import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
+import type { Hears, Listener } from '../../../../sim/listening/listener.js';
 import type { Message, NodeId } from '../../../../sim/message.js';
 import { transactionName } from '../../../../text/transaction-name.js';
 import type { TransactionId, Vote } from '../messages.js';
+import type { Accessed } from '../observations.js';
 import type { ParticipantRecord } from '../records.js';
 
 /** Checks a participant's log when it sends a yes vote. A read-only vote or a no vote does not need a log record. */
-class PreparedIsDurable implements Listener {
+class PreparedIsDurable implements Listener, Hears<'transaction:accessed', Accessed> {
   private readonly context: PropertyContext;
 
   constructor(context: PropertyContext) {
@@ -17,8 +18,33 @@ class PreparedIsDurable implements Listener {
     if (type === 'Vote') this.check(from, message as Vote);
   }
 
+  /** Only the commit shows which accounts a participant writes, because it may skip a write that changes nothing. */
+  onTransactionAccessed(node: NodeId, { transaction, account, mode }: Accessed): void {
+    if (mode !== 'write' || !this.isPreparedWithout(node, transaction, account)) return;
+    reportViolation(this.context, [node], {
+      text:
+        `${this.context.world.nameOf(node)} wrote ${account} in transaction ${transactionName(transaction)}, but its prepare record ` +
+        'lacks that write, so a crash after the vote would have lost it.',
+      transactions: [transaction],
+    });
+  }
+
+  private isPreparedWithout(node: NodeId, transaction: TransactionId, account: string): boolean {
+    const log = this.context.world.diskOf(node).log<ParticipantRecord>('log');
+    let isPrepared = false;
+    for (let index = log.length; index >= log.firstIndex; index -= 1) {
+      const entry = log.at(index)!;
+      if (entry.transaction !== transaction || !('writes' in entry)) continue;
+      if (Object.hasOwn(entry.writes, account)) return false;
+      isPrepared ||= entry.record === 'prepared';
+    }
+    return isPrepared;
+  }
+
   private check(from: NodeId, sent: Vote): void {
-    if (sent.vote !== 'yes' || this.canStillCommit(from, sent.transaction)) return;
+    if (sent.vote !== 'yes') return;
+    this.context.compared?.();
+    if (this.canStillCommit(from, sent.transaction)) return;
     const name = this.context.world.nameOf(from);
     reportViolation(this.context, [from], {
       text:
@@ -48,5 +74,7 @@ export const preparedIsDurable: PropertyDefinition = {
   source:
     'Bernstein, Hadzilacos & Goodman 1987, section 7.4 (a participant logs its yes vote before it sends the vote); ' +
     'Gray & Lamport 2006, section 3',
+  subject: { callback: 'onSend', whyIdle: 'no message was sent' },
+  whyUnfailable: 'no participant voted yes',
   create: (context) => new PreparedIsDurable(context),
 };

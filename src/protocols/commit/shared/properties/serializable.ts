@@ -81,12 +81,14 @@ class Serializable implements Listener, Hears<'transaction:accessed', Accessed>,
     this.reads[node]!.push(read);
     readers.push(read);
     if (lastWriter === null || lastWriter === by) return;
+    this.context.compared?.();
     lastWriter.conflicts.push({ later: by, account, kind: 'wr', read, when: [lastWrite!, when] });
   }
 
   private write(node: NodeId, later: Conflicting, account: string, history: AccountHistory): void {
     const { lastWriter, lastWrite, readers } = history;
     const when = { node, atUs: this.context.world.now() };
+    if (lastWriter !== null || readers.some(({ by }) => by !== later)) this.context.compared?.();
     if (lastWriter !== null && lastWriter !== later) {
       lastWriter.conflicts.push({ later, account, kind: 'ww', read: null, when: [lastWrite!, when] });
     }
@@ -184,5 +186,6 @@ export const serializable: PropertyDefinition = {
   about: 'The committed transactions are equivalent to some serial order: their conflict graph has no cycle.',
   source: 'Bernstein, Hadzilacos & Goodman 1987, section 2.3, the Serializability Theorem',
   subject: DECIDED,
+  whyUnfailable: 'no two transactions conflicted',
   create: (context) => new Serializable(context),
 };

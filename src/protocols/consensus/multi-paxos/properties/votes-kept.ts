@@ -15,7 +15,9 @@ class VotesKept implements Listener {
   }
 
   onMap(node: NodeId, name: string, slot: string | number, vote: unknown): void {
-    if (vote !== undefined || name !== 'accepted' || Number(slot) <= this.knownTo(node)) return;
+    if (vote !== undefined || name !== 'accepted') return;
+    this.context.compared?.();
+    if (Number(slot) <= this.knownTo(node)) return;
     reportViolation(this.context, [node], {
       text:
         `${this.context.world.nameOf(node)} deleted its vote in slot ${slot} before learning the chosen value, ` +
@@ -36,5 +38,6 @@ export const votesKept: PropertyDefinition = {
   about: 'A replica deletes its vote in a slot only after it has learned the chosen value.',
   source:
     'Lamport, "Paxos Made Simple", 2001, section 2.2. An acceptor remembers the highest-numbered proposal that it has ever accepted.',
+  whyUnfailable: 'no replica deleted a vote',
   create: (context) => new VotesKept(context),
 };

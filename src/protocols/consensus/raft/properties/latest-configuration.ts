@@ -3,7 +3,7 @@ import type { Listener } from '../../../../sim/listening/listener.js';
 import type { NodeId } from '../../../../sim/message.js';
 import type { Configuration } from '../membership.js';
 import type { Entry } from '../messages.js';
-import { whyNoChanges } from './one-change-at-a-time.js';
+import { NO_CHANGES } from './one-change-at-a-time.js';
 import { configurationsOn } from './term-configurations.js';
 
 /**
@@ -38,6 +38,7 @@ class LatestConfiguration implements Listener {
 
   private check(from: NodeId): void {
     const { world } = this.context;
+    this.context.compared?.();
     const taken = world.statusOf(from)?.members as readonly NodeId[] | undefined;
     const { index, members } = configurationsOn(world.diskOf(from), this.initial).at(-1)!;
     if (taken === undefined || (taken.length === members.length && taken.every((member, at) => member === members[at])))
@@ -62,6 +63,6 @@ export const latestConfiguration: PropertyDefinition = {
   about:
     'A server uses the latest configuration in its log, committed or not, and reverts to the previous one if that entry is truncated.',
   source: 'Ongaro, thesis 2014, section 4.1',
-  whyUnfailable: whyNoChanges,
+  whyUnfailable: NO_CHANGES,
   create: (context) => new LatestConfiguration(context),
 };

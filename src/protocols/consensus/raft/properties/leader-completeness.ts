@@ -20,6 +20,7 @@ class LeaderCompleteness implements Listener {
     if (role !== 'leader') return;
     const last = this.committed.lastBefore(epoch);
     if (last === undefined) return;
+    this.context.compared?.();
     const { end: index, term, committedIn } = last;
     const log = this.context.world.diskOf(node).log<Entry>('log');
     if (index < log.firstIndex || log.at(index)?.term === term) return;
@@ -48,8 +49,10 @@ class LeaderCompleteness implements Listener {
 
 export const leaderCompleteness: PropertyDefinition = {
   name: 'leader-completeness',
-  about: 'An entry committed in one term is in the log of every leader elected in a later term.',
+  about:
+    'If a quorum persists an entry in the term that created it, every leader of a later term has that entry and all earlier ones.',
   source: 'Ongaro & Ousterhout 2014, Figure 3 and section 5.4',
   subject: { callback: 'onRole', whyIdle: 'no leader was elected' },
+  whyUnfailable: 'no leader was elected after an entry had been committed',
   create: (context) => new LeaderCompleteness(context),
 };

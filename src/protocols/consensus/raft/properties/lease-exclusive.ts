@@ -25,6 +25,7 @@ class LeaseExclusive implements Listener {
   onRole(node: NodeId, { role, epoch }: Observations['role']): void {
     if (role !== 'leader' || epoch <= (this.latest?.term ?? 0)) return;
     const { world } = this.context;
+    if (this.latest !== null && this.context.options?.reads === 'lease') this.context.compared?.();
     this.latest = { node, term: epoch, sinceUs: world.now() };
     const holder = world.servers.find((other) => other !== node && world.statusOf(other)?.lease === true);
     if (holder !== undefined) this.check(holder, this.latest);
@@ -37,6 +38,7 @@ class LeaseExclusive implements Listener {
   private check(holder: NodeId, successor: Leadership): void {
     const { world } = this.context;
     const { node, term, sinceUs } = successor;
+    this.context.compared?.();
     const own = world.epochOf(holder);
     if (own >= term) return;
     reportViolation(
@@ -60,7 +62,6 @@ export const leaseExclusive: PropertyDefinition = {
   name: 'lease-exclusive',
   about: 'While a leader holds a read lease, no other server is the leader of a later term.',
   source: 'Ongaro, thesis 2014, section 6.4.1',
-  whyUnfailable: ({ reads }, verbs) =>
-    reads === 'lease' || verbs.includes('deploy') ? null : "no server holds a lease. Set 'reads: lease'",
+  whyUnfailable: "no server used a lease. Set 'reads: lease', and let clients read",
   create: (context) => new LeaseExclusive(context),
 };

@@ -124,11 +124,6 @@ class LogMatching implements Listener {
     for (const branch of this.branches) branch.forgetBefore(first);
   }
 
-  /** Discards the recorded entries, so that the memory is available for computing metrics after a long run. */
-  onEnd(): void {
-    for (const branch of this.branches) branch.forgetBefore(this.longest + 1);
-  }
-
   /** A crash loses unsynced writes, including truncations, so the log is reloaded from disk. */
   onCrash(node: NodeId): void {
     if (this.logs[node] === undefined) return;
@@ -140,6 +135,7 @@ class LogMatching implements Listener {
   private extend(node: NodeId, index: number, entry: Entry): void {
     const log = this.logs[node]!;
     log.length = index;
+    if (index <= this.longest) this.context.compared?.();
     const next = log.branch.at(index);
     if (next === undefined || !isSame(next, entry)) this.extendOffBranch(node, index, entry);
   }
@@ -228,5 +224,6 @@ export const logMatching: PropertyDefinition = {
   about: 'If two logs contain an entry with the same index and term, they are identical up to that entry.',
   source: 'Ongaro & Ousterhout 2014, Figure 3 and section 5.3',
   subject: { callback: 'onAppend', whyIdle: 'no server appended an entry' },
+  whyUnfailable: 'no two logs had an entry at the same index',
   create: (context) => new LogMatching(context),
 };

@@ -38,6 +38,7 @@ class OneChangeAtATime implements Listener {
     if (world.roleOf(node) !== 'leader' || world.epochOf(node) !== term) return;
     // If a fault has crashed the node earlier in this handler, its commit was not reported and this entry is discarded.
     if (world.heldFor(node) === Number.POSITIVE_INFINITY) return;
+    this.context.compared?.();
     const before = this.committed.configurationsOf(term).at(-2)!;
     const wrong = this.wrongWith(node, term, before, members, learners);
     if (wrong === null) return;
@@ -81,15 +82,13 @@ class OneChangeAtATime implements Listener {
   }
 }
 
-export function whyNoChanges(_options: unknown, verbs: readonly string[]): string | null {
-  return verbs.includes('reconfigure') ? null : "the membership never changes. Add a 'reconfigure' fault";
-}
+export const NO_CHANGES = "the membership never changed. Add or remove a server with a 'reconfigure' fault";
 
 export const oneChangeAtATime: PropertyDefinition = {
   name: 'one-change-at-a-time',
   about:
     'A leader adds or removes one server at a time, and only after the previous change and an entry from its own term have committed.',
   source: 'Ongaro, thesis 2014, section 4.1 and Figure 4.1; Ongaro, raft-dev, 2015',
-  whyUnfailable: whyNoChanges,
+  whyUnfailable: NO_CHANGES,
   create: (context) => new OneChangeAtATime(context),
 };

@@ -53,6 +53,7 @@ class VoteDurability implements Listener {
     const { term } = message;
     // Pre-votes refer to a future term and make no promise, so they need no durable state.
     if (term === undefined || type === 'PreVote' || type === 'PreVoteReply') return;
+    this.context.compared?.();
     const { durable, value } = this.disks.of(from).currentTerm;
     if (durable < this.highestSentTerm[from]!) this.reportLostTerm(from, durable);
     if (term > this.highestSentTerm[from]!) {
@@ -118,5 +119,6 @@ export const voteDurability: PropertyDefinition = {
     'A server persists its term and vote before sending any message that depends on them, and votes at most once per term, even across restarts.',
   source:
     'Ongaro & Ousterhout 2014, Figure 2 ("updated on stable storage before responding to RPCs"); thesis, section 3.8',
+  whyUnfailable: 'no server sent a term or a vote to another server',
   create: (context) => new VoteDurability(context),
 };

@@ -26,7 +26,11 @@ class Agreement implements ChoiceWatcher, Hears<'paxos:learn', Learns> {
   }
 
   valueChosen(vote: CastVote, first: CastVote): void {
-    if (isSameValue(vote.value, first.value)) return;
+    if (isSameValue(vote.value, first.value)) this.compareLearnedWithChosen(vote.slot);
+    else this.reportTwoChosen(vote, first);
+  }
+
+  private reportTwoChosen(vote: CastVote, first: CastVote): void {
     const { world } = this.context;
     // The evidence includes the proposer of the later ballot, which should have learned of the other value in phase 1.
     const later = compareBallots(vote.ballot, first.ballot) > 0 ? vote.ballot : first.ballot;
@@ -49,8 +53,12 @@ class Agreement implements ChoiceWatcher, Hears<'paxos:learn', Learns> {
   onPaxosLearn(node: NodeId, { slot, value }: Learns): void {
     const { world } = this.context;
     const first = this.learned.get(slot);
-    if (first === undefined) this.learned.set(slot, { node, value, atUs: world.now() });
-    if (first === undefined || isSameValue(first.value, value)) return;
+    if (first === undefined) {
+      this.learned.set(slot, { node, value, atUs: world.now() });
+      this.compareLearnedWithChosen(slot);
+      return;
+    }
+    if (isSameValue(first.value, value)) return;
     reportViolation(
       this.context,
       [first.node, node],
@@ -62,6 +70,28 @@ class Agreement implements ChoiceWatcher, Hears<'paxos:learn', Learns> {
       },
       world.now(),
       () => [first, { node, atUs: world.now() }],
+      slot,
+    );
+  }
+
+  /** Compares the first value that was learned with the first that was chosen. Either may come first. */
+  private compareLearnedWithChosen(slot: number): void {
+    const learned = this.learned.get(slot);
+    const chosen = this.votes.chosenIn(slot);
+    if (learned === undefined || chosen === undefined || isSameValue(learned.value, chosen.value)) return;
+    const { world } = this.context;
+    reportViolation(
+      this.context,
+      [learned.node, chosen.acceptor],
+      {
+        text:
+          `${world.nameOf(learned.node)} learned ${nameOfValue(learned.value)} in instance ${slot}, but a quorum voted for ` +
+          `${nameOfValue(chosen.value)} in ${ballotName(world, chosen.ballot)}.`,
+        indexes: [slot],
+        ballots: [chosen.ballot],
+      },
+      world.now(),
+      () => [...this.quorumOf(chosen).map(momentOf), learned],
       slot,
     );
   }

@@ -42,7 +42,9 @@ class LearnOnlyChosen implements Hears<'paxos:learn', Learns> {
 
   private isChosen(slot: number, value: Value): boolean {
     const chosen = this.votes.chosenIn(slot);
-    return chosen !== undefined && isSameValue(chosen.value, value);
+    if (chosen === undefined) return false;
+    // If a quorum has chosen a second value, that violates agreement, but the learner is not at fault.
+    return isSameValue(chosen.value, value) || this.votes.mostVotesFor(slot, value) >= this.votes.quorum;
   }
 }
 

@@ -37,5 +37,6 @@ export const acknowledgedSurvives: PropertyDefinition = {
   name: 'acknowledged-survives',
   about: 'At the end of the run, the most recent primary has every acknowledged update.',
   source: 'Budhiraja, Marzullo, Schneider & Toueg 1993, Pb4',
+  whyUnfailable: 'no update was acknowledged',
   create: (context) => new AcknowledgedSurvives(context),
 };

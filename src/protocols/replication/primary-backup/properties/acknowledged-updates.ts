@@ -39,6 +39,7 @@ export abstract class AcknowledgedUpdates implements Listener {
 
   /** Returns the number of acknowledged updates that are missing from a replica's log, and the first such update. */
   protected missingOn(node: NodeId): { readonly first: Command; readonly count: number } | null {
+    if (this.acknowledged.length > 0) this.context.compared?.();
     const log = this.context.world.diskOf(node).log<Entry>('log');
     const held = new Map<number, boolean[]>();
     for (let index = log.firstIndex; index <= log.length; index += 1) {

@@ -36,5 +36,6 @@ export const promoteOnlyCurrent: PropertyDefinition = {
   name: 'promote-only-current',
   about: 'A replica that becomes primary of the latest view has every acknowledged update.',
   source: 'Budhiraja, Marzullo, Schneider & Toueg 1993, section 4',
+  whyUnfailable: 'no replica became primary after an update had been acknowledged',
   create: (context) => new PromoteOnlyCurrent(context),
 };
