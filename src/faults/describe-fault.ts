@@ -29,6 +29,27 @@ export function describeFault(entry: DescribedEntry): string {
   return noun;
 }
 
+/** Names what a fault waits for if it is due and has no target, such as `a leader`. */
+export function describeAwaited({ subject }: DescribedEntry, leaderRole?: string | null): string {
+  const roles = targetsOf(subject).flatMap(rolesIn);
+  // A membership change is sent to the leader.
+  if (subject.kind === 'membership' && leaderRole != null) roles.unshift(leaderRole);
+  return [...new Set(roles)].map((role) => `${/^[aeiou]/.test(role) ? 'an' : 'a'} ${role}`).join(' or ') || 'a target';
+}
+
+function targetsOf(subject: DescribedEntry['subject']): readonly Target[] {
+  if (subject.kind === 'link') return [subject.from, subject.to];
+  if (subject.kind === 'groups') return subject.groups.kind === 'groups' ? subject.groups.groups.flat() : [];
+  return 'target' in subject && subject.target !== undefined ? [subject.target] : [];
+}
+
+function rolesIn(target: Target): readonly string[] {
+  if (target.kind === 'role') return [target.role];
+  if (target.kind === 'list') return target.targets.flatMap(rolesIn);
+  if (target.kind === 'region-of') return rolesIn(target.of);
+  return (target.kind === 'any' || target.kind === 'all') && target.of !== null ? [target.of] : [];
+}
+
 function describeGroups(groups: Groups): string {
   if (groups.kind === 'groups') {
     return groups.groups.map(describeGroup).join(' | ');

@@ -34,6 +34,19 @@ export function statisticParts(
 ): FigureParts {
   const { unit, lowerLimits } = statistics;
   const value = statistics[which];
-  if (value !== Number.POSITIVE_INFINITY) return figureParts(value, unit, bounds);
-  return lowerLimitParts(lowerLimits?.[which] ?? 0, unit, bounds, prefix);
+  const limit = lowerLimits?.[which] ?? 0;
+  const isKnown = value !== Number.POSITIVE_INFINITY && (value === limit || !wouldDecrease(statistics));
+  return isKnown ? figureParts(value, unit, bounds) : lowerLimitParts(limit, unit, bounds, prefix);
+}
+
+const PERCENTILES = ['p50', 'p90', 'p99', 'max'] as const;
+
+/**
+ * A percentile ranks the unfinished samples last, but its lower limit ranks them by their observed parts. If a row that
+ * mixed the two would decrease, it shows only lower limits.
+ */
+function wouldDecrease({ lowerLimits, ...statistics }: Statistics): boolean {
+  const firstOpen = PERCENTILES.findIndex((which) => statistics[which] === Number.POSITIVE_INFINITY);
+  if (lowerLimits === undefined || firstOpen < 1) return false;
+  return statistics[PERCENTILES[firstOpen - 1]!]! > lowerLimits[PERCENTILES[firstOpen]!];
 }

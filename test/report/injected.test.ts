@@ -37,7 +37,7 @@ describe('the list of injected faults', () => {
 
   it('shows how long a fault waited for its target role', () => {
     const text = report('faults: [{ at: 10ms, crash: leader, for: 200ms }]\n', 3, true);
-    expect(text).toMatch(/^waited +faults\[0\] \(crash of the leader\) in 3 of 3 seeds, up to \d+ ms$/m);
+    expect(text).toMatch(/^waited +faults\[0\] \(crash of the leader\) for a leader in 3 of 3 seeds, up to \d+ ms$/m);
     expect(report('faults: [{ at: 2s, crash: n1, for: 200ms }]\n', 1, true)).not.toContain('waited');
   });
 });

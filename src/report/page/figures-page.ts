@@ -87,11 +87,11 @@ export function allMetricsTable(result: ScenarioResult): FigureTable {
   );
 }
 
-function recoveryTable({ group: { title, episodes }, rows, notes }: RecoveryGroup): FigureTable {
+function recoveryTable({ group: { title, episodes }, companions, rows, notes }: RecoveryGroup): FigureTable {
   const formatted = rows.map((row): Row => ({ ...row, format: (column) => joined(row.format(column)) }));
   const hasOwnCounts = rows.some(({ statistics }) => statistics.count !== episodes);
   return {
-    title: `After ${title}`,
+    title: `After ${companions.earlier}${title}${companions.others}`,
     scope: episodes === 0 ? '' : plural(episodes, 'fault'),
     ...cellsOf(formatted, hasOwnCounts),
     notes: [...censoredSentences(rows), ...notes],

@@ -1,5 +1,6 @@
 // Sentences that say what the figures of a sweep mean.
 
+import { faultOf } from '../../faults/traits.js';
 import { AVAILABLE_TIME } from '../../metrics/availability/availability.js';
 import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
 import { SPLIT_BRAIN_TIME } from '../../metrics/leadership/split-brain.js';
@@ -24,8 +25,8 @@ export function exceedsTolerance({ evidence }: ScenarioResult): boolean {
  * Beside a pass, a short stall needs no explanation.
  */
 function isOutageNotable({ evidence, scenario, expectations }: ScenarioResult): boolean {
-  const longest = evidence.outages.get(null);
-  const isLong = (longest?.outage.lengthUs ?? 0) > scenario.expect.outageThresholdUs;
+  const longest = evidence.explanations.longestOutage;
+  const isLong = (longest?.lengthUs ?? 0) > scenario.expect.outageThresholdUs;
   const missed = expectations.filter(({ verdict }) => verdict === 'fail');
   if (missed.length === 0) return isLong;
   const downtimes = evidence.metrics.filter(({ afterFault, outages }) => afterFault ?? outages);
@@ -99,7 +100,7 @@ export function causeLines(result: ScenarioResult, columns: number): readonly st
   if (obstacle === undefined || (firstFailure === null && !isOutageNotable(result))) return [];
   // The answer of a search is its value, so the outages at that value are a detail.
   if (result.threshold !== undefined && result.verdict === 'pass') return [];
-  const seed = result.seeds.run === 1 ? '' : ` (seed ${result.evidence.outages.get(null)?.seed})`;
+  const seed = result.seeds.run === 1 ? '' : ` (seed ${explanations.longestOutage?.seed})`;
   const label = firstFailure === null ? `Cause of the longest outage${seed}` : 'Cause';
   const beyond = exceedsTolerance(result)
     ? ` This is more than ${result.scenario.protocol.name} tolerates. ${howToAccept(result)}`
@@ -118,18 +119,27 @@ export function splitBrainInWords({ metrics, expectations, scenario }: ScenarioR
   return `${SPLIT_BRAIN_TIME} up to ${metricFigure({ scenario, metrics }, SPLIT_BRAIN_TIME, longest)}: two nodes each believed that they were the ${scenario.protocol.leaderRole}${harm}`;
 }
 
-export function suspicionsInWords({ evidence, metrics, seeds, expectations, scenario }: ScenarioResult): string | null {
+/** Explains mistakes that all concern paused nodes. */
+export function pausedSuspectsInWords({ evidence, metrics, scenario }: ScenarioResult): string | null {
+  const arePaused = evidence.explanations.falseSuspicions.seeds === 0 && Boolean(metrics[MISTAKES]?.max);
+  return scenario.protocol.isDetector && arePaused
+    ? 'no running node was suspected. Suspecting a paused node counts both as a detection and as a mistake'
+    : null;
+}
+
+export function suspicionsInWords(result: ScenarioResult): string | null {
+  const { evidence, metrics, seeds, expectations, scenario } = result;
   if (metrics[MISTAKES]?.max === 0) return 'none: no node was wrongly suspected';
   const { named, hasMore, seeds: count } = evidence.explanations.falseSuspicions;
-  if (count === 0 && scenario.protocol.isDetector && metrics[MISTAKES]?.max)
-    return 'no running node was suspected. Suspecting a paused node counts both as a detection and as a mistake';
-  if (count === 0) return null;
+  if (count === 0) return pausedSuspectsInWords(result);
   const pairs = [...named].sort().join(', ') + (hasMore ? ', and others' : '');
   // Without message loss, a lasting suspicion of a running node violates the default checks unless the link is cut.
   const liveness = expectations.filter(({ kind }) => kind === 'eventually');
   const hasPassed = liveness.some(({ verdict }) => verdict === 'pass') && evidence.firstFailure === null;
-  const mayBeCut = evidence.fired.size > 0 && scenario.network.loss === 0;
-  const isExcused = hasPassed && mayBeCut && Boolean(metrics[MISTAKE_DURATION]?.censored);
+  const isCut = scenario.faults.some(
+    (entry) => entry.lasts === 'forever' && faultOf(entry).cutsLinks && evidence.fired.has(entry.path),
+  );
+  const isExcused = hasPassed && isCut && scenario.network.loss === 0 && Boolean(metrics[MISTAKE_DURATION]?.censored);
   const excuse = isExcused ? '. Not all suspicions ended, but the accuracy check exempts nodes whose link is cut' : '';
   return `a running node was suspected in ${count} of ${plural(seeds.run, 'seed')}: ${pairs}${excuse}`;
 }

@@ -3,7 +3,7 @@ import { GOODPUT } from '../../metrics/availability/goodput-recovery.js';
 import { CLIENT_OUTAGE } from '../../metrics/availability/outage-metrics.js';
 import { DETECTION_TIME } from '../../metrics/leadership/detection.js';
 import type { Metric } from '../../metrics/metric.js';
-import { DECISION_TIME } from '../../metrics/protocol/ballots.js';
+import { DECISION_TIME, QUORUM_TO_DECISION } from '../../metrics/protocol/ballots.js';
 import { MESSAGES_PER_OPERATION } from '../../metrics/protocol/cost.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import type { MetricExpectation } from '../../scenario/scenario.js';
@@ -42,10 +42,11 @@ export function mainFiguresOf(results: readonly ScenarioResult[]): readonly Figu
   // Unless some client waited while others were served, that figure only repeats the longest outage.
   const hasClientOutage = results.some(({ evidence }) => [...evidence.outages.keys()].some((key) => key !== null));
   if (!hasClientOutage) found.delete(CLIENT_OUTAGE);
-  for (const { name, supersededBy } of found.values()) {
-    const isRepetition =
-      supersededBy !== undefined && results.every(({ metrics }) => metrics[name]?.mean === metrics[supersededBy]?.mean);
-    if (isRepetition) found.delete(supersededBy);
+  for (const { name, supersededBy, mainFigure } of [...found.values()]) {
+    const successor = found.get(supersededBy ?? '');
+    if (successor === undefined) continue;
+    found.delete(name);
+    found.set(successor.name, { ...(mainFigure && { mainFigure }), ...successor });
   }
   const hasTransactions = results.some(({ scenario }) => scenario.protocol.transactions !== undefined);
   for (const name of hasTransactions ? MISLEADING_FOR_TRANSACTIONS : [GOODPUT]) found.delete(name);
@@ -60,7 +61,7 @@ function statisticsOf(
   results: readonly ScenarioResult[],
 ): readonly Figure['statistic'][] {
   const { statistic } = mainFigure ?? UNRANKED;
-  const isWait = afterFault !== undefined || name === DECISION_TIME;
+  const isWait = afterFault !== undefined || name === DECISION_TIME || name === QUORUM_TO_DECISION;
   const hidesHarm = results.some((result) => hasLongTail(result, name) && (isWait || result.metrics[name]!.p50 === 0));
   return statistic === 'p50' && hidesHarm ? [statistic, 'max'] : [statistic];
 }

@@ -1,4 +1,5 @@
-import type { Episode } from '../../faults/episode.js';
+import { describeAwaited } from '../../faults/describe-fault.js';
+import type { Injector } from '../../faults/injector.js';
 import { DECISION_TIME, QUORUM_TO_DECISION } from '../../metrics/protocol/ballots.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Simulation } from '../../sim/simulation.js';
@@ -13,7 +14,7 @@ export function examinedIn(
   scenario: Scenario,
   simulation: Simulation,
   { judge, history, decision, definition, listeners, liveness }: Observers,
-  episodes: readonly Episode[],
+  { episodes, delayed }: Pick<Injector, 'episodes' | 'delayed'>,
 ): Pick<RunResult, 'examined' | 'invoked' | 'succeeded' | 'impliedOutcomes'> & { readonly idle: readonly SeedFact[] } {
   const { invoked, succeeded } = history.countByType();
   const events = new Map(simulation.eventCounts());
@@ -52,6 +53,11 @@ export function examinedIn(
     idle.push(idleFact('metric', DECISION_TIME, 'every fault started after the decision'));
   for (const entry of scenario.faults.filter((each) => decision.precedes(each)))
     idle.push(idleFact('fault', ballotsUnder(entry), 'started only after the nodes had learned the decision'));
+  for (const entry of delayed) {
+    if (episodes.some((episode) => episode.entry === entry)) continue;
+    const why = `it waited for ${describeAwaited(entry, scenario.protocol.leaderRole)} that never appeared`;
+    idle.push(idleFact('fault', targetOf(entry.path), why));
+  }
   const impliedOutcomes = liveness.outcomes.slice(scenario.expect.eventually.length);
   const hasImplied = impliedOutcomes.some((outcomes) => outcomes.length > 0);
   return { examined, invoked, succeeded, idle, ...(hasImplied && { impliedOutcomes }) };
@@ -88,6 +94,11 @@ export function reportingRoles({ nodes, clients: { from } }: Scenario): readonly
 /** The name under which a run lists a reporting role as idle. */
 export function operationsOf(role: string): string {
   return `operations of ${role}`;
+}
+
+/** The name under which a run lists a fault that was due, but never found its target, as idle. */
+export function targetOf(path: string): string {
+  return `target of ${path}`;
 }
 
 export function total(counts: Counts = {}): number {

@@ -6,7 +6,7 @@ import { SeedSizes } from '../../metrics/statistics/percentile-interval.js';
 import { SampleCounts } from '../../metrics/statistics/sample-counts.js';
 import type { MetricExpectation } from '../../scenario/scenario.js';
 import { judged } from '../checks/expectations.js';
-import type { RunResult } from '../run-result.js';
+import type { FaultEpisode, RunResult } from '../run-result.js';
 
 /**
  * The ways in which a sample can miss a bound, from the mildest. They follow the figure that a report prints, so that the
@@ -23,6 +23,8 @@ interface Miss {
 /** Records how the samples of one expectation are spread over the seeds, and which seed lies furthest outside its bounds. */
 export class BoundWatch {
   seedsOutside = 0;
+  /** @internal By fault entry, the length of the longest fault that ended undetected in less time than the bound allows. */
+  readonly briefMisses = new Map<string, number>();
   private readonly worstBy = new Map<string, Miss & { readonly seed: number; readonly sample: Sample }>();
   private readonly firstBy = new Map<string, number>();
   private readonly sizesBy = new Map<string, SeedSizes>();
@@ -41,7 +43,7 @@ export class BoundWatch {
   }
 
   /** Returns whether the run is surely outside the bounds. See `appliesToSamples` for what is compared. */
-  add({ seed, metrics, latencyRange, operations }: RunResult): boolean {
+  add({ seed, faults, metrics, latencyRange, operations }: RunResult): boolean {
     let isOutside = false;
     for (const name of this.names) {
       // A stored run has no list of latencies, but each successful operation has contributed one.
@@ -58,6 +60,8 @@ export class BoundWatch {
         if (appliesToSamples(this.expectation)) isOutside ||= miss !== null && !isOpen;
         else surely.add(isOpen ? Math.max(observedUs, (this.expectation.atLeast ?? 0) * 1000) : value);
         if (miss !== null) this.addMiss(name, miss, seed, sample);
+        if (this.mayNeverEnd && value === null && observedUs === undefined)
+          this.addUndetected(faults.find(({ id }) => id === sample.fault));
       }
       isOutside ||= surely.count > 0 && !judged(this.expectation, surely, this.unit).isMet;
     }
@@ -74,6 +78,13 @@ export class BoundWatch {
     // If samples miss both limits of a bound on every sample, the report prints the highest.
     const yields = expectation.stat === null && !isOutside({ ...expectation, atLeast: null }, unit, value);
     return { kind: yields ? MISSES.tooLow : MISSES.known, size: excessOf(expectation, unit, known) };
+  }
+
+  private addUndetected(fault: FaultEpisode | undefined): void {
+    if (fault?.endUs == null) return;
+    const lengthUs = fault.endUs - fault.startUs;
+    if (lengthUs / 1000 >= (this.expectation.atMost ?? 0)) return;
+    this.briefMisses.set(fault.entry, Math.max(lengthUs, this.briefMisses.get(fault.entry) ?? 0));
   }
 
   private addMiss(name: string, miss: Miss, seed: number, sample: Sample): void {

@@ -10,6 +10,7 @@ import { pause } from '../../faults/verbs/pause.js';
 import { DECISION_TIME } from '../../metrics/protocol/ballots.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { ballotsUnder } from '../checks/decision-watch.js';
+import { targetOf } from '../checks/examined.js';
 import { extraLoadOf } from '../extra-load.js';
 import type { Fact } from '../verdict/facts.js';
 import { isControl, type Swept } from './control-variants.js';
@@ -18,6 +19,7 @@ import { type Fired, hadEffect, idleNemesis } from './idle-nemesis.js';
 import { seedCount } from './wording.js';
 
 const REMEDY = 'Change its time or target, or remove it';
+const WAIT_REMEDY = 'To test the fault, start it while there is one';
 
 interface Firings {
   readonly fired: Fired;
@@ -39,8 +41,10 @@ export function idleFaults(scenario: Scenario, firings: Firings): readonly Fact[
   const silent = neverFired.map((path): Fact => {
     const entry = [...faults, ...(nemesis?.entries ?? [])].find((each) => each.path === path);
     const fault = entry === undefined ? path : `${path} (${describeFault(entry)})`;
-    const remedy = entry?.verb === flood.verb ? floodRemedy(scenario) : REMEDY;
-    return { kind: 'idle-fault', code: 'never-fired', message: `never fired: ${fault}, in ${where}`, remedy };
+    const wait = entry?.verb === flood.verb ? null : examined?.whyIdle(targetOf(path), 'fault');
+    const message = `never fired: ${fault}, in ${where}${wait ? `: ${wait}` : ''}`;
+    const remedy = entry?.verb === flood.verb ? floodRemedy(scenario) : wait ? WAIT_REMEDY : REMEDY;
+    return { kind: 'idle-fault', code: 'never-fired', message, remedy };
   });
   const afterDecision =
     seeds.failed > 0 ? [] : faults.filter((entry) => examined?.whyIdle(ballotsUnder(entry), 'fault'));
@@ -82,7 +86,10 @@ function missedDecision(late: readonly FaultEntry[], scenario: Scenario, firings
   const start = repeats ? 'at: 0s' : `when: { deliver: ${scenario.protocol.ballots?.messages[0]} }`;
   const remedy = `To measure a recovery, replace 'at' with '${start}'`;
   const idle = late.filter((entry) => isIneffective(entry, fired));
-  if (idle.some((entry) => !isControl(scenario, entry, swept))) return [{ kind: 'idle-fault', message, remedy }];
+  if (idle.some((entry) => !isControl(scenario, entry, swept))) {
+    const which = idle.length === late.length ? '' : `${idle.map(({ path }) => path).join(', ')} `;
+    return [{ kind: 'idle-fault', message: `${message}, and ${which}had no effect`, remedy }];
+  }
   // A restart still tests whether the node remembers its votes.
   const areRestarts = late.every(
     (entry) => stopsNodes(entry) && entry.verb !== pause.verb && entry.lasts !== 'forever',

@@ -151,7 +151,7 @@ describe('a liveness property', () => {
   const forever = { withinUs: Infinity };
   const afterCrash = { after: { kind: 'fault', verb: 'crash' }, withinUs: 9_000_000 };
   const declared = { expect: { mayStop: {} } };
-  const firing = (...verbs: string[]) => ({ faults: verbs.map((verb) => ({ entry: verb, verb })) });
+  const firing = (...verbs: string[]) => ({ faults: verbs.map((verb) => ({ entry: verb, verb, nodes: [] })) });
   const IDLE = 'inconclusive: nothing to check:';
 
   it.each<[string, object, object, Setting?]>([

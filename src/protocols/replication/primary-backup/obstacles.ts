@@ -47,9 +47,10 @@ function noSuccessor(marks: readonly AppointerMark[]): string | null {
 /** The primary could work, but has not yet given up on a backup. */
 function awaitedBackup(cluster: BlockedCluster): string | null {
   const { leader, protocol } = cluster;
-  if (leader === undefined) return null;
+  // An asynchronous primary waits for no backup.
+  if (leader === undefined || cluster.options.mode === 'asynchronous') return null;
   const role = protocol.leaderRole;
-  const trusted = cluster.replicas.filter((node) => !cluster.isSuspected(node));
+  const trusted = cluster.replicas.filter((node) => node !== leader && !cluster.isSuspected(node));
   const backup = trusted.find((node) => cluster.troubleOf(node) !== null);
   if (backup !== undefined)
     return `${cluster.nameOf(backup)} ${cluster.troubleOf(backup)}, and the ${role} waits for a backup until it is suspected`;
