@@ -25,7 +25,7 @@ export function exceedsTolerance({ evidence }: ScenarioResult): boolean {
  * Beside a pass, a short stall needs no explanation.
  */
 function isOutageNotable({ evidence, scenario, expectations }: ScenarioResult): boolean {
-  const longest = evidence.explanations.longestOutage;
+  const longest = evidence.longestOutage;
   const isLong = (longest?.lengthUs ?? 0) > scenario.expect.outageThresholdUs;
   const missed = expectations.filter(({ verdict }) => verdict === 'fail');
   if (missed.length === 0) return isLong;
@@ -100,7 +100,7 @@ export function causeLines(result: ScenarioResult, columns: number): readonly st
   if (obstacle === undefined || (firstFailure === null && !isOutageNotable(result))) return [];
   // The answer of a search is its value, so the outages at that value are a detail.
   if (result.threshold !== undefined && result.verdict === 'pass') return [];
-  const seed = result.seeds.run === 1 ? '' : ` (seed ${explanations.longestOutage?.seed})`;
+  const seed = result.seeds.run === 1 ? '' : ` (seed ${result.evidence.longestOutage?.seed})`;
   const label = firstFailure === null ? `Cause of the longest outage${seed}` : 'Cause';
   const beyond = exceedsTolerance(result)
     ? ` This is more than ${result.scenario.protocol.name} tolerates. ${howToAccept(result)}`

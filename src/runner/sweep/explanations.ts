@@ -1,13 +1,10 @@
-import { lengthOf } from '../../metrics/timeline/periods.js';
-import { longestOutageOf, NAMED_SUSPICIONS } from '../recording/explanation.js';
+import { NAMED_SUSPICIONS } from '../recording/explanation.js';
 import type { RunExplanation, RunResult } from '../run-result.js';
 
 /** Keeps the explanations of the few seeds that a report describes. */
 export class Explanations {
   ofFirstFailure: RunExplanation | undefined;
   ofLongestOutage: RunExplanation | undefined;
-  /** @internal The outage that `ofLongestOutage` explains. */
-  longestOutage: { readonly seed: number; readonly lengthUs: number } | undefined;
   /** The names of the bounds that the seed with the longest outage misses. */
   missedWithLongestOutage: readonly string[] = [];
   /** The latest of the runs' `lateDecisionUs`, or 0. */
@@ -15,15 +12,13 @@ export class Explanations {
   /** Some of the false suspicions in words, and whether there were others. */
   readonly falseSuspicions = { named: new Set<string>(), hasMore: false, seeds: 0 };
 
-  add(run: RunResult, is: { readonly firstFailure: boolean; readonly outsideBounds?: readonly string[] }): void {
-    const { seed, explanation } = run;
+  add(
+    { explanation }: RunResult,
+    is: { readonly firstFailure: boolean; readonly longestOutage: boolean; readonly outsideBounds?: readonly string[] },
+  ): void {
     if (is.firstFailure) this.ofFirstFailure = explanation;
-    const outage = longestOutageOf(run);
-    if (outage !== undefined && lengthOf(outage) > (this.longestOutage?.lengthUs ?? -1)) {
-      this.longestOutage = { seed, lengthUs: lengthOf(outage) };
-      this.ofLongestOutage = explanation;
-      this.missedWithLongestOutage = is.outsideBounds ?? [];
-    }
+    if (is.longestOutage) this.ofLongestOutage = explanation;
+    if (is.longestOutage) this.missedWithLongestOutage = is.outsideBounds ?? [];
     this.lateDecisionUs = Math.max(this.lateDecisionUs, explanation?.lateDecisionUs ?? 0);
     if (explanation?.falseSuspicions === undefined) return;
     const totals = this.falseSuspicions;
