@@ -2,6 +2,7 @@ import { isUtf8 } from 'node:buffer';
 import { readFileSync } from 'node:fs';
 import { TextDecoder } from 'node:util';
 import { UsageError } from '../options/usage-error.js';
+import { PROGRAM } from '../text/commands.js';
 import { noSuchFile } from './files.js';
 
 const NOTHING = Buffer.alloc(0);
@@ -42,7 +43,7 @@ export function readText(file: string, hintIfMissing = hintFor(file)): string {
 }
 
 function hintFor(missing: string): string | undefined {
-  return /\.json$/i.test(missing) ? 'To create a report, run: splitbrain run --reporter json=FILE' : undefined;
+  return /\.json$/i.test(missing) ? `To create a report, run: ${PROGRAM} run --reporter json=FILE` : undefined;
 }
 
 /** Decodes a stream of bytes incrementally. Its methods throw `EncodingProblem` on invalid input. */

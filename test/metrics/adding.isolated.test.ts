@@ -83,7 +83,7 @@ describe('a protocol-specific metric', () => {
         registry: defaultRegistry(protocol),
       }).problems.map(({ message, suggestion }) => [message, suggestion]);
     expect(bound('raft', 'alarms')).toEqual([
-      ["unknown metric 'alarms'", 'See: splitbrain list metrics --protocol raft'],
+      ["unknown metric 'alarms'", 'See: npx splitbrain list metrics --protocol raft'],
     ]);
     expect(bound('./clock.js', 'timeouts')).toEqual([["unknown metric 'timeouts'", "Did you mean 'alarms'?"]]);
   });

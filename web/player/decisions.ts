@@ -31,7 +31,9 @@ export function decisionsOf(
  */
 export function withLastDetails({ chapters }: Animation, told: readonly Chapter[]): readonly Chapter[] {
   const lastRow = told.at(-1)?.row ?? 0;
-  return [...told, ...chapters.filter(({ row, tone }) => row > lastRow && tone !== 'accent')];
+  const details = chapters.filter(({ row, tone }) => row > lastRow && tone !== 'accent');
+  // A decision and the message that announces it can have the same sentence.
+  return [...told, ...details.filter(({ text }, at) => text !== details[at - 1]?.text)];
 }
 
 /** A value that changes more often than this after the last decision follows the workload, and never settles. */

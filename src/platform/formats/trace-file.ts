@@ -5,8 +5,9 @@ import { UsageError } from '../../options/usage-error.js';
 import { byName } from '../../report/faults-in-words.js';
 import type { TraceSetting } from '../../report/traces/trace-setting.js';
 import type { TraceRow } from '../../runner/result.js';
+import { PROGRAM } from '../../text/commands.js';
 
-const HOW_TO_WRITE = 'Write a trace with: splitbrain run SCENARIO --seed N --trace FILE.ndjson';
+const HOW_TO_WRITE = `Write a trace with: ${PROGRAM} run SCENARIO --seed N --trace FILE.ndjson`;
 
 /** Whether a file is a saved trace rather than a scenario or an artifact. `--trace` accepts any file name. */
 export function isTraceFile(file: string): boolean {

@@ -3,6 +3,7 @@ import { metricsOf } from '../../metrics/registry.js';
 import { estimatedPercentOf, isOnlyShown } from '../../metrics/statistics/bounds.js';
 import { PERCENTILE_PATTERN } from '../../metrics/statistics/statistics.js';
 import { expressedElsewhere, synonymOf } from '../../options/synonyms.js';
+import { PROGRAM } from '../../text/commands.js';
 import { displayName, keyFor } from '../../text/names.js';
 import { nearest } from '../../text/nearest.js';
 import { readQuantity } from '../fields/distribution-map.js';
@@ -166,7 +167,7 @@ function findMetric(
     const fixes = close === null ? [] : [renamedTo(keySpan, isWhole ? key : name, displayName(close))];
     const elsewhere = expressedElsewhere(name);
     const isBuiltIn = cast !== null && registry.protocols.some((each) => each.name === cast.protocol.name);
-    const list = `See: splitbrain list metrics${isBuiltIn ? ` --protocol ${cast.protocol.name}` : ''}`;
+    const list = `See: ${PROGRAM} list metrics${isBuiltIn ? ` --protocol ${cast.protocol.name}` : ''}`;
     problems.error(keySpan, `unknown metric '${shortened(key)}'`, {
       choices: listed(names.map(displayName)),
       fixes,

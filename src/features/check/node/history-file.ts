@@ -6,6 +6,7 @@ import { migrate, storedFormats } from '../../../compat/stored-format.js';
 import { hasRoom, tuneEngine } from '../../../environment/engine.js';
 import { EncodingProblem, TextReader } from '../../../environment/text-file.js';
 import { UsageError } from '../../../options/usage-error.js';
+import { PROGRAM } from '../../../text/commands.js';
 import { historyError } from '../options.js';
 
 /**
@@ -78,7 +79,7 @@ function startsWith(magic: string): (start: string) => boolean {
 }
 
 function unpackedBy(command: string): (file: string) => string {
-  return (file) => `Read it with: ${command} ${file} | splitbrain check -`;
+  return (file) => `Read it with: ${command} ${file} | ${PROGRAM} check -`;
 }
 
 function fromJepsen(load: string): (file: string) => string {

@@ -3,6 +3,7 @@ import { basename, dirname } from 'node:path/posix';
 import { expand, forwardSlashes, noSuchFile } from '../../../environment/files.js';
 import { isPattern } from '../../../environment/glob.js';
 import { UsageError } from '../../../options/usage-error.js';
+import { PROGRAM } from '../../../text/commands.js';
 
 /** File extensions of histories, optionally gzipped. */
 const historyFile = /\.(edn|ndjson|jsonl|json|log|txt|jepsen|fressian)(\.gz)?$/i;
@@ -30,7 +31,7 @@ export function findHistories(paths: readonly string[]): readonly string[] {
 function historiesBehind(path: string): readonly string[] {
   if (path === '-') return [path];
   if (!isPattern(path) && !existsSync(path))
-    throw noSuchFile(path, 'To record a history, run: splitbrain run FILE --seed N --history out.ndjson');
+    throw noSuchFile(path, `To record a history, run: ${PROGRAM} run FILE --seed N --history out.ndjson`);
   const found = expand(forwardSlashes(path), historyFile);
   if (found instanceof UsageError) throw found;
   if (found.length === 1 && found[0] === forwardSlashes(path)) return found;

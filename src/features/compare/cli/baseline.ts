@@ -18,8 +18,7 @@ export interface BaselineFlags extends Pick<CompareOptions, 'tolerance' | 'denyW
   readonly baseline?: string;
   readonly keep?: string;
   /**
-   * True if the user has named or filtered scenarios. The project's baseline may then contain scenarios that did not
-   * run.
+   * True if the user has named or filtered a part of a project whose baseline may contain scenarios that did not run.
    */
   readonly isSelection?: boolean;
 }
