@@ -63,7 +63,7 @@ export class Folder {
   }
 
   /** Packing takes several seconds, so the tarball is kept until a packed file changes. */
-  private tarball(): Buffer {
+  tarball(): Buffer {
     const cache = join(root, '.builds', 'tarballs');
     const name = `${digestOf(root, packedPaths())}.tgz`;
     if (!existsSync(join(cache, name))) {
