@@ -47,8 +47,9 @@ export interface Cell extends Timing {
 /** In this cell, every property has something to examine, so the control must pass and the defect must fail. */
 const PLAINEST = { scale: 1, settleMs: 3000, ask: 'late', restartsEarly: false } as const;
 
-const CELLS_OF_MAIN_PROTOCOL = sized(8, Number.POSITIVE_INFINITY);
-const CELLS_OF_OTHER_PROTOCOL = sized(2, 20);
+/** A run with clients costs up to a hundred times as much as one without. */
+const CELLS_OF_MAIN_PROTOCOL = { withClients: sized(4, 60), withoutClients: sized(12, Number.POSITIVE_INFINITY) };
+const CELLS_OF_OTHER_PROTOCOL = { withClients: sized(1, 12), withoutClients: sized(3, 30) };
 
 /** Returns the plainest cell of a row, followed by all its cells or by a seeded sample. */
 export function cellsOf(subject: Subject, variant: Variant, seed: string): readonly Cell[] {
@@ -61,7 +62,8 @@ export function cellsOf(subject: Subject, variant: Variant, seed: string): reado
   );
   const random = seedrandom(seed);
   const shuffled = all.map((cell) => ({ cell, rank: random() })).sort((one, other) => one.rank - other.rank);
-  const count = isMain ? CELLS_OF_MAIN_PROTOCOL : CELLS_OF_OTHER_PROTOCOL;
+  const counts = isMain ? CELLS_OF_MAIN_PROTOCOL : CELLS_OF_OTHER_PROTOCOL;
+  const count = subject.rate === undefined ? counts.withoutClients : counts.withClients;
   return [{ ...PLAINEST, subject, variant }, ...shuffled.slice(0, count).map(({ cell }) => cell)];
 }
 

@@ -1,20 +1,25 @@
 // A defect wraps some handlers of a built-in node class, and lasts for ever.
 
+// biome-ignore lint/suspicious/noExplicitAny: a defect reaches into the classes, nodes and messages of any protocol.
+export type Untyped = any;
+
+type Replacement = (node: Untyped, handle: () => void, parameters: Untyped[]) => void;
+
 /** What a defect knows about its cell. */
 export interface Stage {
   /** Converts the milliseconds of the unscaled scenario to the microseconds of this cell. */
   microseconds(ms: number): number;
   /** Records that the defect has acted. A defect that never acts cannot be found. */
-  shows(node): void;
+  shows(node: Untyped): void;
 }
 
-export type Defect = (Base, stage: Stage) => unknown;
+export type Defect = (Base: Untyped, stage: Stage) => Untyped;
 
 /** Replaces the handlers that the class has. Each replacement receives a function that calls the original. */
-function replacing(Base, names: readonly string[], replacement) {
+function replacing(Base: Untyped, names: readonly string[], replacement: Replacement) {
   class Defective extends Base {}
   for (const name of names.filter((each) => each in Base.prototype)) {
-    Defective.prototype[name] = function (...parameters) {
+    Defective.prototype[name] = function (...parameters: Untyped[]) {
       replacement(this, () => Base.prototype[name].apply(this, parameters), parameters);
     };
   }
@@ -55,8 +60,15 @@ export function ignoresAborts(every: number): Defect {
 /** The second node errs in the lapses below. The third is always up, and the fourth crashes for good. */
 const [OBSERVER, LIVE_PEER, DEAD_PEER] = [1, 2, 3];
 
+interface Lapse {
+  applies(node: Untyped): boolean;
+  /** The observation that makes the error, and the one that takes it back. */
+  readonly wrong: object;
+  readonly right: object;
+}
+
 /** Errs at one of every `every` timeouts. It takes the error back at the next one, or at once if `every` is 1. */
-function lapses(timer: string, every: number, { applies, wrong, right }): Defect {
+function lapses(timer: string, every: number, { applies, wrong, right }: Lapse): Defect {
   return (Base, stage) =>
     replacing(Base, [timer], (node, handle) => {
       handle();

@@ -4,6 +4,7 @@ import { defaultRegistry, defineProtocol, loadScenarios, protocols, runSeed, Swe
 import { livenessOf } from '../../../src/checkers/liveness/registry.js';
 import type { Fields } from '../model/scenario.js';
 import { type Cell, expectOf, microsecondsIn, scenarioOf } from './cells.js';
+import type { Untyped } from './defects.js';
 
 export const LIVENESS_PROPERTIES = protocols.flatMap((protocol) => livenessOf(protocol).map(({ name }) => name));
 
@@ -24,7 +25,7 @@ export function judge(cell: Cell): Judgement {
   let shownUs = variant.defect === undefined ? 0 : Number.POSITIVE_INFINITY;
   const stage = {
     microseconds: (ms: number) => microsecondsIn(cell, ms),
-    shows(node) {
+    shows(node: Untyped) {
       shownUs = Math.min(shownUs, node.wallClock());
     },
   };
@@ -57,7 +58,7 @@ export function judge(cell: Cell): Judgement {
   };
 }
 
-function registryWith(protocol, derive) {
+function registryWith(protocol: Untyped, derive: (Base: Untyped) => Untyped) {
   const node =
     typeof protocol.node === 'function'
       ? derive(protocol.node)
@@ -65,12 +66,12 @@ function registryWith(protocol, derive) {
   return defaultRegistry(defineProtocol({ ...protocol, name: 'defective', node, bugs: [] }));
 }
 
-function durationsOf({ options }): Record<string, string> {
+function durationsOf({ options }: { readonly options: Readonly<Record<string, Untyped>> }): Record<string, string> {
   const durations = Object.entries(options).filter(([, { kind }]) => kind.startsWith('duration'));
   return Object.fromEntries(durations.map(([name, option]) => [name, option.default]));
 }
 
-function load(text: string, registry) {
+function load(text: string, registry: ReturnType<typeof defaultRegistry>) {
   const { scenarios, problems } = loadScenarios({ file: 'verdicts.yaml', text, registry });
   if (scenarios.length === 0) throw new Error(`${problems[0]!.message}, in ${text}`);
   return scenarios[0]!;

@@ -44,7 +44,7 @@ function detector(protocol: string, timer: string, further: Subject['defects'] =
     protocol,
     crash: 'n1',
     nodes: isDiagnosis ? 5 : 4,
-    controls: isDiagnosis ? {} : { 'rare, long delays': { hasTail: true } },
+    ...(!isDiagnosis && { controls: { 'rare, long delays': { hasTail: true } } }),
   };
   const accuracy = {
     'suspects a live node in every period': { defect: suspectsLiveNode(timer, 1) },

@@ -1,9 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { defaultRegistry, defineProtocol, loadScenarios, protocols, runSeed, Sweep } from '../../../src/api/index.js';
+import { ignores, type Untyped } from '../../laws/verdicts/defects.js';
 
-const builtIn = (name: string) => protocols.find((each) => each.name === name)!;
+const builtIn = (name: string): Untyped => protocols.find((each) => each.name === name)!;
 const derived = (name: string, changes: object) =>
   defineProtocol({ ...builtIn(name), name: 'own', bugs: [], ...changes });
+
+/** A built-in protocol whose nodes ignore some events from a time on. */
+function deafFrom(name: string, fromMs: number, handlers: readonly string[]) {
+  const stage = { microseconds: (ms: number) => ms * 1000, shows() {} };
+  return derived(name, { node: ignores(handlers, { fromMs })(builtIn(name).node, stage) });
+}
 
 function sweepOf(text: string, own?: ReturnType<typeof derived>) {
   const registry = own === undefined ? defaultRegistry() : defaultRegistry(own);
@@ -60,14 +67,7 @@ describe('an excuse for permanent faults', () => {
 });
 
 describe('a property that is listed only for an early window', () => {
-  const Raft = builtIn('raft').node;
-  const resigns = derived('raft', {
-    node: class extends Raft {
-      onElectionTimeout(...parameters) {
-        if (this.wallClock() < 1_000_000) super.onElectionTimeout(...parameters);
-      }
-    },
-  });
+  const resigns = deafFrom('raft', 1000, ['onElectionTimeout']);
   const scenario = (fault: string, more = '') =>
     `protocol: ./own.mjs\nnodes: 3\nclients: { count: 0 }\nrun: { for: 2s, settle: 1s }\nfaults: [{ at: 1500ms, ${fault} }]\n` +
     `expect: { eventually: [{ leader: one, within: 1s, after: start }]${more} }`;
@@ -91,7 +91,7 @@ describe('a property that is listed only for an early window', () => {
       source: 'none',
       create: () => ({
         begin() {},
-        end: ({ fromUs }) =>
+        end: ({ fromUs }: { fromUs: number }) =>
           fromUs === 0 ? { kind: 'met', tookUs: 0 } : { kind: 'late', nodes: [], message: 'too late.' },
       }),
     };
@@ -103,17 +103,7 @@ describe('a property that is listed only for an early window', () => {
 });
 
 describe('replicas that differ at the end of the run', () => {
-  const Replica = builtIn('multi-primary').node;
-  const goesDeaf = derived('multi-primary', {
-    node: class extends Replica {
-      onPush(...parameters) {
-        if (this.wallClock() < 1_500_000) super.onPush(...parameters);
-      }
-      onNews(...parameters) {
-        if (this.wallClock() < 1_500_000) super.onNews(...parameters);
-      }
-    },
-  });
+  const goesDeaf = deafFrom('multi-primary', 1500, ['onPush', 'onNews']);
 
   it('get a note instead of a failure if clients are still writing', () => {
     const text =
@@ -127,7 +117,7 @@ describe('replicas that differ at the end of the run', () => {
 
 describe('a detector that declares no timeout', () => {
   const { options } = builtIn('heartbeat');
-  const plain = Object.entries(options).map(([name, option]) => [name, { ...option, delaysRecovery: false }]);
+  const plain = Object.entries<object>(options).map(([name, option]) => [name, { ...option, delaysRecovery: false }]);
   const silent = derived('heartbeat', { options: Object.fromEntries(plain), recoversWithinUs: undefined });
   const scenario = (timeout: string) =>
     `protocol: { use: ./own.mjs, period: 30s, timeout: ${timeout} }\nnodes: 3\nrun: { for: 200s, settle: 0s }\n` +
