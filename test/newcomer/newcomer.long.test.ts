@@ -1,6 +1,7 @@
 // A valid file works with every command. To try other files, set NEWCOMER_SEED to any word.
 import { expect, it } from 'vitest';
 import { BaseScenario } from '../../src/features/hunt/generate/base-scenario.js';
+import { survives } from '../../src/features/hunt/generate/one-off-scenario.js';
 import { probe } from '../../src/features/hunt/generate/probe.js';
 import { SEEDS_PER_SCENARIO } from '../../src/features/hunt/generate/result.js';
 import { ScenarioGenerator } from '../../src/features/hunt/generate/scenario-generator.js';
@@ -10,6 +11,8 @@ import { parseChanges } from '../../src/platform/load/changes.js';
 import { selectScenarios } from '../../src/platform/load/select.js';
 import { reporters } from '../../src/report/reporters/registry.js';
 import { withoutPause } from '../../src/runner/turns.js';
+import { losesMessages } from '../../src/scenario/loses-messages.js';
+import type { Scenario } from '../../src/scenario/scenario.js';
 import { sized } from '../size.js';
 import { type NewcomerFile, newcomerFile } from './files.js';
 import { EXIT, type Outcome, Session } from './session.js';
@@ -101,8 +104,13 @@ function tryShrinking(session: Session, file: NewcomerFile): void {
   session.check('a shrunk scenario fails', rerun.code === EXIT.fail, rerun);
 }
 
+/** A protocol that assumes reliable links promises nothing on a lossy network. */
+function keepsPromises(scenario: Scenario): boolean {
+  return scenario.bug === null && (survives(scenario.protocol, 'network') || !losesMessages(scenario));
+}
+
 function checkSafety(session: Session, { scenario }: NewcomerFile, outcome: Outcome): void {
-  if (scenario.bug !== null || outcome.code !== EXIT.fail) return;
+  if (!keepsPromises(scenario) || outcome.code !== EXIT.fail) return;
   const isViolated = ({ property }: { readonly property: string }) =>
     new RegExp(`(✖ |^)${property}\\b`, 'm').test(outcome.output);
   session.check('a correct protocol violates no safety property', !scenario.expect.always.some(isViolated), outcome);
@@ -112,7 +120,7 @@ function checkSafety(session: Session, { scenario }: NewcomerFile, outcome: Outc
 function checkHunt(session: Session, file: NewcomerFile, hunt: Outcome): void {
   session.check('a hunt accepts a valid file', hunt.code !== EXIT.usage, hunt);
   checkSafety(session, file, hunt);
-  if (file.scenario.bug !== null || hunt.code !== EXIT.fail) return;
+  if (!keepsPromises(file.scenario) || hunt.code !== EXIT.fail) return;
   const run = session.run(['run', session.file, '--jobs', '1', '--bail']);
   session.check('a correct protocol fails no hunt unless run fails too', run.code === EXIT.fail, hunt);
 }
