@@ -35,9 +35,9 @@ export function releaseWith({
   derivesAfterOverrides,
   presetsStateHandOver,
 }: DefaultsMarks): string | undefined {
-  if (presetsStateHandOver) return undefined;
-  if (hasFittedDefaults) return derivesAfterOverrides ? '1.0.0' : '0.8.0';
-  return hasFullMix ? '0.7.0' : '0.4.0';
+  if (!hasFittedDefaults) return hasFullMix ? '0.7.0' : '0.4.0';
+  if (!derivesAfterOverrides) return '0.8.0';
+  return presetsStateHandOver ? undefined : '1.0.0';
 }
 
 interface StoredArtifact {
