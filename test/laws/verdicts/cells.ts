@@ -56,7 +56,9 @@ export function cellsOf(subject: Subject, variant: Variant, seed: string): reado
   const asks = ASKS.filter((ask) => ask !== 'default' || !subject.isOptional);
   const isMain = MAIN_PROTOCOLS.includes(subject.protocol);
   // The extra time has a minimum, in which a stuck system with fast clients builds up a costly backlog.
-  const timings = TIMINGS.filter(({ scale }) => isMain || subject.rate === undefined || scale >= 1);
+  const timings = TIMINGS.filter(
+    ({ scale }) => scale >= 1 || subject.rate === undefined || variant.defect === undefined,
+  );
   const all = timings.flatMap((timing) =>
     asks.flatMap((ask) => [false, true].map((restartsEarly) => ({ ...timing, subject, variant, ask, restartsEarly }))),
   );
