@@ -83,6 +83,8 @@ export const glossary: Readonly<Record<string, string>> = {
     'Time that a run gets after its settle phase if something has not recovered yet. No message is lost at random in it, so it shows whether the system is slow or stuck. Metrics do not cover it.',
   'recovery period':
     "The unit of extra time: 2 s, unless three protocol timeouts, the clients' timeout or the `within` of `progress` is longer.",
+  'quiet time':
+    'The time for which a failure detector must be right without a break, after the last fault. It follows from the timeouts of the detector.',
   'permanent outage':
     'Some operations, a server or a liveness property do not work again, even in the extra time. `expect.mayStop` allows that.',
   implied:
