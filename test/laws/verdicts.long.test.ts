@@ -5,9 +5,10 @@ import { SUBJECTS } from './verdicts/subjects.js';
 
 const ROW_TIMEOUT_MS = 600_000;
 
-/** An implied check only warns. A listed one that had nothing to examine is inconclusive, which is no pass either. */
-function passesWrongly({ ask }: Cell, { verdict }: Judgement): boolean {
-  return verdict === 'pass' || (verdict === 'warning' && ask !== 'implied');
+/** A warning suffices for an implied check, and for a stop that the clients have not tried often enough to confirm. */
+function passesWrongly({ ask }: Cell, { verdict, description }: Judgement): boolean {
+  const mayWarn = ask === 'implied' || description.includes('the clients did not keep trying');
+  return verdict === 'pass' || (verdict === 'warning' && !mayWarn);
 }
 
 /** A correct protocol can miss a deadline that the scenario sets or shortens, or on a network with rare, long delays. */

@@ -115,10 +115,10 @@ export const SUBJECTS: readonly Subject[] = [
     protocol: 'raft',
     property: 'leader',
     isOptional: true,
-    crash: 'n1',
+    crash: 'all',
     nodes: 3,
     defects: {
-      'never campaigns': { defect: ignores(['onElectionTimeout']) },
+      'never campaigns after the crash': { defect: ignores(['onElectionTimeout'], { fromMs: CRASH_MS }) },
       'leads a fifth of the time': { defect: ignores(['onAppendEntriesReply']), times: { quorumTimeout: 50 } },
     },
   },

@@ -128,10 +128,19 @@ describe('a detector that declares no timeout', () => {
     expect(sweepOf(scenario('90s'), silent)).toMatchObject({ verdict: 'pass', violated: [] });
   });
 
-  it('is watched for as long as its deadline', () => {
+  it.each(['', 'expect: { eventually: [{ eventual-strong-accuracy: true, within: forever }] }'])(
+    'is watched for several of its heartbeats: %s',
+    (expectation) => {
+      const text = `protocol: { use: ./own.mjs, period: 10s, timeout: 9s }\nnodes: 2\nrun: { for: 62s }\n${expectation}`;
+      expect(sweepOf(text, silent).violated).toEqual(['eventual-strong-accuracy']);
+    },
+  );
+
+  it('has time to take back a suspicion after a fault that follows its deadline', () => {
     const text =
-      'protocol: { use: ./own.mjs, period: 30s, timeout: 29s }\nnodes: 2\nrun: { for: 65s, settle: 70s }\n' +
-      'expect: { eventually: [{ eventual-strong-accuracy: true, within: 70s, after: settle }] }';
-    expect(sweepOf(text, silent).violated).toEqual(['eventual-strong-accuracy']);
+      'protocol: { use: ./own.mjs, period: 60s, timeout: 150s }\nnodes: 3\nrun: { for: 400s }\n' +
+      'faults: [{ at: 10s, isolate: n3, for: 390s }]\n' +
+      'expect: { eventually: [{ eventual-strong-accuracy: true, within: 5s, after: start }] }';
+    expect(sweepOf(text, silent)).toMatchObject({ verdict: 'pass', violated: [] });
   });
 });
