@@ -101,7 +101,7 @@ describe('metrics', () => {
     ];
     const clients = { count: 1, rate: '20/s' };
     const scenario = { scenario: 'fixed', protocol: 'primary-backup', clients, run: { for: '3s' }, faults };
-    expect((await run(scenario, { seeds: 6, jobs: 1 })).text).toMatch(/fixed\s+time\s+of\s+faults\[1\]/);
+    expect((await run(scenario, { seeds: 6, jobs: 1 })).text).toMatch(/range\s+such\s+as[^◌]*in\s+faults\[1\]/);
   });
 
   it.each(['catch-up-time', 'in-doubt-time', 'quorum-to-decision-time'])("give way to a protocol's own %s", (name) => {

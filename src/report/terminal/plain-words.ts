@@ -145,10 +145,12 @@ export function suspicionsInWords(result: ScenarioResult): string | null {
 }
 
 /** `mayStop` names operations, so it lifts only a deadline that clients have missed. */
-function howToAccept({ scenario, evidence }: ScenarioResult): string {
+function howToAccept({ scenario, evidence, seeds }: ScenarioResult): string {
   const { property, nodes, topics } = evidence.firstFailure!.violation;
   const blamesClient = nodes.some((name) => scenario.nodes.every((server) => server.name !== name));
   if (blamesClient) return "If that is intended, write this under 'expect': mayStop: [all]";
+  // If every seed were excused, nothing might remain to check, and the result would be inconclusive.
+  if (seeds.failed === seeds.run) return `If that is intended, write this under 'expect': violated: [${property}]`;
   const entry = `{ ${property}: ${topics?.isLeadership ? 'one' : 'true'}, within: forever }`;
   return `If that is intended, list it in 'expect.eventually' without a deadline: ${entry}`;
 }

@@ -1,10 +1,10 @@
 // Finds the other faults that were active in the periods that a report lists under one fault.
 
 import { entryOf, groupBy } from '../../../collections/maps.js';
-import { faultNamed } from '../../../faults/traits.js';
 import type { Metric } from '../../../metrics/metric.js';
-import { merged, NEVER, overlapping, type Period } from '../../../metrics/timeline/periods.js';
-import type { FaultEpisode, RunResult } from '../../run-result.js';
+import { merged, overlapping, type Period } from '../../../metrics/timeline/periods.js';
+import { isHarmful, periodOf } from '../../active-faults.js';
+import type { RunResult } from '../../run-result.js';
 
 /** The number of episodes of one fault entry whose figures also cover another entry. */
 export interface Overlap {
@@ -32,7 +32,7 @@ export class Overlaps {
   }
 
   add({ faults, metrics }: RunResult): void {
-    const harmful = faults.filter(({ verb, noEffect }) => !noEffect && !faultNamed(verb)?.endsOthers);
+    const harmful = faults.filter(isHarmful);
     const active = [...groupBy(harmful, ({ entry }) => entry)].map(([entry, episodes]) => ({
       entry,
       periods: merged(episodes.map(periodOf)),
@@ -59,9 +59,4 @@ export class Overlaps {
       }
     }
   }
-}
-
-/** An instantaneous fault, such as a restart, occupies one microsecond. */
-function periodOf({ startUs, endUs }: FaultEpisode): Period {
-  return { fromUs: startUs, untilUs: Math.max(endUs ?? NEVER, startUs + 1) };
 }

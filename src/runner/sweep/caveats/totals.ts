@@ -2,6 +2,7 @@ import { entryOf } from '../../../collections/maps.js';
 import { RECOVERY_TIME, RECOVERY_TIMES, UNAVAILABILITY } from '../../../metrics/availability/outage-metrics.js';
 import { CAVEAT_KINDS, type Caveat, type CaveatKind } from '../../../metrics/caveats/caveat.js';
 import { SampleCounts } from '../../../metrics/statistics/sample-counts.js';
+import { faultsDuring } from '../../active-faults.js';
 import type { RunResult } from '../../run-result.js';
 
 /** The metrics whose samples each kind of caveat can put in doubt. */
@@ -19,8 +20,14 @@ const QUALIFIED: Readonly<Record<CaveatKind, readonly string[]>> = {
 export interface CaveatExample {
   readonly caveat: Caveat;
   readonly seed: number;
-  /** The entry of the scenario that injected the caveat's fault. */
+  /** The entry of the scenario that injected the caveat's fault, unless another was active in its period too. */
   readonly entry: string | undefined;
+}
+
+function soleEntryOf({ fault, fromUs, lengthUs }: Caveat, faults: RunResult['faults']): string | undefined {
+  const own = faults.find(({ id }) => id === fault)?.entry;
+  const active = faultsDuring({ fromUs, untilUs: fromUs + lengthUs }, faults);
+  return active.every(({ entry }) => entry === own) ? own : undefined;
 }
 
 /** The caveats of one kind in a sweep. */
@@ -39,7 +46,7 @@ export class CaveatTally {
     for (const caveat of own) {
       const { fault, lengthUs, partUs = 0, count = 0, isEvident } = caveat;
       const exceeds = (other: CaveatExample | null) => other === null || lengthUs > other.caveat.lengthUs;
-      const example = () => ({ caveat, seed, entry: faults.find(({ id }) => id === fault)?.entry });
+      const example = () => ({ caveat, seed, entry: soleEntryOf(caveat, faults) });
       this.lengths.add(lengthUs);
       this.counted += count;
       this.longestPartUs = Math.max(this.longestPartUs, partUs);
