@@ -116,9 +116,13 @@ describe('replicas that differ at the end of the run', () => {
 });
 
 describe('a detector that declares no timeout', () => {
-  const { options } = builtIn('heartbeat');
+  const { options, node: Detector } = builtIn('heartbeat');
   const plain = Object.entries<object>(options).map(([name, option]) => [name, { ...option, delaysRecovery: false }]);
-  const silent = derived('heartbeat', { options: Object.fromEntries(plain), recoversWithinUs: undefined });
+  const silent = derived('heartbeat', {
+    node: class extends Detector {},
+    options: Object.fromEntries(plain),
+    recoversWithinUs: undefined,
+  });
   const scenario = (timeout: string) =>
     `protocol: { use: ./own.mjs, period: 30s, timeout: ${timeout} }\nnodes: 3\nrun: { for: 200s, settle: 0s }\n` +
     'faults: [{ at: 50s, crash: n1, for: forever }, { at: 199s, crash: n2, for: forever }]\n' +
@@ -135,6 +139,14 @@ describe('a detector that declares no timeout', () => {
       expect(sweepOf(text, silent).violated).toEqual(['eventual-strong-accuracy']);
     },
   );
+
+  it('is told how to lengthen a default deadline that it misses', () => {
+    const text =
+      'protocol: { use: ./own.mjs, period: 30s, timeout: 90s }\nnodes: 2\nrun: { for: 200s }\n' +
+      'faults: [{ at: 199s, crash: n2, for: forever }]';
+    expect(sweepOf(text, silent).remarks).toContain("the option 'period' is at least as long as the default deadline");
+    expect(sweepOf(text, derived('heartbeat', {})).verdict).toBe('pass');
+  });
 
   it('has time to take back a suspicion after a fault that follows its deadline', () => {
     const text =
