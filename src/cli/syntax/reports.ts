@@ -8,7 +8,7 @@ export function addMerge(program: Command, answer: Answer): void {
     .description('Combine the JSON reports of all shards of a sweep or hunt, and give the verdict.')
     .argument(
       '<reports...>',
-      'files or patterns: the JSON reports of `run --shard` or `hunt --shard`, or one unsharded report to convert',
+      'files or patterns: the JSON reports of `run --shard` or `hunt --shard`, or one unsharded report of `run` to convert',
     )
     .option('--run-id <text>', 'reject shard reports that do not have this id, such as reports from an earlier run')
     .option(...options.hunt)

@@ -41,6 +41,21 @@ it('no printed command drops a scenario that did not run', () => {
   }
 });
 
+it("the command that is printed for a project's missing baseline records it", () => {
+  const { cli } = project({
+    'splitbrain.yaml': 'scenarios: [tests]\njobs: 1\nbaseline: base.json\n',
+    'tests/a.yaml': detector('a'),
+  });
+  const [, command] = /run:\s+npx splitbrain (.*)/.exec(cli('run').stderr)!;
+  expect(cli(command!).code).toBe(0);
+  expect(cli('run').code).toBe(0);
+});
+
+it('no command is printed to accept the regressions of a planted bug', () => {
+  const result = recordedProject().cli('run --bug timeout-too-short');
+  expect([result.code, renewalIn(result)]).toEqual([1, undefined]);
+});
+
 it('the printed command accepts a scenario that was renamed in a copy of its file', () => {
   const { cli, write } = recordedProject();
   write('renamed.yaml', detector('renamed'));

@@ -1,9 +1,10 @@
+import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { refuseOverwriting } from '../../../cli-kit/outputs.js';
 import { type ProjectFlags, projectOf } from '../../../cli-kit/project.js';
 import type { ReporterChoice } from '../../../cli-kit/reporters.js';
 import type { ReportingPlan } from '../../../cli-kit/reporting.js';
-import { forwardSlashes } from '../../../environment/files.js';
+import { forwardSlashes, noSuchFile } from '../../../environment/files.js';
 import { UsageError } from '../../../options/usage-error.js';
 import type { Selection } from '../../../platform/load/select.js';
 import type { SweepOptions } from '../../../platform/operations/sweep.js';
@@ -51,6 +52,8 @@ export function sweepCommand(
     return ['run', ...args, ...flagsNamed(['project', 'seeds', 'set', 'grep', 'tag', 'variant', 'bug', 'keep'], flags)];
   // The project's baseline covers all of its scenarios, and a selection's settings may not suit the others.
   if (flags.isSelection && flagsNamed(['set'], flags).length > 0) return null;
+  // A baseline without the planted bug would show the same regressions.
+  if (flags.bug !== undefined) return null;
   return ['run', ...flagsNamed(['project', 'seeds', 'set', 'keep'], flags)];
 }
 
@@ -95,11 +98,17 @@ export async function baselineOf(
   refuseOverwriting([baseline], reporters);
   const { prepareComparison, withAccept } = await import('../node/index.js');
   const { readReportOrBaseline } = await import('../../../platform/formats/read-report.js');
-  const stored = readReportOrBaseline(baseline);
   const isOfProject = projectBaseline !== undefined && resolve(baseline) === resolve(projectBaseline);
   // A CI job names both its scenarios and its baseline, and must still notice that a scenario was removed.
   const ignoredBySelection = flags.baseline === undefined ? 'absent' : 'unselected';
   const command = commandFor(isOfProject);
+  const recording = (reporter: string): string => {
+    const words = [...command!, '--reporter', `${reporter}=${forwardSlashes(baseline)}`];
+    return `${PROGRAM} ${words.map(quoted).join(' ')}`;
+  };
+  if (command !== null && !existsSync(baseline))
+    throw noSuchFile(baseline, `To record this baseline, run: ${recording(baselineReporter.name)}`);
+  const stored = readReportOrBaseline(baseline);
   const hasAllVariants = command?.[0] === 'run' && flagsNamed(['grep', 'tag', 'variant'], flags).length === 0;
   const compare = await prepareComparison(baseline, stored, scenarios, {
     tolerance: await tolerancesOf(flags),
@@ -109,8 +118,7 @@ export async function baselineOf(
   });
   const { comparisonReport } = await import('../report/report.js');
   if (command === null) return async (document) => comparisonReport(await compare(document));
-  const { name } = stored.isBaseline ? baselineReporter : json;
-  const accept = `${PROGRAM} ${[...command, '--reporter', `${name}=${forwardSlashes(baseline)}`].map(quoted).join(' ')}`;
+  const accept = recording((stored.isBaseline ? baselineReporter : json).name);
   const scope = { hasAllVariants, skipped, isWholeProject: isOfProject };
   return async (document) => comparisonReport(withAccept(await compare(document), accept, baseline, scope));
 }
