@@ -111,7 +111,7 @@ export function expand(argument: string, wanted: RegExp): readonly string[] | Us
   }
 }
 
-function kindOf(path: string): 'file' | 'directory' | null {
+export function kindOf(path: string): 'file' | 'directory' | null {
   const stats = statSync(path, { throwIfNoEntry: false });
   if (stats === undefined) return null;
   return stats.isDirectory() ? 'directory' : 'file';

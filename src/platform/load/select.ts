@@ -47,8 +47,7 @@ export class InvalidScenarioError extends UsageError {
   constructor(problems: readonly string[], fixable: readonly string[] = []) {
     const count = plural(problems.length, 'error');
     const command = `${PROGRAM} validate --fix ${fixable.map(quoted).join(' ')}`;
-    const remedy =
-      fixable.length === 0 ? [] : [visibleLines(`To apply the unambiguous suggestions, run: npx ${command}`)];
+    const remedy = fixable.length === 0 ? [] : [visibleLines(`To apply the unambiguous suggestions, run: ${command}`)];
     super([...problems, `${count}: nothing was run.`, ...remedy].join('\n'));
     this.name = 'InvalidScenarioError';
     this.problems = problems;

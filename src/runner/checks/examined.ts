@@ -55,7 +55,7 @@ export function examinedIn(
     idle.push(idleFact('fault', ballotsUnder(entry), 'started only after the nodes had learned the decision'));
   for (const entry of delayed) {
     if (episodes.some((episode) => episode.entry === entry)) continue;
-    const why = `it waited for ${describeAwaited(entry, scenario.protocol.leaderRole)} that never appeared`;
+    const why = `it waited for ${describeAwaited(entry, scenario.protocol.leaderRole)}, but there was none from then on`;
     idle.push(idleFact('fault', targetOf(entry.path), why));
   }
   const impliedOutcomes = liveness.outcomes.slice(scenario.expect.eventually.length);

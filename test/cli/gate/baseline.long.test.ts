@@ -51,6 +51,13 @@ it("the command that is printed for a project's missing baseline records it", ()
   expect(cli('run').code).toBe(0);
 });
 
+it('the command that is printed for a misspelt field corrects it', () => {
+  const { cli } = project({ 'tests/a.yaml': `${detector('a')}netwrok: { latency: 1ms }\n` });
+  const [, command] = /run:\s+npx splitbrain (.*)/.exec(cli('run').stderr)!;
+  cli(command!);
+  expect(cli('validate tests').code).toBe(0);
+});
+
 it('no command is printed to accept the regressions of a planted bug', () => {
   const result = recordedProject().cli('run --bug timeout-too-short');
   expect([result.code, renewalIn(result)]).toEqual([1, undefined]);

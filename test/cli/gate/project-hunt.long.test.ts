@@ -27,6 +27,14 @@ it('hunts each configuration once, says what it skipped, and gives the same resu
   expect(cli('hunt --grep broken')).toMatchObject({ code: 3, stdout: expect.stringContaining('nothing was hunted') });
 });
 
+it("hunts a file that is named alone, even if it is the project's only scenario", () => {
+  const { json } = project({
+    'splitbrain.yaml': 'scenarios: [tests/a.yaml]\njobs: 1\nhunt: { scenarios: [other.yaml] }\n',
+    'other.yaml': 'scenario: other\nprotocol: paxos\n',
+  });
+  expect(JSON.stringify(json('hunt tests/a.yaml --seeds 1'))).not.toContain('paxos');
+});
+
 it('hunts a planted bug if no correct scenario is selected, and otherwise prints a command that does', () => {
   const planted = 'scenario: planted\nprotocol: raft\nbug: grants-any-log\nnodes: 3\nrun: { for: 1s, seed: 1 }\n';
   const { cli, json } = project({

@@ -80,6 +80,17 @@ describe('a property that is listed only for an early window', () => {
     expect(sweepOf(scenario('crash: all, for: forever'), resigns).verdict).toBe('pass');
   });
 
+  it('does not blame correct Raft for a follower behind a link that is cut later', () => {
+    const text =
+      'protocol: raft\nnodes: 3\nclients: { count: 1, rate: 5/s }\nrun: { for: 3s }\nfaults:\n' +
+      '  - { at: 1s, crash: { any: 1, of: follower }, for: 200ms }\n' +
+      '  - { at: 2500ms, block: { from: leader, to: { any: 1, of: follower } }, for: forever }\n' +
+      'expect: { eventually: [progress, { converged: true, within: 1s, after: crash.end }] }';
+    const { verdict, remarks } = sweepOf(text);
+    expect(verdict).toBe('pass');
+    expect(remarks).toMatch(/warning: .*not durable on/);
+  });
+
   it('passes if the scenario turns off the implied check', () => {
     expect(sweepOf(scenario('restart: leader', ', implied: []'), resigns).verdict).toBe('pass');
   });
