@@ -7,7 +7,7 @@ import type { ProtocolChoice } from './sections/cast.js';
  * The default recovery time allows for three timeouts: one to detect the failure, one for a failed attempt such as a
  * split vote, and one for the successful attempt.
  */
-const TIMEOUTS_PER_RECOVERY = 3;
+export const TIMEOUTS_PER_RECOVERY = 3;
 
 /** How long a correct protocol may need to recover with its configured timeouts. Default liveness bounds are at least this long. */
 export function recoveryAllowanceUs(choice: ProtocolChoice): Microseconds {
@@ -19,12 +19,26 @@ export function longestTimeoutUs(choice: ProtocolChoice): Microseconds {
   return Math.max(0, ...recoveryTimeoutsOf(choice).map(({ timeUs }) => timeUs));
 }
 
-/** The options that delay a recovery, each with its longest value. */
-export function recoveryTimeoutsOf({
-  protocol,
-  options,
-}: ProtocolChoice): readonly { name: string; timeUs: Microseconds }[] {
-  const names = Object.keys(protocol.options).filter((name) => protocol.options[name]!.delaysRecovery === true);
+interface TimedOption {
+  readonly name: string;
+  /** The option's longest value. */
+  readonly timeUs: Microseconds;
+}
+
+/** The options that delay a recovery. */
+export function recoveryTimeoutsOf(choice: ProtocolChoice): readonly TimedOption[] {
+  return timedOptions(choice, ({ delaysRecovery }) => delaysRecovery === true);
+}
+
+export function durationOptionsOf(choice: ProtocolChoice): readonly TimedOption[] {
+  return timedOptions(choice, ({ kind }) => kind === 'duration' || kind === 'durations');
+}
+
+function timedOptions(
+  { protocol, options }: ProtocolChoice,
+  isWanted: (option: ProtocolChoice['protocol']['options'][string]) => boolean,
+): readonly TimedOption[] {
+  const names = Object.keys(protocol.options).filter((name) => isWanted(protocol.options[name]!));
   return names.map((name) => {
     const timeout = (options[name] ?? 0) as number | Distribution;
     return { name, timeUs: typeof timeout === 'number' ? timeout : withinBounds(timeout).max };

@@ -151,6 +151,14 @@ describe('a detector that declares no timeout', () => {
     },
   );
 
+  it('gets extra time for a timeout that is far longer than its period', () => {
+    const text =
+      'protocol: { use: ./own.mjs, period: 1s, timeout: 600s }\nnodes: 2\n' +
+      'faults: [{ at: 1s, crash: n2, for: forever }]\n' +
+      'expect: { eventually: [{ strong-completeness: true, within: forever }] }';
+    expect(sweepOf(text, silent)).toMatchObject({ verdict: 'pass', violated: [] });
+  });
+
   it('is told how to lengthen a default deadline that it misses', () => {
     const text =
       'protocol: { use: ./own.mjs, period: 30s, timeout: 90s }\nnodes: 2\nrun: { for: 200s }\n' +
