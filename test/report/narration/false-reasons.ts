@@ -466,6 +466,15 @@ const detection: readonly ReasonClaim[] = [
       );
     },
   ],
+  [
+    /^it has (\S+) (\d+), and the next one has another (.+) to arrive \(configured period .+, (\S+) .+\)$/,
+    (d, type, number, time, limit) => {
+      const last = d.got(type, d.row.suspect).at(-1)!;
+      const nextSentUs = (last.message.number + 1) * d.options.period;
+      const dueUs = (limit === 'shift' ? nextSentUs : last.timeUs) + d.options[limit];
+      return last.message.number === +number && isDuration(time, dueUs - d.row.timeUs);
+    },
+  ],
   [/^(\S+) (\d+) has arrived$/, ({ trigger: { message } }) => [message.type, message.number]],
   [/^a later one is due$/, ({ row, options }) => (row.message.number + 1) * options.period <= row.timeUs],
   [/^the last ping arrived (.+) ago$/, (d, time) => d.isAgo(time, d.got('Ping', d.row.suspect).at(-1))],
