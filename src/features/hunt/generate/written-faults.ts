@@ -2,6 +2,7 @@
 
 import type { FaultEntry } from '../../../faults/fault.js';
 import { faultOf, stopsNodes, takesOut } from '../../../faults/traits.js';
+import { clock } from '../../../faults/verbs/clock.js';
 import { isolate } from '../../../faults/verbs/cuts.js';
 import { hasLastingFault } from '../../../runner/liveness/lasting-faults.js';
 import type { Document } from '../../../scenario/index.js';
@@ -39,7 +40,8 @@ export function writtenLimitsOf(scenario: Scenario, accepts: (fields: Document) 
   const { faults, nemesis, protocol, run } = scenario;
   const entries = [...faults, ...(nemesis?.entries ?? [])];
   if (entries.length === 0) return null;
-  const arePermanent = hasLastingFault(scenario);
+  // A clock that stays wrong takes no node away, so it needs no repair.
+  const arePermanent = hasLastingFault({ ...scenario, faults: faults.filter(({ verb }) => verb !== clock.verb) });
   const useTolerance =
     protocol.tolerates !== undefined &&
     entries.some((entry) => takesOut(entry) || faultOf(entry).cutsLinks || faultOf(entry).lies !== undefined);
@@ -57,7 +59,7 @@ export function writtenLimitsOf(scenario: Scenario, accepts: (fields: Document) 
     keepsCluster:
       arePermanent || entries.some(changesMembers) || useTolerance || !accepts({ nodes: probedNodes(protocol) }),
     arePermanent,
-    needOwnSettings: mustActAlone || !endless.every(onlyLosesNodes),
+    needOwnSettings: mustActAlone || (arePermanent && !endless.every(onlyLosesNodes)),
     mustActAlone,
     leaveNoDamage: areTolerated && !arePermanent && endless.length === 0 && !repairsInTurn(protocol),
     useTolerance,
