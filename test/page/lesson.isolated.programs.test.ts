@@ -69,7 +69,9 @@ describe.skipIf(missing !== null)('a presentation remote', () => {
     await page.setViewportSize({ width: 1366, height: 550 });
     await page.locator('h2:focus').press('PageDown');
     await page.locator('.explanation p').waitFor();
-    await page.waitForFunction("document.querySelector('.explanation').getBoundingClientRect().bottom <= innerHeight");
+    // The page's security policy forbids the `eval` with which `waitForFunction` repeats its test.
+    const isInView = "document.querySelector('.explanation').getBoundingClientRect().bottom <= innerHeight";
+    await expect.poll(() => page.evaluate(isInView), { timeout: 60_000 }).toBe(true);
   });
 });
 
