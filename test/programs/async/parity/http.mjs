@@ -69,6 +69,18 @@ async function countConnections(options, use) {
 const inTurn = async (get) => [await get(), await sleep(5), await get()];
 
 export default {
+  // node-fetch takes a remaining listener for a sign of a truncated response.
+  'a socket has no listener for data after a complete response': () =>
+    withTcp(
+      (socket) =>
+        socket.once('data', () => socket.end('HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n')),
+      (port) =>
+        new Promise((resolve) => {
+          const req = request(port).on('response', (res) => res.resume());
+          req.on('socket', (socket) => socket.prependListener('close', () => resolve(socket.listenerCount('data'))));
+          req.end();
+        }),
+    ),
   'close waits for a connection without a request': () =>
     withHttp(ignore, async (port, server) => {
       net.connect(port, host).on('error', ignore);
