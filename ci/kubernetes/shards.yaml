@@ -27,6 +27,7 @@ spec:
           image: ${IMAGE}
           args:
             - run
+            # Delete this argument if the project file lists the scenarios, as sweep.sh does.
             - scenarios
             - --shard=auto/8
             - --defer-verdict

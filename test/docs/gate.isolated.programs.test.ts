@@ -139,22 +139,33 @@ describe.skipIf(process.platform === 'win32')('ci/kubernetes', () => {
       console.log('job.batch/' + metadata.name);
     }`;
 
-  it('passes, and does not pass again on the reports of the earlier run', () => {
-    const directory = project(passing);
+  function sweep(directory: string) {
     const envsubst = '#!/bin/sh\nsed "s|[$]{RUN_ID}|$RUN_ID|g; s|[$]{IMAGE}|$IMAGE|g"\n';
     for (const [name, script] of Object.entries({ kubectl, envsubst }))
       writeFileSync(join(directory, 'bin', name), script, { mode: 0o755 });
-    const sweep = () =>
-      shell(directory, 'bash "$SCRIPT"', {
-        SCRIPT: join(root, 'ci/kubernetes/sweep.sh'),
-        PROJECT: directory,
-        IMAGE: 'project',
-        RUN_ID: 'r1',
-      }).code;
-    expect(sweep()).toBe(0);
+    const variables = {
+      SCRIPT: join(root, 'ci/kubernetes/sweep.sh'),
+      PROJECT: directory,
+      IMAGE: 'project',
+      RUN_ID: 'r1',
+    };
+    return shell(directory, 'bash "$SCRIPT"', variables).code;
+  }
+
+  it('runs every directory that the project file lists', () => {
+    const directory = project(passing, 'scenarios: [scenarios, more]\n');
+    mkdirSync(join(directory, 'more'));
+    writeFileSync(join(directory, 'more', 'b.yaml'), passing.replace(/^scenario: .*/m, 'scenario: second'));
+    expect(sweep(directory)).toBe(0);
+    expect(JSON.parse(readFileSync(join(directory, 'r1.json'), 'utf8')).scenarios).toHaveLength(2);
+  });
+
+  it('passes, and does not pass again on the reports of the earlier run', () => {
+    const directory = project(passing);
+    expect(sweep(directory)).toBe(0);
     expect(JSON.parse(readFileSync(join(directory, 'r1.json'), 'utf8')).scenarios[0].seeds.run).toBe(3);
     writeFileSync(join(directory, 'scenarios', 'a.yaml'), 'scenario: broken\n');
-    expect(sweep()).toBe(1);
+    expect(sweep(directory)).toBe(1);
   });
 });
 
