@@ -12,7 +12,7 @@ function resultOf(always: readonly string[], fields: object) {
 
 it.each([
   ['raft', ['leader-completeness'], {}, crashOf('leader')],
-  ['raft', ['log-matching'], { nodes: 1 }, {}],
+  ['raft', ['log-matching', 'state-machine-safety'], { nodes: 1 }, {}],
   ['raft', ['linearizable'], { clients: { ...clients, mix: { write: 1 } } }, {}],
   [
     'raft',
