@@ -71,6 +71,23 @@ describe('metrics', () => {
     expect(metrics['decision-time']!.max! - metrics['quorum-to-decision-time']!.max!).toBeCloseTo(2000);
   });
 
+  it.each([
+    [['acceptor1', 'acceptor2'], 700],
+    [['acceptor1', 'proposer2', 'learner1'], 0],
+  ])('count the quorum of a decision among the acceptors, if %j crash', (crash, excludedMs) => {
+    const { metrics } = swept({
+      protocol: 'paxos',
+      nodes: { proposer: 2, acceptor: 3, learner: 1 },
+      network: { latency: '10ms' },
+      faults: [
+        { at: '20ms', crash, for: '700ms' },
+        { at: '0s', link: { from: 'all', to: 'all' }, delay: '200ms', for: '1s' },
+      ],
+    });
+    expect(metrics['decision-time']!.min).toBeGreaterThan(720);
+    expect(metrics['decision-time']!.max! - metrics['quorum-to-decision-time']!.max!).toBeCloseTo(excludedMs);
+  });
+
   it('keep the start-up and the effects of a fault out of the rates without faults', () => {
     const early = swept({ ...raft, faults: [{ at: '500ms', crash: 'follower' }] });
     expect(early.metrics['throughput.without-faults']!.mean).toBeLessThan(42);

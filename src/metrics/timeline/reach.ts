@@ -18,9 +18,9 @@ function reaches(node: NodeId, other: NodeId, state: ClusterState): boolean {
   return !state.stopped.has(other) && areLinked(node, other, state);
 }
 
-/** Whether a node runs, and can exchange messages with a running majority. */
-export function hasQuorum(node: NodeId, state: ClusterState): boolean {
-  return !state.stopped.has(node) && holdsForMajority(state.members, (other) => reaches(node, other, state));
+/** Whether a node runs, and can exchange messages with a running majority of `voters`. */
+export function hasQuorum(node: NodeId, state: ClusterState, voters: readonly NodeId[] = state.members): boolean {
+  return !state.stopped.has(node) && holdsForMajority(voters, (other) => reaches(node, other, state));
 }
 
 /** An appointed leader needs no majority. It is cut off if most appointers reach a possible successor, but not it. */
