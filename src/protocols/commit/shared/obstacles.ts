@@ -15,7 +15,9 @@ function blockedCommit(cluster: BlockedCluster): string | null {
   const trouble = `${cluster.nameOf(node)} ${cluster.troubleOf(node)}`;
   if (coordinator === undefined) return `${trouble}, and a transaction needs the vote of each of its participants`;
   const areInDoubt = timesInDoubt.some(({ value }) => value === null || value > outageThresholdUs);
-  return areInDoubt
+  // A participant that is out of service itself would stay in doubt even if the coordinator worked.
+  const areOthersAbsent = absent.some((each) => !cluster.plays(each, protocol.leaderRole ?? ''));
+  return areInDoubt && !areOthersAbsent
     ? `${trouble} while participants were in doubt, so they had to keep their locks and wait for its decision`
     : `${trouble}, so it could neither start nor decide a transaction`;
 }
