@@ -52,6 +52,27 @@ it.each([
   }
 });
 
+it('an abort meets a deadline that ends after the run, as it does within the run', () => {
+  const scenario =
+    scenarioOf(`protocol: { use: two-phase-commit, voteTimeout: 2m, decisionTimeout: 2m, lockTimeout: 36s }
+nodes: 2
+network: { latency: 6..24s }
+clients: { count: 3, think: 6s, timeout: 4m, keys: 8 }
+run: { for: 16m }`);
+  for (const seed of SEEDS.slice(0, 10)) expect([seed, runSeed(scenario, seed).result.violations]).toEqual([seed, []]);
+});
+
+it.each([
+  ['20s', 'the run ended before the deadline of this check'],
+  ['1s', 'no node stayed down'],
+])("a detector's unchecked deadline of %s after a crash gives its reason", (within, reason) => {
+  const scenario = scenarioOf(`protocol: heartbeat
+faults: [{ at: 1s, crash: n1, for: 50ms }]
+expect: { eventually: [{ strong-completeness: true, within: ${within}, after: crash }] }`);
+  const { expectations } = resultOfSeed(scenario, runSeed(scenario, 1).result);
+  expect(expectations.find(({ name }) => name === 'strong-completeness')!.detail).toContain(reason);
+});
+
 it('a failure states a default deadline that ends after the run', () => {
   const scenario = scenarioOf(`protocol: { use: primary-backup, pingInterval: 1s, deadAfter: 5s, minInSync: 3 }
 clients: { count: 1, rate: 2/s }

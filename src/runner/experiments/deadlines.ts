@@ -1,7 +1,6 @@
 // A default deadline can lie after the end of the run, because the protocol's timeouts are long or because lost messages
 // have held up a client. Longer phases would change every seed, so only the seeds that need the rest are continued for it.
 
-import { progress } from '../../checkers/liveness/progress.js';
 import { losesAtRandom } from '../../scenario/loses-messages.js';
 import type { NodeId } from '../../sim/message.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
@@ -37,10 +36,10 @@ export function* awaitDeadlines(run: Continuation): Interruptible<readonly Answe
 
 function* holdsInTime(run: Continuation, { violation, expectation, dueUs }: Overdue): Interruptible<boolean> {
   const leftUs = Math.max(0, dueUs - run.simulation.now());
-  if (violation.property !== progress.name) return (yield* outcomeAfter(run, expectation!, leftUs)).kind === 'met';
-  const { history } = run.observers;
-  const isWaiting = (client: NodeId): boolean =>
-    !history.endedSince(run.endUs + 1).some((each) => each.client === client && run.outageRule.isAnswer(each));
+  const { history, liveness } = run.observers;
+  const monitor = liveness.progressMonitorOf(expectation!);
+  if (monitor === null) return (yield* outcomeAfter(run, expectation!, leftUs)).kind === 'met';
+  const isWaiting = (client: NodeId): boolean => !monitor.hasResponseAfter(client, run.endUs);
   const retryWaiting = (): void => {
     for (const client of run.canRetry ? violation.nodes.filter(isWaiting) : []) {
       const isOwn = (each: ClientOperation) => each.client === client;
