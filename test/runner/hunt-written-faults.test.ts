@@ -65,11 +65,14 @@ it('checks the liveness of a protocol that replaces a lost node only if no gener
   for (const { scenario } of checked) expect(scenario).toMatchObject({ faults: [{ verb: 'crash' }], nemesis: null });
 });
 
-it('checks liveness behind a permanent cut only with the written options', () => {
-  const base = baseOf('raft', 'faults: [{ at: 1s, block: { from: all, to: leader }, for: forever }]');
+it.each([
+  ['raft', 'block: { from: all, to: leader }'],
+  ['quorum-replication', 'crash: replica'],
+])('checks the liveness of %s after a permanent %s only with the written options', (use, fault) => {
+  const base = baseOf(use, `faults: [{ at: 1s, ${fault}, for: forever }]`);
   const checked = generate(base).filter(({ scenario }) => scenario.expect.eventually.length > 0);
   expect(checked).not.toEqual([]);
-  for (const { document } of checked) expect(document.protocol).toEqual({ use: 'raft' });
+  for (const { document } of checked) expect(document.protocol).toEqual({ use });
 });
 
 it.each([

@@ -50,6 +50,8 @@ export function writtenLimitsOf(scenario: Scenario, accepts: (fields: Document) 
   const mustActAlone = arePermanent && repairsInTurn(protocol) && !needsOnlyQuorum;
   const onlyLosesNodes = (entry: Pick<FaultEntry, 'verb' | 'modifiers'>) =>
     stopsNodes(entry) || entry.verb === isolate.verb || (protocol.isDetector && faultOf(entry).cutsLinks);
+  // Unless the protocol declares what it needs, a drawn option such as a larger quorum could need the lost node.
+  const declaresNeeds = protocol.isDetector || protocol.leastCluster !== undefined || protocol.tolerates !== undefined;
   const endless = entries.filter(({ lasts }) => lasts === 'forever');
   const areTolerated = entries.every((entry) => protocol.survives.includes(entry.verb) && !changesMembers(entry));
   const neededUs = Math.min(run.forUs, lastEndUs(scenario));
@@ -59,7 +61,7 @@ export function writtenLimitsOf(scenario: Scenario, accepts: (fields: Document) 
     keepsCluster:
       arePermanent || entries.some(changesMembers) || useTolerance || !accepts({ nodes: probedNodes(protocol) }),
     arePermanent,
-    needOwnSettings: mustActAlone || (arePermanent && !endless.every(onlyLosesNodes)),
+    needOwnSettings: mustActAlone || (arePermanent && !(declaresNeeds && endless.every(onlyLosesNodes))),
     mustActAlone,
     leaveNoDamage: areTolerated && !arePermanent && endless.length === 0 && !repairsInTurn(protocol),
     useTolerance,
