@@ -63,6 +63,11 @@ describe('with two of five Raft servers down', () => {
     expect(notesOf(result)).toMatch(/progress was not checked, because .*no server reaches a majority/);
   });
 
+  it('a removal excuses nothing if an earlier one restores the majority', () => {
+    const tooSlow = { at: '1500ms', link: { from: 'all', to: 'all' }, delay: '2s', for: 'forever' };
+    expect(resultAfter(crash, tooSlow, remove('2s', 'n4'), remove('2s', 'n3')).verdict).toBe('fail');
+  });
+
   it('a removal that was undone excuses nothing', () => {
     const undone = [remove('500ms', 'n3'), { at: '1500ms', reconfigure: { add: 'n3' } }];
     const tooSlow = { at: '2800ms', link: { from: 'all', to: 'all' }, delay: '2s', for: 'forever' };
