@@ -49,30 +49,19 @@ it.each([
   expect(notesOf(resultOf(fields, { ...fault, for: '1s' }, { eventually }))).not.toContain('was not checked');
 });
 
-describe('with two of five Raft servers down', () => {
-  const crash = { at: '1s', crash: ['n4', 'n5'], for: 'forever' };
-  const remove = (at: string, node: string) => ({ at, reconfigure: { remove: node } });
-  const resultAfter = (...faults: object[]) => {
-    const expectations = { eventually: [{ progress: true, within: 'forever' }] };
-    return swept({ protocol: 'raft', nodes: 5, clients, run: { for: '3s' }, faults, expect: expectations }, 1);
-  };
-
-  it('the removal of a third exceeds the tolerance, although it never commits', () => {
-    const result = resultAfter(crash, remove('2s', 'n3'));
-    expect(result.verdict).toBe('pass');
-    expect(notesOf(result)).toMatch(/progress was not checked, because .*no server reaches a majority/);
-  });
-
-  it('a removal excuses nothing if an earlier one restores the majority', () => {
-    const tooSlow = { at: '1500ms', link: { from: 'all', to: 'all' }, delay: '2s', for: 'forever' };
-    expect(resultAfter(crash, tooSlow, remove('2s', 'n4'), remove('2s', 'n3')).verdict).toBe('fail');
-  });
-
-  it('a removal that was undone excuses nothing', () => {
-    const undone = [remove('500ms', 'n3'), { at: '1500ms', reconfigure: { add: 'n3' } }];
-    const tooSlow = { at: '2800ms', link: { from: 'all', to: 'all' }, delay: '2s', for: 'forever' };
-    expect(resultAfter(...undone, { ...crash, at: '2500ms' }, tooSlow).verdict).toBe('fail');
-  });
+it.each([
+  ['pass', {}],
+  ['fail', { bug: 'stops-at-earlier-term' }],
+])('a requested removal that never took effect excuses nothing: %s with %j', (verdict, fields) => {
+  const faults = [
+    { at: '1s', crash: ['n4', 'n5'], for: 'forever' },
+    { at: '1999ms', pause: 'leader', for: '10ms' },
+    { at: '2s', reconfigure: { remove: 'n3' }, once: true },
+    { at: '2001ms', crash: 'leader', for: '100ms' },
+  ];
+  const scenario = { protocol: 'raft', nodes: 5, clients: { count: 2, rate: '10/s' }, run: { for: '3s' }, faults };
+  const expectations = { eventually: [{ progress: true, within: 'forever' }] };
+  expect(swept({ ...scenario, ...fields, expect: expectations }, 1).verdict).toBe(verdict);
 });
 
 const DECIDES_IN_THE_END = { eventually: [{ 'all-decided': true, within: 'forever' }] };
