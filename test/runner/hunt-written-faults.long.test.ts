@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { BaseScenario } from '../../src/features/hunt/generate/base-scenario.js';
@@ -72,7 +73,7 @@ it.each([
   const base = baseOf(use, `faults: [{ at: 1s, ${fault}, for: forever }]`);
   const checked = generate(base).filter(({ scenario }) => scenario.expect.eventually.length > 0);
   expect(checked).not.toEqual([]);
-  for (const { document } of checked) expect(document.protocol).toEqual({ use });
+  for (const { scenario } of checked) expect(scenario.options).toEqual(base.scenario.options);
 });
 
 it.each([
@@ -81,6 +82,13 @@ it.each([
 ])('adds permanent faults to %s only if it leaves the cluster as it was', (fault, isAdded) => {
   const faults = generate(baseOf('raft', `faults: [${fault}]`), 12).flatMap(({ scenario }) => scenario.faults);
   expect(faults.some(({ lasts }) => lasts === 'forever')).toBe(isAdded);
+});
+
+it('checks liveness after a permanent crash in every scenario that keeps the options', () => {
+  const base = baseOf('multi-paxos', 'faults: [{ at: 1s, crash: n1, for: forever }]');
+  const unchanged = generate(base).filter(({ scenario }) => isDeepStrictEqual(scenario.options, base.scenario.options));
+  expect(unchanged).not.toEqual([]);
+  for (const { scenario } of unchanged) expect(scenario.expect.eventually).not.toEqual([]);
 });
 
 it("checks a detector's accuracy despite a written cut", () => {

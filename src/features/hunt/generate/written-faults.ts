@@ -20,6 +20,8 @@ export interface WrittenLimits {
   readonly arePermanent: boolean;
   /** Whether the recovery from a permanent fault may depend on the options, the hardware or the clients' patience. */
   readonly needOwnSettings: boolean;
+  /** Whether a drawn option, such as a larger quorum, may need a lost node without the protocol declaring that. */
+  readonly needOwnOptions: boolean;
   /** Whether any further fault may interrupt the repair after a permanent one, and rightly stop the service for good. */
   readonly mustActAlone: boolean;
   /** Whether the faults leave a healthy cluster, which still tolerates a generated permanent fault. */
@@ -50,7 +52,6 @@ export function writtenLimitsOf(scenario: Scenario, accepts: (fields: Document) 
   const mustActAlone = arePermanent && repairsInTurn(protocol) && !needsOnlyQuorum;
   const onlyLosesNodes = (entry: Pick<FaultEntry, 'verb' | 'modifiers'>) =>
     stopsNodes(entry) || entry.verb === isolate.verb || (protocol.isDetector && faultOf(entry).cutsLinks);
-  // Unless the protocol declares what it needs, a drawn option such as a larger quorum could need the lost node.
   const declaresNeeds = protocol.isDetector || protocol.leastCluster !== undefined || protocol.tolerates !== undefined;
   const endless = entries.filter(({ lasts }) => lasts === 'forever');
   const areTolerated = entries.every((entry) => protocol.survives.includes(entry.verb) && !changesMembers(entry));
@@ -61,7 +62,8 @@ export function writtenLimitsOf(scenario: Scenario, accepts: (fields: Document) 
     keepsCluster:
       arePermanent || entries.some(changesMembers) || useTolerance || !accepts({ nodes: probedNodes(protocol) }),
     arePermanent,
-    needOwnSettings: mustActAlone || (arePermanent && !(declaresNeeds && endless.every(onlyLosesNodes))),
+    needOwnSettings: mustActAlone || (arePermanent && !endless.every(onlyLosesNodes)),
+    needOwnOptions: arePermanent && !declaresNeeds,
     mustActAlone,
     leaveNoDamage: areTolerated && !arePermanent && endless.length === 0 && !repairsInTurn(protocol),
     useTolerance,
