@@ -52,6 +52,8 @@ export interface NameChange {
 }
 
 export class Unsynced {
+  /** The sequence number of the latest change that a flush of a file or a commit has made durable. */
+  latestDurable = 0;
   private readonly durability: Durability;
   private data = new Map<RegularFile, DataChange[]>();
   private transactions: Transaction[] = [];
@@ -183,6 +185,7 @@ export class Unsynced {
     const changes = this.data.get(file) ?? [];
     const flushed = changes.splice(0, changes.findLastIndex((change) => change.sequence <= sequence) + 1);
     if (changes.length === 0) this.data.delete(file);
+    this.latestDurable = Math.max(this.latestDurable, flushed.at(-1)?.sequence ?? 0);
     return flushed;
   }
 
@@ -191,6 +194,7 @@ export class Unsynced {
       const next = transactions.pop();
       if (next === undefined || next.isDurable) continue;
       next.isDurable = true;
+      this.latestDurable = Math.max(this.latestDurable, next.sequence);
       transactions.push(...next.needs);
       for (const file of next.flushes) this.flush(file, next.sequence);
       [next.needs, next.flushes] = [[], []];
@@ -227,7 +231,7 @@ export class Unsynced {
 
   /** Saves all that syncs and a crash change, including the files. */
   checkpoint(): Restore {
-    const { data, transactions, touching, lastMove, emptied } = this;
+    const { data, transactions, touching, lastMove, emptied, latestDurable } = this;
     const names = transactions.flatMap((transaction) => transaction.names ?? []);
     const entries = names.flatMap((change) => change.entries);
     const changed = new Set([...data.keys(), ...entries.map(({ directory }) => directory)]);
@@ -242,7 +246,7 @@ export class Unsynced {
     return () => {
       for (const restore of restores) restore();
       for (const [index, transaction] of transactions.entries()) Object.assign(transaction, saved[index]);
-      Object.assign(this, { data, transactions, touching, lastMove, emptied });
+      Object.assign(this, { data, transactions, touching, lastMove, emptied, latestDurable });
     };
   }
 
