@@ -1,27 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { defaultRegistry, defineProtocol, loadScenarios, protocols, runSeed, Sweep } from '../../../src/api/index.js';
-import { ignores, type Untyped } from '../../laws/verdicts/defects.js';
-
-const builtIn = (name: string): Untyped => protocols.find((each) => each.name === name)!;
-const derived = (name: string, changes: object) =>
-  defineProtocol({ ...builtIn(name), name: 'own', bugs: [], ...changes });
+import { ignores } from '../../laws/verdicts/defects.js';
+import { builtIn, derived, sweepOf } from './one-seed.js';
 
 /** A built-in protocol whose nodes ignore some events from a time on. */
 function deafFrom(name: string, fromMs: number, handlers: readonly string[]) {
   const stage = { microseconds: (ms: number) => ms * 1000, shows() {} };
   return derived(name, { node: ignores(handlers, { fromMs })(builtIn(name).node, stage) });
-}
-
-function sweepOf(text: string, own?: ReturnType<typeof derived>) {
-  const registry = own === undefined ? defaultRegistry() : defaultRegistry(own);
-  const { scenarios, problems } = loadScenarios({ file: 'end.yaml', text: `scenario: end\n${text}`, registry });
-  expect(scenarios, problems[0]?.message).toHaveLength(1);
-  const { result } = runSeed(scenarios[0]!, 1);
-  const sweep = new Sweep(scenarios[0]!, { seedsArePartial: false });
-  sweep.add(result);
-  const { verdict, diagnostics } = sweep.finish();
-  const remarks = diagnostics.map(({ severity, message }) => `${severity}: ${message}`).join('\n');
-  return { verdict, remarks, violated: result.violations.map(({ property }) => property) };
 }
 
 const SHORT = 'clients: { count: 1, rate: 10/s }\nrun: { for: 2s, settle: 1s }\n';
@@ -173,5 +157,38 @@ describe('a detector that declares no timeout', () => {
       'faults: [{ at: 10s, isolate: n3, for: 390s }]\n' +
       'expect: { eventually: [{ eventual-strong-accuracy: true, within: 5s, after: start }] }';
     expect(sweepOf(text, silent)).toMatchObject({ verdict: 'pass', violated: [] });
+  });
+});
+
+describe('a deadline that examined nothing', () => {
+  const { node } = builtIn('three-phase-commit');
+  class NeverTerminates extends node.participant {
+    doubtLasts() {}
+  }
+  const blocks = derived('three-phase-commit', { node: { ...node, participant: NeverTerminates } });
+  // The doubts begin just after the crash, so the window of the deadline has none.
+  const scenario = (more = '') => `protocol: ./own.mjs
+${SHORT}faults: [{ when: { sent: Prepare, nth: 10 }, crash: coordinator1, for: forever }]
+expect: { eventually: [{ ac5-termination: true, within: 1s, after: crash }${more}] }`;
+
+  it('is inconclusive although the end of the run gives a warning, and is not advised to be removed', () => {
+    const { verdict, remarks, details } = sweepOf(scenario(), blocks);
+    expect(verdict).toBe('inconclusive');
+    expect(remarks).toMatch(/^warning: .*has been in doubt/m);
+    expect(details).not.toContain('remove');
+  });
+
+  it('gives advice that fails the blocked protocol, but not the correct one', () => {
+    const [, entry] = /add (\{.*?\}) to/.exec(sweepOf(scenario(), blocks).details)!;
+    expect(sweepOf(scenario(`, ${entry}`), blocks).violated).toEqual(['ac5-termination']);
+    expect(sweepOf(scenario(`, ${entry}`), derived('three-phase-commit', {})).verdict).toBe('pass');
+  });
+
+  it('may be removed if the end of the run has found nothing either', () => {
+    // Two-phase commit promises nothing without its coordinator.
+    const { verdict, remarks, details } = sweepOf(scenario(), derived('two-phase-commit', {}));
+    expect(verdict).toBe('inconclusive');
+    expect(remarks).not.toContain('warning');
+    expect(details).toContain("remove it from 'expect'");
   });
 });
