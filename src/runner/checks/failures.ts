@@ -1,5 +1,6 @@
+import { findLiveness } from '../../checkers/liveness/registry.js';
 import { ConvergesOnError } from '../../checkers/liveness/same-state.js';
-import type { Violation } from '../../checkers/property.js';
+import { isBuiltIn, type Violation } from '../../checkers/property.js';
 import { NOT_SIMULATED } from '../../plugin/check-names.js';
 import { describeCurrentEvent } from '../../sim/events/describe-event.js';
 import { causeOfException } from '../../text/causes.js';
@@ -30,10 +31,11 @@ export function reportException(error: unknown, run: ObservedRun): void {
   judge.cutShort('the run ended early');
 }
 
-function violationFor(error: unknown, ofProgram: ProgramFailure | null, { simulation }: ObservedRun): Violation {
+function violationFor(error: unknown, ofProgram: ProgramFailure | null, run: ObservedRun): Violation {
+  const { simulation } = run;
   const at = simulation.now();
   const node = simulation.active?.id;
-  const event = describeCurrentEvent(simulation);
+  const event = unlistedCheck(run) ?? describeCurrentEvent(simulation);
   return {
     property: 'exception',
     kind: 'error',
@@ -44,6 +46,19 @@ function violationFor(error: unknown, ofProgram: ProgramFailure | null, { simula
     cause: ofProgram?.cause || causeOfException(stackWithinRun(error)),
     atUs: at,
   };
+}
+
+/** A user's property may throw in a window that the scenario does not list, because it was not written for it. */
+function unlistedCheck({ scenario: { protocol }, observers }: ObservedRun): string | null {
+  const entry = observers.liveness.active;
+  if (entry === null || entry.position !== null) return null;
+  const { property } = entry;
+  if (!protocol.liveness.includes(property) || isBuiltIn(findLiveness(property, protocol)!)) return null;
+  return [
+    `splitbrain checked ${property} after the faults, because the protocol lists it in 'liveness'.`,
+    "If it makes sense only after a fault, move it to 'monitors'.",
+    'The check threw',
+  ].join(' ');
 }
 
 /** A server that has met a gap in the simulator is not to blame if it never serves. Returns true if that is the case. */
