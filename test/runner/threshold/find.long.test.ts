@@ -16,6 +16,21 @@ async function found(fields: object, options: RunOptions = {}) {
   return { ...report, threshold: report.scenarios[0]!.threshold! };
 }
 
+it('counts the seeds that reach a mark in never as failing', async () => {
+  const { threshold } = await found({
+    protocol: { use: 'heartbeat', period: '1s', timeout: '3s' },
+    run: { for: '10s', seeds: '1..2' },
+    faults: [{ at: '1s', block: { from: 'all', to: 'n1' }, for: '1s' }],
+    expect: { never: ['trusted-again'] },
+    find: { largest: 'faults.0.for', in: '1..6s' },
+  });
+  const figuresOf = (wanted: string) =>
+    threshold.tried.filter(({ verdict }) => verdict === wanted).map(({ figure }) => figure);
+  expect(new Set(figuresOf('pass'))).toEqual(new Set([0]));
+  expect(figuresOf('fail')).not.toContain(0);
+  expect(figuresOf('fail').at(-1)).toBe(1);
+});
+
 describe('find agrees with a formula', () => {
   it.each([
     ['a heartbeat is never late if the shift is the longest delay', 137, {}],
