@@ -1,6 +1,15 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the page is a workflow, which has such expressions.
 import { spawnSync } from 'node:child_process';
-import { chmodSync, existsSync, mkdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
@@ -114,6 +123,16 @@ describe.skipIf(process.platform === 'win32')('ci/github.yml', () => {
       code: 2,
       stderr: expect.stringContaining("not '2'"),
     });
+  });
+
+  it('uploads every file that the nightly hunt writes for a finding', () => {
+    const directory = project(calmScenario('../store.js'), 'scenarios: [scenarios]\n');
+    writeFileSync(join(directory, 'store.js'), store({ isDurable: false }));
+    const before = readdirSync(directory);
+    expect(shell(directory, `${stepOf('nightly', 1)} --bail`).code).toBe(1);
+    const written = readdirSync(directory).filter((name) => !before.includes(name));
+    const uploaded = workflow.jobs.nightly.steps.at(-1).with.path.trim().split('\n');
+    expect(written.map((name) => `${name}/`)).toEqual(uploaded);
   });
 
   it('fails both jobs if a shard could not run', () => {
