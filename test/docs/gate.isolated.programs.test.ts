@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import {
   chmodSync,
+  cpSync,
   existsSync,
   mkdirSync,
   readdirSync,
@@ -41,6 +42,11 @@ function project(scenario: string, settings = ''): string {
   writeFileSync(join(directory, 'bin', 'npx'), `#!/bin/sh\nshift 2\nexec "${process.execPath}" "${binary}" "$@"\n`);
   chmodSync(join(directory, 'bin', 'npx'), 0o755);
   return directory;
+}
+
+function install(directory: string): void {
+  mkdirSync(join(directory, 'node_modules'));
+  symlinkSync(root, join(directory, 'node_modules', 'splitbrain'));
 }
 
 function shell(directory: string, script: string, environment: Readonly<Record<string, string>> = {}) {
@@ -158,33 +164,86 @@ describe.skipIf(process.platform === 'win32')('ci/kubernetes', () => {
       console.log('job.batch/' + metadata.name);
     }`;
 
-  function sweep(directory: string) {
+  function sweep(
+    directory: string,
+    commands: Readonly<Record<string, string>> = {},
+    recipe = join(root, 'ci/kubernetes'),
+  ) {
     const envsubst = '#!/bin/sh\nsed "s|[$]{RUN_ID}|$RUN_ID|g; s|[$]{IMAGE}|$IMAGE|g"\n';
-    for (const [name, script] of Object.entries({ kubectl, envsubst }))
+    for (const [name, script] of Object.entries({ kubectl, envsubst, ...commands }))
       writeFileSync(join(directory, 'bin', name), script, { mode: 0o755 });
-    const variables = {
-      SCRIPT: join(root, 'ci/kubernetes/sweep.sh'),
-      PROJECT: directory,
-      IMAGE: 'project',
-      RUN_ID: 'r1',
-    };
-    return shell(directory, 'bash "$SCRIPT"', variables).code;
+    const variables = { SCRIPT: join(recipe, 'sweep.sh'), PROJECT: directory, IMAGE: 'project', RUN_ID: 'r1' };
+    return shell(directory, 'bash "$SCRIPT"', variables);
   }
+
+  describe('in a copy', () => {
+    /** Stores the manifests, and runs nothing. */
+    const recorder =
+      '#!/bin/sh\ncase $1 in create) cat >> "$PROJECT/jobs"; echo --- >> "$PROJECT/jobs" ;; get) echo Complete ;; esac\n';
+    const LIST = 'scenarios: [scenarios, more]\n';
+    const DEFAULT = /^ *- scenarios\n/m;
+    const argumentsOf = (manifests: string): string[] =>
+      parse(manifests.split('---')[0]!).spec.template.spec.containers[0].args;
+
+    /** Returns the arguments that the script removed from the shards' Job, and its messages. */
+    function sweepCopy(settings: string, edit = (manifest: string) => manifest, isInstalled = true) {
+      const directory = project(passing, settings);
+      const copy = join(directory, 'copy');
+      cpSync(join(root, 'ci/kubernetes'), copy, { recursive: true });
+      const manifest = edit(readFileSync(join(copy, 'shards.yaml'), 'utf8'));
+      writeFileSync(join(copy, 'shards.yaml'), manifest);
+      if (isInstalled) install(directory);
+      const { code, stderr } = sweep(directory, { kubectl: recorder }, copy);
+      expect(code).toBe(0);
+      const submitted = argumentsOf(readFileSync(join(directory, 'jobs'), 'utf8'));
+      const removed = argumentsOf(manifest).filter((each) => !submitted.includes(each.replace('${RUN_ID}', 'r1')));
+      return { removed, stderr };
+    }
+
+    it.each<[string, (manifest: string) => string]>([
+      ['no edit', (manifest) => manifest],
+      ['more pods', (manifest) => manifest.replaceAll('8', '16')],
+      ['no comments, as in 1.0.0', (manifest) => manifest.replace(/^ *#.*\n/gm, '')],
+      ['another option', (manifest) => manifest.replace(DEFAULT, '$&            - --seeds=100\n')],
+      ['another list', (manifest) => `${manifest}      imagePullSecrets:\n        - name: a\n      x:\n        - b\n`],
+    ])("runs the project file's scenarios after %s", (_, edit) => {
+      expect(sweepCopy(LIST, edit)).toEqual({ removed: ['scenarios'], stderr: '' });
+    });
+
+    it.each<[string, (manifest: string) => string]>([
+      ['a further path', (manifest) => manifest.replace(DEFAULT, '$&            - extra\n')],
+      ['a path after the options', (manifest) => manifest.replace(/-failures\n/, '$&            - extra # slow\n')],
+      ['another path', (manifest) => manifest.replace(DEFAULT, '            - extra\n')],
+      ['no project file', (manifest) => manifest.replace(DEFAULT, '$&            - --no-project\n')],
+      ['a list on one line', (manifest) => manifest.replace(/args:[\s\S]*-failures/, 'args: [run, scenarios]')],
+    ])('keeps arguments with %s, and says so', (_, edit) => {
+      expect(sweepCopy(LIST, edit)).toEqual({ removed: [], stderr: expect.stringContaining('have been edited') });
+    });
+
+    it('keeps the default if the project file lists no scenarios', () => {
+      expect(sweepCopy('')).toEqual({ removed: [], stderr: '' });
+    });
+
+    it('recognises a list without the package, and warns if it finds none', () => {
+      expect(sweepCopy(LIST, undefined, false)).toEqual({ removed: ['scenarios'], stderr: '' });
+      expect(sweepCopy('', undefined, false)).toEqual({ removed: [], stderr: expect.stringContaining('runs only') });
+    });
+  });
 
   it('runs every directory that the project file lists', () => {
     const directory = project(passing, 'scenarios: [scenarios, more]\n');
     mkdirSync(join(directory, 'more'));
     writeFileSync(join(directory, 'more', 'b.yaml'), passing.replace(/^scenario: .*/m, 'scenario: second'));
-    expect(sweep(directory)).toBe(0);
+    expect(sweep(directory).code).toBe(0);
     expect(JSON.parse(readFileSync(join(directory, 'r1.json'), 'utf8')).scenarios).toHaveLength(2);
   });
 
   it('passes, and does not pass again on the reports of the earlier run', () => {
     const directory = project(passing);
-    expect(sweep(directory)).toBe(0);
+    expect(sweep(directory).code).toBe(0);
     expect(JSON.parse(readFileSync(join(directory, 'r1.json'), 'utf8')).scenarios[0].seeds.run).toBe(3);
     writeFileSync(join(directory, 'scenarios', 'a.yaml'), 'scenario: broken\n');
-    expect(sweep(directory)).toBe(1);
+    expect(sweep(directory).code).toBe(1);
   });
 });
 
@@ -320,8 +379,7 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
 describe.skipIf(process.platform === 'win32')('the GitLab jobs', () => {
   it('shard the seeds and merge the results', () => {
     const directory = project(passing);
-    mkdirSync(join(directory, 'node_modules'));
-    symlinkSync(root, join(directory, 'node_modules', 'splitbrain'));
+    install(directory);
     const script = (name: string) => gitlab[name].script.join('\n');
     for (const index of ['1', '2']) {
       const environment = { CI_NODE_INDEX: index, CI_NODE_TOTAL: '2' };
