@@ -230,6 +230,15 @@ describe.skipIf(process.platform === 'win32')('ci/kubernetes', () => {
     });
   });
 
+  it.each([
+    ['one request fails', 'mkdir "$PROJECT/asked" && exit 1; echo Complete', 0],
+    ['every request fails', 'exit 1', 1],
+    ['the Job fails', 'echo Failed', 1],
+  ])('passes only if it learns that the Jobs are complete: %s', (_, answer, code) => {
+    const scripted = `#!/bin/sh\ncase $1 in create) cat ;; get) ${answer} ;; esac\n`;
+    expect(sweep(project(passing), { kubectl: scripted, sleep: '#!/bin/sh\n' }).code).toBe(code);
+  });
+
   it('runs every directory that the project file lists', () => {
     const directory = project(passing, 'scenarios: [scenarios, more]\n');
     mkdirSync(join(directory, 'more'));
