@@ -1,5 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the page is a workflow, which has such expressions.
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import {
   chmodSync,
   cpSync,
@@ -12,10 +13,10 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { isInPath } from '../../src/programs/external/node/programs.js';
-import { binary, directoryWith, passing, root, temporaryDirectory } from '../cli/binary.js';
+import { binary, directoryWith, neutralEnvironment, passing, root, temporaryDirectory } from '../cli/binary.js';
 import { calmScenario, store } from '../cli/gate/store.js';
 
 const text = readFileSync(join(root, 'docs', 'ci/gate.md'), 'utf8');
@@ -382,6 +383,30 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
     const pullRequest = { 'github.token': 'none', 'github.event.pull_request.number': '7' };
     const { code, stdout } = step(directory, 'Comment on the pull request', pullRequest);
     expect([code, stdout]).toEqual([0, expect.stringContaining('pull-requests: write')]);
+  });
+});
+
+describe.skipIf(process.platform === 'win32')('ci/sweep.sh', () => {
+  it.each([
+    ['SIGTERM', 143],
+    ['SIGINT', 130],
+  ] as const)('passes %s on to a nightly hunt, and waits for its report', async (signal, code) => {
+    // This replaces the hunt. Like splitbrain, it writes its report after the signal.
+    const hunt = `process.on('${signal}', () => setTimeout(() => {
+        require('node:fs').writeFileSync('splitbrain-report/report.md', 'stopped');
+        process.exit(${code});
+      }, 50));
+      console.log('started');
+      process.stdin.resume();`;
+    const directory = directoryWith({ 'bin/splitbrain.js': hunt });
+    cpSync(join(root, 'ci/sweep.sh'), join(directory, 'ci/sweep.sh'));
+    const env = { ...neutralEnvironment(), HUNT: '30m', SCENARIOS: 'a', GITHUB_STEP_SUMMARY: 'summary.md' };
+    const script = spawn('bash', ['ci/sweep.sh'], { cwd: directory, env });
+    onTestFinished(() => void script.stdin.end());
+    await once(script.stdout, 'data');
+    script.kill(signal);
+    expect(await once(script, 'exit')).toEqual([code, null]);
+    expect(readFileSync(join(directory, 'summary.md'), 'utf8')).toBe('stopped');
   });
 });
 
