@@ -376,6 +376,23 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
     expect(readFileSync(join(directory, 'splitbrain-report', 'table.md'), 'utf8')).toContain('| ✔ pass | small |');
   });
 
+  it.each([
+    ['replaces an earlier comment', '', '12', ['PATCH']],
+    ['replaces an earlier comment from the job that merges', 'merge', '12', ['PATCH']],
+    ['writes no first comment', '', '', []],
+    ['leaves the comment alone in a shard', '1/2', '12', []],
+  ])('without a report, %s', (_, shard, before, writes) => {
+    const directory = project(passing);
+    const gh = `#!/bin/sh\ncase "$*" in *--jq*) echo "${before}" ;; *) echo "$4"; cat splitbrain-report/table.md ;; esac\n`;
+    writeFileSync(join(directory, 'bin', 'gh'), gh, { mode: 0o755 });
+    const answers = { 'github.token': 'none', 'github.event.pull_request.number': '7', 'inputs.shard': shard };
+    const { code, stdout } = step(directory, 'Comment on the pull request', answers);
+    expect([code, stdout.split('\n').filter(Boolean).slice(0, 3)]).toEqual([
+      0,
+      writes.flatMap((method) => [method, '<!-- splitbrain: splitbrain -->', '## splitbrain: no result']),
+    ]);
+  });
+
   it('suggests a missing permission if it cannot comment', () => {
     const directory = project(passing);
     writeFileSync(join(directory, 'bin', 'gh'), '#!/bin/sh\nexit 1\n', { mode: 0o755 });
@@ -387,6 +404,40 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
 });
 
 describe.skipIf(process.platform === 'win32')('ci/sweep.sh', () => {
+  const JSON_REPORT = 'splitbrain-report/report.json';
+  const SHARDS = ['shard-1.json', 'shard-2.json'];
+
+  /** Returns the earlier reports that remain after a job has exited with 2. */
+  function remaining(variables: Readonly<Record<string, string>>, files: Readonly<Record<string, string>> = {}) {
+    const reports = ['junit.xml', 'report.json', 'report.md', 'table.md', ...SHARDS];
+    const earlier = Object.fromEntries(reports.map((name) => [`app/splitbrain-report/${name}`, '{}']));
+    const directory = join(directoryWith({ ...earlier, ...files }), 'app');
+    const environment = { SCRIPT: join(root, 'ci/sweep.sh'), SCENARIOS: 'missing.yaml --unknown', ...variables };
+    expect(shell(directory, 'bash "$SCRIPT"', environment).code).toBe(2);
+    return readdirSync(join(directory, 'splitbrain-report')).sort();
+  }
+
+  it.each<[Record<string, string>, string[]]>([
+    [{}, SHARDS],
+    [{ HUNT: '30m' }, SHARDS],
+    [{ SHARD: 'merge' }, SHARDS],
+    [{ SHARD: '1/2' }, ['shard-2.json']],
+    [{ SHARD: 'auto', CI_NODE_INDEX: '2', CI_NODE_TOTAL: '2' }, ['shard-1.json']],
+    [{ OPTIONS: `--baseline main.json --reporter json=${JSON_REPORT}` }, SHARDS],
+  ])('leaves only the reports of other shards after exit code 2 with %j', (variables, kept) => {
+    expect(remaining(variables)).toEqual(kept);
+  });
+
+  it.each<[string, Record<string, string>, Record<string, string>]>([
+    ['BASELINE', { BASELINE: `./${JSON_REPORT}` }, {}],
+    ['an option', { OPTIONS: `--baseline=${JSON_REPORT}` }, {}],
+    ['the project file', {}, { 'app/splitbrain.yaml': `baseline: ${JSON_REPORT}` }],
+    ["a parent's project file", {}, { 'splitbrain.yml': `baseline: app/${JSON_REPORT}` }],
+    ['the file of --project', { OPTIONS: '--project ci.yaml' }, { 'app/ci.yaml': `baseline: ${JSON_REPORT}` }],
+  ])('keeps a report that %s names as the baseline', (_, variables, files) => {
+    expect(remaining(variables, files)).toContain('report.json');
+  });
+
   it.each([
     ['SIGTERM', 143],
     ['SIGINT', 130],
