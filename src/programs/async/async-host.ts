@@ -9,6 +9,8 @@ import { causeOfException } from '../../text/causes.js';
 import { copyToKernel } from '../os/data.js';
 import type { Sync } from '../os/fs/storage.js';
 import { EPOCH_US, GuestMachine } from '../os/machine.js';
+import { carriesOutput } from '../os/net/segment.js';
+import { isSegment } from '../os/net/stack.js';
 import { NotSimulatedError } from '../shared/errors.js';
 import { MachineNode } from '../shared/machine-node.js';
 import { withNodeName } from '../shared/node-name.js';
@@ -107,6 +109,12 @@ export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unkn
     return new NodeFiles(storage, this.machine.epochUs);
   }
 
+  private sendAfterSync(to: NodeId, message: Envelope): void {
+    // TCP's own handshakes and acknowledgements say nothing about the program's data.
+    if (!isSegment(message) || carriesOutput(message)) this.#files!.storage.mergedSyncs.noteHeldMessage();
+    this.host.send(to, message);
+  }
+
   private createPort(): Port {
     const { host, store } = this;
     const { env, project } = this.settings();
@@ -120,7 +128,7 @@ export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unkn
     // Messages do not wait for the disk. A real process can also send before its write is durable, and a missing
     // `await` must be detectable.
     const send = (to: number, message: Envelope) =>
-      isBlocked() ? host.send(to as NodeId, message) : host.sendUnforced(to as NodeId, message);
+      isBlocked() ? this.sendAfterSync(to as NodeId, message) : host.sendUnforced(to as NodeId, message);
     const port: Port = {
       id: this.id,
       incarnation: host.incarnation ?? 1,

@@ -11,7 +11,7 @@ import type { NodeId } from '../../sim/message.js';
 import type { Simulation } from '../../sim/simulation.js';
 import { NotSimulatedError, ProgramError } from '../shared/errors.js';
 import { ExitExcuses, excusesExits } from './exit-excuses.js';
-import { GapWatch, unwatchedMappings } from './gaps.js';
+import { GapWatch, repliesBetweenSyncs, unwatchedMappings } from './gaps.js';
 import { recentRestarts } from './restarts.js';
 import { type StartUp, startUpOf } from './start-up.js';
 import { TestWatch } from './test-watch.js';
@@ -76,7 +76,9 @@ export class ProgramRun implements HostedRun {
   }
 
   onFinished(): void {
-    for (const fact of unwatchedMappings(this.context.simulation())) this.context.judge.report(fact);
+    const simulation = this.context.simulation();
+    const facts = [...unwatchedMappings(simulation), ...repliesBetweenSyncs(simulation)];
+    for (const fact of facts) this.context.judge.report(fact);
   }
 
   onExperimentsEnded(): void {

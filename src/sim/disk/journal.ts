@@ -115,6 +115,11 @@ export class Journal {
     return this.syncing !== 0;
   }
 
+  /** @internal Whether the write with this number is durable, or is covered by the sync in progress. */
+  hasStartedSyncOf(write: number): boolean {
+    return write <= Math.max(this.durable, this.syncing);
+  }
+
   /** Prevents later writes from becoming durable, so that a crash loses them. */
   keepBack(): void {
     this.keptBackFrom = this.written;
