@@ -53,6 +53,17 @@ const echo = async (req, res) =>
 const attempt = (action) =>
   served(LAST, async (_, res) => res.end(JSON.stringify(await outcome(() => void action(res)))));
 
+/** Returns the number of `data` listeners that the client's socket has when it closes after this chunked body. */
+const dataListenersAtClose = (body) =>
+  withTcp(
+    (socket) => socket.once('data', () => socket.end(`HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n${body}`)),
+    async (port) => {
+      const res = await responseTo(request(port).end());
+      const { socket } = res.on('error', ignore).resume();
+      return new Promise((resolve) => socket.on('close', () => resolve(socket.listenerCount('data'))));
+    },
+  );
+
 async function countConnections(options, use) {
   const agent = new http.Agent(options);
   let count = 0;
@@ -217,6 +228,9 @@ export default {
         return response;
       },
     ),
+  // node-fetch 2 takes a remaining listener for a sign that a chunked response was truncated.
+  'the data listener after a truncated response': () => dataListenersAtClose('1\r\na\r\n'),
+  'the data listener after a complete response': () => dataListenersAtClose('1\r\na\r\n0\r\n\r\n'),
   'the context of a response': () =>
     withHttp(echo, (port) => {
       const storage = new AsyncLocalStorage();
