@@ -207,6 +207,15 @@ export default {
   'an agent without keep-alive': () => countConnections({}, inTurn),
   maxSockets: () =>
     countConnections({ keepAlive: true, maxSockets: 2 }, (get) => Promise.all([get(), get(), get(), get()])),
+  'a response closes before its request if the client leaves': () =>
+    withHttp(ignore, async (port, server) => {
+      net.connect(port, host).end(GET);
+      const [req, res] = await once(server, 'request');
+      const seen = [];
+      res.on('close', () => seen.push('res'));
+      await new Promise((resolve) => req.on('close', resolve));
+      return [...seen, 'req', res.destroyed];
+    }),
   'an upgrade': () =>
     withHttp(ignore, async (port, server) => {
       server.on('upgrade', (_, socket) =>
