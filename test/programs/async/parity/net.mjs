@@ -8,6 +8,20 @@ import { closedPort, deferred, eventsOf, host, outcome, withTcp } from './suppor
 
 const ignore = () => {};
 
+/** Returns the events of a closing server and its last socket, in order. `act` must destroy the socket. */
+const closingAfter = (act) => () =>
+  withTcp(ignore, async (port, server) => {
+    net.connect(port, host).on('error', ignore);
+    const [socket] = await once(server, 'connection');
+    const seen = [];
+    const closed = once(server.close(), 'close').then(() => seen.push('server'));
+    await new Promise(setImmediate);
+    seen.push('destroy');
+    act(socket);
+    await Promise.all([closed, once(socket, 'close').then(() => seen.push('socket'))]);
+    return seen;
+  });
+
 export default {
   'onread, with a pause': () =>
     withTcp(
@@ -125,6 +139,11 @@ export default {
       await once(server, 'connection');
       return eventsOf(net.connect(port, host), 'connect end').finally(() => first.destroy());
     }),
+  'close waits for a socket': closingAfter((socket) => socket.destroy()),
+  'close after a socket has lost its listeners': closingAfter((socket) => socket.removeAllListeners().destroy()),
+  'close after a destroyed socket has lost its listeners': closingAfter((socket) =>
+    socket.destroy().removeAllListeners(),
+  ),
   'a socket without new': () => net.Socket() instanceof net.Socket,
   'a connected UDP socket that sends to a closed port': async () => {
     const closed = dgram.createSocket('udp4').bind(0, host);
