@@ -31,6 +31,8 @@ export default {
   createRequire: () => require('./strict.cjs'),
   'an absent package': () => outcome(() => require(['absent', 'package'].join('-'))),
   'the main thread': () => isMainThread,
+  // axios looks for a flag here if a request has `proxy: false`.
+  'an unknown flag is not allowed': () => process.allowedNodeEnvironmentFlags.has('--no-such-flag'),
   'variables are strings': () => Object.assign(process.env, { PARITY: 1 }).PARITY,
   'listeners of process': () => {
     const order = [];
