@@ -5,10 +5,11 @@ import library from './library.mjs';
 import net from './net.mjs';
 import options from './options.mjs';
 import runtime from './runtime.mjs';
+import sending from './sending.mjs';
 import socketEvents from './socket-events.mjs';
 
 const named = ([group, table]) => Object.entries(table).map(([name, run]) => [`${group}: ${name}`, run]);
 
 export const cases = Object.fromEntries(
-  Object.entries({ runtime, library, fs, net, socketEvents, http, fetch, options }).flatMap(named),
+  Object.entries({ runtime, library, fs, net, socketEvents, http, sending, fetch, options }).flatMap(named),
 );
