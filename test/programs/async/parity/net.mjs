@@ -144,6 +144,17 @@ export default {
   'close after a destroyed socket has lost its listeners': closingAfter((socket) =>
     socket.destroy().removeAllListeners(),
   ),
+  'the callback of end if the socket is destroyed a tick later': () =>
+    withTcp(ignore, async (port) => {
+      const socket = net.connect(port, host);
+      await once(socket, 'connect');
+      await new Promise(setImmediate);
+      const seen = [];
+      socket.end('a', (error) => seen.push(error?.code));
+      process.nextTick(() => socket.destroy());
+      await once(socket, 'close');
+      return seen;
+    }),
   'a socket without new': () => net.Socket() instanceof net.Socket,
   'a connected UDP socket that sends to a closed port': async () => {
     const closed = dgram.createSocket('udp4').bind(0, host);
