@@ -27,7 +27,7 @@ export function* outcomeAfter(
   const state = (): WindowOutcome => {
     const current = outcomeNow(run, index);
     if (current.kind !== 'met') return current;
-    // The rest of a deadline asks no more than the deadline does.
+    // A deadline needs a leader at one instant, even if that instant lies in the extra time.
     const isOverdue = observers.judge.overdue.some(({ expectation }) => expectation === index);
     return isOverdue ? current : (briefLeadership(run, index) ?? current);
   };
