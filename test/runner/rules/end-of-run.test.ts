@@ -184,6 +184,21 @@ expect: { eventually: [{ ac5-termination: true, within: 1s, after: crash }${more
     expect(sweepOf(scenario(`, ${entry}`), derived('three-phase-commit', {})).verdict).toBe('pass');
   });
 
+  it('is named beside a warning about progress, whose retries have examined something', () => {
+    const listedAfter = (fault: string) =>
+      sweepOf(`protocol: two-phase-commit
+${SHORT}faults: [{ at: 1s, crash: participant1, for: forever }]
+expect: { eventually: [{ progress: true, within: 1s, after: ${fault} }] }`);
+    expect(listedAfter('pause')).toMatchObject({
+      verdict: 'pass',
+      details: expect.stringContaining('had nothing to check'),
+    });
+    expect(listedAfter('crash')).toMatchObject({
+      verdict: 'pass',
+      details: expect.not.stringContaining('nothing to check'),
+    });
+  });
+
   it('may be removed if the end of the run has found nothing either', () => {
     // Two-phase commit promises nothing without its coordinator.
     const { verdict, remarks, details } = sweepOf(scenario(), derived('two-phase-commit', {}));
