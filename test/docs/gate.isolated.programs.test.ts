@@ -457,7 +457,8 @@ describe.skipIf(process.platform === 'win32')('ci/sweep.sh', () => {
     await once(script.stdout, 'data');
     script.kill(signal);
     expect(await once(script, 'exit')).toEqual([code, null]);
-    expect(readFileSync(join(directory, 'summary.md'), 'utf8')).toBe('stopped');
+    expect(readFileSync(join(directory, 'splitbrain-report/report.md'), 'utf8')).toBe('stopped');
+    expect(existsSync(join(directory, 'summary.md'))).toBe(false);
   });
 });
 
