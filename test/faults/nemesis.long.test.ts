@@ -9,10 +9,10 @@ import { recorded, scenarioOf, scenariosOf } from '../runner/scenario-of.js';
 import { sized } from '../size.js';
 import { roles } from './roles-protocol.js';
 
-const MINUTE = 'network: { latency: 1ms }\nrun: { for: 10s, settle: 1s }\nexpect: { always: [] }\n';
+const TEN_SECONDS = 'network: { latency: 1ms }\nrun: { for: 10s, settle: 1s }\nexpect: { always: [] }\n';
 
 function run(nemesis: string, seed: number, nodes = 5) {
-  return recorded(scenarioOf(`nodes: ${nodes}\n${MINUTE}nemesis:\n${nemesis}`, roles), seed);
+  return recorded(scenarioOf(`nodes: ${nodes}\n${TEN_SECONDS}nemesis:\n${nemesis}`, roles), seed);
 }
 
 function fails(scenario: Scenario, seed: number): boolean {
@@ -250,7 +250,7 @@ describe('a random fault', () => {
 
   it('fires within its window, at exponential intervals or a fixed number of times', () => {
     const plan = scenarioOf(
-      `${MINUTE}nemesis:\n  - { crash: any, every: 100ms, for: 1ms, between: [2s, 8s] }\n  - { restart: any, times: 7 }\n`,
+      `${TEN_SECONDS}nemesis:\n  - { crash: any, every: 100ms, for: 1ms, between: [2s, 8s] }\n  - { restart: any, times: 7 }\n`,
       roles,
     ).nemesis;
     const gaps: number[] = [];
@@ -272,7 +272,7 @@ describe('a random fault', () => {
   });
 
   it('in a swarm is enabled for some seeds only, and at least one is always enabled', () => {
-    const text = `${MINUTE}nemesis:\n  swarm: true\n  faults:\n    - { crash: any, every: 1s, for: 1ms }\n    - { pause: any, every: 1s, for: 1ms }\n`;
+    const text = `${TEN_SECONDS}nemesis:\n  swarm: true\n  faults:\n    - { crash: any, every: 1s, for: 1ms }\n    - { pause: any, every: 1s, for: 1ms }\n`;
     const plan = scenarioOf(text, roles).nemesis;
     const mixes = new Map<string, number>();
     const counts = new Set<number>();
