@@ -20,8 +20,9 @@ export function needsSentence({ faults, network, isComplete, hasAlternative }: N
   ];
   if (faults.length + network.length === 0) return sentence(`${run} also fails without the scheduled faults`);
   const list = parts.length === 1 ? parts[0] : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
-  const alternative = hasAlternative ? ", or else some of the run's other faults" : '';
-  return printable(`In ${run}, the failure needs ${list}${alternative}.`);
+  const replaced = parts.length === 1 ? 'it' : 'at least one of them';
+  const alternative = hasAlternative ? ` Other faults of the run can replace ${replaced}.` : '';
+  return printable(`In ${run}, the failure needs ${list}.${alternative}`);
 }
 
 function faultInWords({ verb, nodes, cut, process, startUs, endUs, intercepted, size }: NeededFault): string {

@@ -231,9 +231,9 @@ expect: { eventually: [{ takes: true, within: 1020ms, after: settle }] }`;
   });
 
   it('does not need a fault that another one can replace', () => {
-    const alternative = "or else some of the run's other faults";
+    const alternative = 'Other faults of the run can replace';
     expect(explainWith(CRASH)).not.toContain(alternative);
-    expect(explainWith(CRASH, '30%')).toContain(`'loss: 30%', ${alternative}`);
+    expect(explainWith(CRASH, '30%')).toContain(`'loss: 30%'. ${alternative} it.`);
     expect(explainWith(`${CRASH}, { at: 500ms, isolate: n2, for: 100ms }`)).toContain(alternative);
   });
 });
