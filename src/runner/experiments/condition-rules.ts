@@ -35,7 +35,7 @@ export interface Watched {
 
 export type Finding =
   | { readonly kind: 'slow-leader' }
-  | { readonly kind: 'stop'; readonly stop: Stop; readonly miss: WindowOutcome & { readonly kind: 'late' } };
+  | { readonly kind: 'stopped'; readonly stop: Stop; readonly miss: WindowOutcome & { readonly kind: 'late' } };
 
 export function conditionAt(scenario: Scenario, index: number): Condition {
   const entry = allLiveness(scenario.expect)[index]!;
@@ -46,7 +46,7 @@ export function conditionAt(scenario: Scenario, index: number): Condition {
 /** Returns null if there is nothing to report. */
 export function judgeCondition(run: Continuation, condition: Condition, { outcome, isSlow }: Watched): Finding | null {
   if (!run.canContinue) return null;
-  if (outcome.kind === 'late') return { kind: 'stop', stop: stopOf(run, condition, outcome.nodes), miss: outcome };
+  if (outcome.kind === 'late') return { kind: 'stopped', stop: stopOf(run, condition, outcome.nodes), miss: outcome };
   // Short runs often end before the other properties can hold, so a note about those would be noise.
   const isSlowLeader = outcome.kind === 'met' && isSlow && condition.definition === oneLeader;
   return isSlowLeader ? { kind: 'slow-leader' } : null;
