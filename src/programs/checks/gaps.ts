@@ -39,8 +39,7 @@ export function repliesBetweenSyncs(simulation: Simulation): readonly SeedFact[]
     `${simulation.nameOf(node)} sent a message between two syncs, and splitbrain held it until both had ended, because ` +
     'the first was synchronous. A crash therefore could not show whether the message was sent too early. ' +
     "To check that, await the syncs, as in 'await file.sync()'";
-  // A sweep counts facts by their subject, and `unwatchedMappings` has the default one.
-  return [{ kind: 'not-covered', subject: 'run', property: NOT_SIMULATED, message }];
+  return [{ kind: 'merged-syncs', property: NOT_SIMULATED, message }];
 }
 
 /** Records which nodes have sent each other a message. */

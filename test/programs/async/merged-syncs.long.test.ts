@@ -108,6 +108,13 @@ describe('a reply between two syncs', () => {
     expect(stdout).toContain(NOTE);
     expect(code).toBe(0);
   });
+
+  it('is named by a gate that passes, which omits most notes', () => {
+    writeFileSync(join(directory, 'merged.yaml'), JSON.stringify(scenarioWith(REPLY_BETWEEN)));
+    const { code, stdout } = splitbrain(['run', 'merged.yaml', '--hunt', '--hunt-seeds', '1'], { directory });
+    expect(stdout.replace(/\s+/g, ' ')).toContain(NOTE);
+    expect(code, stdout).toBe(0);
+  });
 });
 
 it('a reply after both syncs passes without a note', async () => {
