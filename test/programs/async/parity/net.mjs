@@ -155,6 +155,22 @@ export default {
       await once(socket, 'close');
       return seen;
     }),
+  'the callback of end if the socket is destroyed while it connects': () =>
+    withTcp(ignore, async (port) => {
+      const socket = net.connect(port, host);
+      const ended = new Promise((resolve) => socket.end(resolve));
+      socket.destroy();
+      return (await ended)?.code;
+    }),
+  'the callback of a corked write if the socket is destroyed': () =>
+    withTcp(ignore, async (port) => {
+      const socket = net.connect(port, host);
+      await once(socket, 'connect');
+      socket.cork();
+      const written = new Promise((resolve) => socket.write('a', resolve));
+      socket.destroy();
+      return (await written)?.code;
+    }),
   'a socket without new': () => net.Socket() instanceof net.Socket,
   'a connected UDP socket that sends to a closed port': async () => {
     const closed = dgram.createSocket('udp4').bind(0, host);
