@@ -65,18 +65,39 @@ export function optionsOfJob(job: CiJob, given: readonly string[]): JobOptions {
   return { words, skipped };
 }
 
+/** Returns the arguments of `run` that are neither options nor their values. */
+export function operandsOf(given: readonly string[]): readonly string[] {
+  const { options } = createProgram(() => {}).commands.find((each) => each.name() === 'run')!;
+  const takesValue = (word: string | undefined) =>
+    options.some(({ long, short, required }) => required && word !== undefined && [long, short].includes(word));
+  return given.filter((word, index) => !word.startsWith('-') && !takesValue(given[index - 1]));
+}
+
 /** Returns the argument of a job that names no scenarios. It is empty if the project file supplies them. */
 export async function defaultScenarios(job: CiJob, given: readonly string[]): Promise<string> {
+  const project = await projectOfJob(given);
+  if (project === null) return '';
+  const listed = job === 'hunt' ? (project.hunt?.scenarios ?? project.scenarios) : project.scenarios;
+  return listed?.length ? '' : 'scenarios';
+}
+
+/** Returns the path of the baseline that the options or the project file name, or an empty string. */
+export async function baselineOf(given: readonly string[]): Promise<string> {
+  const parser = new Command().option('--baseline [file]');
+  parser.parseOptions([...given]);
+  const { baseline } = parser.opts<{ baseline?: string | true }>();
+  return typeof baseline === 'string' ? baseline : ((await projectOfJob(given))?.baseline ?? '');
+}
+
+/** Returns null for an invalid project file, which the job's own command reports. */
+async function projectOfJob(given: readonly string[]): Promise<Awaited<ReturnType<typeof projectOf>> | null> {
   const parser = new Command().option('--project [file]').option('--no-project');
   parser.parseOptions([...given]);
   const { project } = parser.opts<{ project?: ProjectFlags['project'] | true }>();
   try {
-    const { scenarios, hunt } = await projectOf(project === undefined || project === true ? {} : { project });
-    const listed = job === 'hunt' ? (hunt?.scenarios ?? scenarios) : scenarios;
-    return listed?.length ? '' : 'scenarios';
+    return await projectOf(project === undefined || project === true ? {} : { project });
   } catch (error) {
-    // The job's own command reports an invalid project file.
-    if (error instanceof UsageError) return '';
+    if (error instanceof UsageError) return null;
     throw error;
   }
 }

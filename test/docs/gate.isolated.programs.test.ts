@@ -206,6 +206,12 @@ describe.skipIf(process.platform === 'win32')('ci/kubernetes', () => {
       ['more pods', (manifest) => manifest.replaceAll('8', '16')],
       ['no comments, as in 1.0.0', (manifest) => manifest.replace(/^ *#.*\n/gm, '')],
       ['another option', (manifest) => manifest.replace(DEFAULT, '$&            - --seeds=100\n')],
+      [
+        'an option and its value',
+        (manifest) => manifest.replace(DEFAULT, "$&            - --seeds\n            - '10'\n"),
+      ],
+      ['a quoted option', (manifest) => manifest.replace(DEFAULT, "$&            - '--seeds=10'\n")],
+      ['line ends of Windows', (manifest) => manifest.replaceAll('\n', '\r\n')],
       ['another list', (manifest) => `${manifest}      imagePullSecrets:\n        - name: a\n      x:\n        - b\n`],
     ])("runs the project file's scenarios after %s", (_, edit) => {
       expect(sweepCopy(LIST, edit)).toEqual({ removed: ['scenarios'], stderr: '' });
@@ -214,6 +220,7 @@ describe.skipIf(process.platform === 'win32')('ci/kubernetes', () => {
     it.each<[string, (manifest: string) => string]>([
       ['a further path', (manifest) => manifest.replace(DEFAULT, '$&            - extra\n')],
       ['a path after the options', (manifest) => manifest.replace(/-failures\n/, '$&            - extra # slow\n')],
+      ['a path after a flag', (manifest) => manifest.replace(/--defer-verdict\n/, '$&            - extra\n')],
       ['another path', (manifest) => manifest.replace(DEFAULT, '            - extra\n')],
       ['no project file', (manifest) => manifest.replace(DEFAULT, '$&            - --no-project\n')],
       ['a list on one line', (manifest) => manifest.replace(/args:[\s\S]*-failures/, 'args: [run, scenarios]')],
@@ -225,9 +232,8 @@ describe.skipIf(process.platform === 'win32')('ci/kubernetes', () => {
       expect(sweepCopy('')).toEqual({ removed: [], stderr: '' });
     });
 
-    it('recognises a list without the package, and warns if it finds none', () => {
-      expect(sweepCopy(LIST, undefined, false)).toEqual({ removed: ['scenarios'], stderr: '' });
-      expect(sweepCopy('', undefined, false)).toEqual({ removed: [], stderr: expect.stringContaining('runs only') });
+    it('says that it could not read the project file without the package', () => {
+      expect(sweepCopy(LIST, undefined, false)).toEqual({ removed: [], stderr: expect.stringContaining('runs only') });
     });
   });
 
@@ -431,9 +437,10 @@ describe.skipIf(process.platform === 'win32')('ci/sweep.sh', () => {
   it.each<[string, Record<string, string>, Record<string, string>]>([
     ['BASELINE', { BASELINE: `./${JSON_REPORT}` }, {}],
     ['an option', { OPTIONS: `--baseline=${JSON_REPORT}` }, {}],
+    ['another spelling', { OPTIONS: '--baseline splitbrain-report//report.json' }, {}],
     ['the project file', {}, { 'app/splitbrain.yaml': `baseline: ${JSON_REPORT}` }],
     ["a parent's project file", {}, { 'splitbrain.yml': `baseline: app/${JSON_REPORT}` }],
-    ['the file of --project', { OPTIONS: '--project ci.yaml' }, { 'app/ci.yaml': `baseline: ${JSON_REPORT}` }],
+    ['the file of --project', { OPTIONS: '--project "my ci.yaml"' }, { 'app/my ci.yaml': `baseline: ${JSON_REPORT}` }],
   ])('keeps a report that %s names as the baseline', (_, variables, files) => {
     expect(remaining(variables, files)).toContain('report.json');
   });
@@ -444,7 +451,7 @@ describe.skipIf(process.platform === 'win32')('ci/sweep.sh', () => {
   ] as const)('passes %s on to a nightly hunt, and waits for its report', async (signal, code) => {
     // This replaces the hunt. Like splitbrain, it writes its report after the signal.
     const hunt = `process.on('${signal}', () => setTimeout(() => {
-        require('node:fs').writeFileSync('splitbrain-report/report.md', 'stopped');
+        for (const name of ['report.md', 'report.json']) require('node:fs').writeFileSync('splitbrain-report/' + name, 'stopped');
         process.exit(${code});
       }, 50));
       console.log('started');
@@ -457,7 +464,9 @@ describe.skipIf(process.platform === 'win32')('ci/sweep.sh', () => {
     await once(script.stdout, 'data');
     script.kill(signal);
     expect(await once(script, 'exit')).toEqual([code, null]);
-    expect(readFileSync(join(directory, 'splitbrain-report/report.md'), 'utf8')).toBe('stopped');
+    expect(readFileSync(join(directory, JSON_REPORT), 'utf8')).toBe('stopped');
+    // The comment on a pull request is made from this report.
+    expect(existsSync(join(directory, 'splitbrain-report/report.md'))).toBe(false);
     expect(existsSync(join(directory, 'summary.md'))).toBe(false);
   });
 });
