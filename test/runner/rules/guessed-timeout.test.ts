@@ -86,6 +86,16 @@ describe('a detector whose longest option is not its timeout', () => {
     expect(remarks).toMatch(/^warning: .*still wrong long after the run.*the option 'cleanup'.*delaysRecovery/);
   });
 
+  it('has that mistake as a violation if the scenario expects one', () => {
+    const expecting = (defect: string) =>
+      sweepOf(
+        `${scenario(`defect: ${defect}`)}expect: { eventually: [${ACCURACY}], violated: [${ACCURACY}] }`,
+        detector(),
+      );
+    expect(expecting('accuses')).toMatchObject({ verdict: 'pass', violated: [ACCURACY] });
+    expect(expecting('none')).toMatchObject({ verdict: 'fail', violated: [] });
+  });
+
   it('fails with the longer settle phase that the warning advises', () => {
     expect(sweepOf(scenario('defect: accuses', '12s'), detector()).violated).toEqual([ACCURACY]);
   });
@@ -111,12 +121,13 @@ describe('a detector that is still learning when the run ends', () => {
     expect(sweepOf(learner, detector(), SEED_WITH_LATE_MISTAKES)).toMatchObject({ verdict: 'pass', remarks: '' });
   });
 
-  it('passes with the advice that it gets for missing the default deadline in the extra time', () => {
-    const { violated, remarks } = sweepOf(learner, marked, SEED_WITH_LATE_MISTAKES);
+  it.each(['forever', '500ms'])('passes with the advice that its failure gets, after a crash for %s', (length) => {
+    const text = learner.replace('for: forever', `for: ${length}`);
+    const { violated, remarks } = sweepOf(text, marked, SEED_WITH_LATE_MISTAKES);
     expect(violated).toEqual([ACCURACY]);
     const [, list] = /still learning.*set 'expect.eventually' to (\[.*\])/.exec(remarks)!;
-    const advised = sweepOf(`${learner}expect: { eventually: ${list} }`, marked, SEED_WITH_LATE_MISTAKES);
-    expect(advised).toMatchObject({ verdict: 'pass', remarks: '' });
+    expect(list!.includes('strong-completeness')).toBe(length === 'forever');
+    expect(sweepOf(`${text}expect: { eventually: ${list} }`, marked, SEED_WITH_LATE_MISTAKES).verdict).toBe('pass');
   });
 
   it.each([
