@@ -81,12 +81,17 @@ export async function defaultScenarios(job: CiJob, given: readonly string[]): Pr
   return listed?.length ? '' : 'scenarios';
 }
 
-/** Returns the path of the baseline that the options or the project file name, or an empty string. */
-export async function baselineOf(given: readonly string[]): Promise<string> {
+/**
+ * Returns the path of the baseline that the options or the project file name, or an empty string. Returns null if an
+ * invalid project file leaves it unknown.
+ */
+export async function baselineOf(given: readonly string[]): Promise<string | null> {
   const parser = new Command().option('--baseline [file]');
   parser.parseOptions([...given]);
   const { baseline } = parser.opts<{ baseline?: string | true }>();
-  return typeof baseline === 'string' ? baseline : ((await projectOfJob(given))?.baseline ?? '');
+  if (typeof baseline === 'string') return baseline;
+  const project = await projectOfJob(given);
+  return project === null ? null : (project.baseline ?? '');
 }
 
 /** Returns null for an invalid project file, which the job's own command reports. */

@@ -411,11 +411,12 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
 
 describe.skipIf(process.platform === 'win32')('ci/sweep.sh', () => {
   const JSON_REPORT = 'splitbrain-report/report.json';
+  const WHOLE = ['junit.xml', 'report.json', 'report.md', 'table.md'];
   const SHARDS = ['shard-1.json', 'shard-2.json'];
 
   /** Returns the earlier reports that remain after a job has exited with 2. */
   function remaining(variables: Readonly<Record<string, string>>, files: Readonly<Record<string, string>> = {}) {
-    const reports = ['junit.xml', 'report.json', 'report.md', 'table.md', ...SHARDS];
+    const reports = [...WHOLE, ...SHARDS];
     const earlier = Object.fromEntries(reports.map((name) => [`app/splitbrain-report/${name}`, '{}']));
     const directory = join(directoryWith({ ...earlier, ...files }), 'app');
     const environment = { SCRIPT: join(root, 'ci/sweep.sh'), SCENARIOS: 'missing.yaml --unknown', ...variables };
@@ -427,11 +428,11 @@ describe.skipIf(process.platform === 'win32')('ci/sweep.sh', () => {
     [{}, SHARDS],
     [{ HUNT: '30m' }, SHARDS],
     [{ SHARD: 'merge' }, SHARDS],
-    [{ SHARD: '1/2' }, ['shard-2.json']],
-    [{ SHARD: 'auto', CI_NODE_INDEX: '2', CI_NODE_TOTAL: '2' }, ['shard-1.json']],
+    [{ SHARD: '1/2' }, [...WHOLE, 'shard-2.json']],
+    [{ SHARD: 'auto', CI_NODE_INDEX: '2', CI_NODE_TOTAL: '2' }, [...WHOLE, 'shard-1.json']],
     [{ OPTIONS: `--baseline main.json --reporter json=${JSON_REPORT}` }, SHARDS],
-  ])('leaves only the reports of other shards after exit code 2 with %j', (variables, kept) => {
-    expect(remaining(variables)).toEqual(kept);
+  ])('leaves only the reports that it does not write after exit code 2 with %j', (variables, kept) => {
+    expect(remaining(variables)).toEqual(kept.toSorted());
   });
 
   it.each<[string, Record<string, string>, Record<string, string>]>([
@@ -439,6 +440,7 @@ describe.skipIf(process.platform === 'win32')('ci/sweep.sh', () => {
     ['an option', { OPTIONS: `--baseline=${JSON_REPORT}` }, {}],
     ['another spelling', { OPTIONS: '--baseline splitbrain-report//report.json' }, {}],
     ['the project file', {}, { 'app/splitbrain.yaml': `baseline: ${JSON_REPORT}` }],
+    ['an invalid project file', {}, { 'app/splitbrain.yaml': `baseline: ${JSON_REPORT}\nhunt: [` }],
     ["a parent's project file", {}, { 'splitbrain.yml': `baseline: app/${JSON_REPORT}` }],
     ['the file of --project', { OPTIONS: '--project "my ci.yaml"' }, { 'app/my ci.yaml': `baseline: ${JSON_REPORT}` }],
   ])('keeps a report that %s names as the baseline', (_, variables, files) => {
@@ -468,6 +470,30 @@ describe.skipIf(process.platform === 'win32')('ci/sweep.sh', () => {
     // The comment on a pull request is made from this report.
     expect(existsSync(join(directory, 'splitbrain-report/report.md'))).toBe(false);
     expect(existsSync(join(directory, 'summary.md'))).toBe(false);
+  });
+
+  it.each([
+    ['keeps the Markdown report of a stopped hunt that has found a failure', 'throw new Error("no recovery")', true],
+    ['removes the Markdown report of a stopped hunt that has found nothing', 'console.log("recovered")', false],
+  ])('%s', (_, onRestart, isKept) => {
+    // A real hunt writes the report, and this wrapper then exits as if a signal had stopped it.
+    const hunt = `const words = [${JSON.stringify(binary)}, ...process.argv.slice(2), '--seeds', '12'];
+      require('node:child_process').spawnSync(process.execPath, words);
+      process.exit(143);`;
+    const directory = directoryWith({
+      'bin/splitbrain.js': hunt,
+      'a.yaml': 'scenario: a\nprotocol: { main: ./main.mjs }\nnodes: 3\nrun: { for: 1s }',
+      'main.mjs': `export default function main(node) {
+        if (node.incarnation > 1) ${onRestart};
+        setInterval(() => {}, 500);
+      }`,
+    });
+    cpSync(join(root, 'ci/sweep.sh'), join(directory, 'ci/sweep.sh'));
+    const variables = { HUNT: '30m', SCENARIOS: 'a.yaml', GITHUB_RUN_ID: '1', GITHUB_STEP_SUMMARY: 'summary.md' };
+    expect(shell(directory, 'bash ci/sweep.sh', variables).code).toBe(143);
+    expect(existsSync(join(directory, JSON_REPORT))).toBe(true);
+    expect(existsSync(join(directory, 'splitbrain-report/report.md'))).toBe(isKept);
+    expect(existsSync(join(directory, 'summary.md'))).toBe(isKept);
   });
 });
 
