@@ -122,3 +122,10 @@ describe('a YAML file', () => {
     expect(flagsAsYaml('own', text, { flags: { booleans: ['pre-vote'], durations: ['grpc-*'] } })).toBe(`${line}\n`);
   });
 });
+
+it('refuses a start script for a system, but takes its flags alone', () => {
+  const definition = { settings: { 'election-timeout': { about: 'The timeout.', default: 1000 } } };
+  const flags = '--election-timeout 5000';
+  expect(() => flagsAsYaml('start', `ETCD_NAME=a\netcd ${flags}`, definition)).toThrow('looks like a start script');
+  expect(flagsAsYaml('start', flags, definition)).toBe('"election-timeout": 5000\n');
+});

@@ -5,6 +5,7 @@ import { forwardSlashes } from '../../environment/files.js';
 import { readText } from '../../environment/text-file.js';
 import type { ScenarioSource } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
+import type { Override } from '../../scenario/load.js';
 import { configFilesOf } from '../../scenario/text/config-files.js';
 import { basesOf, partsOf, topLevelField, withBase } from '../../scenario/text/extends.js';
 import { withConfigFiles } from './config-files.js';
@@ -17,7 +18,7 @@ const MAX_DEPTH = 20;
  *
  * @throws UsageError if a file is missing or the files form a cycle
  */
-export function withBases(source: ScenarioSource): ScenarioSource {
+export function withBases(source: ScenarioSource, overrides: readonly Override[] = []): ScenarioSource {
   if (basesOf(source.text).length > 0) return source;
   const chain = [source.file];
   const texts = [source.text];
@@ -35,7 +36,7 @@ export function withBases(source: ScenarioSource): ScenarioSource {
     named = topLevelField(texts.at(-1)!, 'extends');
   }
   const text = texts
-    .map((own, index) => withConfigFiles(chain[index]!, own, texts.slice(index + 1)))
+    .map((own, index) => withConfigFiles(chain[index]!, own, texts.slice(index + 1), overrides))
     .reduce((all, base, index) => withBase(all, forwardSlashes(relative(dirname(source.file), chain[index]!)), base));
   return text === source.text ? source : { file: source.file, text };
 }

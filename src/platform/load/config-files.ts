@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { parseConfig } from '../../environment/product-config.js';
+import { refuseStartScript } from '../../environment/start-script.js';
 import { readText } from '../../environment/text-file.js';
 import type { ScenarioSource } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
@@ -17,9 +18,14 @@ import { parseYaml } from '../../scenario/text/yaml.js';
  * Reads the configuration files that the presets of one scenario file name, and appends their keys to its text.
  *
  * @param bases the texts of the files that it extends, nearest first
- * @throws UsageError if a file is missing or malformed
+ * @throws UsageError if a file is missing or malformed, unless an override replaces it
  */
-export function withConfigFiles(file: string, text: string, bases: readonly string[] = []): string {
+export function withConfigFiles(
+  file: string,
+  text: string,
+  bases: readonly string[],
+  overrides: readonly Override[],
+): string {
   if (configFilesOf(text).length > 0) return text;
   const tree = text.includes('config') ? treeOf(file, text) : null;
   if (tree === null || !mayUsePreset(tree)) return text;
@@ -34,9 +40,15 @@ export function withConfigFiles(file: string, text: string, bases: readonly stri
     if (config.kind === 'scalar' && typeof config.value === 'string') named.push(config);
     return config;
   });
-  const files = named.map(({ text: path, span }) =>
-    read(file, path, `${file}:${positionOf(span).line}`, presetsOf(tree)),
-  );
+  const isReplaced = overrides.some(({ path }) => path === 'protocol.config');
+  const files = named.flatMap(({ text: path, span }) => {
+    try {
+      return [read(file, path, `${file}:${positionOf(span).line}`, presetsOf(tree))];
+    } catch (error) {
+      if (isReplaced && error instanceof UsageError) return [];
+      throw error;
+    }
+  });
   return files.reduce(withConfigFile, text);
 }
 
@@ -82,7 +94,12 @@ function presetsOf(tree: MapTree, override?: string): readonly Preset[] {
 function read(scenario: string, path: string, place: string, readers: readonly Preset[]): ConfigFile {
   const file = resolve(dirname(scenario), path.replaceAll('\\', '/'));
   try {
-    const values = parseConfig(path, readText(file));
+    const text = readText(file);
+    refuseStartScript(path, text, {
+      knows: (key) => isKnown(key, readers),
+      needs: (key) => readers.some((preset) => key === preset.redirect || settingAt(preset, key) !== null),
+    });
+    const values = parseConfig(path, text);
     requireUsable(path, [...values.keys()], readers);
     const isUsed = (key: string) => presets.some((preset) => settingAt(preset, key) !== null);
     return { path, values: Object.fromEntries([...values].map(([key, value]) => [key, isUsed(key) ? value : null])) };
@@ -95,6 +112,10 @@ function read(scenario: string, path: string, place: string, readers: readonly P
   }
 }
 
+function isKnown(key: string, readers: readonly Preset[]): boolean {
+  return readers.some((preset) => kindOfKey(preset, key) !== 'unknown');
+}
+
 /** Refuses a file that would leave the preset with its defaults, although the product runs with other settings. */
 function requireUsable(path: string, keys: readonly string[], readers: readonly Preset[]): void {
   const redirected = readers.find(({ redirect }) => redirect !== undefined && keys.includes(redirect));
@@ -104,7 +125,7 @@ function requireUsable(path: string, keys: readonly string[], readers: readonly 
       "Set 'config' to the file that it names.",
     );
   }
-  if (keys.some((key) => readers.some((preset) => kindOfKey(preset, key) !== 'unknown'))) return;
+  if (keys.some((key) => isKnown(key, readers))) return;
   const found = keys.length === 0 ? 'is empty' : `has no key that the preset recognises (the first is '${keys[0]}')`;
   throw new UsageError(
     `${path} ${found}.`,

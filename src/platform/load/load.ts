@@ -117,7 +117,7 @@ async function linkProblem(
   }
 }
 
-function readSource(file: string): ScenarioSource | UsageError {
+function readSource(file: string, overrides: readonly Override[]): ScenarioSource | UsageError {
   if (/\.[cm]?[jt]s$/i.test(file)) {
     const name = basename(file);
     return new UsageError(
@@ -125,7 +125,7 @@ function readSource(file: string): ScenarioSource | UsageError {
       `Create one in the same directory, such as ${name.replace(/\.[^.]+$/, '.yaml')}:\n\n  scenario: my-first\n  protocol: { use: ./${name} }`,
     );
   }
-  return caught(() => withBases({ file, text: readText(locateScenario(file)) }));
+  return caught(() => withBases({ file, text: readText(locateScenario(file)) }, overrides));
 }
 
 /**
@@ -137,7 +137,7 @@ export function readSources(
   overrides: readonly Override[] = [],
 ): readonly { readonly file: string; readonly source: ScenarioSource | UsageError }[] {
   const read = inputs.map((input) => {
-    const source = typeof input === 'string' ? readSource(input) : caught(() => withBases(input));
+    const source = typeof input === 'string' ? readSource(input, overrides) : caught(() => withBases(input, overrides));
     const file = typeof input === 'string' ? input : input.file;
     return { file, source: source instanceof UsageError ? source : caught(() => withConfigOfFlag(source, overrides)) };
   });

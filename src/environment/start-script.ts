@@ -1,0 +1,64 @@
+// Recognises a start script that is given as a configuration file. Only a shell could tell which settings it passes on.
+
+import { UsageError } from '../options/usage-error.js';
+import { keyOfVariable, parseConfig, unquoted, withoutComments } from './product-config.js';
+
+/** What the user of a configuration file does with its keys. */
+interface KeyUse {
+  knows(key: string): boolean;
+  /** Whether the key's value affects the run. */
+  needs(key: string): boolean;
+}
+
+const OTHER_FORMAT = /\.(hcl|ya?ml|json|cfg|properties)$/i;
+const SCRIPT_NAME = /\.(ba)?sh$/i;
+const ASSIGNMENT = /(?:^|;)\s*(?:(?:export|readonly|local|declare|typeset)\s+(?:-\w+\s+)*)?([a-z_]\w*)=/i;
+/** A flag and its value, if it has one, even inside the value of a variable. */
+const FLAG = /(?<=^|[\s"'=(])--?([a-z][\w.-]*)(?:[=\s\\"']+([\w${][^\s"';)]*))?/g;
+const VARIABLE = /^\$\{?(\w+)/;
+/** A value that the shell would expand, or that a command follows. */
+const SHELL_SYNTAX = /[$`;\s]/;
+
+/**
+ * A script that states all its settings literally, as an environment file does, is not refused.
+ *
+ * @throws UsageError if the text is a script whose shell variables make its settings ambiguous
+ */
+export function refuseStartScript(path: string, text: string, use: KeyUse): void {
+  if (OTHER_FORMAT.test(path)) return;
+  const lines = text.split(/\r\n?|\n/).map(withoutComments);
+  const index = lines.findIndex((line) => ASSIGNMENT.test(line));
+  if (index < 0) return;
+  const flags = [...lines.join('\n').matchAll(FLAG)];
+  const isScript = flags.length > 0 || text.startsWith('#!') || SCRIPT_NAME.test(path);
+  if (!isScript || isLiteral(valuesOf(path, text), flags, use)) return;
+  // The message omits the variable's value, which may be a secret.
+  const [, variable] = ASSIGNMENT.exec(lines[index]!)!;
+  throw new UsageError(
+    `${path} looks like a start script: line ${index + 1} sets the shell variable '${variable}', so its settings are ambiguous.`,
+    "Name the product's own configuration file, or a file that has only the flags, with their values written out.",
+  );
+}
+
+/** A malformed file has no values. */
+function valuesOf(path: string, text: string): ReadonlyMap<string, unknown> {
+  try {
+    return parseConfig(path, text, unquoted);
+  } catch (error) {
+    if (error instanceof UsageError) return new Map();
+    throw error;
+  }
+}
+
+/** Whether the values that were read without a shell are plain settings, and no flag adds or changes one. */
+function isLiteral(values: ReadonlyMap<string, unknown>, flags: readonly RegExpMatchArray[], use: KeyUse): boolean {
+  const keys = [...values.keys()];
+  if (!keys.some(use.knows)) return false;
+  if (keys.some((key) => use.needs(key) && SHELL_SYNTAX.test(`${values.get(key)}`))) return false;
+  return flags.every(([, key, given = 'true']) => {
+    if (!use.needs(key!)) return true;
+    const variable = VARIABLE.exec(given)?.[1];
+    const value = variable === undefined ? given : values.get(keyOfVariable(variable));
+    return value !== undefined && value === values.get(key!);
+  });
+}
