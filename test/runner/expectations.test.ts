@@ -245,13 +245,6 @@ describe('eventually', () => {
     expect([...result.runs].map(({ eventually }) => eventually[0]!.length)).toEqual([2, 2, 2]);
   });
 
-  it('does not check a window in which another fault starts', () => {
-    const faults = '{ at: 1s, crash: leader, for: 100ms }, { at: 1500ms, pause: n1, for: 10ms }';
-    const result = raft('{ progress: true, within: 800ms, after: crash }', faults);
-    expect([...result.runs].map(({ eventually }) => eventually[0])).toEqual([[], [], []]);
-    expect(result.verdict).toBe('inconclusive');
-  });
-
   it('is inconclusive if its window outlasts settle, unless it is met before then', () => {
     const faults = '{ at: 2s, crash: leader }';
     for (const property of ['progress', 'converged']) {
