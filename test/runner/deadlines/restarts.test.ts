@@ -1,0 +1,48 @@
+import { describe, expect, it } from 'vitest';
+import { checked, eventually, faults } from './checked.js';
+
+describe('a rollout', () => {
+  it.each([
+    ['49800us', 'fail'],
+    ['100ms', 'pass'],
+  ])("does not excuse a detector's later mistakes: a shift of %s gives %s", (shift, verdict) => {
+    const result = checked([
+      'protocol: heartbeat',
+      'network: { latency: 1..50ms }',
+      'run: { for: 10s, settle: 3s }',
+      faults(`{ at: 2s, deploy: all, set: { shift: ${shift} }, for: forever }`),
+      eventually('{ eventual-strong-accuracy: true, within: 2s, after: deploy }'),
+    ]);
+    expect(result.verdict).toBe(verdict);
+  });
+
+  it('gives a restarted observer time to learn again', () => {
+    const { verdict } = checked([
+      'protocol: phi-accrual',
+      'run: { for: 10s }',
+      faults(
+        '{ at: 1s, deploy: [n2, n3, n4], every: 3s, down: 100ms, for: forever }',
+        '{ at: 3s, crash: n1, for: forever }',
+      ),
+      eventually('{ strong-completeness: true, within: 500ms, after: crash }'),
+    ]);
+    expect(verdict).toBe('pass');
+  });
+});
+
+describe('a missed deadline', () => {
+  const paxos = (fault: string, after: string) =>
+    checked(['protocol: paxos', faults(fault), eventually(`{ all-decided: true, within: 2s, after: ${after} }`)]);
+
+  it('names a restart that came just before it, and the advice gives a pass', () => {
+    const crash = '{ at: 10ms, crash: n1, for: 1999ms }';
+    const { message } = paxos(crash, 'crash').runs[0]!.violations[0]!;
+    expect(message).toMatch(/n1 restarted only 1 ms before this deadline.*'after: settle'/);
+    expect(paxos(crash, 'settle').verdict).toBe('pass');
+  });
+
+  it('names no restart if there was none', () => {
+    const { message } = paxos('{ at: 0s, isolate: n5, for: 3s }', 'isolate').runs[0]!.violations[0]!;
+    expect(message).toMatch(/n5 has not learned any decision\.$/);
+  });
+});
