@@ -122,14 +122,14 @@ export class LiveRun implements ObservedRun {
 
   private executeEvents(most: number, untilUs: Microseconds): boolean {
     const { simulation, runawayGuard } = this;
-    const { liveness } = this.observers;
+    const { deadlines } = this.observers.liveness;
     if (simulation.isStartingUp) return continueStartUp(this);
     // The steps of a worked example are all taken, unless the caller wants to stop before the end of the run.
     if (this.script?.advance()) return untilUs >= this.endUs || simulation.now() <= untilUs;
-    // The scheduler also pauses at the end of each liveness window, which is not an event.
-    while (!simulation.run(untilUs, liveness, runawayGuard, most)) {
-      const pausedUs = Math.min(untilUs, liveness.nextEnd);
-      liveness.checkEnded(pausedUs);
+    // The scheduler also pauses at each deadline, which is not an event.
+    while (!simulation.run(untilUs, deadlines, runawayGuard, most)) {
+      const pausedUs = Math.min(untilUs, deadlines.nextEnd);
+      deadlines.checkDue(pausedUs);
       if (pausedUs >= untilUs) return false;
     }
     return true;

@@ -71,7 +71,7 @@ export class StartUp implements Listener, StartUpPhase {
       simulation.endStartUp();
       return 'complete';
     }
-    if (simulation.run(LONGEST_START_UP_US, observers.liveness, guard, 1)) return 'waiting';
+    if (simulation.run(LONGEST_START_UP_US, observers.liveness.deadlines, guard, 1)) return 'waiting';
     observers.judge.report(incompleteRun(this.describeDelay(simulation)));
     observers.judge.cutShort('the run did not begin');
     return 'timed-out';

@@ -58,7 +58,7 @@ export function examinedIn(
     const why = `it waited for ${describeAwaited(entry, scenario.protocol.leaderRole)}, but there was none from then on`;
     idle.push(idleFact('fault', targetOf(entry.path), why));
   }
-  const impliedOutcomes = liveness.outcomes.slice(scenario.expect.eventually.length);
+  const impliedOutcomes = liveness.results.outcomes.slice(scenario.expect.eventually.length);
   const hasImplied = impliedOutcomes.some((outcomes) => outcomes.length > 0);
   return { examined, invoked, succeeded, idle, ...(hasImplied && { impliedOutcomes }) };
 }

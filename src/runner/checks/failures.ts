@@ -50,7 +50,7 @@ function violationFor(error: unknown, ofProgram: ProgramFailure | null, run: Obs
 
 /** A user's property may throw in a window that the scenario does not list, because it was not written for it. */
 function unlistedCheck({ scenario: { protocol }, observers }: ObservedRun): string | null {
-  const entry = observers.liveness.active;
+  const entry = observers.liveness.checks.active;
   if (entry === null || entry.position !== null) return null;
   const { property } = entry;
   if (!protocol.liveness.includes(property) || isBuiltIn(findLiveness(property, protocol)!)) return null;

@@ -46,7 +46,7 @@ export function* awaitRepairs(run: Continuation): Interruptible<readonly Answer[
     for (const client of simulation.clients) run.tell(client, 'onRepeatFinalReads');
   }
   const lengthUs = Math.max(recoveryPeriodUs, scenario.run.settleUs);
-  const endWindows = liveness.openTrialWindows(names, lengthUs);
+  const endWindows = liveness.extra.openTrialWindows(names, lengthUs);
   yield* run.continueFor(lengthUs);
   if (!run.canContinue || endWindows().some(({ kind }) => kind !== 'met') || !judge.wouldHold(names)) return [];
   return judge.overdue.map((overdue) => {

@@ -25,7 +25,7 @@ export function* awaitDeadlines(run: Continuation): Interruptible<readonly Answe
     if (!(yield* holdsInTime(run, overdue))) break;
     const { property, withinUs, graceUs = 0 } = scenario.expect.eventually[overdue.expectation!]!;
     const spareUs = overdue.dueUs - simulation.now();
-    liveness.outcomes[overdue.expectation!]!.push(Math.max(0, withinUs + graceUs - spareUs));
+    liveness.results.outcomes[overdue.expectation!]!.push(Math.max(0, withinUs + graceUs - spareUs));
     // A longer settle phase would still lose messages, so it might not show the same recovery.
     const advice = losesAtRandom(scenario) ? '' : ". To measure that recovery, increase 'run.settle'";
     const message = `the run ended before the system had recovered. It was ${continuedUntil(run)}, when ${property} held${advice}`;
@@ -37,7 +37,7 @@ export function* awaitDeadlines(run: Continuation): Interruptible<readonly Answe
 function* holdsInTime(run: Continuation, { violation, expectation, dueUs }: Overdue): Interruptible<boolean> {
   const leftUs = Math.max(0, dueUs - run.simulation.now());
   const { history, liveness } = run.observers;
-  const monitor = liveness.progressMonitorOf(expectation!);
+  const monitor = liveness.extra.progressMonitorOf(expectation!);
   if (monitor === null) return (yield* outcomeAfter(run, expectation!, leftUs)).kind === 'met';
   const isWaiting = (client: NodeId): boolean => !monitor.hasResponseAfter(client, run.endUs);
   const retryWaiting = (): void => {

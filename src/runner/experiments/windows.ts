@@ -52,7 +52,7 @@ export function* awaitState(
 function briefLeadership(run: Continuation, index: number): WindowOutcome | null {
   const { recoveryPeriodUs } = run.limits;
   const sinceUs = Math.max(endOfFaults(run), run.simulation.now() - recoveryPeriodUs);
-  const heldUs = run.observers.liveness.heldFor(index, sinceUs);
+  const heldUs = run.observers.liveness.extra.heldFor(index, sinceUs);
   if (heldUs === null || 2 * heldUs >= recoveryPeriodUs) return null;
   const message = `there was exactly one leader for only ${duration(heldUs)} of the last ${duration(recoveryPeriodUs)}.`;
   return { kind: 'late', nodes: [], message };
@@ -74,7 +74,7 @@ export function* inGrowingWindows(
   let lengthUs = firstUs;
   let outcome = earlier ?? (yield* closeWindow(run, index));
   while (outcome.kind === 'late' && run.canContinue && simulation.now() < untilUs) {
-    run.guarded(() => observers.liveness.beginAttempt(index, lengthUs));
+    run.guarded(() => observers.liveness.extra.beginAttempt(index, lengthUs));
     yield* run.continueFor(lengthUs);
     outcome = yield* closeWindow(run, index);
     lengthUs *= 2;
@@ -98,8 +98,8 @@ export function outcomeNow(run: Continuation, index: number): WindowOutcome {
   const { liveness } = run.observers;
   let outcome: WindowOutcome = { kind: 'idle' };
   run.guarded(() => {
-    liveness.beginAttempt(index, 0);
-    outcome = liveness.endAttempt(index);
+    liveness.extra.beginAttempt(index, 0);
+    outcome = liveness.extra.endAttempt(index);
   });
   return outcome;
 }

@@ -16,12 +16,12 @@ import type { World } from '../../sim/world.js';
 import type { PropertyChecker } from '../checks/violations.js';
 import { replicasOf } from '../replicas.js';
 import { stackWithinRun } from '../stack.js';
+import type { Check } from './checks.js';
 import type { Excuses } from './may-stop.js';
 
 export interface Monitors {
-  /** One property and one monitor for each entry of `allLiveness`, in its order. */
-  readonly properties: readonly LivenessProperty[];
-  readonly monitors: readonly LivenessMonitor[];
+  /** One check for each entry of `allLiveness`, in its order. */
+  readonly checks: readonly Check[];
   /** The monitors and the listeners that they depend on. */
   readonly listeners: readonly Listener[];
 }
@@ -56,21 +56,22 @@ export function monitorsOf(
       return watched;
     },
   };
-  const expectations = allLiveness(scenario.expect);
-  const properties = expectations.map((expectation) => propertyOf(expectation, scenario));
-  const monitors = properties.map((property, index) => {
+  const checks = allLiveness(scenario.expect).map((entry, index): Check => {
+    const property = propertyOf(entry, scenario);
     const isImplied = index >= scenario.expect.eventually.length;
-    const entry = expectations[index]!;
     // A default deadline must allow for the scenario's own loss.
-    if (property === progress && entry.position === null && hasDeadline(entry) && losesAtRandom(scenario))
-      return new ProgressDespiteLoss(context, scenario.clients.timeoutUs);
-    return validMonitor(property.name, property.create(isImplied ? { ...context, isImplied } : context), judge);
+    const allowsForLoss =
+      property === progress && entry.position === null && hasDeadline(entry) && losesAtRandom(scenario);
+    const monitor = allowsForLoss
+      ? new ProgressDespiteLoss(context, scenario.clients.timeoutUs)
+      : validMonitor(property.name, property.create(isImplied ? { ...context, isImplied } : context), judge);
+    return { index, entry, property, monitor };
   });
   // A user's monitor may have any method, so an `onLate` in it need not be meant as that callback.
-  const listening = monitors.map((monitor, index) =>
-    isBuiltIn(properties[index]!) ? monitor : withoutCallback(monitor, 'onLate'),
+  const listening = checks.map(({ property, monitor }) =>
+    isBuiltIn(property) ? monitor : withoutCallback(monitor, 'onLate'),
   );
-  return { properties, monitors, listeners: [...logs, ...listening] };
+  return { checks, listeners: [...logs, ...listening] };
 }
 
 function replicaState(convergesOn: (world: World, node: NodeId) => unknown, world: World, node: NodeId): unknown {

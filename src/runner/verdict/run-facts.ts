@@ -30,7 +30,7 @@ export function factsOfRun(
     ...observers.formation.facts,
     ...liveness.facts,
     ...(observers.redirects?.facts ?? []),
-    ...[...definition.warnings(), ...liveness.warnings].map(codeWarning),
+    ...[...definition.warnings(), ...liveness.checks.warnings].map(codeWarning),
     ...ignoredVerdicts,
     ...simulation.warnings.map(codeWarning),
     ...idle,

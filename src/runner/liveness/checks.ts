@@ -1,0 +1,93 @@
+import { AllTheSame } from '../../checkers/liveness/converged.js';
+import type { LivenessMonitor, Window, WindowOutcome } from '../../checkers/liveness/monitor.js';
+import type { LivenessProperty } from '../../checkers/liveness/property.js';
+import type { EventuallyExpectation } from '../../scenario/scenario.js';
+import type { World } from '../../sim/world.js';
+import type { PropertyChecker } from '../checks/violations.js';
+import type { SeedFact } from '../verdict/seed-facts.js';
+import { leftOutBy } from './left-out.js';
+
+/** An entry of `eventually`, with the property that it names and the monitor that checks it in this run. */
+export interface Check {
+  /** Its position in `allLiveness`, which begins with the entries of `expect.eventually`. */
+  readonly index: number;
+  readonly entry: EventuallyExpectation;
+  readonly property: LivenessProperty;
+  readonly monitor: LivenessMonitor;
+}
+
+export type Late = Extract<WindowOutcome, { kind: 'late' }>;
+
+/** Calls the monitors of a run, which may be a user's code, and remembers what they have exempted. */
+export class Checks {
+  readonly all: readonly Check[];
+  /** The entry whose monitor is being called. It stays set if that monitor throws. */
+  active: EventuallyExpectation | null = null;
+  private readonly world: World;
+  private readonly judge: PropertyChecker;
+  /** The first exemption that each property has made. */
+  private readonly exemptions = new Map<string, string>();
+  private windowCount = 0;
+
+  constructor(all: readonly Check[], world: World, judge: PropertyChecker) {
+    this.all = all;
+    this.world = world;
+    this.judge = judge;
+  }
+
+  get warnings(): readonly string[] {
+    return this.all.flatMap(({ monitor }) => (monitor instanceof AllTheSame ? (monitor.warning ?? []) : []));
+  }
+
+  get facts(): readonly SeedFact[] {
+    return [...this.exemptions].map(([property, message]) => ({
+      kind: 'may-stop',
+      subject: 'role',
+      property,
+      message,
+    }));
+  }
+
+  newWindowId(): number {
+    this.windowCount += 1;
+    return this.windowCount - 1;
+  }
+
+  begin({ entry, monitor }: Check, window: Window): void {
+    this.active = entry;
+    monitor.begin(window);
+    this.active = null;
+  }
+
+  /** A monitor from a protocol file can return any value. An invalid outcome fails the run. */
+  outcomeOf({ entry, monitor }: Check, window: Window, method: 'end' | 'stillHolds' = 'end'): WindowOutcome {
+    this.active = entry;
+    const outcome = monitor[method]!(window);
+    this.active = null;
+    const { property } = entry;
+    if (isOutcome(outcome, window)) {
+      const exemption = 'exemption' in outcome ? outcome.exemption : undefined;
+      if (typeof exemption === 'string' && !this.exemptions.has(property)) this.exemptions.set(property, exemption);
+      return outcome;
+    }
+    const expected =
+      "{ kind: 'met', tookUs }, { kind: 'late', nodes, message }, { kind: 'pending', untilUs } or { kind: 'idle' }";
+    const message = `${method}() of the monitor ${property} returned ${JSON.stringify(outcome)}; expected ${expected}`;
+    this.judge.record({ property: 'exception', kind: 'error', nodes: [], message, atUs: this.world.now() });
+    return { kind: 'idle' };
+  }
+
+  /** Names the nodes that the properties have ignored because they are not among the `remaining` ones. */
+  noteLeftOut(remaining: World): void {
+    for (const { entry } of this.all) {
+      const note = leftOutBy(entry.property, this.world, remaining);
+      if (note !== null) this.exemptions.set(entry.property, note);
+    }
+  }
+}
+
+function isOutcome(outcome: WindowOutcome | undefined, { toUs }: Window): boolean {
+  if (outcome?.kind === 'met') return Number.isFinite(outcome.tookUs);
+  if (outcome?.kind === 'late') return Array.isArray(outcome.nodes) && typeof outcome.message === 'string';
+  return outcome?.kind === 'idle' || (outcome?.kind === 'pending' && outcome.untilUs > toUs);
+}

@@ -1,0 +1,124 @@
+import { entryOf } from '../../collections/maps.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { Microseconds, NodeId } from '../../sim/message.js';
+import type { World } from '../../sim/world.js';
+import { isExpected } from '../checks/findings.js';
+import type { PropertyChecker } from '../checks/violations.js';
+import type { RunResult } from '../run-result.js';
+import type { SeedFact } from '../verdict/seed-facts.js';
+import type { Check, Checks, Late } from './checks.js';
+import { type Deadline, type Ending, isPostponed } from './deadline.js';
+import { unreachedFact, violationOf, waivedFact } from './deadline-wording.js';
+import type { Disturbances } from './disturbances.js';
+
+/** A deadline that was met, and whose property must continue to hold. */
+interface LastingDeadline {
+  readonly deadline: Deadline;
+  /** Its position in the `outcomes` of its entry. */
+  readonly outcome: number;
+  /** The servers that were down at the deadline. */
+  readonly down: readonly NodeId[];
+}
+
+interface Setting {
+  readonly checks: Checks;
+  readonly disturbances: Disturbances;
+  readonly world: World;
+  readonly scenario: Scenario;
+  readonly judge: PropertyChecker;
+}
+
+/** Turns the endings of a run's deadlines into its times, counts, violations and facts. */
+export class DeadlineResults {
+  /** For each check, the time that each uninterrupted deadline took to be met, or null for a miss. */
+  readonly outcomes: readonly (number | null)[][];
+  private readonly setting: Setting;
+  private readonly interrupted: readonly { met: number; waived: number }[];
+  private readonly lasting: LastingDeadline[] = [];
+  private readonly firstWaived = new Map<string, SeedFact>();
+  private readonly firstUnreached = new Map<Check, SeedFact>();
+
+  constructor(setting: Setting) {
+    this.setting = setting;
+    this.outcomes = setting.checks.all.map(() => []);
+    this.interrupted = setting.scenario.expect.eventually.map(() => ({ met: 0, waived: 0 }));
+  }
+
+  get counts(): Pick<RunResult, 'interrupted'> {
+    const { interrupted } = this;
+    return { ...(interrupted.some(({ met, waived }) => met + waived > 0) && { interrupted }) };
+  }
+
+  get facts(): readonly SeedFact[] {
+    // A seed that has found a violation, even an expected one, needs no advice on how to find more.
+    const hasViolation = this.setting.judge.standing.length > 0;
+    return [...this.firstWaived.values(), ...(hasViolation ? [] : this.firstUnreached.values())];
+  }
+
+  record(deadline: Deadline, ending: Ending): void {
+    if (ending.kind === 'met') this.recordMet(deadline, ending.tookUs);
+    else if (ending.kind === 'missed') this.recordMissed(deadline, ending);
+    else if (ending.kind === 'waived') this.recordWaived(deadline, ending.result);
+    else if (ending.kind === 'unreached') this.recordUnreached(deadline);
+    else ending.kind satisfies 'idle';
+  }
+
+  /** At the end of the run, turns a met deadline into a miss if its property had to last, and did not. */
+  checkLasting(): void {
+    const { checks, disturbances, world } = this.setting;
+    for (const { deadline, outcome, down } of this.lasting) {
+      const sinceUs = disturbances.mustHoldSince(deadline, down);
+      if (sinceUs === null) continue;
+      const current = checks.outcomeOf(deadline.check, { ...deadline.window, toUs: sinceUs }, 'stillHolds');
+      if (current.kind !== 'late') continue;
+      this.outcomes[deadline.check.index]![outcome] = null;
+      this.reportMiss(deadline, current, world.now(), world.now());
+    }
+  }
+
+  private recordMet(deadline: Deadline, tookUs: Microseconds): void {
+    const { index, entry, property, monitor } = deadline.check;
+    if (deadline.interruptedBy !== null) {
+      this.interrupted[index]!.met += 1;
+      return;
+    }
+    const outcomes = this.outcomes[index]!;
+    outcomes.push(tookUs);
+    if ((entry.after.kind === 'settle' || property.mustLast) && monitor.stillHolds !== undefined) {
+      const { world } = this.setting;
+      const down = world.servers.filter((node) => world.isDown(node));
+      this.lasting.push({ deadline, outcome: outcomes.length - 1, down });
+    }
+  }
+
+  private recordMissed(deadline: Deadline, { late, atUs, dueUs }: Extract<Ending, { kind: 'missed' }>): void {
+    this.outcomes[deadline.check.index]!.push(null);
+    const message = late.message + this.setting.disturbances.lateRestart(deadline, late.nodes);
+    this.reportMiss(deadline, { ...late, message }, atUs, dueUs);
+  }
+
+  private recordWaived(deadline: Deadline, result: string): void {
+    const { index, entry } = deadline.check;
+    this.interrupted[index]!.waived += 1;
+    entryOf(this.firstWaived, entry.property, () => waivedFact(deadline, result));
+  }
+
+  private recordUnreached(deadline: Deadline): void {
+    const { check, window } = deadline;
+    const leftUs = window.toUs - this.setting.world.now();
+    // The wait of a request that was sent only just before the end suggests nothing.
+    const isRecent = isPostponed(deadline) && leftUs > check.entry.withinUs / 2;
+    // No settle phase is long enough for the last window of `anytime`.
+    if (isRecent || check.entry.after.kind === 'anytime') return;
+    entryOf(this.firstUnreached, check, () => unreachedFact(deadline));
+  }
+
+  /** A miss is only overdue at first, because the continuation may still answer it. */
+  private reportMiss(deadline: Deadline, late: Late, atUs: Microseconds, dueUs: Microseconds): void {
+    const { judge, scenario } = this.setting;
+    const { index, entry } = deadline.check;
+    const violation = violationOf(deadline, late, atUs);
+    if (isExpected(violation, scenario.expect)) judge.record(violation);
+    else judge.defer(violation, { dueUs: dueUs + (entry.graceUs ?? 0), expectation: index });
+  }
+}

@@ -1,0 +1,46 @@
+// What a seed reports about a deadline that it has not met.
+
+import { isBuiltIn, type Violation } from '../../checkers/property.js';
+import { describeFault } from '../../faults/describe-fault.js';
+import type { Microseconds } from '../../sim/message.js';
+import { duration, instant } from '../../text/quantities.js';
+import type { SeedFact } from '../verdict/seed-facts.js';
+import type { Late } from './checks.js';
+import { type Deadline, isPostponed } from './deadline.js';
+
+export function violationOf(
+  { check: { entry, property }, window }: Deadline,
+  late: Late,
+  atUs: Microseconds,
+): Violation {
+  const { withinUs, after } = entry;
+  const { name, awaitsNoMessage } = property;
+  const event = after.kind !== 'fault' ? after.kind : `the ${after.edge} of ${after.verb}`;
+  const since = after.kind === 'anytime' ? instant(window.fromUs) : `${event} (${instant(window.fromUs)})`;
+  return {
+    property: name,
+    kind: 'liveness',
+    nodes: late.nodes,
+    message: `not within ${duration(withinUs)} after ${since}: ${late.message}`,
+    atUs,
+    topics: isBuiltIn(property) ? (late.topics ?? {}) : undefined,
+    evidence: () => late.evidence ?? [],
+    ...(awaitsNoMessage ? { awaitsNoMessage } : {}),
+  };
+}
+
+export function waivedFact({ check, window, episode, interruptedBy }: Deadline, result: string): SeedFact {
+  const { property, withinUs, after } = check.entry;
+  const edge = after.kind === 'fault' && after.edge === 'end' ? 'end of the ' : '';
+  const deadline = `${duration(withinUs)} after the ${edge}${describeFault(episode!.entry)} at ${instant(window.fromUs)}`;
+  const other = `${describeFault(interruptedBy!.entry)} at ${instant(interruptedBy!.startUs)}`;
+  const message = `${property} ${result} ${deadline}. That deadline is waived, because another fault interrupted it: the ${other}`;
+  return { kind: 'interrupted-deadline', property, message };
+}
+
+export function unreachedFact(deadline: Deadline): SeedFact {
+  const { property } = deadline.check.entry;
+  const kind = isPostponed(deadline) ? 'postponed-deadline' : 'unreached-deadline';
+  const message = `${property} had not held yet when the run ended, before its deadline at ${instant(deadline.window.toUs)}`;
+  return { kind, property, message: `${message}. To check it, increase 'run.settle'` };
+}

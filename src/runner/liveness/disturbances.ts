@@ -1,0 +1,57 @@
+import { usualWithinUs } from '../../checkers/liveness/property.js';
+import { recoveryAllowanceUs } from '../../scenario/recovery-allowance.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { Listener } from '../../sim/listening/listener.js';
+import type { Microseconds, NodeId } from '../../sim/message.js';
+import type { World } from '../../sim/world.js';
+import { span } from '../../text/quantities.js';
+import type { Deadline } from './deadline.js';
+
+/** Remembers the latest faults and restarts, because they may rightly break a property for a while. */
+export class Disturbances implements Listener {
+  private readonly world: World;
+  private readonly scenario: Scenario;
+  /** The time at which a fault last started or ended. */
+  private faultUs: Microseconds = 0;
+  /** The time at which each server last restarted, as it does in the course of a `deploy`. */
+  private readonly restartedUs = new Map<NodeId, Microseconds>();
+
+  constructor(world: World, scenario: Scenario) {
+    this.world = world;
+    this.scenario = scenario;
+  }
+
+  noteFault(): void {
+    this.faultUs = this.world.now();
+  }
+
+  onRestart(node: NodeId): void {
+    if (this.world.servers.includes(node)) this.restartedUs.set(node, this.world.now());
+  }
+
+  /**
+   * Returns the time since which a property that has met its deadline must have held, or null if it need not hold now.
+   *
+   * @param down the servers that were down at the deadline
+   */
+  mustHoldSince({ check: { entry, property }, window }: Deadline, down: readonly NodeId[]): Microseconds | null {
+    if (entry.after.kind === 'settle') return window.toUs;
+    const hasFirstStart = down.some((node) => this.world.isUp(node) && !this.restartedUs.has(node));
+    if (window.fromUs < this.faultUs || hasFirstStart) return null;
+    const restartUs = Math.max(0, ...this.restartedUs.values());
+    if (restartUs < window.toUs) return window.toUs;
+    // The deadline counts again. A restarted node has to learn everything anew, so it gets at least the default time.
+    const sinceUs = restartUs + Math.max(entry.withinUs, usualWithinUs(property), recoveryAllowanceUs(this.scenario));
+    return sinceUs <= this.world.now() ? sinceUs : null;
+  }
+
+  /** A state is judged at one instant, which may come too soon after a restart for any correct node. */
+  lateRestart({ check: { entry, property }, window }: Deadline, blamed: readonly NodeId[]): string {
+    if (entry.after.kind === 'settle' || !property.isState) return '';
+    const sinceUs = Math.max(window.fromUs, window.toUs - recoveryAllowanceUs(this.scenario));
+    const node = blamed.find((each) => this.world.isUp(each) && (this.restartedUs.get(each) ?? 0) > sinceUs);
+    if (node === undefined) return '';
+    const restart = `${this.world.nameOf(node)} restarted only ${span(window.toUs - this.restartedUs.get(node)!)} before this deadline`;
+    return ` ${restart}, which may be too soon for a correct node. If so, use 'after: settle'.`;
+  }
+}

@@ -1,0 +1,73 @@
+import type { Window, WindowOutcome } from '../../checkers/liveness/monitor.js';
+import { OneLeader } from '../../checkers/liveness/one-leader.js';
+import { Progress } from '../../checkers/liveness/progress.js';
+import type { Microseconds } from '../../sim/message.js';
+import type { World } from '../../sim/world.js';
+import type { Checks } from './checks.js';
+
+/**
+ * The windows that have no deadline. The experiments end them, and judge the outcomes themselves.
+ *
+ * - An *attempt* asks whether an entry has held yet. If not, another attempt may follow.
+ * - A *trial* asks whether some properties hold if they are given more time.
+ */
+export class ExtraWindows {
+  private readonly checks: Checks;
+  private readonly world: World;
+  /** The open attempt of each check, by its index. */
+  private readonly attempts = new Map<number, Window>();
+
+  constructor(checks: Checks, world: World) {
+    this.checks = checks;
+    this.world = world;
+  }
+
+  /** Opens windows that do not count towards the result. Returns a function that ends them and returns their outcomes. */
+  openTrialWindows(names: readonly string[], lengthUs: Microseconds): () => readonly WindowOutcome[] {
+    const window = this.newWindow(this.world.now(), lengthUs);
+    const named = this.checks.all.filter(({ property }) => names.includes(property.name));
+    for (const { monitor } of named) monitor.begin(window);
+    return () => named.map(({ monitor }) => monitor.end(window));
+  }
+
+  /** Opens a window for a check, unless it has one that is still open. */
+  beginAttempt(index: number, lengthUs: Microseconds): void {
+    if (this.attempts.has(index)) return;
+    const window = this.newWindow(this.world.now(), lengthUs);
+    this.attempts.set(index, window);
+    this.checks.begin(this.checks.all[index]!, window);
+  }
+
+  /** Ends that window now. It stays open if the outcome is `pending`. */
+  endAttempt(index: number): WindowOutcome {
+    const window = { ...this.attempts.get(index)!, toUs: this.world.now() };
+    const outcome = this.checks.outcomeOf(this.checks.all[index]!, window);
+    if (outcome.kind !== 'pending') this.attempts.delete(index);
+    return outcome;
+  }
+
+  /** Checks that a condition that holds now has not lapsed since the given time. Returns null if its monitor cannot tell. */
+  heldSince(index: number, sinceUs: Microseconds): WindowOutcome | null {
+    const check = this.checks.all[index]!;
+    if (check.monitor.stillHolds === undefined) return null;
+    const window = this.newWindow(sinceUs, 0);
+    this.checks.begin(check, window);
+    return this.checks.outcomeOf(check, window, 'stillHolds');
+  }
+
+  /** The time for which `leader` has held since the given time, or null for any other property. */
+  heldFor(index: number, sinceUs: Microseconds): Microseconds | null {
+    const { monitor } = this.checks.all[index]!;
+    return monitor instanceof OneLeader ? monitor.heldFor(sinceUs) : null;
+  }
+
+  /** @internal The monitor of the built-in `progress`, or null for any other property. */
+  progressMonitorOf(index: number): Progress | null {
+    const { monitor } = this.checks.all[index]!;
+    return monitor instanceof Progress ? monitor : null;
+  }
+
+  private newWindow(fromUs: Microseconds, lengthUs: Microseconds): Window {
+    return { id: this.checks.newWindowId(), fromUs, toUs: fromUs + lengthUs };
+  }
+}

@@ -1,0 +1,112 @@
+import type { Episode } from '../../faults/episode.js';
+import { faultOf } from '../../faults/traits.js';
+import { assert } from '../../invariants/assert.js';
+import type { EventuallyExpectation } from '../../scenario/scenario.js';
+import { hasDeadline } from '../../scenario/sections/eventually.js';
+import type { Microseconds } from '../../sim/message.js';
+import type { World } from '../../sim/world.js';
+import type { Check, Checks } from './checks.js';
+import { type Deadline, type Ending, endingWhenDue, endingWhenRunEnds, isPostponed } from './deadline.js';
+import type { DeadlineResults } from './deadline-results.js';
+
+/** Holds the deadlines that have not ended yet, and ends each of them exactly once. */
+export class OpenDeadlines {
+  /** The next deadline, or Infinity if none is open. The scheduler pauses there. */
+  nextEnd: Microseconds = Number.POSITIVE_INFINITY;
+  private readonly checks: Checks;
+  private readonly results: DeadlineResults;
+  private readonly world: World;
+  /** The deadlines that can still fail the seed, in the order in which they were opened or moved. */
+  private binding: Deadline[] = [];
+  /** The others, with the earliest first. Message faults can leave thousands, so this list is never scanned. */
+  private readonly interrupted: Deadline[] = [];
+  /** The ids of all their windows. They are kept apart from the lists, to reveal a deadline that a list has lost. */
+  private readonly unended = new Set<number>();
+
+  constructor(checks: Checks, results: DeadlineResults, world: World) {
+    this.checks = checks;
+    this.results = results;
+    this.world = world;
+  }
+
+  /** Opens a deadline for each entry that counts from now. */
+  openAll(countsFromNow: (after: EventuallyExpectation['after']) => boolean, episode: Episode | null): void {
+    for (const check of this.checks.all) {
+      if (countsFromNow(check.entry.after) && hasDeadline(check.entry)) this.open(check, this.world.now(), episode);
+    }
+  }
+
+  /** Interrupts the deadlines that count from other faults. */
+  interruptBy(fault: Episode): void {
+    // A `heal` only ends faults, as their `for` does.
+    if (faultOf(fault.entry).endsOthers) return;
+    const ofOthers = this.takeBinding(({ episode }) => episode !== null && episode !== fault);
+    for (const deadline of ofOthers) this.watch({ ...deadline, interruptedBy: fault });
+  }
+
+  checkDue(untilUs: Microseconds): void {
+    this.checkInterrupted(untilUs);
+    for (const deadline of this.takeBinding(({ window }) => window.toUs <= untilUs)) this.check(deadline);
+  }
+
+  checkInterrupted(untilUs: Microseconds): void {
+    while (this.nextInterruptedEnd <= untilUs) this.check(this.interrupted.shift()!);
+  }
+
+  runEnds(): void {
+    const remaining = [...this.interrupted.splice(0), ...this.takeBinding(() => true)];
+    for (const deadline of remaining) this.end(deadline, endingWhenRunEnds(deadline, this.checks, this.world.now()));
+    assert(this.unended.size === 0, 'every deadline that opens also ends');
+  }
+
+  private open(check: Check, fromUs: Microseconds, episode: Episode | null): void {
+    const { withinUs, after } = check.entry;
+    const beginsWithFault = after.kind === 'fault' && after.edge === 'start';
+    const window = { id: this.checks.newWindowId(), fromUs, toUs: fromUs + withinUs, beginsWithFault };
+    this.unended.add(window.id);
+    this.watch({ check, window, episode, interruptedBy: null });
+    this.checks.begin(check, window);
+  }
+
+  private check(deadline: Deadline): void {
+    const { check, window } = deadline;
+    const answer = endingWhenDue(deadline, this.checks, this.world.now());
+    if (answer.kind === 'pending') this.watch({ ...deadline, window: { ...window, toUs: answer.untilUs } });
+    else this.end(deadline, answer);
+    // A postponed deadline already has its successor, and one miss is enough to fail the seed.
+    const needsSuccessor = check.entry.after.kind === 'anytime' && !isPostponed(deadline) && answer.kind !== 'missed';
+    if (needsSuccessor) this.open(check, window.toUs, null);
+  }
+
+  private end(deadline: Deadline, ending: Ending): void {
+    const wasOpen = this.unended.delete(deadline.window.id);
+    assert(wasOpen, 'a deadline ends only once');
+    this.results.record(deadline, ending);
+  }
+
+  private watch(deadline: Deadline): void {
+    const { toUs } = deadline.window;
+    this.nextEnd = Math.min(this.nextEnd, toUs);
+    if (deadline.interruptedBy === null) {
+      this.binding.push(deadline);
+      return;
+    }
+    const previous = this.interrupted.findLastIndex(({ window }) => window.toUs <= toUs);
+    this.interrupted.splice(previous + 1, 0, deadline);
+  }
+
+  /** Removes and returns the matching deadlines. The caller must watch or end each of them. */
+  private takeBinding(matches: (deadline: Deadline) => boolean): readonly Deadline[] {
+    const taken = this.binding.filter(matches);
+    this.binding = this.binding.filter((deadline) => !matches(deadline));
+    this.nextEnd = this.binding.reduce(
+      (earliest, { window }) => Math.min(earliest, window.toUs),
+      this.nextInterruptedEnd,
+    );
+    return taken;
+  }
+
+  private get nextInterruptedEnd(): Microseconds {
+    return this.interrupted[0]?.window.toUs ?? Number.POSITIVE_INFINITY;
+  }
+}
