@@ -64,6 +64,7 @@ describe('the laws', () => {
       'probes/mesh.ts',
       'probes/probe.ts',
       'simulate.ts',
+      'syncs/crashes.ts',
       'verdicts/judge.ts',
     ]);
   });
