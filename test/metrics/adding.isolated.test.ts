@@ -168,9 +168,13 @@ describe('a metric that nodes report', () => {
 });
 
 describe('a common metric', () => {
+  const count = { unit: 'count', about } as const;
+  const pair = defineMetrics({ bells: count, chimes: count }, () => ({ samples: () => ({ bells: [1], chimes: [2] }) }));
+  const own = (name: string, samples: Samples) =>
+    clockWith(defineMetrics({ [name]: { unit: 'ms', about } }, () => ({ samples: () => ({ [name]: samples }) })));
+
   beforeAll(() => {
-    // One line of the registry.
-    (commonMetrics as MetricsDefinition[]).push(alarms);
+    (commonMetrics as MetricsDefinition[]).push(pair, alarms);
   });
 
   it('appears in reports, bounds and lists once it is defined', () => {
@@ -181,5 +185,17 @@ describe('a common metric', () => {
       { about, protocols: [] },
     ]);
     expect(metricsOf({}).at(-1)).toMatchObject({ name: 'alarms', unit: 'count' });
+  });
+
+  it.each(['alarms', 'bells'])("named %s yields to a protocol's metric of that name", (name) => {
+    const { result } = reportOn(own(name, [7000]), `${name}: { atLeast: 7ms }`);
+    expect(result.expectations).toMatchObject([{ name, verdict: 'pass' }]);
+    expect(result.metrics[name]).toMatchObject({ unit: 'ms', count: 2 });
+  });
+
+  it('has no samples if it is replaced, but the other metrics of its meter have', () => {
+    const { result } = reportOn(own('bells', []), '');
+    expect(result.metrics.bells).toBeUndefined();
+    expect(result.metrics.chimes).toMatchObject({ max: 2 });
   });
 });

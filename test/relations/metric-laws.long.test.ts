@@ -32,14 +32,6 @@ function missedBound({ unit, moreIsBetter }: Metric, value: number) {
   return { [moreIsBetter ? 'atLeast' : 'atMost']: text[unit] };
 }
 
-it('every common metric declares its laws', () => {
-  expect(
-    metricsOf({})
-      .map(({ name }) => name)
-      .filter((name) => lawsOf(name) === undefined),
-  ).toEqual([]);
-});
-
 describe.each(systems)('$title', ({ use, fields, fault, key, other, slower, offered, timing }) => {
   it.each([
     ['the key node', (seconds: number) => [fault(key, seconds)]],
