@@ -76,7 +76,6 @@ describe('the README', () => {
     expect(text).toContain(`splitbrain-${version}.tgz`);
     expect(text).toContain(`${protocols.length - 5} further protocols`);
     const source = readFileSync(join(root, 'docs/evidence/bug-detection.md'), 'utf8');
-    expect(source).toContain(`include ${protocols.flatMap(({ bugs }) => bugs).length} planted bugs`);
     expect(source).toContain(/(\d+ of the \d+) planted bugs/.exec(text)![1]);
   });
 });

@@ -1,18 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { BugDefinition, ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { protocols } from '../../src/protocols/registry.js';
-import type { RunViolation } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
-import type { Scenario } from '../../src/scenario/scenario.js';
 import { sized } from '../size.js';
-import { galleryOf } from './subjects.js';
-
-const SEEDS = 20;
-
-interface Start {
-  readonly scenario?: string;
-  readonly seed: number;
-}
+import { catchIn, firstCatch, NOT_CAUGHT, type Start } from './first-catch.js';
+import { load } from './subjects.js';
 
 /** Where the longest searches end. The small size looks there first, and searches everywhere only if it finds nothing. */
 const knownCatches: Readonly<Record<string, Start>> = {
@@ -45,39 +36,23 @@ for (const protocol of protocols) {
   describe(protocol.name, () => {
     for (const bug of protocol.bugs) {
       it(`${bug.name} is first caught by its declared property`, () => {
-        expect(firstCatch(protocol, bug)).toBe(bug.caughtBy);
+        const known = sized(knownCatches[`${protocol.name} ${bug.name}`], undefined);
+        const caught = (known && firstCatch(protocol.name, bug, known)) ?? firstCatch(protocol.name, bug);
+        expect(caught?.property, NOT_CAUGHT).toBe(bug.caughtBy);
       });
     }
   });
 }
 
-/**
- * Returns the first property violated in the first seed that exposes the bug, using its own scenario or the bundled
- * ones. Liveness violations count only for liveness bugs, because they can have many causes. Expected violations are
- * ignored.
- */
-function firstCatch(protocol: ProtocolDefinition, bug: BugDefinition): string | null {
-  const known = sized(knownCatches[`${protocol.name} ${bug.name}`], undefined);
-  return (known && search(protocol, bug, known)) ?? search(protocol, bug, { seed: 1 });
-}
-
-function search(protocol: ProtocolDefinition, bug: BugDefinition, start: Start): string | null {
-  const scenarios = galleryOf(protocol.name, bug.name, start.scenario ?? bug.shownBy);
-  for (let seed = start.seed; seed <= SEEDS; seed += 1) {
-    for (const scenario of scenarios) {
-      const caught = catchIn(scenario, seed, bug);
-      if (caught !== undefined) return caught.property;
-    }
-  }
-  return null;
-}
-
-/** A run stops at its first violation. It is repeated to its end only if that violation does not count. */
-function catchIn(scenario: Scenario, seed: number, bug: BugDefinition): RunViolation | undefined {
-  const violationsOf = (stopAtViolation: boolean) =>
-    runSeed(scenario, seed, { withoutMetrics: true, stopAtViolation }).result.violations;
-  const counts = ({ expected, kind, property }: RunViolation) =>
-    !expected && (kind === 'safety' || property === bug.caughtBy);
-  const early = violationsOf(true);
-  return early.length === 0 ? undefined : (early.find(counts) ?? violationsOf(false).find(counts));
-}
+it.each([
+  ['counts if only the bug causes it', '100ms', true],
+  ['does not count if the correct protocol has it too', '1us', false],
+])('an expected violation %s', (_, shift, counts) => {
+  const text = `scenario: expected
+protocol: { use: heartbeat, shift: ${shift} }
+network: { latency: 80ms }
+expect: { violated: [eventual-strong-accuracy] }`;
+  const scenario = load('expected.yaml', text, 'timeout-too-short')[0]!;
+  expect(runSeed(scenario, 1).result.violations).toMatchObject([{ expected: true }]);
+  expect(catchIn(scenario, 1, scenario.bug!) !== undefined).toBe(counts);
+});

@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { loadScenarios } from '../../src/scenario/index.js';
@@ -23,11 +24,18 @@ export function scenarioFor(
   return load('conformance.yaml', lines.join('\n'))[0]!;
 }
 
+const SCENARIOS = new URL('../../scenarios/', import.meta.url);
+
+/** The names of a protocol's bundled scenarios, without the extension. */
+export function bundledNamesOf(protocol: string): readonly string[] {
+  const files = readdirSync(new URL(protocol, SCENARIOS)).filter((file) => file.endsWith('.yaml'));
+  return files.sort().map((file) => basename(file, '.yaml'));
+}
+
 /** Loads the named bundled scenario of a protocol, or else all of them, optionally with a planted bug. */
 export function galleryOf(protocol: string, bug: string | null, name?: string): readonly Scenario[] {
-  const folder = new URL(`../../scenarios/${protocol}/`, import.meta.url);
-  const files = name === undefined ? readdirSync(folder).filter((file) => file.endsWith('.yaml')) : [`${name}.yaml`];
-  return files.sort().flatMap((file) => load(file, readFileSync(new URL(file, folder), 'utf8'), bug));
+  const files = (name === undefined ? bundledNamesOf(protocol) : [name]).map((each) => `${each}.yaml`);
+  return files.flatMap((file) => load(file, readFileSync(new URL(`${protocol}/${file}`, SCENARIOS), 'utf8'), bug));
 }
 
 export function load(file: string, text: string, bug: string | null = null): readonly Scenario[] {

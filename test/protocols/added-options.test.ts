@@ -5,6 +5,8 @@ import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { optionsFor } from '../../src/runner/build-simulation.js';
 import { runSeed } from '../../src/runner/run.js';
+import { recoveryAllowanceUs, withOwnAllowance } from '../../src/scenario/recovery-allowance.js';
+import { constant } from '../../src/sim/random/distributions.js';
 import { scenariosOf } from '../runner/scenario-of.js';
 
 /** The number of options that each protocol had in 0.7.0. These numbers never change, because later options have `since`. */
@@ -45,20 +47,53 @@ function derived(protocol: ProtocolDefinition, name: string, field: Field): Prot
   } as never);
 }
 
-/** A default that changes the run, for each option that is not a flag or a duration. */
-const CHANGED: Readonly<Record<string, string | number>> = {
-  decisionRetries: 0,
-  snapshotSize: '100KB',
-  trailingEntries: 1000,
-  priority: 0,
-  demotedRetry: '5ms',
+type Value = string | number | boolean;
+
+const TRIAL_VALUES: Readonly<Record<Exclude<Field['kind'], 'choice'>, readonly Value[]>> = {
+  flag: [true, false],
+  duration: ['110ms', '5ms', '1s'],
+  durations: ['110ms', '5ms', '1s'],
+  count: [0, 1, 2, 1000],
+  number: [0.5, 2, 1000],
+  rate: ['1/s', '1000/s'],
+  share: ['50%', '100%'],
+  drift: ['10%'],
+  factor: ['10x'],
+  size: ['100KB'],
+  bandwidth: ['10KB/s'],
 };
+
+/** Valid values of an option, of which at least one should change a run. */
+function trialValuesOf(field: Field): readonly Value[] {
+  if (field.kind === 'choice') return field.of;
+  const values = TRIAL_VALUES[field.kind];
+  if (field.kind !== 'count' && field.kind !== 'number') return values;
+  const { atLeast = 0, atMost = Infinity } = field;
+  return values.map((value) => Math.min(atMost, Math.max(atLeast, Number(value))));
+}
+
+/** The added durations that do not lengthen the default deadlines, each with the reason. */
+const OUTSIDE_DEADLINES: Readonly<Record<string, string>> = {
+  'raft quorumTimeout': 'the followers start an election on their own timeouts',
+  'raft snapshotInstall': 'it was released without an allowance, and adding one would change stored runs',
+  'primary-backup disconnectAfter': 'it only adds a way to remove a backup',
+  'primary-backup demotedRetry': 'it was released without an allowance, and adding one would change stored runs',
+};
+
+const HOUR_US = 3_600_000_000;
 
 const STALL = '{ at: 850ms, disk: { any: 2 }, stall: true, for: 150ms }';
 const SILENT_BACKUP = '{ at: 60ms, block: { from: n2, to: n1 }, for: 230ms }';
 
+interface Conditions {
+  readonly options?: string;
+  readonly fault?: string;
+  /** A value of the added option, if none of the trial values has an effect. */
+  readonly value?: Value;
+}
+
 /** The options and faults without which some added options have no effect, by option or else by protocol. */
-const CONDITIONS: Readonly<Record<string, { readonly options?: string; readonly fault?: string }>> = {
+const CONDITIONS: Readonly<Record<string, Conditions>> = {
   raft: { options: 'snapshotEvery: 2', fault: `{ at: 300ms, crash: n5, for: 700ms }, ${STALL}` },
   'primary-backup': {
     options: 'dropDisconnected: true',
@@ -79,7 +114,11 @@ faults: [{ at: 500ms, crash: any, for: 300ms }, ${fault}]`;
 }
 
 it.each(protocols)('every option that $name has gained since 0.7.0 names its release', ({ name, options }) => {
-  expect(Object.values(options).filter(({ since }) => since === undefined)).toHaveLength(ORIGINAL_OPTIONS[name]!);
+  const original = Object.values(options).filter(({ since }) => since === undefined);
+  expect(
+    original,
+    "Set 'since' of a new option to the next release. List a new protocol in ORIGINAL_OPTIONS",
+  ).toHaveLength(ORIGINAL_OPTIONS[name]!);
 });
 
 it.each(protocols)('$name reads no undeclared option whose name a derived protocol could use', ({ name, options }) => {
@@ -103,11 +142,33 @@ describe.each(added)('the added option $title', ({ protocol, name, field }) => {
 
   it("does not capture a derived protocol's option of the same name", () => {
     expect(scenarioWith(own, protocol.name, name).options[name]).toBe(7000);
-    expect(hashOf(own)).toBe(hashOf(derived(protocol, name, field)));
+    expect(hashOf(own), `Read the option only with addedOption(options, '${name}')`).toBe(
+      hashOf(derived(protocol, name, field)),
+    );
   });
 
   it('still applies if a derived protocol only changes its default', () => {
-    const changed = { ...field, default: field.kind === 'flag' ? !field.default : (CHANGED[name] ?? '110ms') } as Field;
-    expect(hashOf(derived(protocol, name, changed))).not.toBe(hashOf(own));
+    const value = CONDITIONS[name]?.value;
+    const values = value === undefined ? trialValuesOf(field) : [value];
+    const unchanged = hashOf(own);
+    const changesRun = (each: Value) =>
+      hashOf(derived(protocol, name, { ...field, default: each } as Field)) !== unchanged;
+    const remedy = `Add the options, fault or value that '${name}' needs to CONDITIONS in this file`;
+    expect(values.some(changesRun), `None of the values ${values.join(', ')} changes the run. ${remedy}`).toBe(true);
   });
 });
+
+const addedDurations = added.filter(({ field }) => field.kind === 'duration' || field.kind === 'durations');
+
+it.each(addedDurations)(
+  'the default deadlines allow for $title, unless it is exempt',
+  ({ title, protocol, name, field }) => {
+    const { options } = scenarioWith(protocol, protocol.name, name);
+    const hour = field.kind === 'duration' ? HOUR_US : constant(HOUR_US);
+    const allowanceUs = recoveryAllowanceUs(withOwnAllowance({ protocol, options: { ...options, [name]: hour } }));
+    const remedy =
+      `If a recovery or a detection can wait for '${name}', give it 'delaysRecovery: true', or add it to the protocol's ` +
+      `'recoversWithinUs'. Otherwise, list '${title}' in OUTSIDE_DEADLINES in this file`;
+    expect(allowanceUs >= HOUR_US, remedy).toBe(!(title in OUTSIDE_DEADLINES));
+  },
+);

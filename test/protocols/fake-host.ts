@@ -1,3 +1,5 @@
+import type { Fields } from '../../src/options/fields.js';
+import { defaultOf } from '../../src/scenario/fields/leaf.js';
 import { NodeDisk } from '../../src/sim/disk/node-disk.js';
 import type { Observation } from '../../src/sim/listening/observation.js';
 import type { Message, NodeId } from '../../src/sim/message.js';
@@ -28,7 +30,9 @@ export class FakeHost implements Host {
   constructor(given: {
     id: NodeId;
     nodes: readonly NodeId[];
-    options: unknown;
+    options: object;
+    /** The protocol's options. Those that the test omits have their defaults, so a new option breaks no test. */
+    declared?: Fields;
     disk?: NodeDisk;
     members?: readonly NodeId[];
     /** Who plays which role; all nodes play those that are not named. */
@@ -37,7 +41,8 @@ export class FakeHost implements Host {
     this.id = given.id;
     this.nodes = given.nodes;
     this.initialMembers = given.members ?? given.nodes;
-    this.options = given.options;
+    const defaults = Object.entries(given.declared ?? {}).map(([name, field]) => [name, defaultOf(field)]);
+    this.options = { ...Object.fromEntries(defaults), ...given.options };
     this.roles = given.roles ?? {};
     this.disk = given.disk ?? new NodeDisk(true);
   }

@@ -137,7 +137,10 @@ describe.each(['raft', 'primary-backup', 'two-phase-commit'])('%s with a single 
       }
       const scenarios = galleryOf(protocol, bug.name, bug.shownBy).map(withOneRequest);
       const seeds = Array.from({ length: SEEDS }, (_, index) => index + 1);
-      expect(seeds.some((seed) => scenarios.some((scenario) => isCaught(bug, scenario, seed)))).toBe(true);
+      const isExposed = seeds.some((seed) => scenarios.some((scenario) => isCaught(bug, scenario, seed)));
+      const remedy =
+        'In this file, add steps that expose the bug to SCRIPTS, or say in NEEDS_MORE why one request cannot';
+      expect(isExposed, remedy).toBe(true);
     });
   }
 });

@@ -50,9 +50,8 @@ function digestOf(protocol: string, fields: object = {}): string {
 
 it.each(protocols.map(({ name }) => name))('keeps the generated scenarios of %s', (name) => {
   const { small, full } = CORRECTED[name] ?? RELEASED[name]!;
-  expect(digestOf(name), "If you have added an option, a message or a mark, list it in 'notFuzzed'").toBe(
-    sized(small, full),
-  );
+  const remedy = "List a new message, role or mark in the protocol's 'notFuzzed'. Give a new option 'since'";
+  expect(digestOf(name), remedy).toBe(sized(small, full));
 });
 
 // A hunt discards the scenarios that cause a warning, and some warnings depend on the phases of the run.

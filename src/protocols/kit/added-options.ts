@@ -14,6 +14,10 @@ export function addedOption<Options extends object, Name extends keyof Options>(
   return hidden !== undefined && name in hidden ? hidden[name] : options[name];
 }
 
+export function addedNamesOf(options: Fields): readonly string[] {
+  return Object.keys(options).filter((name) => options[name]!.since !== undefined);
+}
+
 /**
  * Returns the added options that a derived protocol has declared itself. A copy of the built-in declaration, such as
  * one with another default, keeps `since`, and so remains the built-in option.

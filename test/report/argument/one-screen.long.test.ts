@@ -2,14 +2,17 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { protocols } from '../../../src/protocols/registry.js';
 import { instant } from '../../../src/text/quantities.js';
+import { firstCatch, NOT_CAUGHT } from '../../conformance/first-catch.js';
 import { sampled, sized } from '../../size.js';
 import { reportOfSeed } from './reports.js';
 
 const SCREEN_LINES = 45;
 const MAIN_PROTOCOLS = ['raft', 'paxos', 'multi-paxos', 'two-phase-commit', 'primary-backup', 'heartbeat'];
 
-/** A failing seed for each planted bug. */
-const failures: readonly (readonly [scenario: string, bug: string, seed: number, variant?: number])[] = [
+type Failure = readonly [scenario: string, bug: string, seed: number, variant?: number];
+
+/** A failing seed for each planted bug, which saves a search. A bug without a row uses the first seed that exposes it. */
+const failures: readonly Failure[] = [
   ['raft/restarts-during-elections', 'vote-not-persisted', 1],
   ['raft/restarts-during-elections', 'term-not-persisted', 1],
   ['raft/leader-crash', 'sends-before-sync', 1],
@@ -75,30 +78,36 @@ const failures: readonly (readonly [scenario: string, bug: string, seed: number,
   ['heartbeat/crash-for-ever', 'timeout-too-short', 1],
 ];
 
+function expectOneScreen([path, bug, seed, index]: Failure): void {
+  const scenario = readFileSync(new URL(`../../../scenarios/${path}.yaml`, import.meta.url), 'utf8');
+  const { text, detail } = reportOfSeed(scenario, seed, { bug, index, isQuick: sized(true, false) });
+  const { kind, message } = detail.violation!;
+  const rows = detail.argument!;
+  expect(rows.map((row) => row.text).join('\n')).not.toMatch(/\{[^}]*\{|…(?!\})/);
+  // A stall has no event, and its report also shows the figures and what repeats.
+  if (kind === 'liveness') return;
+  const remedy = "Shorten the scenario, or choose another seed in 'failures' in this file";
+  expect(text.split('\n').length, `${text}\n${remedy}`).toBeLessThanOrEqual(SCREEN_LINES);
+  const named = message.match(/\d+\.\d{3} s/g) ?? [];
+  expect(rows.length, text).toBeGreaterThan(1);
+  expect(
+    rows.map(({ timeUs }) => instant(timeUs)),
+    text,
+  ).toEqual(expect.arrayContaining(named));
+}
+
 describe('the report of a planted bug', () => {
-  it('is known for every bug of the main protocols', () => {
-    const main = protocols.filter(({ name }) => MAIN_PROTOCOLS.includes(name));
-    const bugs = main.flatMap(({ name, bugs }) => bugs.map((bug) => `${name} ${bug.name}`));
-    expect(failures.map(([scenario, bug]) => `${scenario.split('/')[0]} ${bug}`).sort()).toEqual(bugs.sort());
+  it.for(sampled(failures, 4, 0))('%s with %s has the events that it names, on one screen', (failure) => {
+    expectOneScreen(failure);
   });
 
-  it.for(sampled(failures, 4, 0))(
-    '%s with %s has the events that it names, on one screen',
-    ([path, bug, seed, index]) => {
-      const scenario = readFileSync(new URL(`../../../scenarios/${path}.yaml`, import.meta.url), 'utf8');
-      const { text, detail } = reportOfSeed(scenario, seed, { bug, index, isQuick: sized(true, false) });
-      const { kind, message } = detail.violation!;
-      const rows = detail.argument!;
-      expect(rows.map((row) => row.text).join('\n')).not.toMatch(/\{[^}]*\{|…(?!\})/);
-      // A stall has no event, and its report also shows the figures and what repeats.
-      if (kind === 'liveness') return;
-      expect(text.split('\n').length, text).toBeLessThanOrEqual(SCREEN_LINES);
-      const named = message.match(/\d+\.\d{3} s/g) ?? [];
-      expect(rows.length, text).toBeGreaterThan(1);
-      expect(
-        rows.map(({ timeUs }) => instant(timeUs)),
-        text,
-      ).toEqual(expect.arrayContaining(named));
-    },
-  );
+  for (const { name, bugs } of protocols.filter((each) => MAIN_PROTOCOLS.includes(each.name))) {
+    const listed = failures.filter(([path]) => path.startsWith(`${name}/`)).map(([, bug]) => bug);
+    for (const bug of bugs.filter((each) => !listed.includes(each.name))) {
+      it(`${name} with ${bug.name} has the events that it names, on one screen`, () => {
+        const { scenario, seed, variant } = firstCatch(name, bug) ?? expect.fail(NOT_CAUGHT);
+        expectOneScreen([`${name}/${scenario}`, bug.name, seed, variant]);
+      });
+    }
+  }
 });

@@ -98,7 +98,7 @@ export class TwoPhaseCoordinator
   }
 
   /** No reply is needed, because the participant receives the decision once it is made. */
-  protected override answerUndecided(): void {}
+  protected override answerUndecided(_from: NodeId, _transaction: Transaction): void {}
 
   /** Resends logged decisions after a restart. Transactions with no log record are presumed aborted. */
   protected override resume(transaction: Transaction): void {

@@ -58,7 +58,7 @@ export const twoPhaseCommit = defineBuiltInProtocol<
   options: twoPhaseOptions,
   warnings: warningsFor,
   ineffectiveOptions,
-  notFuzzed: ['decisionRetries', 'decision-abandoned'],
+  notFuzzed: ['decision-abandoned'],
   receives: {
     Execute: true,
     Executed: true,

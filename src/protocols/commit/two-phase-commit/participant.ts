@@ -35,7 +35,7 @@ export class TwoPhaseParticipant
   }
 
   /** A participant that is itself in doubt has no outcome to report. */
-  protected override answerInDoubt(): void {
+  protected override answerInDoubt(_from: NodeId, _work: Work): void {
     this.mark('both-in-doubt');
   }
 

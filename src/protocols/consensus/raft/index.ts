@@ -77,18 +77,7 @@ export const raft = defineBuiltInProtocol<RaftMessage | Reconfigure | Request, R
   // By default, model checking covers two competing elections. The remaining timers are explored only on request.
   exploredTimers: { Heartbeat: 1, Quorum: 0, Transfer: 0, CatchUp: 0 },
   needsTime: whyTimeIsNeeded,
-  notFuzzed: [
-    'textbook',
-    'transferOnStop',
-    'quorumTimeout',
-    'snapshotSize',
-    'snapshotInstall',
-    'trailingEntries',
-    'snapshot-outdated',
-    'priority',
-    'witness',
-    'heartbeatsWaitForDisk',
-  ],
+  notFuzzed: ['transferOnStop', 'snapshot-outdated'],
   notInGenerator1: ['leaderCheck', 'failoverOnDisconnect', 'serviceTime'],
   idleMessages: ({ heartbeat }, nodes) => (2 * (nodes - 1) * 1_000_000) / (heartbeat as number),
   isHeartbeat: (message: Message, type = message.type) =>

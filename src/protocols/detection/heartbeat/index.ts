@@ -52,7 +52,6 @@ export const heartbeat = defineBuiltInProtocol<HeartbeatMessage, 'Beat' | 'Fresh
   node: HeartbeatDetector,
   nodes: 5,
   options: heartbeatOptions,
-  notFuzzed: ['timeout'],
   receives: { Heartbeat: true, Ping: true, PingAck: true },
   timers: { Beat: true, Freshness: true },
   warnings: warningsFor,

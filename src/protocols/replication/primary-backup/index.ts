@@ -145,7 +145,7 @@ export const primaryBackup = defineBuiltInProtocol<
   notFuzzed: [
     ...['minReplicas', 'replicaTimeout', 'maxLag', 'voting', 'witnesses', 'spareRole', 'dropDisconnected'],
     ...['spare', 'witness', 'Beacon', 'PrimaryLost', 'Reconfigure', 'too-few-votes', 'too-far-behind'],
-    ...['priority', 'none-promotable', 'heartbeatsWaitForDisk', 'disconnectAfter', 'waitForInSync', 'demotedRetry'],
+    'none-promotable',
   ],
   notInGenerator1: [
     'minInSync',

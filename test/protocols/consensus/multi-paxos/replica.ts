@@ -1,6 +1,7 @@
 import { register } from '../../../../src/models/register.js';
 import type { Command, MultiPaxosMessage, SlotVote } from '../../../../src/protocols/consensus/multi-paxos/messages.js';
 import { MultiPaxos } from '../../../../src/protocols/consensus/multi-paxos/multi-paxos.js';
+import { multiPaxosOptions } from '../../../../src/protocols/consensus/multi-paxos/options.js';
 import type { Ballot } from '../../../../src/protocols/consensus/shared/ballot.js';
 import { NodeDisk } from '../../../../src/sim/disk/node-disk.js';
 import type { Message, NodeId } from '../../../../src/sim/message.js';
@@ -56,7 +57,7 @@ export class ReplicaByHand {
   /** Restarts the process with the same disk. */
   restart(): this {
     const nodes = [0, 1, 2, 3, 4].map(id);
-    this.host = new FakeHost({ id: id(0), nodes, options: this.options, disk: this.disk });
+    this.host = new FakeHost({ id: id(0), nodes, declared: multiPaxosOptions, options: this.options, disk: this.disk });
     this.replica = new MultiPaxos(this.host);
     this.replica.onStart();
     return this;

@@ -1,4 +1,5 @@
 import type { PaxosMessage } from '../../../../src/protocols/consensus/paxos/messages.js';
+import { paxosOptions } from '../../../../src/protocols/consensus/paxos/options.js';
 import { Paxos } from '../../../../src/protocols/consensus/paxos/paxos.js';
 import type { Ballot } from '../../../../src/protocols/consensus/shared/ballot.js';
 import { NodeDisk } from '../../../../src/sim/disk/node-disk.js';
@@ -44,6 +45,7 @@ export class PaxosNode {
     this.host = new FakeHost({
       id: id(this.self),
       nodes,
+      declared: paxosOptions,
       options: this.options,
       roles: { proposer: nodes.slice(0, this.options.proposers) },
       disk: this.disk,

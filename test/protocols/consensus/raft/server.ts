@@ -6,6 +6,7 @@ import type {
   RaftMessage,
   RequestVote,
 } from '../../../../src/protocols/consensus/raft/messages.js';
+import { raftOptions } from '../../../../src/protocols/consensus/raft/options.js';
 import { Raft } from '../../../../src/protocols/consensus/raft/raft.js';
 import { NodeDisk } from '../../../../src/sim/disk/node-disk.js';
 import type { Reconfigure } from '../../../../src/sim/membership.js';
@@ -79,7 +80,14 @@ export class Server {
   restart(): this {
     const nodes = [0, 1, 2, 3, 4].map(id);
     const options = { ...OPTIONS, ...this.options };
-    this.host = new FakeHost({ id: id(0), nodes, options, disk: this.disk, members: this.members.map(id) });
+    this.host = new FakeHost({
+      id: id(0),
+      nodes,
+      declared: raftOptions,
+      options,
+      disk: this.disk,
+      members: this.members.map(id),
+    });
     this.raft = new Raft(this.host);
     this.raft.onStart();
     return this;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { counter } from '../../../../src/models/counter.js';
 import type { Propose, Transaction, ZabMessage } from '../../../../src/protocols/consensus/zab/messages.js';
-import type { zabOptions } from '../../../../src/protocols/consensus/zab/options.js';
+import { zabOptions } from '../../../../src/protocols/consensus/zab/options.js';
 import { Zab } from '../../../../src/protocols/consensus/zab/zab.js';
 import { NodeDisk } from '../../../../src/sim/disk/node-disk.js';
 import type { Message, NodeId } from '../../../../src/sim/message.js';
@@ -17,7 +17,7 @@ const OPTIONS = {
   snapshotEvery: 0,
   serviceTime: null,
   model: counter,
-} satisfies Record<keyof typeof zabOptions | 'model', unknown>;
+} satisfies Partial<Record<keyof typeof zabOptions | 'model', unknown>>;
 
 const id = (node: number) => node as NodeId;
 const CLIENT = id(9);
@@ -40,7 +40,7 @@ class ServerByHand {
 
   constructor({ acceptedEpoch = 0, batch = 64 } = {}) {
     const options = { ...OPTIONS, batch };
-    this.host = new FakeHost({ id: id(1), nodes: [0, 1, 2].map(id), options, disk: this.disk });
+    this.host = new FakeHost({ id: id(1), nodes: [0, 1, 2].map(id), declared: zabOptions, options, disk: this.disk });
     this.disk.cell('acceptedEpoch', 0).value = acceptedEpoch;
     this.server = new Zab(this.host);
     this.server.onStart();

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { HeartbeatDetector } from '../../../../src/protocols/detection/heartbeat/heartbeat.js';
+import { heartbeatOptions } from '../../../../src/protocols/detection/heartbeat/options.js';
 import type { NodeId } from '../../../../src/sim/message.js';
 import { FakeHost } from '../../fake-host.js';
 
@@ -7,7 +8,12 @@ const [own, other] = [0 as NodeId, 1 as NodeId];
 
 /** Node n1 of two, with a 100 ms period and a 30 ms shift. */
 function detector(mode: 'push' | 'ping' = 'push') {
-  const host = new FakeHost({ id: own, nodes: [own, other], options: { period: 100_000, shift: 30_000, mode } });
+  const host = new FakeHost({
+    id: own,
+    nodes: [own, other],
+    declared: heartbeatOptions,
+    options: { period: 100_000, shift: 30_000, mode },
+  });
   const node = new HeartbeatDetector(host);
   node.onStart();
   const at = (ms: number, what: () => void) => {

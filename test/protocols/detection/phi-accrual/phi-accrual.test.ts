@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { phiAccrualOptions } from '../../../../src/protocols/detection/phi-accrual/options.js';
 import { PhiAccrual } from '../../../../src/protocols/detection/phi-accrual/phi-accrual.js';
 import type { NodeId } from '../../../../src/sim/message.js';
 import { FakeHost } from '../../fake-host.js';
@@ -8,7 +9,12 @@ const OPTIONS = { period: 100_000, threshold: 8, window: 10, minDeviation: 10_00
 
 /** Node n1 of two, which has received a heartbeat from n2 every 100 ms for 1 s. */
 function steady(given: Partial<typeof OPTIONS> = {}) {
-  const host = new FakeHost({ id: own, nodes: [own, other], options: { ...OPTIONS, ...given } });
+  const host = new FakeHost({
+    id: own,
+    nodes: [own, other],
+    declared: phiAccrualOptions,
+    options: { ...OPTIONS, ...given },
+  });
   const node = new PhiAccrual(host);
   node.onStart();
   const at = (ms: number, what: () => void) => {

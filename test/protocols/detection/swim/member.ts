@@ -1,4 +1,5 @@
 import type { SwimMessage, Update } from '../../../../src/protocols/detection/swim/messages.js';
+import { swimOptions } from '../../../../src/protocols/detection/swim/options.js';
 import { Swim } from '../../../../src/protocols/detection/swim/swim.js';
 import type { Message, NodeId } from '../../../../src/sim/message.js';
 import { FakeHost } from '../../fake-host.js';
@@ -38,7 +39,7 @@ export class MemberByHand {
 
   constructor(given: Partial<Record<keyof typeof OPTIONS, unknown>> = {}) {
     const nodes = [0, 1, 2, 3, 4].map(id);
-    this.host = new FakeHost({ id: id(0), nodes, options: { ...OPTIONS, ...given } });
+    this.host = new FakeHost({ id: id(0), nodes, declared: swimOptions, options: { ...OPTIONS, ...given } });
     this.member = new Swim(this.host);
     this.member.onStart();
   }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { counter } from '../../../../src/models/counter.js';
 import { Master } from '../../../../src/protocols/replication/chain-replication/master.js';
 import type { ChainMessage, Configuration } from '../../../../src/protocols/replication/chain-replication/messages.js';
-import type { chainOptions } from '../../../../src/protocols/replication/chain-replication/options.js';
+import { chainOptions } from '../../../../src/protocols/replication/chain-replication/options.js';
 import { NodeDisk } from '../../../../src/sim/disk/node-disk.js';
 import type { Message, NodeId } from '../../../../src/sim/message.js';
 import { FakeHost } from '../../fake-host.js';
@@ -14,7 +14,7 @@ const OPTIONS = {
   clockBound: 0.01,
   batch: 64,
   model: counter,
-} satisfies Record<keyof typeof chainOptions | 'model', unknown>;
+} satisfies Partial<Record<keyof typeof chainOptions | 'model', unknown>>;
 
 const id = (node: number) => node as NodeId;
 const SERVERS = [0, 1, 2].map(id);
@@ -31,6 +31,7 @@ class MasterByHand {
     this.host = new FakeHost({
       id: id(SELF),
       nodes: [...SERVERS, ...all],
+      declared: chainOptions,
       options: OPTIONS,
       disk: new NodeDisk(true),
       roles,

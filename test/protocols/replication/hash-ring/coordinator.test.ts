@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { register } from '../../../../src/models/register.js';
 import { Coordinator } from '../../../../src/protocols/replication/hash-ring/coordinator.js';
 import { type Layout, NO_LAYOUT, type Range } from '../../../../src/protocols/replication/hash-ring/messages.js';
-import type { HashRingOptions } from '../../../../src/protocols/replication/hash-ring/options.js';
+import { type HashRingOptions, hashRingOptions } from '../../../../src/protocols/replication/hash-ring/options.js';
 import type { NodeId } from '../../../../src/sim/message.js';
 import { FakeHost } from '../../fake-host.js';
 
-const OPTIONS: HashRingOptions = {
+const OPTIONS: Partial<HashRingOptions> = {
   placement: 'ring',
   virtualNodes: 4,
   replicas: 3,
@@ -32,7 +32,14 @@ class Cluster {
     const nodes = [...members.map(id), id(7), COORDINATOR];
     const roles = { replica: nodes.slice(0, -1), coordinator: [COORDINATOR] };
     const initial = nodes.filter((node) => node !== 7);
-    this.host = new FakeHost({ id: COORDINATOR, nodes, members: initial, options: OPTIONS, roles });
+    this.host = new FakeHost({
+      id: COORDINATOR,
+      nodes,
+      members: initial,
+      declared: hashRingOptions,
+      options: OPTIONS,
+      roles,
+    });
     this.coordinator = new Coordinator(this.host);
     this.coordinator.onStart();
   }

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import type { Request } from '../../../../src/models/client.js';
 import { register } from '../../../../src/models/register.js';
 import { type Layout, NO_LAYOUT } from '../../../../src/protocols/replication/hash-ring/messages.js';
-import type { HashRingOptions } from '../../../../src/protocols/replication/hash-ring/options.js';
+import { type HashRingOptions, hashRingOptions } from '../../../../src/protocols/replication/hash-ring/options.js';
 import { Replica } from '../../../../src/protocols/replication/hash-ring/replica.js';
 import type { NodeId } from '../../../../src/sim/message.js';
 import { FakeHost } from '../../fake-host.js';
 
-const OPTIONS: HashRingOptions = {
+const OPTIONS: Partial<HashRingOptions> = {
   placement: 'ring',
   virtualNodes: 1,
   replicas: 3,
@@ -38,7 +38,13 @@ function write(value: number, sequence: number): Request {
 /** The owner of the only range. */
 function owner() {
   const roles = { replica: HOLDERS, coordinator: [COORDINATOR] };
-  const host = new FakeHost({ id: OWNER, nodes: [...HOLDERS, COORDINATOR], options: OPTIONS, roles });
+  const host = new FakeHost({
+    id: OWNER,
+    nodes: [...HOLDERS, COORDINATOR],
+    declared: hashRingOptions,
+    options: OPTIONS,
+    roles,
+  });
   const replica = new Replica(host);
   replica.onStart();
   replica.onNews(COORDINATOR, { type: 'News', layout });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Held, QuorumMessage } from '../../../../src/protocols/replication/quorum-replication/messages.js';
+import { quorumOptions } from '../../../../src/protocols/replication/quorum-replication/options.js';
 import { Replica } from '../../../../src/protocols/replication/quorum-replication/replica.js';
 import type { Entry } from '../../../../src/protocols/replication/quorum-replication/versions.js';
 import type { Message, NodeId } from '../../../../src/sim/message.js';
@@ -20,7 +21,7 @@ class ByHand {
   readonly node: Replica;
 
   constructor(options: Partial<typeof OPTIONS> = {}, nodes: readonly NodeId[] = NODES) {
-    this.host = new FakeHost({ id: id(0), nodes, options: { ...OPTIONS, ...options } });
+    this.host = new FakeHost({ id: id(0), nodes, declared: quorumOptions, options: { ...OPTIONS, ...options } });
     this.node = new Replica(this.host);
     this.node.onStart();
   }
