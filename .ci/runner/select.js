@@ -1,5 +1,5 @@
 // @ts-check
-// Chooses the `long` and `programs` files for `.ci/run changed`. CONTRIBUTING.md states the rule.
+// Chooses the `long` and `programs` files for `.ci/run changed`. The comment in `.ci/run` states the rule.
 import { posix } from 'node:path';
 import { groupOf } from './files.js';
 
@@ -9,8 +9,63 @@ const AFFECTS_ALL = /^(package(-lock)?\.json|vitest\.config\.ts|bin\/.*|scripts\
 /** This file reruns the seeds of every release, so it notices a change of behaviour anywhere in the simulator. */
 const RELEASED_HASHES = 'test/released/released.long.test.ts';
 
-/** The laws check these folders from outside, in addition to the folders' own tests. */
-const HAS_LAWS = /^src\/(sim|faults|workloads)\//;
+/** A test that imports one of these registries goes through its entries, so it depends on the registry's whole folder. */
+export const REGISTRIES = ['src/protocols/registry.ts', 'src/metrics/registry.ts'];
+
+/** The tests that check a folder from outside, in addition to its own tests. All paths are prefixes. */
+export const DISTANT_EFFECTS = [
+  { of: ['src/'], may: 'change a trace hash', tests: [RELEASED_HASHES] },
+  { of: ['src/sim/', 'src/faults/', 'src/workloads/'], may: 'break a law', tests: ['test/laws/'] },
+  {
+    of: [
+      'src/verdicts/',
+      'src/runner/',
+      'src/checkers/',
+      'src/programs/checks/',
+      // These files set the default checks and their deadlines.
+      'src/scenario/liveness-checks.',
+      'src/scenario/phases.',
+      'src/scenario/recovery-',
+      'src/scenario/sections/eventually.',
+      'src/scenario/sections/expectations.',
+    ],
+    may: 'change a verdict',
+    tests: ['test/laws/verdicts.', 'test/integration/verdict-laws.', 'test/relations/verdicts/strictness.'],
+  },
+  {
+    of: [
+      'src/programs/os/fs/',
+      'src/programs/os/machine.',
+      'src/programs/shared/machine-node.',
+      'src/programs/async/guest/modules/fs/',
+      'src/programs/async/node-files.',
+      'src/programs/native/files/',
+    ],
+    may: 'change what a program stores',
+    tests: ['test/laws/durability.'],
+  },
+  {
+    of: ['src/features/hunt/', 'src/protocols/', 'src/faults/', 'src/workloads/', 'src/scenario/'],
+    may: 'change the scenarios of a hunt',
+    tests: ['test/released/generated-scenarios.'],
+  },
+  {
+    of: ['src/protocols/', 'src/metrics/', 'src/report/'],
+    may: 'change recorded output',
+    tests: ['test/journeys/', 'test/cli/readme.', 'test/docs/docs.', 'test/docs/tutorial.', 'test/docs/your-own-'],
+  },
+  {
+    of: ['scenarios/'],
+    may: 'break a test of every bundled scenario',
+    tests: [
+      'test/conformance/',
+      'test/faults/bundled-scenarios.',
+      'test/relations/single-request.',
+      'test/relations/verdicts/valid-scenarios.',
+      'test/report/argument/one-screen.',
+    ],
+  },
+];
 
 /** Maps a folder to the start of its tests' paths, where the names differ. Otherwise `src/X` is tested in `test/X`. */
 export const TESTED_IN = Object.entries({
@@ -32,7 +87,7 @@ export const TESTED_IN = Object.entries({
   'src/jobs/': ['test/runner/', 'test/cli/shrink.'],
   'src/jobs/programs/': ['test/programs/'],
   'src/platform/maelstrom/': ['test/programs/maelstrom/'],
-  'src/protocols/': ['test/conformance/'],
+  'src/protocols/': ['test/conformance/', 'test/protocols/'],
 });
 
 /** @typedef {ReadonlyMap<string, string>} Sources the text of each test file and test helper, by path */
@@ -49,15 +104,18 @@ export function selectTests(changed, sources) {
   for (const file of changed) {
     const users = usersOf(file, sources);
     const prefixes = testPrefixesOf(file, [...sources.keys()]);
+    const registry = REGISTRIES.find((each) => file.startsWith(`${posix.dirname(each)}/`));
+    const registryUsers = registry === undefined ? new Set() : usersOf(registry, sources);
+    const effects = DISTANT_EFFECTS.filter(({ of }) => startsWithAny(file, of));
     /** @param {string} test */
     const reasonFor = (test) => {
       if (test === file) return 'it has changed';
       if (AFFECTS_ALL.test(file)) return `${file} can affect any test`;
       if (users.has(test)) return `it uses ${file}`;
-      if (prefixes.some((prefix) => test.startsWith(prefix))) return `it tests the folder of ${file}`;
-      if (test.startsWith('test/laws/') && HAS_LAWS.test(file)) return `${file} may break a law`;
-      if (test === RELEASED_HASHES && file.startsWith('src/')) return `${file} may change a trace hash`;
-      return null;
+      if (startsWithAny(test, prefixes)) return `it tests the folder of ${file}`;
+      if (registryUsers.has(test)) return `it uses the registry of ${file}`;
+      const effect = effects.find(({ tests }) => startsWithAny(test, tests));
+      return effect === undefined ? null : `${file} may ${effect.may}`;
     };
     for (const test of candidates) {
       const reason = reasonFor(test);
@@ -65,6 +123,14 @@ export function selectTests(changed, sources) {
     }
   }
   return selected;
+}
+
+/**
+ * @param {string} path
+ * @param {readonly string[]} prefixes
+ */
+function startsWithAny(path, prefixes) {
+  return prefixes.some((prefix) => path.startsWith(prefix));
 }
 
 /**
@@ -101,8 +167,8 @@ function importsOf(path, text) {
  * @param {readonly string[]} testFiles
  */
 function testPrefixesOf(file, testFiles) {
-  const listed = TESTED_IN.find(([folder]) => file.startsWith(folder));
-  if (listed !== undefined) return listed[1];
+  const listed = TESTED_IN.filter(([folder]) => file.startsWith(folder));
+  if (listed.length > 0) return listed.flatMap(([, tests]) => tests);
   const isFixture = file.startsWith('test/') && !testFiles.includes(file) && groupOf(file) === null;
   if (!file.startsWith('src/') && !isFixture) return [];
   const tests = testFiles.filter((each) => groupOf(each) !== null);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { sourceFiles, testSources } from '../../.ci/runner/files.js';
 import { planOf } from '../../.ci/runner/plan.js';
-import { selectTests, TESTED_IN } from '../../.ci/runner/select.js';
+import { DISTANT_EFFECTS, REGISTRIES, selectTests, TESTED_IN } from '../../.ci/runner/select.js';
 import { root } from '../cli/binary.js';
 import { commitAll, repositoryWith, write } from './repository.js';
 
@@ -22,6 +22,8 @@ const FILES = {
 };
 const sources = new Map(Object.entries(FILES).filter(([file]) => /^test\/.*\.ts$/.test(file)));
 const selected = (changed: string) => [...selectTests([changed], sources).keys()];
+const realSources = testSources(root);
+const reallySelected = (changed: string) => [...selectTests([changed], realSources).keys()];
 
 describe('the selection of tests', () => {
   it('has the matching folder, the indirect importers and the released hashes of a source file, with reasons', () => {
@@ -46,10 +48,31 @@ describe('the selection of tests', () => {
   });
 
   it.each(['sim/network/link', 'faults/injector', 'workloads/client'])('has the laws if src/%s.ts changes', (stem) => {
-    const tests = [...selectTests([`src/${stem}.ts`], testSources(root)).keys()];
+    const tests = reallySelected(`src/${stem}.ts`);
     expect(tests).toEqual(
       expect.arrayContaining(['test/laws/grid.long.test.ts', 'test/laws/experiments.long.test.ts']),
     );
+  });
+
+  it.each([
+    ['runner/verdict/judge', 'laws/verdicts.long'],
+    ['checkers/liveness/eventual-strong-accuracy', 'laws/verdicts.long'],
+    ['verdicts/table', 'laws/verdicts.long'],
+    ['programs/os/fs/file-system', 'laws/durability.programs'],
+    ['features/hunt/generate/strategies/rotation', 'released/generated-scenarios.long'],
+    ['protocols/detection/swim/options', 'released/generated-scenarios.long'],
+    ['protocols/consensus/paxos/bugs', 'cli/readme.long'],
+    ['protocols/consensus/raft/bugs/elections', 'relations/single-request.long'],
+    ['metrics/protocol/detectors', 'relations/metric-laws.long'],
+    ['metrics/protocol/detectors', 'journeys/journeys.long'],
+  ])('follows a change to src/%s.ts to %s, which an unrelated change leaves out', (source, test) => {
+    expect(reallySelected(`src/${source}.ts`)).toContain(`test/${test}.test.ts`);
+    expect(reallySelected('src/features/labs/node/create-lab.ts')).not.toContain(`test/${test}.test.ts`);
+  });
+
+  it.each(TESTED_IN)('applies the rule for %s, even if an earlier rule matches', (folder, prefixes) => {
+    const tests = reallySelected(`${folder}new.ts`);
+    expect(prefixes.filter((prefix) => !tests.some((test) => test.startsWith(prefix)))).toEqual([]);
   });
 
   it('has every long and programs file if the dependencies change', () => {
@@ -60,7 +83,11 @@ describe('the selection of tests', () => {
 
   it('names only folders and tests that exist', () => {
     const files = sourceFiles(root);
-    const prefixes = TESTED_IN.flat(2);
+    const prefixes = [
+      ...TESTED_IN.flat(2),
+      ...REGISTRIES,
+      ...DISTANT_EFFECTS.flatMap(({ of, tests }) => [...of, ...tests]),
+    ];
     expect(prefixes.filter((prefix) => !files.some((file) => file.startsWith(prefix)))).toEqual([]);
   });
 });
