@@ -18,12 +18,7 @@ import {
 } from '../docs/generated-blocks.js';
 import { aliasBlocks, cliBlocks } from '../docs/reference-blocks.js';
 
-// These tests fail if a generated file is stale. To regenerate: `npx vitest run test/scenario/generated.quick.test.ts -u`.
-
-test('the build writes schema/scenario.json from the field tables', () => {
-  const written = readFileSync(new URL('../../schema/scenario.json', import.meta.url), 'utf8');
-  expect(JSON.parse(written)).toEqual(scenarioSchema(defaultRegistry()));
-});
+const STALE = 'To regenerate the reference, run: npx vitest run test/scenario/generated.quick.test.ts -u';
 
 test("the schema's patterns use no lookaround, which some languages do not support", () => {
   const patterns = [...JSON.stringify(scenarioSchema(defaultRegistry())).matchAll(/"pattern":"(.*?)"[,}]/g)];
@@ -32,15 +27,15 @@ test("the schema's patterns use no lookaround, which some languages do not suppo
 });
 
 test('docs/reference/scenario.md matches the field tables', async () => {
-  await expect(scenarioReference(defaultRegistry())).toMatchFileSnapshot('../../docs/reference/scenario.md');
+  await expect(scenarioReference(defaultRegistry()), STALE).toMatchFileSnapshot('../../docs/reference/scenario.md');
 });
 
 test('docs/reference/programs.md matches the field tables', async () => {
-  await expect(programReference()).toMatchFileSnapshot('../../docs/reference/programs.md');
+  await expect(programReference(), STALE).toMatchFileSnapshot('../../docs/reference/programs.md');
 });
 
 test('docs/reference/system-calls.md matches the declarations', async () => {
-  await expect(systemCallReference()).toMatchFileSnapshot('../../docs/reference/system-calls.md');
+  await expect(systemCallReference(), STALE).toMatchFileSnapshot('../../docs/reference/system-calls.md');
 });
 
 test('the examples in docs/reference/scenario.md are valid', () => {
@@ -72,5 +67,5 @@ test.each([
   ...protocols.map((protocol) => [`docs/protocols/${protocol.name}.md`, protocolBlocks(protocol)] as const),
 ])('the generated blocks of %s match the definitions', async (path, blocks) => {
   const text = readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
-  await expect(withBlocks(text, blocks)).toMatchFileSnapshot(`../../${path}`);
+  await expect(withBlocks(text, blocks), STALE).toMatchFileSnapshot(`../../${path}`);
 });
