@@ -16,7 +16,7 @@ export interface Start {
 
 interface Catch extends Required<Start> {
   readonly variant: number;
-  readonly property: string;
+  readonly violation: RunViolation;
 }
 
 /** Returns the first seed that exposes the bug, in its own scenario or else in any bundled one. */
@@ -29,7 +29,7 @@ export function firstCatch(protocol: string, bug: BugDefinition, start: Start = 
   for (let seed = start.seed; seed <= SEEDS; seed += 1) {
     for (const { name, scenario, variant } of candidates) {
       const caught = catchIn(scenario, seed, bug);
-      if (caught !== undefined) return { scenario: name, seed, variant, property: caught.property };
+      if (caught !== undefined) return { scenario: name, seed, variant, violation: caught };
     }
   }
   return null;

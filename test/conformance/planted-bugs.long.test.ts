@@ -38,7 +38,7 @@ for (const protocol of protocols) {
       it(`${bug.name} is first caught by its declared property`, () => {
         const known = sized(knownCatches[`${protocol.name} ${bug.name}`], undefined);
         const caught = (known && firstCatch(protocol.name, bug, known)) ?? firstCatch(protocol.name, bug);
-        expect(caught?.property, NOT_CAUGHT).toBe(bug.caughtBy);
+        expect(caught?.violation.property, NOT_CAUGHT).toBe(bug.caughtBy);
       });
     }
   });

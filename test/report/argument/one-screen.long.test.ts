@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { parse, stringify } from 'yaml';
 import { protocols } from '../../../src/protocols/registry.js';
 import { instant } from '../../../src/text/quantities.js';
 import { firstCatch, NOT_CAUGHT } from '../../conformance/first-catch.js';
@@ -78,8 +79,16 @@ const failures: readonly Failure[] = [
   ['heartbeat/crash-for-ever', 'timeout-too-short', 1],
 ];
 
-function expectOneScreen([path, bug, seed, index]: Failure): void {
-  const scenario = readFileSync(new URL(`../../../scenarios/${path}.yaml`, import.meta.url), 'utf8');
+function textOf(path: string): string {
+  return readFileSync(new URL(`../../../scenarios/${path}.yaml`, import.meta.url), 'utf8');
+}
+
+/** A violation that the scenario or its variant expects is not a failure, and so has no report. */
+function expectingNoViolation(text: string): string {
+  return stringify(parse(text), (key, value) => (key === 'violated' || key === 'expect.violated' ? undefined : value));
+}
+
+function expectOneScreen(scenario: string, bug: string, seed: number, index?: number): void {
   const { text, detail } = reportOfSeed(scenario, seed, { bug, index, isQuick: sized(true, false) });
   const { kind, message } = detail.violation!;
   const rows = detail.argument!;
@@ -97,16 +106,20 @@ function expectOneScreen([path, bug, seed, index]: Failure): void {
 }
 
 describe('the report of a planted bug', () => {
-  it.for(sampled(failures, 4, 0))('%s with %s has the events that it names, on one screen', (failure) => {
-    expectOneScreen(failure);
-  });
+  it.for(sampled(failures, 4, 0))(
+    '%s with %s has the events that it names, on one screen',
+    ([path, bug, seed, variant]) => {
+      expectOneScreen(textOf(path), bug, seed, variant);
+    },
+  );
 
   for (const { name, bugs } of protocols.filter((each) => MAIN_PROTOCOLS.includes(each.name))) {
     const listed = failures.filter(([path]) => path.startsWith(`${name}/`)).map(([, bug]) => bug);
     for (const bug of bugs.filter((each) => !listed.includes(each.name))) {
       it(`${name} with ${bug.name} has the events that it names, on one screen`, () => {
-        const { scenario, seed, variant } = firstCatch(name, bug) ?? expect.fail(NOT_CAUGHT);
-        expectOneScreen([`${name}/${scenario}`, bug.name, seed, variant]);
+        const { scenario, seed, variant, violation } = firstCatch(name, bug) ?? expect.fail(NOT_CAUGHT);
+        const text = textOf(`${name}/${scenario}`);
+        expectOneScreen(violation.expected ? expectingNoViolation(text) : text, bug.name, seed, variant);
       });
     }
   }

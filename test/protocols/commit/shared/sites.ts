@@ -1,8 +1,10 @@
 import { bank } from '../../../../src/models/bank.js';
 import type { CommitMessage, Execute } from '../../../../src/protocols/commit/shared/messages.js';
+import { commitOptions } from '../../../../src/protocols/commit/shared/options.js';
 import { ThreePhaseCoordinator } from '../../../../src/protocols/commit/three-phase-commit/coordinator.js';
 import { ThreePhaseParticipant } from '../../../../src/protocols/commit/three-phase-commit/participant.js';
 import { TwoPhaseCoordinator } from '../../../../src/protocols/commit/two-phase-commit/coordinator.js';
+import { twoPhaseOptions } from '../../../../src/protocols/commit/two-phase-commit/options.js';
 import { TwoPhaseParticipant } from '../../../../src/protocols/commit/two-phase-commit/participant.js';
 import { NodeDisk } from '../../../../src/sim/disk/node-disk.js';
 import type { Message, NodeId } from '../../../../src/sim/message.js';
@@ -66,7 +68,8 @@ export class Site {
   /** Restarts the process with the same disk. */
   restart(): this {
     const nodes = [COORDINATOR, ...participants];
-    this.host = new CommitHost({ id: id(this.self), nodes, options: this.options, disk: this.disk });
+    const declared = this.kind.startsWith('two-phase') ? twoPhaseOptions : commitOptions;
+    this.host = new CommitHost({ id: id(this.self), nodes, declared, options: this.options, disk: this.disk });
     this.host.nodesOf = ((role: string) => (role === 'coordinator' ? [COORDINATOR] : participants)) as () => NodeId[];
     this.host.time = this.time;
     const process = new classes[this.kind](this.host);

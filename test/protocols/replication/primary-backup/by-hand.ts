@@ -7,7 +7,7 @@ import type {
   ReplicateAck,
   View,
 } from '../../../../src/protocols/replication/primary-backup/messages.js';
-import type { primaryBackupOptions } from '../../../../src/protocols/replication/primary-backup/options.js';
+import { primaryBackupOptions } from '../../../../src/protocols/replication/primary-backup/options.js';
 import { Replica } from '../../../../src/protocols/replication/primary-backup/replica.js';
 import { ViewService } from '../../../../src/protocols/replication/primary-backup/view-service.js';
 import { NodeDisk } from '../../../../src/sim/disk/node-disk.js';
@@ -50,9 +50,9 @@ export const OPTIONS = {
   serviceTime: null,
   batch: 2,
   model: counter,
-} satisfies Record<keyof typeof primaryBackupOptions | 'model', unknown>;
+} satisfies Options;
 
-export type Options = Partial<Record<keyof typeof OPTIONS, unknown>>;
+export type Options = Partial<Record<keyof typeof primaryBackupOptions | 'model', unknown>>;
 
 export function id(node: number): NodeId {
   return node as NodeId;
@@ -83,7 +83,7 @@ abstract class ByHand<Server extends Replica | ViewService> {
 
   constructor(node: NodeId, make: new (host: FakeHost) => Server, given: Options, disk = new NodeDisk(true)) {
     const nodes = [0, 1, 2, 3].map(id);
-    this.host = new Host({ id: node, nodes, options: { ...OPTIONS, ...given }, disk });
+    this.host = new Host({ id: node, nodes, declared: primaryBackupOptions, options: { ...OPTIONS, ...given }, disk });
     this.server = new make(this.host);
     this.server.onStart();
     this.host.sent.length = 0;
