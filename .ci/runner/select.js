@@ -30,7 +30,7 @@ export const DISTANT_EFFECTS = [
       'src/scenario/sections/expectations.',
     ],
     may: 'change a verdict',
-    tests: ['test/laws/verdicts.', 'test/integration/verdict-laws.', 'test/relations/verdicts/strictness.'],
+    tests: ['test/laws/', 'test/integration/verdict-laws.', 'test/relations/verdicts/strictness.'],
   },
   {
     of: [
@@ -42,7 +42,7 @@ export const DISTANT_EFFECTS = [
       'src/programs/native/files/',
     ],
     may: 'change what a program stores',
-    tests: ['test/laws/durability.'],
+    tests: ['test/laws/durability.', 'test/laws/syncs.'],
   },
   {
     of: ['src/features/hunt/', 'src/protocols/', 'src/faults/', 'src/workloads/', 'src/scenario/'],

@@ -59,6 +59,7 @@ describe('the selection of tests', () => {
     ['checkers/liveness/eventual-strong-accuracy', 'laws/verdicts.long'],
     ['verdicts/table', 'laws/verdicts.long'],
     ['programs/os/fs/file-system', 'laws/durability.programs'],
+    ['programs/os/fs/power-failure', 'laws/syncs.long'],
     ['features/hunt/generate/strategies/rotation', 'released/generated-scenarios.long'],
     ['protocols/detection/swim/options', 'released/generated-scenarios.long'],
     ['protocols/consensus/paxos/bugs', 'cli/readme.long'],
