@@ -26,7 +26,8 @@ describe.each(readdirSync(join(root, 'labs')))('the %s lab', (lab) => {
     expect(await gradeOf(solution(lab, [], kind), options)).toMatchObject({ failures: [], points: 100 });
   });
 
-  const bugs = studentBugs[lab]!;
+  // The mistakes in two-phase commit have their own test file, which also checks the feedback.
+  const bugs = lab === 'two-phase-commit' ? [] : studentBugs[lab]!;
   it.each(sized(bugs.slice(0, 1), bugs))('deducts points in $stage if a solution $name', async ({ edits, stage }) => {
     const options = { stage, lab: sized(partOfLab(join(root, 'labs', lab), [catchesFirstBug[lab]!]), lab) };
     expect((await gradeOf(solution(lab, edits), options)).failures).not.toEqual([]);

@@ -130,6 +130,19 @@ export const shortcuts: Readonly<Record<string, readonly Shortcut[]>> = {
       }`,
     ),
   ],
+  'two-phase-commit': [
+    {
+      name: 'aborts every transaction without a vote',
+      evades: ['voting', 'recovery', 'termination'],
+      files: {
+        'commit.mjs': `import { BaseCoordinator, BaseParticipant } from './roles.mjs';
+          export class Coordinator extends BaseCoordinator {
+            begin(transaction) { this.lab.decide(transaction, 'abort'); }
+          }
+          export class Participant extends BaseParticipant {}`,
+      },
+    },
+  ],
   'primary-backup': [
     ...withEachService(['failover', 'fencing'], (service) => ({
       // Faults find their targets by role, so the replicas announce fixed roles.

@@ -6,7 +6,7 @@ export function addLab(program: Command, answer: Answer): void {
   program
     .command('lab')
     .description('Create a folder with the handout, skeleton and scenarios of a programming lab.')
-    .argument('<lab>', 'raft, paxos, primary-backup, or the path of a lab folder')
+    .argument('<lab>', 'raft, paxos, primary-backup, two-phase-commit, or the path of a lab folder')
     .option('--language <name>', 'javascript (default) or typescript; for raft also python or go')
     .option('-o, --output <directory>', 'the folder to create (default: NAME-lab)')
     .addHelpText('after', examples(['splitbrain lab raft --language typescript', 'writes raft-lab/']))

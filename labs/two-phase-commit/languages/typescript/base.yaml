@@ -1,0 +1,6 @@
+protocol: { use: ./protocol.mts }
+run: { for: 2s, settle: 5s }
+expect:
+  eventually:
+    - { termination: true, within: 5s, after: settle }
+    - { non-triviality: true, within: 5s, after: settle }

@@ -1,0 +1,40 @@
+import { copyFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { root } from '../../cli/binary.js';
+import { sized } from '../../size.js';
+import { correctDesigns, mistakes } from './commit-edits.js';
+import { gradeOf, partOfLab, sizedLab, skeleton, solution } from './submissions.js';
+
+const LAB = 'two-phase-commit';
+
+const only = (scenario: string) => partOfLab(join(root, 'labs', LAB), [scenario]);
+const onePerRule = [...new Map(mistakes.toReversed().map((each) => [each.rule, each])).values()];
+
+it.each(sized(onePerRule, mistakes))(
+  'names $rule in $scenario if a solution $name',
+  async ({ edits, kind, scenario, rule }) => {
+    const { failures } = await gradeOf(solution(LAB, edits, kind), { lab: only(scenario) });
+    expect(failures).toEqual([expect.stringMatching(`, seed \\w+: (${rule}): `)]);
+  },
+);
+
+it.each(sized(correctDesigns.slice(0, 1), correctDesigns))(
+  'gives full marks if a solution $name',
+  async ({ edits, kind }) => {
+    const options = { lab: sizedLab(LAB), seeds: sized('1@private', '10@private') };
+    expect(await gradeOf(solution(LAB, edits, kind), options)).toMatchObject({ failures: [], points: 100 });
+  },
+);
+
+it('deducts nothing in the first two stages from a solution without cooperative termination', async () => {
+  const folder = solution(LAB, [['of this.otherParticipants', 'of []']], 'alternative');
+  const { stages } = await gradeOf(folder, { seeds: sized(1, undefined) });
+  expect(stages.map(({ points }) => points)).toEqual([35, 40, 0]);
+});
+
+it('grades a solution in TypeScript', async () => {
+  const folder = skeleton(LAB, 'typescript');
+  copyFileSync(join(solution(LAB), 'commit.mjs'), join(folder, 'commit.mts'));
+  expect(await gradeOf(folder, { lab: only('voting-basic'), seeds: 1 })).toMatchObject({ failures: [], points: 10 });
+});
