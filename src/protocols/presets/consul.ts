@@ -6,7 +6,7 @@ const HEARTBEATS_PER_TIMEOUT = 10;
 /**
  * Sources: `DefaultRaftMultiplier` and `MaxRaftMultiplier` in Consul's config.go; `DefaultConfig`, `randomTimeout`, `leaderLoop` and
  * the heartbeat loop of replication.go in hashicorp/raft. The changelog of Consul 0.7.0 gives the default of `leave_on_terminate` for
- * servers, and pull request 21758 added pre-vote.
+ * servers, pull request 21758 added pre-vote, and pull request 11376 added the handover of a leader that leaves.
  */
 export const consul = definePreset({
   name: 'consul',
@@ -22,6 +22,11 @@ export const consul = definePreset({
     {
       concerns: 'clients',
       note: "preset consul models reads in Consul's 'consistent' mode. In the default mode, a deposed leader may return a stale value",
+    },
+    {
+      // A scenario describes an earlier version by disabling pre-vote.
+      concerns: { server: ({ transferOnStop, preVote }) => transferOnStop === true && preVote === false },
+      note: "preset consul hands over leadership on 'stop' if leave_on_terminate is set. Versions from before October 2021, such as 1.7.3, wait for an election instead. To model them, set 'leave_on_terminate: false'",
     },
   ],
   section: /^performance\./,
