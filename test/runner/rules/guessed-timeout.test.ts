@@ -83,7 +83,9 @@ describe('a detector whose longest option is not its timeout', () => {
   it('gets a warning that names the option if it was right for as long as the run lasted', () => {
     const { verdict, remarks } = sweepOf(scenario('defect: accuses'), detector());
     expect(verdict).toBe('pass');
-    expect(remarks).toMatch(/^warning: .*still wrong long after the run.*the option 'cleanup'.*delaysRecovery/);
+    expect(remarks).toMatch(
+      /^warning: .*still wrong long after the run.*run\.settle.*the option 'cleanup'.*delaysRecovery/,
+    );
   });
 
   it('has that mistake as a violation if the scenario expects one', () => {
@@ -98,6 +100,11 @@ describe('a detector whose longest option is not its timeout', () => {
 
   it('fails with the longer settle phase that the warning advises', () => {
     expect(sweepOf(scenario('defect: accuses', '12s'), detector()).violated).toEqual([ACCURACY]);
+  });
+
+  it('is no longer watched for that long if it marks its timeout, as the warning says', () => {
+    const marked = detector({ marksTimeout: true });
+    expect(sweepOf(scenario('defect: accuses'), marked)).toMatchObject({ verdict: 'pass', remarks: '' });
   });
 
   it('fails if it is never right for as long as the run lasted, although it is right at its deadline', () => {
