@@ -156,6 +156,8 @@ export function entryAt(scenario: Scenario, path: string): DescribedEntry | unde
 }
 
 /** Returns the verb for a `crash` row, which also records the end of a process whose machine stays up. */
-export function endingOf({ exited, killed }: TraceRow): string {
-  return exited === true ? 'exits' : killed === true ? 'is killed' : 'crashes';
+export function endingOf({ exited, killed, stopped }: TraceRow): string {
+  if (exited === true) return 'exits';
+  if (stopped === true) return 'stops';
+  return killed === true ? 'is killed' : 'crashes';
 }

@@ -156,8 +156,6 @@ class TraceDescriber {
         return this.enterRole(row, sentence);
       case 'vote':
         return row.node === null ? {} : { note: this.disks.doomed(row.node, row.timeUs) };
-      case 'crash':
-        return this.context.isTargeted(row.node, ({ isGraceful }) => isGraceful === true) ? { text: 'stops' } : {};
       case 'fault': {
         if (!replacesDisks(row)) return {};
         const { text, note } = this.context.disks.describe(row);

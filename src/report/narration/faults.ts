@@ -33,10 +33,8 @@ export const faults: Topic = (narration) => {
         if (context.disks.atRestart(node) !== undefined) return;
         if (row.exited === true) return { weight: 2, tone: 'plain', text: `${subject(node)} exits` };
         const lost = Number(row.lostWrites ?? 0);
-        const isStopped = context.isTargeted(node, ({ isGraceful }) => isGraceful === true);
-        const verb = isStopped ? 'stops' : endingOf(row);
         const note = noteOf(lost > 0 && `it loses ${plural(lost, 'write')} that had not reached its disk`);
-        return { weight: 3, tone: 'bad', text: `${subject(node)} ${verb}`, note };
+        return { weight: 3, tone: 'bad', text: `${subject(node)} ${endingOf(row)}`, note };
       }
       case 'restart': {
         const since = crashedUs.get(node);

@@ -81,6 +81,8 @@ export interface Observations {
     readonly exited?: true;
     /** Set if a `kill` fault ended the process, and its machine kept running. */
     readonly killed?: true;
+    /** Set if the process ended because it was asked to stop, as by `stop` or a graceful `deploy`. */
+    readonly stopped?: true;
     /** The changes to files that the crash undid. `lostWrites` includes them. */
     readonly undone?: readonly UndoneChange[];
   };

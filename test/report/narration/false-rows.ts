@@ -46,10 +46,9 @@ function describes(text: string, note: string, facts: Facts, at: number, cells: 
       return (candidate === 'itself' ? node : candidate) === row.candidate && (namesEpoch(epoch, row) || epoch === '0');
     }
     case 'crash': {
-      const isStopped = facts.activeFaults(at, /^stop$/).some((fault) => targetsOf(fault).includes(node!));
       const count = /^(\d+) unsynced/.exec(note)?.[1];
       const isLossTrue = count ? Number(count) === row.lostWrites : (note === '') === (row.lostWrites === 0);
-      return text === (isStopped ? 'stops' : row.killed ? 'is killed' : 'crashes') && isLossTrue;
+      return text === (row.stopped ? 'stops' : row.killed ? 'is killed' : 'crashes') && isLossTrue;
     }
     case 'restart':
       if (facts.newDisk(at - 1, node!)) return text === 'restarts' && note === `with ${facts.newDisk(at - 1, node!)}`;
