@@ -5,7 +5,7 @@ export const symbols = {
   '✖': 'A check or a scenario failed. In a diagram: a crash, lost data, or the step that breaks a rule.',
   '◌': 'A note, a warning, or the reason why a result is inconclusive. A warning begins with "warning:". If the verdict is PASS, any other such line is a note.',
   '–': 'A check was not judged, or a metric has no sample.',
-  '~': 'In a table of variants, the seeds are too few to rank the values that have this mark.',
+  '~': 'In a table of variants, the values that have this mark could not be ranked. A note says why.',
   '≥': 'A lower limit: the run ended before the measured period did.',
 
   // The chart of responses

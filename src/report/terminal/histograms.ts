@@ -5,6 +5,7 @@ import { displayName } from '../../text/names.js';
 import { fixed, shareRoundedDown, shareRoundedUp, timeUnit } from '../../text/quantities.js';
 import type { Painter } from '../painter.js';
 import { headingWidth, left, plural, right, section, widest, withCommas, wrap } from './text.js';
+import { seedsBeyondBounds } from './verdict.js';
 
 /**
  * The minimum number of samples for a histogram. With fewer samples, a histogram adds nothing to the table of
@@ -17,13 +18,10 @@ const eighths = ['', '▏', '▎', '▍', '▌', '▋', '▊', '▉'] as const;
 const barWidth = 40;
 
 /** Estimates the failure rate over all possible seeds, as a 95 % Wilson confidence interval. */
-export function certaintyLines(
-  { seeds, evidence }: ScenarioResult,
-  painter: Painter,
-  columns: number,
-): readonly string[] {
+export function certaintyLines(result: ScenarioResult, painter: Painter, columns: number): readonly string[] {
+  const { seeds, evidence } = result;
   if (seeds.run < 2) return [];
-  const failed = evidence.failedOrOutside;
+  const failed = seedsBeyondBounds(result) > 0 ? evidence.failedOrOutside : seeds.failed;
   const what = failed > seeds.failed ? 'failed or were outside a bound' : 'failed';
   const { low, high } = wilsonInterval(failed, seeds.run);
   const most = shareRoundedUp(high);

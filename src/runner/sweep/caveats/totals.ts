@@ -67,6 +67,8 @@ export class CaveatTotals {
   private readonly tallies = new Map<CaveatKind, CaveatTally>();
   /** For each entry under which incidents are listed, the other entries whose faults were active in them. */
   readonly sharedWith = new Map<string, Set<string>>();
+  /** The entries with a recovery during which the service was seen to be slow. */
+  readonly withSlowRecovery = new Set<string>();
 
   of(kind: CaveatKind): CaveatTally {
     return entryOf(this.tallies, kind, () => new CaveatTally());
@@ -74,9 +76,24 @@ export class CaveatTotals {
 
   add(run: RunResult): void {
     this.addOverlaps(run);
+    this.addSlowRecoveries(run);
     for (const kind of CAVEAT_KINDS) {
       const own = (run.caveats ?? []).filter((caveat) => caveat.kind === kind);
       this.of(kind).add(own, run, kind);
+    }
+  }
+
+  private addSlowRecoveries({ caveats = [], faults, metrics }: RunResult): void {
+    const slow = caveats.filter(({ kind }) => kind === 'slow-service');
+    for (const { fault, period } of metrics[RECOVERY_TIME] ?? []) {
+      // The samples in older reports have no period.
+      const isDuringRecovery = (caveat: Caveat): boolean =>
+        period === undefined
+          ? caveat.fault === fault
+          : caveat.fromUs < period.untilUs && period.fromUs < caveat.fromUs + caveat.lengthUs;
+      if (!slow.some(isDuringRecovery)) continue;
+      const entry = faults.find(({ id }) => id === fault)?.entry;
+      if (entry !== undefined) this.withSlowRecovery.add(entry);
     }
   }
 
