@@ -93,6 +93,6 @@ function adviceFor(gaps: readonly Gap[], { scenario, observers }: ObservedRun): 
   };
   const moreRequests = "let each client send that operation more often ('clients.rate' or 'clients.mix')";
   return gaps.every(wouldSeparate)
-    ? `${moreRequests}, or write each restart as a separate fault such as 'crash' or 'stop'`
+    ? `${moreRequests}, or write each restart as a separate fault, such as a crash or a stop`
     : moreRequests;
 }
