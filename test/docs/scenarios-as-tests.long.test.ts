@@ -37,6 +37,29 @@ describe('scenarios as tests in docs/ci/library.md', () => {
     expect(code).toBe(0);
   });
 
+  it('prints the notes that say what a passing test has excused, and no others', () => {
+    const fields = {
+      scenario: 'waived',
+      protocol: 'raft',
+      run: { for: '4s', seed: 1 },
+      faults: [
+        { at: '1s', crash: 'all', for: '1s' },
+        { at: '1100ms', isolate: 'n1', for: '2s' },
+        { at: '3500ms', crash: 'follower' },
+      ],
+      expect: { eventually: [{ leader: 'one', within: '1s', after: 'crash' }] },
+    };
+    folder.write(
+      'waived.test.js',
+      `import { scenario } from 'splitbrain/vitest';\nscenario(${JSON.stringify(fields)});`,
+    );
+    const { code, output } = start(vitest, 'run', 'waived.test.js', '--reporter=verbose');
+    expect(output).toMatch(/waived: note: .*1 of 2 deadlines met, 1 waived/);
+    expect(output).toMatch(/waived: note: .*another fault interrupted it/);
+    expect(output).not.toContain('leaves out progress');
+    expect(code).toBe(0);
+  });
+
   it("fails tests with the counterexample and reproduce command, or with the file's errors", () => {
     const calls = [
       "scenario(new URL('../lock.yaml', import.meta.url), { seeds: 5, variant: 'crash', bug: 'vote-not-persisted' });",

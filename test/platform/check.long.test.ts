@@ -43,6 +43,38 @@ describe('check', () => {
     }));
 });
 
+describe.each([
+  ['check', check],
+  ['run', run],
+])('onWarning of %s', (_, command) => {
+  async function warningsOf(settle: string, entry: object) {
+    const warnings: string[] = [];
+    const scenario = {
+      scenario: 'a',
+      protocol: 'raft',
+      run: { for: '3s', settle },
+      faults: [
+        { at: '1s', crash: 'leader', for: '100ms' },
+        { at: '2990ms', crash: 'leader' },
+      ],
+      expect: { eventually: [{ leader: 'one', within: '1s', ...entry }] },
+    };
+    await command(scenario, { seeds: 1, pool, onWarning: (text) => warnings.push(text) });
+    return warnings;
+  }
+
+  it('receives the warnings of a result, and no notes', async () => {
+    expect(await warningsOf('50ms', { after: 'crash' })).toEqual([
+      expect.stringMatching(/^a: warning: .* had not held yet/),
+    ]);
+    expect(await warningsOf('2s', { after: 'crash' })).toEqual([]);
+  });
+
+  it('receives a warning about the file only once', async () => {
+    expect(await warningsOf('2s', {})).toEqual([expect.stringContaining('after')]);
+  });
+});
+
 describe('merge', () => {
   function shardsOf(directory: string, file: string): string {
     for (const index of [1, 2]) {

@@ -9,6 +9,7 @@ import { version } from '../../version.js';
 import type { ScenarioInput } from '../load/select.js';
 import type { Stop, StopReason } from '../pool/stop.js';
 import { discardingStore } from '../sweeps/run-spool.js';
+import { passOnWarnings } from './result-warnings.js';
 import { type PreparedSweep, type SweepOptions, withSweep } from './sweep.js';
 
 /** Options of `run`. */
@@ -82,6 +83,7 @@ export async function reportOf(
     Pick<RunOptions, 'painter' | 'onWarning'> & { readonly stop: Stop },
 ): Promise<Pick<RunReport, 'verdict' | 'scenarios' | 'skipped' | 'text'>> {
   const { selection, strict, pool, stop, onWarning, painter = plainPainter } = plan;
+  passOnWarnings(results, onWarning);
   const { skipped = [], emptyPaths: unmatched } = selection;
   const { explainFailures } = await import('../sweeps/explain-failures.js');
   const failed = results.filter(hasCounterexample);

@@ -15,6 +15,7 @@ import { version } from '../../version.js';
 import type { OutputOptions } from '../formats/artifact.js';
 import { ArtifactKeeper } from '../formats/artifact-keeper.js';
 import { pathOrSource, type ScenarioInput } from '../load/select.js';
+import { passOnWarnings } from '../operations/result-warnings.js';
 import { type PreparedSweep, type SweepOptions, withSweep } from '../operations/sweep.js';
 import { explainFailures } from '../sweeps/explain-failures.js';
 
@@ -112,6 +113,7 @@ async function runAndCheck(sweep: PreparedSweep, { signal, onWarning, outputDir,
     onRun: (scenario, run) => artifacts.take(scenario, run),
   });
   signal?.throwIfAborted();
+  passOnWarnings(results, onWarning);
   const { verdict, isUnreliable } = commandVerdict(results);
   if (verdict === 'pass') {
     return JSON.parse(jsonReport(results, { version })).scenarios as readonly CheckedScenario[];

@@ -2,11 +2,11 @@ import { describe, it } from 'vitest';
 import { NothingSelected, UsageError } from '../../options/usage-error.js';
 import type { SimulationBody, SimulationSetup } from '../../programs/async/guest/modules/testing/api.js';
 import { skipText } from '../../report/skipped.js';
-import { diagnosticText } from '../../report/terminal/verdict.js';
 import { parseChanges } from '../load/changes.js';
 import { applyFilter, filterOf } from '../load/filter.js';
 import { pathOrSource, type ScenarioInput, selectScenarios } from '../load/select.js';
 import { type CheckOptions, check, pathOf } from './check.js';
+import { printRemarks } from './remarks.js';
 import { callerOf, runSimulation, TIMEOUT_MS } from './simulation.js';
 
 export type {
@@ -33,7 +33,7 @@ export function simulation(name: string, setup: SimulationSetup, _body: Simulati
 
 /**
  * Defines one test per variant of a scenario. A failing test reports what `splitbrain run` prints, and a passing one logs
- * its warnings.
+ * its warnings and what it has excused.
  *
  * @param input a path from the working directory, a URL such as `new URL('lock.yaml', import.meta.url)`,
  *   `{ text: 'YAML' }`, or the fields of a scenario
@@ -45,10 +45,8 @@ export function scenario(input: ScenarioInput, { timeout = TIMEOUT_MS, ...option
       it(
         name,
         async ({ signal }) => {
-          for (const result of await check(which, { ...options, ...only, signal })) {
-            const warnings = result.diagnostics.filter(({ severity }) => severity === 'warning');
-            for (const warning of warnings) console.warn(`${result.name}: ${diagnosticText(warning)}`);
-          }
+          const results = await check(which, { ...options, ...only, signal });
+          for (const result of results) printRemarks(result.name, result.diagnostics);
         },
         timeout,
       );
