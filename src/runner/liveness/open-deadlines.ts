@@ -1,5 +1,4 @@
 import type { Episode } from '../../faults/episode.js';
-import { faultOf } from '../../faults/traits.js';
 import { assert } from '../../invariants/assert.js';
 import type { EventuallyExpectation } from '../../scenario/scenario.js';
 import { hasDeadline } from '../../scenario/sections/eventually.js';
@@ -38,8 +37,6 @@ export class OpenDeadlines {
 
   /** Interrupts the deadlines that count from other faults. */
   interruptBy(fault: Episode): void {
-    // A `heal` only ends faults, as their `for` does.
-    if (faultOf(fault.entry).endsOthers) return;
     const ofOthers = this.takeBinding(({ episode }) => episode !== null && episode !== fault);
     for (const deadline of ofOthers) this.watch({ ...deadline, interruptedBy: fault });
   }

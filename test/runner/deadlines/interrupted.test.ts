@@ -60,3 +60,15 @@ it.each([
   expect(result.verdict).toBe(verdict);
   expect(result.runs[0]!.interrupted).toBeUndefined();
 });
+
+it("an interrupted deadline at the end of a fault has the same result with 'heal' as with 'for'", () => {
+  const countsWith = (...entries: readonly string[]) =>
+    checked([
+      'protocol: paxos',
+      faults('{ at: 100ms, pause: n3, for: 10ms }', ...entries),
+      eventually('{ all-decided: true, within: 500ms, after: crash }'),
+    ]).runs[0]!.interrupted;
+  const waived = [{ met: 0, waived: 1 }];
+  expect(countsWith('{ at: 10ms, crash: n1, for: 500ms }')).toEqual(waived);
+  expect(countsWith('{ at: 10ms, crash: n1 }', '{ at: 510ms, heal: all }')).toEqual(waived);
+});
