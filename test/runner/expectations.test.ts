@@ -254,7 +254,7 @@ describe('eventually', () => {
     const result = raft('{ progress: true, within: 5s, after: settle }', forEver);
     expect(result.verdict).toBe('inconclusive');
     expect(result.expectations[0]!.detail).toBe(
-      "nothing to check: the run ended before the deadline of this check. Increase 'run.settle'",
+      "nothing to check: the run ended before the deadline of this check (0 of 3 deadlines met, 3 not reached). Increase 'run.settle'",
     );
   });
 

@@ -64,7 +64,7 @@ run: { for: 16m }`);
 
 it.each([
   ['20s', 'the run ended before the deadline of this check'],
-  ['1s', 'no node stayed down'],
+  ['1s', 'no node was down throughout'],
 ])("a detector's unchecked deadline of %s after a crash gives its reason", (within, reason) => {
   const scenario = scenarioOf(`protocol: heartbeat
 faults: [{ at: 1s, crash: n1, for: 50ms }]

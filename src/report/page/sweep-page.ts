@@ -8,7 +8,13 @@ import type { ReportContext } from '../reporters/reporter.js';
 import { skipText } from '../skipped.js';
 import { summaryFiguresOf } from '../summary-figures.js';
 import { factsOf, hasWrongResult, withoutAnswer, withoutDetails } from '../terminal/default-report.js';
-import { type Description, describe, outcomeOf, shortSelectionOf } from '../terminal/expectations.js';
+import {
+  type Description,
+  describe,
+  outcomeOf,
+  shortSelectionOf,
+  withoutCheckLines,
+} from '../terminal/expectations.js';
 import { totalsWithUnmatched } from '../terminal/summary.js';
 import { causeCell, diagnosticText, seedsCell, seedsOf } from '../terminal/verdict.js';
 import { type ThresholdPlot, thresholdPlot } from '../threshold.js';
@@ -118,7 +124,7 @@ export function sweepPage(
       checks: others.map(checkRow),
       otherPasses: passed.length,
       allChecks: describe(result).map(checkRow),
-      diagnostics: withoutAnswer(withoutDetails(result)).diagnostics.map((each) => ({
+      diagnostics: withoutCheckLines(withoutAnswer(withoutDetails(result))).diagnostics.map((each) => ({
         severity: each.severity,
         text: diagnosticText(each),
       })),

@@ -1,3 +1,4 @@
+import type { Violation } from '../../checkers/property.js';
 import { entryOf } from '../../collections/maps.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
@@ -8,7 +9,7 @@ import type { RunResult } from '../run-result.js';
 import type { SeedFact } from '../verdict/seed-facts.js';
 import type { Check, Checks, Late } from './checks.js';
 import { type Deadline, type Ending, isPostponed } from './deadline.js';
-import { unreachedFact, violationOf, waivedFact } from './deadline-wording.js';
+import { inStepsFact, unreachedFact, violationOf, waivedFact } from './deadline-wording.js';
 import type { Disturbances } from './disturbances.js';
 
 /** A deadline that was met, and whose property must continue to hold. */
@@ -18,6 +19,12 @@ interface LastingDeadline {
   readonly outcome: number;
   /** The servers that were down at the deadline. */
   readonly down: readonly NodeId[];
+}
+
+export interface Miss {
+  readonly violation: Violation;
+  /** The time by which the property must hold. A default deadline may go on in the extra time. */
+  readonly dueUs: Microseconds;
 }
 
 interface Setting {
@@ -32,30 +39,39 @@ interface Setting {
 export class DeadlineResults {
   /** For each check, the time that each uninterrupted deadline took to be met, or null for a miss. */
   readonly outcomes: readonly (number | null)[][];
+  readonly misses: Miss[] = [];
   private readonly setting: Setting;
   private readonly interrupted: readonly { met: number; waived: number }[];
+  private readonly unreached: number[];
   private readonly lasting: LastingDeadline[] = [];
   private readonly firstWaived = new Map<string, SeedFact>();
   private readonly firstUnreached = new Map<Check, SeedFact>();
+  private readonly firstInSteps = new Map<Check, SeedFact>();
 
   constructor(setting: Setting) {
     this.setting = setting;
     this.outcomes = setting.checks.all.map(() => []);
     this.interrupted = setting.scenario.expect.eventually.map(() => ({ met: 0, waived: 0 }));
+    this.unreached = setting.scenario.expect.eventually.map(() => 0);
   }
 
-  get counts(): Pick<RunResult, 'interrupted'> {
-    const { interrupted } = this;
-    return { ...(interrupted.some(({ met, waived }) => met + waived > 0) && { interrupted }) };
+  get counts(): Pick<RunResult, 'interrupted' | 'unreached'> {
+    const { interrupted, unreached } = this;
+    return {
+      ...(interrupted.some(({ met, waived }) => met + waived > 0) && { interrupted }),
+      ...(unreached.some((count) => count > 0) && { unreached }),
+    };
   }
 
   get facts(): readonly SeedFact[] {
     // A seed that has found a violation, even an expected one, needs no advice on how to find more.
     const hasViolation = this.setting.judge.standing.length > 0;
-    return [...this.firstWaived.values(), ...(hasViolation ? [] : this.firstUnreached.values())];
+    const unreached = hasViolation ? [] : this.firstUnreached.values();
+    return [...this.firstInSteps.values(), ...this.firstWaived.values(), ...unreached];
   }
 
   record(deadline: Deadline, ending: Ending): void {
+    if (this.fellWithinSteps(deadline)) entryOf(this.firstInSteps, deadline.check, () => inStepsFact(deadline));
     if (ending.kind === 'met') this.recordMet(deadline, ending.tookUs);
     else if (ending.kind === 'missed') this.recordMissed(deadline, ending);
     else if (ending.kind === 'waived') this.recordWaived(deadline, ending.result);
@@ -74,6 +90,12 @@ export class DeadlineResults {
       this.outcomes[deadline.check.index]![outcome] = null;
       this.reportMiss(deadline, current, world.now(), world.now());
     }
+  }
+
+  /** Steps do not pause at a deadline, so the clock has passed it by the time that it ends. */
+  private fellWithinSteps({ window }: Deadline): boolean {
+    const { scenario, world } = this.setting;
+    return Boolean(scenario.steps?.length) && world.now() > window.toUs;
   }
 
   private recordMet(deadline: Deadline, tookUs: Microseconds): void {
@@ -100,11 +122,15 @@ export class DeadlineResults {
   private recordWaived(deadline: Deadline, result: string): void {
     const { index, entry } = deadline.check;
     this.interrupted[index]!.waived += 1;
+    // Such a deadline has a warning, and the other fault may have started only after it.
+    if (this.fellWithinSteps(deadline)) return;
     entryOf(this.firstWaived, entry.property, () => waivedFact(deadline, result));
   }
 
+  /** Every such deadline is counted, but it gets a fact only if a longer settle phase is worth trying. */
   private recordUnreached(deadline: Deadline): void {
     const { check, window } = deadline;
+    this.unreached[check.index]! += 1;
     const leftUs = window.toUs - this.setting.world.now();
     // The wait of a request that was sent only just before the end suggests nothing.
     const isRecent = isPostponed(deadline) && leftUs > check.entry.withinUs / 2;
@@ -118,7 +144,9 @@ export class DeadlineResults {
     const { judge, scenario } = this.setting;
     const { index, entry } = deadline.check;
     const violation = violationOf(deadline, late, atUs);
+    const miss = { violation, dueUs: dueUs + (entry.graceUs ?? 0) };
+    this.misses.push(miss);
     if (isExpected(violation, scenario.expect)) judge.record(violation);
-    else judge.defer(violation, { dueUs: dueUs + (entry.graceUs ?? 0), expectation: index });
+    else judge.defer(violation, { dueUs: miss.dueUs, expectation: index });
   }
 }

@@ -44,3 +44,11 @@ export function unreachedFact(deadline: Deadline): SeedFact {
   const message = `${property} had not held yet when the run ended, before its deadline at ${instant(deadline.window.toUs)}`;
   return { kind, property, message: `${message}. To check it, increase 'run.settle'` };
 }
+
+export const AFTER_THE_STEPS = "End the steps before the deadline, or replace them with 'faults'";
+
+export function inStepsFact({ check, window }: Deadline): SeedFact {
+  const { property } = check.entry;
+  const message = `${property} was not checked on time, because its deadline at ${instant(window.toUs)} fell within 'steps'`;
+  return { kind: 'deadline-in-steps', property, message: `${message}. ${AFTER_THE_STEPS}` };
+}

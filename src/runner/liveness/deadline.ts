@@ -51,6 +51,8 @@ export function endingWhenRunEnds(deadline: Deadline, checks: Checks, nowUs: Mic
   if (heldUp !== null) return { kind: 'missed', late: heldUp, atUs: nowUs, dueUs: heldUp.dueUs };
   const outcome = checks.outcomeOf(check, window);
   if (outcome.kind === 'met' || outcome.kind === 'idle') return outcome;
+  // The windows of `anytime` only cover the run, and this one begins at its end.
+  if (check.entry.after.kind === 'anytime' && window.fromUs === nowUs) return { kind: 'idle' };
   return interruptedBy === null ? { kind: 'unreached' } : UNCHECKED;
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checked, faults } from './checked.js';
+import { checked, eventually, faults } from './checked.js';
 
 const outageOf = (length: string, metrics = '{}') =>
   checked([
@@ -19,4 +19,21 @@ it('a wait that passes only because it spans two windows gets a warning, whose a
 
 it('a wait that is shorter than a window gets no warning', () => {
   expect(outageOf('400ms')).toMatchObject({ verdict: 'pass', warnings: [] });
+});
+
+it('the report speaks of windows, because it has not checked every instant', () => {
+  expect(outageOf('400ms').verbose).toContain('progress in each window of 1 s');
+});
+
+it.each([
+  ['is counted as not reached if the end of the run cuts it short', '2500ms', '2490ms', 'leader: one', [1]],
+  ['has nothing to check if it begins at the end of the run', '2s', '1990ms', 'progress: true', undefined],
+])('the last window %s', (_, length, at, property, unreached) => {
+  const { runs, verdict, warnings } = checked([
+    'protocol: raft',
+    `run: { for: ${length}, settle: 0s }`,
+    faults(`{ at: ${at}, crash: all }`),
+    eventually(`{ ${property}, within: 1s, after: anytime }`),
+  ]);
+  expect({ verdict, warnings, unreached: runs[0]!.unreached }).toEqual({ verdict: 'pass', warnings: [], unreached });
 });

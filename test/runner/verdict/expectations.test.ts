@@ -149,7 +149,7 @@ it.each([
 
 describe('a liveness property', () => {
   const forever = { withinUs: Infinity };
-  const afterCrash = { after: { kind: 'fault', verb: 'crash' }, withinUs: 9_000_000 };
+  const afterCrash = { after: { kind: 'fault', verb: 'crash', edge: 'start' }, withinUs: 9_000_000 };
   const declared = { expect: { mayStop: {} } };
   const firing = (...verbs: string[]) => ({ faults: verbs.map((verb) => ({ entry: verb, verb, nodes: [] })) });
   const IDLE = 'inconclusive: nothing to check:';

@@ -1,0 +1,52 @@
+// A client that has given up gets no response, however soon the servers recover. It still misses the deadline of
+// `progress`, so the report says that this may be the only cause.
+
+import { progress } from '../../checkers/liveness/progress.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { Microseconds } from '../../sim/message.js';
+import { instant } from '../../text/quantities.js';
+import type { ClientOperation } from '../../workloads/history-recorder.js';
+import type { ObservedRun } from '../observed-run.js';
+import type { RunViolation } from '../result.js';
+import type { SeedFact } from '../verdict/seed-facts.js';
+import type { Miss } from './deadline-results.js';
+import { toleranceOf } from './lasting-faults.js';
+
+export function gaveUpFacts(run: ObservedRun, violations: readonly RunViolation[]): readonly SeedFact[] {
+  const { scenario, simulation, observers } = run;
+  const property = progress.name;
+  if (!violations.some((each) => each.property === property && !each.expected)) return [];
+  const misses = observers.liveness.results.misses.filter(({ violation }) => violation.property === property);
+  // If the faults exceed the protocol's tolerance, asking again would not have helped.
+  if (misses.length === 0 || toleranceOf(run) === 'exceeded') return [];
+  const { operations } = observers.history;
+  const timesUs = misses.map((miss) => whenAllGaveUp(miss, operations));
+  if (timesUs.includes(null)) return [];
+  const { nodes, atUs } = misses[0]!.violation;
+  const clients = nodes
+    .toSorted((a, b) => a - b)
+    .map((client) => simulation.nameOf(client))
+    .join(', ');
+  const message =
+    `${property} failed only for clients that gave up and did not ask again: ${clients} had no request in flight from ` +
+    `${instant(timesUs[0]!)} until the deadline at ${instant(atUs)}. ` +
+    `To see whether the servers had recovered, ${howToKeepAsking(scenario, atUs)}`;
+  return [{ kind: 'clients-gave-up', property, message }];
+}
+
+/** Returns the time at which the last of the late clients gave up, or null if one of them was still waiting. */
+function whenAllGaveUp({ violation, dueUs }: Miss, operations: readonly ClientOperation[]): Microseconds | null {
+  // A request at the very deadline comes too late for any server.
+  const asked = operations.filter(({ client, invokedUs }) => violation.nodes.includes(client) && invokedUs < dueUs);
+  const lastEndUs = asked.reduce((last, { endedUs }) => Math.max(last, endedUs ?? Number.POSITIVE_INFINITY), 0);
+  return asked.length > 0 && lastEndUs < violation.atUs ? lastEndUs : null;
+}
+
+function howToKeepAsking({ clients }: Scenario, deadlineUs: Microseconds): string {
+  const { from, maelstrom, untilUs, retry } = clients;
+  if (from !== undefined) return 'make the clients retry';
+  if (maelstrom != null) return `give ${progress.name} 'within: forever'`;
+  if (untilUs != null && untilUs < deadlineUs) return "remove 'clients.until'";
+  const limits = (['budget', 'breaker'] as const).filter((name) => retry[name] != null);
+  return ["increase 'clients.retry.attempts'", ...limits.map((name) => `remove 'clients.retry.${name}'`)].join(' and ');
+}
