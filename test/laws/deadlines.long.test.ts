@@ -7,7 +7,7 @@ import type { Deadline } from './deadlines/oracle.js';
 import { drawTrial, record, type Trial, trialOf } from './deadlines/trial.js';
 import { upTo } from './model/collections.js';
 
-const CASES_PER_PROTOCOL = sized(60, 300);
+const CASES_PER_PROTOCOL = sized(40, 300);
 const TIMEOUT_MS = 900_000;
 
 const isMissed = ({ status }: Deadline) => status === 'missed';

@@ -99,12 +99,14 @@ function drawClients({ pick, chance }: Draws, property: string): object {
 
 export function drawCase(draws: Draws, protocol: string): Case {
   const { pick, chance } = draws;
-  const { properties, sizes } = SUBJECTS[protocol]!;
+  const { properties, targets, sizes } = SUBJECTS[protocol]!;
   const property = pick(...properties);
   const lengthMs = pick(2000, 3000, 3000);
   const faults = drawFaults(draws, protocol, lengthMs);
-  const { verb, forMs } = protocol === 'heartbeat' && chance(0.7) ? faults[0]! : pick(...faults);
+  const { atMs, verb, forMs } = protocol === 'heartbeat' && chance(0.7) ? faults[0]! : pick(...faults);
   const edge = forMs === Infinity || verb === 'restart' ? verb : pick(verb, verb, `${verb}.end`);
+  // A trivial fault interrupts even a short deadline, which is the kind that is most often missed.
+  const briefPause = { atMs: atMs + 10, verb: 'pause', target: targets.at(-1), forMs: 5 };
   const seed = pick(1, 3, 5, 7, 9, 11, 13);
   return {
     cluster: {
@@ -113,7 +115,7 @@ export function drawCase(draws: Draws, protocol: string): Case {
       ...(properties.includes('progress') && { clients: drawClients(draws, property) }),
       ...(chance(0.06) && { network: { loss: '2%' } }),
     },
-    faults,
+    faults: chance(0.3) ? [...faults, briefPause] : faults,
     lengthMs,
     settleMs: pick(undefined, undefined, 200, 500, 1000, 2000),
     seeds: chance(0.25) ? [seed, seed + 1] : [seed],
