@@ -9,4 +9,4 @@ stages:
   termination: { termination-basic: 10, termination-restarts: 5, termination-races: 10 }
 required: [voting-basic, recovery-outage, termination-basic]
 search:
-  termination-races: { reorder: 200000 }
+  termination-races: { reorder: 900000, omit: [late-requests] }

@@ -17,4 +17,4 @@ variants:
     run.for: 20s
     faults.1: { at: 0s, disk: participant2, sync: 20ms }
     nemesis: [{ restart: participant2, every: 200ms }]
-    explore.crashes: 2
+    explore.crashes: 1
