@@ -79,6 +79,8 @@ export const glossary: Readonly<Record<string, string>> = {
   note: 'A remark that qualifies a result, and never changes the verdict.',
   deadline:
     'The time `within` which a liveness property must hold. The field `expect.deadline` is something else: the outage threshold.',
+  interrupted:
+    'A deadline that counts from a fault is interrupted if another fault starts before it. A miss is then waived: the report names it, but the seed does not fail.',
   'extra time':
     'Time that a run gets after its settle phase if something has not recovered yet. No message is lost at random in it, so it shows whether the system is slow or stuck. Metrics do not cover it.',
   'recovery period':

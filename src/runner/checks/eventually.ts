@@ -9,10 +9,10 @@ import { hasDeadline } from '../../scenario/sections/eventually.js';
 import { span, withCommas } from '../../text/quantities.js';
 import { AFTER_THE_STEPS } from '../liveness/deadline-wording.js';
 import { hasLastingFault } from '../liveness/lasting-faults.js';
-import { countsInWords, hasUnjudged } from '../sweep/deadline-counts.js';
 import type { Windows } from '../sweep/evidence.js';
 import { seedCount } from '../sweep/wording.js';
 import type { RemarkKind } from '../verdict/facts.js';
+import { countsInWords } from './deadline-counts.js';
 import {
   type Case,
   ENDED_EARLY,
@@ -56,7 +56,7 @@ export function checkEventually(all: Case, entry: EventuallyExpectation, index: 
   const isUnexamined = after.kind !== 'settle' && windows.count === 0;
   // The retries are a part of `progress`, so that check has always examined something.
   if (doubt !== undefined && (!isUnexamined || property === progress.name)) {
-    const wasIdle = isUnexamined && windows.interrupted.met === 0 && !hasUnjudged(windows);
+    const wasIdle = isUnexamined && windows.interrupted.met === 0 && windows.unjudged === 0;
     const message = wasIdle ? `its deadline had nothing to check, and ${SEE_WARNING}` : SEE_WARNING;
     return { kind: doubt, message: afterCounts(windows, message) };
   }
@@ -66,7 +66,7 @@ export function checkEventually(all: Case, entry: EventuallyExpectation, index: 
 }
 
 function afterCounts(windows: Windows, message: string): string {
-  return hasUnjudged(windows) ? `${countsInWords(windows)}; ${message}` : message;
+  return windows.unjudged > 0 ? `${countsInWords(windows)}; ${message}` : message;
 }
 
 function withoutDeadline({ scenario, entry: { property, position }, windows, hasFact }: EntryCase): ExpectationOutcome {
@@ -87,7 +87,7 @@ function slowestInWords({ entry: { withinUs, graceUs = 0 }, windows }: EntryCase
   const deadline = { atMost: (withinUs + graceUs) / 1_000 };
   const slowest = `${span(tookUs, [deadline])}, seed ${seed}`;
   const hasOtherMet = windows.interrupted.met > 0;
-  if (!hasOtherMet && !hasUnjudged(windows)) return `slowest ${slowest}`;
+  if (!hasOtherMet && windows.unjudged === 0) return `slowest ${slowest}`;
   const covered = hasOtherMet ? `the ${withCommas(windows.count)} met without interruption` : 'those met';
   return `${countsInWords(windows)}; slowest of ${covered}: ${slowest}`;
 }
@@ -140,7 +140,7 @@ function interruptions({ windows, hasFact }: EntryCase): Reason {
 }
 
 function endedFirst(windows: Windows): Reason {
-  const counts = hasUnjudged(windows) ? ` (${countsInWords(windows)})` : '';
+  const counts = windows.unjudged > 0 ? ` (${countsInWords(windows)})` : '';
   return { message: `the run ended before the deadline of this check${counts}`, remedy: "Increase 'run.settle'" };
 }
 

@@ -1,0 +1,44 @@
+import { findLiveness } from '../checkers/liveness/registry.js';
+import { duration } from '../text/quantities.js';
+import type { EventuallyExpectation, Scenario } from './scenario.js';
+import { hasDeadline } from './sections/eventually.js';
+
+interface CheckResult {
+  readonly kind: string;
+  readonly name: string;
+  readonly verdict: string;
+}
+
+interface CheckedEntry<Result> {
+  /** Its position in `expect.eventually`. */
+  readonly index: number;
+  /** Such as `progress within 1 s after crash`. */
+  readonly title: string;
+  readonly result: Result;
+}
+
+/** Pairs the entries of `eventually` with their results, and names them. An entry that reports omit has no result. */
+export function checkedEntriesOf<Result extends CheckResult>(
+  scenario: Scenario,
+  results: readonly Result[],
+): readonly CheckedEntry<Result>[] {
+  const unpaired = results.filter(({ kind }) => kind === 'eventually');
+  return scenario.expect.eventually.flatMap((entry, index) => {
+    if (unpaired[0]?.name !== entry.property) return [];
+    const result = unpaired.shift()!;
+    return { index, title: titleOf(entry, result, scenario), result };
+  });
+}
+
+function titleOf(entry: EventuallyExpectation, { verdict }: CheckResult, { protocol }: Scenario): string {
+  const { property, after, withinUs } = entry;
+  if (!hasDeadline(entry)) return property;
+  if (after.kind === 'anytime') {
+    const when = findLiveness(property, protocol)?.isState ? 'at the end of' : 'in';
+    return `${property} ${when} each window of ${duration(withinUs)}`;
+  }
+  const since = after.kind !== 'fault' ? after.kind : `${after.edge === 'end' ? 'the end of ' : ''}${after.verb}`;
+  // A seed may have passed only in the part of the deadline that follows the end of the run.
+  const graceUs = verdict === 'pass' ? (entry.graceUs ?? 0) : 0;
+  return `${property} within ${duration(withinUs + graceUs)} after ${since}`;
+}
