@@ -1,10 +1,10 @@
 // A check can pass although some of its deadlines were waived or not reached. Every report then gives the counts.
 
-import { checkedEntriesOf } from '../../scenario/checked-entries.js';
 import { plural, withCommas } from '../../text/quantities.js';
 import type { ScenarioResult } from '../result.js';
 import type { Windows } from '../sweep/evidence.js';
 import type { Fact } from '../verdict/facts.js';
+import { checkedEntriesOf } from './checked-entries.js';
 
 type Totals = Pick<ScenarioResult, 'scenario' | 'expectations' | 'evidence'>;
 

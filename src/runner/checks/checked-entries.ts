@@ -1,27 +1,19 @@
-import { findLiveness } from '../checkers/liveness/registry.js';
-import { duration } from '../text/quantities.js';
-import type { EventuallyExpectation, Scenario } from './scenario.js';
-import { hasDeadline } from './sections/eventually.js';
+import { findLiveness } from '../../checkers/liveness/registry.js';
+import type { EventuallyExpectation, Scenario } from '../../scenario/scenario.js';
+import { hasDeadline } from '../../scenario/sections/eventually.js';
+import { duration } from '../../text/quantities.js';
+import type { ExpectationResult } from '../result.js';
 
-interface CheckResult {
-  readonly kind: string;
-  readonly name: string;
-  readonly verdict: string;
-}
-
-interface CheckedEntry<Result> {
+export interface CheckedEntry {
   /** Its position in `expect.eventually`. */
   readonly index: number;
   /** Such as `progress within 1 s after crash`. */
   readonly title: string;
-  readonly result: Result;
+  readonly result: ExpectationResult;
 }
 
 /** Pairs the entries of `eventually` with their results, and names them. An entry that reports omit has no result. */
-export function checkedEntriesOf<Result extends CheckResult>(
-  scenario: Scenario,
-  results: readonly Result[],
-): readonly CheckedEntry<Result>[] {
+export function checkedEntriesOf(scenario: Scenario, results: readonly ExpectationResult[]): readonly CheckedEntry[] {
   const unpaired = results.filter(({ kind }) => kind === 'eventually');
   return scenario.expect.eventually.flatMap((entry, index) => {
     if (unpaired[0]?.name !== entry.property) return [];
@@ -30,7 +22,7 @@ export function checkedEntriesOf<Result extends CheckResult>(
   });
 }
 
-function titleOf(entry: EventuallyExpectation, { verdict }: CheckResult, { protocol }: Scenario): string {
+function titleOf(entry: EventuallyExpectation, { verdict }: ExpectationResult, { protocol }: Scenario): string {
   const { property, after, withinUs } = entry;
   if (!hasDeadline(entry)) return property;
   if (after.kind === 'anytime') {
