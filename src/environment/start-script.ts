@@ -13,31 +13,42 @@ interface KeyUse {
 const OTHER_FORMAT = /\.(hcl|ya?ml|json|cfg|properties)$/i;
 const SCRIPT_NAME = /\.(ba)?sh$/i;
 const ASSIGNMENT = /(?:^|;)\s*(?:(?:export|readonly|local|declare|typeset)\s+(?:-\w+\s+)*)?([a-z_]\w*)=/i;
+/** An assignment that follows another on the same line, and so seems to be a part of its value. */
+const FURTHER_ASSIGNMENT = /[ \t](\w+)=/g;
 /** A flag and its value, if it has one, even inside the value of a variable. */
 const FLAG = /(?<=^|[\s"'=(])--?([a-z][\w.-]*)(?:[=\s\\"']+([\w${][^\s"';)]*))?/g;
 const VARIABLE = /^\$\{?(\w+)/;
 /** A value that the shell would expand, or that a command follows. */
 const SHELL_SYNTAX = /[$`;\s]/;
 
+export interface StartScript {
+  readonly message: string;
+  readonly suggestion: string;
+}
+
 /**
- * A script that states all its settings literally, as an environment file does, is not refused.
+ * Describes a script whose shell variables make its settings ambiguous. Returns null for any other file, including a
+ * script that states all its settings literally.
  *
- * @throws UsageError if the text is a script whose shell variables make its settings ambiguous
+ * @throws UsageError if no key can be taken from such a script
  */
-export function refuseStartScript(path: string, text: string, use: KeyUse): void {
-  if (OTHER_FORMAT.test(path)) return;
+export function checkStartScript(path: string, text: string, use: KeyUse): StartScript | null {
+  if (OTHER_FORMAT.test(path)) return null;
   const lines = text.split(/\r\n?|\n/).map(withoutComments);
-  const index = lines.findIndex((line) => ASSIGNMENT.test(line));
-  if (index < 0) return;
+  // A line that continues a command has only its arguments.
+  const index = lines.findIndex((line, at) => ASSIGNMENT.test(line) && !lines[at - 1]?.endsWith('\\'));
+  if (index < 0) return null;
   const flags = [...lines.join('\n').matchAll(FLAG)];
   const isScript = flags.length > 0 || text.startsWith('#!') || SCRIPT_NAME.test(path);
-  if (!isScript || isLiteral(valuesOf(path, text), flags, use)) return;
+  if (!isScript) return null;
   // The message omits the variable's value, which may be a secret.
   const [, variable] = ASSIGNMENT.exec(lines[index]!)!;
-  throw new UsageError(
-    `${path} looks like a start script: line ${index + 1} sets the shell variable '${variable}', so its settings are ambiguous.`,
-    "Name the product's own configuration file, or a file that has only the flags, with their values written out.",
-  );
+  const message = `${path} looks like a start script: line ${index + 1} sets the shell variable '${variable}', so its settings are ambiguous`;
+  const suggestion =
+    "Name the product's own configuration file, or a file that has only the flags, with their values written out.";
+  const values = valuesOf(path, text);
+  if (![...values.keys()].some(use.knows)) throw new UsageError(`${message}.`, suggestion);
+  return isLiteral(values, flags, use) ? null : { message: `${message}, and some may be ignored`, suggestion };
 }
 
 /** A malformed file has no values. */
@@ -53,7 +64,8 @@ function valuesOf(path: string, text: string): ReadonlyMap<string, unknown> {
 /** Whether the values that were read without a shell are plain settings, and no flag adds or changes one. */
 function isLiteral(values: ReadonlyMap<string, unknown>, flags: readonly RegExpMatchArray[], use: KeyUse): boolean {
   const keys = [...values.keys()];
-  if (!keys.some(use.knows)) return false;
+  const further = [...[...values.values()].join('\n').matchAll(FURTHER_ASSIGNMENT)];
+  if (further.some(([, variable]) => use.needs(keyOfVariable(variable!)))) return false;
   if (keys.some((key) => use.needs(key) && SHELL_SYNTAX.test(`${values.get(key)}`))) return false;
   return flags.every(([, key, given = 'true']) => {
     if (!use.needs(key!)) return true;

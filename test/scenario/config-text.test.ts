@@ -124,8 +124,11 @@ describe('a YAML file', () => {
 });
 
 it('refuses a start script for a system, but takes its flags alone', () => {
-  const definition = { settings: { 'election-timeout': { about: 'The timeout.', default: 1000 } } };
+  const definition = {
+    settings: { 'election-timeout': { about: 'The timeout.', default: 1000 } },
+    recognisedBy: 'election-timeout',
+  };
   const flags = '--election-timeout 5000';
-  expect(() => flagsAsYaml('start', `ETCD_NAME=a\netcd ${flags}`, definition)).toThrow('looks like a start script');
+  expect(() => flagsAsYaml('start', `HOST=a\netcd ${flags}`, definition)).toThrow('looks like a start script');
   expect(flagsAsYaml('start', flags, definition)).toBe('"election-timeout": 5000\n');
 });

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { parseConfig } from '../../environment/product-config.js';
-import { refuseStartScript } from '../../environment/start-script.js';
+import { checkStartScript } from '../../environment/start-script.js';
 import { readText } from '../../environment/text-file.js';
 import type { ScenarioSource } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
@@ -95,14 +95,15 @@ function read(scenario: string, path: string, place: string, readers: readonly P
   const file = resolve(dirname(scenario), path.replaceAll('\\', '/'));
   try {
     const text = readText(file);
-    refuseStartScript(path, text, {
+    const warning = checkStartScript(path, text, {
       knows: (key) => isKnown(key, readers),
       needs: (key) => readers.some((preset) => key === preset.redirect || settingAt(preset, key) !== null),
     });
     const values = parseConfig(path, text);
     requireUsable(path, [...values.keys()], readers);
     const isUsed = (key: string) => presets.some((preset) => settingAt(preset, key) !== null);
-    return { path, values: Object.fromEntries([...values].map(([key, value]) => [key, isUsed(key) ? value : null])) };
+    const used = Object.fromEntries([...values].map(([key, value]) => [key, isUsed(key) ? value : null]));
+    return { path, values: used, ...(warning && { warning }) };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     throw new UsageError(

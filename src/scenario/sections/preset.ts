@@ -4,7 +4,7 @@ import { kindOfKey, type Preset, settingAt, withoutSection } from '../../protoco
 import { nearest } from '../../text/nearest.js';
 import { offering, removing } from '../fixes/fix.js';
 import { findProtocol } from '../registry.js';
-import { flattened } from '../text/config-files.js';
+import { type ConfigTree, flattened } from '../text/config-files.js';
 import { didYouMean, type Problems } from '../text/problem.js';
 import { checkKeys, listed, readGiven, readSection, unknownName } from '../text/section.js';
 import {
@@ -51,6 +51,12 @@ export function readPreset(tree: MapTree, name: Tree, reading: Reading): Protoco
 
   const errors = problems.errors.length;
   const settings = settingsOf(preset, { ...tree, entries: given }, problems);
+  if (config?.warning !== undefined) {
+    const { message, suggestion } = config.warning;
+    // It explains any invalid value, and a report of errors has no warnings.
+    if (problems.errors.length > errors) problems.error(config.span, message, { suggestion });
+    else problems.warning(config.span, message, { suggestion });
+  }
   // An invalid setting has been replaced by its default, so a consistency check against the other settings would be
   // misleading.
   const why = problems.errors.length > errors ? null : (preset.whyInvalid?.(settings) ?? null);
@@ -70,7 +76,7 @@ export function readPreset(tree: MapTree, name: Tree, reading: Reading): Protoco
 }
 
 /** The keys of `config`, or null if there is none. The loader has already replaced a path with the keys of its file. */
-function configOf(protocol: MapTree, problems: Problems): MapTree | null {
+function configOf(protocol: MapTree, problems: Problems): ConfigTree | null {
   const config = valueAt(protocol, 'config');
   if (config === null || isNothing(config)) return null;
   if (config.kind === 'map') {

@@ -10,7 +10,11 @@ export interface ConfigFile {
   readonly values: Readonly<Record<string, string | number | boolean | null>>;
   /** Set if `--set protocol.config` names the file. */
   readonly isOfFlag?: true;
+  /** Set if the product may get other settings than these values. */
+  readonly warning?: { readonly message: string; readonly suggestion: string } | undefined;
 }
+
+export type ConfigTree = MapTree & Pick<ConfigFile, 'warning'>;
 
 const MARKER = '# splitbrain: configuration file ';
 
@@ -58,13 +62,13 @@ export function configOfFlag(value: Tree, text: string): Tree {
   return file === undefined ? value : treeOf(file, value.span);
 }
 
-function treeOf({ values }: ConfigFile, span: Span): MapTree {
+function treeOf({ values, warning }: ConfigFile, span: Span): ConfigTree {
   const entries = Object.entries(values).map(([key, value]) => ({
     key,
     keySpan: span,
     value: { kind: 'scalar', value, text: String(value), span, size: 1 } as const,
   }));
-  return { kind: 'map', entries, span, size: entries.length + 1 };
+  return { kind: 'map', entries, span, size: entries.length + 1, warning };
 }
 
 /** Flattens nested maps into entries with dotted keys. */

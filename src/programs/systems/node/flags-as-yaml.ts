@@ -1,7 +1,7 @@
 /** Converts environment variables and command-line flags, which presets accept too, to a YAML configuration file. */
 
 import { parseConfig, unquoted } from '../../../environment/product-config.js';
-import { refuseStartScript } from '../../../environment/start-script.js';
+import { checkStartScript } from '../../../environment/start-script.js';
 import type { ConfigDefinition } from '../definition.js';
 import { matchesKey } from '../key-patterns.js';
 
@@ -15,8 +15,8 @@ const INTEGER = /^[-+]?(\d+|0x[\da-f]+)$/i;
 /** A flag has only text, but a value in YAML has a type, which `flags` gives where the text does not show it. */
 export function flagsAsYaml(path: string, text: string, definition: Partial<ConfigDefinition>): string {
   const { flags = {}, settings = {}, includes = [], recognisedBy = '' } = definition;
-  refuseStartScript(path, text, {
-    knows: (key) => new RegExp(recognisedBy).test(`"${key}":`),
+  checkStartScript(path, text, {
+    knows: (key) => new RegExp(recognisedBy, 'i').test(`"${key}":`),
     needs: (key) => Object.hasOwn(settings, key) || includes.includes(key),
   });
   const lines = [...parseConfig(path, text, unquoted)].map(([key, value]) => {
