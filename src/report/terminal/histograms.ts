@@ -19,9 +19,9 @@ const barWidth = 40;
 
 /** Estimates the failure rate over all possible seeds, as a 95 % Wilson confidence interval. */
 export function certaintyLines(result: ScenarioResult, painter: Painter, columns: number): readonly string[] {
-  const { seeds, evidence } = result;
+  const { seeds } = result;
   if (seeds.run < 2) return [];
-  const failed = seedsBeyondBounds(result) > 0 ? evidence.failedOrOutside : seeds.failed;
+  const failed = seeds.failed + seedsBeyondBounds(result);
   const what = failed > seeds.failed ? 'failed or were outside a bound' : 'failed';
   const { low, high } = wilsonInterval(failed, seeds.run);
   const most = shareRoundedUp(high);

@@ -19,6 +19,7 @@ import { pluginOf } from '../host-plugin.js';
 import { LivenessWatch } from '../liveness/liveness.js';
 import { PermanentFailures } from '../liveness/permanent-failures.js';
 import { RemainingWorld } from '../liveness/surviving-cluster.js';
+import { LostClientMessages } from '../recording/background-loss.js';
 import { catchUpGoals } from '../recording/catch-up-goals.js';
 import { Measurement } from '../recording/measure.js';
 import { RecoveryCounts } from '../recording/recovery-counts.js';
@@ -49,6 +50,7 @@ export interface Observers {
   readonly measurement: Measurement;
   /** This field is null if the run measures nothing. */
   readonly recorder: TimelineRecorder | null;
+  readonly lostClientMessages: LostClientMessages;
   readonly refusals: Refusals | null;
   readonly redundancy: ReplicatedLogs | null;
   readonly marks: MarkSet;
@@ -155,6 +157,8 @@ export function observersOf(
   if (recorder !== null) listeners.push(...recorder.listeners.map(honest));
   if (refusals !== null) listeners.push(refusals as Listener);
   if (asksFor(scenario, 'extra-request-handled')) listeners.push(new FloodWatch(worldMarks.names));
+  const lostClientMessages = new LostClientMessages(world);
+  if (scenario.network.loss > 0) listeners.push(lostClientMessages);
   const decision = new DecisionWatch(world);
   if (decidesOnce(protocol)) listeners.push(decision);
   const formation = new FormationWatch(world, scenario);
@@ -184,6 +188,7 @@ export function observersOf(
     liveness,
     measurement,
     recorder,
+    lostClientMessages,
     refusals,
     redundancy,
     marks,

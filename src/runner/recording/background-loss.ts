@@ -3,32 +3,56 @@
 import { FAILOVER_TIME } from '../../metrics/leadership/leadership.js';
 import { clipped, lengthOf, merged, NEVER, type Period, totalOf } from '../../metrics/timeline/periods.js';
 import { recoveryAllowanceUs } from '../../scenario/recovery-allowance.js';
-import type { Scenario } from '../../scenario/scenario.js';
+import type { DropReason, Listener } from '../../sim/listening/listener.js';
+import type { Message, Microseconds, NodeId } from '../../sim/message.js';
+import type { World } from '../../sim/world.js';
 import { faultsDuring, isHarmful, periodOf } from '../active-faults.js';
 import type { ObservedRun } from '../observed-run.js';
 import type { SealedResult } from '../phases/seal.js';
 
+/** Records when the network loses a client's request or response at random. */
+export class LostClientMessages implements Listener {
+  readonly timesUs: Microseconds[] = [];
+  private readonly world: World;
+
+  constructor(world: World) {
+    this.world = world;
+  }
+
+  onDrop(from: NodeId, to: NodeId, _message: Message, reason: DropReason): void {
+    const { clients } = this.world;
+    if (reason === 'loss' && (clients.includes(from) || clients.includes(to))) this.timesUs.push(this.world.now());
+  }
+}
+
 /** Loss is a possible cause if the time that the faults do not explain would be an outage in itself. */
-export function mayBeDueToLoss(outage: Period, { scenario, observers }: ObservedRun, sealed: SealedResult): boolean {
+export function mayBeDueToLoss(outage: Period, run: ObservedRun, sealed: SealedResult): boolean {
+  const { scenario, observers } = run;
   // At a low rate of loss, a run may lose no message at all.
   if (scenario.network.loss === 0 || !observers.worldMarks.names.has('message-lost')) return false;
-  const explainedUs = totalOf(explainedPartsOf(outage, scenario, sealed));
+  const explainedUs = explainedTimeOf(outage, run, sealed);
   return explainedUs === 0 || lengthOf(outage) - explainedUs > scenario.expect.outageThresholdUs;
 }
 
 /**
- * A fault explains an outage until another node takes over, or until the protocol has had time to recover from it.
- * A client may then still wait for its timeout, once for each node that does not answer.
+ * A fault explains an outage until it ends, or until another node takes over. It also explains its aftermath, except
+ * while a client is known to wait for a lost message. In the aftermath, the protocol recovers, and a client waits for
+ * its timeout, once for each node that does not answer.
  */
-function explainedPartsOf(outage: Period, scenario: Scenario, { faults, metrics }: SealedResult): readonly Period[] {
-  const failovers = new Map(metrics[FAILOVER_TIME]?.map(({ fault, period }) => [fault, period]));
-  const targets = new Set(faultsDuring(outage, faults).flatMap(({ nodes }) => nodes));
-  const retriesUs = Math.max(1, targets.size) * scenario.clients.timeoutUs;
-  const allowanceUs = recoveryAllowanceUs(scenario);
-  const periods = faults.filter(isHarmful).map((fault): Period => {
-    const takeoverUs = failovers.get(fault.id)?.untilUs ?? NEVER;
-    const recoveredUs = Math.min(takeoverUs, periodOf(fault).untilUs + allowanceUs);
-    return { fromUs: fault.startUs, untilUs: recoveredUs + retriesUs };
-  });
-  return clipped(merged(periods), outage.fromUs, outage.untilUs);
+function explainedTimeOf(outage: Period, { scenario, observers }: ObservedRun, sealed: SealedResult): Microseconds {
+  const { timeoutUs } = scenario.clients;
+  const failovers = new Map(sealed.metrics[FAILOVER_TIME]?.map(({ fault, period }) => [fault, period]));
+  const faultPeriods = (recoveryUs: Microseconds, retriesUs: Microseconds) =>
+    sealed.faults.filter(isHarmful).map((fault): Period => {
+      const takeoverUs = failovers.get(fault.id)?.untilUs ?? NEVER;
+      const recoveredUs = Math.min(takeoverUs, periodOf(fault).untilUs + recoveryUs);
+      return { fromUs: fault.startUs, untilUs: recoveredUs + retriesUs };
+    });
+  const targets = new Set(faultsDuring(outage, sealed.faults).flatMap(({ nodes }) => nodes));
+  const direct = faultPeriods(0, 0);
+  const withAftermath = faultPeriods(recoveryAllowanceUs(scenario), Math.max(1, targets.size) * timeoutUs);
+  const lostWaits = observers.lostClientMessages.timesUs.map((fromUs) => ({ fromUs, untilUs: fromUs + timeoutUs }));
+  const timeIn = (periods: readonly Period[]) => totalOf(clipped(merged(periods), outage.fromUs, outage.untilUs));
+  const aftermathUs = timeIn([...withAftermath, ...lostWaits]) - timeIn([...direct, ...lostWaits]);
+  return timeIn(direct) + aftermathUs;
 }
