@@ -128,14 +128,16 @@ function onlyInterrupted(own: EntryCase): ExpectationOutcome {
   return { kind: 'holds', message: `${countsInWords(own.windows)}; another fault interrupted each one that was met` };
 }
 
-function interruptions({ windows, hasFact }: EntryCase): Reason {
+function interruptions({ entry, windows, hasFact }: EntryCase): Reason {
   const counts = countsInWords(windows);
   if (hasFact('deadline-in-steps'))
     return { message: `the steps or other faults interrupted its deadlines (${counts})`, remedy: AFTER_THE_STEPS };
+  // The settle phase restarts the nodes that a detector would have to suspect.
+  const alternative =
+    entry.property === strongCompleteness.name ? '' : ", or count from the end of all faults with 'after: settle'";
   return {
     message: `other faults interrupted its deadlines (${counts})`,
-    remedy:
-      "Leave more time between the faults than 'within', or count from the end of all faults with 'after: settle'",
+    remedy: `Leave more time between the faults than 'within'${alternative}`,
   };
 }
 
@@ -174,7 +176,7 @@ function noOperation(scenario: Scenario): Reason {
   const exception = mayBeExcused ? ", except any that 'mayStop' or a permanent fault excuses" : '';
   return {
     message: `no time window had an operation${exception}`,
-    remedy: "Keep the clients running, make them ask more often, or set 'expect.eventually'",
+    remedy: "Keep the clients running, make them ask more often, or change 'expect.eventually'",
   };
 }
 

@@ -23,6 +23,7 @@ interface LastingDeadline {
 
 export interface Miss {
   readonly violation: Violation;
+  readonly fromUs: Microseconds;
   /** The time by which the property must hold. A default deadline may go on in the extra time. */
   readonly dueUs: Microseconds;
 }
@@ -144,7 +145,7 @@ export class DeadlineResults {
     const { judge, scenario } = this.setting;
     const { index, entry } = deadline.check;
     const violation = violationOf(deadline, late, atUs);
-    const miss = { violation, dueUs: dueUs + (entry.graceUs ?? 0) };
+    const miss = { violation, fromUs: deadline.window.fromUs, dueUs: dueUs + (entry.graceUs ?? 0) };
     this.misses.push(miss);
     if (isExpected(violation, scenario.expect)) judge.record(violation);
     else judge.defer(violation, { dueUs: miss.dueUs, expectation: index });

@@ -3,9 +3,9 @@
 
 import { progress } from '../../checkers/liveness/progress.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { Microseconds } from '../../sim/message.js';
+import type { Microseconds, NodeId } from '../../sim/message.js';
 import { instant } from '../../text/quantities.js';
-import type { ClientOperation } from '../../workloads/history-recorder.js';
+import { type ClientOperation, isAnswered } from '../../workloads/history-recorder.js';
 import type { ObservedRun } from '../observed-run.js';
 import type { RunViolation } from '../result.js';
 import type { SeedFact } from '../verdict/seed-facts.js';
@@ -20,7 +20,7 @@ export function gaveUpFacts(run: ObservedRun, violations: readonly RunViolation[
   // If the faults exceed the protocol's tolerance, asking again would not have helped.
   if (misses.length === 0 || toleranceOf(run) === 'exceeded') return [];
   const { operations } = observers.history;
-  const timesUs = misses.map((miss) => whenAllGaveUp(miss, operations));
+  const timesUs = misses.map((miss) => whenAllGaveUp(miss, operations, scenario));
   if (timesUs.includes(null)) return [];
   const { nodes, atUs } = misses[0]!.violation;
   const clients = nodes
@@ -34,19 +34,39 @@ export function gaveUpFacts(run: ObservedRun, violations: readonly RunViolation[
   return [{ kind: 'clients-gave-up', property, message }];
 }
 
-/** Returns the time at which the last of the late clients gave up, or null if one of them was still waiting. */
-function whenAllGaveUp({ violation, dueUs }: Miss, operations: readonly ClientOperation[]): Microseconds | null {
+/** Returns the time at which the last of the late clients gave up, or null if one of them still waited or kept asking. */
+function whenAllGaveUp(
+  { violation: { nodes, atUs }, fromUs, dueUs }: Miss,
+  operations: readonly ClientOperation[],
+  scenario: Scenario,
+): Microseconds | null {
   // A request at the very deadline comes too late for any server.
-  const asked = operations.filter(({ client, invokedUs }) => violation.nodes.includes(client) && invokedUs < dueUs);
-  const lastEndUs = asked.reduce((last, { endedUs }) => Math.max(last, endedUs ?? Number.POSITIVE_INFINITY), 0);
-  return asked.length > 0 && lastEndUs < violation.atUs ? lastEndUs : null;
+  const inWindow = operations.filter(
+    (each) => nodes.includes(each.client) && each.invokedUs < dueUs && endOf(each) >= fromUs,
+  );
+  const lastEndUs = inWindow.reduce((last, each) => Math.max(last, endOf(each)), 0);
+  if (inWindow.length === 0 || lastEndUs >= atUs) return null;
+  // A client that keeps asking in vain is also idle between its requests.
+  const hasAskedAgain = (node: NodeId): boolean => {
+    const unanswered = inWindow.filter((each) => each.client === node && !isAnswered(each));
+    return unanswered.some(({ invokedUs }) => invokedUs >= endOf(unanswered[0]!));
+  };
+  return haveStopped(scenario, atUs) || !nodes.some(hasAskedAgain) ? lastEndUs : null;
 }
 
-function howToKeepAsking({ clients }: Scenario, deadlineUs: Microseconds): string {
-  const { from, maelstrom, untilUs, retry } = clients;
+function endOf({ endedUs }: ClientOperation): Microseconds {
+  return endedUs ?? Number.POSITIVE_INFINITY;
+}
+
+function haveStopped({ clients: { untilUs } }: Scenario, atUs: Microseconds): boolean {
+  return untilUs != null && untilUs < atUs;
+}
+
+function howToKeepAsking(scenario: Scenario, deadlineUs: Microseconds): string {
+  const { from, maelstrom, retry } = scenario.clients;
   if (from !== undefined) return 'make the clients retry';
   if (maelstrom != null) return `give ${progress.name} 'within: forever'`;
-  if (untilUs != null && untilUs < deadlineUs) return "remove 'clients.until'";
+  if (haveStopped(scenario, deadlineUs)) return "remove 'clients.until'";
   const limits = (['budget', 'breaker'] as const).filter((name) => retry[name] != null);
   return ["increase 'clients.retry.attempts'", ...limits.map((name) => `remove 'clients.retry.${name}'`)].join(' and ');
 }

@@ -51,6 +51,12 @@ it.each([
     '{ at: 4900ms, crash: all }',
     [AFTER_CRASH.replace('1s', '200ms')],
   ],
+  [
+    'a client keeps asking in vain',
+    'count: 1, rate: 10/s, retry: { attempts: 1 }',
+    '{ at: 1s, kill: all, for: 3s }',
+    [AFTER_CRASH.replace('crash', 'kill')],
+  ],
   ['no correct server could respond', 'until: settle', '{ at: 1s, crash: majority, for: forever }', []],
 ])('a miss does not blame the clients if %s', (_, clients, fault, rest) => {
   const { verdict, ofKind } = raft(clients, fault, 1, ...rest);
