@@ -1,0 +1,27 @@
+import { expect, it } from 'vitest';
+import { checked, faults } from './checked.js';
+
+function notesOf(outage: string, attempts: number) {
+  const { verdict, ofKind } = checked([
+    'protocol: raft',
+    'nodes: 3',
+    `clients: { count: 1, rate: 5/s, retry: { attempts: ${attempts} } }`,
+    'run: { for: 6s }',
+    faults('{ at: 1s, crash: follower, for: 10ms }', `{ at: 3s, crash: majority, for: ${outage} }`),
+    'expect: { mayStop: [all], eventually: [{ progress: true, within: 1s, after: crash }] }',
+  ]);
+  expect(verdict).toBe('pass');
+  return ofKind('may-stop').map(({ message }) => message);
+}
+
+it.each([1, 20])(
+  'a deadline that only mayStop keeps from failing is named, with %i attempts per operation',
+  (attempts) => {
+    expect(notesOf('2s', attempts)).toEqual([expect.stringMatching(/for c1, .* waives the deadline at 4\.000 s/)]);
+    expect(notesOf('10ms', attempts)).toEqual([]);
+  },
+);
+
+it('a permanent outage keeps its one note', () => {
+  expect(notesOf('forever', 20)).toEqual([expect.not.stringContaining('waives the deadline')]);
+});
