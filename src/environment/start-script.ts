@@ -15,6 +15,8 @@ const SCRIPT_NAME = /\.(ba)?sh$/i;
 const ASSIGNMENT = /(?:^|;)\s*(?:(?:export|readonly|local|declare|typeset)\s+(?:-\w+\s+)*)?([a-z_]\w*)=/i;
 /** An assignment that follows another on the same line, and so seems to be a part of its value. */
 const FURTHER_ASSIGNMENT = /[ \t](\w+)=/g;
+/** A line that ends with a backslash or a flag, so that the next one may be an argument such as `a=http://a`. */
+const CONTINUED = /(\\|--[\w.-]+)\s*$/;
 /** A flag and its value, if it has one, even inside the value of a variable. */
 const FLAG = /(?<=^|[\s"'=(])--?([a-z][\w.-]*)(?:[=\s\\"']+([\w${][^\s"';)]*))?/g;
 const VARIABLE = /^\$\{?(\w+)/;
@@ -35,8 +37,7 @@ export interface StartScript {
 export function checkStartScript(path: string, text: string, use: KeyUse): StartScript | null {
   if (OTHER_FORMAT.test(path)) return null;
   const lines = text.split(/\r\n?|\n/).map(withoutComments);
-  // A line that continues a command has only its arguments.
-  const index = lines.findIndex((line, at) => ASSIGNMENT.test(line) && !lines[at - 1]?.endsWith('\\'));
+  const index = lines.findIndex((line, at) => ASSIGNMENT.test(line) && !CONTINUED.test(lines[at - 1] ?? ''));
   if (index < 0) return null;
   const flags = [...lines.join('\n').matchAll(FLAG)];
   const isScript = flags.length > 0 || text.startsWith('#!') || SCRIPT_NAME.test(path);

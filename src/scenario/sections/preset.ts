@@ -51,17 +51,17 @@ export function readPreset(tree: MapTree, name: Tree, reading: Reading): Protoco
 
   const errors = problems.errors.length;
   const settings = settingsOf(preset, { ...tree, entries: given }, problems);
-  if (config?.warning !== undefined) {
-    const { message, suggestion } = config.warning;
-    // It explains any invalid value, and a report of errors has no warnings.
-    if (problems.errors.length > errors) problems.error(config.span, message, { suggestion });
-    else problems.warning(config.span, message, { suggestion });
-  }
   // An invalid setting has been replaced by its default, so a consistency check against the other settings would be
   // misleading.
   const why = problems.errors.length > errors ? null : (preset.whyInvalid?.(settings) ?? null);
   if (why !== null) problems.error(tree.span, why, { suggestion: `${preset.name} has the same rule.` });
   const isValid = why === null && problems.errors.length === errors;
+  if (config?.warning !== undefined) {
+    const { message, suggestion } = config.warning;
+    // It explains any invalid value, and a report of errors has no warnings.
+    if (!isValid) problems.error(config.span, message, { suggestion });
+    else problems.warning(config.span, message, { suggestion });
+  }
   const overrides = readGiven({ ...tree, entries: tree.entries.filter(isOption) }, protocol.options, what, problems);
   if (!isValid) {
     const options = { ...readSection(null, protocol.options, what, problems), ...overrides };
