@@ -34,8 +34,6 @@ export type WindowOutcome =
 interface Exemption {
   /** @internal What has not happened in the window, and why the property does not require it. Reports print it as a note. */
   readonly exemption?: string;
-  /** @internal The clients that have had no response, which `expect.mayStop` allows. */
-  readonly excused?: readonly NodeId[];
 }
 
 /**

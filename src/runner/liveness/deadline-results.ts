@@ -1,4 +1,3 @@
-import { progress } from '../../checkers/liveness/progress.js';
 import type { Violation } from '../../checkers/property.js';
 import { entryOf } from '../../collections/maps.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -7,10 +6,10 @@ import type { World } from '../../sim/world.js';
 import { isExpected } from '../checks/findings.js';
 import type { PropertyChecker } from '../checks/violations.js';
 import type { RunResult } from '../run-result.js';
-import { isStop, type SeedFact } from '../verdict/seed-facts.js';
+import type { SeedFact } from '../verdict/seed-facts.js';
 import type { Check, Checks, Late } from './checks.js';
 import { type Deadline, type Ending, isPostponed } from './deadline.js';
-import { excusedFact, inStepsFact, unreachedFact, violationOf, waivedFact } from './deadline-wording.js';
+import { inStepsFact, unreachedFact, violationOf, waivedFact } from './deadline-wording.js';
 import type { Disturbances } from './disturbances.js';
 
 /** A deadline that was met, and whose property must continue to hold. */
@@ -49,7 +48,6 @@ export class DeadlineResults {
   private readonly firstWaived = new Map<string, SeedFact>();
   private readonly firstUnreached = new Map<Check, SeedFact>();
   private readonly firstInSteps = new Map<Check, SeedFact>();
-  private firstExcused: SeedFact | null = null;
 
   constructor(setting: Setting) {
     this.setting = setting;
@@ -70,15 +68,11 @@ export class DeadlineResults {
     // A seed that has found a violation, even an expected one, needs no advice on how to find more.
     const hasViolation = this.setting.judge.standing.length > 0;
     const unreached = hasViolation ? [] : this.firstUnreached.values();
-    // A permanent outage has its own note, which says more.
-    const hasStopped = this.setting.judge.facts.some((fact) => isStop(fact) && fact.property === progress.name);
-    const excused = hasStopped || this.firstExcused === null ? [] : [this.firstExcused];
-    return [...this.firstInSteps.values(), ...this.firstWaived.values(), ...unreached, ...excused];
+    return [...this.firstInSteps.values(), ...this.firstWaived.values(), ...unreached];
   }
 
   record(deadline: Deadline, ending: Ending): void {
     if (this.fellWithinSteps(deadline)) entryOf(this.firstInSteps, deadline.check, () => inStepsFact(deadline));
-    if ('excused' in ending) this.recordExcused(deadline, ending.excused);
     if (ending.kind === 'met') this.recordMet(deadline, ending.tookUs);
     else if (ending.kind === 'missed') this.recordMissed(deadline, ending);
     else if (ending.kind === 'waived') this.recordWaived(deadline, ending.result);
@@ -103,16 +97,6 @@ export class DeadlineResults {
   private fellWithinSteps({ window }: Deadline): boolean {
     const { scenario, world } = this.setting;
     return Boolean(scenario.steps?.length) && world.now() > window.toUs;
-  }
-
-  private recordExcused(deadline: Deadline, clients: readonly NodeId[] = []): void {
-    // The outcome of a user's monitor may have any field.
-    if (deadline.check.property !== progress) return;
-    const { world } = this.setting;
-    this.firstExcused ??= excusedFact(
-      deadline,
-      clients.map((client) => world.nameOf(client)),
-    );
   }
 
   private recordMet(deadline: Deadline, tookUs: Microseconds): void {

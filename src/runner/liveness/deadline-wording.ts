@@ -1,6 +1,5 @@
 // What a seed reports about a deadline that it has not met.
 
-import { notChecked } from '../../checkers/liveness/not-checked.js';
 import { isBuiltIn, type Violation } from '../../checkers/property.js';
 import { describeFault } from '../../faults/describe-fault.js';
 import type { Microseconds } from '../../sim/message.js';
@@ -44,12 +43,6 @@ export function unreachedFact(deadline: Deadline): SeedFact {
   const kind = isPostponed(deadline) ? 'postponed-deadline' : 'unreached-deadline';
   const message = `${property} had not held yet when the run ended, before its deadline at ${instant(deadline.window.toUs)}`;
   return { kind, property, message: `${message}. To check it, increase 'run.settle'` };
-}
-
-export function excusedFact({ check, window }: Deadline, clients: readonly string[]): SeedFact {
-  const { property } = check.entry;
-  const why = `'expect.mayStop' waives the deadline at ${instant(window.toUs)} for the operations that had no response`;
-  return { kind: 'may-stop', subject: 'role', property, message: notChecked(property, why, clients.join(', ')) };
 }
 
 export const AFTER_THE_STEPS = "End the steps before the deadline, or replace them with 'faults'";

@@ -19,10 +19,11 @@ export interface Deadline {
 }
 
 export type Ending =
-  /** The property held in time, or there was nothing to check. A note names any node that the monitor has excused. */
-  | Extract<WindowOutcome, { kind: 'met' | 'idle' }>
+  | { readonly kind: 'met'; readonly tookUs: Microseconds }
   /** The seed fails, unless `dueUs` lies in the extra time and the property holds by then. */
   | { readonly kind: 'missed'; readonly late: Late; readonly atUs: Microseconds; readonly dueUs: Microseconds }
+  /** There was nothing to check. */
+  | { readonly kind: 'idle' }
   /** Another fault has interrupted it, so a correct system may need more time. */
   | { readonly kind: 'waived'; readonly result: 'did not hold' | 'was not checked' }
   /** The run has ended first, and the property had not held yet. */
@@ -49,10 +50,9 @@ export function endingWhenRunEnds(deadline: Deadline, checks: Checks, nowUs: Mic
   const heldUp = check.monitor instanceof ProgressDespiteLoss ? check.monitor.heldUp(window) : null;
   if (heldUp !== null) return { kind: 'missed', late: heldUp, atUs: nowUs, dueUs: heldUp.dueUs };
   const outcome = checks.outcomeOf(check, window);
-  // The windows of `anytime` only cover the run, and this one begins at its end.
-  const isEmpty = check.entry.after.kind === 'anytime' && window.fromUs === nowUs;
-  if (isEmpty && outcome.kind !== 'met') return { kind: 'idle' };
   if (outcome.kind === 'met' || outcome.kind === 'idle') return outcome;
+  // The windows of `anytime` only cover the run, and this one begins at its end.
+  if (check.entry.after.kind === 'anytime' && window.fromUs === nowUs) return { kind: 'idle' };
   return interruptedBy === null ? { kind: 'unreached' } : UNCHECKED;
 }
 

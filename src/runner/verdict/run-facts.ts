@@ -1,6 +1,7 @@
 import { hostOf } from '../../plugin/host-of.js';
 import { ignoredResponses, isOptional } from '../checks/examined.js';
 import { endsAtKnownFinding } from '../checks/findings.js';
+import { allowedMisses } from '../liveness/allowed-misses.js';
 import { gaveUpFacts } from '../liveness/gave-up.js';
 import type { ObservedRun } from '../observed-run.js';
 import type { RunViolation } from '../result.js';
@@ -30,6 +31,7 @@ export function factsOfRun(
     ...ignoredResponses(observers),
     ...observers.formation.facts,
     ...liveness.facts,
+    ...allowedMisses(run),
     ...gaveUpFacts(run, violations),
     ...(observers.redirects?.facts ?? []),
     ...[...definition.warnings(), ...liveness.checks.warnings].map(codeWarning),

@@ -17,11 +17,28 @@ function notesOf(outage: string, attempts: number) {
 it.each([1, 20])(
   'a deadline that only mayStop keeps from failing is named, with %i attempts per operation',
   (attempts) => {
-    expect(notesOf('2s', attempts)).toEqual([expect.stringMatching(/for c1, .* waives the deadline at 4\.000 s/)]);
+    expect(notesOf('2s', attempts)).toEqual([
+      expect.stringMatching(/for c1, .* waives the deadline that it missed at 4\.\d+ s/),
+    ]);
     expect(notesOf('10ms', attempts)).toEqual([]);
   },
 );
 
 it('a permanent outage keeps its one note', () => {
   expect(notesOf('forever', 20)).toEqual([expect.not.stringContaining('waives the deadline')]);
+});
+
+it('a request that is merely in flight at the end of a window is not named', () => {
+  const { verdict, ofKind } = checked(
+    [
+      'protocol: raft',
+      'clients: { count: 5, think: 400..900ms }',
+      'network: { latency: 20ms }',
+      'run: { for: 5s, settle: 5ms }',
+      'expect: { mayStop: [all], eventually: [{ progress: true, within: 1s, after: anytime }] }',
+    ],
+    [1, 2, 3],
+  );
+  expect(verdict).toBe('pass');
+  expect(ofKind('may-stop')).toEqual([]);
 });
