@@ -15,8 +15,9 @@ const SCRIPT_NAME = /\.(ba)?sh$/i;
 const ASSIGNMENT = /(?:^|;)\s*(?:(?:export|readonly|local|declare|typeset)\s+(?:-\w+\s+)*)?([a-z_]\w*)=/i;
 /** An assignment that follows another on the same line, and so seems to be a part of its value. */
 const FURTHER_ASSIGNMENT = /[ \t](\w+)=/g;
-/** A line that ends with a backslash or a flag, so that the next one may be an argument such as `a=http://a`. */
-const CONTINUED = /(\\|--[\w.-]+)\s*$/;
+/** The line after such a line may be an argument, such as `a=http://a`. A list of flags needs no backslash. */
+const CONTINUED_COMMAND = /\\$/;
+const CONTINUED_FLAGS = /(\\|--[\w.-]+)\s*$/;
 /** A flag and its value, if it has one, even inside the value of a variable. */
 const FLAG = /(?<=^|[\s"'=(])--?([a-z][\w.-]*)(?:[=\s\\"']+([\w${][^\s"';)]*))?/g;
 const VARIABLE = /^\$\{?(\w+)/;
@@ -37,11 +38,12 @@ export interface StartScript {
 export function checkStartScript(path: string, text: string, use: KeyUse): StartScript | null {
   if (OTHER_FORMAT.test(path)) return null;
   const lines = text.split(/\r\n?|\n/).map(withoutComments);
-  const index = lines.findIndex((line, at) => ASSIGNMENT.test(line) && !CONTINUED.test(lines[at - 1] ?? ''));
+  const isDeclared = text.startsWith('#!') || SCRIPT_NAME.test(path);
+  const continued = isDeclared ? CONTINUED_COMMAND : CONTINUED_FLAGS;
+  const index = lines.findIndex((line, at) => ASSIGNMENT.test(line) && !continued.test(lines[at - 1] ?? ''));
   if (index < 0) return null;
   const flags = [...lines.join('\n').matchAll(FLAG)];
-  const isScript = flags.length > 0 || text.startsWith('#!') || SCRIPT_NAME.test(path);
-  if (!isScript) return null;
+  if (!isDeclared && flags.length === 0) return null;
   // The message omits the variable's value, which may be a secret.
   const [, variable] = ASSIGNMENT.exec(lines[index]!)!;
   const message = `${path} looks like a start script: line ${index + 1} sets the shell variable '${variable}', so its settings are ambiguous`;
