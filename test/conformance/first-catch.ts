@@ -7,7 +7,7 @@ import { bundledNamesOf, galleryOf } from './subjects.js';
 
 const SEEDS = 20;
 
-export const NOT_CAUGHT = `Set the bug's 'shownBy' to a bundled scenario in which it violates 'caughtBy' first, within seeds 1..${SEEDS}`;
+export const NOT_CAUGHT = `Set the bug's 'shownBy' to a bundled scenario in which it violates 'caughtBy' first, within seeds 1..${SEEDS}, or correct 'caughtBy'`;
 
 export interface Start {
   readonly scenario?: string;

@@ -72,10 +72,14 @@ function trialValuesOf(field: Field): readonly Value[] {
   return values.map((value) => Math.min(atMost, Math.max(atLeast, Number(value))));
 }
 
-/** The added durations that do not lengthen the default deadlines, each with the reason. */
+/** The added durations, counts and factors that do not lengthen the default deadlines, each with the reason. */
 const OUTSIDE_DEADLINES: Readonly<Record<string, string>> = {
   'raft quorumTimeout': 'the followers start an election on their own timeouts',
   'raft snapshotInstall': 'it was released without an allowance, and adding one would change stored runs',
+  'raft trailingEntries': 'it counts log entries',
+  'raft priority': 'it ranks the nodes',
+  'primary-backup priority': 'it ranks the nodes',
+  'two-phase-commit decisionRetries': 'it only limits retransmissions',
   'primary-backup disconnectAfter': 'it only adds a way to remove a backup',
   'primary-backup demotedRetry': 'it was released without an allowance, and adding one would change stored runs',
 };
@@ -158,14 +162,19 @@ describe.each(added)('the added option $title', ({ protocol, name, field }) => {
   });
 });
 
-const addedDurations = added.filter(({ field }) => field.kind === 'duration' || field.kind === 'durations');
+/** A value of each kind of option that would delay a recovery by an hour. A count may be one of periods of 1 ms. */
+const LONG_DELAYS: Partial<Record<Field['kind'], unknown>> = {
+  duration: HOUR_US,
+  durations: constant(HOUR_US),
+  count: HOUR_US / 1000,
+  factor: HOUR_US / 1000,
+};
 
-it.each(addedDurations)(
+it.each(added.filter(({ field }) => field.kind in LONG_DELAYS))(
   'the default deadlines allow for $title, unless it is exempt',
   ({ title, protocol, name, field }) => {
-    const { options } = scenarioWith(protocol, protocol.name, name);
-    const hour = field.kind === 'duration' ? HOUR_US : constant(HOUR_US);
-    const allowanceUs = recoveryAllowanceUs(withOwnAllowance({ protocol, options: { ...options, [name]: hour } }));
+    const options = { ...scenarioWith(protocol, protocol.name, name).options, [name]: LONG_DELAYS[field.kind] };
+    const allowanceUs = recoveryAllowanceUs(withOwnAllowance({ protocol, options }));
     const remedy =
       `If a recovery or a detection can wait for '${name}', give it 'delaysRecovery: true', or add it to the protocol's ` +
       `'recoversWithinUs'. Otherwise, list '${title}' in OUTSIDE_DEADLINES in this file`;
