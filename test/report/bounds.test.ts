@@ -50,4 +50,16 @@ describe('a bound that is barely missed', () => {
     expect(report()).toContain('1.0002 s');
     expect(report()).not.toMatch(/\b1\.00 s/);
   });
+
+  it.each([
+    ['JUnit', junitReport],
+    ['GitHub', githubReport],
+  ])('is named beside the measured value in %s', (_, report) => {
+    expect(report(results)).toContain('1.0002 s (expected at most 1 s)');
+  });
+
+  it('has a duration of zero in every JUnit element that readers time', () => {
+    const elements = junitReport(results).match(/<test(suites|suite|case) [^>]*>/g)!;
+    expect(elements.filter((element) => !element.includes(' time="0"'))).toEqual([]);
+  });
 });

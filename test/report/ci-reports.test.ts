@@ -57,8 +57,11 @@ describe('the JUnit report', () => {
   it('has correct counts', () => {
     const count = (what: RegExp) => [...report.matchAll(what)].length;
     const [, tests, failures, errors] =
-      /<testsuites name="splitbrain" tests="(\d+)" failures="(\d+)" errors="(\d+)">/.exec(report)!;
-    const skipped = [...report.matchAll(/<testsuite .* skipped="(\d+)">/g)].reduce((sum, [, n]) => sum + Number(n), 0);
+      /<testsuites name="splitbrain" tests="(\d+)" failures="(\d+)" errors="(\d+)" time="0">/.exec(report)!;
+    const skipped = [...report.matchAll(/<testsuite .* skipped="(\d+)" time="0">/g)].reduce(
+      (sum, [, n]) => sum + Number(n),
+      0,
+    );
     expect(count(/<testcase /g)).toBe(Number(tests));
     expect(count(/<failure /g)).toBe(Number(failures));
     expect(count(/<error /g)).toBe(Number(errors));
@@ -78,7 +81,7 @@ function shownBy(xml: string) {
       const named = { lt: '<', gt: '>', quot: '"', amp: '&' }[name];
       return named ?? String.fromCodePoint(Number(name.slice(1)));
     });
-  const cases = xml.matchAll(/<testcase classname="([^"]*)" name="([^"]*)"(?:\/>|>\s*<(\w+)[^>]*>([^<]*)<)/g);
+  const cases = xml.matchAll(/<testcase classname="([^"]*)" name="([^"]*)" time="0"(?:\/>|>\s*<(\w+)[^>]*>([^<]*)<)/g);
   return [...cases].map(([, classname, name, status = 'success', text]) => {
     const qualified = plain(classname);
     const dot = qualified.lastIndexOf('.');
@@ -89,13 +92,13 @@ function shownBy(xml: string) {
 
 describe('the JUnit report as CI services show it', () => {
   const slow = { ...leaderCrash, file: './scenarios/v1.2/leader.crash.yaml', variant: 'loss=0.5%' };
-  const late = { verdict: 'fail', detail: '1.2 s, at most 900 ms', line: 16, firstSeed: 7 } as const;
+  const late = { verdict: 'fail', detail: '1.2 s', line: 16, firstSeed: 7 } as const;
   const missed = resultOf([runOf(1)], {
     verdict: 'fail',
     scenario: slow,
     expectations: [
       expectation('metric', 'recovery-time.p99', late),
-      expectation('metric', 'recovery-time.p99', { ...late, detail: '1.2 s, at most 1 s' }),
+      expectation('metric', 'recovery-time.p99', { ...late, detail: '1.3 s' }),
     ],
   });
 
@@ -108,7 +111,7 @@ describe('the JUnit report as CI services show it', () => {
       status: 'failure',
     });
     expect(metric!.text.split('\n').slice(0, 2)).toEqual([
-      'raft-leader-crash[loss=0.5%]: metric recovery-time.p99: 1.2 s, at most 900 ms',
+      'raft-leader-crash[loss=0.5%]: metric recovery-time.p99: 1.2 s (expected at most 900 ms)',
       './scenarios/v1.2/leader.crash.yaml:16',
     ]);
   });

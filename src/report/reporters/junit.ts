@@ -5,8 +5,9 @@ import { isAssertionResult, labelOf } from '../label.js';
 import { AROUND_VIOLATION, reproduceCommand } from '../reproduce.js';
 import { skipText, unmatchedSuite } from '../skipped.js';
 import { printable } from '../terminal/text.js';
-import { diagnosticText, reasonOf, seedsOf } from '../terminal/verdict.js';
+import { diagnosticText, seedsOf } from '../terminal/verdict.js';
 import type { ReportCase, ReportSuite } from './command-report.js';
+import { type ExplainedExpectation, explainedExpectations } from './expectation-reasons.js';
 import { partsOf } from './gate.js';
 import type { CheckReport, Reporter } from './reporter.js';
 
@@ -22,10 +23,13 @@ export const junit: Reporter = {
   command: ({ suites }) => junitDocument(suites),
 };
 
+/** Readers such as dorny/test-reporter need a duration. A measured one would make the report irreproducible. */
+const TIME = 'time="0"';
+
 /**
  * Returns a JUnit XML report with one suite per scenario. Each suite has one test case for the runs and one for each
  * expectation. Inconclusive test cases are reported as errors, and test cases that a partial sweep cannot check are
- * reported as skipped. Durations are omitted so that the report is reproducible.
+ * reported as skipped.
  */
 export function junitReport(
   results: readonly ScenarioResult[],
@@ -54,7 +58,7 @@ export function junitDocument(all: readonly ReportSuite[]): string {
   const total = (key: 'tests' | 'failures' | 'errors') => suites.reduce((sum, suite) => sum + suite[key], 0);
   const counts = `tests="${total('tests')}" failures="${total('failures')}" errors="${total('errors')}"`;
   const body = suites.map(({ xml }) => xml).join('');
-  return `<?xml version="1.0" encoding="UTF-8"?>\n<testsuites name="splitbrain" ${counts}>\n${body}</testsuites>\n`;
+  return `<?xml version="1.0" encoding="UTF-8"?>\n<testsuites name="splitbrain" ${counts} ${TIME}>\n${body}</testsuites>\n`;
 }
 
 type CaseVerdict = ExpectationResult['verdict'];
@@ -72,7 +76,7 @@ function suiteOf(result: ScenarioResult): ReportSuite {
   const cases = [
     ...(result.seeds.run === 0 ? [] : [runsCase(result)]),
     ...diagnosticCases(result),
-    ...result.expectations.map((each) => caseOf(result, each)),
+    ...explainedExpectations(result).map((each) => caseOf(result, each)),
   ];
   const name = scenario.bug === null ? labelOf(scenario) : `${labelOf(scenario)} (bug ${scenario.bug.name})`;
   return { name, file: scenario.file, cases };
@@ -86,7 +90,7 @@ function counted({ name, file, cases }: ReportSuite) {
   const body = cases.map((each, index) => caseXml(each, names[index]!, classOf(file))).join('');
   return {
     ...{ tests, failures, errors, skipped },
-    xml: `  <testsuite name="${attribute(name)}" file="${attribute(file)}" ${counts}>\n${body}  </testsuite>\n`,
+    xml: `  <testsuite name="${attribute(name)}" file="${attribute(file)}" ${counts} ${TIME}>\n${body}  </testsuite>\n`,
   };
 }
 
@@ -134,7 +138,7 @@ function diagnosticCases(result: ScenarioResult): readonly ReportCase[] {
   });
 }
 
-function caseOf(result: ScenarioResult, expectation: ExpectationResult): ReportCase {
+function caseOf(result: ScenarioResult, { expectation, reason }: ExplainedExpectation): ReportCase {
   const { kind, name, verdict, firstSeed, line } = expectation;
   const { file } = result.scenario;
   const lines = [
@@ -146,7 +150,7 @@ function caseOf(result: ScenarioResult, expectation: ExpectationResult): ReportC
   return {
     name: `${kind} ${name}`,
     verdict,
-    message: `${label}${reasonOf(result, expectation)}`,
+    message: `${label}${reason}`,
     text: lines.join('\n'),
   };
 }
@@ -178,7 +182,7 @@ function classOf(file: string): string {
 }
 
 function caseXml({ verdict, message, text }: ReportCase, name: string, className: string): string {
-  const start = `    <testcase classname="${attribute(className)}" name="${attribute(name)}"`;
+  const start = `    <testcase classname="${attribute(className)}" name="${attribute(name)}" ${TIME}`;
   const element = elements[verdict];
   if (element === null) return `${start}/>\n`;
   const told = [`${name}: ${message}`, ...text.split('\n')].map(printable).filter((line) => line !== '');

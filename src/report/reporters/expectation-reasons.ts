@@ -1,0 +1,19 @@
+import type { ExpectationResult, ScenarioResult } from '../../runner/result.js';
+import { displayLabel } from '../../text/names.js';
+import { describe } from '../terminal/expectations.js';
+import { reasonOf } from '../terminal/verdict.js';
+
+export interface ExplainedExpectation {
+  readonly expectation: ExpectationResult;
+  /** What was observed, and for a metric also its bound: `294 ms (expected at most 1 ms)`. */
+  readonly reason: string;
+}
+
+/** Explains each expectation for a CI service, which shows the message without the scenario beside it. */
+export function explainedExpectations(result: ScenarioResult): readonly ExplainedExpectation[] {
+  return describe(result).map(({ expectation, text }) => {
+    const observed = reasonOf(result, expectation);
+    const bound = expectation.kind === 'metric' ? text.slice(displayLabel(expectation.name).length).trim() : '';
+    return { expectation, reason: bound === '' ? observed : `${observed} (expected ${bound})` };
+  });
+}
