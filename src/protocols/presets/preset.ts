@@ -13,18 +13,21 @@ interface Derived<Settings extends Fields> {
   value(options: Readonly<Record<string, unknown>>, settings: ValuesOf<Settings>): Written | null;
 }
 
+/**
+ * `clients` stands for every scenario with clients, and `verb` for every scenario with such a fault, which must set
+ * the `modifier` if one is given. `server` stands for every scenario in which it holds for the options of some server,
+ * and `mark` for every sweep that reaches it. `all` stands for those that meet each of its conditions.
+ */
+export type Concern =
+  | 'clients'
+  | { readonly verb: string; readonly modifier?: string }
+  | { readonly mark: string }
+  | { readonly server: (options: Readonly<Record<string, unknown>>) => boolean }
+  | { readonly all: readonly Concern[] };
+
 /** A difference between the product and its model, which the report notes if it concerns the scenario. */
 export interface Difference {
-  /**
-   * `clients` stands for every scenario with clients, and `verb` for every scenario with such a fault, which must set
-   * the `modifier` if one is given. `server` stands for every scenario in which it holds for the options of some server,
-   * and `mark` for every sweep that reaches it.
-   */
-  readonly concerns:
-    | 'clients'
-    | { readonly verb: string; readonly modifier?: string }
-    | { readonly mark: string }
-    | { readonly server: (options: Readonly<Record<string, unknown>>) => boolean };
+  readonly concerns: Concern;
   readonly note: string;
 }
 

@@ -1,7 +1,7 @@
 import type { FaultEntry, FaultSubject, NemesisEntry, Target } from '../../../faults/fault.js';
 import { type FaultKind, uncomparedIn } from '../../../protocols/presets/comparisons.js';
 import { findPreset } from '../../../protocols/presets/index.js';
-import type { Difference, Preset } from '../../../protocols/presets/preset.js';
+import type { Concern, Preset } from '../../../protocols/presets/preset.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { optionsFor } from '../../build-simulation.js';
 import type { Fact } from '../../verdict/facts.js';
@@ -18,13 +18,15 @@ const MOST_NAMED = 5;
 export function presetNotes(totals: Totals): readonly Fact[] {
   const preset = findPreset(totals.scenario.preset ?? '');
   if (preset === null) return [];
-  const known = (preset.differences ?? []).filter((difference) => applies(difference, totals));
+  const known = (preset.differences ?? []).filter(({ concerns }) => applies(concerns, totals));
   const notes = [...known.map(({ note }) => note), ...uncomparedNote(preset, totals.scenario)];
   return notes.map((message) => ({ kind: 'remark', message }));
 }
 
-function applies({ concerns }: Difference, { scenario, evidence }: Totals): boolean {
+function applies(concerns: Concern, totals: Totals): boolean {
+  const { scenario, evidence } = totals;
   if (concerns === 'clients') return scenario.clients.count > 0;
+  if ('all' in concerns) return concerns.all.every((each) => applies(each, totals));
   if ('verb' in concerns) {
     const faults = entriesOf(scenario).filter(({ verb }) => verb === concerns.verb);
     return faults.some(({ modifiers }) => concerns.modifier === undefined || concerns.modifier in modifiers);
