@@ -1,5 +1,6 @@
 import { groupShapes } from '../faults/groups.js';
 import { partition } from '../faults/verbs/cuts.js';
+import { RANDOM_FAULT } from '../options/synonyms.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 import { loadScenarios } from '../scenario/load.js';
 import { faultRecipes, type Recipe, settingRecipes } from '../scenario/recipes.js';
@@ -76,7 +77,14 @@ export function faultSyntaxEntries(): readonly SyntaxEntry[] {
       { Selectors: linesOf(SELECTORS) },
     ),
   );
+  const nemeses = ['nemesis', 'chaos', 'random'].map((name) =>
+    entryOf(name, 'fault schedule', "the top-level field 'nemesis' lists faults that start at random times", {
+      Examples: [`nemesis: [${RANDOM_FAULT}]`, 'nemesis: default'],
+      Fields: linesOf(NEMESIS_FIELDS),
+    }),
+  );
   return [
+    ...nemeses,
     ...triggers,
     ...targets,
     ...entriesOf(
@@ -106,7 +114,12 @@ export function recipeEntries(protocol: ProtocolDefinition, use: string): readon
   const scope = `They are written for ${protocol.name}; --protocol selects another protocol`;
   const settings = settingRecipes(protocol, use, serversOf(protocol));
   return [
-    entryOf('faults', 'examples', `add these entries to 'faults'. ${scope}`, byGoal(faultRecipes(protocol))),
+    entryOf(
+      'faults',
+      'examples',
+      `add these entries to 'faults', or see 'nemesis' for random faults. ${scope}`,
+      byGoal(faultRecipes(protocol)),
+    ),
     entryOf('settings', 'examples', `set these fields at the top level of a scenario. ${scope}`, byGoal(settings)),
   ];
 }

@@ -17,8 +17,8 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   nodes: 'servers replicas cluster cluster-size size members peers node-count n hosts acceptors participants',
   clients: 'workload load generator concurrency traffic users',
   regions: 'zones datacenters dcs racks topology sites',
-  faults: 'failures events timeline schedule chaos toxics inject injections experiments actions',
-  nemesis: 'random-faults random chaos-monkey monkey fuzz',
+  faults: 'failures events timeline schedule toxics inject injections experiments actions',
+  nemesis: 'random-faults random chaos chaos-monkey monkey fuzz',
   expect:
     'assert asserts assertions check checks checker checkers expectations expected invariants properties verify slo then',
   variants: 'cases profiles configurations',
@@ -142,7 +142,7 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   write: 'w write-quorum put set',
   cas: 'compare-and-set compare-and-swap',
   // Properties
-  'ac1-agreement': 'atomicity atomic atomic-commit all-or-nothing',
+  'ac1-agreement': 'agreement atomicity atomic atomic-commit all-or-nothing',
   linearizable: 'linearizability atomic atomicity strong-consistency consistency knossos no-stale-reads fresh-reads',
   serializable: 'serializability isolation',
   'strict-serializable': 'strict-serializability serializable serializability external-consistency',
@@ -205,8 +205,12 @@ export function wordsOf(name: string): readonly string[] {
   );
 }
 
+/** The entry of `nemesis` that messages give as an example. */
+export const RANDOM_FAULT = '{ crash: any, every: 3s, for: 1s }';
+
 /** Things that users look for as an option or a metric, but that a scenario expresses in another way. */
 const ELSEWHERE: readonly (readonly [words: RegExp, advice: string])[] = [
+  [/^(chaos|random)( faults?| monkey)?$/, `Random faults need a top-level field, as in 'nemesis: [${RANDOM_FAULT}]'.`],
   [
     /^(replication|replica|backup|follower) (lag|delay|latency)$/,
     "Replication lags if its links are slow, as with 'network: { links: [{ from: n1, to: n2, latency: 200ms }] }'. 'lost-writes' and 'catch-up-time' measure the effects.",

@@ -1,5 +1,5 @@
 import { currentName, withAliasedValues } from '../../options/aliases.js';
-import { differenceBetween, expressedElsewhere, suggestName } from '../../options/synonyms.js';
+import { differenceBetween, expressedElsewhere, suggestName, synonymsOf } from '../../options/synonyms.js';
 import { defaultOf, type Leaf, readLeaf } from '../fields/leaf.js';
 import type { Shape, Shapes, ValuesOfShapes } from '../fields/shape.js';
 import { SCENARIO_FIELDS } from '../fields/table.js';
@@ -8,7 +8,7 @@ import { type Fix, renames, replacing } from '../fixes/fix.js';
 import { otherPlaces } from '../fixes/misplaced.js';
 import type { Problems } from './problem.js';
 import { SHAPE_EXAMPLES } from './shape-examples.js';
-import { described, isNothing, type MapEntry, type MapTree, type Span, shortened, type Tree } from './tree.js';
+import { described, isNothing, type MapEntry, type MapTree, type Span, shortened, type Tree, textOf } from './tree.js';
 
 /** Returns candidate fixes for an unknown field, apart from renaming it. */
 type Elsewhere = (entry: MapEntry) => readonly Fix[];
@@ -104,8 +104,9 @@ export function unknownField(
   const difference = differenceBetween(key, suggestName(key, names));
   const suggestion = expressedElsewhere(key);
   if (difference !== null) problems.error(span, message, { suggestion: difference });
-  else if (suggestion !== null) problems.error(span, message, { suggestion, fixes: others });
-  else problems.error(span, message, { choices, fixes: [...renames(span, key, names), ...others] });
+  else if (suggestion === null)
+    problems.error(span, message, { choices, fixes: [...renames(span, key, names), ...others] });
+  else problems.error(span, message, { suggestion, fixes: [...renames(span, key, synonymsOf(key, names)), ...others] });
 }
 
 /** Reports an unknown name, and suggests the closest known name or lists the valid ones. */
@@ -150,6 +151,7 @@ export function asList(tree: Tree | null, what: string, problems: Problems): rea
   const fixes = isNothing(tree) ? [] : [{ edits: [replacing(tree.span, list)], words: `'${shortened(list)}'` }];
   problems.error(tree.span, message, {
     expected: `a list, as in '${what}: ${SHAPE_EXAMPLES.get(what) ?? '[ … ]'}'`,
+    suggestion: expressedElsewhere(textOf(tree) ?? ''),
     fixes,
   });
   return [];

@@ -1,5 +1,6 @@
 import type { Target, WorseNetwork } from '../../../faults/fault.js';
 import { verbOfSection } from '../../../faults/traits.js';
+import { RANDOM_FAULT } from '../../../options/synonyms.js';
 import { asSeconds } from '../../../text/written-durations.js';
 import { defaultsOf } from '../../defaults.js';
 import { readQuantity } from '../../fields/distribution-map.js';
@@ -99,7 +100,7 @@ function readMix(
 function readEntries(items: readonly Tree[], swarm: boolean, context: EntryContext, mix?: string): ReadNemesis {
   const read = items.flatMap((item, index) => {
     if (isNone(item)) return [];
-    const map = asMap(item, 'nemesis', context.problems, 'an entry such as { crash: any, every: 3s, for: 1s }');
+    const map = asMap(item, 'nemesis', context.problems, `an entry such as ${RANDOM_FAULT}`);
     const entry = map === null ? null : readEntry(map, index, context);
     return entry === null ? [] : [entry];
   });
