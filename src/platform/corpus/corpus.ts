@@ -170,6 +170,6 @@ export class Corpus {
   }
 }
 
-function safeStem(name: string): string {
+export function safeStem(name: string): string {
   return name.replace(/[^\w.-]+/g, '-');
 }
