@@ -16,8 +16,8 @@ export type Field = FieldOfKind & {
    * produces a warning.
    */
   readonly delaysRecovery?: true;
-  /** @internal Marks a timeout that abandons an attempt, so that no attempt succeeds if a round trip takes longer. */
-  readonly limitsRoundTrip?: true;
+  /** @internal Marks a timeout that abandons an attempt if one round trip, or two in a row, take longer. */
+  readonly limitsRoundTrip?: true | 'two';
   /** @internal The release that added this option to a built-in protocol. See `protocols/kit/added-options.ts`. */
   readonly since?: string;
   /**

@@ -35,10 +35,10 @@ describe('the outages of a verbose report', () => {
   it('cover all clients if no fault table does', () => {
     expect(told([outage(null, 0.1)])).toEqual([]);
     expect(told([outage(null, 7)])).toEqual([
-      'for 7 s starting at 2 s, most active clients waited for at least one type of operation to work again',
+      'for 7 s starting at 2 s, some or all operations were unavailable to most of the active clients',
     ]);
     expect(told([outage(null, 0.1, true)])).toEqual([
-      'for 100 ms starting at 2 s, most active clients waited for at least one type of operation to work again; the run ended without a recovery',
+      'for 100 ms starting at 2 s, some or all operations were unavailable to most of the active clients; the run ended without a recovery',
     ]);
   });
 
@@ -53,7 +53,7 @@ describe('the outages of a verbose report', () => {
       1,
     );
     const report = defaultReport([result], { painter: plainPainter, columns: 180, verbose: true });
-    expect(report).toMatch(/outages .* most active clients .*\n.* of c2 /);
+    expect(report).toMatch(/outages .* most of the active clients.*\n.* of c2 /);
   });
 
   it('count the clients if there are many, and are omitted if there are none', () => {

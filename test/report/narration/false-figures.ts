@@ -97,7 +97,7 @@ const claims: Readonly<Record<string, Claim>> = {
     },
   ],
   outage: [
-    /for (\S+ \S+) starting at (\S+ \S+), (?:c1|most active clients) waited for at least one type of operation to work again(; the run ended)?/g,
+    /for (\S+ \S+) starting at (\S+ \S+), some or all operations were unavailable to (?:c1|most of the active clients)(; the run ended)?/g,
     ({ operations }, length, start, isFinal) => {
       const { fromUs, untilUs } = periodOf(length, start);
       const during = operations.filter((each) => each.untilUs > fromUs && each.fromUs < untilUs);

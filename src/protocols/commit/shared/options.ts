@@ -10,7 +10,7 @@ export const commitOptions = {
     about:
       'how long a coordinator waits for the participants to execute and vote before it aborts; also how long a participant waits for Prepare',
     delaysRecovery: true,
-    limitsRoundTrip: true,
+    limitsRoundTrip: 'two',
   },
   decisionTimeout: {
     kind: 'duration',
