@@ -11,5 +11,5 @@ faults:
   - { at: 15s, reconfigure: { add: n4 } }
   - { at: 30s, crash: n2, for: forever }
 variants:
-  as-reported: { expect.violated: [progress] }
+  as-reported: { expect.violated: [progress], expect.always: all }
   dead-peer-removed: { faults.3: { at: 20s, reconfigure: { remove: n1 } } }

@@ -8,5 +8,5 @@ run: { for: 200s, settle: 120s, start: 0..1s, seeds: 1..10 }
 faults:
   - { at: 10s, isolate: all, for: 90s }
 variants:
-  as-reported: { expect.violated: [eventual-strong-accuracy] }
+  as-reported: { expect.violated: [eventual-strong-accuracy], expect.always: all }
   periodic-rejoin: { protocol.reconnect: 30 }

@@ -23,6 +23,8 @@ variants:
   leaves-holes-open:
     bug: leaves-holes-open
     expect.violated: [progress]
+    # The bug also violates the assertion holes-filled, so 'all' would fail.
+    expect.always: [agreement, linearizable]
   executes-past-holes:
     bug: executes-past-holes
     expect.eventually: []

@@ -19,4 +19,5 @@ variants:
   does-not-end:
     clients.retry: { attempts: 20, backoff: 10ms }
     expect.violated: [progress]
+    expect.always: all
     expect.sometimes: [message-queued]

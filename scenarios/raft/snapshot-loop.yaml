@@ -19,7 +19,7 @@ faults:
   - { at: 1s, crash: n3, for: 4s }
 variants:
   as-reported:
-    expect: { sometimes: [snapshot-outdated], eventually: [progress, { converged: true, within: 7s, after: settle }], violated: [converged] }
+    expect: { sometimes: [snapshot-outdated], eventually: [progress, { converged: true, within: 7s, after: settle }], violated: [converged], always: all }
   longer-log:
     protocol.trailingEntries: 400
     faults.0.for: 7s

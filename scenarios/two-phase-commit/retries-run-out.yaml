@@ -11,7 +11,11 @@ faults:
   - { when: { send: Decision, to: participant2, nth: 3 }, crash: participant2, for: 700ms }
 variants:
   two-retries:
-    expect: { eventually: [ac5-termination], violated: [ac5-termination], sometimes: [decision-abandoned] }
+    expect:
+      always: [ac1-agreement, ac2-commit-validity, ac4-stability, prepared-is-durable]
+      eventually: [ac5-termination]
+      violated: [ac5-termination]
+      sometimes: [decision-abandoned]
   restarted:
     faults.1: { at: 2900ms, restart: coordinator }
     expect.sometimes: [decision-abandoned]

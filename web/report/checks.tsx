@@ -1,21 +1,23 @@
 import type { CheckRow, ScenarioPage } from '../../src/report/page/sweep-page.js';
-import { plural } from '../../src/text/quantities.js';
 import { Glyph } from './verdict.js';
 
-/** The bounds, the checks that did not pass, and the warnings. */
-export function Checks({ checks, otherPasses, diagnostics }: ScenarioPage) {
-  if (checks.length + otherPasses + diagnostics.length === 0) return null;
+/** The checks, the account of what was not checked, and the warnings. */
+export function Checks({ checks, passed, diagnostics }: ScenarioPage) {
+  if (checks.length + passed.length + diagnostics.length === 0) return null;
   return (
     <section class="panel">
       <h2>Checks</h2>
       <ul class="checks">
         <CheckItems checks={checks} />
-        {otherPasses > 0 && (
-          <li>
+        {passed.map(({ heading, names }) => (
+          <li key={heading}>
             <Glyph verdict="pass" />
-            <span>{plural(otherPasses, checks.length === 0 ? 'check' : 'other check')} passed</span>
+            <span>
+              <span class="aside">{heading} </span>
+              {names.join(', ')}
+            </span>
           </li>
-        )}
+        ))}
         {diagnostics.map(({ severity, text }) => (
           <li key={text}>
             <Glyph verdict={severity === 'fail' ? 'fail' : 'inconclusive'} />

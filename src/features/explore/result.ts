@@ -2,6 +2,7 @@ import type { ServerView } from '../../protocols/kit/examples.js';
 import type { Verdict } from '../../runner/result.js';
 import type { Schedule } from '../../runner/steps/schedule.js';
 import type { ExplorePlan } from '../../scenario/scenario.js';
+import type { UncheckedProperty } from '../../verdicts/account.js';
 import type { PlayedRun } from './replay/play.js';
 import type { Finding } from './search/search.js';
 import type { Question } from './search/search-goal.js';
@@ -33,6 +34,8 @@ export interface Coverage {
   readonly idleTimers: readonly string[];
   /** The features that the scenario or the code depends on but that the search did not check, each with a reason. */
   readonly unchecked: readonly string[];
+  /** The usual checks that the search did not make. They do not change the verdict. */
+  readonly account?: readonly UncheckedProperty[];
   /** Probable errors in the user's properties, which do not change the verdict. */
   readonly warnings?: readonly string[];
   /** The assumptions that the result relies on, in addition to the budgets. */

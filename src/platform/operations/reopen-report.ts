@@ -93,8 +93,8 @@ export function resultOf({ scenario }: Subject, part: StoredScenario, denyWarnin
   for (const run of part.runs) sweep.add(run);
   sweep.evidence.samples.ofRuns(LATENCY).addCounted(part.latencies);
   const result = sweep.finish(false, { planned: part.seeds.planned ?? part.runs.length, fewerWillDo: false });
-  const { expectations, metricRevisions, threshold } = part;
+  const { expectations, unchecked, metricRevisions, threshold } = part;
   const diagnostics = denyWarnings ? deniedWarnings(part.diagnostics) : part.diagnostics;
   const verdict = worstVerdict([part.verdict, scenarioVerdict({ seeds: result.seeds, expectations, diagnostics })]);
-  return { ...result, verdict, expectations, diagnostics, metricRevisions, ...(threshold && { threshold }) };
+  return { ...result, verdict, expectations, unchecked, diagnostics, metricRevisions, ...(threshold && { threshold }) };
 }

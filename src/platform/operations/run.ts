@@ -27,7 +27,15 @@ export interface RunOptions extends SweepOptions {
 export interface ScenarioSummary
   extends Pick<
     ScenarioResult,
-    'verdict' | 'seeds' | 'expectations' | 'diagnostics' | 'metrics' | 'marks' | 'neverFired' | 'threshold'
+    | 'verdict'
+    | 'seeds'
+    | 'expectations'
+    | 'unchecked'
+    | 'diagnostics'
+    | 'metrics'
+    | 'marks'
+    | 'neverFired'
+    | 'threshold'
   > {
   readonly name: string;
   readonly file: string;
@@ -108,6 +116,7 @@ function summaryOf(result: ScenarioResult, failure: FailureDetail | null): Scena
     verdict,
     seeds,
     expectations,
+    unchecked: result.unchecked,
     diagnostics,
     metrics,
     marks,

@@ -24,7 +24,10 @@ import { explainFailures } from '../sweeps/explain-failures.js';
  * figure is null if it is infinite or has no samples.
  */
 export interface CheckedScenario
-  extends Pick<ScenarioResult, 'verdict' | 'seeds' | 'expectations' | 'diagnostics' | 'metrics' | 'marks'> {
+  extends Pick<
+    ScenarioResult,
+    'verdict' | 'seeds' | 'expectations' | 'unchecked' | 'diagnostics' | 'metrics' | 'marks'
+  > {
   readonly name: string;
   readonly file: string;
   readonly variant: string | null;

@@ -12,6 +12,7 @@ import {
   type Description,
   describe,
   outcomeOf,
+  type Passed,
   shortSelectionOf,
   withoutCheckLines,
 } from '../terminal/expectations.js';
@@ -65,7 +66,7 @@ export interface ScenarioPage {
   readonly cause: string;
   /** The checks that have a line of their own in the terminal, and the number of those that passed besides. */
   readonly checks: readonly CheckRow[];
-  readonly otherPasses: number;
+  readonly passed: readonly Passed[];
   readonly allChecks: readonly CheckRow[];
   readonly diagnostics: readonly { readonly severity: Diagnostic['severity']; readonly text: string }[];
   /** The figures that the summary tables of the other reporters show, such as `available time 99.2 %`. */
@@ -122,7 +123,7 @@ export function sweepPage(
       failedSeeds: result.seeds.failed,
       cause: causeCell(result),
       checks: others.map(checkRow),
-      otherPasses: passed.length,
+      passed,
       allChecks: describe(result).map(checkRow),
       diagnostics: withoutCheckLines(withoutAnswer(withoutDetails(result))).diagnostics.map((each) => ({
         severity: each.severity,

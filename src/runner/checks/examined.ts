@@ -2,6 +2,7 @@ import { describeAwaited } from '../../faults/describe-fault.js';
 import type { Injector } from '../../faults/injector.js';
 import { DECISION_TIME, QUORUM_TO_DECISION } from '../../metrics/protocol/ballots.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { listenerMethod } from '../../sim/listening/listener.js';
 import type { Simulation } from '../../sim/simulation.js';
 import type { Counts, RunResult } from '../run-result.js';
 import { idleFact, type SeedFact } from '../verdict/seed-facts.js';
@@ -15,7 +16,9 @@ export function examinedIn(
   simulation: Simulation,
   { judge, history, decision, definition, listeners, liveness }: Observers,
   { episodes, delayed }: Pick<Injector, 'episodes' | 'delayed'>,
-): Pick<RunResult, 'examined' | 'invoked' | 'succeeded' | 'impliedOutcomes'> & { readonly idle: readonly SeedFact[] } {
+): Pick<RunResult, 'examined' | 'invoked' | 'succeeded' | 'impliedOutcomes' | 'observed'> & {
+  readonly idle: readonly SeedFact[];
+} {
   const { invoked, succeeded } = history.countByType();
   const events = new Map(simulation.eventCounts());
   for (const [role, count] of definition.entered) events.set(entering(role), count);
@@ -60,7 +63,15 @@ export function examinedIn(
   }
   const impliedOutcomes = liveness.results.outcomes.slice(scenario.expect.eventually.length);
   const hasImplied = impliedOutcomes.some((outcomes) => outcomes.length > 0);
-  return { examined, invoked, succeeded, idle, ...(hasImplied && { impliedOutcomes }) };
+  const observed = scenario.protocol.observes?.filter((kind) => events.get(listenerMethod(kind))) ?? [];
+  return {
+    examined,
+    invoked,
+    succeeded,
+    idle,
+    ...(hasImplied && { impliedOutcomes }),
+    ...(observed.length > 0 && { observed }),
+  };
 }
 
 /** A late response is not passed to a user's `onOk`, which may rely on the operation still being open. */

@@ -5,6 +5,7 @@ import { scenarioVerdict } from '../../verdicts/verdicts.js';
 import { checkExpectations } from '../checks/expectations.js';
 import type { Diagnostic, RunResult, ScenarioResult, Statistics } from '../result.js';
 import { scopeOf } from '../verdict/scope.js';
+import { accountOf } from './account.js';
 import type { Swept } from './control-variants.js';
 import { diagnosticsOf } from './diagnostics.js';
 import { Evidence } from './evidence.js';
@@ -91,7 +92,8 @@ export class Sweep {
       failed: verdicts.fail.seeds,
       inconclusive: verdicts.inconclusive.seeds + unfinished,
     };
-    const totals = { scenario, seeds, expectations, neverFired, evidence };
+    const unchecked = accountOf({ scenario, expectations, evidence });
+    const totals = { scenario, seeds, expectations, unchecked, neverFired, evidence };
     const diagnostics = diagnosticsOf(totals, {
       scope,
       swept: plan?.swept ?? [],

@@ -1,0 +1,60 @@
+// Prints the account of what was not checked.
+import { groupBy } from '../../collections/maps.js';
+import type { ExpectationResult, ScenarioResult } from '../../runner/result.js';
+import { briefGapText, gapsOf } from '../../verdicts/account.js';
+import { labelOf } from '../label.js';
+import type { Painter } from '../painter.js';
+import { headingWidth, printable, section, wrap } from './text.js';
+
+const INDENT = '  ';
+
+/** Formats gaps under one heading. */
+export function uncheckedLines(gaps: readonly string[], painter: Painter, columns: number): readonly string[] {
+  const lines = gaps.flatMap((gap) => {
+    const [first = '', ...rest] = wrap(printable(gap), columns - headingWidth - INDENT.length);
+    return [first, ...rest.map((line) => INDENT + line)];
+  });
+  return section(painter.warn('not checked'), lines);
+}
+
+/** Formats each distinct gap of several scenarios once, with the scenarios that have it. */
+export function sharedGapLines(
+  results: readonly ScenarioResult[],
+  all: readonly ScenarioResult[],
+  painter: Painter,
+  columns: number,
+): readonly string[] {
+  const gaps = results.flatMap((result) => gapsOf(result.unchecked ?? []).map((gap) => ({ gap, result })));
+  const texts = [...groupBy(gaps, ({ gap }) => briefGapText(gap))].map(([text, alike]) => {
+    const affected = alike.map(({ result }) => result);
+    return all.length === 1 ? text : `${text} (in ${labelsOf(affected, all).join(', ')})`;
+  });
+  return uncheckedLines(texts, painter, columns);
+}
+
+/** A file's name stands for all its variants. */
+function labelsOf(affected: readonly ScenarioResult[], all: readonly ScenarioResult[]): readonly string[] {
+  return [...groupBy(affected, ({ scenario }) => scenario.file)].flatMap(([file, variants]) => {
+    const isWhole =
+      variants.length > 1 && variants.length === all.filter(({ scenario }) => scenario.file === file).length;
+    return isWhole ? [variants[0]!.scenario.name] : variants.map(({ scenario }) => labelOf(scenario));
+  });
+}
+
+/** Leaves out the notes of the account, for a report that prints the account itself. */
+export function withoutAccount(result: ScenarioResult): ScenarioResult {
+  return { ...result, diagnostics: result.diagnostics.filter(({ kind }) => kind !== 'not-checked') };
+}
+
+/** Returns the kinds of property of which one is in the account, and none has been checked. */
+export function uncheckedKinds({ unchecked = [], expectations, scenario }: ScenarioResult): readonly string[] {
+  const whole = unchecked.filter(({ part }) => part === undefined);
+  const isLiveness = ({ name }: ExpectationResult) => scenario.expect.eventually.some((each) => each.property === name);
+  const checked = expectations
+    .filter(({ kind }) => kind === 'always' || kind === 'eventually' || kind === 'violated')
+    .filter(({ name, line }) => line !== null || !scenario.expect.unused?.includes(name))
+    .filter(({ name }) => !whole.some((entry) => entry.name === name))
+    .map((each) => (isLiveness(each) ? 'liveness' : 'safety'));
+  const kinds = ['safety', 'liveness'] as const;
+  return kinds.filter((kind) => whole.some((entry) => entry.kind === kind) && !checked.includes(kind));
+}

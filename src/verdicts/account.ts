@@ -1,0 +1,67 @@
+// The account of a result lists the checks that got no verdict. Every report words it with these functions.
+import { groupBy } from '../collections/maps.js';
+import { displayName } from '../text/names.js';
+import { plural } from '../text/quantities.js';
+
+export const CHECK_KINDS = ['safety', 'liveness', 'mark', 'bound'] as const;
+
+export const CAUSES = [
+  'options',
+  'violated',
+  'list',
+  'replaced',
+  'no-settle',
+  'no-load',
+  'lost-role',
+  'idle',
+  'later-fault',
+  'no-time',
+] as const;
+
+/** A check that the scenario would usually have, and that got no verdict. */
+export interface UncheckedProperty {
+  readonly name: string;
+  readonly kind: (typeof CHECK_KINDS)[number];
+  /** Set if only this part of the check is missing, such as `after settle`. */
+  readonly part?: string;
+  readonly cause: (typeof CAUSES)[number];
+  /** Completes the sentence "It was not checked, because …". */
+  readonly reason: string;
+  readonly remedy?: string;
+  /** Set if another diagnostic describes this gap, so that a report does not print it twice. */
+  readonly hasOwnNote?: true;
+}
+
+/** The checks that are missing for one reason. */
+export type Gap = readonly UncheckedProperty[];
+
+const NAMED_IN_BRIEF = 2;
+/** For these causes, safety and liveness have different remedies. */
+const REMEDY_BY_KIND: readonly UncheckedProperty['cause'][] = ['options', 'violated'];
+
+/** Groups the entries that a report prints. */
+export function gapsOf(account: readonly UncheckedProperty[]): readonly Gap[] {
+  const printed = account.filter(({ hasOwnNote }) => !hasOwnNote);
+  const keyOf = ({ kind, cause, reason }: UncheckedProperty) =>
+    REMEDY_BY_KIND.includes(cause) ? kind + reason : reason;
+  return [...groupBy(printed, keyOf).values()];
+}
+
+/** Formats a gap, as in `progress, because no coordinator is left`. */
+export function gapText(gap: Gap): string {
+  const { reason, remedy } = gap[0]!;
+  return `${gap.map(titleOf).join(', ')}, because ${reason}${remedy === undefined ? '' : `. ${remedy}`}`;
+}
+
+/** Like `gapText`, but shortens a gap that the author chose with a list in `expect`. */
+export function briefGapText(gap: Gap): string {
+  const { kind, cause, reason } = gap[0]!;
+  if (cause !== 'list' && cause !== 'violated') return gapText(gap);
+  const named = gap.slice(0, NAMED_IN_BRIEF).map(titleOf).join(' and ');
+  const all = plural(gap.length, `${kind} property`, `${kind} properties`);
+  return `${gap.length > NAMED_IN_BRIEF ? `${all}, such as ${named}` : named}, because ${reason}`;
+}
+
+function titleOf({ name, part }: UncheckedProperty): string {
+  return part === undefined ? displayName(name) : `${displayName(name)} ${part}`;
+}
