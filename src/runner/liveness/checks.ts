@@ -1,6 +1,7 @@
 import { AllTheSame } from '../../checkers/liveness/converged.js';
 import type { LivenessMonitor, Window, WindowOutcome } from '../../checkers/liveness/monitor.js';
 import type { LivenessProperty } from '../../checkers/liveness/property.js';
+import { entryOf } from '../../collections/maps.js';
 import type { EventuallyExpectation } from '../../scenario/scenario.js';
 import type { World } from '../../sim/world.js';
 import type { PropertyChecker } from '../checks/violations.js';
@@ -27,6 +28,7 @@ export class Checks {
   private readonly judge: PropertyChecker;
   /** The first exemption that each property has made. */
   private readonly exemptions = new Map<string, string>();
+  private readonly copies = new Map<number, Window>();
   private windowCount = 0;
 
   constructor(all: readonly Check[], world: World, judge: PropertyChecker) {
@@ -55,14 +57,14 @@ export class Checks {
 
   begin({ entry, monitor }: Check, window: Window): void {
     this.active = entry;
-    monitor.begin(window);
+    monitor.begin(this.copyOf(window));
     this.active = null;
   }
 
   /** A monitor from a protocol file can return any value. An invalid outcome fails the run. */
   outcomeOf({ entry, monitor }: Check, window: Window, method: 'end' | 'stillHolds' = 'end'): WindowOutcome {
     this.active = entry;
-    const outcome = monitor[method]!(window);
+    const outcome = monitor[method]!(this.copyOf(window));
     this.active = null;
     const { property } = entry;
     if (isOutcome(outcome, window)) {
@@ -75,6 +77,12 @@ export class Checks {
     const message = `${method}() of the monitor ${property} returned ${JSON.stringify(outcome)}; expected ${expected}`;
     this.judge.record({ property: 'exception', kind: 'error', nodes: [], message, atUs: this.world.now() });
     return { kind: 'idle' };
+  }
+
+  /** A monitor may change its window, or use it as a key, so it gets the same copy until the deadline moves. */
+  private copyOf(window: Window): Window {
+    const copy = entryOf(this.copies, window.id, () => ({ ...window }));
+    return copy.toUs === window.toUs ? copy : { ...copy, toUs: window.toUs };
   }
 
   /** Names the nodes that the properties have ignored because they are not among the `remaining` ones. */
