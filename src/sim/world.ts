@@ -29,6 +29,8 @@ interface WorldBase {
   plays(node: NodeId, role: string): boolean;
   /** @internal The servers that have the same fixed role as this one, including itself. */
   peersOf?(node: NodeId): readonly NodeId[];
+  /** @internal The protocol options of a server, with the changes of its deployments. */
+  optionsOf?(node: NodeId): object;
   epochOf(node: NodeId): number;
   /** Returns the node's disk. Callers must not write to it. */
   diskOf(node: NodeId): Disk;

@@ -1,10 +1,13 @@
 import { usualWithinUs } from '../../checkers/liveness/property.js';
-import { recoveryAllowanceUs } from '../../scenario/recovery-allowance.js';
+import { strongCompleteness } from '../../checkers/liveness/strong-completeness.js';
+import { DETECTION_TIME } from '../../metrics/leadership/detection.js';
+import { recoveryAllowanceUs, withOwnAllowance } from '../../scenario/recovery-allowance.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 import { span } from '../../text/quantities.js';
+import { asDuration } from '../../text/written-durations.js';
 import type { Deadline } from './deadline.js';
 
 /** Remembers the latest faults and restarts, because they may rightly break a property for a while. */
@@ -38,11 +41,20 @@ export class Disturbances implements Listener {
     if (entry.after.kind === 'settle') return window.toUs;
     const hasFirstStart = down.some((node) => this.world.isUp(node) && !this.restartedUs.has(node));
     if (window.fromUs < this.faultUs || hasFirstStart) return null;
-    const restartUs = Math.max(0, ...this.restartedUs.values());
-    if (restartUs < window.toUs) return window.toUs;
+    const restarts = [...this.restartedUs].filter(([, atUs]) => atUs >= window.toUs);
+    if (restarts.length === 0) return window.toUs;
     // The deadline counts again. A restarted node has to learn everything anew, so it gets at least the default time.
-    const sinceUs = restartUs + Math.max(entry.withinUs, usualWithinUs(property), recoveryAllowanceUs(this.scenario));
+    const leastUs = Math.max(entry.withinUs, usualWithinUs(property), recoveryAllowanceUs(this.scenario));
+    const sinceUs = Math.max(...restarts.map(([node, atUs]) => atUs + Math.max(leastUs, this.allowanceOf(node))));
     return sinceUs <= this.world.now() ? sinceUs : null;
+  }
+
+  /** The default time for the options that a server has now, which a `deploy` may have changed. */
+  private allowanceOf(node: NodeId): Microseconds {
+    const { protocol, options } = this.scenario;
+    return recoveryAllowanceUs(
+      withOwnAllowance({ protocol, options: { ...options, ...this.world.optionsOf?.(node) } }),
+    );
   }
 
   /** A state is judged at one instant, which may come too soon after a restart for any correct node. */
@@ -52,6 +64,9 @@ export class Disturbances implements Listener {
     const node = blamed.find((each) => this.world.isUp(each) && (this.restartedUs.get(each) ?? 0) > sinceUs);
     if (node === undefined) return '';
     const restart = `${this.world.nameOf(node)} restarted only ${span(window.toUs - this.restartedUs.get(node)!)} before this deadline`;
-    return ` ${restart}, which may be too soon for a correct node. If so, use 'after: settle'.`;
+    const bound = `replace this check with '${DETECTION_TIME}: { atMost: ${asDuration(entry.withinUs)} }' in 'expect.metrics'`;
+    // The settle phase restarts the nodes that a detector would have to suspect.
+    const advice = property === strongCompleteness ? bound : "use 'after: settle'";
+    return ` ${restart}, which may be too soon for a correct node. If so, ${advice}.`;
   }
 }

@@ -1,4 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { HeartbeatDetector } from '../../../src/protocols/detection/heartbeat/heartbeat.js';
+import { heartbeat } from '../../../src/protocols/detection/heartbeat/index.js';
+import { defineProtocol } from '../../../src/protocols/kit/define.js';
+import { runSeed } from '../../../src/runner/run.js';
+import { scenarioOf } from '../scenario-of.js';
 import { checked, eventually, faults } from './checked.js';
 
 describe('a rollout', () => {
@@ -27,6 +32,28 @@ describe('a rollout', () => {
       eventually('{ strong-completeness: true, within: 500ms, after: crash }'),
     ]);
     expect(verdict).toBe('pass');
+  });
+
+  class IdleAfterRestart extends HeartbeatDetector {
+    override onStart(): void {
+      if (this.now() < 1_000_000) super.onStart();
+    }
+  }
+
+  it.each([
+    ['pass', HeartbeatDetector],
+    ['fail', IdleAfterRestart],
+  ])('gives an observer the time for its longer timeout, and no more: %s', (verdict, node) => {
+    const lines = [
+      'run: { for: 10s }',
+      faults(
+        '{ at: 1s, deploy: [n1, n2], set: { timeout: 3s }, every: 5s, for: forever }',
+        '{ at: 2s, crash: n1, for: forever }',
+      ),
+      eventually('{ strong-completeness: true, within: 1s, after: crash }'),
+    ];
+    const scenario = scenarioOf(lines.join('\n'), defineProtocol({ ...heartbeat, name: 'own', node }));
+    expect(runSeed(scenario, 1).result.verdict).toBe(verdict);
   });
 });
 
