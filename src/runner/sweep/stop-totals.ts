@@ -16,11 +16,10 @@ export class StopTotals {
   private hasAlwaysRecovered: boolean | null = null;
 
   add({ mayStop, verdict, violations, operations, facts = [] }: RunResult): void {
-    if (
-      verdict !== 'pass' ||
-      violations.length > 0 ||
-      facts.some((fact) => isStop({ ...fact, kind: currentKind(fact.kind) }))
-    )
+    const current = facts.map((fact) => ({ ...fact, kind: currentKind(fact.kind) }));
+    // A deadline that `mayStop` has waived needs it too, although the outage has ended.
+    const isWaived = current.some(({ kind, property }) => kind === 'may-stop' && property === progress.name);
+    if (verdict !== 'pass' || violations.length > 0 || isWaived || current.some(isStop))
       this.hasAlwaysRecovered = false;
     else if (operations.ok > 0) this.hasAlwaysRecovered ??= true;
     if (mayStop === undefined) return;

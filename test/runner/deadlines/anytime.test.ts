@@ -21,6 +21,17 @@ it('a wait that is shorter than a window gets no warning', () => {
   expect(outageOf('400ms')).toMatchObject({ verdict: 'pass', warnings: [] });
 });
 
+it('an abort ends a wait, as it does for the check', () => {
+  const { verdict, warnings, metrics } = checked([
+    'protocol: two-phase-commit',
+    'run: { for: 4s, settle: 1s }',
+    faults('{ at: 1s, crash: participant1, for: 2s }'),
+    eventually('{ progress: true, within: 2s, after: anytime }'),
+  ]);
+  expect(metrics['client-outage']!.max).toBeGreaterThan(2000);
+  expect({ verdict, warnings }).toEqual({ verdict: 'pass', warnings: [] });
+});
+
 it('the report speaks of windows, because it has not checked every instant', () => {
   expect(outageOf('400ms').verbose).toContain('progress in each window of 1 s');
 });

@@ -57,6 +57,12 @@ it.each([
     '{ at: 1s, kill: all, for: 3s }',
     [AFTER_CRASH.replace('crash', 'kill')],
   ],
+  [
+    'the servers are still down at the deadline',
+    'count: 1, rate: 0.5/s, retry: { attempts: 1 }',
+    '{ at: 1s, crash: majority, for: 3900ms }',
+    [AFTER_CRASH.replace('1s', '2500ms')],
+  ],
   ['no correct server could respond', 'until: settle', '{ at: 1s, crash: majority, for: forever }', []],
 ])('a miss does not blame the clients if %s', (_, clients, fault, rest) => {
   const { verdict, ofKind } = raft(clients, fault, 1, ...rest);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checked, faults } from './checked.js';
+import { checked, faults, RAFT } from './checked.js';
 
 function notesOf(outage: string, attempts: number) {
   const { verdict, ofKind } = checked([
@@ -23,6 +23,19 @@ it.each([1, 20])(
     expect(notesOf('10ms', attempts)).toEqual([]);
   },
 );
+
+it.each([
+  ['2s', false],
+  ['10ms', true],
+])('after an outage of %s, the advice to remove mayStop is given: %s', (outage, isGiven) => {
+  const { report } = checked([
+    ...RAFT,
+    'run: { for: 4s }',
+    faults(`{ at: 1s, crash: majority, for: ${outage} }`),
+    'expect: { mayStop: [all], eventually: [{ progress: true, within: 1s, after: crash }] }',
+  ]);
+  expect(report.includes('If nothing is meant to stop, remove it')).toBe(isGiven);
+});
 
 it('a permanent outage keeps its one note', () => {
   expect(notesOf('forever', 20)).toEqual([expect.not.stringContaining('waives the deadline')]);

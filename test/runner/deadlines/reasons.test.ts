@@ -19,6 +19,18 @@ it.each([
     'progress: true, within: 2s, after: settle',
   ],
   ["no 'crash' fault ended", RAFT, LASTING_CRASH, 'progress: true, within: 1s, after: crash.end'],
+  [
+    'no node was down throughout a time window',
+    HEARTBEAT,
+    '{ at: 1s, crash: n1 }, { at: 2s, heal: all }',
+    'strong-completeness: true, within: 1s, after: heal.end',
+  ],
+  [
+    'no node was down throughout a time window',
+    HEARTBEAT,
+    '{ at: 100ms, pause: n1, for: 10ms }, { at: 2s, crash: n1, for: forever }',
+    'strong-completeness: true, within: 1s, after: pause.end',
+  ],
   ["no 'pause' fault fired", HEARTBEAT, LASTING_CRASH, 'strong-completeness: true, within: 1s, after: pause'],
   [
     'no node was down throughout a time window',
