@@ -12,6 +12,7 @@ interface KeyUse {
 
 const OTHER_FORMAT = /\.(hcl|ya?ml|json|cfg|properties)$/i;
 const SCRIPT_NAME = /\.(ba)?sh$/i;
+const SYSTEMD_SECTION = /^\s*\[(Unit|Service)\]\s*$/m;
 const ASSIGNMENT = /(?:^|;)\s*(?:(?:export|readonly|local|declare|typeset)\s+(?:-\w+\s+)*)?([a-z_]\w*)=/i;
 /** An assignment that follows another on the same line, and so seems to be a part of its value. */
 const FURTHER_ASSIGNMENT = /[ \t](\w+)=/g;
@@ -46,7 +47,9 @@ export function checkStartScript(path: string, text: string, use: KeyUse): Start
   if (!isDeclared && flags.length === 0) return null;
   // The message omits the variable's value, which may be a secret.
   const [, variable] = ASSIGNMENT.exec(lines[index]!)!;
-  const message = `${path} looks like a start script: line ${index + 1} sets the shell variable '${variable}', so its settings are ambiguous`;
+  const script = `a start script: line ${index + 1} sets the shell variable '${variable}'`;
+  const kind = !isDeclared && SYSTEMD_SECTION.test(text) ? 'a systemd unit' : script;
+  const message = `${path} looks like ${kind}, so its settings are ambiguous`;
   const suggestion =
     "Name the product's own configuration file, or a file that has only the flags, with their values written out.";
   const values = valuesOf(path, text);

@@ -86,3 +86,14 @@ it.each([
   for (const { facts = [] } of runsOf(`${text}\nfaults: [{ ${fault}, for: 2s }]`, 3))
     expect(facts.some(({ kind }) => kind === 'early-fault')).toBe(isEarly);
 });
+
+it('a view that its primary cannot acknowledge is no start-up', () => {
+  const text = `protocol: primary-backup
+bug: acknowledges-early
+nodes: 3
+network: { latency: 2..15ms, loss: 5% }
+clients: { count: 4 }
+run: { for: 1200ms, settle: 0s }
+faults: [{ at: 1s, crash: primary }]`;
+  for (const { facts = [] } of runsOf(text, 2)) expect(facts.map(({ kind }) => kind)).not.toContain('early-fault');
+});

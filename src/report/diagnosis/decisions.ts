@@ -1,3 +1,5 @@
+import { entryOf } from '../../collections/maps.js';
+import { clientTypeOf } from '../counterexample/message-fields.js';
 import type { FaultyValue } from './faulty-value.js';
 import type { Senders } from './senders.js';
 import type { ServerHistory, Standing, ValueEvent } from './server-history.js';
@@ -13,6 +15,7 @@ export class Decisions {
   private readonly servers: readonly ServerHistory[];
   private readonly value: FaultyValue;
   private readonly senders: Senders;
+  private readonly attempts = new Map<Step, readonly Step[]>();
   /**
    * The kind of copy that counts as having the value. If no server writes the value to disk, receiving it is enough.
    */
@@ -35,12 +38,27 @@ export class Decisions {
     const { acknowledger } = this;
     if (acknowledger === null) return null;
     const { server, step } = acknowledger;
-    // A deposed leader may have stored an earlier attempt of the same request, which nobody acknowledged.
-    const rivals = this.servers.filter((each) => each !== server && standingAfter(each, step)?.isOwnCopy);
+    // A deposed leader and its followers may have stored an earlier attempt of the request, which nobody acknowledged.
+    const acknowledged = this.attemptsAt(server, step);
+    const rivals = this.servers.filter((each) => {
+      const held = this.attemptsAt(each, step);
+      return acknowledged.length > 0 && held.length > 0 && !held.some((attempt) => acknowledged.includes(attempt));
+    });
     const holders = this.holdersAfter(step).filter((name) => !rivals.some((each) => each.name === name));
     if (holders.length === 0 || holders.length === this.servers.length) return null;
     const isComplete = this.servers.every((each) => this.hadIt(each, step) || this.lackedIt(each, step));
     return `${this.copy} by ${isComplete ? '' : 'at least '}${namesInWords(holders)}`;
+  }
+
+  /** Follows a server's copies back to the steps that took them from a client's request, as far as the trace shows. */
+  private attemptsAt(server: ServerHistory, step: Step): readonly Step[] {
+    return (standingAfter(server, step)?.storedIn ?? []).flatMap((stored) => {
+      if (clientTypeOf(triggerOf(stored).message) === 'Request') return [stored];
+      const origin = this.originOf(stored);
+      return origin === null
+        ? []
+        : entryOf(this.attempts, stored, () => [...new Set(this.attemptsAt(origin.server, origin.step))]);
+    });
   }
 
   private get acknowledger(): { readonly server: ServerHistory; readonly step: Step } | null {

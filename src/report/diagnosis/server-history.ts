@@ -1,6 +1,5 @@
 import { instant } from '../../text/quantities.js';
 import { changeOf } from '../counterexample/disk-changes.js';
-import { clientTypeOf } from '../counterexample/message-fields.js';
 import { epochInWords, fateOf, timerInWords, type Words } from '../counterexample/narrate.js';
 import { valueInWords } from '../counterexample/states.js';
 import type { TimelineRow, Tone } from '../counterexample/timeline.js';
@@ -35,8 +34,8 @@ export interface ValueEvent extends TimelineRow {
 export interface Standing {
   readonly role: string | null;
   readonly copy: 'stored' | 'received' | null;
-  /** True if the server took its latest copy from a client's request, and not from a peer. */
-  readonly isOwnCopy: boolean;
+  /** The steps in which the server has stored the value since it last had no copy. */
+  readonly storedIn: readonly Step[];
   /** Whether the server may have a copy that is not visible in its messages and writes. */
   readonly isUncertain: boolean;
 }
@@ -60,7 +59,7 @@ export class ServerHistory {
   private source: unknown = null;
   private earlyResponse: ValueEvent | null = null;
   private hasDrop = false;
-  private hasOwnCopy = false;
+  private storedIn: readonly Step[] = [];
   /** The number of writes to files before the server received the value. */
   private earlierWrites = 0;
   /** Whether the server may have a copy in its memory or on its disk that is not visible. */
@@ -133,7 +132,10 @@ export class ServerHistory {
     this.followEarlyResponse(step);
     const copy = copies.holders.size > 0 || this.files.hasCopy ? 'stored' : this.receipt && 'received';
     const isUncertain = this.hidden.inMemory || this.hidden.onDisk;
-    this.standings.set(step, { role: this.role, copy, isOwnCopy: this.hasOwnCopy, isUncertain });
+    const isRewritten = [...removed].some((variable) => copies.holders.has(variable));
+    if (copy !== 'stored') this.storedIn = [];
+    else if (isRewritten || events.some(({ effect }) => effect === 'stores')) this.storedIn = [...this.storedIn, step];
+    this.standings.set(step, { role: this.role, copy, storedIn: this.storedIn, isUncertain });
   }
 
   /** @param backupUs the time of the backup that replaces the disk, if there is one */
@@ -178,7 +180,6 @@ export class ServerHistory {
     this.receipt = null;
     this.isAware = true;
     this.source = triggerOf(step).from ?? this.source;
-    this.hasOwnCopy = clientTypeOf(triggerOf(step).message) === 'Request';
     this.earlyResponse = null;
     this.rows.push(this.rowOf(step, STORED, 'plain', text, brief));
   }

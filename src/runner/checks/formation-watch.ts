@@ -12,6 +12,7 @@ export class FormationWatch implements Listener, FaultWatcher {
   private readonly world: World;
   private readonly scenario: Scenario;
   private firstLeaderUs: Microseconds | null = null;
+  private latestLeaderUs: Microseconds = 0;
   private early: Episode | null = null;
 
   constructor(world: World, scenario: Scenario) {
@@ -20,7 +21,9 @@ export class FormationWatch implements Listener, FaultWatcher {
   }
 
   onRole(_node: NodeId, { role }: Observations['role']): void {
-    if (role === this.scenario.protocol.leaderRole) this.firstLeaderUs ??= this.world.now();
+    if (role !== this.scenario.protocol.leaderRole) return;
+    this.firstLeaderUs ??= this.world.now();
+    this.latestLeaderUs = this.world.now();
   }
 
   faultStarts(episode: Episode): void {
@@ -30,7 +33,7 @@ export class FormationWatch implements Listener, FaultWatcher {
     const { protocol, options } = this.scenario;
     // A fault that waits for the first leader strikes before any other node has heard of that leader.
     const hasLeader = this.firstLeaderUs !== null && this.firstLeaderUs < this.world.now();
-    if (!hasLeader || protocol.isForming?.(this.world, options)) this.early = episode;
+    if (!hasLeader || protocol.isForming?.(this.world, options, this.latestLeaderUs)) this.early = episode;
   }
 
   get facts(): readonly SeedFact[] {

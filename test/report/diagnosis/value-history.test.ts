@@ -64,6 +64,20 @@ faults: [{ at: 500ms, isolate: follower, for: 1s }]`);
     );
   });
 
+  it('does not count the followers of a deposed leader, which hold an earlier attempt, as holders', () => {
+    const [scenario] = scenariosOf(`scenario: test
+protocol: raft
+bug: local-reads
+clients: { count: 4, ask: any, mix: { read: 3, write: 1 } }
+run: { for: 2500ms, settle: 0s }
+faults: [{ at: 2s, partition: [[leader, follower], [rest]] }]`);
+    const { result, record } = runSeed(scenario!, 1, { record: true });
+    const { rows } = diagnose(record!.trace, result.violations[0]!, [], 'leader').valueHistory!;
+    const texts = rows.map(({ node, text }) => `${node} ${text}`).join('\n');
+    expect(texts).toMatch(/^n1 stores/m);
+    expect(texts).toContain('(stored by n2 n3 n5)');
+  });
+
   it('shows that a stale read came from a deposed leader', () => {
     const { text } = historyOf(`protocol: { use: raft, reads: lease }
 bug: lease-by-role

@@ -100,7 +100,9 @@ export class LeaderReasons {
     if (trigger.timer === 'Quorum') {
       const reached = [...this.members].filter((member) => member === this.name || this.responders.has(member));
       const period = this.context.span(trigger.timeUs - this.checkedUs);
-      return `it was in contact with ${reached.length} of ${this.members.size} servers, including itself, in the last ${period}`;
+      const contact = `it was in contact with ${reached.length} of ${this.members.size} servers`;
+      if (this.members.has(this.name)) return `${contact}, including itself, in the last ${period}`;
+      return `${contact} in the last ${period}, and it is no longer a member itself`;
     }
     const term = (trigger.message as RaftMessage | undefined)?.term ?? 0;
     return term > this.term ? `it led term ${this.term}, and ${trigger.from} is in term ${term}` : undefined;
