@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { LivenessMonitor, Window, WindowOutcome } from '../../../src/checkers/liveness/monitor.js';
 import { raft } from '../../../src/protocols/consensus/raft/index.js';
-import { defineProtocol } from '../../../src/protocols/kit/define.js';
+import type { ProtocolDefinition } from '../../../src/protocols/kit/definition.js';
 import { runSeed } from '../../../src/runner/run.js';
 import { scenarioOf } from '../scenario-of.js';
 import { eventually, faults } from './checked.js';
@@ -11,7 +11,7 @@ const LATE: WindowOutcome = { kind: 'late', nodes: [], message: 'it did not hold
 
 function runWith(create: () => LivenessMonitor, after: string, ...entries: readonly string[]) {
   const mine = { name: 'mine', about: 'A test.', source: 'test', create };
-  const protocol = defineProtocol({ ...raft, name: 'own', monitors: { mine } });
+  const protocol = { ...raft, name: 'own', monitors: { mine } } as ProtocolDefinition;
   const lines = [
     'clients: { count: 1, rate: 5/s }',
     'run: { for: 3s, settle: 1s }',

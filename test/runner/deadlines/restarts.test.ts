@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { HeartbeatDetector } from '../../../src/protocols/detection/heartbeat/heartbeat.js';
 import { heartbeat } from '../../../src/protocols/detection/heartbeat/index.js';
-import { defineProtocol } from '../../../src/protocols/kit/define.js';
+import type { ProtocolDefinition } from '../../../src/protocols/kit/definition.js';
 import { runSeed } from '../../../src/runner/run.js';
 import { scenarioOf } from '../scenario-of.js';
 import { checked, eventually, faults } from './checked.js';
@@ -52,7 +52,7 @@ describe('a rollout', () => {
       ),
       eventually('{ strong-completeness: true, within: 1s, after: crash }'),
     ];
-    const scenario = scenarioOf(lines.join('\n'), defineProtocol({ ...heartbeat, name: 'own', node }));
+    const scenario = scenarioOf(lines.join('\n'), { ...heartbeat, name: 'own', node } as ProtocolDefinition);
     expect(runSeed(scenario, 1).result.verdict).toBe(verdict);
   });
 });
