@@ -5,7 +5,7 @@ import type { Reporter } from '../report/reporters/reporter.js';
 import { version } from '../version.js';
 import { attempt, checkWritable, refuseOverwriting, sinkFor } from './outputs.js';
 import { parseReporters, type ReporterChoice } from './reporters.js';
-import { columnsOf, forPeople } from './terminal.js';
+import { columnsOf, forStream } from './terminal.js';
 
 /**
  * Parses the `--reporter` flags of a command that is not a sweep.
@@ -59,7 +59,7 @@ export async function writeReports(
     const text = format(choice, layout);
     const isWritten = await attempt(async () => {
       const sink = sinkFor(choice);
-      await sink.write(choice.reporter.isForPeople && !isFile ? forPeople(text) : text);
+      await sink.write(isFile ? text : forStream(text, choice.reporter));
       sink.close();
     });
     if (isWritten) onWritten?.(choice);

@@ -1,6 +1,7 @@
 // The public types include the fields that this module adds to them.
 import '../../programs/scenario/support.js';
 
+import { projectCommand, withProgram } from '../../environment/invocation.js';
 import { reloadProtocols, userCode } from '../../environment/load-settings.js';
 import { NothingSelected, UsageError } from '../../options/usage-error.js';
 import { plainPainter } from '../../report/painter.js';
@@ -9,6 +10,7 @@ import { skippedLines } from '../../report/skipped.js';
 import { defaultReport } from '../../report/terminal/default-report.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { MemoryStore } from '../../runner/sweep/sweep.js';
+import { PROGRAM } from '../../text/commands.js';
 import { nearest } from '../../text/nearest.js';
 import { commandVerdict, hasCounterexample } from '../../verdicts/verdicts.js';
 import { version } from '../../version.js';
@@ -69,7 +71,7 @@ export class ScenarioError extends Error {
   readonly exitCode: number | null;
 
   constructor(message: string, exitCode: number | null) {
-    super(message);
+    super(withProgram(message, () => projectCommand() ?? PROGRAM));
     this.name = 'ScenarioError';
     this.exitCode = exitCode;
   }
