@@ -1,7 +1,8 @@
-import { describe, it } from 'vitest';
+import { describe, it, type TestContext } from 'vitest';
 import { NothingSelected, UsageError } from '../../options/usage-error.js';
 import type { SimulationBody, SimulationSetup } from '../../programs/async/guest/modules/testing/api.js';
 import { skipText } from '../../report/skipped.js';
+import type { Diagnostic } from '../../runner/result.js';
 import { parseChanges } from '../load/changes.js';
 import { applyFilter, filterOf } from '../load/filter.js';
 import { pathOrSource, type ScenarioInput, selectScenarios } from '../load/select.js';
@@ -22,13 +23,20 @@ export interface ScenarioOptions extends Omit<CheckOptions, 'signal'> {
   readonly timeout?: number;
 }
 
+/** Returns a signal that stops the workers of a test that has timed out. Vitest has its own from version 3.2. */
+function signalOf(context: TestContext): AbortSignal {
+  const finished = new AbortController();
+  context.onTestFinished(() => finished.abort());
+  return context.signal ?? finished.signal;
+}
+
 /**
  * Defines a test that runs its hosts and its body as simulated nodes, once per seed. Each node evaluates the test file
  * separately, so nodes share no variables.
  */
 export function simulation(name: string, setup: SimulationSetup, _body: SimulationBody): void {
   const file = callerOf(simulation);
-  it(name, ({ signal }) => runSimulation(name, setup, file, signal), setup.timeout ?? TIMEOUT_MS);
+  it(name, (context) => runSimulation(name, setup, file, signalOf(context)), setup.timeout ?? TIMEOUT_MS);
 }
 
 /**
@@ -40,13 +48,14 @@ export function simulation(name: string, setup: SimulationSetup, _body: Simulati
  */
 export function scenario(input: ScenarioInput, { timeout = TIMEOUT_MS, ...options }: ScenarioOptions = {}): void {
   const given = pathOrSource(input);
+  const isUnreported = ({ severity }: Diagnostic) => severity !== 'warning' || options.onWarning === undefined;
   describe(pathOf(input), async () => {
     const test = (name: string, which: ScenarioInput, only: CheckOptions) =>
       it(
         name,
-        async ({ signal }) => {
-          const results = await check(which, { ...options, ...only, signal });
-          for (const result of results) printRemarks(result.name, result.diagnostics);
+        async (context) => {
+          const results = await check(which, { ...options, ...only, signal: signalOf(context) });
+          for (const result of results) printRemarks(result.name, result.diagnostics.filter(isUnreported));
         },
         timeout,
       );
