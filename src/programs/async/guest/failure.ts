@@ -8,6 +8,7 @@ import {
   SHARED_GENERATOR,
 } from '../port.js';
 import { inspect } from './console.js';
+import { gapNamedBy, newerMemberIn } from './gaps.js';
 import { current, UnsupportedError } from './state.js';
 
 const MAX_FRAMES = 10;
@@ -28,10 +29,10 @@ export function formatStack(error: Error, sites: readonly NodeJS.CallSite[]): st
 export function failureOf(error: unknown, program: ProgramInfo, prefix = ''): Failure {
   const frames = framesOf(error, program);
   const used = frames[0] ? ` (used at ${frames[0].place})` : '';
-  const newer = newerMemberIn(error);
+  const newer = newerMemberIn(error, () => program.code.split('\n')[(frames[0]?.bundleLine ?? 0) - 1] ?? '');
   const refusal = (text: string) => refusalOf(text, { module: null, isOfNode: true }, frames, program);
   if (newer !== undefined) return refusal(`${newer} is not simulated, because Node 20 lacks it${used}.`);
-  const gap = current.gaps.get(error as object) ?? current.gaps.get(Object(error).cause);
+  const gap = current.gaps.get(error as object) ?? current.gaps.get(Object(error).cause) ?? gapNamedBy(error);
   if (gap !== undefined) return refusal(`${gap} is not simulated${used}.`);
   if (!(error instanceof UnsupportedError)) {
     const cause = (error as Error | null)?.cause;
@@ -60,13 +61,6 @@ function refusalOf(
   return { kind: 'unsupported', text: sentences.join(' ') };
 }
 
-/** If the error mentions an API member that the program has read but Node 20 lacks, returns that member's full name. */
-function newerMemberIn(error: unknown): string | undefined {
-  if (!(error instanceof TypeError)) return undefined;
-  const words = error.message.split(/\W+/);
-  return [...current.newerMembers].find(([name]) => words.includes(name))?.[1];
-}
-
 /** Describes a main function that can never continue. */
 export function deadlockAt(sites: readonly AwaitSite[], program: ProgramInfo): Failure {
   const head = 'deadlock: the main function awaits a promise, but no timer, socket or handler is left to settle it';
@@ -86,6 +80,7 @@ function describe(error: unknown): string {
 interface Frame {
   /** The file and line, without the column. */
   readonly line: string;
+  readonly bundleLine: number;
   readonly place: string;
   readonly text: string;
 }
@@ -152,5 +147,6 @@ function frameAt([line, column]: AwaitSite, program: ProgramInfo, name: string |
   const found = originalPositionFor(maps.get(program)!, { line: line - start + original, column });
   if (!found.source) return [];
   const place = `${found.source}:${found.line}:${found.column + 1}`;
-  return [{ line: `${found.source}:${found.line}`, place, text: name === undefined ? place : `${name} (${place})` }];
+  const text = name === undefined ? place : `${name} (${place})`;
+  return [{ line: `${found.source}:${found.line}`, bundleLine: line, place, text }];
 }

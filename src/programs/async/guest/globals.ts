@@ -9,6 +9,7 @@ import { console } from './console.js';
 import * as events from './events.js';
 import { Blob } from './http/body.js';
 import { Headers, Request, Response } from './http/messages.js';
+import { fromAsync } from './language.js';
 import { complete, missing } from './missing.js';
 import { VirtualPromise } from './promise.js';
 import { current } from './state.js';
@@ -24,16 +25,17 @@ import { simulateWebAssembly } from './web-assembly.js';
 export const STANDARD = new RegExp(
   `^(${[
     'Object|Function|Array|Number|Boolean|String|Symbol|BigInt|RegExp|JSON|Math|Intl|Reflect|Proxy|Iterator|Atomics',
-    '(Weak)?(Map|Set)|(Aggregate|Eval|Range|Reference|Syntax|Type|URI|Suppressed)?Error|(Async)?DisposableStack',
+    '(Weak)?(Map|Set)|(Aggregate|Eval|Range|Reference|Syntax|Type|URI|Suppressed)?Error|DisposableStack',
     '(Shared)?ArrayBuffer|DataView|(Big)?(Int|Uint|Float)\\d+(Clamped)?Array|WebAssembly',
     'parse(Int|Float)|is(NaN|Finite)|(en|de)codeURI(Component)?|(un)?escape|eval|globalThis|undefined|NaN|Infinity',
   ].join('|')})$`,
 );
 
 /**
- * These globals get no stub, because each process sets them itself or because packages use them to detect a browser.
+ * These globals get no stub, because each process sets them itself, or because packages test for them to detect a
+ * browser or to install a polyfill.
  */
-const NOT_STUBBED = /^(process|fetch|global|navigator|localStorage|sessionStorage)$/;
+const NOT_STUBBED = /^(process|fetch|global|navigator|localStorage|sessionStorage|AsyncDisposableStack)$/;
 
 const below = (bound: number) => Math.floor(current.port.random() * bound);
 
@@ -70,9 +72,7 @@ export function createGlobals(): Readonly<Record<string, unknown>> {
   fixClockAndLocale();
   identifyAsyncFunctions();
   simulateWebAssembly();
-  // Node 20 adds these symbols only to its main realm.
-  for (const name of ['dispose', 'asyncDispose'])
-    if (!(name in Symbol)) Object.defineProperty(Symbol, name, { value: Symbol.for(`nodejs.${name}`) });
+  Object.defineProperty(Array, 'fromAsync', { value: fromAsync, writable: true, configurable: true });
   const { DOMException, Event, CustomEvent, EventTarget, AbortSignal, AbortController } = events;
   const globals = {
     ...webStreams,

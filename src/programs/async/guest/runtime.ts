@@ -14,6 +14,8 @@ export type StartProcess = (port: Port, code: ProgramCode, program: ProgramInfo)
 /** Takes over a new realm, such as a `vm` context. */
 export function inPrivateRealm(): StartProcess {
   Object.assign(realm, createGlobals(), { process: null, fetch: null, global: realm });
+  // The engine's class awaits outside the simulated process.
+  delete realm.AsyncDisposableStack;
   Error.prepareStackTrace = formatStack;
   return (port, code, program) => createProcess(port, code, program, realm);
 }
@@ -23,7 +25,7 @@ export function inPrivateRealm(): StartProcess {
  * each global resolves to that process's own value. Between events, it resolves to the original value. Changes to
  * built-in prototypes affect all processes.
  */
-export function inSharedRealm(programs: Readonly<Record<string, ProgramInfo & { code: ProgramCode }>>): Launch {
+export function inSharedRealm(programs: Readonly<Record<string, ProgramInfo & { run: ProgramCode }>>): Launch {
   const shared: Record<PropertyKey, unknown> = { ...createGlobals() };
   const redirected = new Set<PropertyKey>();
   const redirect = (owner: object, key: PropertyKey) => {
@@ -57,6 +59,6 @@ export function inSharedRealm(programs: Readonly<Record<string, ProgramInfo & { 
       },
     );
     global.globalThis = global;
-    return { ...createProcess(port, programs[file]!.code, programs[file]!, global), stop() {} };
+    return { ...createProcess(port, programs[file]!.run, programs[file]!, global), stop() {} };
   };
 }

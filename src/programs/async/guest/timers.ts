@@ -1,5 +1,6 @@
 import type { TimerName } from '../port.js';
 import { callerOf, inContext } from './context.js';
+import './language.js';
 import { countStep, current, executors } from './state.js';
 
 /**
@@ -80,6 +81,10 @@ class Timeout {
 
   hasRef(): boolean {
     return !current.unreferenced.has(this.#fire);
+  }
+
+  [Symbol.dispose](): void {
+    this.close();
   }
 
   [Symbol.toPrimitive](): number {

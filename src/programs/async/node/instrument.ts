@@ -49,7 +49,8 @@ export function instrument(code: string, sloppy: ReadonlySet<string>): ReturnTyp
   // Read the parameter names from the compiled code, because the compiler may have renamed one.
   const start = programStart(code) + '(function('.length;
   const parameters = code.slice(start, code.indexOf(')', start)).split(', ');
-  return withSloppyModules(code, [...edits, ...finishCleanup(code)], { parameters, statements }, sloppy);
+  edits.push(...finishCleanup(code), ...disposableGenerators(code));
+  return withSloppyModules(code, edits, { parameters, statements }, sloppy);
 }
 
 /**
@@ -61,6 +62,12 @@ function finishCleanup(code: string): readonly Edit[] {
   const condition = 'isAwait ? resume(k === "return"';
   const at = code.lastIndexOf(condition, programStart(code));
   return at < 0 ? [] : [insertion(at + condition.length, ' && v[1]')];
+}
+
+/** The compiler's helper for async generators lacks the method that `await using` calls. */
+function disposableGenerators(code: string): readonly Edit[] {
+  const at = code.lastIndexOf('method("throw"), method("return")', programStart(code));
+  return at < 0 ? [] : [insertion(at, 'it[Symbol.asyncDispose] = () => it.return(), ')];
 }
 
 /** The bundler's helper for a `require` of a partly computed path finds only exact file names. */

@@ -7,6 +7,11 @@ type Action = (...args: unknown[]) => unknown;
 
 class AsyncLocalStorage {
   #isEnabled = false;
+  readonly #defaultValue: unknown;
+
+  constructor({ defaultValue }: { readonly defaultValue?: unknown } = {}) {
+    this.#defaultValue = defaultValue;
+  }
 
   static bind(action: Action): Action {
     return bindContext(action);
@@ -17,7 +22,8 @@ class AsyncLocalStorage {
   }
 
   getStore(): unknown {
-    return this.#isEnabled ? context.get()?.get(this) : undefined;
+    const stores = context.get();
+    return this.#isEnabled && stores?.has(this) ? stores.get(this) : this.#defaultValue;
   }
 
   enterWith(store: unknown): void {

@@ -48,6 +48,10 @@ class Interface extends EventEmitter {
     this.pause().emit('close');
   }
 
+  [Symbol.dispose](): void {
+    this.close();
+  }
+
   [Symbol.asyncIterator](): AsyncIterator<string> {
     const events = on(this, 'line', { close: ['close'] });
     return (async function* () {

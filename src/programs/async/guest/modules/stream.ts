@@ -11,6 +11,8 @@ Object.assign(Readable, {
   toWeb: (source: AsyncIterable<unknown>) =>
     (ReadableStream as unknown as { from(source: unknown): unknown }).from(source),
 });
+// The polyfill can dispose only of readable streams.
+Reflect.set(Writable.prototype, Symbol.asyncDispose, Readable.prototype[Symbol.asyncDispose]);
 for (const [name, owner] of Object.entries({ Writable, Duplex })) {
   for (const method of ['fromWeb', 'toWeb'])
     Object.assign(owner, { [method]: system.missing(`node:stream.${name}.${method}`, 'node:stream') });

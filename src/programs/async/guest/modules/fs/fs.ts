@@ -44,6 +44,10 @@ class FileHandle extends EventEmitter {
     await promised(calls.close)(fd);
   }
 
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
   createReadStream(options?: object): unknown {
     return fs.createReadStream!(undefined, { ...options, fd: this });
   }

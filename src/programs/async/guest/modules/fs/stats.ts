@@ -92,6 +92,8 @@ export class Dir {
     if (done) setImmediate(done);
   }
 
+  [Symbol.dispose](): void {}
+
   async *[Symbol.asyncIterator](): AsyncGenerator<Dirent> {
     yield* this.#entries.splice(0);
   }

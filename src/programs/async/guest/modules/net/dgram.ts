@@ -138,6 +138,10 @@ class Socket extends EventEmitter {
     return this;
   }
 
+  async [Symbol.asyncDispose](): Promise<void> {
+    if (!this.#isClosed) await new Promise((resolve) => this.close(resolve));
+  }
+
   #requireOpen(): void {
     if (this.#isClosed) throw codedError('ERR_SOCKET_DGRAM_NOT_RUNNING', 'Not running');
   }
