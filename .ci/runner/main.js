@@ -84,6 +84,10 @@ async function testPlatforms(installation) {
   if (wants('platforms')) await stages.run('test: platforms', ['.ci/platforms/same-runs']);
 }
 
+async function testNewestTools() {
+  if (wants('newest')) await stages.run('test: newest tools', ['.ci/newest/run']);
+}
+
 for (const note of plan.notes) console.log(note);
 const installation = installOtherPrograms();
 await installAndBuild();
@@ -92,7 +96,7 @@ const journal = new Journal(root, digestOfRun(root, args, process.env));
 const resumedNote = `${journal.resumed.size} of ${plan.files.length} test files were taken from an interrupted run.`;
 if (journal.resumed.size > 0) console.log(resumedNote);
 await Promise.all([testUnits(journal), checkCode()]);
-await Promise.all([testOtherGroups(journal), testPlatforms(installation)]);
+await Promise.all([testOtherGroups(journal), testPlatforms(installation).then(testNewestTools)]);
 
 const results = journal.results();
 journal.remove();

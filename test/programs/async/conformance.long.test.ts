@@ -7,7 +7,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../cli/binary.js';
 import type { TestNode } from './programs/cases.js';
-import { project, scenarioOf, simulate } from './simulate.js';
+import { isSimulatedVersion, project, scenarioOf, simulate } from './simulate.js';
 
 /** Runs a program on real Node. Its `node.http` is a real server on the loopback interface. */
 async function realResults(name: string): Promise<unknown> {
@@ -42,7 +42,7 @@ async function realResults(name: string): Promise<unknown> {
 describe('the same program gives the same results on real Node and in the simulation', () => {
   const unreliable = { latency: '1..30ms', loss: '10%', duplicate: '20%' };
 
-  it.each([
+  it.runIf(isSimulatedVersion).each([
     ['builtins', {}],
     ['dgram', {}],
     ['net', unreliable],

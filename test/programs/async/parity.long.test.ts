@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../cli/binary.js';
-import { scenarioOf, simulate } from './simulate.js';
+import { isSimulatedVersion, scenarioOf, simulate } from './simulate.js';
 
 const directory = join(root, 'test/programs/async/parity');
 const resultsIn = (lines: readonly string[]) => new Map<string, object>(lines.map((line) => JSON.parse(line)));
@@ -22,7 +22,7 @@ describe('Node and the simulator give the same result', () => {
     expect([...expected].filter(([, each]) => 'threw' in each || 'unfinished' in each)).toEqual([]);
   });
 
-  it.each([...expected.keys()])('%s', (name) => {
+  it.runIf(isSimulatedVersion).each([...expected.keys()])('%s', (name) => {
     expect(actual.get(name)).toEqual(expected.get(name));
   });
 });
