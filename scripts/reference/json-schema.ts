@@ -8,6 +8,7 @@ import { ASKED } from '../../src/scenario/sections/clients.js';
 import { MOST } from '../../src/scenario/sections/explore.js';
 import { TAG_PATTERN } from '../../src/scenario/sections/labels.js';
 import { sentence } from '../../src/text/display.js';
+import { orEmpty, withEmptyFields, withoutEmptyFields } from './empty-fields.js';
 import { expectSchemas, knownMetricsSchema, metricDefinitions } from './expect-schema.js';
 import { faultDefinitions, faultSchemas } from './fault-schema.js';
 import { type JsonSchema, quantityDefinitions, spreadSchema } from './leaf-schema.js';
@@ -23,14 +24,20 @@ export function scenarioSchema(registry: Registry): JsonSchema {
     ...faultSchemas(registry),
     ...expectSchemas(registry, null),
   };
+  // A base file needs neither a name nor a protocol.
+  const { required: _, ...fields } = mapSchema(SCENARIO_FIELDS, specials);
   return {
     $schema: 'http://json-schema.org/draft-07/schema#',
     title: 'splitbrain scenario',
     description: 'A scenario defines a protocol, its environment, the faults to inject and the properties to check.',
-    ...mapSchema(SCENARIO_FIELDS, specials),
-    required: ['scenario'],
+    ...withEmptyFields(fields, SCENARIO_FIELDS),
     allOf: [
-      { anyOf: [{ required: ['protocol'], properties: { protocol: NAMED_PROTOCOL } }, having('extends')] },
+      {
+        if: having('scenario'),
+        // biome-ignore lint/suspicious/noThenProperty: a keyword of JSON Schema
+        then: { anyOf: [{ required: ['protocol'], properties: { protocol: NAMED_PROTOCOL } }, having('extends')] },
+      },
+      { if: having('extends'), else: withoutEmptyFields(fields, SCENARIO_FIELDS) },
       ...registry.protocols.map((protocol) => protocolConditions(protocol, registry)),
       {
         if: {
@@ -186,11 +193,15 @@ function using(name: JsonSchema): JsonSchema {
 function protocolConditions(protocol: ProtocolDefinition, registry: Registry): JsonSchema {
   const { roles = {}, bugs, workloads } = protocol;
   const specials = expectSchemas(registry, protocol);
-  const expect = mapSchema(SCENARIO_FIELDS.expect.fields, specials);
+  const { fields } = SCENARIO_FIELDS.expect;
+  const expect = orEmpty(withEmptyFields(mapSchema(fields, specials), fields));
   const names = Object.keys(roles);
   const count = { type: 'integer' };
-  const nodes = names.length === 0 ? count : { anyOf: [count, { type: 'object', propertyNames: oneOf(names) }] };
-  const clients = { properties: { workload: oneOf(workloads) } };
+  const nodes = orEmpty(
+    names.length === 0 ? count : { anyOf: [count, { type: 'object', propertyNames: oneOf(names) }] },
+  );
+  const workload = oneOf(workloads);
+  const clients = { properties: { workload: workload && orEmpty(workload) } };
   return {
     if: { properties: { protocol: using({ const: protocol.name }) }, required: ['protocol'] },
     // biome-ignore lint/suspicious/noThenProperty: a keyword of JSON Schema

@@ -55,6 +55,8 @@ const VALID = [
 const INVALID = [
   'abot: x',
   'nodes: 0',
+  'nodes:',
+  'run: { for: }',
   'network: { latency: 5 }',
   'network: { los: 1% }',
   'network: { latency: { unifrm: [1ms, 2ms] } }',
@@ -129,6 +131,19 @@ describe('the JSON Schema agrees with the validator', () => {
     const expected = 'expect: { always: [mutual-exclusion], metrics: { lock-time.p99: { atMost: 2s } } }';
     expect(accepts(schema, parse(`scenario: a\nprotocol: { use: ./lock.js, lease: 2s }\n${expected}\n`))).toBe(true);
   });
+});
+
+test.each([
+  [true, 'protocol: { use: raft, heartbeat: 40ms }\nnodes: 3'],
+  [true, 'run: { for: 3s }'],
+  [true, 'protocol: { heartbeat: 40ms }'],
+  [true, 'scenario: a\nextends: base.yaml\nprotocol:\nnodes:\nrun:\nfaults:'],
+  [true, 'extends: base.yaml\nprotocol: raft\nnodes:\nrun: { for: }\nclients: { workload: }\nexpect: { always: }'],
+  [false, 'scenario: a\nnodes: 3'],
+  [false, 'nodse: 3'],
+  [false, 'scenario: a\nextends: base.yaml\nfaults: [{ at: , crash: n1 }]'],
+])('the schema answers %s for the base or extending file %j', (isValid, text) => {
+  expect(accepts(schema, parse(text))).toBe(isValid);
 });
 
 test.each([

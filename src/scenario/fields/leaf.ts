@@ -2,7 +2,7 @@ import type { Field } from '../../options/fields.js';
 import { constant } from '../../sim/random/distributions.js';
 import { renames } from '../fixes/fix.js';
 import type { Problems } from '../text/problem.js';
-import { described, type Span, type Tree } from '../text/tree.js';
+import { described, type ScalarTree, type Span, shortened, type Tree } from '../text/tree.js';
 import { readDistribution } from './distribution-map.js';
 import {
   advised,
@@ -151,12 +151,23 @@ function parseShare(text: string): Parsed<number> {
 
 function parseCount(tree: Tree & { kind: 'scalar' }, atLeast: number, atMost: number): Parsed<number> {
   const expected = `a whole number ${fromTo(atLeast, atMost)}`;
-  const quoted = typeof tree.value === 'string' && /^\d+$/.test(tree.text);
-  if (quoted) return { ok: false, message: `'${tree.text}' is quoted`, expected, meant: [tree.text] };
-  const count = /^\d{1,16}$/.test(tree.text) ? Number(tree.text) : Number.NaN;
-  if (!Number.isSafeInteger(count)) return { ok: false, message: `${described(tree)} is not a count`, expected };
+  if (!/^\d+$/.test(tree.text)) return { ok: false, message: `${described(tree)} is not a count`, expected };
+  if (isBeyondPrecision(tree)) return tooLarge(tree, 'a whole number', atLeast, atMost);
+  if (typeof tree.value === 'string')
+    return { ok: false, message: `'${tree.text}' is quoted`, expected, meant: [tree.text] };
+  const count = Number(tree.text);
   if (count > atMost) return { ok: false, message: `${count} is too large`, expected };
   return count < atLeast ? { ok: false, message: `${count} is too small`, expected } : { ok: true, value: count };
+}
+
+/** The parser keeps such an integer as a string, although it is not quoted. */
+function isBeyondPrecision({ text }: ScalarTree): boolean {
+  return /^\d+$/.test(text) && !Number.isSafeInteger(Number(text));
+}
+
+function tooLarge({ text }: ScalarTree, noun: string, atLeast: number, atMost: number): Parsed<number> {
+  const expected = `${noun} ${fromTo(atLeast, Math.min(atMost, Number.MAX_SAFE_INTEGER))}`;
+  return { ok: false, message: `${shortened(text)} is too large`, expected };
 }
 
 function fromTo(atLeast: number, atMost: number): string {
@@ -165,6 +176,7 @@ function fromTo(atLeast: number, atMost: number): string {
 
 function parseNumber(tree: Tree & { kind: 'scalar' }, atLeast: number, atMost: number): Parsed<number> {
   const expected = `a number ${fromTo(atLeast, atMost)}`;
+  if (isBeyondPrecision(tree)) return tooLarge(tree, 'a number', atLeast, atMost);
   if (typeof tree.value !== 'number' || !Number.isFinite(tree.value)) {
     return { ok: false, message: `${described(tree)} is not a number`, expected };
   }

@@ -1,7 +1,7 @@
 import { pathInFull } from '../text/normalise.js';
 import { Problems } from '../text/problem.js';
 import { entryOf, isNothing, type ListTree, type MapTree, sourceOf, type Tree } from '../text/tree.js';
-import { parseYaml } from '../text/yaml.js';
+import { MERGE_KEY, parseYaml } from '../text/yaml.js';
 import { type Edit, textAt } from './fix.js';
 
 // Edits change only the characters that they must, so the comments and the layout of the file are kept.
@@ -62,7 +62,7 @@ function applied(text: string, edit: Edit): string | null {
 }
 
 function rootOf(text: string): MapTree | null {
-  const tree = parseYaml(sourceOf('', text, null), new Problems());
+  const tree = parseYaml(sourceOf('', text, null), new Problems(), true);
   return tree?.kind === 'map' ? tree : null;
 }
 
@@ -167,6 +167,8 @@ function set(text: string, tree: Tree, path: readonly string[], value: string, m
   if (step === '-') return tree.kind === 'list' ? appended(text, tree, value) : null;
   if (tree.kind !== 'map') return null;
   const entry = entryOf(tree, step);
+  // A new entry would replace a merged one as a whole.
+  if (entry === null && entryOf(tree, MERGE_KEY) !== null && (rest.length > 0 || !mayReplace)) return null;
   if (entry === null) return appended(text, tree, `${step}: ${nested(rest, value)}`);
   const shorthand = pathInFull(step).split('.')[1];
   if (entry.value.kind !== 'scalar' || isNothing(entry.value) || rest.length === 0 || shorthand === undefined)

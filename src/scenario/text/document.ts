@@ -1,6 +1,7 @@
-import { isMap, isSeq, Document as YamlDocument } from 'yaml';
+import { isMap, isSeq, visit, Document as YamlDocument } from 'yaml';
 import { type LoadInput, settledTree } from '../load.js';
 import { dataOf } from './tree.js';
+import { MERGE_KEY } from './yaml.js';
 
 /** A scenario file as plain data. Its JSON encoding is also a valid scenario file. */
 export type Document = Readonly<Record<string, unknown>>;
@@ -20,6 +21,11 @@ const ONE_LINE: ReadonlySet<string> = new Set(['protocol', 'clients', 'network',
 export function writeDocument(document: Document, comment: readonly string[]): string {
   const yaml = new YamlDocument(document);
   yaml.commentBefore = comment.map((line) => ` ${line}`.trimEnd()).join('\n');
+  visit(yaml, {
+    Scalar(_, scalar) {
+      if (scalar.value === MERGE_KEY) scalar.type = 'QUOTE_DOUBLE';
+    },
+  });
   const root = yaml.contents;
   if (isMap(root)) {
     for (const { key, value } of root.items) {
