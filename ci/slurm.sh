@@ -26,7 +26,7 @@ submit() {
 }
 
 array=$(submit --job-name splitbrain --array "1-$shards" --output "$out/shard-%a.log" -- \
-  "$@" "${common[@]}" --shard "auto/$shards" --defer-verdict --reporter "json=$out/shard-{shard}.json")
+  "$@" "${common[@]}" --shard "auto/$shards" --defer-verdict --reporter "json=$out/shard-{shard}.json") || exit 70
 array=${array%%;*}
 echo "Job array $array writes to $out" >&2
 
@@ -37,6 +37,6 @@ submit --job-name splitbrain-merge --dependency "afterany:$array" --wait --outpu
   merge "$out/shard-*.json" "${common[@]}" --reporter "json=$out/report.json" --reporter "junit=$out/junit.xml" \
   ${MERGE_OPTIONS:-} > /dev/null || code=$?
 cat "$out/merge.log" || true
-# A merge job that was cancelled before it started has no exit code of its own.
-[ "$code" != 0 ] || [ -f "$out/report.json" ] || code=70
+# Without a report there is no verdict: sbatch gives 0 for a job that was cancelled before it started, and 1 after a signal.
+[ "$code" -gt 1 ] || [ -f "$out/report.json" ] || code=70
 exit "$code"
