@@ -1,5 +1,8 @@
-/** Matches the stack frames of the run's caller, which differ between a worker and the main thread. */
-const CALLER = /\n\s+at (async )?(new )?(LiveRun|SteppedRun|runAfterEnd|resultOfRun)[. (][\s\S]*$/;
+/**
+ * Matches the stack frames of the run's caller, which differ between a worker and the main thread. The lookbehind keeps
+ * the search from starting again at each of many blank lines.
+ */
+const CALLER = /\n(?<!\n[^\S\n]*\n)\s+at (async )?(new )?(LiveRun|SteppedRun|runAfterEnd|resultOfRun)[. (][\s\S]*$/;
 
 /** Matches the errors of JavaScript engines for an object that lacks a private field or method of its class. */
 const PRIVATE_ACCESS = /private (member|field|method)|^Receiver must be an instance of class/;

@@ -120,7 +120,7 @@ export class Instance {
 
 /** Names the innermost Go functions on the stack, other than those of the runtime. */
 function placeOf({ stack = '' }: Error): string {
-  const names = [...stack.matchAll(/^\s*at (\S+) \(wasm:/gm)].map(([, name]) => name!);
+  const names = [...stack.matchAll(/^ *at (\S+) \(wasm:/gm)].map(([, name]) => name!);
   const shown = [...new Set(names)].filter((name) => name.includes('.') && !/^(runtime|internal_)/.test(name));
   return shown.length === 0 ? '' : ` in ${shown.slice(0, FUNCTIONS_SHOWN).join(', called from ')}`;
 }

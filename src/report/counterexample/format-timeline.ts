@@ -1,4 +1,5 @@
 import type { RunViolation, TraceRow } from '../../runner/result.js';
+import { shortenedMessage } from '../../text/shorten.js';
 import { transactionName } from '../../text/transaction-name.js';
 import type { ShownPeriod } from '../measured-periods.js';
 import type { Painter } from '../painter.js';
@@ -91,7 +92,7 @@ function says({ node, text, note, row }: DescribedRow, wanted: string): boolean 
 }
 
 function violationRow({ atUs, property, message }: RunViolation): TimelineRow {
-  const text = printable(`${property}: ${message}`);
+  const text = printable(`${property}: ${shortenedMessage(message)}`);
   return { timeUs: atUs, node: null, glyph: '✖', tone: 'bad', text, note: null };
 }
 

@@ -55,7 +55,9 @@ export interface ReportLines {
   scenario(result: ScenarioResult): string;
 }
 
-export interface CheckContext extends Pick<ReportContext, 'painter' | 'columns'> {
+export interface CheckContext
+  extends Pick<ReportContext, 'painter' | 'columns'>,
+    Partial<Pick<ReportContext, 'pathOf'>> {
   /** The HTML template of the player, or an empty string if the reporter does not need it. */
   readonly page: string;
 }

@@ -52,12 +52,15 @@ export function cutAtWord(text: string, width: number): string {
 export function flow(pieces: readonly string[], separator: string, width: number): readonly string[] {
   const lines: string[] = [];
   let line: string | null = null;
+  let used = 0;
   for (const piece of pieces) {
-    if (line !== null && widthOf(line) + widthOf(separator) + widthOf(piece) <= width) {
+    used += widthOf(separator) + widthOf(piece);
+    if (line !== null && used <= width) {
       line += separator + piece;
     } else {
       if (line !== null) lines.push(line);
       line = piece;
+      used = widthOf(piece);
     }
   }
   return line === null ? lines : [...lines, line];
@@ -83,8 +86,10 @@ export function paragraph(text: string, columns: number, indent: number): string
 function broken(word: string, width: number): readonly string[] {
   const pieces: string[] = [];
   let piece = '';
+  let previous = '';
   for (const character of word) {
-    const mayBreak = isWide(character) || isWide([...piece].at(-1) ?? '');
+    const mayBreak = isWide(character) || isWide(previous);
+    previous = character;
     if (mayBreak && widthOf(piece + character) > width) {
       pieces.push(piece);
       piece = '';
