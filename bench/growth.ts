@@ -1,12 +1,13 @@
 /**
  * Measures how throughput scales with the number of nodes, pending events, clients and keys, and with loss. Each point
- * is the median of five rounds.
+ * is the median of five rounds. It then measures the CPU time of whole commands at two sizes.
  *
  *     npm run bench -- growth
  */
 import { floor } from './lib/floor.js';
 import { compare, type Work } from './lib/measure.js';
 import { printPlot } from './lib/table.js';
+import { printTenfold } from './lib/tenfold.js';
 import { gossip, ping, scenarioOf, seedsOf } from './lib/workloads.js';
 
 function curve<T extends number | string>(title: string, values: readonly T[], work: (value: T) => Work): void {
@@ -33,3 +34,4 @@ curve('raft 5 by keys', [1, 4, 16, 64, 256], (keys) =>
   seedsOf(scenarioOf({ ...crashless, clients: `{ count: 3, rate: 40/s, keys: ${keys} }` })),
 );
 curve('raft 5 by loss', ['0%', '1%', '5%', '10%', '20%'], (loss) => seedsOf(scenarioOf({ ...crashless, loss })));
+await printTenfold();

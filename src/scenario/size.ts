@@ -1,16 +1,19 @@
-import { millions } from '../text/quantities.js';
+import { millions, withCommas } from '../text/quantities.js';
 import { answerOf } from './answers.js';
 import { offering } from './fixes/fix.js';
-import type { Scenario } from './scenario.js';
+import type { NemesisEntry, Scenario } from './scenario.js';
 import type { Reading } from './sections/cast.js';
 import { atStart } from './sections/protocol.js';
-import { type MapTree, type Span, valueAt } from './text/tree.js';
+import { entryOf, type MapTree, type Span, valueAt } from './text/tree.js';
 
 /**
  * The maximum total number of messages, timeouts, syncs and faults in one run. A run takes about an hour to reach this
  * limit.
  */
 export const MOST_EVENTS = 500_000_000;
+
+/** All faults of a nemesis are scheduled at the start, and the runaway guard stops a run with more pending events. */
+const MOST_RANDOM_FAULTS = 1_000_000;
 
 /** A lower bound on the size of a run, estimated before it starts. */
 export interface Size {
@@ -57,6 +60,25 @@ export function checkSize(root: MapTree, scenario: Omit<Scenario, 'expect'>, { p
     fixes: fits > 0 ? [offering(words, { kind: 'set', path: ['run', 'for'], text: `${fits}s` })] : [],
     suggestion: 'Shorten the run, use fewer nodes or clients, or lower the message rate.',
   });
+}
+
+/** Rejects a nemesis that draws more faults than a run can hold. */
+export function checkNemesisSize(root: MapTree, { nemesis }: Pick<Scenario, 'nemesis'>, { problems }: Reading): void {
+  const faults = Math.round(nemesis?.entries.reduce((sum, entry) => sum + meanFaultsOf(entry), 0) ?? 0);
+  if (faults <= MOST_RANDOM_FAULTS) return;
+  const span = entryOf(root, 'nemesis')?.keySpan ?? atStart(root);
+  problems.error(span, `this nemesis would draw about ${withCommas(faults)} faults in each run`, {
+    expected: `at most ${withCommas(MOST_RANDOM_FAULTS)}`,
+    suggestion: "Lower 'times', raise 'every' or 'gap', or shorten 'run.for'.",
+  });
+}
+
+function meanFaultsOf({ often, between, lasts }: NemesisEntry): number {
+  const spanUs = between.lastUs - between.firstUs;
+  if (often.kind === 'times') return often.count;
+  if (often.kind === 'every') return spanUs / often.meanUs;
+  if (often.kind === 'when' || lasts === null || lasts === 'forever') return 0;
+  return spanUs / Math.max(1, lasts.mean + often.gap.mean);
 }
 
 /** Returns the source position for the error, which is `run.for` if that field is set, and `nodes` otherwise. */

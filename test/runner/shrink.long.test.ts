@@ -247,3 +247,37 @@ expect: { always: [], eventually: [{ progress: true, within: 1s, after: settle }
   search.run();
   expect(search.found!.after.document).toMatchObject({ nodes: 2, faults: [{ crash: ['n1', 'n2'] }] });
 });
+
+it('accepts no candidate that runs away after its violation', () => {
+  type Token = { readonly type: 'Token'; readonly round: number };
+  // A ring of one node sends to itself without delay.
+  class Ring extends Node<Token, never> {
+    override onStart(): void {
+      if (this.id === 0) this.onToken(this.id, { type: 'Token', round: 0 });
+    }
+
+    onToken(_from: NodeId, { round }: Token): void {
+      if (round === 30) this.mark('last-round');
+      this.send(this.nodes[(this.id + 1) % this.nodes.length]!, { type: 'Token', round: round + 1 });
+    }
+  }
+  const marks = { 'last-round': 'the token was passed thirty times' };
+  const ring = defineProtocol<Token, never>({
+    name: 'ring',
+    about: 'A ring.',
+    nodes: 3,
+    node: Ring,
+    receives: { Token: true },
+    timers: {},
+    marks,
+  });
+  const source = {
+    file: 'ring.yaml',
+    text: 'scenario: ring\nprotocol: ring\nrun: { for: 1s, settle: 0s, seeds: 1 }\nexpect: { never: [last-round] }\n',
+    registry: registryWith([ring]),
+  };
+  const scenario = loadScenarios(source).scenarios[0]!;
+  const search = new ShrinkSearch({ ...source, document: documentOf(source)!, scenario, seed: 1, strict: false });
+  search.run();
+  expect(search.found!.after.document.nodes).toBe(2);
+});

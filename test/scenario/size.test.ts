@@ -45,3 +45,22 @@ describe('the size of a run', () => {
     expect(sizeOf(slow.scenarios[0]!).operations).toBe(10);
   });
 });
+
+describe('the size of a nemesis', () => {
+  const problemsOf = (...entries: readonly string[]) =>
+    load(`protocol: raft\nnemesis: [${entries.map((entry) => `{ pause: any, ${entry} }`)}]\nrun: { for: 2000s }`)
+      .problems;
+
+  it.each([
+    [['times: 1000001'], ['times: 1000000']],
+    [['every: 1ms'], ['every: 1ms, between: [0s, 1000s]']],
+    [['gap: 500us, for: 500us'], ['gap: 1ms, for: 1ms']],
+    [
+      ['times: 600000', 'every: 4ms'],
+      ['times: 500000', 'every: 4ms'],
+    ],
+  ])('is too large for %j, but not for %j', (tooLarge, largest) => {
+    expect(problemsOf(...tooLarge)).toMatchObject([{ line: 3, expected: 'at most 1,000,000' }]);
+    expect(problemsOf(...largest)).toEqual([]);
+  });
+});

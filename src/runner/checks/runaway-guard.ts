@@ -14,6 +14,9 @@ const ROUNDS_AT_ONCE = 4;
 /** The number of events between checks of the queue length. */
 const CHECK_INTERVAL = 1024;
 
+/** The exception with which the guard ends a run. Reports show it as a plain `Error`. */
+export class RunawayError extends Error {}
+
 /**
  * Stops runs that would never finish. The guard counts events instead of measuring real time, so a run stops at the
  * same event on every machine.
@@ -46,7 +49,7 @@ export class RunawayGuard {
 
   private enforceLimits(time: Microseconds, simulation: { readonly pending: number }): void {
     if (this.atThisInstant > this.mostAtOnce) {
-      throw new Error(
+      throw new RunawayError(
         `virtual time stopped advancing at ${instant(time)}: ${this.mostAtOnce} events occurred at one instant. ` +
           'Check for an endless loop of timers with a delay of 0, or of messages on links without latency.',
       );
@@ -54,12 +57,12 @@ export class RunawayGuard {
     if (this.sinceCheck === CHECK_INTERVAL) {
       this.sinceCheck = 0;
       if (simulation.pending > this.mostPending)
-        throw new Error(
+        throw new RunawayError(
           `${this.mostPending} events are pending at ${instant(time)}. Check for a flood of messages or timers.`,
         );
     }
     if (this.inAll > MOST_EVENTS) {
-      throw new Error(
+      throw new RunawayError(
         `the run reached its limit of ${MOST_EVENTS} events at ${instant(time)}. ` +
           "Check for a flood of messages or timers, or use a shorter 'run.for' or fewer nodes.",
       );

@@ -9,7 +9,8 @@ import type { PrimaryBackupOptions } from './options.js';
 interface Incoming {
   readonly from: NodeId;
   readonly view: number;
-  readonly entries: readonly Entry[];
+  /** Grows in place, because a copy for each chunk would take quadratic time. */
+  readonly entries: Entry[];
   readonly installed: boolean;
 }
 
@@ -136,11 +137,11 @@ export abstract class Backup extends Node<PrimaryBackupMessage | Reply, PrimaryB
     if (!this.accepts(from, message)) return;
     const { view, previous, entries, total, exchange } = message;
     const same = this.incoming?.from === from && this.incoming.view === view ? this.incoming : null;
-    const before = this.before(previous, same?.entries ?? []);
+    const known = this.before(previous, same?.entries ?? []);
     // A primary's log only grows within a view. A stale or out-of-order chunk is ignored, and the reply indicates where
     // to resume.
-    const adds = previous.length <= before.length && previous.length + entries.length > before.length;
-    const known = adds ? [...before.slice(0, previous.length), ...entries] : before;
+    const adds = previous.length <= known.length && previous.length + entries.length > known.length;
+    if (adds) for (const [offset, entry] of entries.entries()) known[previous.length + offset] = entry;
     const isWhole = known.length >= total;
     const isNew = adds || same === null || !same.installed;
     this.incoming = { from, view, entries: known, installed: isWhole };
@@ -149,8 +150,8 @@ export abstract class Backup extends Node<PrimaryBackupMessage | Reply, PrimaryB
   }
 
   /** Returns the entries received so far, or the local log prefix if it is longer and matches the primary's. */
-  private before({ length, view }: Position, received: readonly Entry[]): readonly Entry[] {
-    return received.length < length && this.holds(length, view) ? this.log.slice(1, length) : received;
+  private before({ length, view }: Position, received: Entry[]): Entry[] {
+    return received.length < length && this.holds(length, view) ? [...this.log.slice(1, length)] : received;
   }
 
   /**

@@ -1,0 +1,134 @@
+// Measures commands whose cost can easily grow faster than their input. Each runs once at each size.
+
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { costOf } from './command.js';
+import { printTable, type Row } from './table.js';
+
+const SPLITBRAIN = resolve('bin/splitbrain.js');
+const MOST_GROWTH = 15;
+/** A smaller difference from the start-up is noise, and would make the ratio meaningless. */
+const LEAST_MS = 100;
+
+interface Job {
+  readonly args: readonly string[];
+  readonly files: Readonly<Record<string, string>>;
+}
+
+interface Case {
+  readonly name: string;
+  readonly size: number;
+  readonly exitCode: number;
+  readonly job: (size: number) => Job;
+}
+
+function run(fields: string, files: Job['files'] = {}): Job {
+  return { args: ['run', 's.yaml', '--jobs', '1'], files: { 's.yaml': `scenario: s\n${fields}`, ...files } };
+}
+
+function throwing(message: string): Job {
+  const program = `throw new Error(${JSON.stringify(message)});`;
+  return run('protocol: { main: ./main.js }\nnodes: 1\nrun: { for: 1s, seeds: 1 }', { 'main.js': program });
+}
+
+function history(operations: number): Job {
+  const events = Array.from({ length: operations }, (_, value) =>
+    ['invoke', 'ok'].map((type) => `${JSON.stringify({ process: value % 5, type, f: 'write', value })}\n`),
+  );
+  return { args: ['check', 'h.ndjson', '--witness'], files: { 'h.ndjson': events.flat().join('') } };
+}
+
+/** A single node of this ring sends to itself without delay, so that candidate of `shrink` runs away. */
+function ring(failingRound: number): Job {
+  const protocol = `import { defineProtocol, Node } from 'splitbrain';
+    class Ring extends Node {
+      onStart() { if (this.id === 0) this.onToken(0, { round: 0 }); }
+      onToken(_from, { round }) {
+        this.observe({ kind: 'ring:passed', round });
+        this.send(this.nodes[(this.id + 1) % this.nodes.length], { type: 'Token', round: round + 1 });
+      }
+    }
+    const create = ({ violate }) => ({
+      onRingPassed(node, { round }) { if (round === ${failingRound}) violate([node], 'The last round.'); },
+    });
+    export default defineProtocol({
+      name: 'ring', about: 'A ring.', nodes: 3, node: Ring, receives: { Token: true }, timers: {},
+      properties: [{ name: 'early', about: 'Fails in one round.', source: 'ring.mjs', create }],
+    });`;
+  const fields = `protocol: ./ring.mjs\nrun: { for: ${failingRound * 20}ms, settle: 0s, seeds: 1 }`;
+  return { ...run(fields, { 'ring.mjs': protocol }), args: ['shrink', 's.yaml'] };
+}
+
+const LINK_FAULTS = 'nemesis: [{ every: 1s, link: { from: all, to: all }, delay: 100us }]';
+
+const CASES: readonly Case[] = [
+  {
+    name: 'seconds of overlapping link faults',
+    size: 100,
+    exitCode: 0,
+    job: (size) =>
+      run(`protocol: raft\nnodes: 3\nclients: { rate: 2/s }\n${LINK_FAULTS}\nrun: { for: ${size}s, seeds: 1 }`),
+  },
+  {
+    name: 'seconds of primary-backup with state transfers',
+    size: 250,
+    exitCode: 0,
+    job: (size) =>
+      run(
+        `protocol: primary-backup\nnodes: 3\nclients: { rate: 10/s }\nnemesis: default\nrun: { for: ${size}s, settle: 1s, seeds: 1 }`,
+      ),
+  },
+  { name: 'operations in a witness', size: 2000, exitCode: 0, job: history },
+  { name: 'rounds before a violation, shrunk', size: 30, exitCode: 0, job: ring },
+  {
+    name: 'characters of a word in an exception',
+    size: 47_000,
+    exitCode: 1,
+    job: (size) => throwing('x'.repeat(size)),
+  },
+  { name: 'blank lines in an exception', size: 4000, exitCode: 1, job: (size) => throwing(`a${'\n'.repeat(size)}b`) },
+  {
+    name: 'characters of a word in `about`',
+    size: 2400,
+    exitCode: 0,
+    job: (size) => run(`about: ${'x'.repeat(size)}\nprotocol: raft\nrun: { for: 1s, seeds: 1 }`),
+  },
+  {
+    name: 'faults of a nemesis that is refused',
+    size: 100_000_000,
+    exitCode: 2,
+    job: (size) => run(`protocol: raft\nnemesis: [{ times: ${2_000_000 + size}, pause: any, for: 1ms }]`),
+  },
+];
+
+async function cpuMsOf({ name, job, exitCode }: Case, size: number): Promise<number> {
+  const { args, files } = job(size);
+  const directory = mkdtempSync(join(tmpdir(), 'splitbrain-growth-'));
+  try {
+    for (const [file, text] of Object.entries(files)) writeFileSync(join(directory, file), text);
+    const cost = await costOf([SPLITBRAIN, ...args], directory);
+    if (cost.exitCode !== exitCode) throw new Error(`${size} ${name}: exit code ${cost.exitCode}, not ${exitCode}`);
+    return cost.ms;
+  } finally {
+    rmSync(directory, { recursive: true });
+  }
+}
+
+/** Prints how much more CPU time each command takes for ten times the input, without the time for a tiny input. */
+export async function printTenfold(): Promise<void> {
+  const rows: Row[] = [];
+  for (const each of CASES) {
+    const startUp = await cpuMsOf(each, 2);
+    const small = await cpuMsOf(each, each.size);
+    const large = await cpuMsOf(each, 10 * each.size);
+    rows.push({
+      name: `${each.size} ${each.name}`,
+      value: Math.max(LEAST_MS, large - startUp) / Math.max(LEAST_MS, small - startUp),
+      ofReference: null,
+      target: `at most ${MOST_GROWTH}`,
+      note: `${[startUp, small, large].map(Math.round).join(', ')} ms`,
+    });
+  }
+  printTable('ten times the input', 'times the CPU', rows);
+}
