@@ -76,3 +76,15 @@ it("explains how to select several nodes if a fault has a 'count'", () => {
     'crash: { any: 2, of: follower }',
   );
 });
+
+it.each([
+  ['two-phase-commit', 'always: [agreement]', true],
+  ['two-phase-commit', 'always: [linearizability]', false],
+  ['two-phase-commit', 'linearizable: true', false],
+  ['raft', 'always: [linearizability]', true],
+  ['raft', 'linearizable: true', true],
+])('a fix for %s with { %s } is written only if the property can be checked', (protocol, fields, isWritten) => {
+  const text = `scenario: a\nprotocol: ${protocol}\nclients: { count: 1 }\nexpect: { ${fields} }\n`;
+  const [problem] = loadScenarios({ file: 'a.yaml', text, registry }).problems;
+  expect(problem!.edits !== undefined).toBe(isWritten);
+});

@@ -1,3 +1,4 @@
+import { displayName } from '../../text/names.js';
 import { ownText } from '../text/extends.js';
 import type { Problem, Reported } from '../text/problem.js';
 import { sourceOf } from '../text/tree.js';
@@ -7,6 +8,8 @@ import { type Fix, suggestionOf } from './fix.js';
 /** The number of further fixes that may be needed to complete one fix. */
 const DEEPEST = 2;
 const LONGEST_SHOWN = 110;
+
+type Findings = Readonly<Record<'problems' | 'warnings', readonly Reported[]>>;
 
 /** A fix that works, and the text that results from it. */
 interface Tried {
@@ -22,12 +25,12 @@ interface Tried {
 
 /** Applies the candidate fixes of each error to the scenario's text, and suggests only those that remove the error. */
 export class FixChecker {
-  private readonly errorsOf: (text: string) => readonly Reported[];
+  private readonly read: (text: string) => Findings;
   private trials: number;
 
   /** @param trials how many edited texts may be validated */
-  constructor(errorsOf: (text: string) => readonly Reported[], trials: number) {
-    this.errorsOf = errorsOf;
+  constructor(read: (text: string) => Findings, trials: number) {
+    this.read = read;
     this.trials = trials;
   }
 
@@ -41,9 +44,15 @@ export class FixChecker {
       const [first] = working;
       if (first === undefined) return { ...problem, ...remedy.otherwise };
       const suggestion = suggestionOf(working.map(wordsOf)) + (working.length === 1 ? furtherSteps(first) : '');
-      const isCertain = isUnambiguous(working) && error.base === undefined;
+      const isCertain = isUnambiguous(working) && error.base === undefined && !this.addsUncheckable(first);
       return { ...problem, expected: remedy.expected, suggestion, ...(isCertain && { edits: first.fix.edits }) };
     });
+  }
+
+  /** Whether a fix writes the name of a property that the scenario cannot check. */
+  private addsUncheckable({ fix, text }: Tried): boolean {
+    const written = fix.edits.flatMap((edit) => ('text' in edit ? edit.text : []));
+    return this.read(text).warnings.some(({ check }) => check !== undefined && written.includes(displayName(check)));
   }
 
   /** Returns the best fixes that work: those of the lowest rank that leave the fewest errors. */
@@ -61,7 +70,7 @@ export class FixChecker {
   private tried(before: string, errors: readonly Reported[], error: Reported, fix: Fix, depth: number): Tried | null {
     let text = editedAt(before, error, fix);
     if (text === null || this.trials-- <= 0) return null;
-    let after = this.errorsOf(text);
+    let after = this.read(text).problems;
     if (countOf(after, error) >= countOf(errors, error)) return null;
     if (after.some((each) => isSyntax(each) && !isSyntax(error))) return null;
     const oldLines = new Set(before.split('\n'));
@@ -89,7 +98,7 @@ export class FixChecker {
       }
       further.push(next.fix, ...next.further);
       text = next.text;
-      after = this.errorsOf(text);
+      after = this.read(text).problems;
     }
   }
 }
