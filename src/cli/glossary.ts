@@ -32,7 +32,7 @@ export const glossary: Readonly<Record<string, string>> = {
   answer: 'A response in which an operation succeeds, or the data model refuses it, as with an overdraft.',
   outage: 'A period, longer than the outage threshold, in which more clients wait for an answer than get one.',
   'outage threshold':
-    'The longest wait that still counts as service, 1 s by default. The field `expect.deadline` sets it.',
+    'The longest wait that still counts as service, 1 s by default. The field `expect.outageThreshold` sets it.',
   'start-up': 'The period from the start of a run until the first answer.',
 
   // Replication and agreement
@@ -77,8 +77,7 @@ export const glossary: Readonly<Record<string, string>> = {
     'A remark in a report about missing evidence or a probable mistake. `splitbrain explain` looks it up by its words.',
   warning: 'A remark about something that may be wrong. It fails a run only with `--deny-warnings`.',
   note: 'A remark that qualifies a result, and never changes the verdict.',
-  deadline:
-    'The time `within` which a liveness property must hold. The field `expect.deadline` is something else: the outage threshold.',
+  deadline: 'The time `within` which a liveness property must hold.',
   interrupted:
     'A deadline that counts from a fault is interrupted if another fault starts before it. A miss is then waived: the report names it, but the seed does not fail.',
   'extra time':

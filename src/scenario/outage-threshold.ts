@@ -2,6 +2,8 @@
 
 import type { Microseconds } from '../sim/message.js';
 import type { Scenario } from './scenario.js';
+import type { Problems } from './text/problem.js';
+import { entryOf, type Tree, textOf } from './text/tree.js';
 
 interface Threshold {
   readonly outageThresholdUs: Microseconds;
@@ -21,4 +23,13 @@ export function withReconciledThreshold(scenario: Scenario): Scenario {
   if (outageThresholdUs === deadlineUs) return scenario;
   const thresholdUs = outageThresholdUs === resolvedThresholdUs ? deadlineUs : (outageThresholdUs ?? deadlineUs);
   return { ...scenario, expect: { ...scenario.expect, ...thresholdFields(thresholdUs) } };
+}
+
+/** The former name of `expect.outageThreshold` reads like a bound. */
+export function noteFormerName(expect: Tree | null, problems: Problems): void {
+  const entry = expect?.kind === 'map' ? entryOf(expect, 'deadline') : null;
+  if (entry === null) return;
+  const message = "'deadline' is the old name of 'outageThreshold', and sets no bound";
+  const suggestion = `To bound the recovery, write 'metrics: { recovery-time: { atMost: ${textOf(entry.value)} } }' instead.`;
+  problems.warning(entry.keySpan, message, { isNote: true, suggestion });
 }

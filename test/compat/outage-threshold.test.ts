@@ -15,7 +15,17 @@ const availableTime = (scenario: ReturnType<typeof load>) => runSeed(scenario, 1
 it.each(['outageThresholdUs', 'deadlineUs'])('a program that overrides %s changes the outage threshold', (name) => {
   const usual = load(TEXT);
   const overridden = { ...usual, expect: { ...structuredClone(usual.expect), [name]: 100_000 } };
-  const written = load(`${TEXT}expect: { deadline: 100ms }\n`);
+  const written = load(`${TEXT}expect: { outageThreshold: 100ms }\n`);
   expect(availableTime(written)).not.toEqual(availableTime(usual));
   expect(availableTime(overridden)).toEqual(availableTime(written));
+});
+
+it.each([
+  ['outageThreshold', []],
+  ['deadline', [true]],
+])('the field %s sets the outage threshold, and only the old name gets a note', (name, notes) => {
+  const text = `${TEXT}expect: { ${name}: 100ms }\n`;
+  const { scenarios, warnings } = loadScenarios({ file: 'a.yaml', text, registry: defaultRegistry() });
+  expect(scenarios[0]!.expect.outageThresholdUs).toBe(100_000);
+  expect(warnings.map(({ isNote }) => isNote)).toEqual(notes);
 });

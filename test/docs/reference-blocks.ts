@@ -62,6 +62,7 @@ export function aliasBlocks(): Blocks {
     ['Flag', '--max-deviations', '--surprises'],
     ['Export', 'formatTimeline', 'narrateTimeline'],
     ['Export', 'Retransmitter', 'Unanswered'],
+    ['Scenario field', 'expect.outageThreshold', 'expect.deadline'],
     ['Field of Expectations and Service.rule', 'outageThresholdUs', 'deadlineUs'],
     ['Field of MeasuredRun', 'settleStartUs', 'settleUs'],
     ['Option of loadScenarios', "release: '0.7.0'", 'hasOldDefaults'],

@@ -51,7 +51,7 @@ protocol: raft
 clients: { count: 1, rate: 5/s }
 run: { for: 1s, settle: 1s }
 faults: [{ at: 500ms, crash: n1 }]
-expect: { eventually: [], deadline: 1s }`)[0]!;
+expect: { eventually: [], outageThreshold: 1s }`)[0]!;
 const { result } = runSeed(scenario, 1);
 
 type Caveats = readonly [seeds: number, lengthMs: number];

@@ -41,7 +41,7 @@ faults: [{ at: 1s, crash: { all: participant }, for: 3s }]`);
 it('the deadline decides what is an outage', () => {
   const availableWith = (deadline: string) =>
     swept(
-      `\nprotocol: raft\nnodes: 3\n${quiet}\nfaults: [{ at: 2s, crash: all, for: 1s }]\nexpect: { deadline: ${deadline} }`,
+      `\nprotocol: raft\nnodes: 3\n${quiet}\nfaults: [{ at: 2s, crash: all, for: 1s }]\nexpect: { outageThreshold: ${deadline} }`,
     ).metrics['available-time']!;
   expect(availableWith('3s').min).toBe(1);
   expect(availableWith('500ms').max).toBeLessThan(0.9);
