@@ -12,8 +12,9 @@ export const reportLines: Readonly<Record<string, string>> = {
   mistakes:
     'The false suspicions of a failure detector. They fail a run only if they never cease, or if they exceed a bound.',
   decided: 'When Paxos decided, counted from the start of the run, or in how many seeds it did not.',
-  passed:
-    'The checks that held. A default check that had nothing to examine is left out; `--reporter verbose` lists it.',
+  safety: 'The safety properties that held. `--reporter verbose` lists them all.',
+  liveness: 'The liveness properties that held.',
+  'not checked': 'The checks that the protocol and workload usually have, and that got no verdict, with the reason.',
   'too few to rank':
     'The values that are marked ~ differ by too little for this number of seeds. Run more seeds to tell which is best.',
 

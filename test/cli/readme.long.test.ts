@@ -12,16 +12,17 @@ const block = (language: string) => new RegExp(`^\`\`\`${language}\\n(.*?)^\`\`\
 // test/docs/docs.long.test.ts checks the links.
 describe('the README', () => {
   const firstCommand = /^ {4}npm ci && node bin\/splitbrain\.js (.*)$/m.exec(text)![1]!.split(' ');
-  const [failure, recovery] = [...text.matchAll(/^```text\n(.*?)^```/gms)].map(([, output]) => output!);
+  const [checks, failure, recovery] = [...text.matchAll(/^```text\n(.*?)^```/gms)].map(([, output]) => output!);
 
   it('shows the scenario of its first command', () => {
     const lines = readFileSync(join(root, firstCommand[1]!), 'utf8').split('\n');
     expect(block('yaml')).toBe(lines.filter((line) => !/^(#|about:)/.test(line)).join('\n'));
   });
 
-  it('has a first command that passes on one screen, with the recovery table that it shows', () => {
+  it('has a first command that passes on one screen, with the checks and the recovery table that it shows', () => {
     const { code, stdout } = splitbrain([...firstCommand, '--deny-warnings']);
     expect(code).toBe(0);
+    expect(stdout).toContain(checks);
     expect(stdout).toContain(recovery);
     expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(24);
   });

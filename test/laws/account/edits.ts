@@ -1,0 +1,93 @@
+// Single edits of a scenario. They come from the table of fields, the protocol's options and the faults.
+import { SCENARIO_FIELDS } from '../../../src/scenario/fields/table.js';
+import { FAULTS } from '../grid/samples.js';
+
+export interface Edit {
+  readonly path: string;
+  readonly value: unknown;
+}
+
+/** The values for each kind of field: its extremes, because those turn something off. */
+const VALUES = {
+  duration: ['0s', '1ms', '3s'],
+  durations: ['0s', '300ms'],
+  rate: ['0.01/s'],
+  share: ['0%', '1%', '100%'],
+  drift: ['20%'],
+  drifts: ['20%'],
+  factor: ['1x', '4x'],
+  size: ['1KB'],
+  bandwidth: ['1KB/s'],
+  count: [0, 1, 2],
+  number: [0, 1],
+  flag: [true, false],
+  text: ['text'],
+  list: [[{ from: 'any', to: 'any', loss: '1%' }]],
+};
+
+/** The fields that name, select or multiply scenarios, and those that only other commands read. */
+const NOT_EDITED = ['scenario', 'extends', 'directory', 'tags', 'skip', 'variants', 'matrix', 'find', 'explore'];
+
+function specialValues({ protocol, nodes, expect }) {
+  const safety = expect.always.map(({ property }) => property);
+  const liveness = [...expect.eventually, ...(expect.implied ?? [])].map(({ property }) => property);
+  const [first, second] = nodes.map(({ name }) => name);
+  const marks = Object.keys(protocol.marks).slice(0, 1);
+  const aimed = FAULTS.map((fault) =>
+    JSON.parse(JSON.stringify(fault).replaceAll('n1', first).replaceAll('n2', second)),
+  );
+  const alone = (names) => names.map((name) => [name]);
+  return {
+    protocol: [],
+    nodes: [1, 2, 5],
+    'node-options': [{ [first]: {} }],
+    regions: [{ east: [first] }],
+    'region-latencies': ['50ms'],
+    workload: protocol.workloads,
+    roles: [[]],
+    servers: ['any', [second]],
+    mix: ['read', 'write', 'transfer'].map((operation) => ({ [operation]: 1 })),
+    seeds: ['2..3'],
+    states: [{ [first]: {} }],
+    steps: [[]],
+    faults: [
+      [],
+      ...aimed.flatMap((fault) => [[{ at: '300ms', ...fault }], [{ at: '300ms', for: 'forever', ...fault }]]),
+    ],
+    nemesis: ['light'],
+    bug: protocol.bugs.slice(0, 1).map(({ name }) => name),
+    'properties-or-all': ['all', [], ...alone(safety.slice(0, 1))],
+    properties: [[], ...alone([...safety.slice(0, 1), ...liveness])],
+    eventually: [[], ...alone(liveness)],
+    'may-stop': [['all']],
+    marks: [[], marks],
+    'forbidden-marks': [[], marks],
+    findings: alone(liveness),
+    metrics: [{}, { 'throughput.mean': { atMost: '1000/s' } }],
+  };
+}
+
+function valuesOf(shape, special): readonly unknown[] {
+  if (shape.kind === 'choice') return shape.of;
+  const values = shape.kind === 'special' ? special[shape.special] : VALUES[shape.kind];
+  if (values === undefined) throw new Error(`Add values for the kind of field '${shape.special ?? shape.kind}'.`);
+  return values;
+}
+
+function editsOfFields(shapes, prefix: string, special): Edit[] {
+  return Object.entries(shapes).flatMap(([name, shape]) => {
+    const path = prefix + name;
+    if (NOT_EDITED.includes(path)) return [];
+    if (shape.kind === 'section') return [{ path, value: {} }, ...editsOfFields(shape.fields, `${path}.`, special)];
+    return valuesOf(shape, special).map((value) => ({ path, value }));
+  });
+}
+
+export function editsOf(scenario): Edit[] {
+  const special = specialValues(scenario);
+  const options = Object.entries(scenario.protocol.options).filter(([, { kind }]) => kind !== 'special');
+  return [
+    ...editsOfFields(SCENARIO_FIELDS, '', special),
+    ...editsOfFields(Object.fromEntries(options), 'protocol.', special),
+  ];
+}
