@@ -42,7 +42,7 @@ const homonyms: Readonly<Record<string, readonly string[]>> = {
   // A message to a worker, or the outcome of a job.
   stop: ['src/features/explore/node/', 'src/platform/'],
   // A section of a scenario.
-  disk: ['src/scenario/', 'src/jobs/shrink/'],
+  disk: ['src/platform/corpus/signature.ts', 'src/scenario/', 'src/jobs/shrink/'],
   // A fault's target, and also an ordinary word.
   link: ['src/'],
   message: ['src/'],

@@ -29,6 +29,8 @@ export interface BlockedCluster {
   /** Whether any node reached this mark at any time of the run. */
   hasReached(mark: string): boolean;
   nameOf(node: NodeId): string;
+  /** Records that a setting explains the obstacle, and returns its name for the sentence. */
+  blame(setting: string): string;
   optionsOf(node: NodeId): Readonly<Record<string, unknown>>;
   /** A node's state at the end of the run. Returns null if the node is down then, or if a leader was elected after this time. */
   leaderlessStatusOf(node: NodeId): Status | null;

@@ -20,12 +20,6 @@ export function exceedsTolerance({ evidence }: ScenarioResult): boolean {
   return isStall && evidence.explanations.ofFirstFailure?.exceedsTolerance === true;
 }
 
-/** Whether the cause of the first stall is a setting, as in `timeout is only 100 ms` or `maxLag allows`. */
-export function isDueToSetting({ evidence, scenario }: ScenarioResult): boolean {
-  const subjects = evidence.explanations.ofFirstFailure?.obstacle?.match(/\S+(?= (is|allows|requires|0)\b)/g) ?? [];
-  return subjects.some((name) => name === 'clients.timeout' || Object.hasOwn(scenario.protocol.options, name));
-}
-
 /**
  * Beside a failed bound, an outage reads as its reason, so it must be what the bound measures or lie in the same seed.
  * Beside a pass, a short stall needs no explanation.

@@ -28,15 +28,15 @@ function tooFewInSync(cluster: BlockedCluster): string | null {
   const replicas = cluster.replicas.filter((node) => !cluster.appointers!.includes(node));
   const working = replicas.filter((node) => cluster.troubleOf(node) === null).length;
   if (working === 0 || working >= minInSync) return null;
-  return `only ${working} of ${replicas.length} replicas could be in sync, but minInSync is ${minInSync}`;
+  return `only ${working} of ${replicas.length} replicas could be in sync, but ${cluster.blame('minInSync')} is ${minInSync}`;
 }
 
 /** The view service reaches a mark whenever it declines to replace a primary. */
-function noSuccessor(marks: readonly AppointerMark[]): string | null {
+function noSuccessor(marks: readonly AppointerMark[], { blame }: BlockedCluster): string | null {
   for (const { name, status } of marks.toReversed()) {
     if (name === 'too-few-votes') return 'too few replicas had voted for a failover';
-    if (name === 'too-far-behind') return 'every backup lacked more entries than maxLag allows';
-    if (name === 'none-promotable') return 'only replicas with priority 0 were known to be up to date';
+    if (name === 'too-far-behind') return `every backup lacked more entries than ${blame('maxLag')} allows`;
+    if (name === 'none-promotable') return `only replicas with ${blame('priority')} 0 were known to be up to date`;
     if (name !== 'no-successor') continue;
     if (status.acknowledged) return `view ${status.number} had no backup that was known to be alive`;
     return `it had not acknowledged view ${status.number}, so no backup was known to be up to date`;
