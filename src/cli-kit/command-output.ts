@@ -1,8 +1,9 @@
 import { UsageError } from '../options/usage-error.js';
 import { type Painter, plainPainter, reporters } from '../report/index.js';
 import type { CommandReport } from '../report/reporters/command-report.js';
-import type { Reporter } from '../report/reporters/reporter.js';
+import type { CheckContext, Reporter } from '../report/reporters/reporter.js';
 import { version } from '../version.js';
+import { inRepository } from './in-repository.js';
 import { attempt, checkWritable, refuseOverwriting, sinkFor } from './outputs.js';
 import { parseReporters, type ReporterChoice } from './reporters.js';
 import { columnsOf, forStream } from './terminal.js';
@@ -49,14 +50,14 @@ export async function writeCommandReport(
 export async function writeReports(
   choices: readonly ReporterChoice[],
   painter: Painter,
-  format: (choice: ReporterChoice, layout: { readonly painter: Painter; readonly columns: number }) => string,
+  format: (choice: ReporterChoice, layout: Omit<CheckContext, 'page'>) => string,
   onWritten?: (choice: ReporterChoice) => void,
 ): Promise<boolean> {
   let isComplete = true;
   for (const choice of choices) {
     const isFile = choice.file !== null;
     const layout = isFile ? { painter: plainPainter, columns: 80 } : { painter, columns: columnsOf(process.stdout) };
-    const text = format(choice, layout);
+    const text = format(choice, { ...layout, pathOf: inRepository });
     const isWritten = await attempt(async () => {
       const sink = sinkFor(choice);
       await sink.write(isFile ? text : forStream(text, choice.reporter));

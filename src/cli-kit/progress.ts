@@ -1,11 +1,11 @@
 import { plural, withCommas } from '../report/terminal/text.js';
 import { printable } from '../text/display.js';
-import { statusLine } from './terminal.js';
+import { canRedraw, statusLine } from './terminal.js';
 
 const REDRAW_EVERY_MS = 100;
 
 /**
- * Shows the progress line on standard error until the work has ended. Does nothing if standard error is not a terminal.
+ * Shows the progress line on standard error until the work has ended. Does nothing if standard error cannot redraw a line.
  *
  * @param line formats the current state; null draws nothing
  */
@@ -13,7 +13,7 @@ export async function whileShown<Result>(
   line: (elapsedMs: number) => string | null,
   work: Promise<Result>,
 ): Promise<Result> {
-  if (!process.stderr.isTTY) return work;
+  if (!canRedraw()) return work;
   const startedMs = performance.now();
   const timer = setInterval(() => statusLine(line(performance.now() - startedMs)), REDRAW_EVERY_MS);
   try {

@@ -2,7 +2,7 @@ import { fstatSync } from 'node:fs';
 import { startedAs, withProgram } from '../environment/invocation.js';
 import { OutputError, writeAll } from '../environment/write-all.js';
 import type { Reporter } from '../report/reporters/reporter.js';
-import { harmless, visibleLines, withoutCommands } from '../text/display.js';
+import { harmless, visibleLines, withoutCommands, withoutPaint } from '../text/display.js';
 import { exitCode } from './exit-code.js';
 
 /** The value of `--color` or `--no-color`, or undefined if neither was given. */
@@ -22,6 +22,23 @@ export function decideColour(
   const force = environment.FORCE_COLOR;
   if (force) return force !== '0' && force !== 'false';
   return isTerminal && environment.TERM !== 'dumb';
+}
+
+let colourChoice: ColourChoice;
+
+/** Remembers the colour flags, which also apply to standard error. */
+export function chooseColour(choice: ColourChoice): void {
+  colourChoice = choice;
+}
+
+/** Text is painted for standard output, but standard error may be redirected on its own. */
+export function forStandardError(text: string): string {
+  return decideColour(colourChoice, process.env, process.stderr.isTTY === true) ? text : withoutPaint(text);
+}
+
+/** Whether standard error understands the escape sequence that erases a line. */
+export function canRedraw(): boolean {
+  return process.stderr.isTTY === true && process.env.TERM !== 'dumb';
 }
 
 /** Returns the width available for a report. */
@@ -70,9 +87,9 @@ export function printFile(text: string): void {
 
 let hasStatusLine = false;
 
-/** Draws the progress line on standard error, which must be a terminal. Passing null removes the line. */
+/** Draws the progress line on standard error, if `canRedraw` allows it. Passing null removes the line. */
 export function statusLine(line: string | null): void {
-  if (line === null && !hasStatusLine) return;
+  if (!canRedraw() || (line === null && !hasStatusLine)) return;
   hasStatusLine = line !== null;
   process.stderr.write(`\r\u001b[K${line?.slice(0, process.stderr.columns - 1) ?? ''}`);
 }
@@ -80,7 +97,7 @@ export function statusLine(line: string | null): void {
 /** Prints progress or a diagnostic to standard error. Escape sequences are preserved only if `isPainted` is set. */
 export function warn(text: string, isPainted = false): void {
   statusLine(null);
-  const safe = isPainted ? text : visibleLines(text);
+  const safe = isPainted ? forStandardError(text) : visibleLines(text);
   process.stderr.write(forTerminal(safe.endsWith('\n') ? safe : `${safe}\n`));
 }
 

@@ -72,9 +72,13 @@ const wide =
   /[\u1100-\u115f\u2e80-\u303e\u3041-\ua4cf\ua960-\ua97c\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff01-\uff60\uffe0-\uffe6\u{16fe0}-\u{18dff}\u{1aff0}-\u{1b2ff}\u{1f200}-\u{1f2ff}\u{20000}-\u{3fffd}]/u;
 const withoutWidth = /\p{Mark}|\p{Default_Ignorable_Code_Point}|[\u1160-\u11ff]/u;
 
+export function withoutPaint(text: string): string {
+  return text.includes(escapeCharacter) ? text.replace(paint, '') : text;
+}
+
 /** Returns the width of a string in terminal columns, ignoring color codes. */
 export function widthOf(text: string): number {
-  const bare = text.includes(escapeCharacter) ? text.replace(paint, '') : text;
+  const bare = withoutPaint(text);
   if (/^[ -~]*$/.test(bare)) return bare.length;
   let width = 0;
   for (const character of bare.replace(emoji, '共')) {

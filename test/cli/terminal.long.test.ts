@@ -1,6 +1,6 @@
-import { describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { finalLine, progressLine, spokenSeconds } from '../../src/cli-kit/progress.js';
-import { columnsOf, decideColour } from '../../src/cli-kit/terminal.js';
+import { chooseColour, columnsOf, decideColour, statusLine, warn } from '../../src/cli-kit/terminal.js';
 import { paragraph } from '../../src/report/terminal/text.js';
 
 describe('decideColour', () => {
@@ -25,6 +25,37 @@ describe('decideColour', () => {
 
   it('is off on a dumb terminal', () => {
     expect(decideColour(undefined, { TERM: 'dumb' }, true)).toBe(false);
+  });
+});
+
+describe('standard error', () => {
+  const RED = '\x1b[31mno\x1b[39m\n';
+
+  function writtenTo(isTTY: boolean, TERM: string, write: () => void): string {
+    let written = '';
+    const stderr = { isTTY, columns: 80, write: (text: string) => (written += text) };
+    vi.stubGlobal('process', { env: { TERM }, stderr });
+    write();
+    vi.unstubAllGlobals();
+    return written;
+  }
+
+  afterEach(() => chooseColour(undefined));
+
+  it('has colour only if it is a terminal itself, or a flag asks for colour', () => {
+    expect(writtenTo(true, 'xterm', () => warn(RED, true))).toBe(RED);
+    expect(writtenTo(false, 'xterm', () => warn(RED, true))).toBe('no\n');
+    chooseColour(true);
+    expect(writtenTo(false, 'xterm', () => warn(RED, true))).toBe(RED);
+  });
+
+  it('has no progress line on a dumb terminal', () => {
+    const draw = () => {
+      statusLine('half');
+      statusLine(null);
+    };
+    expect(writtenTo(true, 'xterm', draw)).toContain('half');
+    expect(writtenTo(true, 'dumb', draw)).toBe('');
   });
 });
 

@@ -23,7 +23,7 @@ export async function checkCommand(paths: readonly string[], flags: CheckFlags):
   // The search is synchronous and blocks timers, so the progress callback draws the progress line itself.
   let drawnMs = performance.now();
   const onProgress = (progress: CheckProgress) => {
-    if (!process.stderr.isTTY || performance.now() - drawnMs < REDRAW_EVERY_MS) return;
+    if (performance.now() - drawnMs < REDRAW_EVERY_MS) return;
     drawnMs = performance.now();
     statusLine(progressLine(progress));
   };
