@@ -1,6 +1,5 @@
-import { readFileSync, realpathSync } from 'node:fs';
 import module from 'node:module';
-import { delimiter, join, relative, resolve } from 'node:path';
+import { basename, delimiter, join, resolve } from 'node:path';
 import { PROGRAM, quoted } from '../text/commands.js';
 import { packageRoot } from './package-root.js';
 
@@ -28,7 +27,10 @@ export function startedAs(): string {
   const script = process.argv[1] ?? '';
   // npx keeps a package that it was given by path or URL in `_npx`, and would not find it again by its name.
   if (event === 'npx' && /^"?splitbrain\b/.test(command) && !script.includes('_npx')) return PROGRAM;
-  return projectCommand() ?? (isInPath(script) ? 'splitbrain' : `${quoted(process.argv0)} ${quoted(script)}`);
+  // A package manager puts its directory `.bin` in PATH only while the command runs.
+  const lasting = (process.env.PATH ?? '').split(delimiter).filter((directory) => basename(directory) !== '.bin');
+  const isInPath = lasting.some((directory) => join(directory, 'splitbrain') === script);
+  return projectCommand() ?? (isInPath ? 'splitbrain' : `${quoted(process.argv0)} ${quoted(script)}`);
 }
 
 /** If a package manager has started this process in a project that has this copy of splitbrain, returns its command. */
@@ -40,19 +42,4 @@ export function projectCommand(): string | undefined {
   } catch {
     return undefined;
   }
-}
-
-/** Whether `PATH` has a link to the script, or a shim that starts it. Package managers add directories only for a moment. */
-function isInPath(script: string): boolean {
-  const directories = (process.env.PATH ?? '').split(delimiter).filter((directory) => !directory.endsWith('.bin'));
-  return directories.some((directory) => {
-    try {
-      const command = realpathSync(join(directory, 'splitbrain'));
-      return (
-        command === realpathSync(script) || readFileSync(command, 'utf8').includes(quoted(relative(directory, script)))
-      );
-    } catch {
-      return false;
-    }
-  });
 }

@@ -59,6 +59,7 @@ describe('a store', () => {
     await expect(sim.crash('db')).rejects.toThrow("there is no host 'db'. Hosts: store, test.");
     await expect(sim.crash('store', 'test')).rejects.toThrow('too many arguments');
     await expect(sim.sleep('2s')).rejects.toThrow("'ms' must be a number of milliseconds, but got '2s'");
+    expect(sim.sleep).toSatisfy((sleep) => typeof sleep === 'function');
     await Promise.all(['store'].map(sim.crash));
     // Work that the body leaves behind never continues.
     fetch('http://store/unawaited').then(() => process.exit(1));

@@ -47,6 +47,19 @@ export function emptyAsyncGenerator(): object {
   return Object.setPrototypeOf(empty, kind);
 }
 
+/** Replaces `Array.fromAsync`, because the engine's version awaits outside the simulated process. */
+export async function fromAsync(
+  items: AsyncIterable<unknown> | Iterable<unknown> | ArrayLike<unknown>,
+  map?: (item: unknown, index: number) => unknown,
+  receiver?: unknown,
+): Promise<unknown[]> {
+  const isIterable = Symbol.asyncIterator in Object(items) || Symbol.iterator in Object(items);
+  const all: unknown[] = [];
+  for await (const item of isIterable ? (items as AsyncIterable<unknown>) : Array.from(items as ArrayLike<unknown>))
+    all.push(map === undefined ? item : await map.call(receiver, item, all.length));
+  return all;
+}
+
 function inherit(key: PropertyKey, ifAsync: unknown, otherwise: unknown): void {
   Object.defineProperty(Function.prototype, key, {
     configurable: true,

@@ -1,4 +1,5 @@
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
+import nodeGlobals from '../node-api/globals.json' with { type: 'json' };
 import {
   type AwaitSite,
   type Failure,
@@ -8,11 +9,12 @@ import {
   SHARED_GENERATOR,
 } from '../port.js';
 import { inspect } from './console.js';
-import { gapNamedBy, newerMemberIn } from './gaps.js';
 import { current, UnsupportedError } from './state.js';
 
 const MAX_FRAMES = 10;
 const FRAME = new RegExp(`^\\s+at (?:(.*) \\()?${PROGRAM_SCRIPT}:(\\d+):(\\d+)\\)?$`);
+/** The engine's error, with the names that the bundler gives to `import.meta`. */
+const CALL_OF_RESOLVE = /^TypeError: \w*import_?meta\w*\.resolve is not a function/i;
 const NATIVE_HOST = "On x86-64 Linux, 'speaks: sockets' with 'run: [node, FILE]' runs the real Node.js instead.";
 const maps = new WeakMap<ProgramInfo, TraceMap>();
 
@@ -29,11 +31,12 @@ export function formatStack(error: Error, sites: readonly NodeJS.CallSite[]): st
 export function failureOf(error: unknown, program: ProgramInfo, prefix = ''): Failure {
   const frames = framesOf(error, program);
   const used = frames[0] ? ` (used at ${frames[0].place})` : '';
-  const newer = newerMemberIn(error, () => program.code.split('\n')[(frames[0]?.bundleLine ?? 0) - 1] ?? '');
+  const newer = newerMemberIn(error, program, frames[0]);
   const refusal = (text: string) => refusalOf(text, { module: null, isOfNode: true }, frames, program);
   if (newer !== undefined) return refusal(`${newer} is not simulated, because Node 20 lacks it${used}.`);
-  const gap = current.gaps.get(error as object) ?? current.gaps.get(Object(error).cause) ?? gapNamedBy(error);
+  const gap = current.gaps.get(error as object) ?? current.gaps.get(Object(error).cause);
   if (gap !== undefined) return refusal(`${gap} is not simulated${used}.`);
+  if (CALL_OF_RESOLVE.test(describe(error))) return refusal(`import.meta.resolve is not simulated${used}.`);
   if (!(error instanceof UnsupportedError)) {
     const cause = (error as Error | null)?.cause;
     const head = `${prefix}${describe(error)}${cause === undefined ? '' : ` (cause: ${describe(cause)})`}`;
@@ -59,6 +62,35 @@ function refusalOf(
   }
   if (isOfNode) sentences.push(NATIVE_HOST);
   return { kind: 'unsupported', text: sentences.join(' ') };
+}
+
+/**
+ * Returns the full name of the member or global that Node 20 lacks, if its absence has caused the error. Having read
+ * such a member is not enough, because packages test for them.
+ */
+function newerMemberIn(error: unknown, { code }: ProgramInfo, frame: Frame | undefined): string | undefined {
+  const absent = nodeGlobals.newer.split(' ').filter((name) => current.global[name] === undefined);
+  if (error instanceof ReferenceError) return absent.find((name) => error.message === `${name} is not defined`);
+  if (!(error instanceof TypeError)) return undefined;
+  const words = error.message.split(/\W+/);
+  const named = [...current.newerMembers].find(([name]) => words.includes(name));
+  const mayBeOfUndefined = words.includes('undefined') || Reflect.get(error, 'code') === 'ERR_INVALID_ARG_TYPE';
+  if (named !== undefined || !mayBeOfUndefined) return named?.[1];
+  // The message does not say what was undefined, so the line must show a use of the member that fits the message.
+  const property = /\(reading '(\w+)'\)/.exec(error.message)?.[1];
+  const line = frame === undefined ? '' : code.split('\n')[frame.bundleLine - 1]!;
+  const isUsed = (name: string) => usePattern(name, property).test(line);
+  const used = [...current.newerMembers].find(([name]) => isUsed(name));
+  return used?.[1] ?? absent.find((name) => isUsed(`global\\w*\\.${name}`));
+}
+
+/** Matches a read of that property of the member, or else the member as a base class or as the only argument. */
+function usePattern(name: string, property: string | undefined): RegExp {
+  // The bundler adds a number to a name that several modules declare.
+  const member = `\\b${name}\\d*`;
+  return new RegExp(
+    property === undefined ? `(extends |\\()[\\w$.]*${member}( \\{|\\))` : `${member}\\.${property}\\b`,
+  );
 }
 
 /** Describes a main function that can never continue. */

@@ -1,20 +1,19 @@
 import * as webStreams from 'web-streams-polyfill';
 import nodeGlobals from '../node-api/globals.json' with { type: 'json' };
-import { identifyAsyncFunctions } from './async-function.js';
+import { fromAsync, identifyAsyncFunctions } from './async-function.js';
 import { borrowedGlobals } from './borrowed.js';
 import { Buffer, bytesOf, TextEncoder } from './buffer.js';
 import { fixClockAndLocale, performance, VirtualDate } from './clock.js';
-import { structuredClone } from './clone.js';
 import { console } from './console.js';
 import * as events from './events.js';
 import { Blob } from './http/body.js';
 import { Headers, Request, Response } from './http/messages.js';
-import { fromAsync } from './language.js';
 import { complete, missing } from './missing.js';
 import { VirtualPromise } from './promise.js';
 import { current } from './state.js';
 import { timers } from './timers.js';
 import { BroadcastChannel, MessageEvent } from './web/broadcast-channel.js';
+import { structuredClone } from './web/clone.js';
 import { File, FormData } from './web/form-data.js';
 import { TextDecoderStream, TextEncoderStream } from './web/text-streams.js';
 import { simulateWebAssembly } from './web-assembly.js';
@@ -72,6 +71,9 @@ export function createGlobals(): Readonly<Record<string, unknown>> {
   fixClockAndLocale();
   identifyAsyncFunctions();
   simulateWebAssembly();
+  // Node 20 adds these symbols only to its main realm.
+  for (const name of ['dispose', 'asyncDispose'])
+    if (!(name in Symbol)) Object.defineProperty(Symbol, name, { value: Symbol.for(`nodejs.${name}`) });
   Object.defineProperty(Array, 'fromAsync', { value: fromAsync, writable: true, configurable: true });
   const { DOMException, Event, CustomEvent, EventTarget, AbortSignal, AbortController } = events;
   const globals = {

@@ -1,6 +1,5 @@
 import type { TimerName } from '../port.js';
 import { callerOf, inContext } from './context.js';
-import './language.js';
 import { countStep, current, executors } from './state.js';
 
 /**
@@ -83,7 +82,8 @@ class Timeout {
     return !current.unreferenced.has(this.#fire);
   }
 
-  [Symbol.dispose](): void {
+  // On Node 20, this class is defined before `createGlobals` adds the symbol.
+  [Symbol.dispose ?? Symbol.for('nodejs.dispose')](): void {
     this.close();
   }
 

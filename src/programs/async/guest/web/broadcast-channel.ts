@@ -1,7 +1,7 @@
-import { structuredClone } from '../clone.js';
 import { DOMException, Event, EventTarget } from '../events.js';
 import { current } from '../state.js';
 import { timers } from '../timers.js';
+import { structuredClone } from './clone.js';
 
 interface MessageEventInit {
   readonly data?: unknown;

@@ -1,5 +1,5 @@
-import { DOMException } from './events.js';
-import { refuseOptions } from './missing.js';
+import { DOMException } from '../events.js';
+import { refuseOptions } from '../missing.js';
 
 /**
  * Implements `structuredClone`, without transferable objects. The host's implementation would create the copies in the
