@@ -33,9 +33,10 @@ function throwing(message: string): Job {
 }
 
 function history(operations: number): Job {
-  const events = Array.from({ length: operations }, (_, value) =>
-    ['invoke', 'ok'].map((type) => `${JSON.stringify({ process: value % 5, type, f: 'write', value })}\n`),
-  );
+  const events = Array.from({ length: operations }, (_, index) => {
+    const operation = { process: index % 5, f: index % 2 === 0 ? 'write' : 'read', value: Math.floor(index / 2) };
+    return ['invoke', 'ok'].map((type) => `${JSON.stringify({ ...operation, type })}\n`);
+  });
   return { args: ['check', 'h.ndjson', '--witness'], files: { 'h.ndjson': events.flat().join('') } };
 }
 
@@ -63,22 +64,6 @@ function ring(failingRound: number): Job {
 const LINK_FAULTS = 'nemesis: [{ every: 1s, link: { from: all, to: all }, delay: 100us }]';
 
 const CASES: readonly Case[] = [
-  {
-    name: 'seconds of overlapping link faults',
-    size: 100,
-    exitCode: 0,
-    job: (size) =>
-      run(`protocol: raft\nnodes: 3\nclients: { rate: 2/s }\n${LINK_FAULTS}\nrun: { for: ${size}s, seeds: 1 }`),
-  },
-  {
-    name: 'seconds of primary-backup with state transfers',
-    size: 250,
-    exitCode: 0,
-    job: (size) =>
-      run(
-        `protocol: primary-backup\nnodes: 3\nclients: { rate: 10/s }\nnemesis: default\nrun: { for: ${size}s, settle: 1s, seeds: 1 }`,
-      ),
-  },
   { name: 'operations in a witness', size: 2000, exitCode: 0, job: history },
   { name: 'rounds before a violation, shrunk', size: 30, exitCode: 0, job: ring },
   {
@@ -99,6 +84,22 @@ const CASES: readonly Case[] = [
     size: 100_000_000,
     exitCode: 2,
     job: (size) => run(`protocol: raft\nnemesis: [{ times: ${2_000_000 + size}, pause: any, for: 1ms }]`),
+  },
+  {
+    name: 'seconds of overlapping link faults',
+    size: 100,
+    exitCode: 0,
+    job: (size) =>
+      run(`protocol: raft\nnodes: 3\nclients: { rate: 2/s }\n${LINK_FAULTS}\nrun: { for: ${size}s, seeds: 1 }`),
+  },
+  {
+    name: 'seconds of primary-backup with state transfers',
+    size: 250,
+    exitCode: 0,
+    job: (size) =>
+      run(
+        `protocol: primary-backup\nnodes: 3\nclients: { rate: 10/s }\nnemesis: default\nrun: { for: ${size}s, settle: 1s, seeds: 1 }`,
+      ),
   },
 ];
 

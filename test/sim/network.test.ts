@@ -227,4 +227,14 @@ describe('a degraded link', () => {
     trouble.remove(loss);
     expect(trouble.share('loss', 0)).toBe(0);
   });
+
+  it('gives a random delay the same draws, whether or not a fixed delay came before it', () => {
+    let draws = 0;
+    const trouble = new LinkTrouble(() => draws++ / 100, constant(1000));
+    trouble.add({ delay: constant(500) }, 0);
+    expect([trouble.extraDelay(false), trouble.extraDelay(false)]).toEqual([500, 500]);
+    trouble.add({ jitter: 99 }, 0);
+    // Three sets of four draws belong to the first fault, and jitter uses the second draw of its own set.
+    expect(trouble.extraDelay(false)).toBe(500 + 13);
+  });
 });
