@@ -93,6 +93,7 @@ const CASES: readonly Case[] = [
       run(`protocol: raft\nnodes: 3\nclients: { rate: 2/s }\n${LINK_FAULTS}\nrun: { for: ${size}s, seeds: 1 }`),
   },
   {
+    // Every restart applies the whole log again, so the simulated work itself grows faster than the duration.
     name: 'seconds of primary-backup with state transfers',
     size: 250,
     exitCode: 0,
