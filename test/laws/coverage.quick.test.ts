@@ -59,6 +59,8 @@ describe('the laws', () => {
       .filter((file) => /from '(\.\.\/)+src\//.test(readFileSync(join(import.meta.dirname, file), 'utf8')))
       .map((file) => file.replaceAll(sep, '/'));
     expect(distinct(importers)).toEqual([
+      'account/edits.ts',
+      'account/trial.ts',
       'deadlines/trial.ts',
       'durability/judge.ts',
       'grid/features.ts',

@@ -165,7 +165,7 @@ describe('a property that needs the reports of a program', () => {
   const namesFor = (code: string) =>
     projectOf(SCENARIO, { 'main.mjs': `export default (node) => { ${code} };` })
       .account()
-      .map(({ name }) => name);
+      .map(({ name }: { name: string }) => name);
 
   it('is missed only if the program makes them', () => {
     expect(namesFor("node.becomes('leader', 1);")).toContain('election-safety');

@@ -130,7 +130,7 @@ describe('a report of one scenario', () => {
   it('names the checks that passed if they fit on one line', () => {
     const few = [expectation('always', 'linearizable'), expectation('never', 'split-vote')];
     expect(report([{ ...passed, expectations: few }], 80)).toContain(
-      'passed      ✔ linearizable  ✔ never split-vote\n',
+      'safety      ✔ linearizable\nmarks       ✔ never split-vote\n',
     );
   });
 

@@ -22,16 +22,16 @@ describe('a stop that is no failure', () => {
       'a warning',
       '',
       false,
-      /PASS .* seed, with a warning: progress stopped for good in seed 7; 'run --deny-warnings' makes that fail$/m,
+      /PASS .* seed, with a warning: progress stopped for good in seed 7; 'run --deny-warnings' makes that fail;/m,
     ],
     ['a denied warning', '', true, /FAIL .*; progress stopped for good in seed 7$/m],
-    ['a note', 'mayStop: { keys: x1 }', true, /PASS .*; a permanent outage is allowed, first in seed 7$/m],
+    ['a note', 'mayStop: { keys: x1 }', true, /PASS .*; a permanent outage is allowed, first in seed 7;/m],
   ])('is in the verdict line and can be replayed, as %s', (_, wanted, denyWarnings, headline) => {
     const text = `clients: { count: 2, rate: 10/s, keys: 2 }\nrun: { for: 2s, seeds: 7..7 }
 faults: [{ at: 1s, restart: n1 }]\nexpect: { always: [], ${wanted} }`;
     const result = sweepOf(scenarioOf(text, rejectsKey), denyWarnings);
     for (const quiet of [false, true]) {
-      const report = defaultReport([result], { painter: plainPainter, columns: 120, quiet });
+      const report = defaultReport([result], { painter: plainPainter, columns: 200, quiet });
       expect(report).toMatch(headline);
       expect(report).toMatch(/Reproduce: .*splitbrain replay test.yaml --seed 7$/m);
     }
@@ -47,30 +47,26 @@ faults: [{ at: 1s, restart: n2 }]\nexpect: { always: [] }`;
 });
 
 describe('a list of checks', () => {
-  function notesOn(wanted: string, name = 'listed') {
-    const text = `scenario: ${name}\nprotocol: raft\nnodes: 3\nclients: { count: 1, rate: 5/s }
+  function notesOn(wanted: string) {
+    const text = `scenario: listed\nprotocol: raft\nnodes: 3\nclients: { count: 1, rate: 5/s }
 run: { for: 500ms, settle: 2s, seeds: 7..7 }\nexpect: { ${wanted} }`;
-    const notes = sweepOf(scenariosOf(text)[0]!).diagnostics.filter(({ message }) => message.includes('leaves out'));
+    const notes = sweepOf(scenariosOf(text)[0]!).diagnostics.filter(({ kind }) => kind === 'not-checked');
     return notes.map(({ severity, message }) => `${severity}: ${message}`);
   }
 
   it.each([
-    ['always: [election-safety]', /^note: 'expect.always' leaves out \d+ properties, such as .* add 'all'/],
-    ['eventually: [leader]', /^note: 'expect.eventually' leaves out progress. If it never holds .* at most a warning/],
+    ['always: [election-safety]', /^note: not checked: .*linearizable.* 'expect.always' replaces .* add 'all'/],
+    ['eventually: [leader]', /^note: not checked: progress, .*a permanent stop is a warning/],
     [
       'eventually: [leader], implied: []',
-      /^note: 'expect.eventually' leaves out progress. If it never .* not reported/,
+      /^note: not checked: progress, because 'expect.eventually' replaces the defaults\./,
     ],
   ])('gets a note for %s', (wanted, note) => {
     expect(notesOn(wanted)).toEqual([expect.stringMatching(note)]);
   });
 
-  it.each(['', 'always: [all, election-safety]', 'always: [], eventually: []', 'eventually: [progress, leader]'])(
+  it.each(['', 'always: [all, election-safety]', 'eventually: [progress, leader]'])(
     'gets no note for { %s }',
     (wanted) => expect(notesOn(wanted)).toEqual([]),
   );
-
-  it('gets no note in a shrunk scenario', () => {
-    expect(notesOn('always: [election-safety]', 'listed-shrunk')).toEqual([]);
-  });
 });

@@ -106,7 +106,8 @@ describe('asynchronous primary-backup that loses writes', () => {
 
   it('prints warnings before notes', () => {
     const result = sweepOf(lenient, [shifted('single-primary')]);
-    const report = reportOf({ ...result, diagnostics: result.diagnostics.toReversed() });
+    const note = { code: 'scenario', severity: 'note', message: 'a note', line: null } as const;
+    const report = reportOf({ ...result, diagnostics: [note, ...result.diagnostics] });
     expect(report).toMatch(/^[^◌]*(◌ warning.*\n)+(◌ (?!warning).*\n)+[^◌]*$/);
   });
 

@@ -11,9 +11,9 @@ network: { loss: ${loss} }
 run: { for: 3s }
 faults: [{ at: 1s, crash: n2, for: ${length} }]`);
   expect(verdict).toBe('pass');
-  expect(report.match(/\S+(?= had nothing to examine)/g) ?? []).toEqual(unchecked);
+  expect(report.match(/(?<=^not checked )[\w-]+/gm) ?? []).toEqual(unchecked);
 });
 
 it('names the unchecked guarantee under a nemesis too', () => {
-  expect(swept('protocol: heartbeat\nnemesis: default').report).toContain('strong-completeness had nothing to examine');
+  expect(swept('protocol: heartbeat\nnemesis: default').report).toContain('not checked strong-completeness');
 });

@@ -158,7 +158,7 @@ describe('a timeout that is as long as the liveness bound', () => {
     expect(slow(`${FAULTY}expect: { eventually: [{ ac5-termination: true, within: 4s, after: settle }] }\n`)).toEqual(
       [],
     );
-    expect(slow(`${FAULTY}expect: { violated: ac5-termination }\n`)).toEqual([]);
+    expect(slow(`${FAULTY}expect: { violated: ac5-termination, always: all }\n`)).toEqual([]);
   });
 });
 

@@ -9,6 +9,7 @@ const READERS: readonly string[] = [
   'src/runner/steps/play-command.ts',
   'src/platform/isolation/isolation.ts',
   'src/programs/async/guest/failure.ts',
+  'src/programs/async/guest/gaps.ts',
   'src/programs/async/guest/modules/postgres/races.ts',
   'src/programs/native/stacks.ts',
   'src/programs/shared/causes.ts',

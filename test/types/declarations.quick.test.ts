@@ -42,6 +42,9 @@ const ACCEPTED: Readonly<Record<string, RegExp>> = {
 /** `Outages` is exported only as a type, so no program can call its constructor. */
 const NOT_CALLABLE = /^splitbrain\/Outages= \(0\)/;
 
+/** These members were internal, so the published declarations did not have them. */
+const INTERNAL = /^splitbrain\/Expectations(: | \.)(leftOut|lostRoles)\b/;
+
 /** Literals that a wider template literal type now covers. */
 const WIDENED = /^splitbrain\/MetricExpectation \.stat "p\d+"$/;
 
@@ -65,7 +68,9 @@ function breaksOf(released: Declarations): readonly string[] {
 
 it.each(readdirSync(directory))('keeps the public types in %s', (file) => {
   const breaks = breaksOf(JSON.parse(readFileSync(join(directory, file), 'utf8')));
-  expect(breaks.filter((text) => !ACCEPTED[file]?.test(text) && !NOT_CALLABLE.test(text))).toEqual([]);
+  expect(breaks.filter((text) => ![ACCEPTED[file], NOT_CALLABLE, INTERNAL].some((each) => each?.test(text)))).toEqual(
+    [],
+  );
 });
 
 it('reports a removed export, a removed member and a new required member', () => {

@@ -1,5 +1,7 @@
 // Single edits of a scenario. They come from the table of fields, the protocol's options and the faults.
+import type { Shape, Shapes } from '../../../src/scenario/fields/shape.js';
 import { SCENARIO_FIELDS } from '../../../src/scenario/fields/table.js';
+import type { Scenario } from '../../../src/scenario/scenario.js';
 import { FAULTS } from '../grid/samples.js';
 
 export interface Edit {
@@ -7,8 +9,10 @@ export interface Edit {
   readonly value: unknown;
 }
 
+type Values = Readonly<Record<string, readonly unknown[]>>;
+
 /** The values for each kind of field: its extremes, because those turn something off. */
-const VALUES = {
+const VALUES: Values = {
   duration: ['0s', '1ms', '3s'],
   durations: ['0s', '300ms'],
   rate: ['0.01/s'],
@@ -28,15 +32,15 @@ const VALUES = {
 /** The fields that name, select or multiply scenarios, and those that only other commands read. */
 const NOT_EDITED = ['scenario', 'extends', 'directory', 'tags', 'skip', 'variants', 'matrix', 'find', 'explore'];
 
-function specialValues({ protocol, nodes, expect }) {
+function specialValues({ protocol, nodes, expect }: Scenario): Values {
   const safety = expect.always.map(({ property }) => property);
   const liveness = [...expect.eventually, ...(expect.implied ?? [])].map(({ property }) => property);
-  const [first, second] = nodes.map(({ name }) => name);
+  const [first = '', second = first] = nodes.map(({ name }) => name);
   const marks = Object.keys(protocol.marks).slice(0, 1);
   const aimed = FAULTS.map((fault) =>
     JSON.parse(JSON.stringify(fault).replaceAll('n1', first).replaceAll('n2', second)),
   );
-  const alone = (names) => names.map((name) => [name]);
+  const alone = (names: readonly string[]) => names.map((name) => [name]);
   return {
     protocol: [],
     nodes: [1, 2, 5],
@@ -67,14 +71,15 @@ function specialValues({ protocol, nodes, expect }) {
   };
 }
 
-function valuesOf(shape, special): readonly unknown[] {
+function valuesOf(shape: Shape, special: Values): readonly unknown[] {
   if (shape.kind === 'choice') return shape.of;
-  const values = shape.kind === 'special' ? special[shape.special] : VALUES[shape.kind];
-  if (values === undefined) throw new Error(`Add values for the kind of field '${shape.special ?? shape.kind}'.`);
+  const kind = shape.kind === 'special' ? shape.special : shape.kind;
+  const values = special[kind] ?? VALUES[kind];
+  if (values === undefined) throw new Error(`Add values for the kind of field '${kind}'.`);
   return values;
 }
 
-function editsOfFields(shapes, prefix: string, special): Edit[] {
+function editsOfFields(shapes: Shapes, prefix: string, special: Values): Edit[] {
   return Object.entries(shapes).flatMap(([name, shape]) => {
     const path = prefix + name;
     if (NOT_EDITED.includes(path)) return [];
@@ -83,11 +88,10 @@ function editsOfFields(shapes, prefix: string, special): Edit[] {
   });
 }
 
-export function editsOf(scenario): Edit[] {
+export function editsOf(scenario: Scenario): Edit[] {
   const special = specialValues(scenario);
-  const options = Object.entries(scenario.protocol.options).filter(([, { kind }]) => kind !== 'special');
   return [
     ...editsOfFields(SCENARIO_FIELDS, '', special),
-    ...editsOfFields(Object.fromEntries(options), 'protocol.', special),
+    ...editsOfFields(scenario.protocol.options, 'protocol.', special),
   ];
 }

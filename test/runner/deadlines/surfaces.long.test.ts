@@ -56,7 +56,7 @@ it('merged shards have the counts of the whole sweep', () => {
 });
 
 it('a check that met every deadline keeps its bare tick, and says which of them its slowest time covers', () => {
-  expect(outputOf('run whole.yaml')).toContain('passed ✔ leader');
+  expect(outputOf('run whole.yaml')).toContain('liveness ✔ leader');
   expect(outputOf('run whole.yaml --reporter verbose')).toContain(
     '6 of 6 deadlines met; slowest of the 4 met without interruption',
   );

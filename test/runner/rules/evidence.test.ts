@@ -77,7 +77,7 @@ it('passes a property in every command if, and only if, one of its callbacks ran
 
 it('warns about an idle default that a user wrote, if another check has evidence', () => {
   const { verdict, diagnostics } = swept(withProperty(() => ({ onCrash() {} }), 'expect: { never: [torn-write] }'));
-  expect([verdict, diagnostics]).toMatchObject([
+  expect([verdict, diagnostics.filter(({ message }) => message.includes('mine'))]).toMatchObject([
     'pass',
     [{ severity: 'warning', message: expect.stringContaining('mine examined nothing: onCrash was never called') }],
   ]);
@@ -113,7 +113,10 @@ describe('a verdict that a callback returns', () => {
           onTestBeat: (node: NodeId, { n }: { n: number }) => n > limit && violate([node], 'many'),
         })),
       );
-    expect(guarded(9)).toMatchObject({ verdict: 'pass', diagnostics: [{ severity: 'warning' }] });
+    expect(guarded(9)).toMatchObject({
+      verdict: 'pass',
+      diagnostics: [{ severity: 'warning' }, { kind: 'not-checked' }],
+    });
     expect(guarded(2)).toMatchObject({ verdict: 'fail', diagnostics: [] });
   });
 });
