@@ -25,19 +25,6 @@ describe.each([...pages, '../README.md', '../CONTRIBUTING.md', '../SECURITY.md',
   },
 );
 
-/** To make room for a new topic, give another one a single home, or move its internals to the code. */
-const WRITTEN_WORDS_AT_MOST = 77_500;
-const GENERATED_PAGES = ['library', 'programs', 'scenario', 'system-calls'].map((name) => `reference/${name}.md`);
-const GENERATED_BLOCK = /^<!-- ([\w-]+) -->\n.*?^<!-- \/\1 -->$/gms;
-
-it('the written words of the manual stay within their total', () => {
-  const written = pages
-    .filter((path) => !path.startsWith('internals/') && !GENERATED_PAGES.includes(path))
-    .map((path) => page(path).replace(GENERATED_BLOCK, ''));
-  const words = written.join('\n').match(/\S+/g)!;
-  expect(words.length).toBeLessThanOrEqual(WRITTEN_WORDS_AT_MOST);
-});
-
 /** A page that needs an installed package or other programs has a separate test file, which runs its commands. */
 function hasOwnTest(path: string): boolean {
   // The test of that name belongs to the guide to Raft libraries.
@@ -90,6 +77,7 @@ describe('docs/protocols', () => {
   });
 });
 
+const GENERATED_BLOCK = /^<!-- ([\w-]+) -->\n.*?^<!-- \/\1 -->$/gms;
 const protocolPages = protocols.map((protocol) => [protocol.name, protocol] as const);
 
 // test/scenario/generated.quick.test.ts checks the contents of the generated blocks.

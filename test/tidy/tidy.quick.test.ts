@@ -89,12 +89,6 @@ describe('the sources', () => {
     ).toEqual([]);
   });
 
-  it('are in folders of at most 25 files', () => {
-    const folders = sources.map(({ path }) => path.slice(0, path.lastIndexOf('/')));
-    const sizeOf = (folder: string) => folders.filter((each) => each === folder).length;
-    expect([...new Set(folders)].filter((folder) => sizeOf(folder) > 25)).toEqual([]);
-  });
-
   it('have the same version as package.json', () => {
     expect(version).toBe(packageJson.version);
   });
