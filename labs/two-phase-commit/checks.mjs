@@ -155,12 +155,16 @@ export function defineCommit(coordinator, participant) {
     ],
     liveness: [
       eventually('termination', 'A server decides if it can learn the outcome.', termination),
-      eventually(
-        'non-triviality',
-        'A transaction commits if it meets no fault and no participant votes no.',
-        nonTriviality,
-        (afterFaultsUs) => afterFaultsUs >= RECOVERY_US,
-      ),
+      {
+        ...eventually(
+          'non-triviality',
+          'A transaction commits if it meets no fault and no participant votes no.',
+          nonTriviality,
+          (afterFaultsUs) => afterFaultsUs >= RECOVERY_US,
+        ),
+        // A wrong abort is a wrong result, and not a stall.
+        awaitsNoMessage: true,
+      },
     ],
     survives: ['crash', 'restart', 'pause', 'partition', 'isolate', 'block', 'link', 'heal', 'message'],
   });

@@ -9,6 +9,10 @@ const QUIET_SLOTS = 50;
 const REFUSED = 0.08;
 /** The fraction of votes that are no if the participant has restarted since the transaction began. */
 const REFUSED_AFTER_CRASH = 0.5;
+/** No message is faster than this. */
+const FASTEST_MESSAGE_US = 1000;
+/** A single short delay may be a random offset or a batch, but this many in a row are a retry interval. */
+const SHORT_REPEATS = 10;
 
 function slotOf(transaction) {
   if (typeof transaction === 'string' && /^t\d+$/.test(transaction)) return Number(transaction.slice(1));
@@ -58,7 +62,38 @@ function scheduleTransaction(host) {
   host.setTimer('NewTransaction', slot * SLOT_US - host.now());
 }
 
-export class BaseCoordinator extends Node {
+/** Enforces the handout's rule on retry intervals, because retries in microseconds flood a run with messages. */
+class Server extends Node {
+  /** For each timer with a short delay, when it is due and how often in a row it has repeated with a message. */
+  labShortTimers = new Map();
+
+  send(to, message) {
+    super.send(to, message);
+    for (const timer of this.labShortTimers.values()) timer.hasSent = true;
+  }
+
+  broadcast(message) {
+    super.broadcast(message);
+    for (const timer of this.labShortTimers.values()) timer.hasSent = true;
+  }
+
+  setTimer(name, delayUs, key) {
+    super.setTimer(name, delayUs, key);
+    // A delay of 0 or 1 means "as soon as possible" in any unit.
+    if (delayUs <= 1 || delayUs >= FASTEST_MESSAGE_US) return;
+    const timer = `${name} ${key}`;
+    const last = this.labShortTimers.get(timer);
+    const repeats = last?.hasSent && last.dueUs === this.host.now() ? last.repeats + 1 : 0;
+    this.labShortTimers.set(timer, { dueUs: this.host.now() + delayUs, repeats, hasSent: false });
+    if (repeats < SHORT_REPEATS) return;
+    throw new Error(
+      `The timer ${name} repeats every ${delayUs} µs, but retry intervals must be between 50 and 500 ms. ` +
+        'Times are in microseconds, so 100 ms is 100_000.',
+    );
+  }
+}
+
+export class BaseCoordinator extends Server {
   lab = new Lab(this.host);
   participants = this.nodesOf('participant');
 
@@ -76,7 +111,7 @@ export class BaseCoordinator extends Node {
   }
 }
 
-export class BaseParticipant extends Node {
+export class BaseParticipant extends Server {
   lab = new ParticipantLab(this.host);
   coordinator = this.nodesOf('coordinator')[0];
   otherParticipants = this.nodesOf('participant').filter((node) => node !== this.id);

@@ -25,3 +25,10 @@ variants:
       - { at: 0s, link: { from: all, to: coordinator1 }, loss: 15%, delay: 30ms }
       - { at: 300..500ms, block: { from: coordinator1, to: all } }
       - { at: 1s, crash: coordinator1 }
+  # A request for a vote can follow the outcome, and the coordinator cannot repair what it erases.
+  repeated-requests:
+    run.for: 2s
+    run.seeds: 1..16
+    faults.0.duplicate: 80%
+    faults.0.jitter: 100ms
+    expect.eventually: *only-termination

@@ -70,6 +70,18 @@ const forgetting = (...onDecision: readonly string[]): Edits => [
   ),
 ];
 
+/** Decides an outcome from a peer without storing it, and runs `action`. */
+const fromPeer = (action: string): Edits => [
+  before("states = this.disk.map('states');", 'heard = {};'),
+  [
+    'this.learn(transaction, outcome);',
+    `if (_from === this.coordinator) return this.learn(transaction, outcome);
+    this.lab.decide(transaction, outcome);
+    this.cancelTimer('Query', transaction);
+    ${action}`,
+  ],
+];
+
 export const mistakes: readonly Mistake[] = [
   ...failing('voting-basic', 'validity', [
     design('commits on a majority', ['=== this.participants.length', '> this.participants.length / 2']),
@@ -80,6 +92,7 @@ export const mistakes: readonly Mistake[] = [
     design('chooses its own votes', ['this.lab.vote(transaction)', "'yes'"]),
   ]),
   ...failing('voting-basic', 'non-triviality', [design('always aborts', ["if (vote === 'no')", 'if (true)'])]),
+  ...failing('voting-basic', 'exception', [design('retries every 150 microseconds', ['150_000', '150'])]),
   ...failing('voting-unreliable', 'validity', [
     design('counts a duplicated vote twice', without('if (!voters.includes(from)) ')),
     design('assumes three participants', ['this.participants.length', '3']),
@@ -128,6 +141,11 @@ export const mistakes: readonly Mistake[] = [
   ...failing('termination-basic', 'termination', [
     design('asks only the coordinator', [SEND_QUERY, "this.send(this.coordinator, { type: 'Query', transaction });"]),
     alternative('asks only one participant', ['this.otherParticipants', 'this.otherParticipants.slice(0, 1)']),
+    design('lets a late request erase a commit', [
+      'if (this.states.has(transaction)) return;',
+      `if (this.states.get(transaction) === 'abort') return;
+      if (this.states.has(transaction)) return this.prepare(transaction);`,
+    ]),
     alternative('shares only commits', ['=> this.outcomes.has(id)', "=> this.outcomes.get(id) === 'commit'"]),
   ]),
   ...failing('termination-basic', 'agreement', [
@@ -140,6 +158,12 @@ export const mistakes: readonly Mistake[] = [
   ]),
   ...failing('termination-restarts', 'termination', [
     alternative('does not ask its peers after a restart', before('this.onGossipTimeout();', 'if (this.now() === 0)')),
+    design('does not pass on an outcome from a peer', ...fromPeer('')),
+    design(
+      'passes on an outcome from a peer only until it restarts',
+      ...fromPeer('this.heard[transaction] = outcome;'),
+      ['const state = this', 'const state = this.heard[transaction] ?? this'],
+    ),
     alternative('keeps outcomes in memory', ["this.disk.map('outcomes')", 'new Map()']),
   ]),
   ...failing('termination-races', 'agreement', [
