@@ -1,4 +1,5 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
@@ -19,6 +20,14 @@ const catchesFirstBug: Readonly<Record<string, string>> = {
 describe.each(readdirSync(join(root, 'labs')))('the %s lab', (lab) => {
   it('gives the skeleton no points', async () => {
     expect(await gradeOf(skeleton(lab), { seeds: 1 })).toMatchObject({ points: 0, maxPoints: 100 });
+  });
+
+  it('passes tsc in TypeScript', () => {
+    const cwd = skeleton(lab, 'typescript');
+    mkdirSync(join(cwd, 'node_modules'));
+    symlinkSync(root, join(cwd, 'node_modules/splitbrain'), 'junction');
+    const compiler = join(root, 'node_modules/typescript/bin/tsc');
+    expect(spawnSync(process.execPath, [compiler], { cwd, encoding: 'utf8' })).toMatchObject({ stdout: '', status: 0 });
   });
 
   it.each(sized([undefined], [undefined, 'alternative']))('gives a correct solution full marks (%s)', async (kind) => {
