@@ -19,14 +19,16 @@ export function containUserCode(onStrayError: (reason: string) => void): void {
       throw new TypeError('process.abort() is not supported in workers');
     };
     process.once('uncaughtException', (error: unknown) => {
-      const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
       // The error does not identify its file, so name a file only if no other one was loaded.
       const owner = loaded.size === 1 ? path : 'a protocol file';
-      onStrayError(
-        `NONDETERMINISM  a real timer or a promise of ${owner} ran after its handler had returned:\n${text}`,
-      );
+      onStrayError(strayErrorText(owner, error));
     });
   };
+}
+
+export function strayErrorText(owner: string, error: unknown): string {
+  const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
+  return `NONDETERMINISM  a real timer or a promise of ${owner} ran after its handler had returned:\n${text}`;
 }
 
 /**

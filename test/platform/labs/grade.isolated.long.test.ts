@@ -1,4 +1,4 @@
-import { appendFileSync, cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { gradeFormats } from '../../../src/features/labs/report/formats.js';
@@ -189,6 +189,61 @@ describe('grade', () => {
     const lab = teachersLab('{ a: { election-quiet: 1, election-unreliable: 10 } }');
     const [submission] = (await grade(folder, { lab, seeds: 1 })).submissions;
     expect(submission!.stages[0]!.scenarios.map(({ points }) => points)).toEqual([0, 10]);
+  });
+
+  it.each(['new Array(1000).fill(1)', 'Buffer.alloc(2 ** 20, 1)'])('stops a loop that keeps each %s', async (value) => {
+    const loop = `for (const kept = []; this.nodes.length === 3; ) kept.push(${value});`;
+    const lab = teachersLab('{ a: { election-quiet: 1 }, b: { election-unreliable: 10 } }');
+    const report = await grade(solution('raft', [['onStart() {', `onStart() { ${loop}`]]), { lab, seeds: 1 });
+    expect(report.submissions[0]!.points).toBe(10);
+    expect(report.submissions[0]!.stages[0]!.scenarios[0]!.reason).toContain('400 MB of memory');
+  });
+
+  it('grades the only subfolder of a submission, but does not choose between two', async () => {
+    const folder = join(solution('raft'), '..');
+    mkdirSync(join(folder, '__MACOSX'));
+    const { submissions } = await grade(folder, { ...quick, lab: undefined });
+    expect(submissions).toMatchObject([{ folder, points: 25 }]);
+    cpSync(solution('raft'), join(folder, 'other'), { recursive: true });
+    expect((await grade(folder, quick)).submissions[0]!.error).toContain('no solution');
+  });
+
+  it('tells Gradescope why a submission cannot be graded', () => {
+    const directory = solution('raft');
+    const lab = teachersLab();
+    const manifest = join(lab, 'lab.yaml');
+    writeFileSync(manifest, readFileSync(manifest, 'utf8').replace('[raft.mjs]', '[raft.mjs], build: [absent-tool]'));
+    expect(splitbrain(['grade', '.', '--lab', lab, '--reporter', 'gradescope=out.json'], { directory }).code).toBe(2);
+    const results = JSON.parse(readFileSync(join(directory, 'out.json'), 'utf8'));
+    expect(results).toMatchObject({ score: 0, output: expect.stringContaining("no program 'absent-tool'") });
+  });
+
+  it.each([
+    'setTimeout(() => this.onElectionTimeout(), 150_000)',
+    'setInterval(() => this.onElectionTimeout(), 50)',
+    'Promise.resolve().then(() => this.onElectionTimeout())',
+  ])("names the student's line that calls %s", async (call) => {
+    const folder = solution('raft', [['onStart() {', `onStart() { ${call};`]]);
+    const lines = readFileSync(join(folder, 'raft.mjs'), 'utf8').split('\n');
+    const [submission] = (await grade(folder, { lab: teachersLab(), seeds: 1 })).submissions;
+    const { reason } = submission!.stages[0]!.scenarios[0]!;
+    expect(reason).toContain('ran after its handler had returned');
+    expect(reason).toContain(`raft.mjs:${lines.findIndex((line) => line.includes(call)) + 1}:`);
+  });
+
+  it.each([
+    ['in milliseconds', '150', ['The timer Idle was set to 150 µs']],
+    ['in microseconds', '150_000', []],
+    ['that is short only once', 'this.now() === 0 ? 150 : 150_000', []],
+    ['that expires at once', '0', []],
+  ])('hints only at the wrong unit, and takes no points for a timer %s', async (_, delay, hints) => {
+    const idle = `idle = 0; onIdleTimeout() { if (++this.idle < 20) this.setTimer('Idle', ${delay}); }`;
+    const folder = solution('raft', [['onStart() {', `${idle}\nonStart() { this.onIdleTimeout();`]]);
+    const warnings: string[] = [];
+    const report = await grade(folder, { lab: teachersLab(), seeds: 1, onWarning: (text) => warnings.push(text) });
+    expect(warnings).toEqual(hints.map((hint) => expect.stringContaining(hint)));
+    const results = JSON.parse(gradeFormats.gradescope!(report, plainPainter)!);
+    expect(results).toMatchObject({ score: 7, output: expect.stringContaining(hints[0] ?? '') });
   });
 
   it('says which searches were skipped, and why', async () => {

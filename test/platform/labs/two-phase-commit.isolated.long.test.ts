@@ -1,7 +1,7 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { root } from '../../cli/binary.js';
+import { root, splitbrain } from '../../cli/binary.js';
 import { sized } from '../../size.js';
 import { correctDesigns, mistakes } from './commit-edits.js';
 import { gradeOf, partOfLab, sizedLab, skeleton, solution } from './submissions.js';
@@ -31,6 +31,23 @@ it('deducts nothing in the first two stages from a solution without cooperative 
   const folder = solution(LAB, [['of this.otherParticipants', 'of []']], 'alternative');
   const { stages } = await gradeOf(folder, { seeds: sized(1, undefined) });
   expect(stages.map(({ points }) => points)).toEqual([35, 40, 0]);
+});
+
+it('calls a wrong abort no stall, and prints a command that selects its transaction', async () => {
+  const directory = solution(LAB, [["if (vote === 'no')", 'if (true)']]);
+  const { stages } = await gradeOf(directory, { lab: only('voting-basic'), seeds: 1 });
+  const { reason, text, reproduce } = stages[0]!.scenarios[0]!;
+  expect(text).not.toMatch(/stall|not within|last sent/);
+  const [transaction] = /\bt\d+/.exec(reason!)!;
+  const { code, stdout } = splitbrain(reproduce!.inLab.split(' ').slice(2), { directory });
+  expect([code, new Set(stdout.match(/\bt\d+/g))]).toEqual([1, new Set([transaction])]);
+  expect(stdout).toContain('Prepare');
+});
+
+it('allows a fast timer that retries nothing', async () => {
+  const tick = "onTickTimeout() { if (this.now() < 50_000) this.setTimer('Tick', 100); }";
+  const folder = solution(LAB, [['onStart() {', `${tick}\nonStart() { this.onTickTimeout();`]]);
+  expect(await gradeOf(folder, { lab: only('voting-basic'), seeds: 1 })).toMatchObject({ failures: [], points: 10 });
 });
 
 it('grades a solution in TypeScript', async () => {

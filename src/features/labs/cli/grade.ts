@@ -7,7 +7,7 @@ import { UsageError } from '../../../options/usage-error.js';
 import { plainPainter } from '../../../report/painter.js';
 import { usual } from '../../../report/reporters/default-text.js';
 import { type GradeOptions, grade } from '../node/grade.js';
-import { gradeFormats } from '../report/formats.js';
+import { gradeFormats, gradescopeResults } from '../report/formats.js';
 
 type GradeFlags = GradeOptions & GlobalFlags & { readonly reporter?: readonly string[] };
 
@@ -19,6 +19,11 @@ export async function gradeCommand(folders: readonly string[], flags: GradeFlags
   const outputs = outputsOf(flags.reporter ?? [], folders.length);
   checkWritable(outputs.map(({ file }) => file));
   const options = await commonOptions(flags);
+  // Without a result file, Gradescope says only that the autograder failed. It may kill this process at any time.
+  const results = outputs.find(({ name, file }) => name === 'gradescope' && file !== STANDARD_OUTPUT);
+  const writeUngraded = (why: string) =>
+    results && attempt(() => writeOutput(results.file, [gradescopeResults(0, `Not graded: ${why}`)]));
+  await writeUngraded('Grading was stopped before it finished, perhaps because it ran out of time or memory.');
   let progress = '';
   const work = grade(folders, {
     ...options,
@@ -27,7 +32,10 @@ export async function gradeCommand(folders: readonly string[], flags: GradeFlags
       progress = ` · ${done} of ${total} scenarios`;
     },
   });
-  const report = await whileShown((ms) => `grading${progress} · ${elapsed(ms)}`, work);
+  const report = await whileShown((ms) => `grading${progress} · ${elapsed(ms)}`, work).catch(async (error) => {
+    await writeUngraded(error.message);
+    throw error;
+  });
   let isWritten = true;
   for (const { name, file } of outputs) {
     const text = gradeFormats[name]!(report, file === STANDARD_OUTPUT ? options.painter : plainPainter);

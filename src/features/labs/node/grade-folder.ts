@@ -9,7 +9,7 @@ import type { CommonOptions } from '../../../platform/operations/options.js';
 import { pageOf } from '../../../report/page/opening.js';
 import { quoted } from '../../../report/reproduce.js';
 import type { ScenarioGrade, StageGrade, SubmissionGrade } from '../report/grades.js';
-import { GraderProcess, KilledError } from './grader-process.js';
+import { GraderProcess, type GraderSettings, KilledError } from './grader-process.js';
 import { type Lab, labFiles, stagesOf } from './lab.js';
 import type { ScenarioOutcome } from './messages.js';
 import {
@@ -20,6 +20,7 @@ import {
   hasSameFiles,
   languageOf,
   SubmissionError,
+  solutionFolder,
 } from './workspace.js';
 
 export interface GradingPlan extends Pick<CommonOptions, 'signal' | 'onWarning'> {
@@ -40,23 +41,29 @@ type Outcomes = ReadonlyMap<string, ScenarioOutcome>;
  */
 export async function gradeFolder(folder: string, name: string, plan: GradingPlan): Promise<SubmissionGrade | null> {
   const { lab, outputDir } = plan;
-  const language = languageOf(lab, folder);
+  const source = solutionFolder(lab, folder);
+  const language = languageOf(lab, source);
   const output = outputDir === undefined ? null : join(outputDir, name);
   let outcomes: Outcomes | null = new Map();
-  let runnable = folder;
+  let runnable = source;
   let error: string | null = null;
+  let hint: string | undefined;
+  const onHint = (text: string) => {
+    hint = text;
+    plan.onWarning?.(`${folder}: ${text}`);
+  };
   try {
     if (language === null) {
       const expected = Object.values(lab.languages).map(({ submit }) => submit[0]);
       throw new SubmissionError(`The folder has no solution: expected ${expected.join(' or ')}.`);
     }
-    const files = gradedFiles(lab, language, folder);
-    outcomes = await runSubmission(files, language, plan);
+    const files = gradedFiles(lab, language, source);
+    outcomes = await runSubmission(files, language, { ...plan, onHint });
     const needsCopy = [...(outcomes?.values() ?? [])].some(({ reproduction, artifact }) => reproduction ?? artifact);
     // Commands that reproduce a failure need the graded files, but the folder may hold only the solution, or edited
     // scenarios. In that case, write a copy to a hidden directory, which is never submitted.
-    if (output !== null && needsCopy && !hasSameFiles(files, folder))
-      runnable = (await written(join(output, '.lab'), (path) => copyFiles(files, path), plan)) ?? folder;
+    if (output !== null && needsCopy && !hasSameFiles(files, source))
+      runnable = (await written(join(output, '.lab'), (path) => copyFiles(files, path), plan)) ?? source;
   } catch (failure) {
     if (failure instanceof KilledError) {
       plan.onWarning?.(`${folder} has no mark: ${failure.message}. Is the machine out of memory?`);
@@ -90,7 +97,7 @@ export async function gradeFolder(folder: string, name: string, plan: GradingPla
     }
     stages.push({ name: stage, ...total(scenarios), scenarios });
   }
-  return { folder, language, ...total(stages), error, stages };
+  return { folder, language, ...total(stages), error, ...(hint && { hint }), stages };
 }
 
 const fileOf = (scenario: string) => `scenarios/${scenario}.yaml`;
@@ -141,12 +148,12 @@ async function writeFeedback(
 async function runSubmission(
   files: ReadonlyMap<string, string>,
   language: string,
-  plan: GradingPlan,
+  plan: GradingPlan & Pick<GraderSettings, 'onHint'>,
 ): Promise<Outcomes | null> {
   const { timeout = '30s', build: command } = plan.lab.languages[language]!;
   const timeoutMs = parseDuration(plan.timeout ?? timeout, '--timeout') / 1000;
   const workspace = mkdtempSync(join(tmpdir(), 'splitbrain-grade-'));
-  const grader = new GraderProcess({ workspace, env: environmentFor(language), timeoutMs, signal: plan.signal });
+  const grader = new GraderProcess({ ...plan, workspace, env: environmentFor(language), timeoutMs });
   try {
     copyFiles(files, workspace);
     if (command !== undefined) await build(workspace, command, plan.signal);

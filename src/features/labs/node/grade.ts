@@ -8,7 +8,7 @@ import type { GradeReport, SubmissionGrade } from '../report/grades.js';
 import { gradeFolder } from './grade-folder.js';
 import { bundledLabs, type Lab, openLab, readManifest, scenarioFiles, stagesOf } from './lab.js';
 import { MANIFEST } from './submission-rules.js';
-import { languageOf } from './workspace.js';
+import { languageOf, nestedFolders, solutionFolder } from './workspace.js';
 
 /** Options of `grade`. */
 export interface GradeOptions extends Pick<CommonOptions, 'signal' | 'onWarning'> {
@@ -35,9 +35,10 @@ export async function grade(given: string | readonly string[], options: GradeOpt
   const wrong = folders.find((folder) => !statSync(folder, { throwIfNoEntry: false })?.isDirectory());
   if (wrong !== undefined) throw new UsageError(`${wrong} is not a folder.`, 'Pass one folder per submission.');
   const definition = withStage(openLab(options.lab ?? labNamedIn(folders)), options.stage);
+  const solutions = folders.map((folder) => solutionFolder(definition, folder));
   selectSeeds([], { seed: undefined, seeds: options.seeds?.toString() }, null);
-  for (const folder of folders) requireSupport(definition, folder);
-  const { length } = folders.flatMap((folder) => scenarioFiles(definition, languageOf(definition, folder)));
+  for (const folder of solutions) requireSupport(definition, folder);
+  const { length } = solutions.flatMap((folder) => scenarioFiles(definition, languageOf(definition, folder)));
   let done = 0;
   const onScenario = () => options.onProgress?.({ done: ++done, total: length });
   const plan = { ...options, lab: definition, seeds: options.seeds?.toString(), onScenario };
@@ -61,7 +62,7 @@ export async function grade(given: string | readonly string[], options: GradeOpt
 /** A submission may choose only among the bundled labs, so that it cannot supply its own scenarios. */
 function labNamedIn(folders: readonly string[]): string {
   const hint = 'Pass --lab with the name or the folder of the lab.';
-  const names = new Set(folders.flatMap(labNameIn));
+  const names = new Set(folders.flatMap((folder) => nestedFolders(folder).flatMap(labNameIn).slice(0, 1)));
   const [name] = names;
   if (name === undefined) throw new UsageError(`There is no valid ${MANIFEST} in ${folders[0]}.`, hint);
   if (names.size > 1) throw new UsageError(`The folders belong to different labs: ${[...names].join(', ')}.`, hint);

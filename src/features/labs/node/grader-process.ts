@@ -6,7 +6,8 @@ import { seconds } from '../../../text/quantities.js';
 import { CPU_FD } from './cpu-meter.js';
 import type { GraderMessage, GraderRequest, ScenarioOutcome } from './messages.js';
 
-const HEAP_MB = 1024;
+/** A submission must reach this limit before a container of 768 MB, Gradescope's default, kills its process. */
+const HEAP_MB = 400;
 /** A submission that sleeps uses no CPU time, so it is stopped after this multiple of its limit in wall-clock time. */
 const WALL_CLOCK_FACTOR = 10;
 /** The signals that come from outside the process. A process that exhausts its heap ends with SIGABRT instead. */
@@ -23,7 +24,8 @@ export interface GraderSettings {
   /** The CPU time limit for loading the submission and for running each seed. */
   readonly timeoutMs: number;
   readonly env: NodeJS.ProcessEnv;
-  readonly signal: AbortSignal | undefined;
+  readonly signal?: AbortSignal | undefined;
+  readonly onHint: (text: string) => void;
 }
 
 /** Grades scenarios in a separate process, and replaces the process when it hangs or dies. */
@@ -108,6 +110,7 @@ export class GraderProcess {
         timer.refresh();
         cpuSinceMs = null;
         if (message?.kind === 'running') running = message;
+        else if (message?.kind === 'hint') this.settings.onHint(message.text);
         else if (message?.kind === 'outcome') outcome = message.outcome;
         else if (message?.kind === 'done' && outcome !== null && problem === null) finish(outcome);
       };

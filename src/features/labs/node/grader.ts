@@ -9,13 +9,14 @@ import { InvalidScenarioError } from '../../../platform/load/select.js';
 import { resetResponseTimeout } from '../../../programs/external/node/launcher.js';
 import { startCpuMeter } from './cpu-meter.js';
 import type { GraderMessage, GraderRequest } from './messages.js';
+import { shortTimerWatch } from './slips.js';
 import { Submission, type Trial } from './submission.js';
 import { searchSystematically } from './systematic-search.js';
 import { runSeeds } from './trial-seeds.js';
 
 allowEngineFlags('worker');
 startCpuMeter();
-const opened = Submission.open();
+const opened = Submission.open(shortTimerWatch((text) => void send({ kind: 'hint', text })));
 process.on('disconnect', () => process.exit());
 process.on('message', async (request: GraderRequest) => {
   await gradeScenario(await opened, request);

@@ -44,4 +44,5 @@ export type GraderMessage =
   | { readonly kind: 'running'; readonly seed?: number; readonly reproduction?: Reproduction }
   /** A later outcome for the same request replaces an earlier one. */
   | { readonly kind: 'outcome'; readonly outcome: ScenarioOutcome }
+  | { readonly kind: 'hint'; readonly text: string }
   | { readonly kind: 'done' };

@@ -8,6 +8,7 @@ import { parseChanges } from '../../../platform/load/changes.js';
 import { readSources } from '../../../platform/load/load.js';
 import { selectScenarios } from '../../../platform/load/select.js';
 import { customProtocolPath } from '../../../scenario/load.js';
+import type { Host } from '../../../sim/node.js';
 import { SharedObjects, SubmissionGlobals } from './shared-objects.js';
 
 /** One variant of a lab's scenario, loaded with a submission. */
@@ -24,15 +25,17 @@ export interface Trial {
 export class Submission {
   readonly sharedObjects: SharedObjects;
   private readonly library: Readonly<Record<string, unknown>>;
+  private readonly watchTimers: (host: Host) => void;
   private readonly globals = new SubmissionGlobals();
   private readonly compiled = new Map<string, CompiledSubmission>();
   private readonly watchers = new Map<string, () => readonly string[]>();
 
-  static async open(): Promise<Submission> {
-    return new Submission(await import(entryModule('index.js').href));
+  static async open(watchTimers: (host: Host) => void): Promise<Submission> {
+    return new Submission(await import(entryModule('index.js').href), watchTimers);
   }
 
-  private constructor(library: Readonly<Record<string, unknown>>) {
+  private constructor(library: Readonly<Record<string, unknown>>, watchTimers: (host: Host) => void) {
+    this.watchTimers = watchTimers;
     this.library = library;
     this.sharedObjects = new SharedObjects(library);
   }
@@ -63,9 +66,10 @@ export class Submission {
     if (file === null || scenario.protocol.asyncPrograms !== undefined)
       return { graded: ordinary, ordinary, changedVariables: () => [] };
     if (!this.watchers.has(file)) this.watchers.set(file, watchModuleState(scenario));
-    const protocol = await isolated(scenario.protocol, this.compiled.get(file)!, (host) =>
-      this.sharedObjects.watchHost(host),
-    );
+    const protocol = await isolated(scenario.protocol, this.compiled.get(file)!, (host) => {
+      this.sharedObjects.watchHost(host);
+      this.watchTimers(host);
+    });
     const graded: Subject = Object.create(ordinary, { scenario: { value: { ...scenario, protocol } } });
     return { graded, ordinary, changedVariables: () => [...this.watchers.get(file)!(), ...this.globals.names] };
   }

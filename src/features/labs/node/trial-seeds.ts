@@ -5,8 +5,10 @@ import type { Subject } from '../../../jobs/subject.js';
 import { recordingOf } from '../../../platform/formats/recording.js';
 import { pageOrder } from '../../../platform/load/page-request.js';
 import { runInThread } from '../../../platform/pool/run-job.js';
+import { strayErrorText } from '../../../platform/pool/user-code-guard.js';
 import { discardingStore } from '../../../platform/sweeps/run-spool.js';
 import { hostOf } from '../../../plugin/host-of.js';
+import { Topics } from '../../../report/diagnosis/topics.js';
 import { violationBlocks } from '../../../report/failure.js';
 import type { Order } from '../../../report/page/opening.js';
 import { plainPainter } from '../../../report/painter.js';
@@ -17,7 +19,8 @@ import type { SeedRun } from '../../../runner/run.js';
 import { displayName } from '../../../text/names.js';
 import { scenarioVerdict } from '../../../verdicts/verdicts.js';
 import type { GraderMessage, Reproduction, ScenarioOutcome } from './messages.js';
-import { withOwnFrames } from './own-frames.js';
+import { ownFramesIn, withOwnFrames } from './own-frames.js';
+import { strayErrorsOf } from './slips.js';
 import type { Submission, Trial } from './submission.js';
 
 export const COLUMNS = 100;
@@ -37,19 +40,22 @@ export async function runSeeds(grading: Grading, given: string | undefined): Pro
   const collector = new Collector([{ scenario, seeds }], plan);
   for (const seed of eachSeed(seeds.ranges)) {
     if (collector.isDone) break;
-    await send({ kind: 'running', seed, reproduction: reproductionOf('run', trial.ordinary, seed) });
+    const reproduction = reproductionOf('run', trial.ordinary, seed);
+    await send({ kind: 'running', seed, reproduction });
     const input = { seeds: [seed], strict: false, record: false, reruns: {} };
-    const end = await runInThread('seeds', { ...trial.ordinary, scenario }, input, {
-      onUpdate: (each) => collector.take(0, each),
+    const strayError = await strayErrorIn(grading, seed, async () => {
+      const end = await runInThread('seeds', { ...trial.ordinary, scenario }, input, {
+        onUpdate: (each) => collector.take(0, each),
+      });
+      if (end.kind !== 'done') throw new Error('out of memory');
     });
-    if (end.kind !== 'done') throw new Error('out of memory');
     const added = submission.sharedObjects.takeAdditions();
     // A refusal gets no feedback run, because the ordinary scenario has the real modules.
-    const refusal = submission.takeRefusal();
+    const refusal = submission.takeRefusal() ?? strayError;
     if (added.length === 0 && refusal === null) continue;
     const reason =
       refusal ?? `shared-memory: a server stored data in ${added.join(', ')}, which all servers can read. ${ADVICE}`;
-    await send({ kind: 'outcome', outcome: { reason, seed } });
+    await send({ kind: 'outcome', outcome: { reason, seed, ...(reason === strayError && { reproduction }) } });
     return false;
   }
   collector.end();
@@ -66,14 +72,30 @@ export async function runSeeds(grading: Grading, given: string | undefined): Pro
   return false;
 }
 
+/** Runs a seed, and describes the first error that one of its real timers or promises throws, if any. */
+async function strayErrorIn({ submission, trial }: Grading, seed: number, run: () => Promise<void>) {
+  // External and async programs may use timers.
+  if (trial.graded === trial.ordinary) return await run().then(() => null);
+  const graded = await strayErrorsOf(run);
+  if (graded.length === 0) return null;
+  // Only the ordinary scenario's stack traces have the line numbers of the student's files.
+  const ordinary = await submission.asOrdinary(() => strayErrorsOf(() => record(trial.ordinary, seed)));
+  return ownFramesIn(strayErrorText('the submission', ordinary[0] ?? graded[0]));
+}
+
 const ADVICE = 'Keep state in the fields of your class or on this.disk, and share it by sending messages.';
 
 export function reasonOf(violation: RunViolation): string {
   return `${displayName(violation.property)}: ${withOwnFrames(violation).message}`;
 }
 
-function reproductionOf(command: 'run' | 'replay', { scenario: { variant } }: Subject, seed: number): Reproduction {
-  return { command, flags: ['--seed', String(seed), ...(variant === null ? [] : ['--variant', variant])] };
+function reproductionOf(command: 'run' | 'replay', subject: Subject, seed: number, transaction?: string): Reproduction {
+  const { variant } = subject.scenario;
+  const selection = transaction === undefined ? [] : ['--verbose', '--grep', transaction];
+  return {
+    command,
+    flags: ['--seed', String(seed), ...(variant === null ? [] : ['--variant', variant]), ...selection],
+  };
 }
 
 /**
@@ -95,10 +117,11 @@ async function sendFeedback({ submission, trial, send }: Grading, result: Scenar
   );
   const isSame = ordinary === graded || (ordinary.result.hash === graded.result.hash && repeated !== undefined);
   const shared = isSame ? [] : trial.changedVariables();
+  const [transaction] = violation.kind === 'error' ? [] : new Topics(violation).transactions;
   const outcome: ScenarioOutcome = {
     reason: `${reasonOf((isSame && repeated) || violation)}${isSame ? '' : ` ${whyDifferent(shared)}`}`,
     seed,
-    ...(isSame && { reproduction: reproductionOf('replay', trial.ordinary, seed) }),
+    ...(isSame && { reproduction: reproductionOf('replay', trial.ordinary, seed, transaction) }),
     ...(graded.result.verdict === 'fail' && (await pageOf(trial.ordinary, graded, isSame))),
   };
   await send({ kind: 'outcome', outcome });

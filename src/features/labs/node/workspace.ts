@@ -1,5 +1,5 @@
 import { execFile, spawnSync } from 'node:child_process';
-import { copyFileSync, existsSync, readFileSync, statSync } from 'node:fs';
+import { copyFileSync, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { makeDirectory } from '../../../environment/sink.js';
 import { filesIn, type Lab, labFiles } from './lab.js';
@@ -8,8 +8,20 @@ import { filesIn, type Lab, labFiles } from './lab.js';
 export class SubmissionError extends Error {}
 
 const SOURCE_FILE = /\.([cm]?[jt]s|py|go)$/;
+const TOOL_FOLDER = /^(\.|__MACOSX$|node_modules$)/;
 const MAX_BYTES = 10 * 2 ** 20;
 const BUILD_LIMIT_MS = 300_000;
+
+/** Returns the folder, its only subfolder, and so on, because a student may submit an archive of the whole folder. */
+export function nestedFolders(folder: string): readonly string[] {
+  const inner = readdirSync(folder, { withFileTypes: true }).filter((each) => each.isDirectory());
+  const [only, other] = inner.filter(({ name }) => !TOOL_FOLDER.test(name));
+  return only === undefined || other !== undefined ? [folder] : [folder, ...nestedFolders(join(folder, only.name))];
+}
+
+export function solutionFolder(lab: Lab, folder: string): string {
+  return nestedFolders(folder).find((each) => languageOf(lab, each) !== null) ?? folder;
+}
 
 /** Returns the first of the lab's languages for which the folder contains a submitted file. */
 export function languageOf(lab: Lab, folder: string): string | null {

@@ -117,5 +117,9 @@ function gradescope({ submissions: [submission] }: GradeReport): string | null {
       output_format: 'text',
     })),
   );
-  return `${jsonText({ score: submission.points, output: submission.error ?? '', output_format: 'text', tests }, 2)}\n`;
+  return gradescopeResults(submission.points, submission.error ?? submission.hint ?? '', tests);
+}
+
+export function gradescopeResults(score: number, output: string, tests: readonly object[] = []): string {
+  return `${jsonText({ score, output, output_format: 'text', tests }, 2)}\n`;
 }

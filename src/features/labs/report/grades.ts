@@ -40,6 +40,8 @@ export interface SubmissionGrade extends Points {
   readonly language: string | null;
   /** The reason why the submission, or one of its stages, could not run at all, such as a syntax error. */
   readonly error: string | null;
+  /** A probable slip, such as a timer in milliseconds. It costs no points by itself. */
+  readonly hint?: string;
   readonly stages: readonly StageGrade[];
 }
 
