@@ -2,8 +2,9 @@
 export const SOURCES = [
   'src/verdicts/*.ts',
   'src/runner/verdict/*.ts',
-  'src/runner/experiments/*.ts',
-  'src/runner/phases/continue-calmly.ts',
+  'src/runner/extra-time/*.ts',
+  'src/runner/reruns/*.ts',
+  'src/runner/phases/give-extra-time.ts',
   'src/programs/checks/restarts.ts',
   'src/programs/checks/unfinished-tests.ts',
   'src/runner/checks/expectations.ts',

@@ -17,9 +17,9 @@ import type { NodeId } from '../sim/message.js';
 import type { Simulation } from '../sim/simulation.js';
 import type { NodePlan } from '../sim/simulation-plan.js';
 import type { World } from '../sim/world.js';
+import type { PropertyChecker } from './checks/property-checker.js';
 import type { RunawayGuard } from './checks/runaway-guard.js';
-import type { PropertyChecker } from './checks/violations.js';
-import type { Experiment } from './experiments/conduct.js';
+import type { Experiment } from './extra-time/conduct.js';
 import type { ObservedRun } from './observed-run.js';
 import type { RunResult } from './run-result.js';
 

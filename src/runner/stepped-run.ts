@@ -1,5 +1,5 @@
 import type { Microseconds } from '../sim/message.js';
-import type { PropertyChecker } from './checks/violations.js';
+import type { PropertyChecker } from './checks/property-checker.js';
 import { LiveRun } from './live-run.js';
 import { finish } from './phases/finish.js';
 import { resultOfRun } from './phases/result-of-run.js';

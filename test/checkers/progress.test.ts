@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { runSeed } from '../../src/runner/run.js';
-import { damagedStore } from '../runner/experiments/damaged-store.js';
+import { damagedStore } from '../runner/extra-time/damaged-store.js';
 import { scenarioOf } from '../runner/scenario-of.js';
 
 /** The only client is always waiting, so a response is in flight at about half of the crashes. */

@@ -5,7 +5,7 @@ import { defaultReport } from '../../src/report/terminal/default-report.js';
 import { runSeed } from '../../src/runner/run.js';
 import { Sweep } from '../../src/runner/sweep/sweep.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
-import { damagedStore } from '../runner/experiments/damaged-store.js';
+import { damagedStore } from '../runner/extra-time/damaged-store.js';
 import { scenarioOf, scenariosOf } from '../runner/scenario-of.js';
 
 function sweepOf(scenario: Scenario, denyWarnings = false) {

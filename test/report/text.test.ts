@@ -14,7 +14,7 @@ import {
   wrap,
 } from '../../src/report/terminal/text.js';
 import type { RunResult } from '../../src/runner/result.js';
-import { FaultFreeResponses } from '../../src/runner/sweep/calm.js';
+import { FaultFreeResponses } from '../../src/runner/sweep/fault-free-responses.js';
 import { harmless, jsonText, visibleLines } from '../../src/text/display.js';
 import { runOf } from './fixtures.js';
 

@@ -22,7 +22,7 @@ const withPrograms = [...simulator, 'programs'];
 const withPlatform = [...withPrograms, 'environment', 'jobs', 'platform'];
 
 /** The directories that every other directory may import. */
-const SHARED = ['collections', 'invariants', 'text'];
+const SHARED = ['collections', 'internal-errors', 'text'];
 
 /**
  * The allowed dependencies between directories, lowest first. A row names only earlier rows, so the imports have no
@@ -30,7 +30,7 @@ const SHARED = ['collections', 'invariants', 'text'];
  */
 export const table: Readonly<Record<string, Permissions>> = {
   collections: { directories: [], types: [], packages: [] },
-  invariants: { directories: [], types: [], packages: [] },
+  'internal-errors': { directories: [], types: [], packages: [] },
   text: { directories: [], types: [], packages: [] },
   verdicts: { directories: [], types: [], packages: [] },
   sim: { directories: [], types: [], packages: ['seedrandom'] },

@@ -47,7 +47,7 @@ const layers: Readonly<Record<string, Layer>> = {
 };
 
 /** The directories that every layer may import. The empty name stands for `version.ts`. */
-const SHARED = ['collections', 'invariants', 'text', ''];
+const SHARED = ['collections', 'internal-errors', 'text', ''];
 
 function folderOf(path: string): string {
   return /^src\/(programs\/\w+)\//.exec(path)?.[1] ?? directoryOf(path);

@@ -12,7 +12,7 @@ import {
 } from '../../report/index.js';
 import type { RunResult, RunViolation, Sample, ScenarioResult, TraceRow } from '../../runner/result.js';
 import { runSeed } from '../../runner/run.js';
-import { isOutside } from '../../runner/sweep/bounds.js';
+import { isOutside } from '../../runner/sweep/bound-watch.js';
 import type { MetricExpectation, Scenario } from '../../scenario/scenario.js';
 
 type Explanation = Pick<FailureDetail, 'timeline' | 'example'>;

@@ -1,6 +1,6 @@
 // Some checks repeat a seed. They are too slow for every seed, so they cover the first positions of a sweep.
 import { hostOf } from '../../plugin/host-of.js';
-import { SHIFTS, shiftsOfOneSeed } from '../../runner/experiments/shift.js';
+import { SHIFTS, shiftsOfOneSeed } from '../../runner/reruns/shift.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import { eachSeed, type SeedSelection } from './seeds.js';

@@ -1,6 +1,6 @@
 import { type Divergence, findDivergenceInTurns } from '../../runner/checks/determinism.js';
-import { runShifted } from '../../runner/experiments/shift.js';
 import { pluginOf } from '../../runner/host-plugin.js';
+import { runShifted } from '../../runner/reruns/shift.js';
 import type { RunResult, RunViolation } from '../../runner/result.js';
 import { runSeedInterruptibly } from '../../runner/run.js';
 import type { Interruptible } from '../../runner/turns.js';

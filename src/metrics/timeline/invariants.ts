@@ -1,6 +1,6 @@
 // The functions of this folder search their lists by bisection, so a list that is out of order would give wrong figures
 // without any error. Each check takes one pass, after the run.
-import { assert } from '../../invariants/assert.js';
+import { assert } from '../../internal-errors/assert.js';
 import type { Disturbances } from './disturbances.js';
 import type { Incident } from './incidents.js';
 import type { Period } from './periods.js';

@@ -1,7 +1,7 @@
 // A program that fails after every start is running for most of the time, so its state at the end shows nothing.
 
-import type { Continuation } from '../../runner/experiments/continuation.js';
-import type { Wait } from '../../runner/experiments/goal.js';
+import type { Continuation } from '../../runner/extra-time/extra-time.js';
+import type { Wait } from '../../runner/extra-time/goal.js';
 import type { SeedFact } from '../../runner/verdict/seed-facts.js';
 import type { LastFailure } from '../../sim/process/service-manager.js';
 import { instant } from '../../text/quantities.js';

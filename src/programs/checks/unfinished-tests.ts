@@ -1,13 +1,13 @@
 // A test that is still running at the end of a run may need more time, or may hang because of a fault.
 
 import { TESTS } from '../../plugin/check-names.js';
-import { type Answer, promisedObligation } from '../../runner/experiments/answer.js';
-import type { Continuation } from '../../runner/experiments/continuation.js';
-import { type Goal, pursue, type Wait } from '../../runner/experiments/goal.js';
-import { continuedUntil, excuseOf, explanationOf } from '../../runner/experiments/stop-wording.js';
+import { type Answer, promisedObligation } from '../../runner/extra-time/answer.js';
+import type { Continuation } from '../../runner/extra-time/extra-time.js';
+import { type Goal, pursue, type Wait } from '../../runner/extra-time/goal.js';
+import { continuedUntil, excuseOf, explanationOf } from '../../runner/extra-time/stop-wording.js';
 import type { ProgramEnd } from '../../runner/run-result.js';
 import type { Interruptible } from '../../runner/turns.js';
-import type { Stop } from '../../runner/verdict/judge.js';
+import type { Stop } from '../../runner/verdict/obligation.js';
 import type { NodeId } from '../../sim/message.js';
 import { instant } from '../../text/quantities.js';
 import { hasFinished, placeOf } from './tests.js';

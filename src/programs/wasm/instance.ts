@@ -1,4 +1,4 @@
-import { rethrowIfInternal } from '../../invariants/assert.js';
+import { rethrowIfInternal } from '../../internal-errors/assert.js';
 import type { Wait } from '../../sim/process/programs.js';
 import { millions } from '../../text/quantities.js';
 import { LimitExceeded, SystemError } from '../os/errno.js';

@@ -4,8 +4,8 @@
 
 import { stopsNodes } from '../../faults/traits.js';
 import type { FaultEpisode, TraceRow } from '../../runner/result.js';
-import { lostDisks, neededAmong, restartAfter } from '../diagnosis/disturbances.js';
 import { usesSockets } from '../diagnosis/exchanges.js';
+import { lostDisks, neededAmong, restartAfter } from '../diagnosis/relevant-faults.js';
 import type { RelevantStep } from '../diagnosis/slice.js';
 import type { SliceRow } from '../diagnosis/slice-row.js';
 import { electionIn, isClientAtWork, isFault, type Step, triggerOf } from '../diagnosis/step.js';

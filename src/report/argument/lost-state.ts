@@ -1,7 +1,7 @@
 // Finds the restarts and writes behind the state on which a node acted, for a protocol that has no explainers.
 import { DISK_WRITES } from '../../models/durable-writes.js';
 import { clientTypeOf } from '../counterexample/message-fields.js';
-import { neededAmong, restartAfter } from '../diagnosis/disturbances.js';
+import { neededAmong, restartAfter } from '../diagnosis/relevant-faults.js';
 import { type Step, triggerOf } from '../diagnosis/step.js';
 import { answererOf, type Case, type Point } from './case.js';
 

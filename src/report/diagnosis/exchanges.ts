@@ -2,7 +2,7 @@
 // consists mostly of TCP segments, so the timeline is built from the application's own messages and output.
 import { contentOf } from '../counterexample/message-fields.js';
 import { hasError, isSegment } from '../processes/segments.js';
-import type { Disturbance } from './disturbances.js';
+import type { Disturbance } from './relevant-faults.js';
 import { messageTypeOf, type Step, triggerOf } from './step.js';
 
 const DISTURBANCES = ['fault', 'crash', 'restart', 'pause', 'resume'];

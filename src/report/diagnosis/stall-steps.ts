@@ -7,8 +7,8 @@ import { clientTypeOf } from '../counterexample/message-fields.js';
 import { isTransport } from '../processes/segments.js';
 import { namedSteps } from './anchors.js';
 import { stillRepeats } from './cycle.js';
-import { lostDisks, neededAmong, openDisturbances, restartAfter } from './disturbances.js';
 import { isCustom } from './related/observations.js';
+import { lostDisks, neededAmong, openDisturbances, restartAfter } from './relevant-faults.js';
 import { type RelevantStep, sliceRowsAtMost } from './slice.js';
 import type { StallStart } from './stall-start.js';
 import {

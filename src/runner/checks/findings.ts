@@ -9,7 +9,7 @@ import type { Expectations } from '../../scenario/scenario.js';
 import { withoutNumbers } from '../../text/causes.js';
 import { findingOf } from '../../verdicts/verdicts.js';
 import type { Diagnostic, RunResult, RunViolation } from '../result.js';
-import { SeedTally } from '../sweep/tally.js';
+import { SeedTally } from '../sweep/seed-tally.js';
 import { whichSeeds } from '../sweep/wording.js';
 import { diagnosticOf, type Fact } from '../verdict/facts.js';
 

@@ -4,7 +4,7 @@ import type { LivenessProperty } from '../../checkers/liveness/property.js';
 import { entryOf } from '../../collections/maps.js';
 import type { EventuallyExpectation } from '../../scenario/scenario.js';
 import type { World } from '../../sim/world.js';
-import type { PropertyChecker } from '../checks/violations.js';
+import type { PropertyChecker } from '../checks/property-checker.js';
 import type { SeedFact } from '../verdict/seed-facts.js';
 import { leftOutBy } from './left-out.js';
 

@@ -2,7 +2,7 @@ import type { FaultWatcher } from '../../faults/injector.js';
 import type { NodeId } from '../../sim/message.js';
 import type { ReplicatedLogs } from '../../sim/replicated-logs.js';
 import type { World } from '../../sim/world.js';
-import type { PermanentFailures } from '../liveness/permanent-failures.js';
+import type { PermanentFailures } from '../liveness/lost-nodes.js';
 
 /** Starts to wait for the remaining replicas when a fault ends or, for a permanent fault, when the settle phase starts. */
 export function catchUpGoals(logs: ReplicatedLogs, world: World, lost: PermanentFailures): FaultWatcher {

@@ -1,4 +1,4 @@
-import { NAMED_SUSPICIONS } from '../recording/explanation.js';
+import { NAMED_SUSPICIONS } from '../outages/explanation.js';
 import type { RunExplanation, RunResult } from '../run-result.js';
 
 /** Keeps the explanations of the few seeds that a report describes. */

@@ -1,7 +1,7 @@
 import { progress } from '../../checkers/liveness/progress.js';
 import { currentKind } from '../../compat/fact-kinds.js';
 import type { MayStop, Scenario } from '../../scenario/scenario.js';
-import { declaredNames, lineFor, unionOf } from '../liveness/may-stop.js';
+import { declaredNames, lineFor, unionOf } from '../liveness/excuses.js';
 import type { RunResult } from '../run-result.js';
 import type { Fact } from '../verdict/facts.js';
 import { isStop } from '../verdict/seed-facts.js';

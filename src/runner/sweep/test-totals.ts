@@ -6,7 +6,7 @@ import type { Diagnostic } from '../result.js';
 import type { ProgramEnd, RunResult } from '../run-result.js';
 import { diagnosticOf, type Fact, IN_REASON } from '../verdict/facts.js';
 import { withFacts } from '../verdict/seed-facts.js';
-import { SeedTally } from './tally.js';
+import { SeedTally } from './seed-tally.js';
 import { whichSeeds } from './wording.js';
 
 /** Passing seeds in which the same nodes were still waiting, with the programs of the first such seed. */

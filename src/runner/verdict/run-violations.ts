@@ -1,7 +1,7 @@
 import type { ViolationTopics } from '../../checkers/property.js';
 import type { Status } from '../../sim/world.js';
 import { isExpected, isKnown } from '../checks/findings.js';
-import type { PropertyChecker } from '../checks/violations.js';
+import type { PropertyChecker } from '../checks/property-checker.js';
 import type { ObservedRun } from '../observed-run.js';
 import { NodeNames } from '../recording/node-names.js';
 import type { RunViolation } from '../result.js';

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { Diagnostic, ExpectationResult, RunResult, Verdict } from '../../../src/runner/result.js';
 import { deniedWarnings, diagnosticOf, unmetVerdict } from '../../../src/runner/verdict/facts.js';
-import { isExcused, judge, type Obligation, type Outcome, type Stop } from '../../../src/runner/verdict/judge.js';
+import { isExcused, judge, type Obligation, type Outcome, type Stop } from '../../../src/runner/verdict/obligation.js';
 import { isPart, scopeOf } from '../../../src/runner/verdict/scope.js';
 import * as verdicts from '../../../src/verdicts/verdicts.js';
 import { scenarioOf } from '../scenario-of.js';

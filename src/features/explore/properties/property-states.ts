@@ -1,6 +1,6 @@
 import type { PropertyContext, PropertyDefinition } from '../../../checkers/property.js';
 import { ObjectStates, type Saved } from '../../../models/object-states.js';
-import { PropertyChecker } from '../../../runner/checks/violations.js';
+import { PropertyChecker } from '../../../runner/checks/property-checker.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Listener } from '../../../sim/listening/listener.js';
 import { callbackNames } from '../../../sim/listening/listener-index.js';

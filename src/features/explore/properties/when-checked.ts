@@ -1,5 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../checkers/property.js';
-import { PropertyChecker } from '../../../runner/checks/violations.js';
+import { PropertyChecker } from '../../../runner/checks/property-checker.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Listener } from '../../../sim/listening/listener.js';
 import { callbackNames } from '../../../sim/listening/listener-index.js';

@@ -1,4 +1,4 @@
-import { rethrowIfInternal } from '../../../invariants/assert.js';
+import { rethrowIfInternal } from '../../../internal-errors/assert.js';
 import { EPOCH, isLocalTime, LONG_TIME, ObjectStates } from '../../../models/object-states.js';
 import { simulationOf } from '../../../runner/build-simulation.js';
 import { stackWithinRun } from '../../../runner/stack.js';

@@ -4,7 +4,7 @@ import type { FaultEntry } from '../../../faults/fault.js';
 import { faultOf, stopsNodes, takesOut } from '../../../faults/traits.js';
 import { clock } from '../../../faults/verbs/clock.js';
 import { isolate } from '../../../faults/verbs/cuts.js';
-import { hasLastingFault } from '../../../runner/liveness/lasting-faults.js';
+import { hasLastingFault } from '../../../runner/liveness/permanent-faults.js';
 import type { Document } from '../../../scenario/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { latest } from '../../../scenario/sections/faults/schedule.js';

@@ -3,7 +3,7 @@ import { findLiveness } from '../../../checkers/liveness/registry.js';
 import { groupBy } from '../../../collections/maps.js';
 import type { Subject } from '../../../jobs/subject.js';
 import { labelOf } from '../../../report/label.js';
-import { hasLastingFault } from '../../../runner/liveness/lasting-faults.js';
+import { hasLastingFault } from '../../../runner/liveness/permanent-faults.js';
 import type { Fact } from '../../../runner/verdict/facts.js';
 import type { Document } from '../../../scenario/index.js';
 import type { EventuallyExpectation, Scenario } from '../../../scenario/scenario.js';

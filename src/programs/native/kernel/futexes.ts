@@ -1,5 +1,5 @@
 import { appendTo } from '../../../collections/maps.js';
-import { assert } from '../../../invariants/assert.js';
+import { assert } from '../../../internal-errors/assert.js';
 import * as C from '../abi/constants.js';
 import { RobustListHead } from '../abi/structs.js';
 import { attempt } from '../errno.js';

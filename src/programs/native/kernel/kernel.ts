@@ -1,4 +1,4 @@
-import { rethrowIfInternal } from '../../../invariants/assert.js';
+import { rethrowIfInternal } from '../../../internal-errors/assert.js';
 import { drawIndex, type RandomStream } from '../../../sim/random/random.js';
 import { LimitExceeded } from '../../os/errno.js';
 import type { Storage } from '../../os/fs/storage.js';

@@ -3,7 +3,7 @@
  * it polls the clock, or in a busy loop.
  */
 
-import { assert } from '../../../invariants/assert.js';
+import { assert } from '../../../internal-errors/assert.js';
 import { drawIndex, drawOne, type RandomStream } from '../../../sim/random/random.js';
 import { release, retain } from '../../os/descriptors.js';
 import type { Description } from '../descriptions/description.js';

@@ -3,7 +3,7 @@
  * needed to undo it, so a crash costs time in proportion to these changes only.
  */
 
-import { assert } from '../../../invariants/assert.js';
+import { assert } from '../../../internal-errors/assert.js';
 import type { FilePart } from '../../../sim/disk/file-record.js';
 import type { UndoneChange } from '../../../sim/disk/file-store.js';
 import { drawIndex, type RandomStream } from '../../../sim/random/random.js';

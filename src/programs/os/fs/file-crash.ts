@@ -3,7 +3,7 @@
  * block independently gets one of the contents that it has had.
  */
 
-import { assert } from '../../../invariants/assert.js';
+import { assert } from '../../../internal-errors/assert.js';
 import { drawIndex, type RandomStream } from '../../../sim/random/random.js';
 import type { Step, Transaction } from './durability.js';
 import { PAGE_BYTES } from './image.js';

@@ -1,6 +1,6 @@
 import type { RunViolation } from '../../../runner/result.js';
 import type { Anchors } from '../anchors.js';
-import type { Disturbance } from '../disturbances.js';
+import type { Disturbance } from '../relevant-faults.js';
 import type { Step } from '../step.js';
 
 /** The election is kept before any fault, but after the steps that the violation refers to. */

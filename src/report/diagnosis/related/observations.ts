@@ -1,7 +1,7 @@
 import type { RunViolation, TraceRow } from '../../../runner/result.js';
 import { leavesOf } from '../../counterexample/message-fields.js';
 import type { Anchors } from '../anchors.js';
-import type { Disturbance } from '../disturbances.js';
+import type { Disturbance } from '../relevant-faults.js';
 import { isDropBetweenServers, type Step, triggerOf } from '../step.js';
 import { Topics } from '../topics.js';
 

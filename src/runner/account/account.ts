@@ -1,0 +1,115 @@
+// Computes the account of what was not checked. It subtracts, so a check cannot vanish without an entry.
+import { findLiveness } from '../../checkers/liveness/registry.js';
+import { areMet } from '../../checkers/property.js';
+import { hostOf } from '../../plugin/host-of.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { UsualCheck } from '../../scenario/usual-checks.js';
+import { displayName } from '../../text/names.js';
+import type { UncheckedProperty } from '../../verdicts/account.js';
+import type { ExpectationResult, ScenarioResult } from '../result.js';
+import { isWrittenByUser } from '../sweep/missing-evidence.js';
+import { whichSeeds } from '../sweep/wording.js';
+import { type Explanation, explanationOf, withoutLoad } from './reasons.js';
+
+type Totals = Pick<ScenarioResult, 'scenario' | 'expectations' | 'evidence'>;
+
+/** The check has run, and another diagnostic gives the outcome. */
+const FINDINGS = ['violated-when-shifted', 'always-rejected', 'undeclared-stop', 'silent-sdk'] as const;
+const NOTHING_TO_EXAMINE = 'the runs had nothing to examine';
+
+/** Returns the checks that the scenario has or would usually have, and that got no verdict. */
+export function accountOf(totals: Totals): readonly UncheckedProperty[] {
+  const { scenario, evidence } = totals;
+  // A failed seed may have ended before a check had its turn, and the reader of a lab's report cannot change the checks.
+  if (evidence.runs === 0 || evidence.verdicts.fail.seeds > 0 || scenario.expect.areFixed) return [];
+  const expected = expectedChecks(scenario).filter((check) => !isExempt(check, scenario, evidence.examined.observed));
+  return expected.flatMap((check) => {
+    const results = totals.expectations.filter(({ name }) => displayName(name) === displayName(check.name));
+    if (check.part !== undefined)
+      return results.some(({ kind }) => kind === 'violated') ? [] : entryFor(check, explanationOf(check, scenario));
+    if (results.some((each) => hasVerdict(each, totals))) return missingParts(check, totals);
+    if (results.length > 0) return entryFor(check, whyIdle(results[0]!, totals));
+    return whyAbsent(check, totals).map((explanation) => entryFor(check, explanation));
+  });
+}
+
+export function entryFor({ name, kind, part }: UsualCheck, explanation: Explanation): UncheckedProperty {
+  return { name, kind, ...(part && { part }), ...explanation };
+}
+
+/** Returns the usual checks and the scenario's own properties, each once. */
+export function expectedChecks({ expect }: Scenario): readonly UsualCheck[] {
+  const all: readonly UsualCheck[] = [
+    ...(expect.usual ?? []),
+    ...expect.always.map(({ property }) => ({ name: property, kind: 'safety' as const })),
+    ...expect.eventually.map(({ property }) => ({ name: property, kind: 'liveness' as const })),
+  ];
+  const isSame = (one: UsualCheck, other: UsualCheck) =>
+    displayName(one.name) === displayName(other.name) && one.part === other.part;
+  return all.filter((check) => all.find((other) => isSame(check, other)) === check);
+}
+
+/**
+ * A default property is exempt if it declares a feature that the scenario does not use.
+ *
+ * @param observed the kinds of observation that programs have reported
+ */
+export function isExempt({ name, omittedBy }: UsualCheck, scenario: Scenario, observed: readonly string[]): boolean {
+  const { protocol, expect } = scenario;
+  const own = [...expect.always, ...expect.eventually].filter(({ property }) => property === name);
+  if (omittedBy?.cause === 'replaced' || own.some(({ position }) => position !== null)) return false;
+  if (expect.unused?.includes(name)) return true;
+  const safety = protocol.properties.find((each) => each.name === name);
+  const needs = (safety ?? findLiveness(name, protocol))?.needs;
+  const isOptional = protocol.checkedIfReported?.includes(name) === true;
+  // Only a check that runs can tell whether the program reports to it.
+  if (needs === undefined) return isOptional && own.length > 0;
+  const hasLogPattern = safety !== undefined && !isOptional && hostOf(protocol).readsLogs;
+  return !hasLogPattern && !areMet(needs, observed);
+}
+
+function hasVerdict({ kind, name, verdict }: ExpectationResult, { evidence }: Totals): boolean {
+  // Any other kind of expectation lacks a verdict only if it is left to other seeds, and its own line says so.
+  if (verdict !== 'not-judged' || (kind !== 'always' && kind !== 'eventually')) return true;
+  return evidence.findings.known.has(name) || FINDINGS.some((kind) => evidence.seedFacts.has({ kind, property: name }));
+}
+
+/** A liveness property may have a verdict on some deadlines, although nothing has checked the end of the run. */
+function missingParts(check: UsualCheck, { scenario, evidence }: Totals): readonly UncheckedProperty[] {
+  const { name, kind, omittedBy } = check;
+  const cancelled = evidence.seedFacts.of({ kind: 'idle-in-seed', subject: 'lasting', property: name });
+  if (cancelled !== undefined) {
+    const reason = `in ${whichSeeds(cancelled)}, ${cancelled.why}`;
+    return [{ name, kind, part: 'after its deadline', cause: 'later-fault', reason }];
+  }
+  if (kind !== 'liveness' || omittedBy?.cause !== 'list' || findLiveness(name, scenario.protocol)?.mustLast) return [];
+  const own = scenario.expect.eventually.filter(({ property }) => property === name);
+  if (own.some(({ after }) => after.kind === 'settle' || after.kind === 'anytime')) return [];
+  const reason = "'expect.eventually' replaces its default deadline";
+  return [{ name, kind, part: 'after settle', cause: 'list', reason, remedy: `To keep it, add '${name}' to the list` }];
+}
+
+function whyAbsent(check: UsualCheck, { scenario, evidence }: Totals): readonly Explanation[] {
+  const isImplied = scenario.expect.implied?.some(({ property }) => property === check.name) === true;
+  // A property that nobody has declared never has more than this check.
+  if (isImplied && check.isImplied) return [];
+  const runs = [...scenario.expect.always, ...scenario.expect.eventually].some(
+    ({ property }) => property === check.name,
+  );
+  if (runs) return [{ cause: 'idle', reason: evidence.examined.whyIdle(check.name) ?? NOTHING_TO_EXAMINE }];
+  const explanation = explanationOf(check, scenario);
+  return [
+    isImplied ? { ...explanation, reason: `${explanation.reason} (a permanent stop is a warning)` } : explanation,
+  ];
+}
+
+function whyIdle({ name, detail, line }: ExpectationResult, { scenario, evidence }: Totals): Explanation {
+  const idle = { cause: 'idle', reason: detail } as const;
+  const notes = evidence.seedFacts.where(({ kind }) => kind === 'may-stop' || kind === 'not-covered');
+  const hasWarning = line === null && isWrittenByUser(name, scenario);
+  if (hasWarning || notes.some(({ property }) => property === name)) return { ...idle, hasOwnNote: true };
+  // Without load, many properties are idle, and a line for each would hide the cause.
+  const noLoad = withoutLoad(scenario);
+  if (noLoad === null) return idle;
+  return evidence.examined.isOfHistory(name) ? noLoad : { cause: 'idle', reason: NOTHING_TO_EXAMINE };
+}

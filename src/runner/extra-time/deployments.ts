@@ -1,0 +1,33 @@
+// A release starts only when the old process has ended, and a graceful shutdown may outlast the run.
+
+import { isOnlyShown } from '../../metrics/statistics/bounds.js';
+import { instant } from '../../text/quantities.js';
+import type { Continuation } from './extra-time.js';
+import type { Wait } from './goal.js';
+
+const DEPLOYMENT = 'deployment';
+
+/** Waits for the releases that had not started when the run ended, so that the later experiments test them. */
+export function pendingDeployments({ scenario, simulation, limits }: Continuation): Wait | null {
+  const { deployments } = simulation;
+  const waiting = deployments.waiting;
+  if (waiting.length === 0) return null;
+  const { waitUs, recoveryPeriodUs } = limits;
+  return {
+    limitUs: waitUs,
+    afterwardsUs: recoveryPeriodUs,
+    isReached: () => deployments.waiting.length === 0,
+    facts(hasStarted, atUs) {
+      const now = instant(atUs);
+      if (!hasStarted) {
+        const message = `the release had not started on ${deployments.waiting.join(', ')} by ${now}. End the fault that keeps the node from restarting`;
+        return [{ kind: 'undecided', property: DEPLOYMENT, message }];
+      }
+      const message =
+        `the release started on ${waiting.join(', ')} only at about ${now}, after the run had ended, so the metrics ` +
+        "do not cover it. Increase 'run.for', or make the old process stop sooner";
+      const kind = scenario.expect.metrics.every(isOnlyShown) ? 'needed-more-time' : 'bound-in-doubt';
+      return [{ kind, property: DEPLOYMENT, message }];
+    },
+  };
+}

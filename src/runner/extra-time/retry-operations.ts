@@ -1,0 +1,60 @@
+import { progress } from '../../checkers/liveness/progress.js';
+import { readsConverge } from '../../checkers/liveness/reads-converge.js';
+import type { Overdue } from '../checks/property-checker.js';
+import type { Interruptible } from '../turns.js';
+import { isFailure, type Obligation } from '../verdict/obligation.js';
+import { type Answer, obligationOf } from './answer.js';
+import type { Continuation } from './extra-time.js';
+import { extentOf, MOST_UNTRIED, type OperationGroup, openGroups } from './operation-groups.js';
+import { Recovery } from './recovery.js';
+import { reportUncheckedResults } from './retry-results.js';
+import { checkSilentServers } from './silent-servers.js';
+
+/** The property that asks whether operations work again, if the scenario has one. */
+function obligationOfOperations({ scenario }: Continuation): Obligation | null {
+  const obligations = [progress, readsConverge].flatMap(({ name }) => obligationOf(name, scenario) ?? []);
+  return obligations.find(({ source }) => source !== 'implied') ?? obligations[0] ?? null;
+}
+
+/** Checks that the operations work again. */
+export function* retryOperations(run: Continuation): Interruptible<readonly Answer[]> {
+  const { judge, remaining } = run.observers;
+  const obligation = obligationOfOperations(run);
+  if (obligation === null || remaining.clients.length === 0) return [];
+  if (judge.violations.some(({ property }) => property === obligation.property)) return [];
+  const fromUs = run.simulation.now();
+  const recovery = new Recovery(run, obligation);
+  const isOnlyReads = obligation.property === readsConverge.name;
+  const { open, omitted } = openGroups(run, isOnlyReads);
+  const works = yield* recovery.check(open);
+  if (works && omitted.length > 0) reportOmitted(run, obligation, omitted);
+  const silent = works && !isOnlyReads ? yield* checkSilentServers(run, obligation) : [];
+  const hasFailed = recovery.answers.some(
+    ({ outcome }) => outcome.kind === 'stopped' && isFailure(obligation, outcome),
+  );
+  if (run.simulation.now() > fromUs && run.canContinue && !hasFailed) reportUncheckedResults(run, open, fromUs);
+  const missed = judge.overdue.map((overdue) => explainMiss(run, obligation, overdue, recovery.unexcused));
+  return [...missed, ...recovery.answers, ...silent];
+}
+
+/** Answers a missed deadline of `progress` with what the retries have shown. */
+function explainMiss(
+  { excuses }: Continuation,
+  obligation: Obligation,
+  overdue: Overdue,
+  stopped: readonly OperationGroup[],
+): Answer {
+  const hasLostOnlyKeys = stopped.length > 0 && stopped.every((group) => extentOf(group) === 'key');
+  const remedy = excuses.suggest(stopped.map(({ excuse }) => excuse));
+  const message = [overdue.violation.message, remedy ?? []].flat().join(' ');
+  return { obligation, outcome: { kind: 'missed', hasLostOnlyKeys }, overdue, message };
+}
+
+export const USE_FEWER_KEYS = "To check them, use fewer keys or increase 'run.settle'";
+
+function reportOmitted(run: Continuation, { property }: Obligation, omitted: readonly OperationGroup[]): void {
+  const message =
+    `${property} retries at most ${MOST_UNTRIED} groups of operations that no client has tried since the faults. ` +
+    `It left out ${omitted.length}, such as ${omitted[0]!.name}. ${USE_FEWER_KEYS}`;
+  run.observers.judge.report({ kind: 'not-covered', property, message });
+}

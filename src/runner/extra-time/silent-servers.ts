@@ -1,0 +1,81 @@
+// Clients that retry on another server hide a server that has stopped responding.
+
+import type { NodeId } from '../../sim/message.js';
+import type { Interruptible } from '../turns.js';
+import { isExcused, type Obligation, type Stop } from '../verdict/obligation.js';
+import type { Answer } from './answer.js';
+import type { Continuation } from './extra-time.js';
+import { pursue } from './goal.js';
+import { typesOf } from './operation-groups.js';
+import { retry } from './retries.js';
+import { continuedUntil, excuseOf, explanationOf } from './stop-wording.js';
+
+/** Sends requests to each running server that has not responded since a request to it timed out. */
+export function* checkSilentServers(run: Continuation, obligation: Obligation): Interruptible<readonly Answer[]> {
+  const { simulation, scenario, contacts } = run;
+  const { recoveryPeriodUs, giveUpUs } = run.limits;
+  const answers: Answer[] = [];
+  for (const server of runningAmong(run, contacts.silent)) {
+    if ((yield* responds(run, server, recoveryPeriodUs)) || !run.canContinue) continue;
+    const isDeclared = run.excuses.coversNode('servers', server);
+    const seen: Stop = {
+      kind: 'stopped',
+      isDeclared,
+      tolerance: run.toleranceFor(obligation.property),
+      isUnconfirmed: true,
+    };
+    const isByDesign = !isExcused(obligation, seen) && (yield* hasRoleThatIgnoresClients(yield* run.control()));
+    const stop = { ...seen, isByDesign };
+    const furtherUs = isExcused(obligation, stop) ? 0 : giveUpUs - recoveryPeriodUs;
+    if ((yield* responds(run, server, furtherUs)) || !run.canContinue) continue;
+
+    const name = simulation.nameOf(server);
+    const { appointingRole, leaderRole } = scenario.protocol;
+    const onlyRedirects = scenario.nodes[server]!.role === appointingRole;
+    const duty = onlyRedirects ? `redirect clients to the ${leaderRole}` : 'respond to clients';
+    const account = `${name} is running but does not ${duty}, although the run was ${continuedUntil(run)}`;
+    // Declaring `progress` would not make this a failure, so an implied one gets the usual remedy.
+    const explanation = explanationOf(run, { ...obligation, source: 'promised' }, stop, [{ servers: [name] }]);
+    answers.push({
+      obligation,
+      outcome: stop,
+      symptom: 'silent-server',
+      message: excuseOf(run, obligation, stop, name) ?? [account, ...explanation].join('. '),
+    });
+    // An excuse that is not declared applies to the other servers too.
+    if (isExcused(obligation, stop) && !isDeclared) break;
+  }
+  return answers;
+}
+
+function runningAmong(
+  { observers: { remaining }, contacts }: Continuation,
+  servers: Iterable<NodeId>,
+): readonly NodeId[] {
+  return [...servers].filter(
+    (server) => contacts.servers.has(server) && remaining.isUp(server) && remaining.members.includes(server),
+  );
+}
+
+function responds(run: Continuation, server: NodeId, withinUs: number): Interruptible<boolean> {
+  const types = typesOf(run.observers.history.latestOperations);
+  const ask = () =>
+    retry(run, run.draws.pick(run.observers.remaining.clients), { f: run.draws.pick(types), key: undefined, server });
+  const goal = { isReached: () => !run.contacts.silent.has(server), retry: ask };
+  return pursue(run, goal, withinUs);
+}
+
+/**
+ * Some protocols ignore clients in some roles. Faults change roles, so any server of the control can show that. A server
+ * that has served clients and then falls silent without a fault has hung, and shows no such role.
+ */
+function* hasRoleThatIgnoresClients(control: Continuation | null): Interruptible<boolean> {
+  if (control === null) return true;
+  const { servers, serving, silent } = control.contacts;
+  for (const server of runningAmong(control, servers)) {
+    if (serving.has(server)) continue;
+    silent.add(server);
+    if (!(yield* responds(control, server, control.limits.recoveryPeriodUs))) return true;
+  }
+  return false;
+}

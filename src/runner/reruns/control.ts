@@ -1,0 +1,51 @@
+import { isRequested } from '../../faults/requests.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { Continuation } from '../extra-time/extra-time.js';
+import { LiveRun } from '../live-run.js';
+import type { Interruptible } from '../turns.js';
+
+type Phases = (run: LiveRun) => Interruptible<void>;
+
+/**
+ * The same seed without faults. It shows what the system is meant to do: whether a program finishes, an operation is
+ * supported, or a server responds to clients. It runs only if an experiment asks for it.
+ */
+export class Control {
+  private readonly original: LiveRun;
+  private readonly runToEnd: Phases;
+  private run: LiveRun | null = null;
+  private continuation: Continuation | null = null;
+
+  constructor(original: LiveRun, runToEnd: Phases) {
+    this.original = original;
+    this.runToEnd = runToEnd;
+  }
+
+  /** Returns the control after its end, or null if it would equal the original run. */
+  *continued(): Interruptible<Continuation | null> {
+    const { scenario, seed, episodes } = this.original;
+    // A test requests its own faults again in a control.
+    if (episodes.every(isRequested)) return null;
+    if (this.continuation === null) {
+      this.run = new LiveRun(withoutFaults(scenario), seed, { withoutMetrics: true });
+      yield 'events';
+      yield* this.runToEnd(this.run);
+      this.continuation = new Continuation(this.run, null);
+    }
+    return this.continuation;
+  }
+
+  get work(): number {
+    return this.run?.work ?? 0;
+  }
+
+  stop(): void {
+    this.run?.simulation.stop();
+  }
+}
+
+/** Only the original run is judged, so the control checks no safety properties. */
+function withoutFaults(scenario: Scenario): Scenario {
+  const expect = { ...scenario.expect, always: [], violated: [] };
+  return { ...scenario, faults: [], nemesis: null, expect };
+}
