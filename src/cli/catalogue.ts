@@ -178,7 +178,7 @@ export function describeSystem(name: string, folder: string): Entry {
   };
 }
 
-function lastingFaultsOf({ leastCluster, isDetector }: ProtocolDefinition): readonly string[] {
+function permanentFaultsOf({ leastCluster, isDetector }: ProtocolDefinition): readonly string[] {
   if (leastCluster !== undefined) return [leastCluster.about];
   return isDetector
     ? ['A detector tolerates the loss of any nodes. The ends of a cut link may suspect each other.']
@@ -194,7 +194,7 @@ function describeProtocol(protocol: ProtocolDefinition): Entry {
       Properties: protocol.properties.map(({ name, about }) => `${displayName(name)}: ${withKind(name, about)}`),
       'Liveness properties': livenessInWords(protocol),
       'Tolerated faults': [protocol.survives.join(', ')],
-      'Permanent faults': lastingFaultsOf(protocol),
+      'Permanent faults': permanentFaultsOf(protocol),
       Workloads: [protocol.workloads.join(', ')],
       'Runtime roles': [protocol.heldRoles.join(', ')],
       Messages: [Object.keys(protocol.receives).join(', ')],

@@ -52,12 +52,12 @@ export function pluginOf(protocol: ProtocolDefinition): HostPlugin {
 export interface RunContext {
   readonly scenario: Scenario;
   readonly world: World;
-  readonly judge: PropertyChecker;
+  readonly checker: PropertyChecker;
   /** Must not be called before the simulation has been built. */
   readonly simulation: () => Simulation;
 }
 
-/** The host's part in one run, in the order in which the runner uses it. It reports its facts to the context's `judge`. */
+/** The host's part in one run, in the order in which the runner uses it. It reports its facts to the context's `checker`. */
 export interface HostedRun {
   /** Listeners that only observe. They follow the checkers and the metrics. */
   readonly observers: readonly Listener[];

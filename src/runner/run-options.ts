@@ -19,7 +19,7 @@ export interface RunOptions {
   readonly withoutMetrics?: boolean;
   /** @internal The number of steps after which the search for a linearization is inconclusive. */
   readonly searchBudget?: number | undefined;
-  /** @internal If true, a loss or a divergence that a long continuation repairs is not a violation. */
+  /** @internal If true, a loss or a divergence that a long wait in the extra time repairs is not a violation. */
   readonly awaitsRepairs?: boolean | undefined;
   /** Lets the caller choose the next event; see `SimulationPlan.direct`. */
   readonly direct?: SimulationPlan['direct'];

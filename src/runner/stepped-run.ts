@@ -27,7 +27,7 @@ export class SteppedRun extends LiveRun {
   /**
    * Starts the run, executes it up to a time, and leaves its nodes running. Returns the time that it has reached.
    *
-   * @param untilUs may lie in the continuation, but infinity means the end of the settle phase
+   * @param untilUs may lie in the extra time, but infinity means the end of the settle phase
    */
   *executeUntil(untilUs: Microseconds): Interruptible<Microseconds> {
     if (untilUs > this.endUs && Number.isFinite(untilUs)) {
@@ -44,8 +44,10 @@ export class SteppedRun extends LiveRun {
 
   /** The results that the properties have reported so far. This is much cheaper than `result`. */
   get checks(): Pick<PropertyChecker, 'violations' | 'inconclusive'> {
-    const { judge } = this.observers;
-    return judge.overdue.length === 0 ? judge : { violations: [...judge.standing], inconclusive: judge.inconclusive };
+    const { checker } = this.observers;
+    return checker.overdue.length === 0
+      ? checker
+      : { violations: [...checker.standing], inconclusive: checker.inconclusive };
   }
 
   result(): RunResult {
@@ -60,8 +62,8 @@ export class SteppedRun extends LiveRun {
     return this.observers.trace?.length ?? 0;
   }
 
-  /** Whether the experiments have found something, so that the record includes the continuation. */
-  get showsContinuation(): boolean {
-    return this.continuation?.isShown === true;
+  /** Whether the experiments have found something, so that the record includes the extra time. */
+  get showsExtraTime(): boolean {
+    return this.extraTime?.isShown === true;
   }
 }

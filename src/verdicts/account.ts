@@ -28,38 +28,38 @@ export interface UncheckedProperty {
   /** Completes the sentence "It was not checked, because …". */
   readonly reason: string;
   readonly remedy?: string;
-  /** Set if another diagnostic describes this gap, so that a report does not print it twice. */
+  /** Set if another diagnostic describes this line, so that a report does not print it twice. */
   readonly hasOwnNote?: true;
 }
 
 /** The checks that are missing for one reason. */
-export type Gap = readonly UncheckedProperty[];
+export type AccountLine = readonly UncheckedProperty[];
 
 const NAMED_IN_BRIEF = 2;
 /** For these causes, safety and liveness have different remedies. */
 const REMEDY_BY_KIND: readonly UncheckedProperty['cause'][] = ['options', 'violated'];
 
 /** Groups the entries that a report prints. */
-export function gapsOf(account: readonly UncheckedProperty[]): readonly Gap[] {
+export function accountLinesOf(account: readonly UncheckedProperty[]): readonly AccountLine[] {
   const printed = account.filter(({ hasOwnNote }) => !hasOwnNote);
   const keyOf = ({ kind, cause, reason }: UncheckedProperty) =>
     REMEDY_BY_KIND.includes(cause) ? kind + reason : reason;
   return [...groupBy(printed, keyOf).values()];
 }
 
-/** Formats a gap, as in `progress, because no coordinator is left`. */
-export function gapText(gap: Gap): string {
-  const { reason, remedy } = gap[0]!;
-  return `${gap.map(titleOf).join(', ')}, because ${reason}${remedy === undefined ? '' : `. ${remedy}`}`;
+/** Formats a line, as in `progress, because no coordinator is left`. */
+export function lineText(line: AccountLine): string {
+  const { reason, remedy } = line[0]!;
+  return `${line.map(titleOf).join(', ')}, because ${reason}${remedy === undefined ? '' : `. ${remedy}`}`;
 }
 
-/** Like `gapText`, but shortens a gap that the author chose with a list in `expect`. */
-export function briefGapText(gap: Gap): string {
-  const { kind, cause, reason } = gap[0]!;
-  if (cause !== 'list' && cause !== 'violated') return gapText(gap);
-  const named = gap.slice(0, NAMED_IN_BRIEF).map(titleOf).join(' and ');
-  const all = plural(gap.length, `${kind} property`, `${kind} properties`);
-  return `${gap.length > NAMED_IN_BRIEF ? `${all}, such as ${named}` : named}, because ${reason}`;
+/** Like `lineText`, but shortens a line that the author chose with a list in `expect`. */
+export function briefLineText(line: AccountLine): string {
+  const { kind, cause, reason } = line[0]!;
+  if (cause !== 'list' && cause !== 'violated') return lineText(line);
+  const named = line.slice(0, NAMED_IN_BRIEF).map(titleOf).join(' and ');
+  const all = plural(line.length, `${kind} property`, `${kind} properties`);
+  return `${line.length > NAMED_IN_BRIEF ? `${all}, such as ${named}` : named}, because ${reason}`;
 }
 
 function titleOf({ name, part }: UncheckedProperty): string {

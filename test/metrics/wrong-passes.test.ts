@@ -53,7 +53,7 @@ it.each([
   expect(metrics['failover-time']!.min).toBeGreaterThan(100);
 });
 
-it('a run whose operations succeed only in its continuation is inconclusive, and says that the loss had ended', () => {
+it('a run whose operations succeed only in its extra time is inconclusive, and says that the loss had ended', () => {
   const { verdict, runs, report } = swept('protocol: raft\nnetwork: { loss: 70% }');
   expect(runs[0]!.operations.ok).toBe(0);
   expect(Object.values(runs[0]!.succeeded!).some((count) => count > 0)).toBe(true);

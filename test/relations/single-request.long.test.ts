@@ -119,7 +119,7 @@ function resultOf(scenario: Scenario, seed: number): RunResult {
 }
 
 function isCaught({ caughtBy }: BugDefinition, scenario: Scenario, seed: number): boolean {
-  // The continuation retries operations, so a later violation may rest on further requests.
+  // The extra time retries operations, so a later violation may rest on further requests.
   const endUs = scenario.run.forUs + scenario.run.settleUs;
   return resultOf(scenario, seed).violations.some(({ property, atUs }) => property === caughtBy && atUs <= endUs);
 }

@@ -54,7 +54,7 @@ describe('a recovery that the end of the run cuts short', () => {
     expect: { eventually: [{ progress: true, within: 'forever' }] },
   };
 
-  it('is shown as a lower limit, with the answer that the continuation saw', () => {
+  it('is shown as a lower limit, with the answer that the extra time saw', () => {
     const results = swept(cutShort);
     const report = defaultReport(results, layout);
     expect(report).toMatch(/recovery-time .* ≥ 2\.01 s\n/);

@@ -365,7 +365,7 @@ describe('generator 1', () => {
       const generator = generatorOf({ protocol: { use: name } }, '1', 1);
       return firstSeeds(10).map((seed) => generator.of(seed).document);
     });
-    // An expectation without a deadline does not change a run, and neither does the timing of the continuation.
+    // An expectation without a deadline does not change a run, and neither does the timing of the extra time.
     const timed = (key: string, value: { within?: string }[]) => {
       if (['implied', 'calmLatency', 'calmSync'].includes(key)) return undefined;
       return key === 'eventually' ? value.filter(({ within }) => within !== 'forever') : value;

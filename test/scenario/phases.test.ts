@@ -54,7 +54,7 @@ describe('a default deadline that lies after the end of the run', () => {
     ['is left out', ''],
     ['is listed by its name', 'expect: { eventually: [progress] }'],
     ['is listed without a deadline', 'expect: { eventually: [{ progress: true, after: settle }] }'],
-  ])('is met in the continuation if the property %s', (_case, expectations) => {
+  ])('is met in the extra time if the property %s', (_case, expectations) => {
     const { verdict, virtualTimeUs, facts = [] } = runSeed(scenarioOf(`${lostBackup}\n${expectations}`), 1).result;
     expect({ verdict, virtualTimeUs }).toEqual({ verdict: 'pass', virtualTimeUs: 13e6 });
     expect(facts.map(({ kind }) => kind)).toContain('needed-more-time');

@@ -8,7 +8,7 @@ import type { LivenessMonitor, Window, WindowOutcome } from './monitor.js';
 export class AppliedEverywhere extends AppliedIndexes implements LivenessMonitor {
   private readonly remaining: World;
   private readonly open = new Map<number, { lags: readonly Lag[]; lastUs: Microseconds }>();
-  /** Under load, some replica is always behind, so a continuation waits only for the entries of the run. */
+  /** Under load, some replica is always behind, so the extra time waits only for the entries of the run. */
   private finalGoals: readonly Lag[] | null = null;
 
   constructor(world: World, remaining: World) {

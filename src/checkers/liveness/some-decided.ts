@@ -33,7 +33,7 @@ class SomeDecided implements LivenessMonitor {
   /** For each open window, the time of its first decision. */
   private readonly open = new Map<number, Microseconds | null>();
   private hasDecided = false;
-  /** Under load, some vote is always undecided, so a continuation waits only for those of the run. */
+  /** Under load, some vote is always undecided, so the extra time waits only for those of the run. */
   private endUs = Number.POSITIVE_INFINITY;
 
   constructor(world: World) {

@@ -1,6 +1,6 @@
 // A program that fails after every start is running for most of the time, so its state at the end shows nothing.
 
-import type { Continuation } from '../../runner/extra-time/extra-time.js';
+import type { ExtraTime } from '../../runner/extra-time/extra-time.js';
 import type { Wait } from '../../runner/extra-time/goal.js';
 import type { SeedFact } from '../../runner/verdict/seed-facts.js';
 import type { LastFailure } from '../../sim/process/service-manager.js';
@@ -10,7 +10,7 @@ import { instant } from '../../text/quantities.js';
 const LIFETIMES = 2;
 
 /** Waits until the programs that their restart policy has started again stop failing. */
-export function recentRestarts({ simulation, limits }: Continuation): Wait | null {
+export function recentRestarts({ simulation, limits }: ExtraTime): Wait | null {
   const { lastFailures } = simulation.serviceManager;
   const { recoveryPeriodUs, giveUpUs } = limits;
   const timeOf = ({ atUs }: LastFailure) => atUs - simulation.originUs;
@@ -28,7 +28,7 @@ export function recentRestarts({ simulation, limits }: Continuation): Wait | nul
   return {
     limitUs: giveUpUs,
     isReached: () => failing().length === 0,
-    // A program that has not failed in the whole continuation has recovered, however long it ran before.
+    // A program that has not failed in the whole extra time has recovered, however long it ran before.
     facts: () =>
       failing()
         .filter(([, failure]) => timeOf(failure) > fromUs)

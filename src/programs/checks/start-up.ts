@@ -72,8 +72,8 @@ export class StartUp implements Listener, StartUpPhase {
       return 'complete';
     }
     if (simulation.run(LONGEST_START_UP_US, observers.liveness.deadlines, guard, 1)) return 'waiting';
-    observers.judge.report(incompleteRun(this.describeDelay(simulation)));
-    observers.judge.cutShort('the run did not begin');
+    observers.checker.report(incompleteRun(this.describeDelay(simulation)));
+    observers.checker.cutShort('the run did not begin');
     return 'timed-out';
   }
 

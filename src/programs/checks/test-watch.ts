@@ -22,27 +22,27 @@ export class TestWatch {
   }
 
   check(): void {
-    const { scenario, judge } = this.context;
+    const { scenario, checker } = this.context;
     const simulation = this.context.simulation();
-    for (const why of simulation.serviceManager.describeStuck()) judge.report(incompleteRun(why));
+    for (const why of simulation.serviceManager.describeStuck()) checker.report(incompleteRun(why));
     if (hostOf(scenario.protocol).hasTests) reportSilentSdks(simulation);
     const ends = programEnds(scenario, simulation, this.reporting);
     const replaced = ends.filter((end) => isReplacedByPeer(end, ends));
     for (const { node, role } of replaced) {
       const message = `${node} did not finish, because a fault kept it down. Another ${role} did`;
-      if (!judge.facts.some((fact) => fact.message === message))
-        judge.report({ kind: 'not-covered', property: TESTS, message });
+      if (!checker.facts.some((fact) => fact.message === message))
+        checker.report({ kind: 'not-covered', property: TESTS, message });
     }
     this.programs = ends.filter((end) => !replaced.includes(end));
     const test = this.programs.find(({ kind, isFinished }) => kind === 'test' && !isFinished);
-    if (test === undefined || judge.violations.some(({ property }) => property === TESTS)) return;
+    if (test === undefined || checker.violations.some(({ property }) => property === TESTS)) return;
     const message = [whyUnfinished(test, scenario), gapIn(simulation) ?? []].flat().join('\n');
-    judge.report({ kind: 'test-unfinished', property: TESTS, message });
+    checker.report({ kind: 'test-unfinished', property: TESTS, message });
   }
 
   /** Forgets which programs were waiting, because the run has gone on. */
   withdraw(): void {
-    this.context.judge.withdrawInconclusive([TESTS, START_UP]);
+    this.context.checker.withdrawInconclusive([TESTS, START_UP]);
   }
 
   /** Adds the programs to a result, and marks the faults that came after the tests. */

@@ -2,7 +2,7 @@
 
 import { TESTS } from '../../plugin/check-names.js';
 import { type Answer, promisedObligation } from '../../runner/extra-time/answer.js';
-import type { Continuation } from '../../runner/extra-time/extra-time.js';
+import type { ExtraTime } from '../../runner/extra-time/extra-time.js';
 import { type Goal, pursue, type Wait } from '../../runner/extra-time/goal.js';
 import { continuedUntil, excuseOf, explanationOf } from '../../runner/extra-time/stop-wording.js';
 import type { ProgramEnd } from '../../runner/run-result.js';
@@ -13,7 +13,7 @@ import { instant } from '../../text/quantities.js';
 import { hasFinished, placeOf } from './tests.js';
 
 /** Waits for the tests that had not finished when the run ended. */
-export function* awaitTests(run: Continuation, programs: readonly ProgramEnd[]): Interruptible<readonly Answer[]> {
+export function* awaitTests(run: ExtraTime, programs: readonly ProgramEnd[]): Interruptible<readonly Answer[]> {
   const { scenario, simulation } = run;
   const { giveUpUs, waitUs } = run.limits;
   // A test that is down may still be waiting for the roles that start before it.
@@ -60,7 +60,7 @@ export function* awaitTests(run: Continuation, programs: readonly ProgramEnd[]):
 }
 
 /** Waits for the timers that a listed test has left behind, because their callbacks may have assertions. */
-export function pendingTimers({ scenario, simulation, limits }: Continuation): Wait {
+export function pendingTimers({ scenario, simulation, limits }: ExtraTime): Wait {
   const tests = simulation.servers.filter((node) => scenario.run.tests?.includes(scenario.nodes[node]!.role ?? 'node'));
   const hasTimers = (node: NodeId) =>
     simulation.isUp(node) && hasFinished(simulation, node) && simulation.programsOf(node)[0]?.progress().hasTimers;
@@ -76,6 +76,6 @@ export function pendingTimers({ scenario, simulation, limits }: Continuation): W
   };
 }
 
-function finishing({ simulation }: Continuation, tests: readonly NodeId[]): Goal {
+function finishing({ simulation }: ExtraTime, tests: readonly NodeId[]): Goal {
   return { isReached: () => tests.every((node) => hasFinished(simulation, node)) };
 }

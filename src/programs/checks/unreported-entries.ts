@@ -29,12 +29,12 @@ interface GroupReports {
  */
 export class UnreportedEntries implements Listener {
   private readonly world: World;
-  private readonly judge: PropertyChecker;
+  private readonly checker: PropertyChecker;
   private readonly groups = new Map<string | undefined, GroupReports>();
 
-  constructor(world: World, judge: PropertyChecker) {
+  constructor(world: World, checker: PropertyChecker) {
     this.world = world;
-    this.judge = judge;
+    this.checker = checker;
   }
 
   onApply(node: NodeId, applied: AtIndex): void {
@@ -59,7 +59,7 @@ export class UnreportedEntries implements Listener {
     this.check();
   }
 
-  /** Reports what is missing so far. After a continuation, a second call adds what the first could not see. */
+  /** Reports what is missing so far. After the extra time, a second call adds what the first could not see. */
   check(): void {
     for (const [group, reports] of this.groups) {
       const place = group === undefined ? '' : ` in group ${group}`;
@@ -69,7 +69,7 @@ export class UnreportedEntries implements Listener {
   }
 
   private reportOnce(fact: ReportedFact): void {
-    if (!this.judge.facts.some(({ message }) => message === fact.message)) this.judge.report(fact);
+    if (!this.checker.facts.some(({ message }) => message === fact.message)) this.checker.report(fact);
   }
 
   private reportsOf(group: string | undefined): GroupReports {

@@ -69,7 +69,7 @@ export function stallSlice(
   const faults = [...lostDisks(steps), ...neededAmong(steps, needed)].map(({ step }) => step).toReversed();
   const shownFaults = steps.filter((step) => isFault(step) && step.rows[0]!.weight === 'event');
   const faultsBefore = shownFaults.filter((step) => step.timeUs <= start.timeUs);
-  const lasting = openDisturbances(steps, new Set([...Object.keys(violation.status), ...violation.nodes]));
+  const active = openDisturbances(steps, new Set([...Object.keys(violation.status), ...violation.nodes]));
   // A detector that is wrong has not stopped, so its last steps explain nothing.
   const isMistake = violation.awaitsNoMessage === true && named.size > 0;
   const [last = [], ...earlier] = isMistake
@@ -78,7 +78,7 @@ export function stallSlice(
   const chosen = [
     ...named,
     ...(named.size > 0 && start.row === undefined ? [] : firstSteps(steps, start)),
-    ...lasting.slice(-LATEST_FAULTS).map(({ step }) => step),
+    ...active.slice(-LATEST_FAULTS).map(({ step }) => step),
     ...faults.slice(0, LATEST_FAULTS),
     ...last,
     ...(isMistake ? [] : dropsNear(start, concerned, violation)),

@@ -1,7 +1,7 @@
 // Prints the account of what was not checked.
 import { groupBy } from '../../collections/maps.js';
 import type { ExpectationResult, ScenarioResult } from '../../runner/result.js';
-import { briefGapText, gapsOf } from '../../verdicts/account.js';
+import { accountLinesOf, briefLineText } from '../../verdicts/account.js';
 import { labelOf } from '../label.js';
 import type { Painter } from '../painter.js';
 import { headingWidth, printable, section, wrap } from './text.js';
@@ -18,14 +18,14 @@ export function uncheckedLines(gaps: readonly string[], painter: Painter, column
 }
 
 /** Formats each distinct gap of several scenarios once, with the scenarios that have it. */
-export function sharedGapLines(
+export function sharedAccountLines(
   results: readonly ScenarioResult[],
   all: readonly ScenarioResult[],
   painter: Painter,
   columns: number,
 ): readonly string[] {
-  const gaps = results.flatMap((result) => gapsOf(result.unchecked ?? []).map((gap) => ({ gap, result })));
-  const texts = [...groupBy(gaps, ({ gap }) => briefGapText(gap))].map(([text, alike]) => {
+  const gaps = results.flatMap((result) => accountLinesOf(result.unchecked ?? []).map((gap) => ({ gap, result })));
+  const texts = [...groupBy(gaps, ({ gap }) => briefLineText(gap))].map(([text, alike]) => {
     const affected = alike.map(({ result }) => result);
     return all.length === 1 ? text : `${text} (in ${labelsOf(affected, all).join(', ')})`;
   });

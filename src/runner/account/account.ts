@@ -9,7 +9,7 @@ import type { UncheckedProperty } from '../../verdicts/account.js';
 import type { ExpectationResult, ScenarioResult } from '../result.js';
 import { isWrittenByUser } from '../sweep/missing-evidence.js';
 import { whichSeeds } from '../sweep/wording.js';
-import { type Explanation, explanationOf, withoutLoad } from './reasons.js';
+import { type Why, whyOmitted, withoutLoad } from './reasons.js';
 
 type Totals = Pick<ScenarioResult, 'scenario' | 'expectations' | 'evidence'>;
 
@@ -26,15 +26,15 @@ export function accountOf(totals: Totals): readonly UncheckedProperty[] {
   return expected.flatMap((check) => {
     const results = totals.expectations.filter(({ name }) => displayName(name) === displayName(check.name));
     if (check.part !== undefined)
-      return results.some(({ kind }) => kind === 'violated') ? [] : entryFor(check, explanationOf(check, scenario));
+      return results.some(({ kind }) => kind === 'violated') ? [] : entryFor(check, whyOmitted(check, scenario));
     if (results.some((each) => hasVerdict(each, totals))) return missingParts(check, totals);
     if (results.length > 0) return entryFor(check, whyIdle(results[0]!, totals));
-    return whyAbsent(check, totals).map((explanation) => entryFor(check, explanation));
+    return whyAbsent(check, totals).map((why) => entryFor(check, why));
   });
 }
 
-export function entryFor({ name, kind, part }: UsualCheck, explanation: Explanation): UncheckedProperty {
-  return { name, kind, ...(part && { part }), ...explanation };
+export function entryFor({ name, kind, part }: UsualCheck, why: Why): UncheckedProperty {
+  return { name, kind, ...(part && { part }), ...why };
 }
 
 /** Returns the usual checks and the scenario's own properties, each once. */
@@ -89,7 +89,7 @@ function missingParts(check: UsualCheck, { scenario, evidence }: Totals): readon
   return [{ name, kind, part: 'after settle', cause: 'list', reason, remedy: `To keep it, add '${name}' to the list` }];
 }
 
-function whyAbsent(check: UsualCheck, { scenario, evidence }: Totals): readonly Explanation[] {
+function whyAbsent(check: UsualCheck, { scenario, evidence }: Totals): readonly Why[] {
   const isImplied = scenario.expect.implied?.some(({ property }) => property === check.name) === true;
   // A property that nobody has declared never has more than this check.
   if (isImplied && check.isImplied) return [];
@@ -97,13 +97,11 @@ function whyAbsent(check: UsualCheck, { scenario, evidence }: Totals): readonly 
     ({ property }) => property === check.name,
   );
   if (runs) return [{ cause: 'idle', reason: evidence.examined.whyIdle(check.name) ?? NOTHING_TO_EXAMINE }];
-  const explanation = explanationOf(check, scenario);
-  return [
-    isImplied ? { ...explanation, reason: `${explanation.reason} (a permanent stop is a warning)` } : explanation,
-  ];
+  const why = whyOmitted(check, scenario);
+  return [isImplied ? { ...why, reason: `${why.reason} (a permanent stop is a warning)` } : why];
 }
 
-function whyIdle({ name, detail, line }: ExpectationResult, { scenario, evidence }: Totals): Explanation {
+function whyIdle({ name, detail, line }: ExpectationResult, { scenario, evidence }: Totals): Why {
   const idle = { cause: 'idle', reason: detail } as const;
   const notes = evidence.seedFacts.where(({ kind }) => kind === 'may-stop' || kind === 'not-covered');
   const hasWarning = line === null && isWrittenByUser(name, scenario);

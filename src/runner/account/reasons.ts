@@ -4,7 +4,7 @@ import type { Omission, UsualCheck } from '../../scenario/usual-checks.js';
 import { displayName } from '../../text/names.js';
 import type { UncheckedProperty } from '../../verdicts/account.js';
 
-export type Explanation = Pick<UncheckedProperty, 'cause' | 'reason' | 'remedy' | 'hasOwnNote'>;
+export type Why = Pick<UncheckedProperty, 'cause' | 'reason' | 'remedy' | 'hasOwnNote'>;
 
 const OVERRIDES = {
   file: "the file replaces that part of the 'expect' that it extends",
@@ -13,16 +13,16 @@ const OVERRIDES = {
 } as const;
 
 /** An omission that no setting explains must still be named. */
-const UNEXPLAINED: Explanation = { cause: 'idle', reason: 'no run included that check' };
+const UNEXPLAINED: Why = { cause: 'idle', reason: 'no run included that check' };
 
-export function explanationOf(check: UsualCheck, scenario: Scenario): Explanation {
+export function whyOmitted(check: UsualCheck, scenario: Scenario): Why {
   const { omittedBy } = check;
   if (omittedBy === undefined || omittedBy.cause === 'no-load') return withoutLoad(scenario) ?? UNEXPLAINED;
   return { cause: omittedBy.cause, ...wordsFor(omittedBy, check) };
 }
 
 /** Returns null if the clients send requests of their own, or if the protocol has no clients. */
-export function withoutLoad({ clients: { workload, stepClients, count, from } }: Scenario): Explanation | null {
+export function withoutLoad({ clients: { workload, stepClients, count, from } }: Scenario): Why | null {
   const cause = 'no-load';
   const remedy = "To add load, set 'clients.count'";
   if (stepClients) return { cause, reason: "with 'given' or 'steps', the clients send only listed requests", remedy };
@@ -30,7 +30,7 @@ export function withoutLoad({ clients: { workload, stepClients, count, from } }:
   return { cause, reason: 'there are no clients', remedy };
 }
 
-function wordsFor(omission: Omission, { name, kind }: UsualCheck): Pick<Explanation, 'reason' | 'remedy'> {
+function wordsFor(omission: Omission, { name, kind }: UsualCheck): Pick<Why, 'reason' | 'remedy'> {
   const field = `'expect.${kind === 'safety' ? 'always' : 'eventually'}'`;
   switch (omission.cause) {
     case 'options': {

@@ -14,7 +14,7 @@ import { entering } from './running-property.js';
 export function examinedIn(
   scenario: Scenario,
   simulation: Simulation,
-  { judge, history, decision, definition, listeners, liveness }: Observers,
+  { checker, history, decision, definition, listeners, liveness }: Observers,
   { episodes, delayed }: Pick<Injector, 'episodes' | 'delayed'>,
 ): Pick<RunResult, 'examined' | 'invoked' | 'succeeded' | 'impliedOutcomes' | 'observed'> & {
   readonly idle: readonly SeedFact[];
@@ -23,10 +23,10 @@ export function examinedIn(
   const events = new Map(simulation.eventCounts());
   for (const [role, count] of definition.entered) events.set(entering(role), count);
   const examined: Record<string, Counts> = {};
-  const idle = judge
+  const idle = checker
     .unusedCallbacks([...events.keys()], listeners)
     .map(({ property, why }) => idleFact('callback', property, why));
-  for (const property of judge.properties) {
+  for (const property of checker.properties) {
     if (property.lacksRequests) {
       examined[property.name] = { operations: 0 };
       idle.push(idleFact('property', property.name, "too few of the requests in 'steps' read a value"));
@@ -41,7 +41,7 @@ export function examinedIn(
     examined[property.name] = counts;
     if (total(counts) === 0) idle.push(idleFact('property', property.name, property.whyIdle));
   }
-  for (const { name, whyUnfailable } of judge.properties) {
+  for (const { name, whyUnfailable } of checker.properties) {
     const isListed = scenario.expect.always.some(({ property, position }) => property === name && position !== null);
     if (isListed && whyUnfailable !== null) idle.push(idleFact('comparison', name, whyUnfailable));
   }
@@ -75,9 +75,9 @@ export function examinedIn(
 }
 
 /** A late response is not passed to a user's `onOk`, which may rely on the operation still being open. */
-export function ignoredResponses({ judge, history }: Observers): readonly SeedFact[] {
+export function ignoredResponses({ checker, history }: Observers): readonly SeedFact[] {
   if (!history.hasLateSuccess) return [];
-  return judge.properties
+  return checker.properties
     .filter(({ ignoresLateResponses }) => ignoresLateResponses)
     .map(({ name }) => {
       const message =

@@ -13,22 +13,22 @@ import type { Observers } from './observers.js';
 
 /** Records the exception that has ended a run. */
 export function reportException(error: unknown, run: ObservedRun): void {
-  const { judge, hosted } = run.observers;
+  const { checker, hosted } = run.observers;
   const ofProgram = hosted?.describeError(error) ?? null;
   const exception = violationFor(error, ofProgram, run);
   if (ofProgram?.isGap) {
-    judge.report({ kind: 'undecided', property: NOT_SIMULATED, message: ofProgram.message });
+    checker.report({ kind: 'undecided', property: NOT_SIMULATED, message: ofProgram.message });
   } else if (error instanceof ExampleError && error.field === STEPS) {
     // The script may be wrong, or may describe behaviour that has been corrected. Neither is a fault of the protocol.
-    judge.report({ kind: 'undecided', subject: 'run', property: STEPS, message: error.message.replace(/\.$/, '') });
+    checker.report({ kind: 'undecided', subject: 'run', property: STEPS, message: error.message.replace(/\.$/, '') });
   } else if (error instanceof ExampleError) {
-    judge.record({ property: error.field, kind: 'safety', nodes: [], message: error.message, atUs: exception.atUs });
+    checker.record({ property: error.field, kind: 'safety', nodes: [], message: error.message, atUs: exception.atUs });
   } else if (!hosted?.excuses(exception)) {
-    judge.record(exception);
-    judge.cutShort('the run ended with an exception');
+    checker.record(exception);
+    checker.cutShort('the run ended with an exception');
     return;
   }
-  judge.cutShort('the run ended early');
+  checker.cutShort('the run ended early');
 }
 
 function violationFor(error: unknown, ofProgram: ProgramFailure | null, run: ObservedRun): Violation {
@@ -62,19 +62,19 @@ function unlistedCheck({ scenario: { protocol }, observers }: ObservedRun): stri
 }
 
 /** A server that has met a gap in the simulator is not to blame if it never serves. Returns true if that is the case. */
-export function excuseStall({ judge, hosted }: Observers, stall: Pick<Violation, 'nodes' | 'message'>): boolean {
+export function excuseStall({ checker, hosted }: Observers, stall: Pick<Violation, 'nodes' | 'message'>): boolean {
   if (!hosted?.excuses(stall)) return false;
-  for (const overdue of [...judge.overdue]) judge.close(overdue);
+  for (const overdue of [...checker.overdue]) checker.close(overdue);
   return true;
 }
 
 /** Excuses the missed deadlines of a run that has no other kind of failure. */
 export function excuseMissedDeadlines(observers: Observers): void {
-  const { standing, overdue } = observers.judge;
+  const { standing, overdue } = observers.checker;
   if (overdue.length > 0 && standing.every(({ kind }) => kind === 'liveness'))
     excuseStall(observers, overdue[0]!.violation);
 }
 
-export function isExcusedByGap({ facts }: Observers['judge']): boolean {
+export function isExcusedByGap({ facts }: Observers['checker']): boolean {
   return facts.some((fact) => fact.property === NOT_SIMULATED && isUndecided(fact));
 }

@@ -32,7 +32,7 @@ export interface RecordedViolation extends Omit<Violation, 'evidence'> {
   readonly order: number;
 }
 
-/** A check that did not hold in the run. It is a violation unless the continuation gives it another answer. */
+/** A check that did not hold in the run. It is a violation unless the extra time gives it another answer. */
 export interface Overdue {
   readonly violation: RecordedViolation;
   /** The time by which the check must hold. A default deadline may lie after the end of the run. */
@@ -287,7 +287,7 @@ export class PropertyChecker {
     this.record({ ...fact, kind: 'liveness', nodes, topics, evidence, awaitsNoMessage, atUs: this.world.now() });
   }
 
-  /** Keeps the first miss of each expectation for the continuation. */
+  /** Keeps the first miss of each expectation for the extra time. */
   defer(violation: Violation, due: Omit<Overdue, 'violation'>): void {
     const isSame = (each: Overdue) => each.expectation === due.expectation && isSameFinding(each.violation, violation);
     if (!this.overdue.some(isSame)) this.overdue.push({ violation: this.withState(violation), ...due });

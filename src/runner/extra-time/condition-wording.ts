@@ -6,10 +6,10 @@ import type { MayStop } from '../../scenario/scenario.js';
 import type { NodeId } from '../../sim/message.js';
 import type { Answer } from './answer.js';
 import type { Condition, Finding } from './condition-rules.js';
-import type { Continuation } from './extra-time.js';
+import type { ExtraTime } from './extra-time.js';
 import { continuedUntil, excuseOf, explanationOf } from './stop-wording.js';
 
-export function describeCondition(run: Continuation, condition: Condition, finding: Finding): Answer {
+export function describeCondition(run: ExtraTime, condition: Condition, finding: Finding): Answer {
   const { obligation, definition } = condition;
   if (finding.kind === 'slow-leader') {
     const message = `the run was ${continuedUntil(run)}, because it had no stable leader before`;
@@ -26,7 +26,7 @@ export function describeCondition(run: Continuation, condition: Condition, findi
 
 /** Returns the entries of `mayStop` that would allow the stop of these nodes. */
 function suggestedExcuses(
-  { simulation }: Continuation,
+  { simulation }: ExtraTime,
   { entry, definition }: Condition,
   nodes: readonly NodeId[],
 ): readonly Partial<MayStop>[] {

@@ -1,30 +1,30 @@
 import { severityOf } from '../../verdicts/table.js';
 import { excuseStall } from '../checks/failures.js';
 import type { Interruptible } from '../turns.js';
-import { judge } from '../verdict/obligation.js';
+import { kindOfOutcome } from '../verdict/obligation.js';
 import type { Answer } from './answer.js';
 import { hasNewFinalReads, OF_FINAL_READS } from './convergence.js';
-import type { Continuation } from './extra-time.js';
+import type { ExtraTime } from './extra-time.js';
 
 export interface Experiment {
-  /** Lets time pass, and returns evidence. `verdict/judge.ts` decides what that evidence means. */
-  perform(run: Continuation): Interruptible<readonly Answer[]>;
+  /** Lets time pass, and returns evidence. `verdict/obligation.ts` decides what that evidence means. */
+  perform(run: ExtraTime): Interruptible<readonly Answer[]>;
   /** True if it completes what the scenario describes, so that its last reads are final even if they follow updates. */
   readonly completesScenario?: boolean;
 }
 
 /** Performs an experiment and reports its answers. If time has passed, it also checks the longer history. */
-export function* conduct(run: Continuation, experiment: Experiment): Interruptible<void> {
+export function* conduct(run: ExtraTime, experiment: Experiment): Interruptible<void> {
   const fromUs = run.simulation.now();
   const answers = yield* experiment.perform(run);
   reportAnswers(run, answers);
   if (run.simulation.now() > fromUs) repeatFinalChecks(run, experiment);
 }
 
-function reportAnswers({ observers }: Continuation, answers: readonly Answer[]): void {
-  const checker = observers.judge;
+function reportAnswers({ observers }: ExtraTime, answers: readonly Answer[]): void {
+  const checker = observers.checker;
   for (const { obligation, outcome, overdue, ...evidence } of answers) {
-    const kind = judge(obligation, outcome);
+    const kind = kindOfOutcome(obligation, outcome);
     if (overdue !== undefined) checker.close(overdue);
     if (kind === null) continue;
     if (kind === 'late') {
@@ -38,7 +38,7 @@ function reportAnswers({ observers }: Continuation, answers: readonly Answer[]):
   }
 }
 
-function repeatFinalChecks(run: Continuation, { completesScenario }: Experiment): void {
+function repeatFinalChecks(run: ExtraTime, { completesScenario }: Experiment): void {
   if (completesScenario || hasNewFinalReads(run)) {
     run.checkAgain({ except: [] });
     run.finalReadsUs = run.simulation.now();

@@ -7,7 +7,7 @@ import { nothingSkipped } from '../../checkers/nothing-skipped.js';
 import { instant } from '../../text/quantities.js';
 import type { Interruptible } from '../turns.js';
 import { type Answer, promisedObligation } from './answer.js';
-import type { Continuation } from './extra-time.js';
+import type { ExtraTime } from './extra-time.js';
 import type { Wait } from './goal.js';
 
 export const OF_FINAL_READS = [nothingLost.name, nothingSkipped.name];
@@ -15,29 +15,31 @@ export const OF_FINAL_READS = [nothingLost.name, nothingSkipped.name];
 const CURABLE = [nothingLost.name, converged.name, readsConverge.name];
 
 /** Lets the clients go on with their final reads if a property still lacks one. */
-export function missingFinalReads({ scenario, observers, limits }: Continuation): Wait | null {
+export function missingFinalReads({ scenario, observers, limits }: ExtraTime): Wait | null {
   const { finaleUs, maelstrom } = scenario.clients;
-  const open = OF_FINAL_READS.filter((name) => observers.judge.inconclusive.some(({ property }) => property === name));
+  const open = OF_FINAL_READS.filter((name) =>
+    observers.checker.inconclusive.some(({ property }) => property === name),
+  );
   if (open.length === 0 || (finaleUs == null && maelstrom === undefined)) return null;
-  return { limitUs: limits.giveUpUs, isReached: () => observers.judge.wouldHold(open) };
+  return { limitUs: limits.giveUpUs, isReached: () => observers.checker.wouldHold(open) };
 }
 
 /** Whether an update has followed the final reads. A later read may miss it without showing a loss. */
-export function hasLaterUpdates({ observers: { history }, outageRule, finalReadsUs }: Continuation): boolean {
+export function hasLaterUpdates({ observers: { history }, outageRule, finalReadsUs }: ExtraTime): boolean {
   return [...history.endedSince(finalReadsUs), ...history.inFlight].some(outageRule.isWrite);
 }
 
 /** Whether reads have succeeded since the final reads were checked, and no update has outdated them. */
-export function hasNewFinalReads(run: Continuation): boolean {
+export function hasNewFinalReads(run: ExtraTime): boolean {
   const ended = run.observers.history.endedSince(run.finalReadsUs);
   return !hasLaterUpdates(run) && ended.some(({ outcome }) => outcome === 'ok');
 }
 
 /** Answers the overdue checks of a run if they all hold after a long wait. */
-export function* awaitRepairs(run: Continuation): Interruptible<readonly Answer[]> {
+export function* awaitRepairs(run: ExtraTime): Interruptible<readonly Answer[]> {
   const { scenario, simulation, endUs } = run;
-  const { judge, liveness } = run.observers;
-  const names = judge.overdue.map(({ violation }) => violation.property);
+  const { checker, liveness } = run.observers;
+  const names = checker.overdue.map(({ violation }) => violation.property);
   if (names.length === 0 || !names.every((name) => CURABLE.includes(name))) return [];
   const { recoveryPeriodUs, waitUs } = run.limits;
   yield* run.continueFor(waitUs);
@@ -48,8 +50,8 @@ export function* awaitRepairs(run: Continuation): Interruptible<readonly Answer[
   const lengthUs = Math.max(recoveryPeriodUs, scenario.run.settleUs);
   const endWindows = liveness.extra.openTrialWindows(names, lengthUs);
   yield* run.continueFor(lengthUs);
-  if (!run.canContinue || endWindows().some(({ kind }) => kind !== 'met') || !judge.wouldHold(names)) return [];
-  return judge.overdue.map((overdue) => {
+  if (!run.canContinue || endWindows().some(({ kind }) => kind !== 'met') || !checker.wouldHold(names)) return [];
+  return checker.overdue.map((overdue) => {
     const { property } = overdue.violation;
     const message =
       `slow convergence: ${property} did not hold when the run ended at ${instant(endUs)}, but held at ` +

@@ -2,13 +2,13 @@
 
 import { isOnlyShown } from '../../metrics/statistics/bounds.js';
 import { instant } from '../../text/quantities.js';
-import type { Continuation } from './extra-time.js';
+import type { ExtraTime } from './extra-time.js';
 import type { Wait } from './goal.js';
 
 const DEPLOYMENT = 'deployment';
 
 /** Waits for the releases that had not started when the run ended, so that the later experiments test them. */
-export function pendingDeployments({ scenario, simulation, limits }: Continuation): Wait | null {
+export function pendingDeployments({ scenario, simulation, limits }: ExtraTime): Wait | null {
   const { deployments } = simulation;
   const waiting = deployments.waiting;
   if (waiting.length === 0) return null;

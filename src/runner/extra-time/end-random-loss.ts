@@ -3,7 +3,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { Simulation } from '../../sim/simulation.js';
 
 /** Ends random loss, corruption and duplication. Permanent faults stay, and so does a link that loses every message. */
-export function calmDown(simulation: Simulation, { expect: { calmLatency, calmSync } }: Scenario): void {
+export function endRandomLoss(simulation: Simulation, { expect: { calmLatency, calmSync } }: Scenario): void {
   const onlyIfCertain = (probability: number) => (probability === 1 ? 1 : 0);
   simulation.network.reconfigure((link) => ({
     ...link,

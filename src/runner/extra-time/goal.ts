@@ -2,9 +2,9 @@ import type { Microseconds } from '../../sim/message.js';
 import type { Interruptible } from '../turns.js';
 import type { SeedFact } from '../verdict/seed-facts.js';
 import type { Experiment } from './conduct.js';
-import type { Continuation } from './extra-time.js';
+import type { ExtraTime } from './extra-time.js';
 
-/** Something that a continuation waits for. */
+/** Something that the extra time waits for. */
 export interface Goal {
   isReached(): boolean;
   /** Makes another attempt to reach the goal. */
@@ -25,7 +25,7 @@ const FIRST_STEP_US = 5_000;
 const STEPS_PER_RECOVERY_PERIOD = 8;
 
 /** Continues a run until it reaches a goal, for at most `lengthUs`. Returns whether it did. */
-export function* pursue(run: Continuation, goal: Goal, lengthUs: Microseconds): Interruptible<boolean> {
+export function* pursue(run: ExtraTime, goal: Goal, lengthUs: Microseconds): Interruptible<boolean> {
   const { simulation, limits } = run;
   const untilUs = simulation.now() + lengthUs;
   const longestStepUs = Math.ceil(limits.recoveryPeriodUs / STEPS_PER_RECOVERY_PERIOD);
@@ -43,7 +43,7 @@ export function* pursue(run: Continuation, goal: Goal, lengthUs: Microseconds): 
  *
  * @param waitOf returns null if there is nothing to wait for
  */
-export function waitFor(waitOf: (run: Continuation) => Wait | null): Experiment['perform'] {
+export function waitFor(waitOf: (run: ExtraTime) => Wait | null): Experiment['perform'] {
   return function* (run) {
     const wait = waitOf(run);
     if (wait === null) return [];
@@ -51,7 +51,7 @@ export function waitFor(waitOf: (run: Continuation) => Wait | null): Experiment[
     const atUs = run.simulation.now();
     if (isReached && run.canContinue && wait.afterwardsUs !== undefined) yield* run.continueFor(wait.afterwardsUs);
     const facts = run.canContinue ? (wait.facts?.(isReached, atUs) ?? []) : [];
-    for (const fact of facts) run.observers.judge.report(fact);
+    for (const fact of facts) run.observers.checker.report(fact);
     return [];
   };
 }

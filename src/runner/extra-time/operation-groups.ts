@@ -4,7 +4,7 @@ import type { MayStop } from '../../scenario/scenario.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
 import type { Extent } from '../run-result.js';
-import type { Continuation } from './extra-time.js';
+import type { ExtraTime } from './extra-time.js';
 
 /** The operations that have one of some types, and that match the other fields that are set. */
 export interface OperationFilter {
@@ -38,7 +38,7 @@ export function extentOf({ key, client, excuse }: OperationGroup): Extent {
   return excuse.classes?.includes('all') ? 'everything' : 'type';
 }
 
-export function includes(run: Continuation, group: OperationFilter, operation: ClientOperation): boolean {
+export function includes(run: ExtraTime, group: OperationFilter, operation: ClientOperation): boolean {
   const { types, key, client, thread } = group;
   return (
     types.includes(operation.f) &&
@@ -48,7 +48,7 @@ export function includes(run: Continuation, group: OperationFilter, operation: C
   );
 }
 
-function threadOf({ simulation }: Continuation, { process }: ClientOperation): string | undefined {
+function threadOf({ simulation }: ExtraTime, { process }: ClientOperation): string | undefined {
   return simulation.programs.clientProcesses.get(process);
 }
 
@@ -65,7 +65,7 @@ export function widestOf(groups: readonly OperationGroup[]): readonly OperationG
 }
 
 /** Whether an operation shows that a group works. */
-export function isSuccess(run: Continuation, group: OperationGroup, operation: ClientOperation): boolean {
+export function isSuccess(run: ExtraTime, group: OperationGroup, operation: ClientOperation): boolean {
   if (!includes(run, group, operation)) return false;
   if (operation.outcome !== 'fail') return operation.outcome === 'ok';
   const { isAnswer, isWrite } = run.outageRule;
@@ -76,13 +76,13 @@ export function isSuccess(run: Continuation, group: OperationGroup, operation: C
 }
 
 /** A success from before this time does not show that anything works again. */
-export function endOfFaults({ episodes }: Continuation): Microseconds {
+export function endOfFaults({ episodes }: ExtraTime): Microseconds {
   return episodes.reduce((last, { startUs, endUs }) => Math.max(last, endUs ?? startUs), 0);
 }
 
 /** Lists the groups that the run has not shown to work at its end, the widest first, and those beyond the limit. */
 export function openGroups(
-  run: Continuation,
+  run: ExtraTime,
   isOnlyReads: boolean,
 ): Record<'open' | 'omitted', readonly OperationGroup[]> {
   const groups = groupsOf(run, isOnlyReads);
@@ -98,7 +98,7 @@ export function openGroups(
   };
 }
 
-function groupsOf(run: Continuation, isOnlyReads: boolean): readonly OperationGroup[] {
+function groupsOf(run: ExtraTime, isOnlyReads: boolean): readonly OperationGroup[] {
   const { scenario, observers, simulation } = run;
   const { isWrite } = run.outageRule;
   const isChecked = (operation: ClientOperation) => !(isOnlyReads && isWrite(operation));
@@ -127,7 +127,7 @@ function groupsOf(run: Continuation, isOnlyReads: boolean): readonly OperationGr
   );
   const served = observers.remaining.clients;
   // That check shows whether the data model allows each rejection, as when a lock is still held.
-  const checksRejections = observers.judge.properties.some(({ name }) => name === linearizable.name);
+  const checksRejections = observers.checker.properties.some(({ name }) => name === linearizable.name);
   return [
     ...asOneGroup('operations', 'all', isOnlyReads ? [] : recent, 'response'),
     ...asOneGroup('updates', 'updates', updates, 'response'),

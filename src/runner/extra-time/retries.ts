@@ -4,7 +4,7 @@ import type { ClientCommand } from '../../workloads/client.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
 import type { Interruptible } from '../turns.js';
 import { obligationOf } from './answer.js';
-import type { Continuation } from './extra-time.js';
+import type { ExtraTime } from './extra-time.js';
 import { pursue } from './goal.js';
 import { includes, isSuccess, type OperationGroup, widestOf } from './operation-groups.js';
 
@@ -13,10 +13,10 @@ export class Retries {
   /** The groups that have not succeeded yet. */
   open: readonly OperationGroup[];
   private untried: readonly OperationGroup[];
-  private readonly run: Continuation;
+  private readonly run: ExtraTime;
   private seenUntilUs: Microseconds;
 
-  constructor(run: Continuation, groups: readonly OperationGroup[]) {
+  constructor(run: ExtraTime, groups: readonly OperationGroup[]) {
     this.run = run;
     this.open = groups;
     this.untried = groups;
@@ -87,7 +87,7 @@ export class Retries {
 }
 
 /** Makes a client try an operation as soon as it is free. */
-export function retry(run: Continuation, client: NodeId, command: ClientCommand): void {
+export function retry(run: ExtraTime, client: NodeId, command: ClientCommand): void {
   const { simulation, scenario, observers, excuses } = run;
   const { recoveryPeriodUs } = run.limits;
   // An operation of the run itself must complete, unless it may rightly have stopped. No other may hold up its client.

@@ -4,24 +4,24 @@ import type { Overdue } from '../checks/property-checker.js';
 import type { Interruptible } from '../turns.js';
 import { isFailure, type Obligation } from '../verdict/obligation.js';
 import { type Answer, obligationOf } from './answer.js';
-import type { Continuation } from './extra-time.js';
+import type { ExtraTime } from './extra-time.js';
 import { extentOf, MOST_UNTRIED, type OperationGroup, openGroups } from './operation-groups.js';
 import { Recovery } from './recovery.js';
 import { reportUncheckedResults } from './retry-results.js';
 import { checkSilentServers } from './silent-servers.js';
 
 /** The property that asks whether operations work again, if the scenario has one. */
-function obligationOfOperations({ scenario }: Continuation): Obligation | null {
+function obligationOfOperations({ scenario }: ExtraTime): Obligation | null {
   const obligations = [progress, readsConverge].flatMap(({ name }) => obligationOf(name, scenario) ?? []);
   return obligations.find(({ source }) => source !== 'implied') ?? obligations[0] ?? null;
 }
 
 /** Checks that the operations work again. */
-export function* retryOperations(run: Continuation): Interruptible<readonly Answer[]> {
-  const { judge, remaining } = run.observers;
+export function* retryOperations(run: ExtraTime): Interruptible<readonly Answer[]> {
+  const { checker, remaining } = run.observers;
   const obligation = obligationOfOperations(run);
   if (obligation === null || remaining.clients.length === 0) return [];
-  if (judge.violations.some(({ property }) => property === obligation.property)) return [];
+  if (checker.violations.some(({ property }) => property === obligation.property)) return [];
   const fromUs = run.simulation.now();
   const recovery = new Recovery(run, obligation);
   const isOnlyReads = obligation.property === readsConverge.name;
@@ -33,13 +33,13 @@ export function* retryOperations(run: Continuation): Interruptible<readonly Answ
     ({ outcome }) => outcome.kind === 'stopped' && isFailure(obligation, outcome),
   );
   if (run.simulation.now() > fromUs && run.canContinue && !hasFailed) reportUncheckedResults(run, open, fromUs);
-  const missed = judge.overdue.map((overdue) => explainMiss(run, obligation, overdue, recovery.unexcused));
+  const missed = checker.overdue.map((overdue) => explainMiss(run, obligation, overdue, recovery.unexcused));
   return [...missed, ...recovery.answers, ...silent];
 }
 
 /** Answers a missed deadline of `progress` with what the retries have shown. */
 function explainMiss(
-  { excuses }: Continuation,
+  { excuses }: ExtraTime,
   obligation: Obligation,
   overdue: Overdue,
   stopped: readonly OperationGroup[],
@@ -52,9 +52,9 @@ function explainMiss(
 
 export const USE_FEWER_KEYS = "To check them, use fewer keys or increase 'run.settle'";
 
-function reportOmitted(run: Continuation, { property }: Obligation, omitted: readonly OperationGroup[]): void {
+function reportOmitted(run: ExtraTime, { property }: Obligation, omitted: readonly OperationGroup[]): void {
   const message =
     `${property} retries at most ${MOST_UNTRIED} groups of operations that no client has tried since the faults. ` +
     `It left out ${omitted.length}, such as ${omitted[0]!.name}. ${USE_FEWER_KEYS}`;
-  run.observers.judge.report({ kind: 'not-covered', property, message });
+  run.observers.checker.report({ kind: 'not-covered', property, message });
 }

@@ -1,17 +1,13 @@
 import type { Microseconds } from '../../sim/message.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
 import { hasLaterUpdates, OF_FINAL_READS } from './convergence.js';
-import type { Continuation } from './extra-time.js';
+import type { ExtraTime } from './extra-time.js';
 import { endOfFaults, isSuccess, type OperationGroup } from './operation-groups.js';
 
 /** Names the final checks that cannot be repeated after the retries that began at `fromUs`. */
-export function reportUncheckedResults(
-  run: Continuation,
-  retried: readonly OperationGroup[],
-  fromUs: Microseconds,
-): void {
-  const { judge } = run.observers;
-  const finalChecks = judge.properties.filter(
+export function reportUncheckedResults(run: ExtraTime, retried: readonly OperationGroup[], fromUs: Microseconds): void {
+  const { checker } = run.observers;
+  const finalChecks = checker.properties.filter(
     ({ name, user, listener }) => listener.onEnd !== undefined && (user !== null || OF_FINAL_READS.includes(name)),
   );
   if (finalChecks.length === 0 || !hasRecoveredSince(run, retried, fromUs)) return;
@@ -20,12 +16,12 @@ export function reportUncheckedResults(
     const message =
       `the final check of ${name} did not see the operations that were retried after the end of the run. ` +
       "To include them, increase 'run.settle'";
-    judge.report({ kind: 'not-covered', property: name, message });
+    checker.report({ kind: 'not-covered', property: name, message });
   }
 }
 
-/** Returns false if the continuation has only completed the operations that a healthy system had in flight. */
-function hasRecoveredSince(run: Continuation, retried: readonly OperationGroup[], fromUs: Microseconds): boolean {
+/** Returns false if the extra time has only completed the operations that a healthy system had in flight. */
+function hasRecoveredSince(run: ExtraTime, retried: readonly OperationGroup[], fromUs: Microseconds): boolean {
   if (run.simulation.now() - fromUs >= run.limits.recoveryPeriodUs) return true;
   const faultsEndUs = endOfFaults(run);
   return retried.some((group) => {

@@ -4,14 +4,14 @@ import type { NodeId } from '../../sim/message.js';
 import type { Interruptible } from '../turns.js';
 import { isExcused, type Obligation, type Stop } from '../verdict/obligation.js';
 import type { Answer } from './answer.js';
-import type { Continuation } from './extra-time.js';
+import type { ExtraTime } from './extra-time.js';
 import { pursue } from './goal.js';
 import { typesOf } from './operation-groups.js';
 import { retry } from './retries.js';
 import { continuedUntil, excuseOf, explanationOf } from './stop-wording.js';
 
 /** Sends requests to each running server that has not responded since a request to it timed out. */
-export function* checkSilentServers(run: Continuation, obligation: Obligation): Interruptible<readonly Answer[]> {
+export function* checkSilentServers(run: ExtraTime, obligation: Obligation): Interruptible<readonly Answer[]> {
   const { simulation, scenario, contacts } = run;
   const { recoveryPeriodUs, giveUpUs } = run.limits;
   const answers: Answer[] = [];
@@ -48,16 +48,13 @@ export function* checkSilentServers(run: Continuation, obligation: Obligation): 
   return answers;
 }
 
-function runningAmong(
-  { observers: { remaining }, contacts }: Continuation,
-  servers: Iterable<NodeId>,
-): readonly NodeId[] {
+function runningAmong({ observers: { remaining }, contacts }: ExtraTime, servers: Iterable<NodeId>): readonly NodeId[] {
   return [...servers].filter(
     (server) => contacts.servers.has(server) && remaining.isUp(server) && remaining.members.includes(server),
   );
 }
 
-function responds(run: Continuation, server: NodeId, withinUs: number): Interruptible<boolean> {
+function responds(run: ExtraTime, server: NodeId, withinUs: number): Interruptible<boolean> {
   const types = typesOf(run.observers.history.latestOperations);
   const ask = () =>
     retry(run, run.draws.pick(run.observers.remaining.clients), { f: run.draws.pick(types), key: undefined, server });
@@ -69,7 +66,7 @@ function responds(run: Continuation, server: NodeId, withinUs: number): Interrup
  * Some protocols ignore clients in some roles. Faults change roles, so any server of the control can show that. A server
  * that has served clients and then falls silent without a fault has hung, and shows no such role.
  */
-function* hasRoleThatIgnoresClients(control: Continuation | null): Interruptible<boolean> {
+function* hasRoleThatIgnoresClients(control: ExtraTime | null): Interruptible<boolean> {
   if (control === null) return true;
   const { servers, serving, silent } = control.contacts;
   for (const server of runningAmong(control, servers)) {

@@ -6,7 +6,7 @@ import { allLiveness } from '../../scenario/sections/eventually.js';
 import type { Microseconds } from '../../sim/message.js';
 import { duration } from '../../text/quantities.js';
 import type { Interruptible } from '../turns.js';
-import type { Continuation } from './extra-time.js';
+import type { ExtraTime } from './extra-time.js';
 import { pursue } from './goal.js';
 import { endOfFaults } from './operation-groups.js';
 
@@ -16,7 +16,7 @@ import { endOfFaults } from './operation-groups.js';
  * @param earlier the outcome of the previous wait, if there was one
  */
 export function* outcomeAfter(
-  run: Continuation,
+  run: ExtraTime,
   index: number,
   mostUs: Microseconds,
   earlier?: WindowOutcome,
@@ -28,14 +28,14 @@ export function* outcomeAfter(
     const current = outcomeNow(run, index);
     if (current.kind !== 'met') return current;
     // A deadline needs a leader at one instant, even if that instant lies in the extra time.
-    const isOverdue = observers.judge.overdue.some(({ expectation }) => expectation === index);
+    const isOverdue = observers.checker.overdue.some(({ expectation }) => expectation === index);
     return isOverdue ? current : (briefLeadership(run, index) ?? current);
   };
   return yield* awaitState(run, state, mostUs);
 }
 
 export function* awaitState(
-  run: Continuation,
+  run: ExtraTime,
   state: () => WindowOutcome,
   mostUs: Microseconds,
 ): Interruptible<WindowOutcome> {
@@ -49,7 +49,7 @@ export function* awaitState(
 }
 
 /** The leader may change, but there must have been exactly one for half of the last recovery period, after the faults. */
-function briefLeadership(run: Continuation, index: number): WindowOutcome | null {
+function briefLeadership(run: ExtraTime, index: number): WindowOutcome | null {
   const { recoveryPeriodUs } = run.limits;
   const sinceUs = Math.max(endOfFaults(run), run.simulation.now() - recoveryPeriodUs);
   const heldUs = run.observers.liveness.extra.heldFor(index, sinceUs);
@@ -63,7 +63,7 @@ function briefLeadership(run: Continuation, index: number): WindowOutcome | null
  * else an empty one. The next lasts `firstUs`, and each further one is twice as long as the previous one.
  */
 export function* inGrowingWindows(
-  run: Continuation,
+  run: ExtraTime,
   index: number,
   firstUs: Microseconds,
   mostUs: Microseconds,
@@ -83,7 +83,7 @@ export function* inGrowingWindows(
 }
 
 /** Gives a monitor the further time that it asks for, within the budget. */
-function* closeWindow(run: Continuation, index: number): Interruptible<WindowOutcome> {
+function* closeWindow(run: ExtraTime, index: number): Interruptible<WindowOutcome> {
   const limitUs = run.simulation.now() + run.limits.waitUs;
   let outcome = outcomeNow(run, index);
   while (outcome.kind === 'pending' && outcome.untilUs <= limitUs && run.canContinue) {
@@ -94,7 +94,7 @@ function* closeWindow(run: Continuation, index: number): Interruptible<WindowOut
 }
 
 /** Ends the property's open window, or else an empty one. */
-export function outcomeNow(run: Continuation, index: number): WindowOutcome {
+export function outcomeNow(run: ExtraTime, index: number): WindowOutcome {
   const { liveness } = run.observers;
   let outcome: WindowOutcome = { kind: 'idle' };
   run.guarded(() => {

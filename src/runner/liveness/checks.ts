@@ -25,16 +25,16 @@ export class Checks {
   /** The entry whose monitor is being called. It stays set if that monitor throws. */
   active: EventuallyExpectation | null = null;
   private readonly world: World;
-  private readonly judge: PropertyChecker;
+  private readonly checker: PropertyChecker;
   /** The first exemption that each property has made. */
   private readonly exemptions = new Map<string, string>();
   private readonly copies = new Map<number, Window>();
   private windowCount = 0;
 
-  constructor(all: readonly Check[], world: World, judge: PropertyChecker) {
+  constructor(all: readonly Check[], world: World, checker: PropertyChecker) {
     this.all = all;
     this.world = world;
-    this.judge = judge;
+    this.checker = checker;
   }
 
   get warnings(): readonly string[] {
@@ -75,7 +75,7 @@ export class Checks {
     const expected =
       "{ kind: 'met', tookUs }, { kind: 'late', nodes, message }, { kind: 'pending', untilUs } or { kind: 'idle' }";
     const message = `${method}() of the monitor ${property} returned ${JSON.stringify(outcome)}; expected ${expected}`;
-    this.judge.record({ property: 'exception', kind: 'error', nodes: [], message, atUs: this.world.now() });
+    this.checker.record({ property: 'exception', kind: 'error', nodes: [], message, atUs: this.world.now() });
     return { kind: 'idle' };
   }
 

@@ -7,7 +7,7 @@ import type { SeedFact } from '../verdict/seed-facts.js';
 
 /** `after: anytime` needs one response in each window, so a wait of almost two windows can pass. */
 export function waitsAcrossWindows({ scenario: { expect }, observers }: ObservedRun): readonly SeedFact[] {
-  if (observers.judge.standing.length > 0 || expect.mayStop !== undefined) return [];
+  if (observers.checker.standing.length > 0 || expect.mayStop !== undefined) return [];
   if (expect.metrics.some(({ metric }) => metric === CLIENT_OUTAGE)) return [];
   return observers.liveness.checks.all.flatMap(({ entry: { after, withinUs }, monitor }): readonly SeedFact[] => {
     if (after.kind !== 'anytime' || !(monitor instanceof Progress) || monitor.longestWaitUs <= withinUs) return [];

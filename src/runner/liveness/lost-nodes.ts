@@ -9,7 +9,7 @@ import type { World } from '../../sim/world.js';
  * Tracks the servers and clients that a `for: forever` fault has crashed, paused, or cut off from a majority of the
  * members. Liveness properties do not apply to these nodes.
  */
-export class PermanentFailures implements FaultWatcher {
+export class LostNodes implements FaultWatcher {
   private readonly world: World;
   private readonly permanent = new Set<Episode>();
   private nodes: ReadonlySet<NodeId> = new Set();

@@ -14,29 +14,29 @@ import { cutBy } from './lost-nodes.js';
 export type Tolerance = 'tolerated' | 'exceeded' | 'unknown';
 
 /** Whether the effect of a fault outlasts the run. */
-function isLasting(entry: FaultEntry | NemesisEntry, isEndless: boolean): boolean {
+function isPermanent(entry: FaultEntry | NemesisEntry, isEndless: boolean): boolean {
   return faultOf(entry).isLasting?.(entry.modifiers) ?? isEndless;
 }
 
 /** Whether some run of a scenario can have a permanent fault. */
-export function hasLastingFault(scenario: Scenario): boolean {
+export function hasPermanentFault(scenario: Scenario): boolean {
   const entries = [...scenario.faults, ...(scenario.nemesis?.entries ?? [])];
-  return entries.some((entry) => isLasting(entry, entry.lasts === 'forever'));
+  return entries.some((entry) => isPermanent(entry, entry.lasts === 'forever'));
 }
 
 export function toleranceOf(run: ObservedRun): Tolerance {
   const { scenario, simulation } = run;
-  const lasting = run.episodes.filter(({ entry, endUs }) => isLasting(entry, endUs === null));
+  const permanent = run.episodes.filter(({ entry, endUs }) => isPermanent(entry, endUs === null));
   // A server that the scenario allows to exit, and that nothing has restarted, is as absent as a crashed one.
   const hasGone = (node: NodeId) => simulation.hasQuit(node) && !simulation.programs.exited.has(node);
-  if (lasting.length === 0 && !simulation.servers.some(hasGone)) return 'tolerated';
-  const declared = declaredTolerance(run, lasting);
+  if (permanent.length === 0 && !simulation.servers.some(hasGone)) return 'tolerated';
+  const declared = declaredTolerance(run, permanent);
   // A derived protocol inherits `leastCluster`, and may claim to survive more with `tolerates`.
   if (declared === 'tolerated' && scenario.protocol.tolerates !== undefined) return declared;
   return lacksLeastCluster(run) ? 'exceeded' : declared;
 }
 
-function declaredTolerance({ scenario, simulation, observers }: ObservedRun, lasting: readonly Episode[]): Tolerance {
+function declaredTolerance({ scenario, simulation, observers }: ObservedRun, permanent: readonly Episode[]): Tolerance {
   const { protocol, options } = scenario;
   if (protocol.progressDespite === undefined && protocol.tolerates === undefined) return 'unknown';
 
@@ -48,7 +48,7 @@ function declaredTolerance({ scenario, simulation, observers }: ObservedRun, las
   if (lost.length > (limit ?? half)) return 'exceeded';
   // A primary and a backup are meant to survive the loss of half the nodes, and a quorum is not.
   if (limit === undefined && lost.length === half) return 'unknown';
-  const others = lasting.filter((episode) => !onlyRemoves(episode, lost, kinds));
+  const others = permanent.filter((episode) => !onlyRemoves(episode, lost, kinds));
   const cut = others.length === 1 && lost.length === 0 ? cutBy(others[0]!) : [];
   const ends = [...new Set(cut.flat())];
   const cutsOneLink = ends.length === 2 && ends.every((node) => replicas.includes(node));

@@ -1,7 +1,7 @@
 import type { Disk } from '../../sim/disk/disk-types.js';
 import type { Message, Microseconds, NodeId } from '../../sim/message.js';
 import type { Status, World } from '../../sim/world.js';
-import type { PermanentFailures } from './lost-nodes.js';
+import type { LostNodes } from './lost-nodes.js';
 
 /**
  * A view of the cluster that excludes permanently failed nodes and Byzantine nodes. Liveness properties are checked
@@ -9,9 +9,9 @@ import type { PermanentFailures } from './lost-nodes.js';
  */
 export class RemainingWorld implements World {
   private readonly world: World;
-  private readonly failures: PermanentFailures;
+  private readonly failures: LostNodes;
 
-  constructor(world: World, givenUp: PermanentFailures) {
+  constructor(world: World, givenUp: LostNodes) {
     this.world = world;
     this.failures = givenUp;
   }

@@ -23,6 +23,6 @@ function takeTurn(run: LiveRun, events: number): boolean {
 
 /** A user's code may hang, which shorter turns reveal sooner. */
 function eventsPerTurn({ scenario, observers }: LiveRun): number {
-  const hasUserProperties = observers.judge.properties.some(({ user }) => user !== null);
+  const hasUserProperties = observers.checker.properties.some(({ user }) => user !== null);
   return hasBuiltInNodes(scenario.protocol) && !hasUserProperties ? BUILT_IN_EVENTS_A_TURN : EVENTS_A_TURN;
 }

@@ -8,7 +8,7 @@ export function finish(run: LiveRun): void {
   announceEnd(run, run.hasStoppedAtViolation ? simulation.now() : run.endUs);
   if (!run.hasEndedEarly) observers.hosted?.checkPrograms();
   // A loss that is found after the end gets no further time for a repair.
-  observers.judge.repairable = [];
+  observers.checker.repairable = [];
   if (!run.hasFailed) excuseMissedDeadlines(observers);
   observers.hosted?.onFinished();
 }

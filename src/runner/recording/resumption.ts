@@ -4,7 +4,7 @@ import type { ObservedRun } from '../observed-run.js';
 import type { SealedResult } from '../phases/seal.js';
 import { outageRuleOf } from './outage-rule.js';
 
-/** If a run ended during a recovery, returns the time of the first answer in its continuation, and otherwise null. */
+/** If a run ended during a recovery, returns the time of the first answer in its extra time, and otherwise null. */
 export function resumptionOf({ scenario, observers }: ObservedRun, sealed: SealedResult): number | null {
   if (!sealed.metrics[RECOVERY_TIME]?.some(({ value }) => value === null)) return null;
   const rule = outageRuleOf(scenario, observers.refusals);

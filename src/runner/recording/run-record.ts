@@ -4,11 +4,11 @@ import type { LiveRun } from '../live-run.js';
 import type { RunRecord } from '../run-result.js';
 import type { TraceRecorder } from './trace-recorder.js';
 
-/** Returns what a run has recorded, if anything. It includes a continuation only if that explains the result. */
-export function recordOf({ observers: { trace, history }, continuation, endUs }: LiveRun): RunRecord | null {
+/** Returns what a run has recorded, if anything. It includes the extra time only if that explains the result. */
+export function recordOf({ observers: { trace, history }, extraTime, endUs }: LiveRun): RunRecord | null {
   if (trace === null) return null;
-  const hidesContinuation = continuation !== null && !continuation.isShown;
-  return recordUntil(hidesContinuation ? endUs : Number.POSITIVE_INFINITY, trace, history);
+  const hidesExtraTime = extraTime !== null && !extraTime.isShown;
+  return recordUntil(hidesExtraTime ? endUs : Number.POSITIVE_INFINITY, trace, history);
 }
 
 /** Returns the trace and the history up to a time. Each is built only when it is read. */

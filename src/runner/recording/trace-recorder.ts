@@ -30,7 +30,7 @@ const OWN_FIELDS: ReadonlySet<string> = new Set(['timeUs', 'kind', 'node', 'obse
  * The kinds of trace rows that are never discarded. Such rows are rare, and a counterexample may depend on one that was
  * recorded much earlier.
  */
-const LASTING: ReadonlySet<string> = new Set([
+const ALWAYS_KEPT: ReadonlySet<string> = new Set([
   ...['fault', 'settle', 'role', 'configuration'],
   ...['crash', 'restart', 'pause', 'resume', 'corruption', 'disk-failure'],
 ]);
@@ -145,10 +145,10 @@ export class TraceRecorder implements Listener, FaultWatcher {
   private forget({ untilUs }: TraceWindow): void {
     this.isCut = true;
     const { kept } = this;
-    const passing = kept.filter(({ kind, timeUs }) => !LASTING.has(kind) && timeUs <= untilUs);
+    const passing = kept.filter(({ kind, timeUs }) => !ALWAYS_KEPT.has(kind) && timeUs <= untilUs);
     const first = passing[Math.max(0, passing.length - MAX_NARRATED_ROWS)];
     const from = first === undefined ? kept.length : kept.indexOf(first);
-    this.kept = kept.filter(({ kind, timeUs }, index) => LASTING.has(kind) || (index >= from && timeUs <= untilUs));
+    this.kept = kept.filter(({ kind, timeUs }, index) => ALWAYS_KEPT.has(kind) || (index >= from && timeUs <= untilUs));
     this.fullAt = this.kept.length + MAX_NARRATED_ROWS;
     const oldest = this.kept.find(({ kind }) => kind === 'send')?.['id'] ?? this.sent;
     for (const numbers of this.numbers.values()) numbers.forgetBefore(oldest as number);

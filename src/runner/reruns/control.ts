@@ -1,6 +1,6 @@
 import { isRequested } from '../../faults/requests.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { Continuation } from '../extra-time/extra-time.js';
+import { ExtraTime } from '../extra-time/extra-time.js';
 import { LiveRun } from '../live-run.js';
 import type { Interruptible } from '../turns.js';
 
@@ -14,7 +14,7 @@ export class Control {
   private readonly original: LiveRun;
   private readonly runToEnd: Phases;
   private run: LiveRun | null = null;
-  private continuation: Continuation | null = null;
+  private extraTime: ExtraTime | null = null;
 
   constructor(original: LiveRun, runToEnd: Phases) {
     this.original = original;
@@ -22,17 +22,17 @@ export class Control {
   }
 
   /** Returns the control after its end, or null if it would equal the original run. */
-  *continued(): Interruptible<Continuation | null> {
+  *continued(): Interruptible<ExtraTime | null> {
     const { scenario, seed, episodes } = this.original;
     // A test requests its own faults again in a control.
     if (episodes.every(isRequested)) return null;
-    if (this.continuation === null) {
+    if (this.extraTime === null) {
       this.run = new LiveRun(withoutFaults(scenario), seed, { withoutMetrics: true });
       yield 'events';
       yield* this.runToEnd(this.run);
-      this.continuation = new Continuation(this.run, null);
+      this.extraTime = new ExtraTime(this.run, null);
     }
-    return this.continuation;
+    return this.extraTime;
   }
 
   get work(): number {

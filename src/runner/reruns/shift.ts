@@ -14,7 +14,7 @@ import type { Distribution } from '../../sim/random/distribution.js';
 import { replayCommand } from '../../text/commands.js';
 import { duration } from '../../text/quantities.js';
 import { asMilliseconds } from '../../text/written-durations.js';
-import { judged } from '../checks/expectations.js';
+import { compareWithBound } from '../checks/expectations.js';
 import { runSeedInterruptibly } from '../run.js';
 import type { RunResult, RunViolation } from '../run-result.js';
 import type { Interruptible } from '../turns.js';
@@ -51,7 +51,9 @@ function isRefuted({ expect, protocol }: Scenario, { shifted, facts = [] }: RunR
   return expect.metrics.some((bound) => {
     const samples = new SampleCounts();
     for (const value of shifted?.samples[bound.metric] ?? []) samples.add(value);
-    return samples.count > 0 && !judged(bound, samples, metricNamed(bound.metric, metricsOf(protocol)).unit).isMet;
+    return (
+      samples.count > 0 && !compareWithBound(bound, samples, metricNamed(bound.metric, metricsOf(protocol)).unit).isMet
+    );
   });
 }
 

@@ -5,7 +5,7 @@ import { appliesToSamples } from '../../metrics/statistics/bounds.js';
 import { SeedSizes } from '../../metrics/statistics/percentile-interval.js';
 import { SampleCounts } from '../../metrics/statistics/sample-counts.js';
 import type { MetricExpectation } from '../../scenario/scenario.js';
-import { judged } from '../checks/expectations.js';
+import { compareWithBound } from '../checks/expectations.js';
 import type { FaultEpisode, RunResult } from '../run-result.js';
 
 /**
@@ -63,7 +63,7 @@ export class BoundWatch {
         if (this.mayNeverEnd && value === null && observedUs === undefined)
           this.addUndetected(faults.find(({ id }) => id === sample.fault));
       }
-      isOutside ||= surely.count > 0 && !judged(this.expectation, surely, this.unit).isMet;
+      isOutside ||= surely.count > 0 && !compareWithBound(this.expectation, surely, this.unit).isMet;
     }
     if (isOutside) this.seedsOutside += 1;
     return isOutside;

@@ -16,7 +16,7 @@ export class Samples {
   private readonly byMetric = new Map<string, Map<string, SampleCounts>>();
   /** By metric and fault entry, the observed parts of the censored samples that have one. */
   private readonly observedParts = new Map<string, Map<string, SampleCounts>>();
-  /** By fault entry, the unfinished recoveries after which the continuation saw an answer, and the latest such answer. */
+  /** By fault entry, the unfinished recoveries after which the extra time saw an answer, and the latest such answer. */
   private readonly resumptions = new Map<string, Resumption>();
   /** For each metric alias, the metrics that it can resolve to. */
   private readonly cases: ReadonlyMap<string, readonly string[]>;
@@ -50,7 +50,7 @@ export class Samples {
     resumption.latestUs = Math.max(resumption.latestUs, timeUs);
   }
 
-  /** @internal How many unfinished recoveries from some fault entries ended in the continuation, and by when. */
+  /** @internal How many unfinished recoveries from some fault entries ended in the extra time, and by when. */
   resumptionAfter(entries: ReadonlySet<string>): { readonly count: number; readonly latestUs: number } {
     const own = [...entries].flatMap((entry) => this.resumptions.get(entry) ?? []);
     return {

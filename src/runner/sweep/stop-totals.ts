@@ -46,7 +46,7 @@ export class StopTotals {
   }
 }
 
-/** Whether a scenario has `mayStop`, and its continuations would show the operations that need it. */
+/** Whether a scenario has `mayStop`, and its extra time would show the operations that need it. */
 function excusesRetries({ expect, protocol, options }: Scenario): boolean {
   const checksProgress = expect.eventually.some(({ property }) => property === progress.name);
   return expect.mayStop !== undefined && checksProgress && !protocol.keepsRealTime?.(options);

@@ -8,7 +8,7 @@ import { boundsOn, isOnlyShown } from '../../metrics/statistics/bounds.js';
 import type { MetricExpectation } from '../../scenario/scenario.js';
 import { displayLabel } from '../../text/names.js';
 import { figure } from '../../text/quantities.js';
-import { judged } from '../checks/expectations.js';
+import { compareWithBound } from '../checks/expectations.js';
 import type { ScenarioResult } from '../result.js';
 import type { Fact } from '../verdict/facts.js';
 
@@ -31,8 +31,8 @@ function percentileOfMeans(bound: MetricExpectation): readonly Fact[] {
 function superseded(bound: MetricExpectation, { evidence: { metrics, samples } }: Totals): readonly Fact[] {
   const { supersededBy, unit } = metricNamed(bound.metric, metrics);
   if (supersededBy === undefined || samples.of(supersededBy).count === 0) return [];
-  const { isMet } = judged(bound, samples.of(bound.metric), unit);
-  const successor = judged(bound, samples.of(supersededBy), unit);
+  const { isMet } = compareWithBound(bound, samples.of(bound.metric), unit);
+  const successor = compareWithBound(bound, samples.of(supersededBy), unit);
   if (successor.isMet === isMet) return [];
   const message =
     `${bound.name} ${isMet ? 'meets' : 'misses'} its bound, but ${supersededBy}, which supersedes it, ` +
@@ -45,11 +45,11 @@ function superseded(bound: MetricExpectation, { evidence: { metrics, samples } }
 function diluted(bound: MetricExpectation, { scenario, evidence: { metrics, samples } }: Totals): readonly Fact[] {
   const { unit, moreIsBetter } = metricNamed(bound.metric, metrics);
   const isOnBest = bound.stat === (moreIsBetter ? 'max' : 'min');
-  if (isOnBest || !judged(bound, samples.of(bound.metric), unit).isMet) return [];
+  if (isOnBest || !compareWithBound(bound, samples.of(bound.metric), unit).isMet) return [];
   return faultGroupsOf(scenario).flatMap(({ name, paths }): Fact[] => {
     const own = samples.of(bound.metric, new Set(paths));
     if (own.count === 0) return [];
-    const { tooLow, tooHigh, value } = judged(bound, own, unit);
+    const { tooLow, tooHigh, value } = compareWithBound(bound, own, unit);
     if (!(moreIsBetter ? tooLow : tooHigh)) return [];
     const message =
       `${displayLabel(bound.name)} meets its bound only because it pools several faults. ` +

@@ -21,16 +21,16 @@ export function factsOfRun(
   hasKnownCause: boolean,
 ): readonly SeedFact[] {
   const { simulation, observers } = run;
-  const { judge, liveness, definition } = observers;
+  const { checker, liveness, definition } = observers;
   // A sweep is inconclusive if all its seeds end at a known finding; see `Findings`.
   const needsNoVerdict = (name: string) => endsAtKnownFinding({ violations }) || endedBeforeUse(run, name, idle);
-  const ignoredVerdicts = judge.ignoredVerdicts.map(
+  const ignoredVerdicts = checker.ignoredVerdicts.map(
     ({ property, why, isDecisive }): SeedFact =>
       isDecisive ? { kind: 'undecided', property, message: why } : codeWarning(`the property ${property}: ${why}`),
   );
   return [
     ...simulation.facts.all,
-    ...judge.facts.filter((fact) => !(isUndecided(fact) && needsNoVerdict(fact.property))),
+    ...checker.facts.filter((fact) => !(isUndecided(fact) && needsNoVerdict(fact.property))),
     ...ignoredResponses(observers),
     ...observers.formation.facts,
     ...liveness.facts,
@@ -47,14 +47,14 @@ export function factsOfRun(
 
 /** Whether the run ended early, before an optional built-in property had anything to examine. */
 function endedBeforeUse(
-  { scenario: { protocol }, observers: { judge } }: ObservedRun,
+  { scenario: { protocol }, observers: { checker } }: ObservedRun,
   name: string,
   idle: readonly SeedFact[],
 ): boolean {
   return (
-    judge.isCutShort &&
+    checker.isCutShort &&
     (hostOf(protocol).hasOptionalChecks || isOptional(name, protocol)) &&
     idle.some(({ property }) => property === name) &&
-    judge.properties.some((each) => each.name === name && each.user === null)
+    checker.properties.some((each) => each.name === name && each.user === null)
   );
 }

@@ -8,7 +8,7 @@ import type { RunViolation } from '../result.js';
 
 /** Returns the violations, including the checks that are still overdue, in order of time and with the nodes' names. */
 export function violationsOf(run: ObservedRun): readonly RunViolation[] {
-  const inOrder = run.observers.judge.standing.toSorted((a, b) => a.atUs - b.atUs || a.order - b.order);
+  const inOrder = run.observers.checker.standing.toSorted((a, b) => a.atUs - b.atUs || a.order - b.order);
   return inOrder.map((each) => violationResult(run, each));
 }
 

@@ -7,7 +7,7 @@ import { splitbrain, temporaryDirectory } from '../../cli/binary.js';
 import { find, isSupported } from '../../programs/native/scenarios.js';
 import { sampled } from '../../size.js';
 
-/** What the report must say about each mistake. A deadline may notice a failure before the continuation does. */
+/** What the report must say about each mistake. A deadline may notice a failure before the extra time does. */
 const SYMPTOMS = {
   key: /mayStop: \[\{ keys: \[x1\]|no response since/,
   type: /mayStop: \[updates\]|no response since/,

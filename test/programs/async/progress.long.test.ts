@@ -133,12 +133,12 @@ describe('a test that is still running at the end', () => {
     return runSeed(scenario, 1).result;
   }
 
-  it('passes if it finishes in the continuation', async () => {
+  it('passes if it finishes in the extra time', async () => {
     const facts = [{ kind: 'needed-more-time' }];
     expect(await resultOf('await sleep(5000);')).toMatchObject({ verdict: 'pass', virtualTimeUs: 1_000_000, facts });
   });
 
-  it('fails if it throws in the continuation', async () => {
+  it('fails if it throws in the extra time', async () => {
     expect((await resultOf("await sleep(5000); throw new Error('late');")).violations[0]!.message).toContain('late');
   });
 

@@ -122,7 +122,7 @@ describe.runIf(isSupported)('nothing-lost, if the client never stops writing', (
   });
 });
 
-describe.runIf(isSupported)('a read that succeeds only in the continuation', () => {
+describe.runIf(isSupported)('a read that succeeds only in the extra time', () => {
   it.each([
     ['[1]', 'pass'],
     ['[]', 'fail'],

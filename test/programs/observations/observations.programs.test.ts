@@ -173,7 +173,7 @@ describe.runIf(isSupported).each([
 
   it.each([
     ['during the run', '8s'],
-    ['in the continuation', '5500ms'],
+    ['in the extra time', '5500ms'],
   ])('give one warning if a replica skips an entry %s', async (_, length) => {
     const log = [apply('n1', 1, 'a'), apply('n1', 2, 'b'), apply('n1', 3, 'c')];
     const steps = [...log, apply('n2', 1, 'a'), apply('n3', 3, 'c'), apply('n2', 3, 'c')];

@@ -1,4 +1,4 @@
-// No valid scenario gives an internal error. Short runs and long timeouts leave the most questions to the continuation.
+// No valid scenario gives an internal error. Short runs and long timeouts leave the most questions to the extra time.
 import { expect, it } from 'vitest';
 import { defaultRegistry } from '../../../src/programs/default-registry.js';
 import { runSeed } from '../../../src/runner/run.js';

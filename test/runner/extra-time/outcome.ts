@@ -12,6 +12,6 @@ export function outcomeOf(scenario: Scenario) {
     sweep: resultOfSeed(scenario, result),
     found: [...violations.map(({ property }) => property), ...[...inconclusive, ...facts].map(({ kind }) => kind)],
     text: [...messages, ...inconclusive.map(({ why }) => why)].join('\n'),
-    showsContinuation: record!.trace.at(-1)!.timeUs > result.virtualTimeUs,
+    showsExtraTime: record!.trace.at(-1)!.timeUs > result.virtualTimeUs,
   };
 }

@@ -36,10 +36,10 @@ describe('operations that stop for good', () => {
     ['operations on x1 and x2', 'key', ({ key }) => key <= 'x2'],
     ['the operations of c2', 'client', ({ client }) => client === SECOND_CLIENT],
   ])('are named by the widest group that has stopped: %s', (name, extent, matches) => {
-    const { result, text, showsContinuation } = run(ignoring(matches), { wanted: NO_DEADLINE });
+    const { result, text, showsExtraTime } = run(ignoring(matches), { wanted: NO_DEADLINE });
     expect(result.violations).toMatchObject([{ property: 'progress', extent }]);
     expect(text).toMatch(new RegExp(`^${name} stopped working. They last worked at 0.*The run was given extra time`));
-    expect(showsContinuation).toBe(true);
+    expect(showsExtraTime).toBe(true);
   });
 
   it('cite the last success, the first unanswered request, and one after the faults', () => {
@@ -89,7 +89,7 @@ describe('operations that stop for good', () => {
 
   it('are not retried after a safety violation', () => {
     const outcome = run(({ key }) => (key === 'x1' ? 'ignore' : 'garble'));
-    expect(outcome).toMatchObject({ found: ['linearizable'], showsContinuation: false });
+    expect(outcome).toMatchObject({ found: ['linearizable'], showsExtraTime: false });
   });
 });
 
@@ -119,7 +119,7 @@ describe('a key that works again after the run', () => {
       lockedUntil(5, () => 'mark'),
       { wanted: 'never: [corrupt]' },
     );
-    expect([outcome.sweep.verdict, outcome.showsContinuation]).toEqual(['fail', true]);
+    expect([outcome.sweep.verdict, outcome.showsExtraTime]).toEqual(['fail', true]);
   });
 
   it('is not called stopped if the server throws first', () => {
@@ -157,7 +157,7 @@ describe('a silent server that the others hide', () => {
 
   it.each<[string, Behaviour, string, string[]]>([
     ['gets a warning', ignoring(() => true), '', ['undeclared-stop']],
-    ['may respond in the continuation', ignoring(({ seconds }) => seconds < 20), '', []],
+    ['may respond in the extra time', ignoring(({ seconds }) => seconds < 20), '', []],
     ['can be declared', ignoring(() => true), 'mayStop: { servers: n1 }', ['may-stop']],
     ['may be silent by design', ({ server }) => (server === 0 ? 'ignore' : 'serve'), '', ['same-in-control']],
     ['gets a warning if it hangs even without faults', hangingAfter(0.5), '', ['undeclared-stop']],

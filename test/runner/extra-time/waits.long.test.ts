@@ -37,8 +37,8 @@ describe.each([
   it.each(["node.mark('corrupt')", "throw new Error('corrupt')"])(
     '%s fails it, and is in the trace',
     async (statement) => {
-      const { sweep, showsContinuation } = await afterTheRun(statement);
-      expect([sweep.verdict, showsContinuation]).toEqual(['fail', true]);
+      const { sweep, showsExtraTime } = await afterTheRun(statement);
+      expect([sweep.verdict, showsExtraTime]).toEqual(['fail', true]);
     },
   );
 
@@ -73,7 +73,7 @@ describe('an unfinished test', () => {
   });
 });
 
-it('a timer that outlasts the continuation gets a note', async () => {
+it('a timer that outlasts the extra time gets a note', async () => {
   expect((await run(SERVE, 'setTimeout(() => {}, 21_000);')).found).toEqual([]);
   expect((await run(SERVE, 'setTimeout(() => {}, 23_000);')).text).toContain('still had a timer at 22.000 s');
 });

@@ -155,7 +155,7 @@ describe('updates that stop beside a permanent fault', () => {
   });
 });
 
-describe('the continuation', () => {
+describe('the extra time', () => {
   const fields = { nodes: 1, faults: RESTART };
   const wanted = 'eventually: [{ progress: true, within: forever }]';
 

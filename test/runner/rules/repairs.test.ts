@@ -70,7 +70,7 @@ run: { for: 1s, settle: 12s }\nexpect: { always: [nothing-lost], eventually: [] 
       expect(resultOf('period: 900s', true).verdict).toBe('fail');
     });
 
-    it('a final read that succeeds in the continuation decides the verdict', () => {
+    it('a final read that succeeds in the extra time decides the verdict', () => {
       expect(resultOf('readsFrom: 15s', false).verdict).toBe('pass');
       expect(resultOf('readsFrom: 15s, period: 900s', false).verdict).toBe('fail');
       expect(resultOf('readsFrom: 900s', false).verdict).toBe('inconclusive');

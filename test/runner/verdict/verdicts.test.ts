@@ -2,7 +2,13 @@
 import { expect, it } from 'vitest';
 import type { Diagnostic, ExpectationResult, RunResult, Verdict } from '../../../src/runner/result.js';
 import { deniedWarnings, diagnosticOf, unmetVerdict } from '../../../src/runner/verdict/facts.js';
-import { isExcused, judge, type Obligation, type Outcome, type Stop } from '../../../src/runner/verdict/obligation.js';
+import {
+  isExcused,
+  kindOfOutcome,
+  type Obligation,
+  type Outcome,
+  type Stop,
+} from '../../../src/runner/verdict/obligation.js';
 import { isPart, scopeOf } from '../../../src/runner/verdict/scope.js';
 import * as verdicts from '../../../src/verdicts/verdicts.js';
 import { scenarioOf } from '../scenario-of.js';
@@ -148,7 +154,7 @@ it.each<[Obligation['source'], Partial<Stop>, string]>([
   ['listed', { tolerance: 'unknown', isWhole: true }, 'stopped-working'],
 ])('a stop of a %s property with %j is %s', (source, given, kind) => {
   const stop: Stop = { kind: 'stopped', isDeclared: false, tolerance: 'tolerated', ...given };
-  expect(judge(obligationFrom(source), stop)).toBe(kind);
+  expect(kindOfOutcome(obligationFrom(source), stop)).toBe(kind);
   expect(isExcused(obligationFrom(source), stop)).toBe(kind === 'may-stop' || kind === 'same-in-control');
 });
 
@@ -159,7 +165,7 @@ it.each<[Obligation['source'], Outcome, string | null]>([
   ['promised', { kind: 'undecided' }, 'undecided'],
   ['implied', { kind: 'undecided' }, 'not-covered'],
 ])('a %s property with the outcome %j is %s', (source, outcome, kind) => {
-  expect(judge(obligationFrom(source), outcome)).toBe(kind);
+  expect(kindOfOutcome(obligationFrom(source), outcome)).toBe(kind);
 });
 
 it('warnings and notes pass', () => {

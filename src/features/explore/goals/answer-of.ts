@@ -10,7 +10,7 @@ import { stateTable } from '../../../scenario/sections/examples/state-table.js';
 import { plural } from '../../../text/quantities.js';
 import type { ExplorationResult, FoundRun, SearchedOutcomes } from '../result.js';
 import { THE_STATE } from '../search/search-goal.js';
-import { assumptionsOf, lastingFaults, withoutOldMessages } from './assumptions.js';
+import { assumptionsOf, permanentFaults, withoutOldMessages } from './assumptions.js';
 import { clusterOf, hasFaults, isUnchanged, outcomesOf, rulingOf } from './outcome-plan.js';
 
 type Claim = Omit<Answer, 'assumptions' | 'state'>;
@@ -54,7 +54,7 @@ function claimOfUnreached(result: ExplorationResult, scenario: Scenario, endedBy
   const { isComplete, unchecked, covered, states } = result.coverage;
   const subject = subjectOf(result.question.goal!);
   if (isComplete && (unchecked.length === 0 || result.plan.allowUnchecked)) {
-    const conditions = [...lastingFaults(result, scenario), ...withoutOldMessages(scenario)];
+    const conditions = [...permanentFaults(result, scenario), ...withoutOldMessages(scenario)];
     const condition = conditions.length === 0 ? '' : `, ${conditions.join(', and ')}`;
     const { hasContents, defaults = [] } = scenario.given ?? {};
     const limits = hasContents && defaults.length > 0 ? 'budgets and defaults' : 'budgets';
@@ -86,7 +86,7 @@ function claimOfOutcomes(
   const rulings = others.map((outcome) => ({ outcome, ruling: rulingOf(outcome, result.start!, found, scenario) }));
   // A completed search rules an outcome out only within its budgets. The protocol's argument holds for any budgets.
   const conditions = new Set([
-    ...lastingFaults(result, scenario),
+    ...permanentFaults(result, scenario),
     ...(scenario.given?.conditions ?? []),
     ...rulings.flatMap(({ ruling }) => (ruling === null ? withinBudgets(result) : (ruling.condition ?? []))),
     ...(rulings.every(({ ruling }) => ruling?.allowsOldMessages) ? [] : withoutOldMessages(scenario)),

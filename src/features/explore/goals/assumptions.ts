@@ -37,7 +37,7 @@ export function assumptionsOf(result: ExplorationResult, scenario: Scenario): re
 }
 
 /** Returns a clause for the servers that are down and the links that are cut. The search leaves both as they are. */
-export function lastingFaults({ start = [], cuts = [] }: ExplorationResult, { nodes }: Scenario): readonly string[] {
+export function permanentFaults({ start = [], cuts = [] }: ExplorationResult, { nodes }: Scenario): readonly string[] {
   const servers = nodes.filter(({ joins }) => !joins).map(({ name }) => name);
   const down = nodes.filter((_, id) => start[id]?.down).map(({ name }) => name);
   const isCut = (a: string, b: string) => cuts.some((ends) => ends.includes(a) && ends.includes(b));

@@ -65,14 +65,14 @@ export class Observers implements PropertyMonitor {
     ];
     const listeners = this.monitors.flatMap((monitor) => monitor.listeners);
     const idle = this.monitors
-      .flatMap(({ judge }) => judge.properties)
+      .flatMap(({ checker }) => checker.properties)
       .filter(
         ({ callbacks, examinesFinalState }) => !examinesFinalState && !callbacks.some((each) => called.includes(each)),
       )
       .map(({ name, whyIdle }) => ({ property: name, why: whyIdle }));
-    const problems = this.monitors.flatMap(({ judge }) => [
-      ...judge.ignoredVerdicts,
-      ...judge.unusedCallbacks(called, listeners).map((unused) => ({ ...unused, isDecisive: false })),
+    const problems = this.monitors.flatMap(({ checker }) => [
+      ...checker.ignoredVerdicts,
+      ...checker.unusedCallbacks(called, listeners).map((unused) => ({ ...unused, isDecisive: false })),
     ]);
     return { idle, problems };
   }

@@ -27,7 +27,7 @@ export class PropertyStates {
   readonly name: string;
   /** The listeners to which events are sent. */
   readonly listeners: readonly Listener[];
-  readonly judge: PropertyChecker;
+  readonly checker: PropertyChecker;
   /** The objects that hold the property's state. */
   private readonly roots: readonly Listener[];
   private readonly runner: HandlerRunner;
@@ -70,7 +70,7 @@ export class PropertyStates {
     objects.keep(options, 'options');
     if (model !== null) objects.keep(model, 'model');
     const create = (context: PropertyContext) => property.create(this.withoutHistory(context, history));
-    this.judge = new PropertyChecker([{ ...property, create }], {
+    this.checker = new PropertyChecker([{ ...property, create }], {
       world,
       model,
       options,
@@ -78,8 +78,8 @@ export class PropertyStates {
       history,
       inspections: () => this.reads.size,
     });
-    this.listeners = [world.membership, ...this.judge.listeners];
-    this.roots = [world.membership, ...this.judge.states];
+    this.listeners = [world.membership, ...this.checker.listeners];
+    this.roots = [world.membership, ...this.checker.states];
     for (const [index, listener] of this.roots.entries()) objects.keep(listener, `listener ${index}`);
     this.methods = new Set(this.listeners.flatMap((listener) => callbackNames(listener)));
   }
@@ -136,7 +136,7 @@ export class PropertyStates {
 
   private enter(state: number, active: NodeId, locals: ArrayLike<number>): void {
     if (this.current !== state) this.objects.restore(this.roots, this.saved[state]!);
-    this.judge.violations.length = 0;
+    this.checker.violations.length = 0;
     this.locals = locals;
     this.reads.clear();
     this.active = active;
@@ -174,7 +174,7 @@ export class PropertyStates {
 
   /** The reason why the property could not be checked, or null if it was checked. */
   get undecided(): string | null {
-    return this.hasReadHistory ? READS_HISTORY : (this.judge.inconclusive[0]?.why ?? null);
+    return this.hasReadHistory ? READS_HISTORY : (this.checker.inconclusive[0]?.why ?? null);
   }
 
   /**
@@ -202,7 +202,7 @@ export class PropertyStates {
   violation(): string | null {
     // Ignore the violation if the property read the client history, because the property was given an empty placeholder
     // instead of the real history.
-    return this.hasReadHistory ? null : (this.judge.violations[0]?.message ?? null);
+    return this.hasReadHistory ? null : (this.checker.violations[0]?.message ?? null);
   }
 
   private look(node: NodeId): void {

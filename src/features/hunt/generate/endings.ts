@@ -69,7 +69,7 @@ export function withLongSettle(
 
 /**
  * Gives test programs time to run from the start, because a fault may restart them or block them until the settle phase.
- * A test may take longer than a continuation lasts.
+ * A test may take longer than the extra time lasts.
  * Returns null if the scenario has no such programs, or cannot use more time.
  */
 export function withTimeForTests(document: Document, { timeoutUs }: Profile, base: BaseScenario): Document | null {

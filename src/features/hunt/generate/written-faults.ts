@@ -4,7 +4,7 @@ import type { FaultEntry } from '../../../faults/fault.js';
 import { faultOf, stopsNodes, takesOut } from '../../../faults/traits.js';
 import { clock } from '../../../faults/verbs/clock.js';
 import { isolate } from '../../../faults/verbs/cuts.js';
-import { hasLastingFault } from '../../../runner/liveness/permanent-faults.js';
+import { hasPermanentFault } from '../../../runner/liveness/permanent-faults.js';
 import type { Document } from '../../../scenario/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { latest } from '../../../scenario/sections/faults/schedule.js';
@@ -43,7 +43,7 @@ export function writtenLimitsOf(scenario: Scenario, accepts: (fields: Document) 
   const entries = [...faults, ...(nemesis?.entries ?? [])];
   if (entries.length === 0) return null;
   // A clock that stays wrong takes no node away, so it needs no repair.
-  const arePermanent = hasLastingFault({ ...scenario, faults: faults.filter(({ verb }) => verb !== clock.verb) });
+  const arePermanent = hasPermanentFault({ ...scenario, faults: faults.filter(({ verb }) => verb !== clock.verb) });
   const useTolerance =
     protocol.tolerates !== undefined &&
     entries.some((entry) => takesOut(entry) || faultOf(entry).cutsLinks || faultOf(entry).lies !== undefined);

@@ -3,7 +3,7 @@ import { findLiveness } from '../../../checkers/liveness/registry.js';
 import { groupBy } from '../../../collections/maps.js';
 import type { Subject } from '../../../jobs/subject.js';
 import { labelOf } from '../../../report/label.js';
-import { hasLastingFault } from '../../../runner/liveness/permanent-faults.js';
+import { hasPermanentFault } from '../../../runner/liveness/permanent-faults.js';
 import type { Fact } from '../../../runner/verdict/facts.js';
 import type { Document } from '../../../scenario/index.js';
 import type { EventuallyExpectation, Scenario } from '../../../scenario/scenario.js';
@@ -12,7 +12,7 @@ import { inUs } from '../generate/random-options.js';
 
 /** A scenario with a permanent fault declares `mayStop` for that fault, which the hunt removes. */
 export function dropsMayStop(scenario: Scenario): boolean {
-  return scenario.expect.mayStop !== undefined && hasLastingFault(scenario);
+  return scenario.expect.mayStop !== undefined && hasPermanentFault(scenario);
 }
 
 /** Returns every liveness property that one of the scenarios lists, and every mark that one forbids everywhere. */

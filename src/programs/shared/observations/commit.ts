@@ -104,7 +104,7 @@ export class ReportedTermination extends Termination {
     return outcome.kind === 'idle' && this.hasDecided ? { ...outcome, kind: 'met', tookUs: 0 } : outcome;
   }
 
-  /** Under load, some transaction is always in doubt, so a continuation waits only for those of the run. */
+  /** Under load, some transaction is always in doubt, so the extra time waits only for those of the run. */
   protected override mustDecide({ node, transaction, coordinator, votedUs }: Doubt): boolean {
     const { world } = this;
     const needed = this.coordinators.has(transaction) ? [node, coordinator] : world.servers;

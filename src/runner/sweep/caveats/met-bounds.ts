@@ -1,7 +1,7 @@
 import { metricNamed } from '../../../metrics/metric.js';
 import type { SampleCounts } from '../../../metrics/statistics/sample-counts.js';
 import type { MetricExpectation } from '../../../scenario/scenario.js';
-import { judged } from '../../checks/expectations.js';
+import { compareWithBound } from '../../checks/expectations.js';
 import type { ScenarioResult } from '../../result.js';
 
 type Totals = Pick<ScenarioResult, 'scenario' | 'evidence'>;
@@ -11,13 +11,13 @@ export function metBounds(name: string, { scenario, evidence }: Totals): readonl
   const samples = evidence.samples.of(name);
   if (samples.count === 0) return [];
   const bounds = scenario.expect.metrics.filter(({ metric }) => metric === name);
-  return bounds.filter((bound) => judged(bound, samples, metricNamed(name, evidence.metrics).unit).isMet);
+  return bounds.filter((bound) => compareWithBound(bound, samples, metricNamed(name, evidence.metrics).unit).isMet);
 }
 
 /** Returns the bounds that the sweep meets, and that other samples miss because they are worse. */
 export function boundsBrokenBy(other: SampleCounts, name: string, totals: Totals): readonly MetricExpectation[] {
   return metBounds(name, totals).filter((bound) => {
     const { unit, moreIsBetter } = metricNamed(name, totals.evidence.metrics);
-    return judged(bound, other, unit)[moreIsBetter ? 'tooLow' : 'tooHigh'];
+    return compareWithBound(bound, other, unit)[moreIsBetter ? 'tooLow' : 'tooHigh'];
   });
 }
