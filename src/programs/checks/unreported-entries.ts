@@ -1,7 +1,8 @@
 import { converged } from '../../checkers/liveness/converged.js';
 import { stateMachineSafety } from '../../checkers/state-machine-safety.js';
 import { entryOf } from '../../collections/maps.js';
-import type { PropertyChecker, ReportedFact } from '../../runner/checks/property-checker.js';
+import type { ReportedFact } from '../../runner/checks/check-log.js';
+import type { PropertyChecker } from '../../runner/checks/property-checker.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';

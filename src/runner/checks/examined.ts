@@ -8,6 +8,7 @@ import type { Counts, RunResult } from '../run-result.js';
 import { idleFact, type SeedFact } from '../verdict/seed-facts.js';
 import { ballotsUnder } from './decision-watch.js';
 import type { Observers } from './observers.js';
+import { unusedCallbacks } from './property-mistakes.js';
 import { entering } from './running-property.js';
 
 /** Counts what each check of a run examined, and lists the checks that examined nothing. */
@@ -23,9 +24,9 @@ export function examinedIn(
   const events = new Map(simulation.eventCounts());
   for (const [role, count] of definition.entered) events.set(entering(role), count);
   const examined: Record<string, Counts> = {};
-  const idle = checker
-    .unusedCallbacks([...events.keys()], listeners)
-    .map(({ property, why }) => idleFact('callback', property, why));
+  const idle = unusedCallbacks(checker, [...events.keys()], listeners).map(({ property, why }) =>
+    idleFact('callback', property, why),
+  );
   for (const property of checker.properties) {
     if (property.lacksRequests) {
       examined[property.name] = { operations: 0 };

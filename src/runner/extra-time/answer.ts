@@ -1,6 +1,6 @@
 import type { Scenario } from '../../scenario/scenario.js';
 import { allLiveness, hasDeadline } from '../../scenario/sections/eventually.js';
-import type { Overdue, ReportedFact } from '../checks/property-checker.js';
+import type { Overdue, ReportedFact } from '../checks/check-log.js';
 import type { Obligation, Outcome } from '../verdict/obligation.js';
 
 /** What an experiment returns. It has the evidence and its wording, but no severity. */

@@ -1,6 +1,6 @@
 import { progress } from '../../checkers/liveness/progress.js';
 import { readsConverge } from '../../checkers/liveness/reads-converge.js';
-import type { Overdue } from '../checks/property-checker.js';
+import type { Overdue } from '../checks/check-log.js';
 import type { Interruptible } from '../turns.js';
 import { isFailure, type Obligation } from '../verdict/obligation.js';
 import { type Answer, obligationOf } from './answer.js';

@@ -1,6 +1,7 @@
 import { hostOf } from '../../plugin/host-of.js';
 import { ignoredResponses, isOptional } from '../checks/examined.js';
 import { endsAtKnownFinding } from '../checks/findings.js';
+import { ignoredVerdicts } from '../checks/property-mistakes.js';
 import { allowedMisses } from '../liveness/allowed-misses.js';
 import { gaveUpFacts } from '../liveness/gave-up.js';
 import { waitsAcrossWindows } from '../liveness/long-waits.js';
@@ -24,7 +25,7 @@ export function factsOfRun(
   const { checker, liveness, definition } = observers;
   // A sweep is inconclusive if all its seeds end at a known finding; see `Findings`.
   const needsNoVerdict = (name: string) => endsAtKnownFinding({ violations }) || endedBeforeUse(run, name, idle);
-  const ignoredVerdicts = checker.ignoredVerdicts.map(
+  const ignored = ignoredVerdicts(checker).map(
     ({ property, why, isDecisive }): SeedFact =>
       isDecisive ? { kind: 'undecided', property, message: why } : codeWarning(`the property ${property}: ${why}`),
   );
@@ -39,7 +40,7 @@ export function factsOfRun(
     ...(hasKnownCause ? [] : gaveUpFacts(run, violations)),
     ...(observers.redirects?.facts ?? []),
     ...[...definition.warnings(), ...liveness.checks.warnings].map(codeWarning),
-    ...ignoredVerdicts,
+    ...ignored,
     ...simulation.warnings.map(codeWarning),
     ...idle,
   ];

@@ -1,4 +1,5 @@
 import type { PropertyDefinition } from '../../../checkers/property.js';
+import { ignoredVerdicts, unusedCallbacks } from '../../../runner/checks/property-mistakes.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { FeedTable } from '../../../sim/listening/feed-table.js';
 import type { Observation } from '../../../sim/listening/observation.js';
@@ -71,8 +72,8 @@ export class Observers implements PropertyMonitor {
       )
       .map(({ name, whyIdle }) => ({ property: name, why: whyIdle }));
     const problems = this.monitors.flatMap(({ checker }) => [
-      ...checker.ignoredVerdicts,
-      ...checker.unusedCallbacks(called, listeners).map((unused) => ({ ...unused, isDecisive: false })),
+      ...ignoredVerdicts(checker),
+      ...unusedCallbacks(checker, called, listeners).map((unused) => ({ ...unused, isDecisive: false })),
     ]);
     return { idle, problems };
   }

@@ -1,0 +1,145 @@
+// What the checks of one run have reported: violations, overdue checks and other facts.
+import type { Moment, Violation } from '../../checkers/property.js';
+import { rethrowIfInternal } from '../../internal-errors/assert.js';
+import type { Microseconds, NodeId } from '../../sim/message.js';
+import { presentable } from '../../sim/plain-data.js';
+import type { PendingTimer } from '../../sim/time/timers.js';
+import type { Status, World } from '../../sim/world.js';
+import { severityOf } from '../../verdicts/table.js';
+import type { Extent, RunResult, RunViolation } from '../run-result.js';
+import { published, type SeedFact } from '../verdict/seed-facts.js';
+import { isSameFinding } from './findings.js';
+
+/** A violation with the state of every server at that moment. */
+export interface RecordedViolation extends Omit<Violation, 'evidence'> {
+  readonly status: readonly { readonly name: string; readonly status: Status | null }[];
+  /** This list is empty unless the run is recorded, because only counterexamples use the evidence. */
+  readonly evidence: readonly Moment[];
+  readonly extent?: Extent;
+  /** @internal */
+  readonly timers?: RunViolation['timers'];
+  /** Orders the violations that have the same time. */
+  readonly order: number;
+}
+
+/** A check that did not hold in the run. It is a violation unless the extra time gives it another answer. */
+export interface Overdue {
+  readonly violation: RecordedViolation;
+  /** The time by which the check must hold. A default deadline may lie after the end of the run. */
+  readonly dueUs: Microseconds;
+  /** The position of a liveness property in `expect.eventually`. */
+  readonly expectation?: number;
+}
+
+/** The nodes and the evidence are used if the fact fails the seed. */
+export interface ReportedFact extends SeedFact, Pick<Violation, 'topics' | 'evidence' | 'awaitsNoMessage'> {
+  readonly nodes?: readonly NodeId[];
+}
+
+export type TimersOf = (node: NodeId) => readonly PendingTimer[];
+
+/** Keeps the first violation of each finding, and every other fact. */
+export class CheckLog {
+  readonly violations: RecordedViolation[] = [];
+  readonly overdue: Overdue[] = [];
+  /** Everything that has been reported, except for the violations. */
+  readonly facts: SeedFact[] = [];
+  private recorded = 0;
+  protected readonly world: World;
+  private readonly isRecorded: boolean;
+  private readonly timersOf: TimersOf | undefined;
+
+  constructor(world: World, isRecorded: boolean, timersOf?: TimersOf) {
+    this.world = world;
+    this.isRecorded = isRecorded;
+    this.timersOf = timersOf;
+  }
+
+  /** The violations that the run has if it ends now. */
+  get standing(): readonly RecordedViolation[] {
+    const standing = [...this.violations];
+    for (const { violation } of this.overdue) {
+      if (!standing.some((each) => isSameFinding(each, violation))) standing.push(violation);
+    }
+    return standing;
+  }
+
+  /** The checks that cannot be completed. */
+  get inconclusive(): RunResult['inconclusive'] {
+    return published(this.facts).inconclusive;
+  }
+
+  /** Records a violation, unless the run already has the same finding. */
+  record(violation: Violation): void {
+    if (this.violations.some((each) => isSameFinding(each, violation))) return;
+    this.violations.push(this.withState(violation));
+  }
+
+  /** Records a fact as its severity requires. */
+  report({ nodes = [], topics = {}, evidence, awaitsNoMessage, ...fact }: ReportedFact): void {
+    if (severityOf(fact.kind) !== 'fail') {
+      this.facts.push(fact);
+      return;
+    }
+    this.record({ ...fact, kind: 'liveness', nodes, topics, evidence, awaitsNoMessage, atUs: this.world.now() });
+  }
+
+  /** Keeps the first miss of each expectation for the extra time. */
+  defer(violation: Violation, due: Omit<Overdue, 'violation'>): void {
+    const isSame = (each: Overdue) => each.expectation === due.expectation && isSameFinding(each.violation, violation);
+    if (!this.overdue.some(isSame)) this.overdue.push({ violation: this.withState(violation), ...due });
+  }
+
+  /** Notes that an overdue check has been answered. */
+  close(overdue: Overdue): void {
+    remove(this.overdue, (each) => each === overdue);
+  }
+
+  /** Records an overdue check as a violation, whose message may say more than was known at its deadline. */
+  confirm({ violation }: Overdue, message: string): void {
+    this.violations.push(message === violation.message ? violation : { ...violation, message });
+  }
+
+  withdrawFacts(isOutdated: (fact: SeedFact) => boolean): void {
+    remove(this.facts, isOutdated);
+  }
+
+  /** Returns what `check` reports to an empty log, and leaves this one as it was. */
+  protected withoutRecording(check: () => void): Pick<CheckLog, 'violations' | 'facts'> {
+    const violations = this.violations.splice(0);
+    const facts = this.facts.splice(0);
+    check();
+    const reported = { violations: this.violations.splice(0), facts: this.facts.splice(0) };
+    this.violations.push(...violations);
+    this.facts.push(...facts);
+    return reported;
+  }
+
+  private withState(violation: Violation): RecordedViolation {
+    const status = this.world.servers.map((node) => ({ name: this.world.nameOf(node), status: this.statusOf(node) }));
+    const evidence = this.isRecorded ? (violation.evidence?.() ?? []) : [];
+    this.recorded += 1;
+    const timers = this.isRecorded && violation.kind === 'liveness' ? this.pendingTimers() : undefined;
+    return { ...violation, status, evidence, timers, order: this.recorded };
+  }
+
+  private pendingTimers(): RunViolation['timers'] {
+    const { world, timersOf } = this;
+    return timersOf && Object.fromEntries(world.servers.map((node) => [world.nameOf(node), timersOf(node)]));
+  }
+
+  /** A buggy node may also throw from `status()`. */
+  private statusOf(node: World['servers'][number]): Status | null {
+    try {
+      const status = presentable(this.world.statusOf(node));
+      return typeof status === 'object' ? (status as Status | null) : { status };
+    } catch (error) {
+      rethrowIfInternal(error);
+      return { status: `failed: ${String(error)}` };
+    }
+  }
+}
+
+function remove<Report>(reports: Report[], isOutdated: (report: Report) => boolean): void {
+  reports.splice(0, reports.length, ...reports.filter((report) => !isOutdated(report)));
+}

@@ -1,0 +1,130 @@
+// Builds the context through which a safety property sees a run and reports on it.
+import type { PropertyContext, Violation } from '../../checkers/property.js';
+import type { NodeId } from '../../sim/message.js';
+import type { HistoryRecorder } from '../../workloads/history-recorder.js';
+import type { CheckLog, TimersOf } from './check-log.js';
+import type { RunningProperty } from './running-property.js';
+
+const INTERNALS = Symbol('internals');
+
+interface Internals {
+  readonly [INTERNALS]: {
+    readonly running: RunningProperty;
+    readonly history: HistoryRecorder;
+    readonly violate: PropertyContext['violate'];
+  };
+}
+
+function recordedHistory({ [INTERNALS]: { running, history } }: Internals): HistoryRecorder {
+  running.readsHistory = true;
+  return history;
+}
+
+/**
+ * Getters that record what a property uses. All contexts share them, because inline getters would give each context its
+ * own hidden class, and V8 would retain the whole run until a full garbage collection.
+ */
+const TRACKED: PropertyDescriptorMap = {
+  events: {
+    enumerable: true,
+    get(this: Internals) {
+      return recordedHistory(this);
+    },
+  },
+  history: {
+    enumerable: true,
+    get(this: Internals) {
+      return recordedHistory(this).events;
+    },
+  },
+  violate: {
+    enumerable: true,
+    get(this: Internals) {
+      this[INTERNALS].running.hasViolate = true;
+      return this[INTERNALS].violate;
+    },
+  },
+};
+
+/** The parts of a run that properties check. */
+export interface Watched extends Pick<PropertyContext, 'world' | 'model' | 'leaderRole' | 'options' | 'settleAtUs'> {
+  readonly entryServers?: readonly NodeId[] | undefined;
+  readonly searchBudget?: number | undefined;
+  /** True if the requests come from `steps`, so that a longer run would add no evidence. */
+  readonly hasFixedRequests?: boolean;
+  readonly history: HistoryRecorder;
+  /** Returns how often the state of a node has been read. */
+  readonly inspections?: () => number;
+  readonly timersOf?: TimersOf;
+}
+
+/** Where a property's reports go. */
+interface Reports extends Pick<CheckLog, 'record' | 'defer' | 'report'>, Pick<PropertyContext, 'shared'> {
+  readonly repairable: readonly string[];
+}
+
+export function contextOf(running: RunningProperty, base: Watched, reports: Reports): PropertyContext {
+  const { name } = running;
+  const { world, model, leaderRole = null, options = {}, history, searchBudget, entryServers } = base;
+  const violate: PropertyContext['violate'] = (
+    nodes,
+    message,
+    atUs = world.now(),
+    evidence = () => [],
+    logIndex,
+    stated,
+  ) => {
+    if (!Array.isArray(nodes) || typeof message !== 'string') {
+      throw new Error(
+        `the property ${name} calls violate(${typeof nodes}, ${typeof message}): expected a list of nodes and a message string`,
+      );
+    }
+    const topics = stated ?? (running.user === null ? {} : undefined);
+    const involved = [...new Set<NodeId>(nodes)];
+    const violation: Violation = {
+      property: name,
+      kind: 'safety',
+      nodes: involved,
+      message,
+      topics,
+      atUs,
+      evidence,
+      logIndex,
+    };
+    if (reports.repairable.includes(name)) reports.defer(violation, { dueUs: atUs });
+    else reports.record(violation);
+  };
+  // The context is built field by field, because V8 may give a spread copy its own hidden class, which slows every
+  // access.
+  const context: Omit<PropertyContext, 'history' | 'violate'> & Internals = {
+    world,
+    model,
+    leaderRole,
+    office: leaderRole,
+    options,
+    searchBudget,
+    entryServers,
+    settleAtUs: base.settleAtUs,
+    shared: (key, create) => {
+      const listener = reports.shared(key, create);
+      running.shared.push(listener);
+      return listener;
+    },
+    inconclusive: (why, isVacuous) => {
+      if (isVacuous === true && base.hasFixedRequests) running.lacksRequests = true;
+      else
+        reports.report({ kind: 'undecided', property: name, message: why, ...(isVacuous === true && { isVacuous }) });
+    },
+    violateBy: (cause, node, message) => {
+      const atUs = world.now();
+      const evidence = () => [{ node, atUs }];
+      reports.record({ property: name, kind: 'safety', cause, nodes: [node], message, atUs, evidence });
+    },
+    leavesOut: (message) => reports.report({ kind: 'not-covered', property: name, message }),
+    compared: () => {
+      running.whyUnfailable = null;
+    },
+    [INTERNALS]: { running, history, violate },
+  };
+  return Object.defineProperties(context, TRACKED) as typeof context & PropertyContext;
+}
