@@ -77,6 +77,6 @@ describe('the README', () => {
     expect(text).toContain(`splitbrain-${version}.tgz`);
     expect(text).toContain(`${protocols.length - 5} further protocols`);
     const source = readFileSync(join(root, 'docs/evidence/bug-detection.md'), 'utf8');
-    expect(source).toContain(/(\d+ of the \d+) planted bugs/.exec(text)![1]);
+    expect(source).toContain(/(\d+ of the \d+) bugs/.exec(text)![1]);
   });
 });
