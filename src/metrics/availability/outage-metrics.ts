@@ -19,7 +19,7 @@ export const recovery = defineMetrics(
     [RECOVERY_TIME]: {
       unit: 'ms',
       about:
-        'Per fault: time until the service is up and stable, or 0 if it was not interrupted. Stable means that a write invoked after the fault has succeeded, and that no further fault has followed at once. Other requests may still fail; `availability` counts those. Overlapping faults count as one. Of several interruptions, the longest counts. Under a `link`, `disk`, `slow` or `flood` fault, how long the service was degraded. In Paxos, per fault before the decision: time until a node learns it.',
+        'Per fault: time until the service is up and stable, or 0 if it was not interrupted. Stable means that a write invoked after the fault has succeeded, and that no further fault follows within three times the usual latency. Other requests may still fail. Overlapping faults count as one. Of several interruptions, the longest counts. Under a `link`, `disk`, `slow` or `flood` fault, how long the service was degraded. In Paxos, per fault before the decision: time until a node learns it.',
       revision: 6,
       words: ['recovery', 'recover', 'mttr', 'rto'],
       mainFigure: { rank: 1, statistic: 'p50' },
