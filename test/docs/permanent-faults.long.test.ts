@@ -27,9 +27,10 @@ function columnsFor(property: string): readonly object[] {
   ];
 }
 
-function cellOf({ verdict, diagnostics }: ScenarioResult): string {
+function cellOf({ verdict, diagnostics, unchecked }: ScenarioResult, property: string): string {
   if (verdict !== 'pass') return verdict;
   if (diagnostics.some(({ severity }) => severity === 'warning')) return 'warning';
+  if (unchecked?.some(({ name, cause }) => name === property && cause === 'lost-role')) return 'not checked';
   return diagnostics.some(({ kind }) => kind === 'may-stop') ? 'note' : 'pass';
 }
 
@@ -40,7 +41,7 @@ it.each(examples)('%s with a permanent %s judges %s as the manual says', (protoc
   const scenario = { protocol, ...load, run: { for: '2s' }, faults: [{ ...timing, ...parse(fault), for: 'forever' }] };
   // A cell is empty if the property is not a default of its protocol.
   const actual = columnsFor(property).map((checks, column) =>
-    cells[column] === '' ? '' : cellOf(swept({ ...scenario, expect: checks }, 1)),
+    cells[column] === '' ? '' : cellOf(swept({ ...scenario, expect: checks }, 1), property),
   );
   expect(actual).toEqual(cells);
 });
