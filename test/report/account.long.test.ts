@@ -125,6 +125,17 @@ describe('an override of a part of expect', () => {
     expect(account('--set', 'expect.metrics.recovery-time.atMost=1s')).toEqual([]);
   });
 
+  it('names a deadline that becomes none, but not the reverse', () => {
+    const listing = (within: string) => `[{ progress: true, within: ${within}, after: settle }]`;
+    const accountOf = (before: string, after: string) =>
+      projectOf([...RAFT, CRASH, `expect: { eventually: ${listing(before)} }`]).account(
+        '--set',
+        `expect.eventually=${listing(after)}`,
+      );
+    expect(accountOf('1s', 'forever')).toMatchObject([{ name: 'progress', part: 'within 1s' }]);
+    expect(accountOf('forever', '1s')).toEqual([]);
+  });
+
   it('names a mark that an extending file drops', () => {
     const base = ['scenario: base', ...RAFT, CRASH, 'expect: { never: [lease-read] }'].join('\n');
     const { account } = projectOf(['extends: base.yaml', 'expect: { never: [snapshot-outdated] }'], {
@@ -160,7 +171,7 @@ describe('a property that needs the reports of a program', () => {
     'protocol: { main: ./main.mjs }',
     'nodes: 1',
     'run: { for: 100ms, seeds: 1 }',
-    'expect: { always: [] }',
+    'expect: { always: [], eventually: [] }',
   ];
   const namesFor = (code: string) =>
     projectOf(SCENARIO, { 'main.mjs': `export default (node) => { ${code} };` })
@@ -168,9 +179,29 @@ describe('a property that needs the reports of a program', () => {
       .map(({ name }: { name: string }) => name);
 
   it('is missed only if the program makes them', () => {
-    expect(namesFor("node.becomes('leader', 1);")).toContain('election-safety');
-    expect(namesFor('')).not.toContain('election-safety');
+    expect(namesFor("node.becomes('leader', 1);")).toEqual(['election-safety', 'leader']);
+    expect(namesFor('')).toEqual([]);
   });
+});
+
+it('a history without reads gets a note that linearizable could not have failed', () => {
+  const { run } = projectOf([...RAFT, CRASH]);
+  expect(run('--set', 'clients.mix={ write: 1 }').text).toContain('linearizable could not have failed');
+  expect(run().text).not.toContain('could not have failed');
+});
+
+it('a liveness property that mayStop waives is printed once', () => {
+  const { text } = projectOf([...RAFT, NO_MAJORITY, 'expect: { mayStop: [all] }']).run();
+  expect(text).toContain('progress was not checked');
+  expect(text).not.toContain('– progress');
+});
+
+it('the advice to expect a stall keeps the safety checks, and gets no warning', () => {
+  const { run } = projectOf(['protocol: paxos', SHORT, 'faults: [{ at: 0s, crash: majority, for: forever }]']);
+  const [, violated, always] = /under 'expect': (violated: \[.*?\])\. To keep the safety checks, add '(.*?)'/.exec(
+    run().text,
+  )!;
+  expect(run('--set', `expect={ ${violated}, ${always} }`, '--deny-warnings').text).not.toContain('warning');
 });
 
 describe('a passing gate', () => {

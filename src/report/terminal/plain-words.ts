@@ -150,7 +150,12 @@ function howToAccept({ scenario, evidence, seeds }: ScenarioResult): string {
   const blamesClient = nodes.some((name) => scenario.nodes.every((server) => server.name !== name));
   if (blamesClient) return "If that is intended, write this under 'expect': mayStop: [all]";
   // If every seed were excused, nothing might remain to check, and the result would be inconclusive.
-  if (seeds.failed === seeds.run) return `If that is intended, write this under 'expect': violated: [${property}]`;
+  if (seeds.failed === seeds.run) {
+    const { always } = scenario.expect;
+    const losesSafety = always.length > 0 && always.every(({ position }) => position === null);
+    const keep = losesSafety ? ". To keep the safety checks, add 'always: all'" : '';
+    return `If that is intended, write this under 'expect': violated: [${property}]${keep}`;
+  }
   const entry = `{ ${property}: ${topics?.isLeadership ? 'one' : 'true'}, within: forever }`;
   return `If that is intended, list it in 'expect.eventually' without a deadline: ${entry}`;
 }

@@ -54,17 +54,19 @@ export function expectedChecks({ expect }: Scenario): readonly UsualCheck[] {
  *
  * @param observed the kinds of observation that programs have reported
  */
-export function isExempt({ name, omittedBy }: UsualCheck, scenario: Scenario, observed: readonly string[]): boolean {
+export function isExempt(
+  { name, kind, needs, omittedBy }: UsualCheck,
+  scenario: Scenario,
+  observed: readonly string[],
+): boolean {
   const { protocol, expect } = scenario;
   const own = [...expect.always, ...expect.eventually].filter(({ property }) => property === name);
   if (omittedBy?.cause === 'replaced' || own.some(({ position }) => position !== null)) return false;
   if (expect.unused?.includes(name)) return true;
-  const safety = protocol.properties.find((each) => each.name === name);
-  const needs = (safety ?? findLiveness(name, protocol))?.needs;
   const isOptional = protocol.checkedIfReported?.includes(name) === true;
   // Only a check that runs can tell whether the program reports to it.
   if (needs === undefined) return isOptional && own.length > 0;
-  const hasLogPattern = safety !== undefined && !isOptional && hostOf(protocol).readsLogs;
+  const hasLogPattern = kind === 'safety' && !isOptional && hostOf(protocol).readsLogs;
   return !hasLogPattern && !areMet(needs, observed);
 }
 

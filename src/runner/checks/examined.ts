@@ -42,9 +42,9 @@ export function examinedIn(
     examined[property.name] = counts;
     if (total(counts) === 0) idle.push(idleFact('property', property.name, property.whyIdle));
   }
-  for (const { name, whyUnfailable } of checker.properties) {
+  for (const { name, whyUnfailable, readsHistory } of checker.properties) {
     const isListed = scenario.expect.always.some(({ property, position }) => property === name && position !== null);
-    if (isListed && whyUnfailable !== null) idle.push(idleFact('comparison', name, whyUnfailable));
+    if ((isListed || readsHistory) && whyUnfailable !== null) idle.push(idleFact('comparison', name, whyUnfailable));
   }
   for (const role of reportingRoles(scenario)) {
     if (!history.latestOperations.some(({ client }) => (scenario.nodes[client]?.role ?? 'node') === role))
@@ -64,7 +64,8 @@ export function examinedIn(
   }
   const impliedOutcomes = liveness.results.outcomes.slice(scenario.expect.eventually.length);
   const hasImplied = impliedOutcomes.some((outcomes) => outcomes.length > 0);
-  const observed = scenario.protocol.observes?.filter((kind) => events.get(listenerMethod(kind))) ?? [];
+  const needed = (scenario.expect.usual ?? []).flatMap(({ needs = [] }) => needs.flat());
+  const observed = [...new Set(needed)].filter((kind) => events.get(listenerMethod(kind)));
   return {
     examined,
     invoked,

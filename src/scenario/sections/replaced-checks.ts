@@ -14,6 +14,7 @@ type Written = UsualCheck & { readonly key: string };
 
 const LISTS = { always: 'safety', eventually: 'liveness', sometimes: 'mark', never: 'mark' } as const;
 const QUALIFIERS = ['within', 'after', 'in'];
+const WITHOUT_DEADLINE = ' forever';
 const SIDES = { atMost: 'at most', atLeast: 'at least' } as const;
 
 /**
@@ -22,7 +23,8 @@ const SIDES = { atMost: 'at most', atLeast: 'at least' } as const;
  * @param layers in the order in which they are overridden
  */
 export function replacedChecks(layers: readonly Layer[], final: MapTree): readonly UsualCheck[] {
-  const kept = writtenIn(final).map(({ key }) => key);
+  // An entry with a deadline also checks what one without a deadline does.
+  const kept = writtenIn(final).flatMap(({ key }) => [key, key + WITHOUT_DEADLINE]);
   const written = layers.flatMap(({ tree, by }) => writtenIn(tree).map((check) => ({ check, by })));
   const lost = written.filter(({ check }) => !kept.includes(check.key));
   return [...groupBy(lost, ({ check }) => check.key).values()].map((alike) => {
@@ -39,8 +41,14 @@ function writtenIn(root: MapTree): readonly Written[] {
       const name = nameOf(item);
       if (name === null || name === 'all') return [];
       const after = textOf(fieldOf(item, 'after')) ?? 'settle';
-      const part = after === 'settle' ? '' : `after ${after}`;
-      return [{ name, kind, part, key: `${field} ${name} ${part}` }];
+      const within = textOf(fieldOf(item, 'within'));
+      const key = `${field} ${name} ${after}`;
+      if (within === 'forever') return [{ name, kind, key: key + WITHOUT_DEADLINE }];
+      const window = [
+        ...(within === null ? [] : [`within ${within}`]),
+        ...(after === 'settle' ? [] : [`after ${after}`]),
+      ];
+      return [{ name, kind, key, part: kind === 'mark' ? `under '${field}'` : window.join(' ') }];
     }),
   );
   return [...listed, ...boundsIn(fieldOf(expect, 'metrics'))];
