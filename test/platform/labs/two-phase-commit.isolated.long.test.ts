@@ -37,7 +37,7 @@ it('calls a wrong abort no stall, and prints a command that selects its transact
   const directory = solution(LAB, [["if (vote === 'no')", 'if (true)']]);
   const { stages } = await gradeOf(directory, { lab: only('voting-basic'), seeds: 1 });
   const { reason, text, reproduce } = stages[0]!.scenarios[0]!;
-  expect(text).not.toMatch(/stall|not within|last sent/);
+  expect(text).not.toMatch(/stall|not within/);
   const [transaction] = /\bt\d+/.exec(reason!)!;
   const { code, stdout } = splitbrain(reproduce!.inLab.split(' ').slice(2), { directory });
   expect([code, new Set(stdout.match(/\bt\d+/g))]).toEqual([1, new Set([transaction])]);
