@@ -2,7 +2,7 @@
 import { customCallbacks } from '../../sim/listening/listener.js';
 import type { PropertyChecker } from './property-checker.js';
 
-interface Mistake {
+export interface Mistake {
   readonly property: string;
   readonly why: string;
 }
