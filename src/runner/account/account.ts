@@ -84,11 +84,13 @@ function missingParts(check: UsualCheck, { scenario, evidence }: Totals): readon
     const reason = `in ${whichSeeds(cancelled)}, ${cancelled.why}`;
     return [{ name, kind, part: 'after its deadline', cause: 'later-fault', reason }];
   }
-  if (kind !== 'liveness' || omittedBy?.cause !== 'list' || findLiveness(name, scenario.protocol)?.mustLast) return [];
+  const { mustLast, value = true } = findLiveness(name, scenario.protocol) ?? {};
+  if (kind !== 'liveness' || omittedBy?.cause !== 'list' || mustLast) return [];
   const own = scenario.expect.eventually.filter(({ property }) => property === name);
   if (own.some(({ after }) => after.kind === 'settle' || after.kind === 'anytime')) return [];
   const reason = "'expect.eventually' replaces its default deadline";
-  return [{ name, kind, part: 'after settle', cause: 'list', reason, remedy: `To keep it, add '${name}' to the list` }];
+  const remedy = `To keep it, add { ${name}: ${value}, after: settle }`;
+  return [{ name, kind, part: 'after settle', cause: 'list', reason, remedy }];
 }
 
 function whyAbsent(check: UsualCheck, { scenario, evidence }: Totals): readonly Why[] {

@@ -39,9 +39,13 @@ function wordsFor(omission: Omission, { name, kind }: UsualCheck): Pick<Why, 're
       return { reason: "the protocol's options give no such guarantee", remedy };
     }
     case 'violated':
-      return { reason: "'expect.violated' turns the defaults off", remedy: `To check one, list it in ${field}` };
+      return {
+        reason: "'expect.violated' turns the defaults off",
+        remedy: `To check a default too, list it in ${field}`,
+      };
     case 'list': {
-      const remedy = kind === 'safety' ? "To check every guarantee, add 'all' to the list" : 'To check one, list it';
+      const remedy =
+        kind === 'safety' ? "To check every guarantee, add 'all' to the list" : 'To check a default too, list it';
       return { reason: `'expect.${omission.field}' replaces the defaults`, remedy };
     }
     case 'lost-role':
