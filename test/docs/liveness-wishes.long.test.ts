@@ -120,6 +120,7 @@ const TWINS: readonly Twins[] = [
     defect: { bug: 'sends-before-sync' },
     caughtBy: 'vote-durability',
   },
+  { words: 'must stall', correct: lostMajority, defect: { faults: [] }, caughtBy: 'progress' },
 ];
 
 const wishes = rows(section(page('reference/liveness.md'), 'What to write'));

@@ -136,6 +136,17 @@ describe('an override of a part of expect', () => {
     expect(accountOf('forever', '1s')).toEqual([]);
   });
 
+  it('names a written deadline that the default replaces, but no other spelling of the same check', () => {
+    const deadline = (after: string) => `[{ progress: true, within: 1s, after: ${after} }, progress]`;
+    const bound = 'metrics: { recovery-time: { atMost: 2s } }';
+    const { account } = projectOf([...RAFT, CRASH, `expect: { eventually: ${deadline('crash')}, ${bound} }`]);
+    const respelled = `expect={ eventually: ${deadline('crash.start')}, metrics: { recovery-time.max: { atMost: 1s } } }`;
+    expect(account('--set', respelled)).toEqual([]);
+    expect(account('--set', 'expect.eventually.0={ progress: true, after: crash }')).toMatchObject([
+      { part: 'within 1s after crash' },
+    ]);
+  });
+
   it('names a mark that an extending file drops', () => {
     const base = ['scenario: base', ...RAFT, CRASH, 'expect: { never: [lease-read] }'].join('\n');
     const { account } = projectOf(['extends: base.yaml', 'expect: { never: [snapshot-outdated] }'], {
@@ -202,6 +213,16 @@ it('the advice to expect a stall keeps the safety checks, and gets no warning', 
     run().text,
   )!;
   expect(run('--set', `expect={ ${violated}, ${always} }`, '--deny-warnings').text).not.toContain('warning');
+});
+
+it('a failing report still names the guarantees that the options give up', () => {
+  const { code, text } = projectOf([
+    'protocol: { use: primary-backup, mode: asynchronous }',
+    SHORT,
+    'faults: [{ at: 1s, crash: all, for: forever }]',
+  ]).run();
+  expect(code).toBe(1);
+  expect(text).toMatch(/not checked .*linearizable.* options give no such guarantee/);
 });
 
 describe('a passing gate', () => {

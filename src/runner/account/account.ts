@@ -15,13 +15,21 @@ type Totals = Pick<ScenarioResult, 'scenario' | 'expectations' | 'evidence'>;
 
 /** The check has run, and another diagnostic gives the outcome. */
 const FINDINGS = ['violated-when-shifted', 'always-rejected', 'undeclared-stop', 'silent-sdk'] as const;
+/** These causes concern the system under test, so they also help to understand a failed seed. */
+const OF_SYSTEM: readonly UncheckedProperty['cause'][] = ['options', 'lost-role'];
 const NOTHING_TO_EXAMINE = 'the runs had nothing to examine';
 
 /** Returns the checks that the scenario has or would usually have, and that got no verdict. */
 export function accountOf(totals: Totals): readonly UncheckedProperty[] {
   const { scenario, evidence } = totals;
-  // A failed seed may have ended before a check had its turn, and the reader of a lab's report cannot change the checks.
-  if (evidence.runs === 0 || evidence.verdicts.fail.seeds > 0 || scenario.expect.areFixed) return [];
+  // The reader of a lab's report cannot change the checks.
+  if (evidence.runs === 0 || scenario.expect.areFixed) return [];
+  const entries = entriesOf(totals);
+  return evidence.verdicts.fail.seeds === 0 ? entries : entries.filter(({ cause }) => OF_SYSTEM.includes(cause));
+}
+
+function entriesOf(totals: Totals): readonly UncheckedProperty[] {
+  const { scenario, evidence } = totals;
   const expected = expectedChecks(scenario).filter((check) => !isExempt(check, scenario, evidence.examined.observed));
   return expected.flatMap((check) => {
     const results = totals.expectations.filter(({ name }) => displayName(name) === displayName(check.name));
@@ -52,12 +60,12 @@ export function expectedChecks({ expect }: Scenario): readonly UsualCheck[] {
 /**
  * A default property is exempt if it declares a feature that the scenario does not use.
  *
- * @param observed the kinds of observation that programs have reported
+ * @param observed the kinds of observation that the nodes have reported, or null if an earlier release ran them
  */
 export function isExempt(
   { name, kind, needs, omittedBy }: UsualCheck,
   scenario: Scenario,
-  observed: readonly string[],
+  observed: readonly string[] | null,
 ): boolean {
   const { protocol, expect } = scenario;
   const own = [...expect.always, ...expect.eventually].filter(({ property }) => property === name);
@@ -66,8 +74,10 @@ export function isExempt(
   const isOptional = protocol.checkedIfReported?.includes(name) === true;
   // Only a check that runs can tell whether the program reports to it.
   if (needs === undefined) return isOptional && own.length > 0;
-  const hasLogPattern = kind === 'safety' && !isOptional && hostOf(protocol).readsLogs;
-  return !hasLogPattern && !areMet(needs, observed);
+  const isAskedFor = kind === 'safety' && !isOptional;
+  // A log pattern asks for the property, even if no line matches it.
+  if (isAskedFor && hostOf(protocol).readsLogs) return false;
+  return observed === null ? !isAskedFor || own.length > 0 : !areMet(needs, observed);
 }
 
 function hasVerdict({ kind, name, verdict }: ExpectationResult, { evidence }: Totals): boolean {

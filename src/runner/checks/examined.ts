@@ -72,7 +72,7 @@ export function examinedIn(
     succeeded,
     idle,
     ...(hasImplied && { impliedOutcomes }),
-    ...(observed.length > 0 && { observed }),
+    ...(needed.length > 0 && { observed }),
   };
 }
 

@@ -105,9 +105,9 @@ describe('grade', () => {
     const folder = solution('raft');
     cpSync(file, join(folder, 'scenarios/idle.yaml'));
     const ordinary = await library.run(join(folder, 'scenarios/idle.yaml'), { seeds: 2, jobs: 1 });
-    expect(ordinary.scenarios).toMatchObject([
-      { verdict: 'inconclusive', diagnostics: [{ code: 'no-effect' }, { severity: 'note' }] },
-    ]);
+    expect(ordinary.verdict).toBe('inconclusive');
+    const reasons = ordinary.scenarios[0]!.diagnostics.filter(({ severity }) => severity !== 'note');
+    expect(reasons).toMatchObject([{ code: 'no-effect' }]);
     expect((await grade(folder, { lab, seeds: 2 })).submissions).toMatchObject([{ points: 7, maxPoints: 7 }]);
   });
 
