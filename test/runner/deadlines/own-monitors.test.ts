@@ -3,13 +3,14 @@ import type { LivenessMonitor, Window, WindowOutcome } from '../../../src/checke
 import { raft } from '../../../src/protocols/consensus/raft/index.js';
 import type { ProtocolDefinition } from '../../../src/protocols/kit/definition.js';
 import { runSeed } from '../../../src/runner/run.js';
+import type { World } from '../../../src/sim/world.js';
 import { scenarioOf } from '../scenario-of.js';
 import { eventually, faults } from './checked.js';
 
 const MET: WindowOutcome = { kind: 'met', tookUs: 1 };
 const LATE: WindowOutcome = { kind: 'late', nodes: [], message: 'it did not hold.' };
 
-function runWith(create: () => LivenessMonitor, after: string, ...entries: readonly string[]) {
+function runWith(create: (setting: { world: World }) => LivenessMonitor, after: string, ...entries: readonly string[]) {
   const mine = { name: 'mine', about: 'A test.', source: 'test', create };
   const protocol = { ...raft, name: 'own', monitors: { mine } } as ProtocolDefinition;
   const lines = [
@@ -35,22 +36,43 @@ const withOneWindow = (outcome: WindowOutcome) => (): LivenessMonitor => {
   };
 };
 
-describe.each([
-  ['ends two faults', 'crash.end', ['{ at: 1s, crash: n1 }', '{ at: 1200ms, crash: n2 }'], 0],
-  ['comes within a window', 'crash.end', ['{ at: 1s, crash: n1 }', '{ at: 1200ms, crash: n2, for: 500ms }'], 1],
-  ['follows another', 'heal.end', ['{ at: 1s, crash: n1 }', '{ at: 1500ms, heal: all }'], 1],
-  ['opens no window', 'crash', ['{ at: 1500ms, crash: n1 }'], 0],
-])('a heal that %s', (_, after, entries, waived) => {
-  const run = (outcome: WindowOutcome) => runWith(withOneWindow(outcome), after, ...entries, '{ at: 2s, heal: all }');
+describe('a heal that ends two faults', () => {
+  const FAULTS = ['{ at: 1s, crash: n1 }', '{ at: 1200ms, crash: n2 }', '{ at: 2s, heal: all }'];
 
-  it("leaves a user's monitor one window, and counts an earlier one as waived", () => {
-    const { verdict, eventually, interrupted } = run(MET);
-    expect({ verdict, eventually }).toEqual({ verdict: 'pass', eventually: [[1]] });
-    expect(interrupted?.[0]?.waived ?? 0).toBe(waived);
+  it.each([
+    [MET, []],
+    [LATE, ['mine']],
+  ])("opens one window for a user's monitor, which decides the result: $kind", (outcome, violated) => {
+    const { violations } = runWith(withOneWindow(outcome), 'crash.end', ...FAULTS);
+    expect(violations.map(({ property }) => property)).toEqual(violated);
   });
 
-  it('does not excuse a miss in that window', () => {
-    expect(run(LATE).violations.map(({ property }) => property)).toEqual(['mine']);
+  it('begins that window when both have ended, and ends it', () => {
+    const calls: string[] = [];
+    const create = ({ world }: { world: World }): LivenessMonitor => ({
+      begin: () => void calls.push(`begin with ${world.servers.filter((node) => world.isDown(node)).length} down`),
+      end() {
+        calls.push('end');
+        return MET;
+      },
+    });
+    runWith(create, 'crash.end', ...FAULTS);
+    expect(calls).toEqual(['begin with 0 down', 'end']);
+  });
+});
+
+describe.each([
+  ['heal', ['{ at: 1s, crash: n2 }', '{ at: 1s, crash: n3 }', '{ at: 2s, heal: all }']],
+  ['for', ['{ at: 1s, crash: n2, for: 1s }', '{ at: 1s, crash: n3, for: 1s }']],
+])("if faults end by '%s', an earlier window of a user's monitor stays binding", (_, entries) => {
+  it.each([
+    ['pass', MET],
+    ['fail', LATE],
+  ])('%s', (verdict, first) => {
+    const monitor: LivenessMonitor = { begin() {}, end: ({ id }) => (id === 0 ? first : MET) };
+    const result = runWith(() => monitor, 'crash.end', '{ at: 1s, crash: n1, for: 500ms }', ...entries);
+    expect(result.verdict).toBe(verdict);
+    expect(result.interrupted).toBeUndefined();
   });
 });
 
