@@ -3,6 +3,7 @@ import { HeartbeatDetector } from '../../../src/protocols/detection/heartbeat/he
 import { heartbeat } from '../../../src/protocols/detection/heartbeat/index.js';
 import type { ProtocolDefinition } from '../../../src/protocols/kit/definition.js';
 import { runSeed } from '../../../src/runner/run.js';
+import type { NodeId } from '../../../src/sim/message.js';
 import { scenarioOf } from '../scenario-of.js';
 import { checked, eventually, faults } from './checked.js';
 
@@ -54,6 +55,56 @@ describe('a rollout', () => {
     ];
     const scenario = scenarioOf(lines.join('\n'), { ...heartbeat, name: 'own', node } as ProtocolDefinition);
     expect(runSeed(scenario, 1).result.verdict).toBe(verdict);
+  });
+
+  describe('that gives n1 and n2 a long timeout does not excuse n3', () => {
+    const N1 = 0 as NodeId;
+    const N3 = 2 as NodeId;
+    const MISTAKE_US = 8_000_000;
+    const ROLLOUT = '{ at: 1s, deploy: [n1, n2], set: { timeout: 30s }, every: 3s, down: 10ms, for: forever }';
+
+    class NeverSuspects extends HeartbeatDetector {
+      override onFreshnessTimeout(): void {
+        if (this.id !== N3) super.onFreshnessTimeout();
+      }
+    }
+
+    class TrustsOnce extends HeartbeatDetector {
+      override onBeatTimeout(): void {
+        super.onBeatTimeout();
+        if (this.id === N3 && this.now() === MISTAKE_US) this.suspicions.trust(N1);
+      }
+    }
+
+    class SuspectsOnce extends HeartbeatDetector {
+      override onBeatTimeout(): void {
+        super.onBeatTimeout();
+        if (this.id === N3 && this.now() === MISTAKE_US) this.suspicions.suspect(N1);
+      }
+    }
+
+    function messagesOf(node: typeof HeartbeatDetector, entry: string, ...others: readonly string[]) {
+      const lines = ['nodes: 3', 'run: { for: 10s }', faults(ROLLOUT, ...others), eventually(entry)];
+      const protocol = { ...heartbeat, name: 'own', node } as ProtocolDefinition;
+      const scenario = scenarioOf(lines.join('\n'), protocol);
+      return runSeed(scenario, 1).result.violations.map(({ message }) => message);
+    }
+
+    it.each([
+      ['is correct', HeartbeatDetector, []],
+      ['never suspects it', NeverSuspects, [expect.stringContaining('n3 does not suspect n1')]],
+      ['trusts it again', TrustsOnce, [expect.stringContaining('n3 does not permanently suspect n1')]],
+    ])('if n1 crashes, and n3 %s', (_, node, messages) => {
+      const entry = '{ strong-completeness: true, within: 1s, after: crash }';
+      expect(messagesOf(node, entry, '{ at: 2s, crash: n1, for: forever }')).toEqual(messages);
+    });
+
+    it.each([
+      ['is correct', HeartbeatDetector, []],
+      ['suspects it', SuspectsOnce, [expect.stringContaining('n3 started to suspect n1')]],
+    ])('if n1 runs, and n3 %s', (_, node, messages) => {
+      expect(messagesOf(node, '{ eventual-strong-accuracy: true, within: 1s, after: deploy }')).toEqual(messages);
+    });
   });
 });
 
