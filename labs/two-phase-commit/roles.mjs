@@ -64,17 +64,22 @@ function scheduleTransaction(host) {
 
 /** Enforces the handout's rule on retry intervals, because retries in microseconds flood a run with messages. */
 class Server extends Node {
-  /** For each timer with a short delay, when it is due and how often in a row it has repeated with a message. */
+  /** For each timer with a short delay, when it is due, what it sends then, and how often in a row it has sent that. */
   labShortTimers = new Map();
 
   send(to, message) {
     super.send(to, message);
-    for (const timer of this.labShortTimers.values()) timer.hasSent = true;
+    this.labNoteSent(to, message);
   }
 
   broadcast(message) {
     super.broadcast(message);
-    for (const timer of this.labShortTimers.values()) timer.hasSent = true;
+    this.labNoteSent('all', message);
+  }
+
+  labNoteSent(to, message) {
+    for (const timer of this.labShortTimers.values())
+      if (timer.dueUs === this.host.now()) timer.sent += JSON.stringify([to, message]);
   }
 
   setTimer(name, delayUs, key) {
@@ -83,8 +88,10 @@ class Server extends Node {
     if (delayUs <= 1 || delayUs >= FASTEST_MESSAGE_US) return;
     const timer = `${name} ${key}`;
     const last = this.labShortTimers.get(timer);
-    const repeats = last?.hasSent && last.dueUs === this.host.now() ? last.repeats + 1 : 0;
-    this.labShortTimers.set(timer, { dueUs: this.host.now() + delayUs, repeats, hasSent: false });
+    // A timer that sends something new each time paces its messages, and is no retry.
+    const isRetry = last?.dueUs === this.host.now() && last.sent !== '' && last.sent === last.sentBefore;
+    const repeats = isRetry ? last.repeats + 1 : 0;
+    this.labShortTimers.set(timer, { dueUs: this.host.now() + delayUs, repeats, sent: '', sentBefore: last?.sent });
     if (repeats < SHORT_REPEATS) return;
     throw new Error(
       `The timer ${name} repeats every ${delayUs} µs, but retry intervals must be between 50 and 500 ms. ` +

@@ -50,6 +50,22 @@ it('allows a fast timer that retries nothing', async () => {
   expect(await gradeOf(folder, { lab: only('voting-basic'), seeds: 1 })).toMatchObject({ failures: [], points: 10 });
 });
 
+it.each([
+  ['allows a fast timer that sends something new each time', '++this.paced', 10],
+  ['refuses a fast timer that sends the same message again', '1', 0],
+])('%s', async (_, slot, points) => {
+  const send = `this.send(this.participants[0], { type: 'Decision', transaction: 't1', outcome: 'none', slot: ${slot} })`;
+  const pace = `paced = 0; onPaceTimeout() { ${send}; if (this.now() < 3_000) this.setTimer('Pace', 100); }`;
+  const folder = solution(LAB, [
+    ['  begin(transaction) {', `${pace}\nonStart() { this.setTimer('Pace', 100); }\nbegin(transaction) {`],
+    [
+      'onDecision(',
+      "onDecision(from, message) { if (message.outcome !== 'none') this.decided(from, message); }\ndecided(",
+    ],
+  ]);
+  expect(await gradeOf(folder, { lab: only('voting-basic'), seeds: 1 })).toMatchObject({ points });
+});
+
 it('grades a solution in TypeScript', async () => {
   const folder = skeleton(LAB, 'typescript');
   copyFileSync(join(solution(LAB), 'commit.mjs'), join(folder, 'commit.mts'));

@@ -19,7 +19,9 @@ export function shortTimerWatch(onHint: (text: string) => void): (host: Host) =>
       if (count === SHORT_DELAYS || delayUs <= 1) return;
       counts.set(name, delayUs < SHORT_US ? count + 1 : SHORT_DELAYS);
       if (delayUs < SHORT_US && count + 1 === SHORT_DELAYS)
-        onHint(`The timer ${name} was set to ${delayUs} µs. Times are in microseconds, so 100 ms is 100_000.`);
+        onHint(
+          `The timer ${name} was set to ${delayUs} µs. Is that intended? Times are in microseconds, so 100 ms is 100_000.`,
+        );
     };
   };
 }

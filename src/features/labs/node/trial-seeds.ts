@@ -47,7 +47,7 @@ export async function runSeeds(grading: Grading, given: string | undefined): Pro
       const end = await runInThread('seeds', { ...trial.ordinary, scenario }, input, {
         onUpdate: (each) => collector.take(0, each),
       });
-      if (end.kind !== 'done') throw new Error('out of memory');
+      if (end.kind !== 'done') endOutOfMemory();
     });
     const added = submission.sharedObjects.takeAdditions();
     // A refusal gets no feedback run, because the ordinary scenario has the real modules.
@@ -81,6 +81,11 @@ async function strayErrorIn({ submission, trial }: Grading, seed: number, run: (
   // Only the ordinary scenario's stack traces have the line numbers of the student's files.
   const ordinary = await submission.asOrdinary(() => strayErrorsOf(() => record(trial.ordinary, seed)));
   return ownFramesIn(strayErrorText('the submission', ordinary[0] ?? graded[0]));
+}
+
+/** Ends the process as an exhausted heap does, so that the student gets the feedback on memory. */
+function endOutOfMemory(): never {
+  process.abort();
 }
 
 const ADVICE = 'Keep state in the fields of your class or on this.disk, and share it by sending messages.';
@@ -141,7 +146,7 @@ function whyDifferent(shared: readonly string[]): string {
 
 async function record(subject: Subject, seed: number): Promise<SeedRun> {
   const end = await runInThread('record', subject, { seed, strict: false });
-  if (end.kind !== 'done') throw new Error('out of memory');
+  if (end.kind !== 'done') endOutOfMemory();
   return end.result;
 }
 
