@@ -281,3 +281,29 @@ it('accepts no candidate that runs away after its violation', () => {
   search.run();
   expect(search.found!.after.document.nodes).toBe(2);
 });
+
+it('shrinks a scenario that itself runs away after its violation', () => {
+  class Storm extends Node<never, 'Retry'> {
+    override onStart(): void {
+      this.mark('started');
+      this.onRetryTimeout();
+    }
+
+    onRetryTimeout(): void {
+      this.setTimer('Retry', 0);
+    }
+  }
+  const storm = defineProtocol<never, 'Retry'>({
+    ...{ name: 'storm', about: 'A storm.', nodes: 2, node: Storm, receives: {}, timers: { Retry: true } },
+    marks: { started: 'a node has started' },
+  });
+  const source = {
+    file: 'storm.yaml',
+    text: 'scenario: storm\nprotocol: storm\nrun: { for: 1s, settle: 0s, seeds: 1 }\nexpect: { never: [started] }\n',
+    registry: registryWith([storm]),
+  };
+  const scenario = loadScenarios(source).scenarios[0]!;
+  const search = new ShrinkSearch({ ...source, document: documentOf(source)!, scenario, seed: 1, strict: false });
+  search.run();
+  expect(search.found!.after.document.nodes).toBe(1);
+});
