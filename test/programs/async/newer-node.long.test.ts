@@ -37,6 +37,11 @@ describe('a program passes if it uses', () => {
       assert.equal(process.getBuiltinModule('v8').startupSnapshot.isBuildingSnapshot(), false);`,
     ],
     [
+      'a lookup of an unknown module that is never reached',
+      "if (globalThis.Bun) process.getBuiltinModule?.('bun:sqlite');",
+    ],
+    ['a lookup in a string', `assert.match("fs = process.getBuiltinModule?.('fs')", /process/);`],
+    [
       'a polyfill of AsyncDisposableStack',
       'globalThis.AsyncDisposableStack ??= Map; new AsyncDisposableStack().clear();',
     ],
@@ -94,6 +99,9 @@ describe('a seed is inconclusive, and names the gap, after', () => {
     ["import 'codec';", 'node:zlib.zstdCompress'],
     ['console.log(navigator.hardwareConcurrency);', 'navigator'],
     ['console.log(globalThis.navigator.hardwareConcurrency);', 'navigator'],
+    ["process.getBuiltinModule?.('node:sqlite');", 'process.getBuiltinModule'],
+    ["function require() {} process.getBuiltinModule?.('node:os').hostname();", 'process.getBuiltinModule'],
+    ['delete Object.groupBy; Object.groupBy([], String);', 'Object.groupBy'],
     ['new AsyncDisposableStack();', 'AsyncDisposableStack'],
     ["import.meta.resolve('./main.mjs');", 'import.meta.resolve'],
   ])('%s', async (script, feature) => {
@@ -109,6 +117,9 @@ describe('a mistake fails although the program has tested for a newer member:', 
     'const codec = zlib.zstdCompress ?? util.promisify(zlib.gzpi);',
     'if (!zlib.zstdCompress) console.log(navigatr);',
     'if (!globalThis.navigator) console.log(zlib.navigator.language);',
+    'const message = {}; if (!process.ref) console.log(message.ref.id);',
+    'const diff = [].pop(); if (!util.diff) console.log(diff.length);',
+    'const rows = {}; rows.groupBy(String);',
     '{ using plain = {}; }',
   ])('%s', async (script) => {
     const { violations, inconclusive } = await resultOf(script);

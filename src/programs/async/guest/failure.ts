@@ -15,6 +15,9 @@ const MAX_FRAMES = 10;
 const FRAME = new RegExp(`^\\s+at (?:(.*) \\()?${PROGRAM_SCRIPT}:(\\d+):(\\d+)\\)?$`);
 /** The engine's error, with the names that the bundler gives to `import.meta`. */
 const CALL_OF_RESOLVE = /^TypeError: \w*import_?meta\w*\.resolve is not a function/i;
+/** The engine's error for a function of the language that Node 20 lacks. Only a static function's owner is named. */
+const CALL_OF_NEWER_STATIC =
+  /^((Object|Map)\.groupBy|RegExp\.escape|Error\.isError|Math\.(f16round|sumPrecise)|Uint8Array\.from(Base64|Hex))(?= is not a function)/;
 const NATIVE_HOST = "On x86-64 Linux, 'speaks: sockets' with 'run: [node, FILE]' runs the real Node.js instead.";
 const maps = new WeakMap<ProgramInfo, TraceMap>();
 
@@ -72,6 +75,8 @@ function newerMemberIn(error: unknown, { code }: ProgramInfo, frame: Frame | und
   const absent = nodeGlobals.newer.split(' ').filter((name) => current.global[name] === undefined);
   if (error instanceof ReferenceError) return absent.find((name) => error.message === `${name} is not defined`);
   if (!(error instanceof TypeError)) return undefined;
+  const [newerStatic] = CALL_OF_NEWER_STATIC.exec(error.message) ?? [];
+  if (newerStatic !== undefined) return newerStatic;
   const words = error.message.split(/\W+/);
   const named = [...current.newerMembers].find(([name]) => words.includes(name));
   const mayBeOfUndefined = words.includes('undefined') || Reflect.get(error, 'code') === 'ERR_INVALID_ARG_TYPE';
@@ -80,8 +85,16 @@ function newerMemberIn(error: unknown, { code }: ProgramInfo, frame: Frame | und
   const property = /\(reading '(\w+)'\)/.exec(error.message)?.[1];
   const line = frame === undefined ? '' : code.split('\n')[frame.bundleLine - 1]!;
   const isUsed = (name: string) => usePattern(name, property).test(line);
-  const used = [...current.newerMembers].find(([name]) => isUsed(name));
+  // A package may have stored the member under its bare name. In the program's files, that is more often a variable.
+  const isInPackage = packageOf(frame?.place ?? '') !== null;
+  const used = [...current.newerMembers].find(([name, inFull]) => isUsed(isInPackage ? name : withOwner(inFull)));
   return used?.[1] ?? absent.find((name) => isUsed(`global\\w*\\.${name}`));
+}
+
+/** Matches a member such as `node:util.diff` after its owner, which the bundler may call `import_node_util2.default`. */
+function withOwner(inFull: string): string {
+  const [owner, name] = inFull.split(/\W/).slice(-2);
+  return `(import_\\w*)?${owner}\\d*(\\.default)?\\.${name}`;
 }
 
 /** Matches a read of that property of the member, or else the member as a base class or as the only argument. */
