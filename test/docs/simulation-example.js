@@ -60,6 +60,9 @@ describe('a store', () => {
     await expect(sim.crash('store', 'test')).rejects.toThrow('too many arguments');
     await expect(sim.sleep('2s')).rejects.toThrow("'ms' must be a number of milliseconds, but got '2s'");
     expect(sim.sleep).toSatisfy((sleep) => typeof sleep === 'function');
+    expect.extend({ toBeEven: (number) => ({ pass: number % 2 === 0, message: () => 'is odd' }) });
+    expect(2).toBeEven();
+    expect(() => expect(3).toBeEven()).toThrow('is odd');
     await Promise.all(['store'].map(sim.crash));
     // Work that the body leaves behind never continues.
     fetch('http://store/unawaited').then(() => process.exit(1));
