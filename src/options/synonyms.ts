@@ -17,8 +17,8 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   nodes: 'servers replicas cluster cluster-size size members peers node-count n hosts acceptors participants',
   clients: 'workload load generator concurrency traffic users',
   regions: 'zones datacenters dcs racks topology sites',
-  faults: 'failures events timeline schedule toxics inject injections experiments actions',
   nemesis: 'random-faults random chaos chaos-monkey monkey fuzz',
+  faults: 'failures events timeline schedule chaos toxics inject injections experiments actions',
   expect:
     'assert asserts assertions check checks checker checkers expectations expected invariants properties verify slo then',
   variants: 'cases profiles configurations',

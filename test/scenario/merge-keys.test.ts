@@ -68,6 +68,12 @@ describe('a fix in a map with a merge key', () => {
     expect(edited(text, [{ kind: 'remove', at: text.indexOf('y') }])).toBe(text.replace('  y: 2\n', ''));
   });
 
+  test('moves a field there unless a merged map has its key', () => {
+    const moved = (key: string) => edited(`${text}c: 3\n`, [{ kind: 'move', at: text.length, path: ['b', key] }]);
+    expect(moved('z')).toBe(`${text}  z: 3\n`);
+    expect(moved('x')).toBeNull();
+  });
+
   test('does not replace a merged map by a part of it', () => {
     expect(edited(text, [{ kind: 'set', path: ['b', 'x', 'q'], text: '3' }])).toBeNull();
   });

@@ -29,6 +29,7 @@ it.each([
   ['raft', 'expect: { always: [linearizability] }', 'linearizable'],
   ['raft', 'expect: { metrics: { recovery-time.median: {} } }', 'p50'],
   ['raft', 'chaos: [{ crash: any, every: 1s }]', 'nemesis'],
+  ['raft', 'chaos: [{ at: 1s, crash: n1, for: 1s }, { at: 2s, pause: n2, for: 1s }]', 'faults'],
   ['raft', 'random: default', 'nemesis'],
   ['two-phase-commit', 'expect: { always: [agreement] }', 'ac1-agreement'],
   ['three-phase-commit', 'expect: { always: [agreement] }', 'ac1-agreement'],

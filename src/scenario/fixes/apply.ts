@@ -1,6 +1,6 @@
 import { pathInFull } from '../text/normalise.js';
 import { Problems } from '../text/problem.js';
-import { entryOf, isNothing, type ListTree, type MapTree, sourceOf, type Tree } from '../text/tree.js';
+import { entryOf, isNothing, type ListTree, type MapTree, sourceOf, type Tree, valueAt } from '../text/tree.js';
 import { MERGE_KEY, parseYaml } from '../text/yaml.js';
 import { type Edit, textAt } from './fix.js';
 
@@ -61,8 +61,8 @@ function applied(text: string, edit: Edit): string | null {
   }, rest);
 }
 
-function rootOf(text: string): MapTree | null {
-  const tree = parseYaml(sourceOf('', text, null), new Problems(), true);
+function rootOf(text: string, isAsWritten = true): MapTree | null {
+  const tree = parseYaml(sourceOf('', text, null), new Problems(), isAsWritten);
   return tree?.kind === 'map' ? tree : null;
 }
 
@@ -161,18 +161,34 @@ function nested(path: readonly string[], value: string): string {
   return path.reduceRight((inner, step) => (step === '-' ? `[${inner}]` : `{ ${step}: ${inner} }`), value);
 }
 
-function set(text: string, tree: Tree, path: readonly string[], value: string, mayReplace: boolean): string | null {
+/** Whether a path has a value once the merge keys are resolved. */
+function isSet(text: string, path: readonly string[]): boolean {
+  const inside = (tree: Tree | null, key: string) => (tree?.kind === 'map' ? valueAt(tree, key) : null);
+  return path.reduce(inside, rootOf(text, false)) !== null;
+}
+
+/** @param above the path of `tree` */
+function set(
+  text: string,
+  tree: Tree,
+  path: readonly string[],
+  value: string,
+  mayReplace: boolean,
+  above: readonly string[] = [],
+): string | null {
   const [step, ...rest] = path;
   if (step === undefined) return mayReplace ? spliced(text, tree.span.start, endOf(tree), value) : null;
   if (step === '-') return tree.kind === 'list' ? appended(text, tree, value) : null;
   if (tree.kind !== 'map') return null;
   const entry = entryOf(tree, step);
+  const reached = [...above, step];
+  const isMerged = entry === null && entryOf(tree, MERGE_KEY) !== null && isSet(text, reached);
   // A new entry would replace a merged one as a whole.
-  if (entry === null && entryOf(tree, MERGE_KEY) !== null && (rest.length > 0 || !mayReplace)) return null;
+  if (isMerged && (rest.length > 0 || !mayReplace)) return null;
   if (entry === null) return appended(text, tree, `${step}: ${nested(rest, value)}`);
   const shorthand = pathInFull(step).split('.')[1];
   if (entry.value.kind !== 'scalar' || isNothing(entry.value) || rest.length === 0 || shorthand === undefined)
-    return set(text, entry.value, rest, value, mayReplace);
+    return set(text, entry.value, rest, value, mayReplace, reached);
   const inFull = spliced(text, entry.value.span.start, endOf(entry.value), nested([shorthand], onOneLine(entry.value)));
   const root = rootOf(inFull);
   return root && set(inFull, root, path, value, mayReplace);

@@ -1,7 +1,7 @@
 import { synonymsOf } from '../../options/synonyms.js';
 import type { Shapes } from '../fields/shape.js';
 import { SCENARIO_FIELDS } from '../fields/table.js';
-import type { MapEntry } from '../text/tree.js';
+import { entryOf, type MapEntry } from '../text/tree.js';
 import { type Fix, removing, renamedTo } from './fix.js';
 
 /** Names that other tools give to the map of a protocol's options. */
@@ -63,6 +63,10 @@ export function otherPlaces(entry: MapEntry, section: string): readonly Fix[] {
     }
   }
   if (section !== '') return fixes;
+  // A word such as `chaos` may mean `nemesis` too, but only scheduled faults have a time.
+  const isSchedule = value.kind === 'list' && value.items.some((item) => item.kind === 'map' && entryOf(item, 'at'));
+  if (isSchedule && synonymsOf(key, ['faults']).length > 0)
+    fixes.push({ ...renamedTo(keySpan, key, 'faults'), rank: -1 });
   const synonyms = homes.flatMap(({ name, fields }) =>
     synonymsOf(key, fields).map((field) => {
       return moved([name, field], { rank: 1.5, ...(renamedTo(keySpan, key, field).isGuess && { isGuess: true }) });
