@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { formatTimeline } from '../../src/report/counterexample/format-timeline.js';
 import { defaultReport, jsonReport, plainPainter } from '../../src/report/index.js';
 import { githubReport } from '../../src/report/reporters/github.js';
 import { stackWithinRun } from '../../src/runner/stack.js';
@@ -20,6 +21,12 @@ describe('a huge message', () => {
     expect(text.length).toBeLessThan(5000);
     expect(text.replace(/\s+/g, ' ')).toMatch(/startx.*the JSON report has all of it.*end at thrower/);
     expect(jsonReport(throwing(message), { version: '1' })).toContain(JSON.stringify(message));
+  });
+
+  it.each([true, false])('is whole in a timeline only if that is verbose: %s', (verbose) => {
+    const violations = [{ ...failed.evidence.firstFailure!.violation, message }];
+    const text = formatTimeline([], { ...terminal, columns: Number.POSITIVE_INFINITY, violations, verbose });
+    expect(text.includes('x%'.repeat(25_000))).toBe(verbose);
   });
 
   it.each([4000, 4090, 50_000])("leaves room for the command within GitHub's limit at %i characters", (length) => {

@@ -75,7 +75,8 @@ export function timelineRows(
   const periods = (options.periods ?? []).filter(({ name }) =>
     name.toLowerCase().startsWith(grep?.toLowerCase() ?? ''),
   );
-  const findings = [...periodRows(periods, rows), ...(options.violations ?? []).map(violationRow)].filter(
+  const violations = (options.violations ?? []).map((violation) => violationRow(violation, verbose));
+  const findings = [...periodRows(periods, rows), ...violations].filter(
     ({ timeUs }) => timeUs >= fromUs && timeUs <= untilUs,
   );
   return inOrder(shownRows, findings);
@@ -91,8 +92,8 @@ function says({ node, text, note, row }: DescribedRow, wanted: string): boolean 
   return described.join(' ').toLowerCase().includes(wanted.toLowerCase());
 }
 
-function violationRow({ atUs, property, message }: RunViolation): TimelineRow {
-  const text = printable(`${property}: ${shortenedMessage(message)}`);
+function violationRow({ atUs, property, message }: RunViolation, isWhole = false): TimelineRow {
+  const text = printable(`${property}: ${isWhole ? message : shortenedMessage(message)}`);
   return { timeUs: atUs, node: null, glyph: '✖', tone: 'bad', text, note: null };
 }
 
