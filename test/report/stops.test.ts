@@ -25,7 +25,12 @@ describe('a stop that is no failure', () => {
       /PASS .* seed, with a warning: progress stopped for good in seed 7; 'run --deny-warnings' makes that fail;/m,
     ],
     ['a denied warning', '', true, /FAIL .*; progress stopped for good in seed 7$/m],
-    ['a note', 'mayStop: { keys: x1 }', true, /PASS .*; a permanent outage is allowed, first in seed 7; safety was not checked$/m],
+    [
+      'a note',
+      'mayStop: { keys: x1 }',
+      true,
+      /PASS .*; a permanent outage is allowed, first in seed 7; safety was not checked$/m,
+    ],
   ])('is in the verdict line and can be replayed, as %s', (_, wanted, denyWarnings, headline) => {
     const text = `clients: { count: 2, rate: 10/s, keys: 2 }\nrun: { for: 2s, seeds: 7..7 }
 faults: [{ at: 1s, restart: n1 }]\nexpect: { always: [], ${wanted} }`;

@@ -115,7 +115,7 @@ describe('a verdict that a callback returns', () => {
       );
     expect(guarded(9)).toMatchObject({
       verdict: 'pass',
-      diagnostics: [{ severity: 'warning' }, { kind: 'not-checked' }],
+      diagnostics: [{ severity: 'warning' }],
     });
     expect(guarded(2)).toMatchObject({ verdict: 'fail', diagnostics: [] });
   });
