@@ -28,7 +28,7 @@ export interface UncheckedProperty {
   /** Completes the sentence "It was not checked, because …". */
   readonly reason: string;
   readonly remedy?: string;
-  /** Set if another diagnostic describes this line, so that a report does not print it twice. */
+  /** Set if another diagnostic describes this entry, so that a report does not print it twice. */
   readonly hasOwnNote?: true;
 }
 

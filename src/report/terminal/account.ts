@@ -8,24 +8,24 @@ import { headingWidth, printable, section, wrap } from './text.js';
 
 const INDENT = '  ';
 
-/** Formats gaps under one heading. */
-export function uncheckedLines(gaps: readonly string[], painter: Painter, columns: number): readonly string[] {
-  const lines = gaps.flatMap((gap) => {
-    const [first = '', ...rest] = wrap(printable(gap), columns - headingWidth - INDENT.length);
+/** Formats the lines of an account under one heading. */
+export function uncheckedLines(texts: readonly string[], painter: Painter, columns: number): readonly string[] {
+  const lines = texts.flatMap((text) => {
+    const [first = '', ...rest] = wrap(printable(text), columns - headingWidth - INDENT.length);
     return [first, ...rest.map((line) => INDENT + line)];
   });
   return section(painter.warn('not checked'), lines);
 }
 
-/** Formats each distinct gap of several scenarios once, with the scenarios that have it. */
+/** Formats each distinct line of several scenarios once, with the scenarios that have it. */
 export function sharedAccountLines(
   results: readonly ScenarioResult[],
   all: readonly ScenarioResult[],
   painter: Painter,
   columns: number,
 ): readonly string[] {
-  const gaps = results.flatMap((result) => accountLinesOf(result.unchecked ?? []).map((gap) => ({ gap, result })));
-  const texts = [...groupBy(gaps, ({ gap }) => briefLineText(gap))].map(([text, alike]) => {
+  const lines = results.flatMap((result) => accountLinesOf(result.unchecked ?? []).map((line) => ({ line, result })));
+  const texts = [...groupBy(lines, ({ line }) => briefLineText(line))].map(([text, alike]) => {
     const affected = alike.map(({ result }) => result);
     return all.length === 1 ? text : `${text} (in ${labelsOf(affected, all).join(', ')})`;
   });
