@@ -171,9 +171,10 @@ run: { for: 1s, seeds: 1 }
 variants: { two: { nodes: 2 }, three: { nodes: 3 } }`,
   });
   const { code, stdout } = cli('run --hunt --hunt-seeds 4 --reporter json=report.json');
-  const [table, limits, ...rest] = stdout.split('\n\n').map((block) => block.replace(/\s+/g, ' '));
+  const [table, account, limits, ...rest] = stdout.split('\n\n').map((block) => block.replace(/\s+/g, ' '));
   expect([code, rest]).toEqual([0, ['✔ PASS 4 passed ']]);
   expect(table).toMatch(/^✔ PASS tests.a.yaml\[two\] .* hunt of tests.a.yaml\[three\] /);
+  expect(account).toMatch(/^not checked strong-completeness, .* \(in detector\)$/);
   expect(limits).toContain('[two] did not check strong-completeness');
   expect(limits!.match(/would have seen/g)).toHaveLength(1);
   expect(cli('merge report.json --reporter verbose').stdout).toContain('hunt of tests/a.yaml[two] checked');

@@ -92,8 +92,8 @@ it('a pass states the writes that only a dead primary holds', () => {
 it('a coordinator that a heal brings back is not lost', () => {
   const crash = { at: '1s', crash: 'coordinator', for: 'forever' };
   const notesAfter = (...faults: object[]) => notesOf(resultOf({ protocol: 'two-phase-commit', clients, faults }, {}));
-  expect(notesAfter(crash)).toContain('progress was not checked');
-  expect(notesAfter(crash, { at: '1500ms', heal: 'all' })).not.toContain('progress was not checked');
+  expect(notesAfter(crash)).toContain('not checked: progress');
+  expect(notesAfter(crash, { at: '1500ms', heal: 'all' })).not.toContain('not checked: progress');
 });
 
 it.each([
