@@ -1,12 +1,15 @@
 import {
   closeSync,
   existsSync,
+  fchmodSync,
+  fchownSync,
   lstatSync,
   mkdirSync,
   openSync,
   realpathSync,
   renameSync,
   rmSync,
+  type Stats,
   statSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -23,8 +26,8 @@ export interface Sink {
 const CHUNK = 1 << 16;
 
 /**
- * A file that is created or replaced atomically, so that a reader never finds half a report. Pipes and devices are written
- * directly.
+ * A file that is created or replaced atomically, so that a reader never finds half a report. A replaced file keeps its
+ * permissions, and a symbolic link to it stays a link. Pipes and devices are written directly.
  */
 export class FileSink implements Sink {
   private readonly name: string;
@@ -47,7 +50,9 @@ export class FileSink implements Sink {
   private open(): number {
     if (this.descriptor !== null) return this.descriptor;
     process.once('exit', this.discard);
-    this.descriptor = openSync(this.partial, 'w');
+    const replaced = this.partial === this.file ? undefined : statSync(this.file, { throwIfNoEntry: false });
+    this.descriptor = openSync(this.partial, 'w', replaced?.mode);
+    if (replaced !== undefined) copyPermissions(replaced, this.descriptor);
     return this.descriptor;
   }
 
@@ -71,6 +76,15 @@ export class FileSink implements Sink {
       process.off('exit', this.discard);
       throw new OutputError(this.name, reasonOf(error, this.name));
     }
+  }
+}
+
+function copyPermissions({ mode, uid, gid }: Stats, descriptor: number): void {
+  try {
+    fchmodSync(descriptor, mode);
+    fchownSync(descriptor, uid, gid);
+  } catch {
+    // Some file systems have no modes, and only root may give a file away. Neither is a reason to lose the output.
   }
 }
 
