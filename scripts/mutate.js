@@ -1,7 +1,8 @@
 // Makes small changes to a copy of the source, and prints those that no test catches:
-//   node scripts/mutate.js [FILE …] [--seed N] [--sample N] [--tests FILE] [--budget SECONDS]
-// Files may be globs, and `--tests` may be repeated. mutation/targets.ts has the defaults. `--budget` limits the CPU
-// time of the tests that are chosen for one mutant. After an interruption, the same command continues.
+//   node scripts/mutate.js [TARGET | FILE …] [--seed N] [--sample N] [--tests FILE] [--budget SECONDS]
+// The targets are `verdicts` (the default), `checkers` and `protocols`. mutation/targets.ts lists their files and tests.
+// Files may be globs, and `--tests` may be repeated. `--budget` limits the CPU time of the tests that are chosen for
+// one mutant. After an interruption, the same command continues.
 // Modules are loaded only once, so a mutant in a callback that runs only during loading always survives.
 import { parseArgs } from 'node:util';
 import { root, withLibrary } from './library.js';

@@ -1,12 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import picomatch from 'picomatch';
 import { type Mutant, mutantsOf } from './mutants.js';
-import { SOURCES, TESTS } from './targets.js';
+import { DEFAULT_TARGET, TARGETS } from './targets.js';
 import { TestProcess } from './test-process.js';
 import { type Baseline, type Outcome, tryMutant } from './trial.js';
 import { digest, filesMatching, Workspace } from './workspace.js';
 
 export interface Options {
+  /** Files, globs or names of targets. */
   readonly sources?: readonly string[];
   readonly tests?: readonly string[];
   readonly seed: number;
@@ -15,6 +17,11 @@ export interface Options {
 }
 
 const BASELINE_LIMIT_SECONDS = 600;
+
+function testsOf(file: string): readonly string[] {
+  const target = [...TARGETS.values()].find(({ sources }) => picomatch.isMatch(file, [...sources]));
+  return (target ?? DEFAULT_TARGET).tests;
+}
 
 /** Draws a uniform sample, and keeps the order of the source. */
 function sampleOf(mutants: readonly Mutant[], { seed, sample }: Options): Mutant[] {
@@ -53,8 +60,9 @@ function printSummary(outcomes: readonly Outcome[], population: number): void {
 }
 
 export async function testMutants(root: string, options: Options): Promise<void> {
-  const sources = filesMatching(root, options.sources ?? SOURCES);
-  const tests = filesMatching(root, options.tests ?? TESTS);
+  const globs = options.sources?.flatMap((source) => TARGETS.get(source)?.sources ?? source);
+  const sources = filesMatching(root, globs ?? DEFAULT_TARGET.sources);
+  const tests = filesMatching(root, options.tests ?? [...new Set(sources.flatMap(testsOf))]);
   const population = sources.flatMap((file) => mutantsOf(file, readFileSync(join(root, file), 'utf8')));
   const mutants = sampleOf(population, options);
   const workspace = new Workspace(root, options, mutants);

@@ -1,33 +1,76 @@
+export interface Target {
+  readonly sources: readonly string[];
+  /** A test that starts the binary cannot catch a mutant, because dist/ is not mutated. */
+  readonly tests: readonly string[];
+}
+
 /** The code in which a small mistake would give a wrong verdict. */
-export const SOURCES = [
-  'src/verdicts/*.ts',
-  'src/runner/verdict/*.ts',
-  'src/runner/extra-time/*.ts',
-  'src/runner/reruns/*.ts',
-  'src/runner/phases/give-extra-time.ts',
-  'src/programs/checks/restarts.ts',
-  'src/programs/checks/unfinished-tests.ts',
-  'src/runner/checks/expectations.ts',
-  'src/runner/checks/expectation-outcome.ts',
-  'src/runner/checks/eventually.ts',
-  'src/runner/liveness/deadline.ts',
-  'src/features/compare/*.ts',
-  'src/report/baseline/dictated-time.ts',
-  'src/metrics/availability/*.ts',
-  'src/metrics/leadership/*.ts',
-  'src/sim/disk/*.ts',
-  'src/programs/os/fs/*.ts',
+const verdicts: Target = {
+  sources: [
+    'src/verdicts/*.ts',
+    'src/runner/verdict/*.ts',
+    'src/runner/extra-time/*.ts',
+    'src/runner/reruns/*.ts',
+    'src/runner/phases/give-extra-time.ts',
+    'src/programs/checks/restarts.ts',
+    'src/programs/checks/unfinished-tests.ts',
+    'src/runner/checks/expectations.ts',
+    'src/runner/checks/expectation-outcome.ts',
+    'src/runner/checks/eventually.ts',
+    'src/runner/liveness/deadline.ts',
+    'src/features/compare/*.ts',
+    'src/report/baseline/dictated-time.ts',
+    'src/metrics/availability/*.ts',
+    'src/metrics/leadership/*.ts',
+    'src/sim/disk/*.ts',
+    'src/programs/os/fs/*.ts',
+  ],
+  tests: [
+    'test/runner/**/!(hunt.long|shrink.long).test.ts',
+    'test/metrics/**/!(*.isolated).test.ts',
+    'test/programs/os/fs/*.test.ts',
+    'test/sim/**/*.test.ts',
+    'test/report/!(*.isolated).test.ts',
+    'test/faults/{aimed,backup,deploy,disk-sync-time,injector,torn}.test.ts',
+    'test/compare/*.test.ts',
+    'test/platform/compare.long.test.ts',
+    'test/integration/{blind-spots,requests}.long.test.ts',
+  ],
+};
+
+/** The properties of the main protocols. Their tests script the events, so a mutant takes milliseconds. */
+const checkers: Target = {
+  sources: [
+    'src/protocols/consensus/{raft,shared,multi-paxos}/properties/*.ts',
+    'src/protocols/commit/shared/properties/*.ts',
+    'src/protocols/replication/primary-backup/properties/*.ts',
+    'src/checkers/election-safety.ts',
+    'src/checkers/liveness/{strong-completeness,eventual-strong-accuracy,suspicions,reported-suspicions,in-touch}.ts',
+  ],
+  tests: [
+    'test/protocols/consensus/{raft,shared}/properties.test.ts',
+    'test/protocols/consensus/multi-paxos/{holes-filled,no-holes-applied,votes-kept}.test.ts',
+    'test/protocols/commit/shared/{properties,lost-commits}.test.ts',
+    'test/protocols/replication/primary-backup/properties.test.ts',
+  ],
+};
+
+const PROTOCOL_FOLDERS = [
+  'consensus/{raft,paxos,multi-paxos,shared}',
+  'commit/{two-phase-commit,shared}',
+  'replication/primary-backup',
+  'detection/heartbeat',
 ];
 
-/** The tests of that code. A test that starts the binary cannot catch a mutant, because dist/ is not mutated. */
-export const TESTS = [
-  'test/runner/**/!(hunt.long|shrink.long).test.ts',
-  'test/metrics/**/!(*.isolated).test.ts',
-  'test/programs/os/fs/*.test.ts',
-  'test/sim/**/*.test.ts',
-  'test/report/!(*.isolated).test.ts',
-  'test/faults/{aimed,backup,deploy,disk-sync-time,injector,torn}.test.ts',
-  'test/compare/*.test.ts',
-  'test/platform/compare.long.test.ts',
-  'test/integration/{blind-spots,requests}.long.test.ts',
-];
+/** The files of a protocol that declare, explain or deliberately break it. */
+const NOT_RULES = 'index|options|messages|bugs|examples|given*|obstacles|picture|narrator*|*reasons|interrupted';
+
+/** The nodes of the main protocols. */
+const protocols: Target = {
+  sources: PROTOCOL_FOLDERS.map((folder) => `src/protocols/${folder}/!(${NOT_RULES}).ts`),
+  tests: PROTOCOL_FOLDERS.map((folder) => `test/protocols/${folder}/*.test.ts`),
+};
+
+export const TARGETS = new Map(Object.entries({ verdicts, checkers, protocols }));
+
+export const DEFAULT_TARGET = verdicts;
