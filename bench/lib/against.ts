@@ -3,8 +3,10 @@
  *
  *   npm run bench -- --against c4f7044 [row filters]
  */
-import { readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { histories } from './histories.js';
 import { type Comparison, commandCosts, eventCosts, printComparisons, type Sweep } from './paired.js';
 import { type Variation, variationText } from './variation.js';
 
@@ -31,6 +33,21 @@ function command(name: string, args: readonly string[]): Comparison {
   };
 }
 
+function check(form: string, text: () => string): Comparison {
+  const name = `check of 300,000 events, ${form}`;
+  const measure = async () => {
+    const directory = mkdtempSync(join(tmpdir(), 'splitbrain-bench-'));
+    const file = join(directory, 'history');
+    try {
+      writeFileSync(file, text());
+      return await command(name, ['check', file]).measure();
+    } finally {
+      rmSync(directory, { recursive: true });
+    }
+  };
+  return { name, unit: 'ms', measure };
+}
+
 // Both builds run the other commit's scenarios, because a later scenario may fail there, and a failure costs more.
 const leaderCrash = join(other, 'scenarios/raft/leader-crash.yaml');
 const scenario = (file: string) => readFileSync(join(other, 'scenarios', file), 'utf8');
@@ -50,6 +67,7 @@ const rows: readonly Comparison[] = [
   command('run of 200 seeds', ['run', leaderCrash, '--seeds', '1..200', '--quiet']),
   command('run of one seed', ['run', leaderCrash, '--seed', '1', '--quiet']),
   command('validate', ['validate', leaderCrash]),
+  ...Object.entries(histories).map(([form, text]) => check(form, text)),
 ];
 
 await printComparisons(rows, words);

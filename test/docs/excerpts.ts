@@ -43,7 +43,7 @@ export function names(text: string): readonly string[] {
 /** Writes the files that a page shows: fenced blocks whose first line is a comment with the file name. */
 export function writeFiles(text: string, directory: string): void {
   for (const [, content, name] of text.matchAll(
-    /^```(?:yaml|js|ts|edn)\n((?:#|\/\/|;) ([\w-]+\.(?:yaml|m?js|ts|edn))\b.*?)^```$/gms,
+    /^```(?:yaml|js|ts|edn|csv)\n((?:#|\/\/|;) ([\w-]+\.(?:yaml|m?js|ts|edn|csv))\b.*?)^```$/gms,
   )) {
     writeFileSync(join(directory, name!), content!);
   }

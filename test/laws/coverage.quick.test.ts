@@ -64,6 +64,7 @@ describe('the laws', () => {
       'deadlines/trial.ts',
       'durability/judge.ts',
       'grid/features.ts',
+      'histories.long.test.ts',
       'probes/mesh.ts',
       'probes/probe.ts',
       'simulate.ts',

@@ -6,7 +6,9 @@ export interface ParsedEvent extends Omit<HistoryEvent, 'key'> {
   /** The event's key, or null if it has none. */
   readonly key: string | null;
   /** The record has a single value, which is the result of a read or the argument of any other operation. */
-  readonly isOnlyValue?: true;
+  readonly isOnlyValue?: boolean;
+  /** The process number in the file. It differs from `process` if the client has another operation in flight. */
+  readonly client?: number;
   /** The record has `:final? true`, which marks a read made after the system had time to converge. */
   readonly isFinal?: true;
 }
@@ -17,6 +19,8 @@ export interface ParsedEvent extends Omit<HistoryEvent, 'key'> {
  */
 export type Instant = readonly [rounded: number, rest: number];
 
+export type Outcome = 'ok' | 'fail' | 'info';
+
 /** A complete operation that was parsed from a single record. */
 export interface ParsedCall {
   readonly process: number;
@@ -25,11 +29,14 @@ export interface ParsedCall {
   readonly asked: Json;
   readonly returned: Json;
   readonly isOnlyValue: boolean;
-  readonly outcome: 'ok' | 'fail' | 'info';
+  /** The outcome, or null if the operation ended and the record does not say how. */
+  readonly outcome: Outcome | null;
   readonly start: Instant;
   /** The end time, or null if the operation never completed. */
   readonly end: Instant | null;
 }
+
+export const EXAMPLE_EVENT = '{"process":0,"type":"invoke","f":"write","key":"x","value":1}';
 
 export const eventTypes: readonly string[] = ['invoke', 'ok', 'fail', 'info'];
 

@@ -4,7 +4,6 @@ import { canonicalText } from '../../models/json.js';
 import type { Json, Model } from '../../models/model.js';
 import { modelNamed } from '../../models/registry.js';
 import { quotedText } from '../../text/commands.js';
-import { plural } from '../../text/quantities.js';
 import type { HistoryEvent } from '../../workloads/history.js';
 import type { CheckOptions } from './options.js';
 
@@ -12,20 +11,14 @@ interface Checked {
   readonly history: ColumnHistory;
   readonly model: Model;
   readonly judgements: readonly ConditionVerdict[];
-  /** The number of completed reads whose null was treated as unknown. */
-  readonly nils: number;
   readonly options: CheckOptions;
 }
 
-/** Returns hints about data that the check ignored, and about options that the user may have forgotten. */
+/** Returns hints about options that the user may have forgotten. */
 export function hintsOf(checked: Checked): readonly string[] {
-  const { judgements, nils, options } = checked;
+  const { judgements } = checked;
   const isRefuted = judgements.some(({ condition, verdict }) => condition === 'linearizable' && verdict === 'fail');
   const hints = isRefuted ? [initialHint(checked), pairsHint(checked), orderHint(checked), eventualHint(checked)] : [];
-  if (nils > 0 && options.nil === undefined)
-    hints.push(
-      `${plural(nils, 'read of nil was', 'reads of nil were')} ignored, because nil may mean unknown. Use --nil observed to treat it as a value.`,
-    );
   return [...hints, ...judgements.map(({ linearizability }) => effortHint(linearizability))].filter(
     (hint) => hint !== null,
   );

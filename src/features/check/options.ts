@@ -22,6 +22,8 @@ export interface CheckOptions {
   readonly allowOverdraft?: boolean | undefined;
   readonly level?: string | undefined;
   readonly witness?: boolean | undefined;
+  /** Fails a history that has warnings. */
+  readonly denyWarnings?: boolean | undefined;
 }
 
 /** The progress of a history check. `of` is null if the size of the input is unknown. */

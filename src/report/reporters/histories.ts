@@ -1,11 +1,16 @@
 import type { Verdict } from '../../runner/result.js';
 import { worstVerdict } from '../../verdicts/verdicts.js';
 import { plural } from '../terminal/text.js';
-import type { CheckContext, CheckReport } from './reporter.js';
+import type { CheckContext, CheckReport, HistoryCase } from './reporter.js';
 
-/** Returns the worst verdict across all conditions of one or more histories. */
-export function worstOf(reports: readonly Pick<CheckReport, 'verdicts'>[]): Verdict {
-  return worstVerdict(reports.flatMap((report) => report.verdicts.map(({ verdict }) => verdict)));
+/** Returns the verdicts of a history, followed by its warnings. */
+export function casesOf({ verdicts, warnings = [] }: CheckReport): readonly HistoryCase[] {
+  return [...verdicts, ...warnings];
+}
+
+/** Returns the worst verdict across all conditions and denied warnings of one or more histories. */
+export function worstOf(reports: readonly CheckReport[]): Verdict {
+  return worstVerdict(reports.flatMap(casesOf).flatMap(({ verdict }) => (verdict === 'not-judged' ? [] : verdict)));
 }
 
 /**

@@ -9,6 +9,7 @@ import { diagnosticText, seedsOf } from '../terminal/verdict.js';
 import type { ReportCase, ReportSuite } from './command-report.js';
 import { type ExplainedExpectation, explainedExpectations } from './expectation-reasons.js';
 import { partsOf } from './gate.js';
+import { casesOf } from './histories.js';
 import type { CheckReport, Reporter } from './reporter.js';
 
 export const junit: Reporter = {
@@ -64,8 +65,9 @@ export function junitDocument(all: readonly ReportSuite[]): string {
 type CaseVerdict = ExpectationResult['verdict'];
 
 /** Returns a suite for a history, with one case per checked condition. */
-function historySuite({ file, model, verdicts }: CheckReport): ReportSuite {
-  const cases = verdicts.map(({ name, verdict, detail, line }) => {
+function historySuite(report: CheckReport): ReportSuite {
+  const { file, model } = report;
+  const cases = casesOf(report).map(({ name, verdict, detail, line }) => {
     return { name, verdict, message: detail, text: line === null ? file : `${file}:${line}` };
   });
   return { name: model, file, cases };

@@ -11,6 +11,7 @@ import { plural, printable, stack } from '../terminal/text.js';
 import { causeCell, diagnosticText, seedsCell, seedsOf } from '../terminal/verdict.js';
 import type { CommandReport, GateRow } from './command-report.js';
 import { byVerdict, type Gate, gateRows, gateTotals, gateVerdict, partsOf } from './gate.js';
+import { casesOf } from './histories.js';
 import type { CheckReport, Reporter } from './reporter.js';
 
 export const markdown: Reporter = {
@@ -62,7 +63,8 @@ export function markdownReport(results: readonly ScenarioResult[], options: Mark
 
 /** Returns a table of verdicts, followed by the terminal report unless every condition passed. */
 function historyMarkdown(report: CheckReport): string {
-  const { file, model, verdicts } = report;
+  const { file, model } = report;
+  const verdicts = casesOf(report);
   const rows = verdicts.map(
     ({ name, verdict, detail }) => `| ${glyphs[verdict]} | ${escaped(name)} | ${escaped(detail)} |`,
   );

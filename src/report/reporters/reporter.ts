@@ -67,8 +67,14 @@ export interface CheckReport {
   readonly file: string;
   readonly model: string;
   readonly verdicts: readonly HistoryVerdict[];
+  readonly warnings?: readonly HistoryCase[];
   /** Returns the terminal report. */
-  text(options: { readonly painter: Painter; readonly columns: number; readonly isOneOfMany?: boolean }): string;
+  text(options: {
+    readonly painter: Painter;
+    readonly columns: number;
+    readonly isOneOfMany?: boolean;
+    readonly isDenied?: boolean;
+  }): string;
   /** Returns the JSON report. */
   document(): JsonObject;
   /** A diagram of the history, or null if it was not requested or is not available. */
@@ -82,6 +88,11 @@ export interface HistoryVerdict {
   readonly detail: string;
   /** The line of the history that decided the verdict, or null if there is none. */
   readonly line: number | null;
+}
+
+/** A verdict or a warning. A warning is `not-judged`, or `fail` with `--deny-warnings`. */
+export interface HistoryCase extends Omit<HistoryVerdict, 'verdict'> {
+  readonly verdict: HistoryVerdict['verdict'] | 'not-judged';
 }
 
 /** A summary that is appended to a file provided by a CI service. Other commands may append to the same file. */

@@ -31,6 +31,7 @@ export function addCheck(program: Command, answer: Answer): void {
     .option('--allow-overdraft', 'allow negative account balances')
     .option('--level <name>', 'isolation level to check, for transactional models (default: strict-serializable)')
     .option('--witness', 'also print a linearization of a valid history')
+    .option('--deny-warnings', 'fail a history that has warnings')
     .option(...options.reporter)
     .addHelpText('after', "\nA model file is code, and this command runs it with your user's permissions.")
     .addHelpText(

@@ -7,6 +7,7 @@ import { hasRoom, tuneEngine } from '../../../environment/engine.js';
 import { EncodingProblem, TextReader } from '../../../environment/text-file.js';
 import { UsageError } from '../../../options/usage-error.js';
 import { PROGRAM } from '../../../text/commands.js';
+import { withCauses } from '../misreading.js';
 import { historyError } from '../options.js';
 
 /**
@@ -42,9 +43,9 @@ export async function readHistoryFile(
     reader.read(text.end());
     reader.end();
   } catch (error) {
-    if (error instanceof UsageError) throw error;
+    if (error instanceof UsageError) throw withCauses(error, reader);
     if (error instanceof EncodingProblem) throw error.in(file);
-    if (error instanceof HistoryProblem) throw refusal(file, error);
+    if (error instanceof HistoryProblem) throw withCauses(refusal(file, error), reader);
     throw new UsageError(`Cannot read ${file}: ${(error as Error).message}.`);
   }
   return reader;

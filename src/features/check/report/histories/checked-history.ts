@@ -1,5 +1,5 @@
 import type { ConditionVerdict } from '../../../../checkers/check-history.js';
-import type { HistoryFormat } from '../../../../checkers/histories/index.js';
+import type { HistoryFormat, HistoryWarning } from '../../../../checkers/histories/index.js';
 import type { Excerpt } from './excerpt.js';
 
 /** A history file and the results of checking it. */
@@ -16,6 +16,9 @@ export interface CheckedHistory {
   readonly judgements: readonly ConditionVerdict[];
   /** Notes on how the history was interpreted, and suggestions. */
   readonly remarks: readonly string[];
+  readonly warnings: readonly HistoryWarning[];
+  /** See `HistoryReader.onlyClient`. */
+  readonly onlyClient: string | null;
 }
 
 export interface HistoryCounts {

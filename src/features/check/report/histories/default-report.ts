@@ -15,6 +15,8 @@ export interface HistoryReportOptions {
   readonly columns: number;
   /** True if several histories are being checked. In that case, a history that passes is reported on a single line. */
   readonly isOneOfMany?: boolean;
+  /** True if the history fails because of its warnings. */
+  readonly isDenied?: boolean;
 }
 
 /**
@@ -31,16 +33,16 @@ const TITLE = 28;
 /** Formats the human-readable report of `check`: the verdict followed by the explanation. */
 export function historyReport(
   checked: CheckedHistory,
-  { painter, columns, isOneOfMany }: HistoryReportOptions,
+  { painter, columns, isOneOfMany, isDenied = false }: HistoryReportOptions,
 ): string {
   const { judgements, remarks } = checked;
-  if (isOneOfMany && historyVerdict(checked) === 'pass') return `${headline(checked, painter)}\n`;
+  if (isOneOfMany && historyVerdict(checked) === 'pass') return `${headline(checked, painter, isDenied)}\n`;
   const width = widest(judgements.map(({ condition }) => condition));
   const blocks = judgements.flatMap((judgement) => {
     return [conditionLines(judgement, width, painter, columns), ...whyBlocks(judgement, checked, painter, columns)];
   });
   const notes = remarks.flatMap((remark) => hang('  ', wrap(printable(remark), columns - 4)));
-  return `${stack([[headline(checked, painter)], ...together(blocks), notes])}\n`;
+  return `${stack([[headline(checked, painter, isDenied)], ...together(blocks), notes])}\n`;
 }
 
 /** Joins the results of the consistency conditions into one block if each result takes only one line. */
@@ -50,9 +52,9 @@ function together(blocks: readonly (readonly string[])[]): readonly (readonly st
 
 const words = { pass: '✔ PASS', fail: '✖ FAIL', inconclusive: '◌ INCONCLUSIVE' } as const;
 
-function headline(checked: CheckedHistory, painter: Painter): string {
+function headline(checked: CheckedHistory, painter: Painter, isDenied: boolean): string {
   const { file, model, counts } = checked;
-  const verdict = historyVerdict(checked);
+  const verdict = isDenied ? 'fail' : historyVerdict(checked);
   const operations = counts.ok + counts.fail + counts.info + counts.open;
   const unknown = counts.info + counts.open;
   const facts = [

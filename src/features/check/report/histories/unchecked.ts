@@ -2,15 +2,16 @@ import { headDocument } from '../../../../report/reporters/json-report.js';
 import type { CheckReport } from '../../../../report/reporters/reporter.js';
 import { printable } from '../../../../report/terminal/text.js';
 import { badge } from '../../../../report/terminal/verdict.js';
+import type { JudgedHistory } from '../warnings.js';
 
 /**
  * Creates the report for a file that could not be read as a history. The report ensures that the file is still counted
  * in a summary of several files.
  */
-export function uncheckedHistory(file: string, reason: string, version: string): CheckReport {
+export function uncheckedHistory(file: string, reason: string, version: string): JudgedHistory {
   const detail = `not checked: ${reason}`;
   const operations = { ok: 0, fail: 0, info: 0, open: 0 };
-  return {
+  const report: CheckReport = {
     file,
     model: 'unknown',
     verdicts: [{ name: 'history', verdict: 'inconclusive', detail, line: null }],
@@ -23,4 +24,5 @@ export function uncheckedHistory(file: string, reason: string, version: string):
       remarks: [detail],
     }),
   };
+  return { report, warnings: [], onlyClient: null };
 }

@@ -22,6 +22,8 @@ export interface TransactionsReportOptions {
   readonly columns: number;
   /** True if several histories are being checked. In that case, a history that passes is reported on a single line. */
   readonly isOneOfMany?: boolean;
+  /** True if the history fails because of its warnings. */
+  readonly isDenied?: boolean;
   /** All isolation levels, from weakest to strongest. */
   readonly levels: readonly Level[];
   readonly aboutOf: (anomaly: Anomaly) => string;
@@ -35,10 +37,10 @@ const words = { pass: '✔ PASS', fail: '✖ FAIL', inconclusive: '◌ INCONCLUS
  */
 export function transactionsReport(checked: CheckedTransactions, options: TransactionsReportOptions): string {
   const { anomalies, shortest } = checked.result;
-  const { painter, columns, isOneOfMany } = options;
-  if (isOneOfMany && checked.judgement.verdict === 'pass') return `${headline(checked, painter)}\n`;
+  const { painter, columns, isOneOfMany, isDenied = false } = options;
+  if (isOneOfMany && checked.judgement.verdict === 'pass') return `${headline(checked, painter, isDenied)}\n`;
   const blocks = [
-    [headline(checked, painter)],
+    [headline(checked, painter, isDenied)],
     verdictLines(checked, options),
     ...anomalies.flatMap((anomaly) => anomalyBlocks(anomaly, options)),
   ];
@@ -47,9 +49,14 @@ export function transactionsReport(checked: CheckedTransactions, options: Transa
   return `${stack(blocks)}\n`;
 }
 
-function headline({ file, model, result, judgement, ignored }: CheckedTransactions, painter: Painter): string {
+function headline(
+  { file, model, result, judgement, ignored }: CheckedTransactions,
+  painter: Painter,
+  isDenied: boolean,
+): string {
   const { ok, fail, info, open, processes, keys } = result.counts;
-  const paint = paintOf(judgement.verdict, painter);
+  const verdict = isDenied ? 'fail' : judgement.verdict;
+  const paint = paintOf(verdict, painter);
   const facts = [
     model,
     `${plural(ok + fail + info + open, 'transaction')} by ${plural(processes, 'process', 'processes')}`,
@@ -58,7 +65,7 @@ function headline({ file, model, result, judgement, ignored }: CheckedTransactio
     ...(info + open > 0 ? [`${plural(info + open, 'outcome')} unknown`] : []),
     ...(ignored > 0 ? [`${plural(ignored, 'non-client line')} ignored`] : []),
   ];
-  return `${paint(painter.bold(words[judgement.verdict]))}  ${printable(file)}  ${painter.dim(facts.join(' · '))}`;
+  return `${paint(painter.bold(words[verdict]))}  ${printable(file)}  ${painter.dim(facts.join(' · '))}`;
 }
 
 function verdictLines(checked: CheckedTransactions, options: TransactionsReportOptions): readonly string[] {

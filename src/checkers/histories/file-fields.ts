@@ -1,0 +1,131 @@
+import type { Json } from '../../models/model.js';
+import { type FieldName, type Fields, type KnownFields, meaningOf, unitOf } from './fields.js';
+import { outcomeNamed } from './outcomes.js';
+
+/** Fields that Jepsen, splitbrain and pandas record, but that do not affect a verdict. */
+const UNREMARKABLE = ['', 'index', 'rejected'];
+
+/** Loggers add fields with these meanings for their own purposes, such as a thread or the ID of a request. */
+const INCIDENTAL: readonly (FieldName | null)[] = [null, 'process', 'request', 'timestamp'];
+
+/** Limits the memory for records whose field names are data. */
+const MOST_FIELDS = 1000;
+
+interface Field {
+  /** The name in the file, such as `ClientId` or `Output.Ok`. */
+  readonly name: string;
+  readonly meaning: FieldName | null;
+  /** The number of records in which the field had a value that was not used. */
+  timesIgnored: number;
+  firstIgnored: Json;
+  varies: boolean;
+  namesFailure: boolean;
+}
+
+/** Resolves the field names of one file, and remembers the fields whose values were not used. */
+export class FileFields {
+  private readonly fields = new Map<string, Field>();
+  /** The field that last supplied each meaning. */
+  private readonly sources: { [meaning in FieldName]?: Field } = {};
+  private records = 0;
+
+  /** Returns a record under the canonical names. The canonical name takes precedence, and then the first alias. */
+  read(record: Fields): KnownFields {
+    this.records++;
+    return this.readNested(record, '');
+  }
+
+  /**
+   * Like `read`, for an object within a record.
+   *
+   * @param wanted the meanings that the object can supply, or undefined for all
+   */
+  readNested(record: Fields, prefix: string, wanted?: readonly FieldName[]): KnownFields {
+    const known: { [name in FieldName]?: Json } = {};
+    for (const name in record) {
+      const field = this.fields.get(prefix + name) ?? this.add(prefix, name);
+      const value = record[name]!;
+      const { meaning } = field;
+      if (meaning === null || wanted?.includes(meaning) === false) note(field, value);
+      else if (meaning === name || (known[meaning] === undefined && record[meaning] === undefined)) {
+        known[meaning] = value;
+        this.sources[meaning] = field;
+      } else if (value !== (record[meaning] ?? known[meaning])) note(field, value);
+    }
+    return known;
+  }
+
+  /** Records that a known field of the latest record was not used. */
+  ignore(meaning: FieldName, value: Json | undefined): void {
+    if (value !== undefined) note(this.sources[meaning]!, value);
+  }
+
+  /** Whether any record has a field with one of these meanings. */
+  supplies(...meanings: readonly FieldName[]): boolean {
+    return meanings.some((meaning) => this.sources[meaning] !== undefined);
+  }
+
+  meaningOf(name: string, prefix = ''): FieldName | null {
+    return (this.fields.get(prefix + name) ?? this.add(prefix, name)).meaning;
+  }
+
+  hasName(name: string): boolean {
+    return this.fields.has(name);
+  }
+
+  nameOf(meaning: FieldName): string {
+    return this.sources[meaning]?.name ?? meaning;
+  }
+
+  get names(): readonly string[] {
+    return [...this.fields.keys()].filter((name) => name !== '');
+  }
+
+  get hasUnknownNames(): boolean {
+    return [...this.fields.values()].some(({ name, meaning }) => meaning === null && !UNREMARKABLE.includes(name));
+  }
+
+  get hasMixedUnits(): boolean {
+    const [start, end] = [unitOf(this.nameOf('start')), unitOf(this.nameOf('end'))];
+    return start !== null && end !== null && start !== end;
+  }
+
+  /**
+   * Returns the ignored fields that distinguish one record from another. A field is suspect if it has a known name, or
+   * a value such as `false` or `failed`.
+   */
+  ignored(): readonly { readonly name: string; readonly isSuspect: boolean }[] {
+    return [...this.fields.values()]
+      .filter(({ name, timesIgnored }) => timesIgnored > 0 && !UNREMARKABLE.includes(name))
+      .filter(({ varies, timesIgnored }) => varies || timesIgnored < this.records)
+      .map(({ name, meaning, namesFailure }) => ({ name, isSuspect: namesFailure || !INCIDENTAL.includes(meaning) }));
+  }
+
+  private add(prefix: string, name: string): Field {
+    const field = {
+      name: prefix + name,
+      meaning: meaningOf(name),
+      timesIgnored: 0,
+      firstIgnored: null,
+      varies: false,
+      namesFailure: false,
+    };
+    if (this.fields.size < MOST_FIELDS) this.fields.set(field.name, field);
+    return field;
+  }
+}
+
+function note(field: Field, value: Json): void {
+  if (value === null || value === '') return;
+  field.timesIgnored++;
+  if (value === field.firstIgnored) return;
+  field.firstIgnored ??= value;
+  field.varies ||= JSON.stringify(value) !== JSON.stringify(field.firstIgnored);
+  field.namesFailure ||= namesFailure(value);
+}
+
+function namesFailure(value: Json): boolean {
+  return typeof value === 'object' && value !== null
+    ? Object.values(value).some(namesFailure)
+    : outcomeNamed(value) === 'fail';
+}
