@@ -18,7 +18,7 @@ interface Primary {
 class SinglePrimary implements Pick<Listener, 'onRole' | 'onCell' | 'onCrash'>, Hears<'replica:update', Update> {
   private readonly context: PropertyContext;
   private readonly primaries = new Map<number, Primary>();
-  /** The latest view that each replica has seen. */
+  /** The highest view that each replica has seen. */
   private readonly seen: number[];
   /** The time at which each replica saw that view. */
   private readonly seenUs: Microseconds[] = [];
@@ -30,6 +30,7 @@ class SinglePrimary implements Pick<Listener, 'onRole' | 'onCell' | 'onCrash'>, 
 
   onRole(node: NodeId, { role, epoch }: Observations['role']): void {
     if (role !== 'primary') return;
+    this.see(node, epoch);
     const { world } = this.context;
     const leaderRole = this.primaries.get(epoch);
     if (leaderRole === undefined) this.primaries.set(epoch, { node, sinceUs: world.now() });
@@ -52,8 +53,13 @@ class SinglePrimary implements Pick<Listener, 'onRole' | 'onCell' | 'onCrash'>, 
   }
 
   onCell(node: NodeId, name: string, value: unknown): void {
-    if (name !== 'view' || typeof value !== 'number') return;
-    this.seen[node] = value;
+    if (name === 'view' && typeof value === 'number') this.see(node, value);
+  }
+
+  /** A faulty replica may lower its stored view number or fail to raise it, so that number alone is not enough. */
+  private see(node: NodeId, view: number): void {
+    if (view <= this.seen[node]!) return;
+    this.seen[node] = view;
     this.seenUs[node] = this.context.world.now();
   }
 
@@ -68,6 +74,7 @@ class SinglePrimary implements Pick<Listener, 'onRole' | 'onCell' | 'onCrash'>, 
   }
 
   onReplicaUpdate(node: NodeId, { view }: Update): void {
+    this.see(node, view);
     if (view >= this.seen[node]!) return;
     const { world } = this.context;
     reportViolation(
