@@ -48,9 +48,11 @@ const checkers: Target = {
     'src/checkers/liveness/{strong-completeness,eventual-strong-accuracy,suspicions,reported-suspicions,in-touch}.ts',
   ],
   tests: [
-    'test/protocols/consensus/{raft,shared}/properties.test.ts',
+    'test/checkers/detectors.test.ts',
+    'test/protocols/{consensus/raft,commit/shared}/properties/*.test.ts',
+    'test/protocols/consensus/shared/properties.test.ts',
     'test/protocols/consensus/multi-paxos/{holes-filled,no-holes-applied,votes-kept}.test.ts',
-    'test/protocols/commit/shared/{properties,lost-commits}.test.ts',
+    'test/protocols/commit/shared/lost-commits.test.ts',
     'test/protocols/replication/primary-backup/properties.test.ts',
   ],
 };

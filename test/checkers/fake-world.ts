@@ -1,4 +1,4 @@
-import type { PropertyContext, PropertyDefinition } from '../../src/checkers/property.js';
+import type { Moment, PropertyContext, PropertyDefinition } from '../../src/checkers/property.js';
 import type { Model } from '../../src/models/model.js';
 import { NodeDisk } from '../../src/sim/disk/node-disk.js';
 import type { Listener } from '../../src/sim/listening/listener.js';
@@ -22,6 +22,8 @@ export class FakeWorld implements World {
   /** The blocked links, as `from-to` node IDs. */
   readonly blocked = new Set<string>();
   readonly roles = new Map<NodeId, { readonly role: string; readonly epoch: number }>();
+  /** The role that the scenario gives each server. */
+  declaredRoles: readonly string[] = [];
   /** The status of each node. */
   readonly statuses = new Map<NodeId, Status>();
   /** The number of messages sent, by type. */
@@ -84,8 +86,8 @@ export class FakeWorld implements World {
     this.blocked.add(`${a}-${b}`).add(`${b}-${a}`);
   }
 
-  plays(): boolean {
-    return false;
+  plays(node: NodeId, role: string): boolean {
+    return this.declaredRoles[node] === role;
   }
 
   roleOf(node: NodeId): string {
@@ -120,7 +122,11 @@ export class FakeWorld implements World {
 export class Trial {
   readonly world: FakeWorld;
   readonly violations: { readonly nodes: readonly NodeId[]; readonly message: string }[] = [];
+  /** The events that the trace of each violation would highlight, such as `n2 at 1000`. */
+  readonly evidence: string[][] = [];
   readonly undecided: string[] = [];
+  /** Whether the property has met a case in which it could fail. */
+  hasCompared = false;
   readonly listeners: readonly Listener[];
 
   constructor(
@@ -142,17 +148,40 @@ export class Trial {
         shared.set(name, made);
         return made as T;
       },
-      violate: (nodes, message) => this.violations.push({ nodes, message }),
+      violate: (nodes, message, _atUs, evidence = () => []) => {
+        this.violations.push({ nodes, message });
+        this.evidence.push(evidence().map((moment) => this.describe(moment)));
+      },
+      compared: () => {
+        this.hasCompared = true;
+      },
       inconclusive: (why) => this.undecided.push(why),
     };
     const own = property.create(context);
     this.listeners = [...shared.values(), own];
   }
 
+  private describe({ node, atUs }: Moment): string {
+    const hasHappened = Number.isInteger(node) && atUs <= this.world.now();
+    if (!hasHappened) throw new Error(`The evidence is not an event of the run: node ${node} at ${atUs}.`);
+    return `${this.world.nameOf(node)} at ${atUs}`;
+  }
+
+  /** Sets the time of the following events. */
+  when(timeUs: number): this {
+    this.world.time = timeUs;
+    return this;
+  }
+
   /** Sends an event to every listener that implements it, as the kernel would. */
   tell<K extends keyof Listener>(feed: K, ...values: Parameters<NonNullable<Listener[K]>>): this {
+    return this.emit(feed, ...values);
+  }
+
+  /** Like `tell`, but also accepts a protocol's own observations. */
+  emit(feed: string, ...values: unknown[]): this {
     for (const listener of this.listeners) {
-      const method = listener[feed] as ((...values: unknown[]) => void) | undefined;
+      const method = listener[feed as keyof Listener] as ((...values: unknown[]) => void) | undefined;
       method?.apply(listener, values);
     }
     return this;

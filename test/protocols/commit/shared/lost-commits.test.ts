@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { LostCommits } from '../../../../src/protocols/commit/shared/properties/lost-commits.js';
 import { runSeed } from '../../../../src/runner/run.js';
 import { Sweep } from '../../../../src/runner/sweep/sweep.js';
+import { FakeWorld, id } from '../../../checkers/fake-world.js';
 import { scenariosOf } from '../../../runner/scenario-of.js';
 
 function sweepOf(protocol: string, rest: string, mix = 'transfer: 1') {
@@ -35,6 +37,32 @@ describe('lost-writes of a commit protocol', () => {
     const { lost, succeeded } = sweepOf(protocol, crashAfterVote(lasts));
     expect(succeeded).toBeGreaterThan(0);
     expect(lost).toBe(0);
+  });
+
+  /** Counts the losses of one acknowledged transaction, which asked a participant with this log for these changes. */
+  function lostWith(changes: object, ...records: readonly object[]): number {
+    const world = new FakeWorld();
+    const losses = new LostCommits(world);
+    const request = { transaction: 't', session: 0, sequence: 1 };
+    const execute = { type: 'Execute', ...request, changes };
+    losses.onSend(id(0), id(1), execute);
+    for (const record of records)
+      world
+        .diskOf(id(1))
+        .log('log')
+        .append({ ...request, ...record });
+    return losses.countLost([{ process: 0, sequence: 1 }]);
+  }
+
+  it('counts writes that a participant has prepared and then aborted', () => {
+    const prepared = { record: 'prepared', writes: { a: 1 } };
+    expect(lostWith({ a: 1 }, prepared, { record: 'commit' })).toBe(0);
+    expect(lostWith({ a: 1 }, prepared, { record: 'abort' })).toBe(1);
+  });
+
+  it('needs no record from a participant that only read', () => {
+    expect(lostWith({})).toBe(0);
+    expect(lostWith({ a: 1 })).toBe(1);
   });
 });
 

@@ -5,9 +5,9 @@ import { id, Trial } from '../../../checkers/fake-world.js';
 
 const ballotOf = (node: number) => ({ round: node + 1, node: id(node) });
 
-function asks(trial: Trial, node: number, first: number, count = 1): readonly string[] {
+function asks(trial: Trial, node: number, first: number, count = 1, ballot = ballotOf(node)): readonly string[] {
   const commands = Array.from({ length: count }, () => null);
-  const accept: Accept = { type: 'Accept', ballot: ballotOf(node), first, commands };
+  const accept: Accept = { type: 'Accept', ballot, first, commands };
   trial.tell('onSend', id(node), id(2), accept);
   return trial.messages;
 }
@@ -35,4 +35,26 @@ it('holds if the slot is chosen, was already proposed, or is proposed again', ()
   asks(trial, 1, 3, 2);
   asks(trial, 1, 5);
   expect(asks(trial, 1, 3, 2)).toEqual([]);
+});
+
+it('lets a leader skip a slot that was chosen after its first proposal', () => {
+  const skipsTo = (slot: number) => {
+    const trial = new Trial(holesFilled);
+    asks(trial, 1, 1);
+    choose(trial, 2);
+    return asks(trial, 1, slot);
+  };
+  expect(skipsTo(3)).toEqual([]);
+  expect(skipsTo(4)).toHaveLength(1);
+});
+
+it('does not count what a leader proposed in an earlier ballot', () => {
+  const resumesAt = (slot: number) => {
+    const trial = new Trial(holesFilled);
+    asks(trial, 1, 1);
+    trial.tell('onSend', id(1), id(2), { type: 'Prepare' });
+    return asks(trial, 1, slot, 1, { round: 9, node: id(1) });
+  };
+  expect(resumesAt(1)).toEqual([]);
+  expect(resumesAt(2)).toHaveLength(1);
 });

@@ -8,7 +8,8 @@ const applies = (trial: Trial, node: number, index: number, sequence = index) =>
 it('is violated by a skipped slot', () => {
   const trial = new Trial(noHolesApplied);
   applies(trial, 0, 1);
-  applies(trial, 0, 3);
+  applies(trial.when(10), 0, 3);
+  expect(trial.evidence).toEqual([['n1 at 0', 'n1 at 10']]);
   expect(trial.messages).toEqual(['n1 applied slot 3 directly after slot 1, skipping slot 2.']);
 });
 
@@ -30,4 +31,16 @@ it('holds for lagging replicas, after a restart, and after a snapshot', () => {
   trial.tell('onRestore', id(2), { index: 2 });
   applies(trial, 2, 3);
   expect(trial.messages).toEqual([]);
+});
+
+it('tells apart the commands of two sessions with the same sequence number', () => {
+  const second = (session: number) =>
+    applies(new Trial(noHolesApplied), 0, 1).tell('onApply', id(1), {
+      index: 1,
+      session,
+      sequence: 1,
+      duplicate: false,
+    });
+  expect(second(3).messages).toEqual([]);
+  expect(second(4).messages).toHaveLength(1);
 });

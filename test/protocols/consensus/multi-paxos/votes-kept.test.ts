@@ -18,3 +18,12 @@ it('is violated only if a vote is deleted before the chosen value is known', () 
   expect(forgets({ log: 3 })).toEqual([]);
   expect(forgets({ snapshot: 3 })).toEqual([]);
 });
+
+it('judges only the deletion of a vote', () => {
+  const trial = new Trial(votesKept)
+    .tell('onMap', id(0), 'accepted', 3, { value: null })
+    .tell('onMap', id(0), 'proposed', 3, undefined);
+  expect(trial).toMatchObject({ messages: [], hasCompared: false });
+  trial.tell('onMap', id(0), 'accepted', 3, undefined);
+  expect(trial).toMatchObject({ violations: [{ nodes: [0] }], hasCompared: true });
+});

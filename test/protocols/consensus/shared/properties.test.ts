@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { PropertyDefinition } from '../../../../src/checkers/property.js';
+import { EXTRA_LOAD_SESSIONS } from '../../../../src/models/extra-load.js';
 import { type Ballot, epochOf } from '../../../../src/protocols/consensus/shared/ballot.js';
 import { agreement } from '../../../../src/protocols/consensus/shared/properties/agreement.js';
 import { learnOnlyChosen } from '../../../../src/protocols/consensus/shared/properties/learn-only-chosen.js';
@@ -18,8 +19,8 @@ const command = (sequence: number) =>
 
 /** Checks a property against five acceptors whose votes the test controls. */
 class Acceptors extends Trial {
-  constructor(property: PropertyDefinition) {
-    super(property, new FakeWorld({ servers: 5 }));
+  constructor(property: PropertyDefinition, options = {}, world = new FakeWorld({ servers: 5 })) {
+    super(property, world, null, options);
   }
 
   /** Writes a vote that is not durable yet. */
@@ -47,19 +48,19 @@ class Acceptors extends Trial {
     return this.tell('onInvoke', id(5), { process: 7, sequence, f: 'read', key: 'x1', value: null });
   }
 
-  /** Sends a protocol-specific observation to the property. */
-  hears(feed: string, node: number, observation: object): this {
-    for (const listener of this.listeners) {
-      (listener as Record<string, ((node: number, observation: object) => void) | undefined>)[feed]?.(
-        node,
-        observation,
-      );
-    }
-    return this;
+  /** Writes the cell in which single-decree Paxos keeps its vote. */
+  writesCell(node: number, vote: Vote | null): this {
+    this.world.diskOf(id(node)).cell<Vote | null>('accepted', null).value = vote;
+    return this.tell('onCell', id(node), 'accepted', vote);
+  }
+
+  /** Reports the state that a scenario gives an acceptor. */
+  given(node: number, promised: Ballot, accepted: Vote | null): this {
+    return this.emit('onPaxosGiven', node, { promised, accepted });
   }
 
   learns(node: number, slot: number, value: Value): this {
-    return this.hears('onPaxosLearn', node, { kind: 'paxos:learn', slot, value });
+    return this.emit('onPaxosLearn', node, { kind: 'paxos:learn', slot, value });
   }
 }
 
@@ -115,6 +116,24 @@ describe('agreement', () => {
     run.writes(0, 1, [2, 1], 'b').writes(0, 2, [2, 1], 'c').tell('onCrash', id(0), { lostWrites: 1 });
     expect(run.messages).toHaveLength(1);
   });
+
+  it('is violated by two learners that disagree, even if no value is chosen', () => {
+    const second = (value: Value) => new Acceptors(agreement).learns(0, 1, 'a').when(10).learns(1, 1, value);
+    expect(second('a').messages).toEqual([]);
+    expect(second('b').evidence).toEqual([['n1 at 0', 'n2 at 10']]);
+  });
+
+  it.each([
+    [1, 2],
+    [2, 1],
+  ])('shows both quorums and the proposer of the higher ballot (rounds %i and %i)', (first, second) => {
+    const run = new Acceptors(agreement, { phase2Quorum: 1 });
+    const epoch = epochOf(ballot(2, 4));
+    run.when(10).tell('onRole', id(4), { role: 'leader', epoch });
+    run.when(20).tell('onRole', id(0), { role: 'follower', epoch });
+    run.votes(0, 1, [first, 4], 'a').votes(1, 1, [second, 4], 'b');
+    expect(run.evidence).toEqual([['n5 at 10', 'n1 at 20', 'n2 at 20']]);
+  });
 });
 
 describe('one-value-per-ballot and one-vote', () => {
@@ -166,6 +185,35 @@ describe('promise-kept', () => {
       new Acceptors(promiseKept({ promisesOwn })).sends(0, 'Prepare', [2, 0]).votes(0, 1, [1, 1], 'a').messages.length;
     expect([begun(false), begun(true)]).toEqual([0, 1]);
   });
+
+  it('treats a vote as a promise', () => {
+    const next = (round: number) => new Acceptors(plain).votes(0, 1, [2, 0], 'a').when(10).votes(0, 2, [round, 0], 'a');
+    expect(next(2).messages).toEqual([]);
+    expect(next(1).evidence).toEqual([['n1 at 0', 'n1 at 10']]);
+  });
+
+  it('keeps the highest promise when a lower one follows', () => {
+    const next = (round: number) =>
+      new Acceptors(plain).sends(0, 'Promise', [3, 0]).sends(0, 'Promise', [1, 0]).votes(0, 1, [round, 0], 'a');
+    expect(next(3).messages).toEqual([]);
+    expect(next(2).messages).toHaveLength(1);
+  });
+
+  it('does not treat other messages with a ballot as promises', () => {
+    const following = (type: string) =>
+      new Acceptors(promiseKept({ promisesOwn: true })).sends(0, type, [2, 0]).votes(0, 1, [1, 1], 'a');
+    expect(following('Nack').messages).toEqual([]);
+    expect(following('Promise').messages).toHaveLength(1);
+  });
+
+  it('holds an acceptor to a given promise, except for its given vote', () => {
+    const run = (accepted: Vote | null) =>
+      new Acceptors(plain).given(0, ballot(3, 0), accepted).votes(0, 1, [1, 0], 'a');
+    expect(run(null).messages).toHaveLength(1);
+    const voted = run({ ballot: ballot(1, 0), value: 'a' });
+    expect(voted.messages).toEqual([]);
+    expect(voted.votes(0, 1, [2, 0], 'a').messages).toHaveLength(1);
+  });
 });
 
 describe('proposal-is-safe', () => {
@@ -206,6 +254,42 @@ describe('proposal-is-safe', () => {
     own.tell('onVote', id(0), { epoch: epochOf(ballot(1, 0)), candidate: id(0) });
     expect(own.votes(1, 1, [1, 0], 'a').messages).toEqual([]);
   });
+
+  it.each([
+    [0, 1, 2],
+    [2, 1, 0],
+  ])('requires the highest of the reported votes (promises from %i, %i and %i)', (...acceptors) => {
+    const proposes = (value: Value) => {
+      const run = promised(new Acceptors(proposalIsSafe), [1, 0], [0, 1, 2]).votes(0, 1, [1, 0], 'a');
+      promised(run, [2, 1], [1, 2, 3]).when(10).votes(1, 1, [2, 1], 'b');
+      return promised(run, [3, 2], acceptors).when(20).votes(2, 1, [3, 2], value);
+    };
+    expect(proposes('b').messages).toEqual([]);
+    expect(proposes('a').evidence).toEqual([['n2 at 10', 'n3 at 20']]);
+  });
+
+  it('binds a proposal to the votes of lower ballots, but not of higher ones', () => {
+    const proposes = (round: number) => {
+      const run = promised(new Acceptors(proposalIsSafe), [2, 1], [0, 1, 2]).votes(0, 1, [2, 1], 'b');
+      return promised(run, [round, 0], [0, 3, 4]).votes(4, 1, [round, 0], 'a');
+    };
+    expect(proposes(1).messages).toEqual([]);
+    expect(proposes(3).messages).toHaveLength(1);
+  });
+
+  it('does not count a rejection as a promise', () => {
+    const third = (type: string) =>
+      promised(new Acceptors(proposalIsSafe), [1, 0], [0, 1]).gets(2, type, [1, 0]).votes(0, 1, [1, 0], 'a');
+    expect(third('Promise').messages).toEqual([]);
+    expect(third('Nack').messages).toHaveLength(1);
+  });
+
+  it('needs no promises for the ballot of a given vote', () => {
+    const run = (accepted: Vote | null) =>
+      new Acceptors(proposalIsSafe).given(0, ballot(1, 0), accepted).votes(0, 1, [1, 0], 'a');
+    expect(run({ ballot: ballot(1, 0), value: 'a' }).messages).toEqual([]);
+    expect(run(null).messages).toHaveLength(1);
+  });
 });
 
 describe('learn-only-chosen', () => {
@@ -245,6 +329,57 @@ describe('learn-only-chosen', () => {
     run.world.sync(2);
     expect(run.learns(2, 1, 'a').messages).toEqual([]);
   });
+
+  const vote = { ballot: ballot(1, 0), value: 'a' };
+  const twoVotes = (run = new Acceptors(learnOnlyChosen)) => run.votes(0, 1, [1, 0], 'a').votes(1, 1, [1, 0], 'a');
+
+  it.each<[string, string, ...unknown[]]>([
+    ['a promise', 'onCell', 'promised', ballot(1, 0)],
+    ['a cleared vote', 'onCell', 'accepted', null],
+    ['a deleted vote', 'onMap', 'accepted', 1, undefined],
+    ['a write to another map', 'onMap', 'proposed', 1, vote],
+    ['an append', 'onAppend', 'log', 1, null],
+    ['a truncation', 'onTruncate', 'log', 0],
+    ['a compaction', 'onCompact', 'log', 2],
+  ])('does not count a vote if the sync covers only %s before it', (_, feed, ...write) => {
+    const synced = (writes: number) =>
+      twoVotes()
+        .emit(feed, 2, ...write)
+        .writesCell(2, vote)
+        .tell('onDurable', id(2), writes, true)
+        .learns(3, 1, 'a');
+    expect(synced(1).messages).toHaveLength(1);
+    expect(synced(2).messages).toEqual([]);
+  });
+
+  it("counts the learner's own vote only once it is durable", () => {
+    const written = () => twoVotes().tell('onCell', id(2), 'promised', vote.ballot).writesCell(2, vote);
+    expect(written().learns(2, 1, 'a').messages).toHaveLength(1);
+    const instant = written();
+    instant.world.sync(2);
+    expect(instant.learns(2, 1, 'a').messages).toEqual([]);
+  });
+
+  it('takes the majority of the acceptors if servers have separate roles', () => {
+    const among = (acceptors: number) => {
+      const world = new FakeWorld({ servers: 5 });
+      world.declaredRoles = Array(acceptors).fill('acceptor');
+      return twoVotes(new Acceptors(learnOnlyChosen, {}, world)).learns(4, 1, 'a');
+    };
+    expect(among(3).messages).toEqual([]);
+    expect(among(4).messages).toHaveLength(1);
+  });
+
+  it('takes the quorum of phase 2 from the options', () => {
+    const learns = (options: object) => twoVotes(new Acceptors(learnOnlyChosen, options)).learns(4, 1, 'a');
+    expect(learns({ phase2Quorum: 2 }).messages).toEqual([]);
+    expect(learns({ phase1Quorum: 2 }).messages).toHaveLength(1);
+  });
+
+  it('is unaffected by the crash of a client', () => {
+    const run = twoVotes().tell('onCrash', id(5), { lostWrites: 0 });
+    expect(run.votes(2, 1, [1, 0], 'a').learns(3, 1, 'a').messages).toEqual([]);
+  });
 });
 
 describe('validity', () => {
@@ -260,9 +395,21 @@ describe('validity', () => {
   });
 
   it("holds for a proposer's value, a client's command and a no-op", () => {
-    const proposed = new Acceptors(validity).hears('onPaxosPropose', 1, { kind: 'paxos:propose', value: 'a' });
+    const proposed = new Acceptors(validity).emit('onPaxosPropose', 1, { kind: 'paxos:propose', value: 'a' });
     expect(chosen(proposed, 'a')).toEqual([]);
     expect(chosen(new Acceptors(validity).invokes(2), command(2))).toEqual([]);
     expect(chosen(new Acceptors(validity), null)).toEqual([]);
+  });
+
+  it('counts the value of a given vote as proposed', () => {
+    const given = (accepted: Vote | null) => new Acceptors(validity).given(0, ballot(1, 0), accepted);
+    expect(chosen(given({ ballot: ballot(1, 0), value: 'a' }), 'a')).toEqual([]);
+    expect(chosen(given(null), 'a')).toHaveLength(1);
+  });
+
+  it('needs no client for the requests of a flood', () => {
+    const from = (session: number) => chosen(new Acceptors(validity), { ...command(1), session });
+    expect(from(EXTRA_LOAD_SESSIONS)).toEqual([]);
+    expect(from(EXTRA_LOAD_SESSIONS - 1)).toHaveLength(1);
   });
 });

@@ -30,16 +30,17 @@ class Replicas extends Trial {
     return this.tell('onRole', id(node), { role: 'primary', epoch } as never);
   }
 
+  backup(node: number, epoch: number): this {
+    return this.tell('onRole', id(node), { role: 'backup', epoch });
+  }
+
   knows(node: number, view: number): this {
     this.world.diskOf(id(node)).cell('view', 0).value = view;
     return this.tell('onCell', id(node), 'view', view);
   }
 
   accepts(node: number, view: number): this {
-    for (const listener of this.listeners) {
-      (listener as { onReplicaUpdate?(node: number, update: object): void }).onReplicaUpdate?.(node, { view });
-    }
-    return this;
+    return this.emit('onReplicaUpdate', node, { view });
   }
 }
 
@@ -62,8 +63,44 @@ describe('single-primary', () => {
     const run = new Replicas(singlePrimary).knows(1, 4);
     run.world.sync(1);
     run.knows(1, 6).tell('onCrash', id(1), { lostWrites: 1 } as never);
-    expect(run.accepts(1, 4).violations).toEqual([]);
-    expect(run.accepts(1, 3).violations).toHaveLength(1);
+    expect(run.accepts(1, 3).accepts(1, 4).messages).toEqual([
+      'n2 accepted an update from view 3 after seeing view 4.',
+    ]);
+  });
+
+  it.each<[string, (run: Replicas) => Replicas]>([
+    ['stored, even if it then stores an older one', (run) => run.knows(1, 4).when(15).knows(1, 3)],
+    ['accepted an update from, even if it has not stored it', (run) => run.accepts(1, 4)],
+    ['been primary of, even if it has not stored it', (run) => run.primary(1, 4)],
+  ])('holds a replica to a view that it has %s', (_, see) => {
+    const seen = () => see(new Replicas(singlePrimary).when(10)).when(20);
+    expect(seen().accepts(1, 4).messages).toEqual([]);
+    expect(seen().accepts(1, 3).evidence).toEqual([['n2 at 10', 'n2 at 20']]);
+  });
+
+  it('holds a restored replica only to the view in its backup', () => {
+    const run = new Replicas(singlePrimary).knows(1, 2);
+    run.world.diskOf(id(1)).backUp();
+    run.knows(1, 4).accepts(1, 4).world.sync(1);
+    run.world.diskOf(id(1)).exchange('backup');
+    run.tell('onCrash', id(1), { lostWrites: 0 });
+    expect(run.accepts(1, 1).accepts(1, 2).messages).toEqual([
+      'n2 accepted an update from view 1 after seeing view 2.',
+    ]);
+  });
+
+  it('takes a view only from a number in the cell of that name', () => {
+    const stores = (cell: string, value: unknown) =>
+      new Replicas(singlePrimary).tell('onCell', id(1), cell, value).accepts(1, 3);
+    expect(stores('starts', 4).messages).toEqual([]);
+    expect(stores('view', { number: 4 }).messages).toEqual([]);
+    expect(stores('view', 4).messages).toHaveLength(1);
+  });
+
+  it('allows backups beside the primary of a view', () => {
+    const run = new Replicas(singlePrimary).primary(0, 2).backup(1, 2);
+    expect(run.messages).toEqual([]);
+    expect(run.when(10).primary(1, 2).evidence).toEqual([['n1 at 0', 'n2 at 10']]);
   });
 });
 
@@ -86,6 +123,22 @@ describe('promote-only-current', () => {
     const run = new Replicas(promoteOnlyCurrent).holds(0, 1).acknowledged(2, 'read').primary(1, 3).acknowledged(1);
     expect(run.messages).toEqual([]);
   });
+
+  it('lets a backup lack an acknowledged update', () => {
+    const run = new Replicas(promoteOnlyCurrent).primary(0, 1).acknowledged(1).backup(1, 2);
+    expect(run).toMatchObject({ messages: [], hasCompared: false });
+    expect(run.when(10).primary(1, 3)).toMatchObject({ evidence: [['c1 at 0', 'n2 at 10']], hasCompared: true });
+  });
+
+  it('counts a late response only if it reports success', () => {
+    const late = (outcome: 'ok' | 'rejected') =>
+      new Replicas(promoteOnlyCurrent)
+        .tell('onInvoke', id(3), { process: 7, sequence: 1, f: 'increment', key: 'x1', value: null })
+        .tell('onLate', id(3), { process: 7, sequence: 1, outcome, value: null })
+        .primary(1, 2);
+    expect(late('rejected').messages).toEqual([]);
+    expect(late('ok').messages).toHaveLength(1);
+  });
 });
 
 describe('acknowledged-survives', () => {
@@ -105,5 +158,16 @@ describe('acknowledged-survives', () => {
   it('holds if the most recent primary has every update, regardless of the other replicas', () => {
     const run = new Replicas(acknowledgedSurvives).holds(0, 1).primary(1, 3).primary(0, 4).acknowledged(1);
     expect(run.tell('onEnd').messages).toEqual([]);
+  });
+
+  it('judges the primary of the highest view, and not a backup or a primary that was appointed late', () => {
+    const run = () => new Replicas(acknowledgedSurvives).holds(0, 1).primary(0, 3).acknowledged(1);
+    expect(run().backup(1, 4).tell('onEnd').messages).toEqual([]);
+    expect(run().primary(1, 2).tell('onEnd').messages).toEqual([]);
+    expect(run().primary(1, 4).tell('onEnd').messages).toHaveLength(1);
+  });
+
+  it('is not exercised by a run without a primary', () => {
+    expect(new Replicas(acknowledgedSurvives).tell('onEnd')).toMatchObject({ messages: [], hasCompared: false });
   });
 });
