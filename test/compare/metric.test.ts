@@ -103,7 +103,7 @@ describe('the comparison of a metric', () => {
 
 it.each<[string, (number | null)[][], number]>([
   ['redundancy-time', [[200]], 0.5],
-  ['redundancy-time', [[90]], 1],
+  ['redundancy-time', [[90]], 80 / 90],
   ['redundancy-time', [[80]], 0.25],
   ['redundancy-time', [[100, null, 300]], 0.5],
   ['redundancy-time', [[200], [], [400]], 0.375],
@@ -115,6 +115,19 @@ it.each<[string, (number | null)[][], number]>([
 ])('faults of 20 and 100 ms dictate, of a %s with the samples %j, the fraction %d', (metric, seeds, expected) => {
   const runOf = (seed: number) => ({ samples: { [metric]: seeds[seed - 1]! }, faultLengths: () => [20, 100] });
   expect(dictatedFraction(metric, reported({}, runOf, range(seeds.length)))).toBe(expected);
+});
+
+it.each([
+  [10_000, 10_000.3, 'worse'],
+  [9_900, 9_905, 'worse'],
+  [9_900, 9_950, 'regression'],
+  [10_000, 10_010, 'regression'],
+  [10_300, 10_600, 'regression'],
+])('after a fault of 10 s, a change from %d ms to %d ms has the outcome %s', (before, after, outcome) => {
+  const runOf = () => ({ samples: { 'recovery-time': [before] }, faultLengths: () => [10_000] });
+  const dictated = dictatedFraction('recovery-time', reported({}, runOf, range(10)));
+  const values = series(Array(10).fill(before), Array(10).fill(after), { unit: 'ms', dictated });
+  expect(compared(values).outcome).toBe(outcome);
 });
 
 it.each([3, 10, 200])('the chance of 3 of 4 new seeds and none of %i old ones is the highest for any rate', (old) => {

@@ -6,6 +6,7 @@ import {
   unpairedDifference,
 } from '../../metrics/statistics/difference.js';
 import { histogramOf } from '../../metrics/statistics/histogram.js';
+import { toleranceOfWhole } from '../../report/baseline/dictated-time.js';
 import type { MetricComparison } from '../../report/results/comparison.js';
 import type { Series } from './series.js';
 import { exceedsTolerance } from './tolerance.js';
@@ -27,7 +28,7 @@ export interface MetricPlan {
 export function compareMetric(series: Series, plan: MetricPlan): MetricComparison {
   const { tests, replayOf } = plan;
   const { name, unit, moreIsBetter, dictated = 0 } = series;
-  const tolerance = plan.tolerance * (1 - dictated);
+  const tolerance = toleranceOfWhole(plan.tolerance, dictated);
   const isPaired = hasPairs(series);
   const before = [...series.before.values()];
   const after = isPaired

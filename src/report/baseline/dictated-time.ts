@@ -7,6 +7,14 @@ import type { ReportedRun, ReportedScenario } from '../results/reported-scenario
 /** A wait begins with the first request that meets the fault, so it may be this fraction of the fault's length. */
 const NEARLY_ALL = 0.9;
 
+/** Without this minimum, a value that equals the length of its fault could not change by a microsecond. */
+const LEAST_OWN_FRACTION = 0.001;
+
+/** Converts a tolerance for the time that the system needs to one for the whole value. */
+export function toleranceOfWhole(tolerance: number, dictated: number): number {
+  return tolerance * Math.max(LEAST_OWN_FRACTION, 1 - dictated);
+}
+
 /** Returns the fraction of a metric's value that the lengths of the faults account for, averaged over the seeds. */
 export function dictatedFraction(metric: string, { runs }: Pick<ReportedScenario, 'runs'>): number {
   if (!mayIncludeFault(metric)) return 0;
@@ -22,7 +30,9 @@ function fractionIn(metric: string, { samples, faultLengths }: ReportedRun): num
     if (value === null) continue;
     const spanned = (faultLengths?.(metric, index) ?? []).filter((length) => NEARLY_ALL * length <= value);
     total += value;
-    dictated += Math.min(value, Math.max(0, ...spanned));
+    // The system also decides by how much a wait is shorter than its fault.
+    const own = Math.abs(value - Math.max(0, ...spanned));
+    dictated += value - own;
   }
   return total === 0 ? null : dictated / total;
 }
