@@ -14,7 +14,7 @@ export const catchUp = defineMetrics(
       mainFigure: { rank: 4.5, statistic: 'p50' },
       unit: 'ms',
       about:
-        'Per temporary disruptive fault: time from its end until every replica has stored (a program: applied) what was committed by then, except entries that no remaining replica holds. Time in which other faults keep the last replica from a majority does not count.',
+        'Per temporary disruptive fault: time from its end until every replica has stored (a program: applied) what was committed by then, except entries that no remaining replica holds. It leaves out spares, to which the primary sends nothing. Time in which other faults keep the last replica from a majority does not count.',
       revision: 4,
       words: ['catch', 'catchup', 'redundancy', 'replication'],
       appliesTo: (protocol) => protocol.replicatedLog !== null || protocol.observes !== undefined,

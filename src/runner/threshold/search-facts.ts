@@ -2,8 +2,8 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { scenarioVerdict, worstVerdict } from '../../verdicts/verdicts.js';
 import type { ScenarioResult } from '../result.js';
 import { seedCount } from '../sweep/wording.js';
-import { deniedWarnings, diagnosticOf, type Fact } from '../verdict/facts.js';
-import { CUT_SHORT, isUnfinished, type Threshold } from './threshold.js';
+import { deniedWarnings, diagnosticOf, type Fact, IN_REASON } from '../verdict/facts.js';
+import { CUT_SHORT, isUnfinished, type Threshold, UNTESTED } from './threshold.js';
 
 /** Adds the result of a search to the sweep of its answer. Its facts reach every kind of report. */
 export function withThreshold(
@@ -30,6 +30,10 @@ function factsOf(threshold: Threshold, scenario: Scenario): readonly Fact[] {
   if (confirmedBy === null && decidedBy === CUT_SHORT) {
     const message = `the settle phase cuts the fault short with every value of ${path} that was tried`;
     return [{ kind: 'bound-in-doubt', message, remedy: "Raise 'run.for', or omit it" }];
+  }
+  if (confirmedBy === null && decidedBy === UNTESTED) {
+    const message = `no value of ${path} that was tried has tested every bound; see the warning`;
+    return [{ kind: 'bound-in-doubt', message, remedy: IN_REASON }];
   }
   if (confirmedBy === null)
     return [{ kind: 'search-answer', message: `none of the ${tried.length} values of ${path} that were tried passes` }];

@@ -34,6 +34,9 @@ export type Threshold = {
 /** The cause of a value that passed, but was not simulated as written. */
 export const CUT_SHORT = 'cut short by run.for';
 
+/** The cause of a value that passed with a bound which the runs could not have broken. */
+export const UNTESTED = 'bound not tested';
+
 export function isUnfinished({ firstPassing, decidedBy }: Threshold): boolean {
   return firstPassing === null && decidedBy === null;
 }
