@@ -3,7 +3,7 @@ import { groupBy } from '../collections/maps.js';
 import { displayName } from '../text/names.js';
 import { plural } from '../text/quantities.js';
 
-export const CHECK_KINDS = ['safety', 'liveness', 'mark', 'bound'] as const;
+export const CHECK_KINDS = ['safety', 'liveness', 'mark', 'bound', 'violation'] as const;
 
 export const CAUSES = [
   'options',
@@ -27,6 +27,7 @@ export interface UncheckedProperty {
   readonly cause: (typeof CAUSES)[number];
   /** Completes the sentence "It was not checked, because …". */
   readonly reason: string;
+  /** Only a report from an earlier release has a remedy. */
   readonly remedy?: string;
   /** Set if another diagnostic describes this entry, so that a report does not print it twice. */
   readonly hasOwnNote?: true;
@@ -36,21 +37,18 @@ export interface UncheckedProperty {
 export type AccountLine = readonly UncheckedProperty[];
 
 const NAMED_IN_BRIEF = 2;
-/** For these causes, safety and liveness have different remedies. */
-const REMEDY_BY_KIND: readonly UncheckedProperty['cause'][] = ['options', 'violated'];
 
 /** Groups the entries that a report prints. */
 export function accountLinesOf(account: readonly UncheckedProperty[]): readonly AccountLine[] {
   const printed = account.filter(({ hasOwnNote }) => !hasOwnNote);
-  const keyOf = ({ kind, cause, reason }: UncheckedProperty) =>
-    REMEDY_BY_KIND.includes(cause) ? kind + reason : reason;
+  // A brief line counts the properties of one kind.
+  const keyOf = ({ kind, cause, reason }: UncheckedProperty) => (cause === 'violated' ? kind + reason : reason);
   return [...groupBy(printed, keyOf).values()];
 }
 
 /** Formats a line, as in `progress, because no coordinator is left`. */
 export function lineText(line: AccountLine): string {
-  const { reason, remedy } = line[0]!;
-  return `${line.map(titleOf).join(', ')}, because ${reason}${remedy === undefined ? '' : `. ${remedy}`}`;
+  return `${line.map(titleOf).join(', ')}, because ${line[0]!.reason}`;
 }
 
 /** Like `lineText`, but shortens a line that the author chose with a list in `expect`. */

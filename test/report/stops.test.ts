@@ -60,11 +60,11 @@ run: { for: 500ms, settle: 2s, seeds: 7..7 }\nexpect: { ${wanted} }`;
   }
 
   it.each([
-    ['always: [election-safety]', /^note: not checked: .*linearizable.* 'expect.always' replaces .* add 'all'/],
-    ['eventually: [leader]', /^note: not checked: progress, .*a permanent stop is a warning/],
+    ['always: [election-safety]', /^note: not checked: .*linearizable.* 'expect.always' replaces the defaults$/],
+    ['eventually: [leader]', /^note: not checked: progress, because 'expect.eventually' replaces the defaults$/],
     [
       'eventually: [leader], implied: []',
-      /^note: not checked: progress, because 'expect.eventually' replaces the defaults\./,
+      /^note: not checked: progress, because 'expect.eventually' replaces the defaults$/,
     ],
   ])('gets a note for %s', (wanted, note) => {
     expect(notesOn(wanted)).toEqual([expect.stringMatching(note)]);

@@ -34,6 +34,8 @@ export type WindowOutcome =
 interface Exemption {
   /** @internal What has not happened in the window, and why the property does not require it. Reports print it as a note. */
   readonly exemption?: string;
+  /** @internal Why the window could not have failed, if the monitor knows that. */
+  readonly whyUnfailable?: string;
 }
 
 /**

@@ -8,6 +8,7 @@ import { withAliases } from './aliases.js';
 import { checkSource } from './check-source.js';
 import { crashRecovery } from './crash-recovery.js';
 import type { ProtocolDefinition, ProtocolSource } from './definition.js';
+import { withScopedPromises } from './inherited-promises.js';
 
 /** The default `source` of a definition. */
 const ITS_OWN_FILE = 'its own file';
@@ -29,7 +30,7 @@ export function defineProtocol<Received extends Message, TimerName extends strin
 ): ProtocolDefinition {
   checkSource(source);
   const aliased = withAliases(source);
-  return withAliases({
+  const definition: ProtocolDefinition = withAliases({
     source: ITS_OWN_FILE,
     heldRoles: ['node'],
     options: {},
@@ -49,6 +50,7 @@ export function defineProtocol<Received extends Message, TimerName extends strin
     workloads: (source.workloads ?? []).map(nameOf),
     ownWorkloads: [...(source.ownWorkloads ?? []), ...(source.workloads ?? []).filter(isDefinition)],
   });
+  return withScopedPromises(definition);
 }
 
 /** Resolves a property name, which `checkSource` has already validated. */

@@ -17,6 +17,8 @@ export interface CommandReport {
   text(layout: TextLayout): string;
   /** @internal The blocks of lines that follow the table of a gate that passes. */
   afterPass?(layout: TextLayout): readonly (readonly string[])[];
+  /** @internal One sentence on what the command covered, for a gate that passes. */
+  readonly covered?: string;
   /** The fields of the JSON report that are specific to the command. */
   document(): object;
   /** The Markdown that follows the table of rows. */

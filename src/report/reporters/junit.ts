@@ -129,10 +129,10 @@ const diagnosticNames: Readonly<Record<Diagnostic['code'], string>> = {
 function diagnosticCases(result: ScenarioResult): readonly ReportCase[] {
   const { file } = result.scenario;
   return result.diagnostics.map((diagnostic) => {
-    const { code, severity, line, seed } = diagnostic;
+    const { kind, code, severity, line, seed } = diagnostic;
     const place = line === null ? file : `${file}:${line}`;
     return {
-      name: diagnosticNames[code],
+      name: kind === 'not-checked' ? 'every usual check has a verdict' : diagnosticNames[code],
       verdict: severity === 'warning' || severity === 'note' ? 'not-judged' : severity,
       message: diagnosticText(diagnostic),
       text: seed === undefined ? place : `${place}\nReproduce: ${reproduceCommand(result, seed)}`,

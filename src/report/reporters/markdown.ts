@@ -10,7 +10,7 @@ import { totalsWithUnmatched } from '../terminal/summary.js';
 import { plural, printable, stack } from '../terminal/text.js';
 import { causeCell, diagnosticText, seedsCell, seedsOf } from '../terminal/verdict.js';
 import type { CommandReport, GateRow } from './command-report.js';
-import { byVerdict, type Gate, gateRows, gateTotals, gateVerdict, partsOf } from './gate.js';
+import { byVerdict, type Gate, gateRows, gateTotals, gateVerdict, heldLine, partsOf } from './gate.js';
 import { casesOf } from './histories.js';
 import type { CheckReport, Reporter } from './reporter.js';
 
@@ -143,7 +143,8 @@ function headline(results: readonly ScenarioResult[], options: MarkdownOptions):
     partsOf(options).length > 0
       ? escaped(gateTotals(gateRows(results, options), options))
       : totalsWithUnmatched(results, skipped.length, unmatched?.map(escaped));
-  return `## splitbrain: ${glyphs[gateVerdict(results, options)]}\n\n${totals}`;
+  const title = `## splitbrain: ${glyphs[gateVerdict(results, options)]}`;
+  return [title, totals, ...heldLine(results, options).map(escaped)].join('\n\n');
 }
 
 /** With a baseline or a hunt, the table gives the reason for each verdict instead of figures. */

@@ -1,4 +1,5 @@
 // Computes the account of what was not checked. It subtracts, so a check cannot vanish without an entry.
+import { progress } from '../../checkers/liveness/progress.js';
 import { findLiveness } from '../../checkers/liveness/registry.js';
 import { areMet } from '../../checkers/property.js';
 import { hostOf } from '../../plugin/host-of.js';
@@ -33,12 +34,29 @@ function entriesOf(totals: Totals): readonly UncheckedProperty[] {
   const expected = expectedChecks(scenario).filter((check) => !isExempt(check, scenario, evidence.examined.observed));
   return expected.flatMap((check) => {
     const results = totals.expectations.filter(({ name }) => displayName(name) === displayName(check.name));
-    if (check.part !== undefined)
-      return results.some(({ kind }) => kind === 'violated') ? [] : entryFor(check, whyOmitted(check, scenario));
+    if (check.part !== undefined) return isReversed(check, results) ? [] : entryFor(check, whyOmitted(check, scenario));
+    const excuse = whyExcused(results, totals);
+    if (excuse !== null) return entryFor(check, excuse);
     if (results.some((each) => hasVerdict(each, totals))) return missingParts(check, totals);
     if (results.length > 0) return entryFor(check, whyIdle(results[0]!, totals));
     return whyAbsent(check, totals).map((why) => entryFor(check, why));
   });
+}
+
+/** Whether the user has written the opposite of a replaced check, and so has dropped it on purpose. */
+function isReversed(check: UsualCheck, results: readonly ExpectationResult[]): boolean {
+  if (check.kind === 'violation') return results.some(({ line }) => line !== null);
+  return results.some(({ kind }) => kind === 'violated');
+}
+
+/** A liveness property also passes if it demands nothing of any node or operation. */
+function whyExcused(results: readonly ExpectationResult[], { evidence }: Totals): Why | null {
+  const passed = results.find(({ kind, verdict }) => kind === 'eventually' && verdict === 'pass');
+  if (passed === undefined) return null;
+  const reason = evidence.examined.whyIdle(passed.name, 'comparison');
+  if (reason === null) return null;
+  const hasOwnNote = evidence.seedFacts.has({ kind: 'may-stop', property: passed.name });
+  return { cause: 'idle', reason, ...(hasOwnNote && { hasOwnNote }) };
 }
 
 export function entryFor({ name, kind, part }: UsualCheck, why: Why): UncheckedProperty {
@@ -94,13 +112,12 @@ function missingParts(check: UsualCheck, { scenario, evidence }: Totals): readon
     const reason = `in ${whichSeeds(cancelled)}, ${cancelled.why}`;
     return [{ name, kind, part: 'after its deadline', cause: 'later-fault', reason }];
   }
-  const { mustLast, value = true } = findLiveness(name, scenario.protocol) ?? {};
+  const { mustLast } = findLiveness(name, scenario.protocol) ?? {};
   if (kind !== 'liveness' || omittedBy?.cause !== 'list' || mustLast) return [];
   const own = scenario.expect.eventually.filter(({ property }) => property === name);
   if (own.some(({ after }) => after.kind === 'settle' || after.kind === 'anytime')) return [];
   const reason = "'expect.eventually' replaces its default deadline";
-  const remedy = `To keep it, add { ${name}: ${value}, after: settle }`;
-  return [{ name, kind, part: 'after settle', cause: 'list', reason, remedy }];
+  return [{ name, kind, part: 'after settle', cause: 'list', reason }];
 }
 
 function whyAbsent(check: UsualCheck, { scenario, evidence }: Totals): readonly Why[] {
@@ -111,8 +128,10 @@ function whyAbsent(check: UsualCheck, { scenario, evidence }: Totals): readonly 
     ({ property }) => property === check.name,
   );
   if (runs) return [{ cause: 'idle', reason: evidence.examined.whyIdle(check.name) ?? NOTHING_TO_EXAMINE }];
-  const why = whyOmitted(check, scenario);
-  return [isImplied ? { ...why, reason: `${why.reason} (a permanent stop is a warning)` } : why];
+  // An implied property is watched, so the runs show whether listing it would have made a difference. They do not
+  // for `progress`, whose deadline can fail although a stop is excused.
+  const reason = check.name === progress.name ? null : evidence.examined.whyIdle(check.name, 'comparison');
+  return [reason === null ? whyOmitted(check, scenario) : { cause: 'idle', reason }];
 }
 
 function whyIdle({ name, detail, line }: ExpectationResult, { scenario, evidence }: Totals): Why {

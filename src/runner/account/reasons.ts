@@ -1,10 +1,9 @@
-// Says why a scenario lacks a usual check, and how to get it.
+// Says why a scenario lacks a usual check. It gives no remedy, because a run without the check cannot show that one works.
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Omission, UsualCheck } from '../../scenario/usual-checks.js';
-import { displayName } from '../../text/names.js';
 import type { UncheckedProperty } from '../../verdicts/account.js';
 
-export type Why = Pick<UncheckedProperty, 'cause' | 'reason' | 'remedy' | 'hasOwnNote'>;
+export type Why = Pick<UncheckedProperty, 'cause' | 'reason' | 'hasOwnNote'>;
 
 const OVERRIDES = {
   file: "the file replaces that part of the 'expect' that it extends",
@@ -15,44 +14,32 @@ const OVERRIDES = {
 /** An omission that no setting explains must still be named. */
 const UNEXPLAINED: Why = { cause: 'idle', reason: 'no run included that check' };
 
-export function whyOmitted(check: UsualCheck, scenario: Scenario): Why {
-  const { omittedBy } = check;
+export function whyOmitted({ omittedBy }: UsualCheck, scenario: Scenario): Why {
   if (omittedBy === undefined || omittedBy.cause === 'no-load') return withoutLoad(scenario) ?? UNEXPLAINED;
-  return { cause: omittedBy.cause, ...wordsFor(omittedBy, check) };
+  return { cause: omittedBy.cause, reason: reasonFor(omittedBy) };
 }
 
 /** Returns null if the clients send requests of their own, or if the protocol has no clients. */
 export function withoutLoad({ clients: { workload, stepClients, count, from } }: Scenario): Why | null {
   const cause = 'no-load';
-  const remedy = "To add load, set 'clients.count'";
-  if (stepClients) return { cause, reason: "with 'given' or 'steps', the clients send only listed requests", remedy };
+  if (stepClients) return { cause, reason: "with 'given' or 'steps', the clients send only listed requests" };
   if (workload === null || count > 0 || from !== undefined) return null;
-  return { cause, reason: 'there are no clients', remedy };
+  return { cause, reason: 'there are no clients' };
 }
 
-function wordsFor(omission: Omission, { name, kind }: UsualCheck): Pick<Why, 'reason' | 'remedy'> {
-  const field = `'expect.${kind === 'safety' ? 'always' : 'eventually'}'`;
+function reasonFor(omission: Omission): string {
   switch (omission.cause) {
-    case 'options': {
-      const list = `[${kind === 'safety' ? 'all, ' : ''}${displayName(name)}]`;
-      const remedy = `To check one anyway, set ${field} to a list such as ${list}`;
-      return { reason: "the protocol's options give no such guarantee", remedy };
-    }
+    case 'options':
+      return "the protocol's options give no such guarantee";
     case 'violated':
-      return {
-        reason: "'expect.violated' turns the defaults off",
-        remedy: `To check a default too, list it in ${field}`,
-      };
-    case 'list': {
-      const remedy =
-        kind === 'safety' ? "To check every guarantee, add 'all' to the list" : 'To check a default too, list it';
-      return { reason: `'expect.${omission.field}' replaces the defaults`, remedy };
-    }
+      return "'expect.violated' turns the defaults off";
+    case 'list':
+      return `'expect.${omission.field}' replaces the defaults`;
     case 'lost-role':
-      return { reason: `no ${omission.role} is left` };
+      return `no ${omission.role} is left`;
     case 'replaced':
-      return { reason: OVERRIDES[omission.by], remedy: 'To keep a check, repeat it there' };
+      return OVERRIDES[omission.by];
     default:
-      return { reason: "'run.settle' is 0", remedy: "To check liveness, give 'run.settle' a duration" };
+      return "'run.settle' is 0";
   }
 }

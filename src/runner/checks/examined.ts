@@ -42,9 +42,10 @@ export function examinedIn(
     examined[property.name] = counts;
     if (total(counts) === 0) idle.push(idleFact('property', property.name, property.whyIdle));
   }
-  for (const { name, whyUnfailable, readsHistory } of checker.properties) {
+  for (const { name, whyUnfailable } of checker.properties) {
     const isListed = scenario.expect.always.some(({ property, position }) => property === name && position !== null);
-    if ((isListed || readsHistory) && whyUnfailable !== null) idle.push(idleFact('comparison', name, whyUnfailable));
+    const isUsed = isListed || !scenario.expect.unused?.includes(name);
+    if (isUsed && whyUnfailable !== null) idle.push(idleFact('comparison', name, whyUnfailable));
   }
   for (const role of reportingRoles(scenario)) {
     if (!history.latestOperations.some(({ client }) => (scenario.nodes[client]?.role ?? 'node') === role))

@@ -1,11 +1,14 @@
+import { beyondTolerance } from '../../checkers/liveness/not-checked.js';
 import { progress } from '../../checkers/liveness/progress.js';
 import { readsConverge } from '../../checkers/liveness/reads-converge.js';
+import type { ClientOperation } from '../../workloads/history-recorder.js';
 import type { Overdue } from '../checks/check-log.js';
+import { excessOf } from '../liveness/permanent-faults.js';
 import type { Interruptible } from '../turns.js';
 import { isFailure, type Obligation } from '../verdict/obligation.js';
 import { type Answer, obligationOf } from './answer.js';
 import type { ExtraTime } from './extra-time.js';
-import { extentOf, MOST_UNTRIED, type OperationGroup, openGroups } from './operation-groups.js';
+import { extentOf, includes, MOST_UNTRIED, type OperationGroup, openGroups } from './operation-groups.js';
 import { Recovery } from './recovery.js';
 import { reportUncheckedResults } from './retry-results.js';
 import { checkSilentServers } from './silent-servers.js';
@@ -27,6 +30,8 @@ export function* retryOperations(run: ExtraTime): Interruptible<readonly Answer[
   const isOnlyReads = obligation.property === readsConverge.name;
   const { open, omitted } = openGroups(run, isOnlyReads);
   const works = yield* recovery.check(open);
+  const excuse = isOnlyReads ? null : whyAllAreExcused(run, recovery.beyondTolerance);
+  if (excuse !== null) run.observers.liveness.checks.excuse(progress.name, excuse);
   if (works && omitted.length > 0) reportOmitted(run, obligation, omitted);
   const silent = works && !isOnlyReads ? yield* checkSilentServers(run, obligation) : [];
   const hasFailed = recovery.answers.some(
@@ -35,6 +40,21 @@ export function* retryOperations(run: ExtraTime): Interruptible<readonly Answer[
   if (run.simulation.now() > fromUs && run.canContinue && !hasFailed) reportUncheckedResults(run, open, fromUs);
   const missed = checker.overdue.map((overdue) => explainMiss(run, obligation, overdue, recovery.unexcused));
   return [...missed, ...recovery.answers, ...silent];
+}
+
+/** Returns null if `progress` demands something of at least one operation. */
+function whyAllAreExcused(run: ExtraTime, stopped: readonly OperationGroup[]): string | null {
+  const { scenario, excuses, observers } = run;
+  const lastWhere = (matches: (operation: ClientOperation) => boolean) => observers.history.findLast(matches);
+  if (lastWhere(() => true) === undefined) return null;
+  if (lastWhere((each) => !excuses.coversOperation(each)) === undefined)
+    return "'expect.mayStop' covers every operation";
+  // A stop at the end of the run does not excuse an earlier deadline.
+  const deadlines = scenario.expect.eventually.filter(({ property }) => property === progress.name);
+  if (deadlines.some(({ after }) => after.kind !== 'settle')) return null;
+  const isRequired = (each: ClientOperation) =>
+    !excuses.coversOperation(each) && !stopped.some((group) => includes(run, group, each));
+  return lastWhere(isRequired) === undefined ? beyondTolerance(excessOf(run)) : null;
 }
 
 /** Answers a missed deadline of `progress` with what the retries have shown. */

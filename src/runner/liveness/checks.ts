@@ -5,7 +5,7 @@ import { entryOf } from '../../collections/maps.js';
 import type { EventuallyExpectation } from '../../scenario/scenario.js';
 import type { World } from '../../sim/world.js';
 import type { PropertyChecker } from '../checks/property-checker.js';
-import type { SeedFact } from '../verdict/seed-facts.js';
+import { idleFact, type SeedFact } from '../verdict/seed-facts.js';
 import { leftOutBy } from './left-out.js';
 
 /** An entry of `eventually`, with the property that it names and the monitor that checks it in this run. */
@@ -28,6 +28,9 @@ export class Checks {
   private readonly checker: PropertyChecker;
   /** The first exemption that each property has made. */
   private readonly exemptions = new Map<string, string>();
+  /** Why each property could not have failed. The reason is null once a window could have. */
+  private readonly unfailable = new Map<string, string | null>();
+  private readonly excused = new Map<string, string>();
   private readonly copies = new Map<number, Window>();
   private windowCount = 0;
 
@@ -42,12 +45,13 @@ export class Checks {
   }
 
   get facts(): readonly SeedFact[] {
-    return [...this.exemptions].map(([property, message]) => ({
-      kind: 'may-stop',
-      subject: 'role',
-      property,
-      message,
-    }));
+    const exempted = [...this.exemptions].map(
+      ([property, message]): SeedFact => ({ kind: 'may-stop', subject: 'role', property, message }),
+    );
+    const unfailable = [...this.unfailable, ...this.excused].flatMap(([property, why]) =>
+      why === null ? [] : idleFact('comparison', property, why),
+    );
+    return [...exempted, ...unfailable];
   }
 
   newWindowId(): number {
@@ -70,6 +74,7 @@ export class Checks {
     if (isOutcome(outcome, window)) {
       const exemption = 'exemption' in outcome ? outcome.exemption : undefined;
       if (typeof exemption === 'string' && !this.exemptions.has(property)) this.exemptions.set(property, exemption);
+      if (method === 'end') this.noteWhetherUnfailable(property, outcome);
       return outcome;
     }
     const expected =
@@ -77,6 +82,16 @@ export class Checks {
     const message = `${method}() of the monitor ${property} returned ${JSON.stringify(outcome)}; expected ${expected}`;
     this.checker.record({ property: 'exception', kind: 'error', nodes: [], message, atUs: this.world.now() });
     return { kind: 'idle' };
+  }
+
+  private noteWhetherUnfailable(property: string, outcome: WindowOutcome): void {
+    if ('whyUnfailable' in outcome) entryOf(this.unfailable, property, () => outcome.whyUnfailable);
+    else this.unfailable.set(property, null);
+  }
+
+  /** Records that a property demands nothing in this run, whatever the outcomes of its windows are. */
+  excuse(property: string, why: string): void {
+    this.excused.set(property, why);
   }
 
   /** A monitor may change its window, or use it as a key, so it gets the same copy until the deadline moves. */

@@ -55,7 +55,7 @@ function endedBeforeUse(
   return (
     checker.isCutShort &&
     (hostOf(protocol).hasOptionalChecks || isOptional(name, protocol)) &&
-    idle.some(({ property }) => property === name) &&
+    idle.some(({ subject, property }) => subject === 'property' && property === name) &&
     checker.properties.some((each) => each.name === name && each.user === null)
   );
 }

@@ -172,7 +172,7 @@ variants: { two: { nodes: 2 }, three: { nodes: 3 } }`,
   });
   const { code, stdout } = cli('run --hunt --hunt-seeds 4 --reporter json=report.json');
   const [table, account, limits, ...rest] = stdout.split('\n\n').map((block) => block.replace(/\s+/g, ' '));
-  expect([code, rest]).toEqual([0, ['✔ PASS 4 passed ']]);
+  expect([code, rest]).toEqual([0, ['Held: 1 liveness property (eventual-strong-accuracy).', '✔ PASS 4 passed ']]);
   expect(table).toMatch(/^✔ PASS tests.a.yaml\[two\] .* hunt of tests.a.yaml\[three\] /);
   expect(account).toMatch(/^not checked strong-completeness, .* \(in detector\)$/);
   expect(limits).toContain('[two] did not check strong-completeness');

@@ -1,7 +1,9 @@
 // Runs one seed of a scenario, and says what became of its checks.
+
 import { join } from 'node:path';
 import { defaultReport, plainPainter, runSeed, type ScenarioResult, Sweep } from '../../../src/api/index.js';
 import { loadSource } from '../../../src/platform/load/load.js';
+import type { Scenario } from '../../../src/scenario/scenario.js';
 import { displayName } from '../../../src/text/names.js';
 import type { Edit } from './edits.js';
 
@@ -13,7 +15,10 @@ export async function resultOf(fields: object, edit?: Edit): Promise<ScenarioRes
   const text = JSON.stringify({ ...SHORT, ...fields, ...variants });
   const source = { file: join(import.meta.dirname, 'account.yaml'), text };
   const [scenario] = (await loadSource(source, { overrides: [], bug: null, variant: null })).scenarios;
-  if (scenario === undefined) return null;
+  return scenario === undefined ? null : firstSeedOf(scenario);
+}
+
+export function firstSeedOf(scenario: Scenario): ScenarioResult {
   const sweep = new Sweep(scenario, { seedsArePartial: false });
   sweep.add(runSeed(scenario, 1).result);
   return sweep.finish();

@@ -26,14 +26,14 @@ it.each([
     'strong-completeness: true, within: 1s, after: heal.end',
   ],
   [
-    'no node was down throughout a time window',
+    'no running node had a peer that was down throughout a time window',
     HEARTBEAT,
     '{ at: 100ms, pause: n1, for: 10ms }, { at: 2s, crash: n1, for: forever }',
     'strong-completeness: true, within: 1s, after: pause.end',
   ],
   ["no 'pause' fault fired", HEARTBEAT, LASTING_CRASH, 'strong-completeness: true, within: 1s, after: pause'],
   [
-    'no node was down throughout a time window',
+    'no running node had a peer that was down throughout a time window',
     HEARTBEAT,
     LASTING_CRASH,
     'strong-completeness: true, within: 1s, after: start',

@@ -31,8 +31,10 @@ export function comparisonReport(comparison: Comparison): CommandReport {
     const hasWarning = remarks.some(({ severity }) => severity === 'warning');
     return hasWarning || worseSeeds.length > 0 || undecidedOf(scenario).length > 0;
   });
+  const compared = comparison.scenarios.filter(({ before, after }) => before !== null && after !== null);
   return {
     command: 'compare',
+    covered: `Compared ${plural(compared.length, 'scenario')} with the baseline.`,
     verdict: comparison.verdict,
     suites: comparison.scenarios.map(suiteOf),
     hasFindings: notable.length > 0,
