@@ -91,7 +91,7 @@ describe.each(Object.keys(commands) as Command[])('%s with a handler that never 
     async ({ end, code, reason }) => {
       const ended = await end(command);
       expect(ended.stdout + ended.stderr).toMatch(new RegExp(`✖ LOST .*${reason}`));
-      expect(ended.stdout).not.toMatch(/PASS|NOTHING FOUND/);
+      expect(ended.stdout).not.toMatch(/PASS|nothing found/);
       if (command === 'shrink') expect(ended.stdout).toContain('scenario: stuck-shrunk');
       expect(ended.code).toBe(code);
     },
