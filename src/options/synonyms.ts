@@ -249,12 +249,17 @@ export function synonymsOf(word: string, names: readonly string[]): readonly str
   return (MEANINGS.get(folded(word)) ?? []).filter((name) => names.includes(name));
 }
 
+/** Whether a word is a name or a synonym in some place. */
+export function isInVocabulary(word: string): boolean {
+  return Object.hasOwn(SYNONYMS, word) || MEANINGS.has(folded(word));
+}
+
 /** Words whose value would mean something else under the suggested name, such as a round trip as a one-way latency. */
 const INEXACT: Readonly<Record<string, string>> = {
   for: 'until timeout ttl',
   latency: 'rtt ping jitter',
   delay: 'rtt',
-  fifo: 'reorder',
+  fifo: 'reorder tcp',
   attempts: 'retries max-retries',
   rate: 'throughput qps rps tps ops ops-per-second bandwidth limit',
   mix: 'read-ratio reads writes',
@@ -273,7 +278,7 @@ const INEXACT: Readonly<Record<string, string>> = {
   kill: 'reset-peer',
   heal: 'recover repair resume fix start',
   all: 'rest others other remaining',
-  forever: 'never',
+  forever: 'never always',
   'majority-minority': 'minority-third',
   'election-safety': 'no-split-brain',
   'strict-serializable': 'serializable serializability',
@@ -281,9 +286,45 @@ const INEXACT: Readonly<Record<string, string>> = {
   'mistake-rate': 'false-positives false-suspicions false-alarms',
 };
 
+/** Words that may mean the suggested name, but have another meaning too: a `cut` may be in one direction or in both. */
+const AMBIGUOUS: Readonly<Record<string, string>> = {
+  nodes: 'peers',
+  clients: 'load traffic',
+  retry: 'retries',
+  at: 'after delay',
+  chance: 'rate',
+  stop: 'drain',
+  isolate: 'offline unplug',
+  block: 'cut sever firewall iptables',
+  restore: 'wipe wipe-disk disk-loss amnesia',
+  backup: 'snapshot',
+  'fail-sync': 'error fault',
+  follower: 'replica',
+  proposer: 'leader primary master',
+  halves: 'random',
+  swim: 'gossip',
+  'multi-primary': 'crdt',
+  voteTimeout: 'timeout',
+  priority: 'replica-priority',
+  linearizable: 'consistency atomicity no-stale-reads fresh-reads',
+  serializable: 'isolation',
+  agreement: 'consensus safety',
+  'exactly-once': 'at-most-once idempotent',
+  'quorum-to-decision-time': 'time-to-decide time-to-decision time-to-consensus',
+};
+
 /** Returns true if replacing the word by its synonym may change what the user meant. */
 export function isInexact(word: string, name: string): boolean {
-  return Object.hasOwn(INEXACT, name) && INEXACT[name]!.split(' ').some((each) => folded(each) === folded(word));
+  return isListed(INEXACT, word, name);
+}
+
+/** Returns true if a word can be replaced by its synonym without asking the user. */
+export function meansOnly(word: string, name: string): boolean {
+  return !isInexact(word, name) && !isListed(AMBIGUOUS, word, name);
+}
+
+function isListed(table: Readonly<Record<string, string>>, word: string, name: string): boolean {
+  return Object.hasOwn(table, name) && table[name]!.split(' ').some((each) => folded(each) === folded(word));
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { Verdict } from '../runner/result.js';
 import type { Problem } from '../scenario/text/problem.js';
+import { visible } from '../text/display.js';
 import type { Painter } from './painter.js';
 import type { CommandReport, ReportCase } from './reporters/command-report.js';
 import { plural, printable } from './terminal/text.js';
@@ -81,7 +82,7 @@ function casesOf({ verdict, errors, warnings, scenarios }: ValidatedFile): reado
 
 function changeLines({ file, changes }: ValidatedFile, painter: Painter): readonly string[] {
   if (changes === undefined) return [];
-  const painted = changes.map((line) => `  ${(line.startsWith('-') ? painter.bad : painter.good)(printable(line))}`);
+  const painted = changes.map((line) => `  ${(line.startsWith('-') ? painter.bad : painter.good)(visible(line))}`);
   return [`${painter.bold('Fixed')} ${printable(file)}`, ...painted];
 }
 

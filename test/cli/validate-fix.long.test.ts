@@ -1,11 +1,11 @@
-import { readFileSync } from 'node:fs';
+import { chmodSync, closeSync, lstatSync, openSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { directoryWith, splitbrain } from './binary.js';
 
-function fix(text: string) {
+function fix(text: string, ...flags: string[]) {
   const directory = directoryWith({ 'a.yaml': text });
-  const answer = splitbrain(['validate', 'a.yaml', '--fix'], { directory });
+  const answer = splitbrain(['validate', 'a.yaml', '--fix', ...flags], { directory });
   return { ...answer, text: readFileSync(join(directory, 'a.yaml'), 'utf8') };
 }
 
@@ -21,6 +21,34 @@ it('leaves an ambiguous error to the user', () => {
   const { code, stdout, text } = fix(scenario);
   expect([code, text]).toEqual([2, scenario]);
   expect(stdout).not.toContain('Fixed');
+});
+
+const MISSPELT = 'scenario: a\nprotocol: raft\nnodse: 3\n';
+
+it.skipIf(process.platform === 'win32')('replaces a file atomically, and keeps its mode and a link to it', () => {
+  const directory = directoryWith({ 'a.yaml': MISSPELT });
+  const [file, link] = [join(directory, 'a.yaml'), join(directory, 'link.yaml')];
+  chmodSync(file, 0o600);
+  symlinkSync(file, link);
+  const earlierReader = openSync(file, 'r');
+  splitbrain(['validate', 'link.yaml', '--fix'], { directory });
+  expect(readFileSync(earlierReader, 'utf8')).toBe(MISSPELT);
+  closeSync(earlierReader);
+  expect(readFileSync(file, 'utf8')).toContain('nodes: 3');
+  expect([lstatSync(file).mode & 0o777, lstatSync(link).isSymbolicLink()]).toEqual([0o600, true]);
+});
+
+it('says why it does not change a UTF-16 file', () => {
+  const directory = directoryWith({});
+  writeFileSync(join(directory, 'a.yaml'), `\u{FEFF}${MISSPELT}`, 'utf16le');
+  expect(splitbrain(['validate', 'a.yaml', '--fix'], { directory }).stderr).toContain('save it as UTF-8');
+});
+
+it('does not adapt a valid file to an override', () => {
+  const scenario = 'scenario: a\nprotocol: raft\nfaults: [{ at: 1s, crash: leader }]\n';
+  const { stderr, text } = fix(scenario, '--set', 'protocol.use=primary-backup');
+  expect(stderr).toContain("Did you mean 'primary'?");
+  expect(text).toBe(scenario);
 });
 
 it('is mentioned by run only if it would correct an error', () => {

@@ -72,7 +72,6 @@ describe('an invalid fault', () => {
     ['isolate: follower, direction: inbound', 'block: { from: all, to: { any: 1, of: follower } }'],
     ['dropOutgoing: leader', 'block: { from: leader, to: all }'],
     ['oneWayPartition: { from: n1, to: n2 }', 'block: { from: n1, to: n2 }'],
-    ['slow: n2, latency: 200..600ms', 'link: { from: n2, to: all }, delay: 200..600ms'],
     ['slowLink: { from: n1, to: n2 }, by: 50ms', 'link: { from: n1, to: n2 }, delay: 50ms'],
     ['crash: region of leader', 'crash: { regionOf: leader }'],
     ['crash: leaderZone', 'crash: { regionOf: leader }'],
@@ -83,6 +82,7 @@ describe('an invalid fault', () => {
 
   it.each([
     'crash: n3, wipe: false',
+    'slow: n2, latency: 200..600ms',
     'isolate: n3, oneWay: true',
     'restart: n3, wipe: true',
     'crash: n3, loseUnsyncedData: true',

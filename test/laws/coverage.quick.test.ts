@@ -63,6 +63,7 @@ describe('the laws', () => {
       'account/trial.ts',
       'deadlines/trial.ts',
       'durability/judge.ts',
+      'fixes/fixed.ts',
       'grid/features.ts',
       'histories.long.test.ts',
       'probes/mesh.ts',

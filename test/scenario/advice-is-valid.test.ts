@@ -61,7 +61,7 @@ test('every suggested correction is valid', () => {
         suggestions += meant.length;
       }
     }),
-    { numRuns: sized(500, 3000), seed: 11 },
+    { numRuns: sized(600, 3000), seed: 11 },
   );
   expect(suggestions).toBeGreaterThan(50);
 });

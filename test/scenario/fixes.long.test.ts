@@ -1,29 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
-import { afterEach, describe, expect, it } from 'vitest';
-import { parse } from 'yaml';
-import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { describe, expect, it } from 'vitest';
 import { edited } from '../../src/scenario/fixes/apply.js';
-import { loadScenarios } from '../../src/scenario/index.js';
 import { sentences } from '../../src/scenario/text/frame.js';
+import { fixed, load } from '../laws/fixes/fixed.js';
+import { SLIPS, spoiled } from '../laws/fixes/slips.js';
 import { sized } from '../size.js';
-
-const registry = defaultRegistry();
-const loaded = new Map<string, ReturnType<typeof loadScenarios>>();
-afterEach(() => loaded.clear());
-
-/** Caches its results, because a test examines most texts several times. */
-function load(text: string) {
-  if (!loaded.has(text)) loaded.set(text, loadScenarios({ file: 'a.yaml', text, registry }));
-  return loaded.get(text)!;
-}
-
-/** Applies the unambiguous fixes, as `validate --fix` does. */
-function fixed(text: string): string {
-  const edits = load(text).problems.find((problem) => problem.edits)?.edits;
-  return edits === undefined ? text : fixed(edited(text, edits)!);
-}
 
 const advice = (rest: string) => load(`scenario: a\n${rest}\n`).problems.map(sentences).join('\n');
 
@@ -59,6 +41,25 @@ describe('an unambiguous fix', () => {
       'protocol: raft\nfaults: [{ at: 1s, crash: n1, permanent: true }]',
       'protocol: raft\nfaults: [{ at: 1s, crash: n1, for: forever }]',
     ],
+    [
+      'protocol: raft\nnetwrok: { bandwidth: 100Mbps, loss: 5 }',
+      'protocol: raft\nnetwork: { bandwidth: 12.5MB/s, loss: 5% }',
+    ],
+    ['protocol: raft\ndisk: { sync: 1000..2000ns }', 'protocol: raft\ndisk: { sync: 1..2us }'],
+    ['protocol: raft\nrun: # short\nfor: 5s\nseeds: 3', 'protocol: raft\nrun: # short\n  for: 5s\n  seeds: 3'],
+    ['protocol: raft\ndeadline: 2s', 'protocol: raft\nexpect: { deadline: 2s }'],
+    ['protocol: raft\nnetwork: { fifo: true, seeds: 3 }', 'protocol: raft\nnetwork: { fifo: true }\nrun: { seeds: 3 }'],
+    ['protocol: raft\nabout: Raft: a\\b # why', 'protocol: raft\nabout: "Raft: a\\\\b" # why'],
+    ['protocol: raft\nfaults: [{ time: 2s, crash: n1 }]', 'protocol: raft\nfaults: [{ at: 2s, crash: n1 }]'],
+    [
+      'protocol: raft\nfaults: [{ time: 2s, start: 1s, crash: n1 }]',
+      'protocol: raft\nfaults: [{ for: 2s, at: 1s, crash: n1 }]',
+    ],
+    [
+      'protocol: raft\nchaos:\n  - { when: { observe: leader }, crash: n1 }',
+      'protocol: raft\nfaults:\n  - { when: { observe: leader }, crash: n1 }',
+    ],
+    ['protocol: raft\nreplicas: 3', 'protocol: raft\nnodes: 3'],
     ['protocol: etcd', 'protocol: { preset: etcd }'],
     ['protocol raft', 'protocol: raft'],
     ['protocol: { use: heartbeat, detector: phi-accrual }', 'protocol: { use: phi-accrual }'],
@@ -107,6 +108,23 @@ it.each([
   ['protocol: heartbeat\nfaults: [{ at: 1s, latency: n2 }]', "'link: { from: n2, to: all }, delay: 100ms'"],
   ['protocol: raft\nfaults: [{ at: 1s, slowDisk: leader, latency: 50ms }]', "mean 'disk: leader, sync: 50ms'?"],
   ['protocol: two-phase-commit\nfaults: [{ after: prepare, crash: coordinator }]', "'when: { sent: Prepare }' or"],
+  ['protocol: raft\nrun: { steps: 1000 }', "'seeds'"],
+  ['protocol: raft\nrun: { speed: 10 }', "'seed'"],
+  ['protocol: raft\nrun: { skip: later }', 'top level'],
+  ['protocol: raft\ndisable: preVote', "'skip'"],
+  ['protocol: raft\ntimeout: 5s', 'clients'],
+  ['protocol: raft\ndisk: { loss: 1% }', 'network'],
+  ['protocol: raft\nclocks: { skew: 0 }', "'offset' or 'drift'"],
+  ['protocol: raft\nclients: { mix: { read: 70% } }', "'70'"],
+  ['protocol: raft\nnetwork: { links: [{ from: c4, to: n1, loss: 5% }] }', "'n4'"],
+  ['protocol: raft\nregions: { west: [n1] }\nfaults: [{ at: 1s, isolate: weest }]', "'west'"],
+  ['protocol: raft\nexpect: { metrics: { lost-writes: 2 } }', 'atMost'],
+  ['protocol: { use: raft, detector: swim }', 'use: swim'],
+  ['protocol: { use: primary-backup, sync: false }', 'disk'],
+  ['protocol: primary-backup\nreplicas: 3', 'nodes: { replica: 3 }'],
+  ['protocol: two-phase-commit\nparticipants: 3', 'nodes: { participant: 3 }'],
+  ['protocol: quorum-replication\nreplicas: 3', "'nodes' or"],
+  ['protocol: paxos\nfaults: [{ when: { send: Prepared }, crash: sender }]', "'Prepare'"],
 ])('%j gets a suggestion, but is not changed', (rest, suggestion) => {
   expect(advice(rest)).toContain(suggestion);
   expect(fixed(`scenario: a\n${rest}\n`)).toBe(`scenario: a\n${rest}\n`);
@@ -114,6 +132,23 @@ it.each([
 
 it('does not suggest a synonym that rejects the value', () => {
   expect(advice('protocol: raft\nfaults: [{ at: 1s, crash: n1, after: lunch }]')).not.toContain('Did you mean');
+});
+
+it.each([
+  'disk: { sync: 500ns }',
+  'clients: { rate: 5/d }',
+  'network: { bandwidth: 1mb/s }',
+  'seeds: 3\nrun: { seeds: 4 }',
+  'latency: 5ms\nnetwork: { latency: 1ms }',
+  'matrix: { protocol.use: [raft, primary-backup] }\nfaults: [{ at: 1s, crash: leader }]',
+])('suggests nothing for %j, because no correction has its meaning', (rest) => {
+  const { problems } = load(`scenario: a\nprotocol: raft\n${rest}\n`);
+  expect(problems).toMatchObject([{ suggestion: null }]);
+});
+
+it('does not hide a field among the options of an unknown protocol', () => {
+  const start = 'scenario: a\nprotocol: zzz\nowner: me\n';
+  expect(fixed(`${start}duration: 5s\n`)).toBe(`${start}run: { for: 5s }\n`);
 });
 
 it('never moves a field out of a variant', () => {
@@ -126,38 +161,20 @@ describe('a damaged bundled scenario', () => {
     .filter((file) => file.endsWith('.yaml'))
     .sort()
     .map((file) => readFileSync(`scenarios/${file}`, 'utf8'))
-    .filter((text) => load(text).scenarios.length > 0 && load(text).scenarios.length <= 4);
-  /** Each kind of damage is a pattern and its replacement. One of the matches outside comments is replaced. */
-  const DAMAGES: readonly (readonly [RegExp, string])[] = [
-    [/\b([a-z]{2})([a-z])([a-z])([a-zA-Z-]*):/g, '$1$3$2$4:'],
-    [/(: \[?[a-z]{3})[a-z]([a-z-]+)/g, '$1$2'],
-    [/(\d)(ms|s)\b/g, '$1'],
-    [/(\d)s\b/g, '$1sec'],
-    [/(\d)\.\.(\d)/g, '$1-$2'],
-    [/\bfor:/g, 'duration:'],
-    [/\bcrash:/g, 'restart:'],
-    [/\batMost:/g, 'max:'],
-    [/^protocol: \{ use: ([\w-]+), (.*) \}$/gm, 'protocol: $1\nparams: { $2 }'],
-    [/^run: \{ for: (\w+), /gm, 'duration: $1\nrun: { '],
-    [/^(expect|faults|nodes): /gm, '$1 '],
-  ];
-  const damaged = fc
-    .tuple(fc.constantFrom(...texts), fc.constantFrom(...DAMAGES), fc.nat())
-    .map(([text, [pattern, by], pick]) => {
-      const matches = [...text.matchAll(pattern)].filter(({ index }) => !/#[^\n]*$/.test(text.slice(0, index)));
-      const match = matches[pick % matches.length];
-      if (match === undefined) return { text, broken: text };
-      const changed = by.replace(/\$(\d)/g, (_, group) => match[Number(group)]!);
-      return { text, broken: text.slice(0, match.index) + changed + text.slice(match.index + match[0].length) };
+    .filter((text) => {
+      const { length } = load(text).scenarios;
+      return length > 0 && length <= 4;
     });
+  const damaged = fc
+    .constantFrom(...texts)
+    .chain((text) => fc.constantFrom(...spoiled(text, Object.values(SLIPS).flat())));
   const countOf = (text: string, message: string) =>
     load(text).problems.filter((each) => each.message === message).length;
 
-  it('loses each error when its suggestion is followed, and keeps its comments', () => {
-    const seen = { edits: 0, words: 0, restored: 0, changed: 0 };
+  it('loses each error when its suggestion is followed', () => {
+    const seen = { edits: 0, words: 0 };
     fc.assert(
-      fc.property(damaged, ({ text, broken }) => {
-        loaded.clear();
+      fc.property(damaged, (broken) => {
         for (const { message, edits, suggestion, line, column, length } of load(broken).problems) {
           const attempts = edits === undefined ? [] : [edited(broken, edits)!];
           seen.edits += attempts.length;
@@ -173,16 +190,10 @@ describe('a damaged bundled scenario', () => {
           for (const attempt of attempts)
             expect(countOf(attempt, message), attempt).toBeLessThan(countOf(broken, message));
         }
-        const repaired = fixed(broken);
-        expect(repaired.match(/#.*/g)).toEqual(text.match(/#.*/g));
-        if (repaired === broken || load(repaired).problems.length > 0) return;
-        seen.changed += 1;
-        if (isDeepStrictEqual(parse(repaired), parse(text))) seen.restored += 1;
       }),
       { numRuns: sized(150, 5000), seed: 7 },
     );
     expect(Math.min(seen.edits, seen.words)).toBeGreaterThan(sized(7, 15));
-    expect(seen.restored / seen.changed).toBeGreaterThan(0.95);
   });
 });
 
@@ -206,6 +217,11 @@ it.each([
   ['{ every: 2s, crash: n1, for: 1s }', 'repeatEvery'],
   ['{ at: 2s, unpause: n1 }', 'Expected'],
   ['{ at: 2s, unisolate: n1 }', 'Expected'],
+  ['{ at: 2s, crash: learner }', 'leader'],
+  ['{ at: 2s, crash: 2 witnesses }', '{ any: 2 }'],
+  ['{ at: 2s, crash: n1, wipe: no }', 'restore'],
+  ['{ at: 2s, fill: n1 }', 'kill'],
+  ['{ at: 2s, jitter: 10ms }', 'delay'],
   ['{ at: 2s, crash: followers }', '{ all: follower }'],
   ['{ at: 2s, type: crash-stop, target: n1 }', 'crash'],
   ['{ when: { send: RequestVote, count: 3 }, message: drop }', 'nth'],

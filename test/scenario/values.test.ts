@@ -46,7 +46,9 @@ describe('quantities', () => {
     ['3 sec', DURATION, 'Did you mean 3s?'],
     ['5MS', DURATION, 'Did you mean 5ms?'],
     ['5µs', DURATION, 'Did you mean 5us?'],
-    ['1mb/s', BANDWIDTH, 'Did you mean 1MB/s?'],
+    ['100Mbps', BANDWIDTH, 'Did you mean 12.5MB/s?'],
+    ['1Gbit/s', BANDWIDTH, 'Did you mean 125MB/s?'],
+    ['0.5MiB/s', BANDWIDTH, 'Did you mean 0.524288MB/s?'],
   ])('%s gets a suggestion', (text, quantity, suggestion) => {
     expect(parseQuantity(text, quantity)).toMatchObject({ ok: false, suggestion });
   });

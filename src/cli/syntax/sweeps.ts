@@ -66,7 +66,7 @@ export function addValidate(program: Command, answer: Answer): void {
     .description('Check scenario files without running them.')
     .argument('[scenarios...]', 'files, directories, patterns or bundled scenarios (default: those in splitbrain.yaml)')
     .option(...options.set)
-    .option('--fix', 'apply the unambiguous suggestions to the files, and show the changes')
+    .option('--fix', 'apply the suggestions that keep the meaning of each file, and show the changes')
     .option('--deny-warnings', 'exit with 1 if a scenario has warnings')
     .option('--quiet', 'print only problems')
     .option(...options.reporter)

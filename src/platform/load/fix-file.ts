@@ -1,42 +1,65 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import type { Changes, ScenarioSource } from '../../jobs/subject.js';
+import { accessSync, constants, existsSync, readFileSync } from 'node:fs';
+import { reasonOf, writeFileAtomically } from '../../environment/sink.js';
+import { OutputError } from '../../environment/write-all.js';
+import type { ScenarioSource } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import { plainPainter } from '../../report/painter.js';
 import { edited } from '../../scenario/fixes/apply.js';
+import type { Edit } from '../../scenario/fixes/fix.js';
+import { parseChanges } from './changes.js';
 import { loadSource } from './load.js';
 
 /** The most corrections that are made to one file. */
 const MOST_FIXES = 200;
 
 /**
- * Applies unambiguous corrections one at a time, because each can move or reveal other errors, and saves the file.
- * Extended files and bundled scenarios are never changed.
+ * Applies the corrections that keep the meaning of a file, and saves it. They are made one at a time, because each can
+ * move or reveal other errors. Extended files and bundled scenarios are never changed.
  * @throws UsageError if the file cannot be written
  */
 export async function fixFile(
   source: ScenarioSource,
-  changes: Changes,
+  onNote?: (text: string) => void,
 ): Promise<{ readonly fixed: ScenarioSource; readonly changes: readonly string[] }> {
   const { file } = source;
-  const content = existsSync(file) ? readFileSync(file, 'utf8') : null;
-  const original = content?.replace(/^\u{FEFF}/u, '');
-  if (original === undefined || !source.text.startsWith(original)) return { fixed: source, changes: [] };
+  const unchanged = { fixed: source, changes: [] };
+  if (!existsSync(file)) return unchanged;
+  const content = readFileSync(file, 'utf8');
+  const original = content.replace(/^\u{FEFF}/u, '');
+  if (!source.text.startsWith(original)) {
+    if ((await nextEdits(source)) !== undefined)
+      onNote?.(`note: ${file} was not changed. To use --fix, save it as UTF-8 with LF or CRLF line endings.`);
+    return unchanged;
+  }
   // The loader appends the files that a scenario refers to.
   const bases = source.text.slice(original.length);
   let text = original;
   for (let count = 0; count < MOST_FIXES; count++) {
-    const { details } = await loadSource({ ...source, text: text + bases }, changes, plainPainter);
-    const edits = details.find((problem) => problem.edits !== undefined)?.edits;
+    const edits = await nextEdits({ ...source, text: text + bases });
     const next = edits === undefined ? null : edited(text, edits);
     if (next === null) break;
     text = next;
   }
-  try {
-    if (text !== original) writeFileSync(file, content === original ? text : `\u{FEFF}${text}`);
-  } catch (error) {
-    throw new UsageError(`Cannot write ${file}: ${(error as Error).message}`);
-  }
+  if (text === original) return unchanged;
+  await replace(file, content === original ? text : `\u{FEFF}${text}`);
   return { fixed: { ...source, text: text + bases }, changes: changedLines(original, text) };
+}
+
+/** The file is loaded without overrides, because `--set` can make a field invalid that is right as it is written. */
+async function nextEdits(source: ScenarioSource): Promise<readonly Edit[] | undefined> {
+  const { details } = await loadSource(source, parseChanges({}), plainPainter);
+  return details.find((problem) => problem.edits !== undefined)?.edits;
+}
+
+async function replace(file: string, text: string): Promise<void> {
+  try {
+    // Renaming would replace even a read-only file.
+    accessSync(file, constants.W_OK);
+    await writeFileAtomically(file, [text]);
+  } catch (error) {
+    const { message } = error instanceof OutputError ? error : new OutputError(file, reasonOf(error, file));
+    throw new UsageError(message);
+  }
 }
 
 /** Lists the lines that only one of the texts has. Corrections do not reorder lines, so one pass is enough. */

@@ -18,7 +18,7 @@ import type { CommonOptions } from './options.js';
 export interface ValidateOptions extends Omit<CommonOptions, 'signal' | 'pool'> {
   /** Fails a file that has warnings. */
   readonly denyWarnings?: boolean | undefined;
-  /** Rewrites each file with the corrections that are unambiguous, and then validates the result. */
+  /** Rewrites each file with the corrections that keep its meaning, and then validates the result. */
   readonly fix?: boolean | undefined;
 }
 
@@ -41,7 +41,7 @@ export async function validate(
   for (const { file, source } of readSources(wanted, parseChanges(options).overrides)) {
     if (source instanceof UsageError) files.push(unreadable(file, source, options));
     else if (options.fix && found.files.includes(file)) {
-      const { fixed, changes } = await fixFile(source, parseChanges(options));
+      const { fixed, changes } = await fixFile(source, options.onWarning);
       files.push({ ...(await validateSource(fixed, options)), ...(changes.length > 0 && { changes }) });
     } else files.push(await validateSource(source, options));
   }

@@ -1,5 +1,14 @@
-import { nearest } from '../../text/nearest.js';
 import { shortened } from '../text/tree.js';
+import {
+  converted,
+  OTHER_BANDWIDTHS,
+  OTHER_DRIFTS,
+  OTHER_DURATIONS,
+  OTHER_FACTORS,
+  OTHER_RATES,
+  OTHER_SIZES,
+  type OtherUnit,
+} from './other-units.js';
 
 /** A type of quantity that is written with a unit, such as a duration or a rate. */
 export interface Quantity {
@@ -14,8 +23,8 @@ export interface Quantity {
   readonly units: Readonly<Record<string, readonly [times: number, dividedBy: number]>>;
   /** The units to suggest for a number that has none. */
   readonly usual: readonly string[];
-  /** Common alternative spellings of the units, used for suggestions. */
-  readonly alike?: Readonly<Record<string, string>>;
+  /** The units that a suggestion converts. */
+  readonly others?: readonly OtherUnit[];
   /**
    * If this field is set, the value must be an integer after unit conversion. The string explains the reason to the
    * user.
@@ -35,21 +44,29 @@ export type Parsed<T> =
       readonly suggestion?: string | null;
       /** Candidate corrections. `advised` removes those that are invalid for the field. */
       readonly meant?: readonly string[];
+      /** Set if the corrections assume something that the text does not say, such as its unit. */
+      readonly isGuess?: boolean;
     };
 
 /** Suggests only the corrections that `read` accepts, so that following a suggestion never causes another error. */
 export function advised<T>(parsed: Parsed<T>, read: (text: string) => Parsed<unknown>): Parsed<T> {
   if (parsed.ok || parsed.meant === undefined) return parsed;
-  const right = [...new Set(rightOnes(parsed.meant, read, 2))];
-  return { ...parsed, meant: right, suggestion: right.length === 0 ? null : `Did you mean ${right.join(' or ')}?` };
+  const corrections = rightOnes(parsed, read, 2);
+  const meant = [...new Set(corrections.map(({ text }) => text))];
+  const suggestion = meant.length === 0 ? null : `Did you mean ${meant.join(' or ')}?`;
+  return { ...parsed, meant, suggestion, isGuess: corrections.some(({ isGuess }) => isGuess) };
 }
 
 /** Corrects invalid candidates recursively: `5ms-10` becomes `5ms..10`, and then `5ms..10ms`. */
-function rightOnes(meant: readonly string[], read: (text: string) => Parsed<unknown>, steps: number): string[] {
+function rightOnes(
+  { meant = [], isGuess = false }: Parsed<unknown> & { readonly ok: false },
+  read: (text: string) => Parsed<unknown>,
+  steps: number,
+): readonly { readonly text: string; readonly isGuess: boolean }[] {
   return meant.flatMap((text) => {
     const parsed = read(text);
-    if (parsed.ok) return [text];
-    return steps === 0 ? [] : rightOnes(parsed.meant ?? [], read, steps - 1);
+    if (parsed.ok) return [{ text, isGuess }];
+    return steps === 0 ? [] : rightOnes({ ...parsed, ...(isGuess && { isGuess }) }, read, steps - 1);
   });
 }
 
@@ -60,7 +77,7 @@ export const DURATION: Quantity = {
   ends: '[2ms, 10ms]',
   units: { us: [1, 1], ms: [1000, 1], s: [1_000_000, 1], m: [60_000_000, 1], h: [3_600_000_000, 1] },
   usual: ['ms', 's'],
-  alike: { µs: 'us', μs: 'us', usec: 'us', msec: 'ms', millis: 'ms', sec: 's', secs: 's', second: 's', seconds: 's' },
+  others: OTHER_DURATIONS,
   whole: 'the resolution of virtual time is 1us',
   // Durations are limited to the maximum length of a run. The limit ensures that no precision is lost when a duration
   // is multiplied by a count option.
@@ -75,7 +92,7 @@ export const RATE: Quantity = {
   example: '40/s',
   units: { '/s': [1, 1], '/m': [1, 60], '/h': [1, 3600] },
   usual: ['/s'],
-  alike: { '/sec': '/s', '/second': '/s', '/min': '/m', ps: '/s', hz: '/s' },
+  others: OTHER_RATES,
   most: { value: 1_000_000, text: '1000000/s' },
 };
 
@@ -95,6 +112,7 @@ export const DRIFT: Quantity = {
   ends: '[-200ppm, 200ppm]',
   units: { ppm: [1, 1_000_000], '%': [1, 100] },
   usual: ['ppm'],
+  others: OTHER_DRIFTS,
   signed: true,
   most: { value: 0.5, text: '50%' },
 };
@@ -105,7 +123,7 @@ export const FACTOR: Quantity = {
   example: '10x',
   units: { x: [1, 1] },
   usual: ['x'],
-  alike: { X: 'x', times: 'x' },
+  others: OTHER_FACTORS,
   most: { value: 1_000_000, text: '1000000x' },
 };
 
@@ -115,6 +133,7 @@ export const BANDWIDTH: Quantity = {
   example: '1MB/s',
   units: { 'B/s': [1, 1], 'KB/s': [1000, 1], 'MB/s': [1_000_000, 1], 'GB/s': [1_000_000_000, 1] },
   usual: ['MB/s'],
+  others: OTHER_BANDWIDTHS,
   most: { value: 1e15, text: '1000000GB/s' },
 };
 
@@ -124,6 +143,7 @@ export const SIZE: Quantity = {
   example: '64MB',
   units: { B: [1, 1], KB: [1000, 1], MB: [1_000_000, 1], GB: [1_000_000_000, 1] },
   usual: ['MB'],
+  others: OTHER_SIZES,
   most: { value: 1e12, text: '1000GB' },
 };
 
@@ -171,7 +191,19 @@ function isZero({ whole, fraction }: Written): boolean {
 function bare(text: string, quantity: Quantity, expected: string): Parsed<number> {
   const asShare = quantity === SHARE && Math.abs(Number(text)) < 1;
   const meant = asShare ? [`${Number((Number(text) * 100).toPrecision(12))}%`] : withUsualUnits(text, quantity);
-  return { ok: false, message: `${shortened(text)} has no unit`, expected, meant };
+  return {
+    ok: false,
+    message: `${shortened(text)} has no unit`,
+    expected,
+    meant,
+    isGuess: !hasOneReading(text, quantity),
+  };
+}
+
+/** Whether only one unit fits a number. A loss of 5 is 5%, but one of 0.5 may be 0.5% or 50%. */
+export function hasOneReading(number: string, quantity: Quantity): boolean {
+  if (quantity === SHARE) return Number(number) > 1;
+  return Object.keys(quantity.units).filter((unit) => quantityIn(number + unit, quantity).ok).length === 1;
 }
 
 /** Appends each common unit to a number: `20` gives `20ms` and `20s`. */
@@ -181,23 +213,14 @@ export function withUsualUnits(text: string, { usual }: Quantity): readonly stri
 
 function unknownUnit(text: string, unit: string, quantity: Quantity): Parsed<number> {
   const names = Object.keys(quantity.units);
-  const alike = quantity.alike ?? {};
-  const spelt = Object.hasOwn(alike, unit) ? alike[unit]! : null;
-  const lower = names.find((name) => name.toLowerCase() === unit.toLowerCase());
-  const close =
-    spelt ??
-    lower ??
-    nearest(
-      unit,
-      names.filter((name) => name.length > 1),
-    );
   const trimmed = text.trim();
+  const exact = converted(trimmed.slice(0, -unit.length).trim(), unit, quantity.others ?? []);
   return {
     ok: false,
     message: `'${shortened(trimmed)}' is not ${quantity.name}`,
     expected:
       names.length === 1 ? `${quantity.name} such as ${quantity.example}` : `one of the units ${names.join(', ')}`,
-    meant: close === null ? [] : [`${trimmed.slice(0, trimmed.length - unit.length).trim()}${close}`],
+    meant: exact === null ? [] : [exact],
   };
 }
 

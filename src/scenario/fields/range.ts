@@ -1,7 +1,7 @@
 import type { Distribution } from '../../sim/random/distribution.js';
 import { constant, uniform, uniformReal } from '../../sim/random/distributions.js';
 import { shortened } from '../text/tree.js';
-import { advised, type Parsed, type Quantity, quantityIn, withUsualUnits, written } from './quantity.js';
+import { advised, hasOneReading, type Parsed, type Quantity, quantityIn, withUsualUnits, written } from './quantity.js';
 
 export interface Range {
   readonly low: number;
@@ -27,8 +27,13 @@ function rangeIn(text: string, quantity: Quantity): Parsed<Range> {
     if (/[1-9]/.test(left + right)) return unitless(text, left, right, quantity);
   }
   const high = quantityIn(right, quantity);
-  if (!high.ok) return { ...high, meant: (high.meant ?? []).map((meant) => `${left}..${meant}`) };
-  const low = quantityIn(first?.unit === '' ? `${left}${unit}` : left, quantity);
+  const sharesUnit = first?.unit === '';
+  const low = quantityIn(sharesUnit ? `${left}${unit}` : left, quantity);
+  if (!high.ok) {
+    // A unit that both bounds share is converted in both: `1000..2000ns` is `1..2us`.
+    const convertedLow = sharesUnit && !low.ok ? low.meant?.[0]?.replace(/\D+$/, '') : undefined;
+    return { ...high, meant: (high.meant ?? []).map((meant) => `${convertedLow ?? left}..${meant}`) };
+  }
   if (!low.ok) return { ...low, meant: (low.meant ?? []).map((meant) => `${meant}..${right}`) };
   if (low.value > high.value) return reversed(text, left, right, unit, quantity);
   return { ok: true, value: { low: low.value, high: high.value } };
@@ -55,6 +60,7 @@ function unitless(text: string, left: string, right: string, quantity: Quantity)
     message: `'${shortened(text.trim())}' has no unit`,
     expected: `${quantity.name} such as ${quantity.example}`,
     meant: withUsualUnits(ends.join('..'), quantity),
+    isGuess: ends[0] !== left || !hasOneReading(right, quantity),
   };
 }
 
@@ -70,6 +76,7 @@ function unitOnTheLeft(text: string, left: string, right: string, unit: string, 
     message: `'${shortened(text)}' has no unit after its upper bound`,
     expected: `${quantity.name} such as ${quantity.example}, with a unit on both bounds or only on the upper one`,
     meant: [`${left}..${right}${unit}`],
+    isGuess: !hasOneReading(right, quantity),
   };
 }
 
@@ -81,6 +88,8 @@ function reversed(text: string, left: string, right: string, unit: string, quant
     message: `'${shortened(text)}' is a reversed range${readAs}`,
     expected: 'LOW..HIGH',
     meant: [finer ?? `${right}..${left}`],
+    // A digit or a unit may be wrong, and not the order.
+    isGuess: true,
   };
 }
 

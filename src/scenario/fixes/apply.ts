@@ -1,6 +1,15 @@
 import { pathInFull } from '../text/normalise.js';
 import { Problems } from '../text/problem.js';
-import { entryOf, isNothing, type ListTree, type MapTree, sourceOf, type Tree, valueAt } from '../text/tree.js';
+import {
+  entryOf,
+  isNothing,
+  type ListTree,
+  type MapEntry,
+  type MapTree,
+  sourceOf,
+  type Tree,
+  valueAt,
+} from '../text/tree.js';
 import { MERGE_KEY, parseYaml } from '../text/yaml.js';
 import { type Edit, textAt } from './fix.js';
 
@@ -186,12 +195,20 @@ function set(
   // A new entry would replace a merged one as a whole.
   if (isMerged && (rest.length > 0 || !mayReplace)) return null;
   if (entry === null) return appended(text, tree, `${step}: ${nested(rest, value)}`);
+  if (rest.length > 0 && textAt(entry.value.span) === '' && !isFlow(tree)) return filled(text, entry, rest, value);
   const shorthand = pathInFull(step).split('.')[1];
   if (entry.value.kind !== 'scalar' || isNothing(entry.value) || rest.length === 0 || shorthand === undefined)
     return set(text, entry.value, rest, value, mayReplace, reached);
   const inFull = spliced(text, entry.value.span.start, endOf(entry.value), nested([shorthand], onOneLine(entry.value)));
   const root = rootOf(inFull);
   return root && set(inFull, root, path, value, mayReplace);
+}
+
+/** Adds the first member to a section that has only its key. */
+function filled(text: string, { keySpan }: MapEntry, [step, ...rest]: readonly string[], value: string): string {
+  const indent = ' '.repeat(keySpan.start - lineStart(text, keySpan.start));
+  const end = lineEnd(text, keySpan.end);
+  return spliced(text, end, end, `\n${indent}  ${step === '-' ? step : `${step}:`} ${nested(rest, value)}`);
 }
 
 function appended(text: string, tree: Collection, member: string): string {

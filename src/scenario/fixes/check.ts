@@ -1,9 +1,9 @@
-import { displayName } from '../../text/names.js';
 import { ownText } from '../text/extends.js';
 import type { Problem, Reported } from '../text/problem.js';
 import { sourceOf } from '../text/tree.js';
 import { edited, fieldOnOneLine } from './apply.js';
 import { type Fix, suggestionOf } from './fix.js';
+import { flawsOf, keepsMeaning, type Trial } from './same-meaning.js';
 
 /** The number of further fixes that may be needed to complete one fix. */
 const DEEPEST = 2;
@@ -11,25 +11,31 @@ const LONGEST_SHOWN = 110;
 
 type Findings = Readonly<Record<'problems' | 'warnings', readonly Reported[]>>;
 
-/** A fix that works, and the text that results from it. */
-interface Tried {
-  readonly fix: Fix;
-  readonly text: string;
+/** A fix that works. */
+interface Tried extends Trial {
   /** The further fixes that the edited lines needed. */
   readonly further: readonly Fix[];
-  /** The number of new errors that remain on the edited lines. */
-  readonly left: number;
-  /** The suggestions for those of the remaining errors that have one. */
-  readonly open: readonly string[];
+  /** The text after those fixes. */
+  readonly text: string;
 }
+
+/** The best fixes of an error, and the one that may be applied without asking, if any. */
+interface Working {
+  readonly best: readonly Tried[];
+  readonly certain: Tried | null;
+}
+
+const NONE_WORKS: Working = { best: [], certain: null };
 
 /** Applies the candidate fixes of each error to the scenario's text, and suggests only those that remove the error. */
 export class FixChecker {
   private readonly read: (text: string) => Findings;
+  private readonly ownNames: readonly string[];
   private trials: number;
 
   /** @param trials how many edited texts may be validated */
-  constructor(read: (text: string) => Findings, trials: number) {
+  constructor(read: (text: string) => Findings, ownNames: readonly string[], trials: number) {
+    this.ownNames = ownNames;
     this.read = read;
     this.trials = trials;
   }
@@ -40,39 +46,49 @@ export class FixChecker {
       if (remedy === undefined) return problem;
       // A flag is not part of the text. Its suggestion comes from a list of valid names or has been parsed.
       if (error.flag !== null || this.trials <= 0) return problem;
-      const working = this.working(text, errors, error, 0);
-      const [first] = working;
+      const { best, certain } = this.working(text, errors, error, 0);
+      const [first] = best;
       if (first === undefined) return { ...problem, ...remedy.otherwise };
-      const suggestion = suggestionOf(working.map(wordsOf)) + (working.length === 1 ? furtherSteps(first) : '');
-      const isCertain = isUnambiguous(working) && error.base === undefined && !this.addsUncheckable(first);
-      return { ...problem, expected: remedy.expected, suggestion, ...(isCertain && { edits: first.fix.edits }) };
+      const suggestion = suggestionOf(best.map(wordsOf)) + (best.length === 1 ? furtherSteps(first) : '');
+      // If the trials ran out, a rival may not have been tried.
+      const isApplied = certain !== null && error.base === undefined && this.trials >= 0;
+      return { ...problem, expected: remedy.expected, suggestion, ...(isApplied && { edits: certain.fix.edits }) };
     });
   }
 
-  /** Whether a fix writes the name of a property that the scenario cannot check. */
-  private addsUncheckable({ fix, text }: Tried): boolean {
-    const written = fix.edits.flatMap((edit) => ('text' in edit ? edit.text : []));
-    return this.read(text).warnings.some(({ check }) => check !== undefined && written.includes(displayName(check)));
-  }
-
   /** Returns the best fixes that work: those of the lowest rank that leave the fewest errors. */
-  private working(text: string, errors: readonly Reported[], error: Reported, depth: number): readonly Tried[] {
+  private working(text: string, errors: readonly Reported[], error: Reported, depth: number): Working {
     const fixes = error.remedy?.fixes ?? [];
     for (const rank of [...new Set(fixes.map((fix) => fix.rank ?? 0))].sort((a, b) => a - b)) {
       const candidates = fixes.filter((fix) => (fix.rank ?? 0) === rank);
       const tried = candidates.flatMap((fix) => this.tried(text, errors, error, fix, depth) ?? []);
-      const fewest = Math.min(...tried.map(({ left }) => left));
-      if (tried.length > 0) return tried.filter(({ left }) => left === fewest);
+      if (tried.length === 0) continue;
+      const mostComplete = withFewest(tried, ({ left }) => left);
+      const best = withFewest(mostComplete, flawsOf);
+      const first = best[0]!;
+      const rivals = tried.filter(({ text }) => text !== first.text);
+      return { best, certain: keepsMeaning(first, rivals, this.ownNames) ? first : null };
     }
-    return [];
+    return NONE_WORKS;
+  }
+
+  /** The options of an unknown protocol are not read, so any field loses its error if it moves there. */
+  private hidesField({ fix, after, problems }: Pick<Trial, 'fix' | 'after' | 'problems'>): boolean {
+    if (!fix.edits.some((edit) => edit.kind === 'move' && edit.path[0] === 'protocol')) return false;
+    const own = ownText(after);
+    const probe = edited(own, [{ kind: 'set', path: ['protocol', 'noSuchOption'], text: '0' }]);
+    return probe !== null && this.read(probe + after.slice(own.length)).problems.length === problems.length;
   }
 
   private tried(before: string, errors: readonly Reported[], error: Reported, fix: Fix, depth: number): Tried | null {
     let text = editedAt(before, error, fix);
     if (text === null || this.trials-- <= 0) return null;
-    let after = this.read(text).problems;
+    const { problems, warnings } = this.read(text);
+    let after = problems;
     if (countOf(after, error) >= countOf(errors, error)) return null;
-    if (after.some((each) => isSyntax(each) && !isSyntax(error))) return null;
+    const added = problems.filter((each) => countOf(problems, each) > countOf(errors, each));
+    if (added.some(isSyntax) && !isSyntax(error)) return null;
+    const trial = { fix, error, before, after: text, added, warnings, problems };
     const oldLines = new Set(before.split('\n'));
     const further: Fix[] = [];
     for (;;) {
@@ -83,28 +99,32 @@ export class FixChecker {
         (each) => countOf(now, each) > countOf(errors, each) && isEdited(each),
       );
       const current: string = text;
-      const remedies: (readonly Tried[])[] = caused.map((each) =>
-        depth < DEEPEST ? this.working(current, now, each, depth + 1) : [],
+      const remedies: readonly Working[] = caused.map((each) =>
+        depth < DEEPEST ? this.working(current, now, each, depth + 1) : NONE_WORKS,
       );
-      const next: Tried | undefined = remedies.find(isUnambiguous)?.[0];
+      const next: Tried | undefined = remedies.flatMap(({ certain }) => certain ?? [])[0];
       if (next === undefined) {
         const isFatal = (each: Reported) =>
           !fix.isPartial || (each.line === error.line && each.column === error.column);
-        const isWrong = caused.some((each, index) => remedies[index]!.length === 0 && isFatal(each));
+        const isWrong = caused.some((each, index) => remedies[index]!.best.length === 0 && isFatal(each));
         // An example that is offered as a whole must be right as it stands.
         if (isWrong || (fix.isGuess && !fix.isPartial && caused.length + further.length > 0)) return null;
-        const open = remedies.flatMap((working) => suggestionOf(working.map(wordsOf)) ?? []);
-        return { fix, text, further, left: caused.length, open };
+        if (this.hidesField(trial)) return null;
+        const open = remedies.flatMap(({ best }) => suggestionOf(best.map(wordsOf)) ?? []);
+        return { ...trial, text, further, left: caused.length, open };
       }
       further.push(next.fix, ...next.further);
       text = next.text;
       after = this.read(text).problems;
+      // A further fix undoes this one if two variants need different words in the same place.
+      if (countOf(after, error) >= countOf(errors, error)) return null;
     }
   }
 }
 
-function isUnambiguous(working: readonly Tried[]): boolean {
-  return working.length === 1 && !working[0]!.fix.isGuess;
+function withFewest(tried: readonly Tried[], count: (each: Tried) => number): readonly Tried[] {
+  const fewest = Math.min(...tried.map(count));
+  return tried.filter((each) => count(each) === fewest);
 }
 
 /** A syntax error hides all other errors, so their absence after an edit proves nothing. */

@@ -1,6 +1,7 @@
-import { isInexact, suggestName, synonymsOf } from '../../options/synonyms.js';
-import { editDistance, nearest } from '../../text/nearest.js';
+import { isInexact, meansOnly, suggestName, synonymsOf } from '../../options/synonyms.js';
+import { nearest } from '../../text/nearest.js';
 import type { MapEntry, Span } from '../text/tree.js';
+import { isTypoOf, typosBetween } from './misspelling.js';
 
 /** A change to the text of a scenario file. `at` is the offset of a map entry's key, or of a list item. */
 export type Edit =
@@ -23,7 +24,7 @@ export interface Fix {
   /** Set if the fix is right even if the edited lines have other errors, as the correction of a misspelling is. */
   readonly isPartial?: true;
   /** Set if the user must confirm the fix, because it invents a value or may change the meaning. */
-  readonly isGuess?: true;
+  readonly isGuess?: boolean;
 }
 
 /** The text of a span as it is written. */
@@ -57,18 +58,14 @@ export function renaming(span: Span, word: string, name: string): Edit {
   return { kind: 'replace', start: span.start + Math.max(0, textAt(span).lastIndexOf(word)), was: word, text: name };
 }
 
-/** The most edits that a misspelling may need. A name that is further away is only a guess. */
-const MISSPELT = 2;
-
 /** Replaces a word by a name, which is a synonym of it unless the spellings are close. */
 export function renamedTo(span: Span, word: string, name: string): Fix {
   const fix = { edits: [renaming(span, word, name)], words: `'${name}'` };
   if (isInexact(word, name)) {
     return { ...fix, words: `Did you mean '${name}'? It does not mean the same as '${word}'.`, isGuess: true };
   }
-  if (synonymsOf(word, [name]).length > 0) return fix;
-  const isMisspelt = distance(word, name) <= Math.min(MISSPELT, Math.ceil(word.length / 4));
-  return isMisspelt ? { ...fix, isPartial: true } : { ...fix, isGuess: true, rank: 2 };
+  if (synonymsOf(word, [name]).length > 0) return { ...fix, isGuess: !meansOnly(word, name) };
+  return isTypoOf(word, name) ? { ...fix, isPartial: true } : { ...fix, isGuess: true, rank: 2 };
 }
 
 /** Returns a fix for each name that the user may have meant. */
@@ -77,15 +74,13 @@ export function renames(span: Span, word: string, known: Iterable<string>): read
   const best = suggestName(word, names);
   if (best === null) return [];
   const synonyms = synonymsOf(word, names);
-  if (synonyms.includes(best))
-    return synonyms.map((name, index) => ({ ...renamedTo(span, word, name), rank: index / 10 }));
-  const isAsClose = (name: string) => distance(word, name) === distance(word, best) && nearest(word, [name]) !== null;
+  if (synonyms.includes(best)) {
+    const meanings = new Set([...synonyms, ...names.filter((name) => isTypoOf(word, name))]);
+    return [...meanings].map((name) => renamedTo(span, word, name));
+  }
+  const isAsClose = (name: string) =>
+    typosBetween(word, name) === typosBetween(word, best) && nearest(word, [name]) !== null;
   return [...new Set([best, ...names.filter(isAsClose)])].slice(0, 3).map((name) => renamedTo(span, word, name));
-}
-
-function distance(a: string, b: string): number {
-  const folded = (word: string) => word.slice(0, 100).toLowerCase().replace(/[-_]/g, '');
-  return editDistance(folded(a), folded(b));
 }
 
 /** Words the suggestion for fixes that are equally likely. */

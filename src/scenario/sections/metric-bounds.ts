@@ -5,7 +5,6 @@ import { PERCENTILE_PATTERN } from '../../metrics/statistics/statistics.js';
 import { expressedElsewhere, synonymOf } from '../../options/synonyms.js';
 import { PROGRAM } from '../../text/commands.js';
 import { displayName, keyFor } from '../../text/names.js';
-import { nearest } from '../../text/nearest.js';
 import { readQuantity } from '../fields/distribution-map.js';
 import { readLeaf } from '../fields/leaf.js';
 import { DURATION, RATE, SHARE } from '../fields/quantity.js';
@@ -64,7 +63,9 @@ function readMetric(
     if (KEYS.includes(key)) continue;
     const bound = alikeBound(key);
     const fixes =
-      bound === null ? [] : [{ edits: [renaming(keySpan, key, bound)], words: `'${bound}'`, ...guessIfStrict(key) }];
+      bound === null
+        ? renames(keySpan, key, KEYS)
+        : [{ edits: [renaming(keySpan, key, bound)], words: `'${bound}'`, ...guessIfStrict(key) }];
     problems.error(keySpan, `unknown bound '${shortened(key)}'`, { expected: 'atMost, atLeast or confidence', fixes });
   }
   const [most, least] = [valueAt(map, 'atMost'), valueAt(map, 'atLeast')];
@@ -122,7 +123,9 @@ function asBound(tree: Tree, metric: Metric | undefined): readonly Fix[] {
   if (value === undefined) return [];
   const isLower = /[<>]/.test(sign) ? sign.startsWith('>') : metric?.moreIsBetter;
   const text = `{ ${isLower ? 'atLeast' : 'atMost'}: ${value} }`;
-  return [{ edits: [replacing(tree.span, text)], words: `'${text}'`, ...guessIfStrict(sign) }];
+  // A plain count, as in `lost-writes: 2`, may be meant exactly, or as either limit.
+  const comparison = sign === '' && Number(value) > 0 ? '=' : sign;
+  return [{ edits: [replacing(tree.span, text)], words: `'${text}'`, ...guessIfStrict(comparison) }];
 }
 
 /** A bound includes its limit, so `lost-writes: { below: 1 }` would come to allow a lost write. */
@@ -134,7 +137,7 @@ function guessIfStrict(comparison: string): Pick<Fix, 'isGuess' | 'isPartial'> {
 function alikeBound(key: string): string | null {
   if (/^(max|maximum|below|under|lessThan|most|lte?|<=?)$/i.test(key)) return 'atMost';
   if (/^(min|minimum|above|over|moreThan|greaterThan|least|gte?|>=?)$/i.test(key)) return 'atLeast';
-  return nearest(key, KEYS);
+  return null;
 }
 
 /** A metric name may contain a dot, so try the whole key before treating its last part as a statistic. */

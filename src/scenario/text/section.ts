@@ -148,7 +148,11 @@ export function asList(tree: Tree | null, what: string, problems: Problems): rea
   if (tree.kind === 'list') return tree.items;
   const message = isNothing(tree) ? `'${what}' has no value` : `${described(tree)} is not a list`;
   const list = `[${onOneLine(tree)}]`;
-  const fixes = isNothing(tree) ? [] : [{ edits: [replacing(tree.span, list)], words: `'${shortened(list)}'` }];
+  // `a, b` may be one item or two.
+  const isGuess = /[\s,]/.test(textOf(tree) ?? '');
+  const fixes = isNothing(tree)
+    ? []
+    : [{ edits: [replacing(tree.span, list)], words: `'${shortened(list)}'`, isGuess }];
   problems.error(tree.span, message, {
     expected: `a list, as in '${what}: ${SHAPE_EXAMPLES.get(what) ?? '[ … ]'}'`,
     suggestion: expressedElsewhere(textOf(tree) ?? ''),

@@ -24,12 +24,16 @@ function inWords(code: string, message: string): string {
 /** Detects `protocol raft`, `protocol:raft` and unquoted strings that contain a colon. */
 function colonIn(code: string, message: string, line: string): Slip | null {
   if (code === 'BLOCK_AS_IMPLICIT_KEY') {
-    const [, key, text] = /^\s*(?:- +)*([\w.-]+): +([^"']+)$/.exec(line) ?? [];
+    const comment = /\s+#.*/.exec(line)?.[0] ?? '';
+    const [, key, text = ''] = /^\s*(?:- +)*([\w.-]+): +([^"']+)$/.exec(line.replace(comment, '')) ?? [];
     if (key === undefined) return null;
+    if (!/:(\s|$)/.test(text)) {
+      return { message: 'the next field is indented further than this one', suggestion: 'Align the two fields.' };
+    }
     return {
       message: 'this line has two colons',
       suggestion: 'Quote a string that contains a colon.',
-      line: `${key}: "${text}"`,
+      line: `${key}: ${JSON.stringify(text)}${comment}`,
     };
   }
   const [, key, glued, value] = /^\s*(?:- +)*([A-Za-z][\w-]*)(?:(:)(?=\S)| +|$)(.*)$/.exec(line) ?? [];

@@ -148,7 +148,10 @@ class Converter {
     }
     const { line } = placeOf(first.keySpan);
     const advice = entry.key === MERGE_KEY ? { suggestion: "To merge several maps, write '<<: [*a, *b]'." } : {};
-    this.problems.error(entry.keySpan, `duplicate key '${shortened(entry.key)}': already set on line ${line}`, advice);
+    this.problems.error(entry.keySpan, `duplicate key '${shortened(entry.key)}': already set on line ${line}`, {
+      ...advice,
+      isSyntax: true,
+    });
     return false;
   }
 

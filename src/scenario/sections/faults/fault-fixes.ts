@@ -1,6 +1,6 @@
-import { suggestName } from '../../../options/synonyms.js';
+import { isInexact, suggestName } from '../../../options/synonyms.js';
 import { onOneLine } from '../../fixes/apply.js';
-import { type Fix, offering, removing, renaming, replacing, rewriting } from '../../fixes/fix.js';
+import { type Fix, offering, removing, renamedTo, renaming, replacing, rewriting } from '../../fixes/fix.js';
 import { entryOf, type MapEntry, type MapTree, textOf, valueAt } from '../../text/tree.js';
 import { type Cast, rolesOf } from '../cast.js';
 import { subjectsOf } from './trigger.js';
@@ -15,10 +15,14 @@ function rewritten(map: MapTree, changes: Readonly<Record<string, readonly strin
   return `{ ${fields.join(', ')} }`;
 }
 
+function hasAny(map: MapTree, keys: readonly string[]): boolean {
+  return map.entries.some(({ key }) => keys.includes(key));
+}
+
 /** A restart takes no time. With a duration, the user means a node that is down for that long. */
 export function lastingRestart({ key, keySpan }: MapEntry): readonly Fix[] {
   const verbs = key === 'restart' ? ['crash', 'stop'] : [];
-  return verbs.map((verb) => ({ edits: [renaming(keySpan, key, verb)], words: `'${verb}'` }));
+  return verbs.map((verb) => ({ edits: [renaming(keySpan, key, verb)], words: `'${verb}'`, isGuess: true }));
 }
 
 /** `slow` multiplies processing times. A node that is slower by a duration has a delay on its links. */
@@ -58,8 +62,10 @@ export function triggersFor(entry: MapEntry, cast: Cast | null): readonly Fix[] 
       ...(send === null ? [] : [renaming(send.keySpan, 'send', 'sent')]),
       renaming(entry.keySpan, entry.key, 'when'),
     ];
+    // `send` and `deliver` fire before their event, and the other triggers after it.
+    const isGuess = isAfter ? hasAny(entry.value, ['deliver']) : !hasAny(entry.value, ['send', 'deliver']);
     return isAfter || entry.key === 'before'
-      ? [{ edits, words: send === null ? "'when'" : "'when' with 'sent'", isPartial: true, rank: -1 }]
+      ? [{ edits, words: send === null ? "'when'" : "'when' with 'sent'", isPartial: true, isGuess, rank: -1 }]
       : [];
   }
   const word = textOf(entry.value);
@@ -67,7 +73,7 @@ export function triggersFor(entry: MapEntry, cast: Cast | null): readonly Fix[] 
   if (type === null) return [];
   return [isAfter ? 'sent' : 'send', 'deliver'].map((event) => {
     const field = `when: { ${event}: ${type} }`;
-    return { edits: [rewriting(entry, [field])], words: `'${field}'` };
+    return { edits: [rewriting(entry, [field])], words: `'${field}'`, isGuess: true };
   });
 }
 
@@ -75,7 +81,8 @@ export function triggersFor(entry: MapEntry, cast: Cast | null): readonly Fix[] 
 export function asForever(entry: MapEntry): readonly Fix[] {
   const isSet = entry.value.kind === 'scalar' && entry.value.value === true;
   if (!isSet || suggestName(entry.key, ['forever']) === null) return [];
-  return [{ edits: [rewriting(entry, ['for: forever'])], words: "'for: forever'" }];
+  const { isGuess = false } = renamedTo(entry.keySpan, entry.key, 'forever');
+  return [{ edits: [rewriting(entry, ['for: forever'])], words: "'for: forever'", isGuess }];
 }
 
 /** `crash: follower, count: 2` selects the number of nodes in the wrong place. */
@@ -86,8 +93,14 @@ export function countInTarget(map: MapTree, verb: string, count: MapEntry, cast:
   if (!isRole && role !== 'any') return [];
   const selector = `{ any: ${onOneLine(count.value)}${isRole ? `, of: ${role}` : ''} }`;
   const edits = [removing(count), replacing(target.span, selector)];
+  // If the fault can repeat, or its target is a single node, the count may be the number of times.
+  const isGuess = !hasAny(map, ['at']) || hasAny(map, ['repeatEvery']) || role === cast?.protocol.leaderRole;
   return [
-    { edits: target.span.start < count.keySpan.start ? edits : edits.reverse(), words: `'${verb}: ${selector}'` },
+    {
+      edits: target.span.start < count.keySpan.start ? edits : edits.reverse(),
+      words: `'${verb}: ${selector}'`,
+      isGuess,
+    },
   ];
 }
 
@@ -103,7 +116,13 @@ export function intoTrigger(map: MapTree, entry: MapEntry): readonly Fix[] {
 /** An interval in a scheduled fault is exact. Without a start time, the user may have meant a random fault instead. */
 export function asRepeated(map: MapTree, entry: MapEntry): readonly Fix[] {
   if (entryOf(map, 'at') !== null)
-    return [{ edits: [renaming(entry.keySpan, entry.key, 'repeatEvery')], words: "'repeatEvery'" }];
+    return [
+      {
+        edits: [renaming(entry.keySpan, entry.key, 'repeatEvery')],
+        words: "'repeatEvery'",
+        isGuess: isInexact(entry.key, 'every'),
+      },
+    ];
   const interval = onOneLine(entry.value);
   const fields = [`at: ${interval}`, `repeatEvery: ${interval}`];
   const words = `Write '${fields.join(', ')}' for an exact interval. In 'nemesis', 'every' is the mean of random intervals.`;
@@ -125,6 +144,7 @@ export function intoOtherList(map: MapTree, { key, value }: MapEntry, field: str
     { kind: 'set', path: [list, '-'], text } as const,
   ];
   const words = `Move the entry to '${list}', as '${text}'.`;
-  // A nemesis would replace the entry's start time with a random one.
-  return [list === 'nemesis' && at !== null ? offering(words, ...edits) : { edits, words }];
+  // An entry with both a start time and random timing would lose one of them in either list.
+  const isGuess = at !== null && (list === 'nemesis' || hasAny(map, ['every', 'chance']));
+  return [{ edits, words, isGuess }];
 }

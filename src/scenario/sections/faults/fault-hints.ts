@@ -1,5 +1,5 @@
 import { faultNamed } from '../../../faults/traits.js';
-import { isInexact, suggestName, synonymOf } from '../../../options/synonyms.js';
+import { meansOnly, suggestName, synonymOf } from '../../../options/synonyms.js';
 import { onOneLine } from '../../fixes/apply.js';
 import { type Fix, removing, renaming, rewriting } from '../../fixes/fix.js';
 import type { Problems } from '../../text/problem.js';
@@ -58,8 +58,10 @@ export function exampleFor(
     const node = named === undefined ? usual : onOneLine(named.value);
     const readings = given === null ? [] : [fields(node, given), fields(given, example)];
     const isComplete = verb === 'link' && others.length === 1 && /^\d.*[a-z%]$/i.test(given ?? '');
+    // With a trigger, the amount may be meant for that one message.
+    const isExact = !/jitter|limit/i.test(word) && !entries.some(({ key }) => key === 'when');
     const fixes = [...readings, fields(node, example)].map((each, rank) =>
-      fix(entry, each, rank, rank > 0 || !isComplete),
+      fix(entry, each, rank, rank > 0 || !isComplete || !isExact),
     );
     // In `slowDisk: n1, latency: 50ms`, the second field gives the amount, so none is invented.
     const [amount, ...rest] = others.filter((other) => other !== entry);
@@ -85,7 +87,7 @@ export function exampleFor(
       message: `there is no field '${typed.key}': write the fault's name as the key and its target as the value`,
       fixes: formOf(word)
         ? inForm(typed, word, null)
-        : [fix(typed, [field], 0, verb === null || isInexact(word, verb) || subject !== target || target === null)],
+        : [fix(typed, [field], 0, verb === null || !meansOnly(word, verb) || subject !== target || target === null)],
     };
   }
   // In `netem: n1, delay: 1s`, the correction should apply to the name of the fault.

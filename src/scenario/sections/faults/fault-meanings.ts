@@ -26,6 +26,8 @@ interface Request {
 
 interface Meaning {
   readonly message: string;
+  /** Matches the words of a request that can mean nothing else. For other words, the fault is a guess. */
+  readonly exact: RegExp;
   /** Returns the fields of each fault that the user may have meant. */
   faults(request: Request): readonly (readonly string[])[];
 }
@@ -34,6 +36,7 @@ const has = (words: string, alternatives: string): boolean => new RegExp(` (${al
 
 const lostDisk: Meaning = {
   message: `a lost disk is the fault '${restore.verb}'`,
+  exact: /^( (crash|kill|stop|disk|data|state|storage|wiped?|erased?|amnesia|los[est]|empty|keep|true|false))+ $/,
   faults({ subject, words }) {
     const isKept = has(words, 'keeps?|persist\\w*|preserve');
     const isLost =
@@ -46,6 +49,8 @@ const lostDisk: Meaning = {
 
 const oneWayCut: Meaning = {
   message: `a cut in one direction is the fault '${block.verb}'`,
+  exact:
+    /^( (partition|isolate|cut|block|drop|direction|one ?way|asymmetric|(in|out)(bound)?|incoming|outgoing|true))+ $/,
   faults({ subject: { value }, words, cast }) {
     const isInbound = has(words, 'in|inbound|incoming|ingress|deaf');
     const isOutbound = has(words, 'out|outbound|outgoing|egress|mute');
@@ -66,6 +71,7 @@ const oneWayCut: Meaning = {
 
 const slowLink: Meaning = {
   message: `a slow network is the fault '${link.verb}'`,
+  exact: /^ slow (link|net|network) (by|delay|latency) /,
   faults({ subject, others: [amount], words, cast }) {
     const isSlow = has(` ${wordsOf(subject.key).join(' ')} `, 'slow\\w*|laggy|delayed|degrade\\w*|congest\\w*');
     const isNetwork = has(words, 'link|net|network|latency|delay|lag') && !has(words, 'disk|io|f?sync|cpu|clock');
@@ -96,8 +102,9 @@ export function reportMeantFault(
     ...others.flatMap(({ key, value }) => [key, value.kind === 'scalar' ? value.text : '']),
   ];
   const request = { subject, others, cast, words: ` ${wordsOf(written.join(' ')).join(' ')} ` };
-  for (const { message, faults } of [lostDisk, oneWayCut, slowLink]) {
-    const fixes = faults(request).map((meant) => replacement(request, meant));
+  for (const { message, exact, faults } of [lostDisk, oneWayCut, slowLink]) {
+    const doubt = exact.test(request.words) ? {} : ({ isGuess: true, isPartial: true } as const);
+    const fixes = faults(request).map((meant) => ({ ...replacement(request, meant), ...doubt }));
     if (fixes.length === 0) continue;
     const { keySpan } = verb === undefined ? subject : (others[0] ?? subject);
     problems.error(keySpan, message, { fixes, suggestion: `For an example, run: ${PROGRAM} explain faults` });

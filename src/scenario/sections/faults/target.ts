@@ -154,6 +154,13 @@ function selectorFor(phrase: string, names: readonly string[], cast: Cast): stri
   return isRegion && inside !== undefined ? `{ regionOf: ${inside} }` : null;
 }
 
+/** Whether a selector accounts for each word of a phrase, which `{ any: 2 }` does not for `2 witnesses`. */
+function saysAllOf(selector: string, phrase: string): boolean {
+  const said = [...wordsOf(selector), ...NUMBERS, 'the', 's', 'node', 'server', 'replica'];
+  const isSaid = (word: string): boolean => said.includes(word) || synonymOf(word, [...said, 'regionOf']) !== null;
+  return wordsOf(phrase).every((word) => isSaid(word) || isSaid(word.replace(/s$/, '')));
+}
+
 /** Returns the role or region that a word means, in the singular or the plural. */
 function roleMeant(word: string, cast: Cast): string | null {
   return suggestName(word, kindsOf(cast)) ?? suggestName(word.replace(/s$/, ''), kindsOf(cast));
@@ -179,7 +186,8 @@ function unknownTarget(tree: ScalarTree, names: readonly string[], cast: Cast, c
   if (selector !== null) {
     const fix = { edits: [replacing(tree.span, selector)], words: `'${selector}'` };
     // A plural may also mean only some of the nodes.
-    const fixes: readonly Fix[] = [selector === wholeRole ? { ...fix, isGuess: true } : fix];
+    const isGuess = selector === wholeRole || !saysAllOf(selector, tree.text);
+    const fixes: readonly Fix[] = [{ ...fix, isGuess }];
     problems.error(tree.span, `unknown node or role '${shortened(tree.text)}'`, { fixes });
     return;
   }

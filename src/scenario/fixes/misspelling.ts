@@ -1,0 +1,52 @@
+import { faults } from '../../faults/registry.js';
+import { isInVocabulary, wordsOf } from '../../options/synonyms.js';
+import { editDistance } from '../../text/nearest.js';
+import type { Shapes } from '../fields/shape.js';
+import { SCENARIO_FIELDS } from '../fields/table.js';
+
+/** Two edits turn many a shorter word into another one, such as `learner` into `leader`. */
+const SHORTEST_WITH_TWO_TYPOS = 8;
+const LONGEST_COMPARED = 100;
+
+/** Whether a word can only be a slip for a name, and is not a similar word with a meaning of its own. */
+export function isTypoOf(word: string, name: string): boolean {
+  const typos = typosBetween(word, name);
+  if (typos === 0 || `${word}s` === name || word === `${name}s`) return true;
+  if (typos > (word.length < SHORTEST_WITH_TWO_TYPOS ? 1 : 2)) return false;
+  const isOtherMessage = isResponseTo(word, name) || isResponseTo(name, word);
+  return !(isKnown(word) || rhymes(word, name) || hasOtherLabel(word, name) || isOtherMessage);
+}
+
+/** The edit distance without regard to case, `-` and `_`. */
+export function typosBetween(a: string, b: string): number {
+  const folded = (word: string): string => word.slice(0, LONGEST_COMPARED).toLowerCase().replace(/[-_]/g, '');
+  return editDistance(folded(a), folded(b));
+}
+
+function isKnown(word: string): boolean {
+  const isOfFault = faults.some(({ verb, modifiers }) => verb === word || Object.hasOwn(modifiers, word));
+  return isOfFault || isFieldIn(SCENARIO_FIELDS, word) || [word, word.replace(/s$/, '')].some(isInVocabulary);
+}
+
+function isFieldIn(shapes: Shapes, word: string): boolean {
+  return Object.entries(shapes).some(
+    ([name, shape]) => name === word || (shape.kind === 'section' && isFieldIn(shape.fields, word)),
+  );
+}
+
+/** Typists rarely miss the first letter, so `fill` is likelier another word than a slip for `kill`. */
+function rhymes(word: string, name: string): boolean {
+  return word.slice(1) === name.slice(1);
+}
+
+/** One character is all that distinguishes `c3` from `n3`, or `phase-a` from `phase-b`. */
+function hasOtherLabel(word: string, name: string): boolean {
+  return wordsOf(name).some((part) => /^[a-z]?\d*$/.test(part) && !wordsOf(word).includes(part));
+}
+
+/** `Prepared` and `PrepareOk` are what other authors call the response to the message `Prepare`. */
+function isResponseTo(word: string, name: string): boolean {
+  if (word === 'Pong') return name === 'Ping';
+  const suffix = word.toLowerCase().replace(name.toLowerCase(), '');
+  return /^[A-Z]/.test(name) && /^(e?d|[-_]?(ok|no))$/.test(suffix);
+}

@@ -1,0 +1,15 @@
+import { defaultRegistry } from '../../../src/programs/default-registry.js';
+import { edited } from '../../../src/scenario/fixes/apply.js';
+import { type Loaded, loadScenarios } from '../../../src/scenario/load.js';
+
+const registry = defaultRegistry();
+
+export function load(text: string): Loaded {
+  return loadScenarios({ file: 'a.yaml', text, registry });
+}
+
+/** Applies the loader's edits, as `validate --fix` does. */
+export function fixed(text: string): string {
+  const edits = load(text).problems.find((problem) => problem.edits)?.edits;
+  return edits === undefined ? text : fixed(edited(text, edits)!);
+}
