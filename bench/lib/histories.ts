@@ -28,6 +28,7 @@ function table(duration: number): string {
 /** Linearizable histories of 300,000 events. One with ties in its clock is checked in two orders. */
 export const histories: Readonly<Record<string, () => string>> = {
   JSON: events,
+  EDN: () => events().replace(/"(\w+)":?/g, ':$1 '),
   CSV: () => table(1),
   'CSV with ties': () => table(2),
 };

@@ -15,6 +15,8 @@ interface Field {
   /** The name in the file, such as `ClientId` or `Output.Ok`. */
   readonly name: string;
   readonly meaning: FieldName | null;
+  /** Whether the field is in `sources`, which is too slow to update for every record. */
+  isSource: boolean;
   /** The number of records in which the field had a value that was not used. */
   timesIgnored: number;
   firstIgnored: Json;
@@ -27,6 +29,8 @@ export class FileFields {
   private readonly fields = new Map<string, Field>();
   /** The field that last supplied each meaning. */
   private readonly sources: { [meaning in FieldName]?: Field } = {};
+  /** The fields of the previous record, in order. The next record usually has the same, which saves looking them up. */
+  private readonly previous: Field[] = [];
   private records = 0;
 
   /** Returns a record under the canonical names. The canonical name takes precedence, and then the first alias. */
@@ -42,14 +46,15 @@ export class FileFields {
    */
   readNested(record: Fields, prefix: string, wanted?: readonly FieldName[]): KnownFields {
     const known: { [name in FieldName]?: Json } = {};
+    let position = 0;
     for (const name in record) {
-      const field = this.fields.get(prefix + name) ?? this.add(prefix, name);
+      const field = this.fieldAt(position++, prefix, name);
       const value = record[name]!;
       const { meaning } = field;
       if (meaning === null || wanted?.includes(meaning) === false) note(field, value);
       else if (meaning === name || (known[meaning] === undefined && record[meaning] === undefined)) {
         known[meaning] = value;
-        this.sources[meaning] = field;
+        if (!field.isSource) this.setSource(meaning, field);
       } else if (value !== (record[meaning] ?? known[meaning])) note(field, value);
     }
     return known;
@@ -66,7 +71,7 @@ export class FileFields {
   }
 
   meaningOf(name: string, prefix = ''): FieldName | null {
-    return (this.fields.get(prefix + name) ?? this.add(prefix, name)).meaning;
+    return this.fieldNamed(prefix, name).meaning;
   }
 
   hasName(name: string): boolean {
@@ -101,10 +106,26 @@ export class FileFields {
       .map(({ name, meaning, namesFailure }) => ({ name, isSuspect: namesFailure || !INCIDENTAL.includes(meaning) }));
   }
 
-  private add(prefix: string, name: string): Field {
+  private setSource(meaning: FieldName, field: Field): void {
+    const previous = this.sources[meaning];
+    if (previous !== undefined) previous.isSource = false;
+    field.isSource = true;
+    this.sources[meaning] = field;
+  }
+
+  private fieldAt(position: number, prefix: string, name: string): Field {
+    if (prefix !== '') return this.fieldNamed(prefix, name);
+    if (this.previous[position]?.name !== name) this.previous[position] = this.fieldNamed('', name);
+    return this.previous[position]!;
+  }
+
+  private fieldNamed(prefix: string, name: string): Field {
+    const known = this.fields.get(prefix + name);
+    if (known !== undefined) return known;
     const field = {
       name: prefix + name,
       meaning: meaningOf(name),
+      isSource: false,
       timesIgnored: 0,
       firstIgnored: null,
       varies: false,

@@ -102,6 +102,8 @@ export class RecordCutter {
     let { position, depth, mode } = this;
     for (; position < length; position++) {
       const next = text.charCodeAt(position);
+      // Most characters are lower-case letters or digits, which are in these two ranges and change nothing.
+      if ((next > BRACKET_END && next < BRACE) || (next > PARENTHESIS_END && next < SEMICOLON)) continue;
       if (next === NEWLINE) {
         this.position = position;
         this.beginLine();
