@@ -1,22 +1,24 @@
+import { replacedBy } from '../environment/input-guard.js';
 import { UsageError } from '../options/usage-error.js';
 import { type Painter, plainPainter, reporters } from '../report/index.js';
 import type { CommandReport } from '../report/reporters/command-report.js';
+import { json } from '../report/reporters/json.js';
 import type { CheckContext, Reporter } from '../report/reporters/reporter.js';
 import { version } from '../version.js';
 import { inRepository } from './in-repository.js';
-import { attempt, checkWritable, refuseOverwriting, sinkFor } from './outputs.js';
+import { attempt, checkWritable, sinkFor } from './outputs.js';
 import { parseReporters, type ReporterChoice } from './reporters.js';
 import { columnsOf, forStream } from './terminal.js';
 
 /**
  * Parses the `--reporter` flags of a command that is not a sweep.
  *
- * @param options `hasPage`: the command has an HTML report; `inputs`: reports that it reads
+ * @param options `hasPage`: the command has an HTML report; `merged`: the reports that it merges
  * @throws UsageError if a reporter supports only sweeps, or its file cannot be written
  */
 export function commandReporters(
   flags: readonly string[] = [],
-  { hasPage = false, inputs = [] as readonly string[] } = {},
+  { hasPage = false, merged = [] as readonly string[] } = {},
 ): readonly ReporterChoice[] {
   const choices = parseReporters(flags);
   const isSupported = ({ command, needsPlayer }: Reporter) => command !== undefined && (hasPage || !needsPlayer);
@@ -25,9 +27,20 @@ export function commandReporters(
     const names = reporters.filter(isSupported).map(({ name }) => name);
     throw new UsageError(`This command has no ${unsupported.reporter.name} report.`, `Reporters: ${names.join(', ')}.`);
   }
-  refuseOverwriting(inputs, choices);
-  checkWritable(choices.map(({ file }) => file).filter((file) => file !== null));
+  checkReportFiles(choices, merged);
   return choices;
+}
+
+/**
+ * Applies `checkWritable` to the files of the reporters.
+ *
+ * @param merged the reports that the command merges. The JSON report contains them, so it may replace one.
+ */
+export function checkReportFiles(choices: readonly ReporterChoice[], merged: readonly string[] = []): void {
+  const filesOf = (some: readonly ReporterChoice[]) => some.flatMap(({ file }) => file ?? []);
+  const complete = filesOf(choices.filter(({ reporter }) => reporter === json));
+  const updates = complete.filter((file) => replacedBy(file, merged) !== undefined);
+  checkWritable(filesOf(choices), updates);
 }
 
 /** Returns whether every report was written. */

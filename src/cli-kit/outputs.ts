@@ -1,6 +1,9 @@
-import { closeSync, existsSync, openSync, rmSync } from 'node:fs';
+import { closeSync, existsSync, openSync, realpathSync, rmSync, writeSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { FileSink, reasonOf, type Sink, writeChunks, writeFileAtomically } from '../environment/sink.js';
+import { isFile } from '../environment/files.js';
+import { declareOutputs } from '../environment/input-guard.js';
+import { fileSink, reasonOf, type Sink, writeChunks } from '../environment/sink.js';
+import { streamNamed } from '../environment/stream-names.js';
 import { OutputError } from '../environment/write-all.js';
 import { UsageError } from '../options/usage-error.js';
 import { type StandardStream, warn, writeTo } from './terminal.js';
@@ -14,46 +17,56 @@ export interface Destination {
 /** The file name that means standard output. */
 export const STANDARD_OUTPUT = '-';
 
+const DESCRIPTORS = { output: 1, error: 2 } as const;
+
 /** The file extensions of scenarios and protocols. An output file with such an extension is probably a typo. */
-const source = /\.(ya?ml|[cm]?[jt]sx?)$/i;
+const source = /\.(ya?ml|[cm]?[jt]sx?|py|go)$/i;
 
 /**
- * Checks that every file can be written before the work starts. Changes no file, and refuses to overwrite one that
- * looks like a scenario or a protocol.
+ * Checks that every file can be written before the work starts. Changes no file, and refuses to overwrite an input of
+ * the command, or a file that looks like a scenario or a protocol.
  *
+ * @param updates those of the files that may replace an input, because they keep all that it holds
  * @throws UsageError naming the file and the reason
+ * @throws ReplacedInput
  */
-export function checkWritable(files: readonly string[]): void {
+export function checkWritable(files: readonly string[], updates: readonly string[] = []): void {
   const paths = files.map((file) => resolve(file));
   const twice = files.find((_, index) => paths.indexOf(paths[index]!) !== index);
   if (twice !== undefined)
     throw new UsageError(`${twice} would be written twice.`, 'Use a separate file for each output.');
-  for (const file of files) {
-    if (file === STANDARD_OUTPUT) continue;
-    const existed = existsSync(file);
-    if (existed && source.test(file)) {
-      throw new UsageError(
-        `${file} looks like a scenario or a protocol, and would be overwritten.`,
-        'Choose a different file.',
-      );
-    }
-    try {
-      closeSync(openSync(file, 'a'));
-      if (!existed) rmSync(file);
-    } catch (error) {
-      throw new UsageError(`Cannot write ${file}: ${reasonOf(error, file)}.`);
-    }
+  for (const file of files.filter((each) => each !== STANDARD_OUTPUT)) {
+    const descriptor = streamNamed(file);
+    if (descriptor === null) checkFile(file);
+    else checkStream(file, descriptor);
+    if (!updates.includes(file)) declareOutputs([file]);
   }
 }
 
-/** @throws UsageError if an output would replace a report that is being compared */
-export function refuseOverwriting(inputs: readonly string[], outputs: readonly Destination[]): void {
-  const input = inputs.find((path) => outputs.some(({ file }) => file !== null && resolve(file) === resolve(path)));
-  if (input !== undefined)
+function checkFile(file: string): void {
+  const existed = existsSync(file);
+  if (isFile(file) && [file, realpathSync(file)].some((name) => source.test(name))) {
     throw new UsageError(
-      `The output would overwrite ${input}, which is one of the reports being compared.`,
-      'Write the report to another file.',
+      `${file} looks like a scenario or a protocol, and would be overwritten.`,
+      'Choose a different file.',
     );
+  }
+  try {
+    closeSync(openSync(file, 'a'));
+    if (!existed) rmSync(file);
+  } catch (error) {
+    throw new UsageError(`Cannot write ${file}: ${reasonOf(error, file)}.`);
+  }
+}
+
+function checkStream(name: string, descriptor: number): void {
+  try {
+    writeSync(descriptor, '');
+  } catch (error) {
+    // Any other error, such as a closed pipe, is handled when the output is written.
+    if (['EBADF', 'EINVAL'].includes((error as NodeJS.ErrnoException).code ?? ''))
+      throw new UsageError(`Cannot write ${name}: that descriptor is not open for writing.`);
+  }
 }
 
 /** Standard output or standard error, with backpressure. */
@@ -75,14 +88,17 @@ function streamSink(stream: StandardStream): Sink {
 }
 
 export function sinkFor({ file, stream }: Destination): Sink {
-  if (file !== null) return new FileSink(file);
-  return streamSink(stream === 'output' ? process.stdout : process.stderr);
+  const descriptor = file === null ? DESCRIPTORS[stream] : streamNamed(file);
+  // Node may still hold earlier text for a standard stream, which a direct write would overtake.
+  if (descriptor === DESCRIPTORS.output) return streamSink(process.stdout);
+  return descriptor === DESCRIPTORS.error ? streamSink(process.stderr) : fileSink(file!);
 }
 
 /** Writes a finished output to a file, or to standard output if the name is `-`. */
 export async function writeOutput(file: string, chunks: Iterable<string>): Promise<void> {
-  if (file === STANDARD_OUTPUT) await writeChunks(streamSink(process.stdout), chunks);
-  else await writeFileAtomically(file, chunks);
+  const sink = sinkFor({ file: file === STANDARD_OUTPUT ? null : file, stream: 'output' });
+  await writeChunks(sink, chunks);
+  sink.close();
 }
 
 /**

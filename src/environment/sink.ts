@@ -13,6 +13,7 @@ import {
   statSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { streamNamed } from './stream-names.js';
 import { OutputError, writeAll } from './write-all.js';
 
 /** A destination for a report. Every method throws an `OutputError` if it fails. */
@@ -25,11 +26,27 @@ export interface Sink {
 /** Text is buffered up to about this length before it is written. */
 const CHUNK = 1 << 16;
 
+/** Returns the sink for a file, or for the stream that a path such as `/dev/stdout` names. */
+export function fileSink(name: string): Sink {
+  const descriptor = streamNamed(name);
+  if (descriptor === null) return new FileSink(name);
+  return {
+    async write(text) {
+      try {
+        writeAll(descriptor, text);
+      } catch (error) {
+        throw new OutputError(name, (error as Error).message);
+      }
+    },
+    close: () => {},
+  };
+}
+
 /**
  * A file that is created or replaced atomically, so that a reader never finds half a report. A replaced file keeps its
  * permissions, and a symbolic link to it stays a link. Pipes and devices are written directly.
  */
-export class FileSink implements Sink {
+class FileSink implements Sink {
   private readonly name: string;
   private readonly file: string;
   private readonly partial: string;
@@ -145,7 +162,7 @@ function writeWhole(
 
 /** Writes a whole file atomically. Readers see either the old content or the new content. */
 export async function writeFileAtomically(file: string, chunks: Iterable<string>): Promise<void> {
-  const sink = new FileSink(file);
+  const sink = fileSink(file);
   await writeChunks(sink, chunks);
   sink.close();
 }

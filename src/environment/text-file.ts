@@ -4,6 +4,7 @@ import { TextDecoder } from 'node:util';
 import { UsageError } from '../options/usage-error.js';
 import { PROGRAM } from '../text/commands.js';
 import { noSuchFile } from './files.js';
+import { declareInputs } from './input-guard.js';
 
 const NOTHING = Buffer.alloc(0);
 const LINE_END = 10;
@@ -28,8 +29,10 @@ export class EncodingProblem extends Error {
 /**
  * Reads a whole text file and removes any byte order mark.
  * @throws UsageError if the file is missing or is not text
+ * @throws ReplacedInput if the command would write the file
  */
 export function readText(file: string, hintIfMissing = hintFor(file)): string {
+  declareInputs([file]);
   try {
     const encoding = new Encoding();
     const text = textOf(Buffer.concat([encoding.recode(readFileSync(file)), encoding.end()]), 0);

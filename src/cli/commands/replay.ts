@@ -237,8 +237,6 @@ function checkFlags(file: string, flags: ReplayFlags): void {
   if (grep !== undefined && !summary) {
     throw new UsageError('--grep applies to --trace only with --summary.', 'Use --from, --until or --node.');
   }
-  if (resolve(trace) === resolve(file))
-    throw new UsageError(`${file} would be overwritten.`, 'Choose a different file.');
   if (traceFormat(format, trace).name !== 'svg' && summary)
     throw new UsageError(
       '--summary with --trace draws SVG figures.',

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { join, parse, resolve } from 'node:path';
+import { join, parse } from 'node:path';
 import { commonOptions, type GlobalFlags } from '../../cli-kit/common-options.js';
 import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
 import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../../cli-kit/outputs.js';
@@ -44,7 +44,6 @@ export async function viewCommand(file: string, options: ViewOptions): Promise<E
   const name = chosen && !schedule ? `${chosen.subject.scenario.name}-${chosen.seed}` : parse(file).name;
   const output = options.output ?? `${name}.html`;
   checkWritable([output]);
-  if (resolve(output) === resolve(file)) throw new UsageError(`${file} would be overwritten.`, 'Pass -o FILE.');
   // A schedule that is no longer possible is reported here instead of in the page.
   const played = schedule && (await record(chosen, options));
   const order = chosen

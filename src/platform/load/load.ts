@@ -2,6 +2,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { locateScenario } from '../../environment/bundled-paths.js';
 import { CustomProtocolError } from '../../environment/custom-protocol-error.js';
+import { declareInputs, isGuardingInputs } from '../../environment/input-guard.js';
 import { readText } from '../../environment/text-file.js';
 import { type Changes, type ScenarioSource, type Subject, subjectOf } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
@@ -52,6 +53,8 @@ export async function loadSource(
   const missing = problemWithDirectory(source, changes);
   if (missing !== null)
     return { subjects: [], scenarios: [], problems: [format(missing)], warnings: [], details: [missing] };
+  if (isGuardingInputs() && isUserCode(source, changes))
+    declareInputs(await (await import('./code-files.js')).codeOf(source, changes.overrides));
   const custom = await customProtocol(file, text, changes.overrides);
   if (custom !== null && 'severity' in custom)
     return { subjects: [], scenarios: [], problems: [format(custom)], warnings: [], details: [custom] };

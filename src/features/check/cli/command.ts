@@ -1,6 +1,6 @@
+import { checkReportFiles } from '../../../cli-kit/command-output.js';
 import type { GlobalFlags } from '../../../cli-kit/common-options.js';
 import { type ExitCode, exitCodeOf } from '../../../cli-kit/exit-code.js';
-import { checkWritable } from '../../../cli-kit/outputs.js';
 import { parseReporters } from '../../../cli-kit/reporters.js';
 import { signals } from '../../../cli-kit/signals.js';
 import { statusLine, warn } from '../../../cli-kit/terminal.js';
@@ -19,7 +19,7 @@ const REDRAW_EVERY_MS = 100;
 /** `splitbrain check`: checks client histories from any source. */
 export async function checkCommand(paths: readonly string[], flags: CheckFlags): Promise<ExitCode> {
   const reporters = parseReporters(flags.reporter ?? []);
-  checkWritable(reporters.map(({ file }) => file).filter((file) => file !== null));
+  checkReportFiles(reporters);
   // The search is synchronous and blocks timers, so the progress callback draws the progress line itself.
   let drawnMs = performance.now();
   const onProgress = (progress: CheckProgress) => {

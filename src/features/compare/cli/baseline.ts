@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { refuseOverwriting } from '../../../cli-kit/outputs.js';
 import { type ProjectFlags, projectOf } from '../../../cli-kit/project.js';
 import type { ReporterChoice } from '../../../cli-kit/reporters.js';
 import type { ReportingPlan } from '../../../cli-kit/reporting.js';
 import { forwardSlashes, noSuchFile } from '../../../environment/files.js';
+import { refuseReplacing } from '../../../environment/input-guard.js';
 import { UsageError } from '../../../options/usage-error.js';
 import type { Selection } from '../../../platform/load/select.js';
 import type { SweepOptions } from '../../../platform/operations/sweep.js';
@@ -95,7 +95,11 @@ export async function baselineOf(
       '--baseline and --shard are mutually exclusive.',
       'Pass --baseline to splitbrain merge instead, because that command reads the results of all seeds.',
     );
-  refuseOverwriting([baseline], reporters);
+  // A merged report may replace one of its parts, but not if that part is the baseline.
+  refuseReplacing(
+    [baseline],
+    reporters.flatMap(({ file }) => file ?? []),
+  );
   const { prepareComparison, withAccept } = await import('../node/index.js');
   const { readReportOrBaseline } = await import('../../../platform/formats/read-report.js');
   const isOfProject = projectBaseline !== undefined && resolve(baseline) === resolve(projectBaseline);

@@ -11,7 +11,7 @@ interface CompareFlags extends CompareOptions, GlobalFlags {
 
 /** `splitbrain compare`: compares a report with a baseline, and fails if there is a regression. */
 export async function compareCommand(baseline: string, current: string, flags: CompareFlags): Promise<ExitCode> {
-  const reporters = commandReporters(flags.reporter, { hasPage: true, inputs: [baseline, current] });
+  const reporters = commandReporters(flags.reporter, { hasPage: true });
   const options = await commonOptions(flags);
   const { text: _text, ...comparison } = await compare(baseline, current, {
     ...options,

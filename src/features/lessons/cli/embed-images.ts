@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { dirname, extname, resolve } from 'node:path';
+import { declareInputs } from '../../../environment/input-guard.js';
 import type { Image } from '../blocks.js';
 import { imagesIn, type Lesson } from '../lesson.js';
 
@@ -33,5 +34,7 @@ function dataUrlOf({ url }: Image, file: string): string {
     throw new Error('a lesson page cannot load images from the network; save the image next to the lesson');
   const type = TYPES[extname(url).toLowerCase()];
   if (type === undefined) throw new Error(`expected one of ${Object.keys(TYPES).join(', ')}`);
-  return `data:image/${type};base64,${readFileSync(resolve(dirname(file), decodeURI(url))).toString('base64')}`;
+  const path = resolve(dirname(file), decodeURI(url));
+  declareInputs([path]);
+  return `data:image/${type};base64,${readFileSync(path).toString('base64')}`;
 }
