@@ -59,7 +59,9 @@ describe('the laws', () => {
       .filter((file) => /from '(\.\.\/)+src\//.test(readFileSync(join(import.meta.dirname, file), 'utf8')))
       .map((file) => file.replaceAll(sep, '/'));
     expect(distinct(importers)).toEqual([
+      'account-of-written.long.test.ts',
       'account/edits.ts',
+      'account/forms.ts',
       'account/trial.ts',
       'deadlines/trial.ts',
       'durability/judge.ts',

@@ -31,8 +31,13 @@ export function summaryOf({ scenarios }: Comparison): string {
     ...(open === 0 ? [] : [`${open} inconclusive`]),
   ];
   const worse = scenarios.flatMap(({ worseSeeds = [] }) => worseSeeds).length;
-  const tail = worse === 0 ? '' : `; ${plural(worse, 'seed')} much worse`;
-  return `${plural(scenarios.length, 'scenario')} against the baseline: ${parts.join(', ') || 'no regression'}${tail}`;
+  const added = scenarios.filter(({ before }) => before === null).length;
+  const findings = [
+    parts.join(', ') || 'no regression',
+    ...(worse === 0 ? [] : [`${plural(worse, 'seed')} much worse`]),
+    ...(added === 0 ? [] : [`${added} not in the baseline`]),
+  ];
+  return `${plural(scenarios.length, 'scenario')} against the baseline: ${findings.join('; ')}`;
 }
 
 export function legendOf({ confidence, tests }: Comparison): string {
