@@ -79,13 +79,13 @@ export async function corpusOf(keep: string | undefined): Promise<Corpus | null>
 /** Runs the stored regression scenarios, and logs one line for each. */
 export async function runKept(
   corpus: Corpus | null,
-  { selection, strict, pool }: SweepContext,
+  { strict, pool }: SweepContext,
   signal: AbortSignal,
 ): Promise<Rerun> {
   if (corpus === null) return { subjects: [], results: [] };
   const { regressionLines } = await import('../platform/corpus/keep.js');
   const kept = await corpus.run({ strict, pool, stop: new Stop(signal) });
-  for (const line of regressionLines(kept, selection.subjects)) warn(line);
+  for (const line of regressionLines(kept)) warn(line);
   return kept;
 }
 

@@ -170,6 +170,6 @@ export class Corpus {
   }
 }
 
-export function safeStem(name: string): string {
+function safeStem(name: string): string {
   return name.replace(/[^\w.-]+/g, '-');
 }

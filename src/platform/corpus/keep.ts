@@ -1,6 +1,3 @@
-import { existsSync } from 'node:fs';
-import { basename } from 'node:path';
-import { readText } from '../../environment/text-file.js';
 import { OutputError } from '../../environment/write-all.js';
 import type { Subject } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
@@ -11,11 +8,9 @@ import { STEPS } from '../../runner/steps/example-error.js';
 import { PROGRAM } from '../../text/commands.js';
 import { artifactNames } from '../formats/artifact.js';
 import type { OnWarning } from '../operations/options.js';
-import { movedTo, shrinkRun } from '../operations/shrink.js';
-import { type Corpus, safeStem } from './corpus.js';
-import { originalPathOf } from './original.js';
+import { shrinkRun } from '../operations/shrink.js';
+import type { Corpus } from './corpus.js';
 import { attemptText, type Rerun, type RerunPlan } from './rerun.js';
-import { changedSettings } from './signature.js';
 
 const SHRINK_BUDGET = '30s';
 const STEP_DOES_NOT_APPLY = 'a step no longer applies; if the bug is fixed, update or delete this file';
@@ -69,11 +64,8 @@ export async function keepFailures(
   }
 }
 
-/**
- * Formats one log line for each result, such as `✖ FAILS  regressions/lock-one-holder.yaml`.
- * @param current the selected scenarios, from which the regressions may have been saved
- */
-export function regressionLines({ results, attempts }: Rerun, current: readonly Subject[] = []): readonly string[] {
+/** Formats one log line for each result, such as `✖ FAILS  regressions/lock-one-holder.yaml`. */
+export function regressionLines({ results, attempts }: Rerun): readonly string[] {
   return results.map((result) => {
     const { file, bug } = result.scenario;
     const attempt = attempts?.get(result);
@@ -83,22 +75,7 @@ export function regressionLines({ results, attempts }: Rerun, current: readonly 
       ...(bug === null ? [] : [`with the planted bug ${bug.name}`]),
       ...(result.evidence.undecided.has(STEPS) ? [STEP_DOES_NOT_APPLY] : []),
       ...(attempt ? [attemptText(attempt)] : []),
-      ...formerSettings(result, current),
     ];
     return `${word}  ${file}${remarks.length === 0 ? '' : `  (${remarks.join('; ')})`}`;
   });
-}
-
-/** A saved file keeps its own settings, so a fix in the scenario does not reach it. Only its original has them all. */
-function formerSettings({ scenario, evidence }: ScenarioResult, current: readonly Subject[]): readonly string[] {
-  const property = evidence.firstFailure?.violation.property;
-  const original = originalPathOf(scenario.file.replace(/\.original$/, ''));
-  const names = artifactNames(current.map((each) => each.scenario));
-  const stem = basename(original).replace(/(\.\d+)?\.original$/, '');
-  const origin = current.find((each) => safeStem(`${names.get(each.scenario)}-${property}`) === stem);
-  if (origin === undefined || !existsSync(original)) return [];
-  const changed = changedSettings(readText(original), movedTo(original, origin.document, origin));
-  if (changed.length === 0) return [];
-  const paths = changed.map((path) => `'${path}'`).join(', ');
-  return [`${labelOf(origin.scenario)} now differs in ${paths}; if that is the fix, delete this file and its original`];
 }

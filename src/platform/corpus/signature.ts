@@ -93,23 +93,6 @@ export function hasSameSettings(saved: string, found: string, subject: Document)
   );
 }
 
-/** The fields that configure the system under test. A change to the faults or the checks fixes nothing. */
-const SETTINGS = ['bug', 'protocol', 'options', 'nodes', 'clients', 'network', 'disk', 'clocks'];
-
-/** Returns the paths, such as `protocol.mode`, of the settings in which a scenario differs from a saved text. */
-export function changedSettings(saved: string, current: Document): readonly string[] {
-  const [before, now] = [documentOf(saved), current].map((each): Document => ({ ...each, protocol: protocolOf(each) }));
-  const changedIn = (one: Document, other: Document, names = Object.keys({ ...one, ...other })) =>
-    names.filter((name) => !isDeepStrictEqual(one[name], other[name]));
-  const paths = changedIn(before!, now!, SETTINGS).flatMap((field) => {
-    const inner = changedIn(mapOf(before![field]), mapOf(now![field]));
-    return inner.length === 0 ? [field] : inner.map((name) => `${field}.${name}`);
-  });
-  // A saved file states these sizes even if its scenario leaves them to the defaults.
-  const sizes: Document = { nodes: current.nodes, 'clients.count': mapOf(current.clients).count };
-  return paths.filter((path) => !(path in sizes) || sizes[path] !== undefined);
-}
-
 function documentOf(text: string): Document {
   const tree = parseYaml(sourceOf('', text, null), new Problems());
   return mapOf(tree === null ? null : dataOf(tree));
