@@ -1,4 +1,5 @@
 import type { Stored } from '../../compat/stored-format.js';
+import { bundledPaths } from '../../environment/bundled-paths.js';
 import type { Changes, Subject } from '../../jobs/subject.js';
 import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import { UsageError } from '../../options/usage-error.js';
@@ -7,6 +8,7 @@ import type { ScenarioResult } from '../../runner/result.js';
 import { Sweep } from '../../runner/sweep/sweep.js';
 import { deniedWarnings } from '../../runner/verdict/facts.js';
 import { scenarioVerdict, worstVerdict } from '../../verdicts/verdicts.js';
+import { version as thisVersion } from '../../version.js';
 import { identityOf, type Origin } from '../formats/identity.js';
 import { parseDocument } from '../formats/read-document.js';
 import { type StoredScenario, sweepReport } from '../formats/report-schema.js';
@@ -35,7 +37,10 @@ export async function reopenReport(
   for (const part of parts) {
     const subject = await subjectOf(part, file, stored.tool.version);
     if (part.identity !== null && part.identity.scenario !== (await identityOf(subject)).scenario)
-      throw new UsageError(`${labelOf(part)} in ${part.file} has changed since ${file} was written.`, HINT);
+      throw new UsageError(
+        `${labelOf(part)} in ${part.file} has changed since ${file} was written.`,
+        hintFor(part, stored.tool.version),
+      );
     subjects.push(subject);
     results.push(resultOf(subject, part, options.denyWarnings ?? false));
   }
@@ -59,6 +64,11 @@ export async function reopenReport(
   const changes: Changes = subjects[0]?.changes ?? { overrides: [], bug: null, variant: null };
   const strict = parts.some(({ runs }) => runs.some(({ payloadHash }) => payloadHash !== null));
   return { selection, changes, strict, results, origin, comparison: stored.comparison, hunt: stored.hunt };
+}
+
+function hintFor({ file }: StoredScenario, version: string): string {
+  if (version === thisVersion || !bundledPaths().includes(file)) return HINT;
+  return `That scenario comes with splitbrain, and releases edit such files. Copy it from splitbrain ${version} to ./${file}, or run the sweep again.`;
 }
 
 async function subjectOf(

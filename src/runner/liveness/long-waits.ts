@@ -1,20 +1,42 @@
 import { Progress, progress } from '../../checkers/liveness/progress.js';
 import { CLIENT_OUTAGE } from '../../metrics/availability/outage-metrics.js';
+import type { EventuallyExpectation, Scenario } from '../../scenario/scenario.js';
 import { span } from '../../text/quantities.js';
 import { asDuration } from '../../text/written-durations.js';
 import type { ObservedRun } from '../observed-run.js';
 import type { SeedFact } from '../verdict/seed-facts.js';
 
+type Warning = SeedFact & { readonly kind: 'bound-misleads' };
+
+/** The runs of these releases do not record such a wait. */
+const WITHOUT_WAITS = /^(0\.|1\.[0-2]\.)/;
+
 /** `after: anytime` needs one response in each window, so a wait of almost two windows can pass. */
-export function waitsAcrossWindows({ scenario: { expect }, observers }: ObservedRun): readonly SeedFact[] {
-  if (observers.checker.standing.length > 0 || expect.mayStop !== undefined) return [];
+export function waitsAcrossWindows({ scenario, observers }: ObservedRun): readonly SeedFact[] {
+  if (observers.checker.standing.length > 0) return [];
+  return observers.liveness.checks.all.flatMap(({ entry, monitor }) =>
+    monitor instanceof Progress ? longWait(scenario, entry, monitor.longestWaitUs) : [],
+  );
+}
+
+/** For stored runs, the longest `client-outage` stands in for the wait, unless it would have missed a window. */
+export function storedWaits(scenario: Scenario, outageUs: number): readonly Warning[] {
+  if (!WITHOUT_WAITS.test(scenario.run.release ?? '')) return [];
+  return scenario.expect.eventually
+    .filter(({ property, withinUs }) => property === progress.name && outageUs < 2 * withinUs)
+    .flatMap((entry) => longWait(scenario, entry, outageUs));
+}
+
+function longWait(
+  { expect }: Scenario,
+  { after, withinUs }: EventuallyExpectation,
+  waitUs: number,
+): readonly Warning[] {
+  if (after.kind !== 'anytime' || waitUs <= withinUs || expect.mayStop !== undefined) return [];
   if (expect.metrics.some(({ metric }) => metric === CLIENT_OUTAGE)) return [];
-  return observers.liveness.checks.all.flatMap(({ entry: { after, withinUs }, monitor }): readonly SeedFact[] => {
-    if (after.kind !== 'anytime' || !(monitor instanceof Progress) || monitor.longestWaitUs <= withinUs) return [];
-    const [wait, within] = [span(monitor.longestWaitUs, [{ atMost: withinUs / 1_000 }]), asDuration(withinUs)];
-    const message =
-      `a client waited ${wait}, but 'after: anytime' needs only one response in each window of ${within}. ` +
-      `To limit every wait, add '${CLIENT_OUTAGE}: { atMost: ${within} }' to 'expect.metrics'`;
-    return [{ kind: 'bound-misleads', property: progress.name, message }];
-  });
+  const [wait, within] = [span(waitUs, [{ atMost: withinUs / 1_000 }]), asDuration(withinUs)];
+  const message =
+    `a client waited ${wait}, but 'after: anytime' needs only one response in each window of ${within}. ` +
+    `To limit every wait, add '${CLIENT_OUTAGE}: { atMost: ${within} }' to 'expect.metrics'`;
+  return [{ kind: 'bound-misleads', property: progress.name, message }];
 }
