@@ -3,6 +3,7 @@ import type { LivenessMonitor, Window, WindowOutcome } from '../../checkers/live
 import type { LivenessProperty } from '../../checkers/liveness/property.js';
 import { entryOf } from '../../collections/maps.js';
 import type { EventuallyExpectation } from '../../scenario/scenario.js';
+import type { Microseconds } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 import type { PropertyChecker } from '../checks/property-checker.js';
 import { idleFact, type SeedFact } from '../verdict/seed-facts.js';
@@ -97,7 +98,13 @@ export class Checks {
   /** A monitor may change its window, or use it as a key, so it gets the same copy until the deadline moves. */
   private copyOf(window: Window): Window {
     const copy = entryOf(this.copies, window.id, () => ({ ...window }));
-    return copy.toUs === window.toUs ? copy : { ...copy, toUs: window.toUs };
+    if (copy.toUs !== window.toUs) this.copies.set(window.id, { ...copy, toUs: window.toUs });
+    return this.copies.get(window.id)!;
+  }
+
+  /** The end of a window as its monitor has left it. */
+  endOf({ id }: Window): Microseconds {
+    return this.copies.get(id)!.toUs;
   }
 
   /** Names the nodes that the properties have ignored because they are not among the `remaining` ones. */

@@ -47,6 +47,12 @@ describe('a heal that ends two faults', () => {
     expect(violations.map(({ property }) => property)).toEqual(violated);
   });
 
+  it('gets a note, which a heal of one fault does not', () => {
+    const notesAfter = (entries: readonly string[]) => runWith(withOneWindow(MET), 'crash.end', ...entries).facts;
+    expect(notesAfter(FAULTS)).toMatchObject([{ kind: 'not-covered', property: 'mine' }]);
+    expect(notesAfter(FAULTS.slice(1))).toBeUndefined();
+  });
+
   it('begins that window when both have ended, and ends it', () => {
     const calls: string[] = [];
     const create = ({ world }: { world: World }): LivenessMonitor => ({
@@ -83,8 +89,24 @@ describe.each([
   const CRASH = '{ at: 1s, crash: n1, for: 100ms }';
 
   it('if a monitor changes its window', () => {
-    const change = (window: Window) => Object.assign(window, { id: 'mine', fromUs: -1, toUs: 1e12 }) && outcome;
+    const change = (window: Window) => Object.assign(window, { id: 'mine', fromUs: -1, toUs: -1 }) && outcome;
     expect(runWith(() => ({ begin: change, end: change }), 'crash', CRASH).verdict).toBe(verdict);
+  });
+
+  it('if a monitor extends its window', () => {
+    const create = ({ world }: { world: World }): LivenessMonitor => ({
+      begin: (window) => void Object.assign(window, { toUs: 2_500_000 }),
+      end: () => (world.now() > 2_400_000 ? outcome : { kind: 'idle' }),
+    });
+    expect(runWith(create, 'crash', CRASH).eventually).toEqual([[verdict === 'pass' ? 1 : null]]);
+  });
+
+  it('if a monitor counts its postponements in its window', () => {
+    const end = (window: Window & { tries?: number }): WindowOutcome => {
+      window.tries = (window.tries ?? 0) + 1;
+      return window.tries === 3 ? outcome : { kind: 'pending', untilUs: window.toUs + 100_000 };
+    };
+    expect(runWith(() => ({ begin() {}, end }), 'crash', CRASH).eventually).toEqual([[verdict === 'pass' ? 1 : null]]);
   });
 
   it('if a monitor uses its window as a key', () => {
