@@ -5,6 +5,7 @@ import type { TimelineRow, Tone } from '../src/report/counterexample/timeline.js
 import type { Figure } from '../src/report/figures/figures.js';
 import type { ShownPeriod } from '../src/report/measured-periods.js';
 import type { Caption } from '../src/report/narration/caption.js';
+import type { MissedBound } from '../src/report/page/outcome.js';
 import type { Problem } from '../src/scenario/text/problem.js';
 import type { Steered } from './branch/steered.js';
 import type { Answered } from './simulation/answer.js';
@@ -38,6 +39,7 @@ export interface Animation {
   readonly verdict: 'pass' | 'fail' | 'inconclusive' | null;
   /** The expectations that this seed does not meet, and its warnings. */
   readonly reasons: readonly string[];
+  readonly missed?: MissedBound | undefined;
   /** The variant that ran, and all variants of its file. */
   readonly variant: string | null;
   readonly variants: readonly string[];

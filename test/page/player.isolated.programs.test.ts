@@ -194,3 +194,24 @@ describe.skipIf(missing !== null)('a page of `--reporter html`', () => {
     expect(troubles).toEqual([]);
   });
 });
+
+describe.skipIf(missing)('a seed with a bound', () => {
+  const scenarioWith = (bound: string) => `scenario: bound
+protocol: raft
+clients: { count: 1, rate: 10/s }
+run: { for: 3s, settle: 2s }
+faults: [{ at: 1s, crash: all, for: 1s }]
+expect: { metrics: { ${bound} } }`;
+
+  it.each(['recovery-time', 'recovery-time.p99'])('on %s opens at the period that misses it', async (name) => {
+    const { page } = await visit(pageFor(scenarioWith(`${name}: { atMost: 500ms }`)).file);
+    await page.getByText(`misses the bound ${name} at most 500 ms`).first().waitFor();
+    expect(await page.getByLabel('Time', { exact: true }).inputValue()).toBe('1000000');
+    expect(await page.locator('.time-bar .missed').count()).toBe(1);
+  });
+
+  it('has no mark if it meets the bound', async () => {
+    const { page } = await visit(pageFor(scenarioWith('recovery-time: { atMost: 3s }')).file);
+    expect(await page.locator('.time-bar .missed').count()).toBe(0);
+  });
+});

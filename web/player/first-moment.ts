@@ -59,17 +59,19 @@ function servingMoment(animation: Animation, beforeUs: number): Moment | null {
 export function firstHarm(animation: Animation): Moment | null {
   const row = animation.picture?.cluster.at.find((each) => clusterAt(animation, each).headline?.colour === 'bad');
   if (row === undefined) return null;
-  const moment = momentAfter(animation, row);
-  const { headline, detail: note = null } = clusterAt(animation, row);
-  const chapter: Chapter = {
-    ...moment,
-    text: headline!.text,
-    note,
-    tone: 'bad',
-    weight: 3,
-    kind: 'other',
-    nodes: [],
-    compared: [],
-  };
+  const { headline, detail = null } = clusterAt(animation, row);
+  return withHarm(momentAfter(animation, row), headline!.text, detail);
+}
+
+/** Returns the start of the period that misses a bound. Its sentence names the bound. */
+export function missedMoment(animation: Animation): Moment | null {
+  const { missed } = animation;
+  if (missed === undefined) return null;
+  const note = `${missed.name} is ${missed.figure}, ${missed.extent}`;
+  return withHarm(momentAt(animation, missed.fromUs), `This seed misses the bound ${missed.bound}`, note);
+}
+
+function withHarm(moment: Moment, text: string, note: string | null): Moment {
+  const chapter: Chapter = { ...moment, text, note, tone: 'bad', weight: 3, kind: 'other', nodes: [], compared: [] };
   return { ...moment, chapter };
 }

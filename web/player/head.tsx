@@ -10,7 +10,10 @@ const { animation } = state;
 const isOver = computed(() => {
   if (animation.value === null || state.showsPanels.value) return true;
   if (state.isAtLastStop.value && state.branch.value === null) return true;
-  const { violations, endUs } = animation.value;
+  const { violations, endUs, verdict, missed } = animation.value;
+  // A missed bound concerns the whole run, and has no ending to give away.
+  const missesBound = violations.length === 0 && (verdict === 'fail' || missed !== undefined);
+  if (missesBound && state.branch.value === null) return true;
   const endingUs = violations[0]?.timeUs ?? (state.branch.value === null ? endUs : Number.POSITIVE_INFINITY);
   return state.moment.value.timeUs >= endingUs;
 });

@@ -38,7 +38,7 @@ function marksOf({ faults, actors, time, chapters, violations, endUs }: Animatio
 export function TimeBar() {
   const marks = useComputed(() => (animation.value === null ? [] : marksOf(animation.value))).value;
   if (animation.value === null) return null;
-  const { endUs } = animation.value;
+  const { endUs, missed } = animation.value;
   const { timeUs } = moment.value;
   const percent = (us: number) => `${(100 * Math.min(us, endUs)) / endUs}%`;
   const branchUs = state.branch.value?.steered.start.atUs;
@@ -49,6 +49,12 @@ export function TimeBar() {
         <div class="track" aria-hidden="true">
           {branchUs !== undefined && <i class="branched" style={{ left: percent(branchUs) }} />}
           <i class="elapsed" style={{ width: percent(timeUs) }} />
+          {missed !== undefined && branchUs === undefined && missed.fromUs <= state.horizonUs.value && (
+            <i
+              class="missed"
+              style={{ left: percent(missed.fromUs), width: percent(missed.untilUs - missed.fromUs) }}
+            />
+          )}
           {marks.filter(isShown).map(({ kind, timeUs: markUs }) => (
             <b key={`${kind} ${markUs}`} class={kind} data-sign={SIGNS[kind]} style={{ left: percent(markUs) }} />
           ))}

@@ -38,6 +38,7 @@ export function playRecording(run: RecordedRun, rows: readonly TraceRow[], seed:
     seed,
     verdict: run.verdict,
     reasons: run.reasons,
+    missed: run.missed,
     variant: null,
     variants: [],
     hash: run.hash,

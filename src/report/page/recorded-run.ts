@@ -1,6 +1,7 @@
 import type { RunViolation, Verdict } from '../../runner/result.js';
 import type { ShownPeriod } from '../measured-periods.js';
 import type { TraceSetting } from '../traces/trace-setting.js';
+import type { MissedBound } from './outcome.js';
 
 /** The maximum number of trace rows that a page embeds. */
 export const MOST_RECORDED_ROWS = 1_000_000;
@@ -14,6 +15,7 @@ export interface RecordedRun {
   readonly about: string;
   readonly verdict: Verdict;
   readonly reasons: readonly string[];
+  readonly missed?: MissedBound | undefined;
   readonly violations: readonly RunViolation[];
   readonly periods?: readonly ShownPeriod[];
   /** Empty for a saved trace, which does not state its hash. */
