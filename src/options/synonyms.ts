@@ -291,7 +291,7 @@ const AMBIGUOUS: Readonly<Record<string, string>> = {
   nodes: 'peers',
   clients: 'load traffic',
   retry: 'retries',
-  at: 'after delay',
+  at: 'delay',
   chance: 'rate',
   stop: 'drain',
   isolate: 'offline unplug',

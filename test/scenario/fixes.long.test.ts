@@ -75,6 +75,9 @@ describe('an unambiguous fix', () => {
       'protocol: raft\nexpect: { metrics: { recovery-time: 2s, availability: 99% } }',
       'protocol: raft\nexpect: { metrics: { recovery-time: { atMost: 2s }, availability: { atLeast: 99% } } }',
     ],
+    ['protocol: raft\nfaults: [{ after: 2s, crash: n1 }]', 'protocol: raft\nfaults: [{ at: 2s, crash: n1 }]'],
+    ['protocol: raft\nexcept: { always: [linearizable] }', 'protocol: raft\nexpect: { always: [linearizable] }'],
+    ['protocol: raft\nnedos: 3', 'protocol: raft\nnodes: 3'],
   ])('corrects %j', (wrong, right) => {
     expect(fixed(`scenario: a\n${wrong}\n`)).toBe(`scenario: a\n${right}\n`);
     expect(advice(right)).toBe('');
@@ -128,6 +131,16 @@ it.each([
 ])('%j gets a suggestion, but is not changed', (rest, suggestion) => {
   expect(advice(rest)).toContain(suggestion);
   expect(fixed(`scenario: a\n${rest}\n`)).toBe(`scenario: a\n${rest}\n`);
+});
+
+it.each([
+  'faults: [{ at: 5s, crash: n1 }, { after: 2s, crash: n2 }]',
+  'faults: [{ when: { observe: leader }, after: 2s, crash: leader }]',
+  'except: [linearizable]',
+  'exempt: { always: [linearizable] }',
+])('leaves %j alone, because the word may have its own meaning', (rest) => {
+  const text = `scenario: a\nprotocol: raft\n${rest}\n`;
+  expect(fixed(text)).toBe(text);
 });
 
 it('does not suggest a synonym that rejects the value', () => {

@@ -12,7 +12,8 @@ const LONGEST_COMPARED = 100;
 export function isTypoOf(word: string, name: string): boolean {
   const typos = typosBetween(word, name);
   if (typos === 0 || `${word}s` === name || word === `${name}s`) return true;
-  if (typos > (word.length < SHORTEST_WITH_TWO_TYPOS ? 1 : 2)) return false;
+  const mayHaveTwo = word.length >= SHORTEST_WITH_TWO_TYPOS || hasSameLetters(word, name);
+  if (typos > (mayHaveTwo ? 2 : 1)) return false;
   const isOtherMessage = isResponseTo(word, name) || isResponseTo(name, word);
   return !(isKnown(word) || rhymes(word, name) || hasOtherLabel(word, name) || isOtherMessage);
 }
@@ -21,6 +22,11 @@ export function isTypoOf(word: string, name: string): boolean {
 export function typosBetween(a: string, b: string): number {
   const folded = (word: string): string => word.slice(0, LONGEST_COMPARED).toLowerCase().replace(/[-_]/g, '');
   return editDistance(folded(a), folded(b));
+}
+
+/** Letters in the wrong order, as in `except` for `expect`, are one slip even if they take two edits. */
+function hasSameLetters(word: string, name: string): boolean {
+  return [...word].sort().join('') === [...name].sort().join('');
 }
 
 function isKnown(word: string): boolean {

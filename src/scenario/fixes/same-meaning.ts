@@ -34,6 +34,7 @@ export function keepsMeaning(trial: Trial, rivals: readonly Trial[], ownNames: r
   if (trial.fix.isGuess || !isOnlyValidReading(trial, rivals) || writesName(trial, ownNames)) return false;
   const doubts = [
     leavesEntryInvalid,
+    mayBeRelative,
     writesSkip,
     rejectsValue,
     splitsNumber,
@@ -69,8 +70,16 @@ function leavesEntryInvalid({ fix, error, after, problems }: Trial): boolean {
   if (meanings.length === 1 || problems.length === 0) return false;
   const { lineStarts } = sourceOf('', after, null);
   const places = problems.map((problem) => offsetOf(problem, lineStarts));
-  const entries = rangesIn(after, (node, isItem) => isItem && isMap(node));
+  const entries = rangesIn(after, (node, index) => index !== null && isMap(node));
   return entries.some((entry) => hasAny(entry, offsetsOf(fix)) && hasAny(entry, places));
+}
+
+/** In any fault but the first, `after: 2s` may count from the previous fault, whereas `at` counts from the start. */
+function mayBeRelative({ fix, before }: Trial): boolean {
+  if (!fix.edits.some((edit) => edit.kind === 'replace' && /^after$/i.test(edit.was) && edit.text === 'at'))
+    return false;
+  const laterEntries = rangesIn(before, (_, index) => index !== null && index > 0);
+  return laterEntries.some((entry) => hasAny(entry, offsetsOf(fix)));
 }
 
 /** `us-west` is close to `us-east`, but the mistake may as well be in the list of regions. */
@@ -142,10 +151,10 @@ function changesAliases({ fix, before, added }: Trial): boolean {
   return rangesIn(before, ({ anchor }) => anchor !== undefined).some((range) => hasAny(range, offsetsOf(fix)));
 }
 
-function rangesIn(text: string, isWanted: (node: Node, isItem: boolean) => boolean): readonly Range[] {
+function rangesIn(text: string, isWanted: (node: Node, index: number | null) => boolean): readonly Range[] {
   const ranges: Range[] = [];
   visit(parseDocument(ownText(text)), (key, node) => {
-    if (isNode(node) && node.range && isWanted(node, typeof key === 'number')) ranges.push(node.range);
+    if (isNode(node) && node.range && isWanted(node, typeof key === 'number' ? key : null)) ranges.push(node.range);
   });
   return ranges;
 }

@@ -4,6 +4,7 @@ type Slip = readonly [pattern: RegExp, ...replacements: string[]];
 export const SLIPS: Readonly<Record<string, readonly Slip[]>> = {
   spelling: [
     [/\b([a-z])([a-z])([a-z])([a-zA-Z-]*):/g, '$1$3$2$4:', '$1$3$4:', '$1$2$2$3$4:'],
+    [/\b([a-z]{2})([a-z])([a-z])([a-z])([a-z]*):/g, '$1$4$3$2$5:'],
     [/(: \[?[a-zA-Z]{3})[a-z]([a-z-]+)/g, '$1$2'],
   ],
   units: [
@@ -20,7 +21,7 @@ export const SLIPS: Readonly<Record<string, readonly Slip[]>> = {
   ],
   words: [
     [/\bfor:/g, 'duration:', 'time:'],
-    [/\bat:/g, 'time:', 'start:'],
+    [/\bat:/g, 'time:', 'start:', 'after:'],
     [/\btimes:/g, 'time:', 'count:'],
     [/\b(offset|drift|jump):/g, 'skew:'],
     [/\bcrash:/g, 'restart:'],
