@@ -6,7 +6,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { checkHistory } from '../../src/features/check/node/index.js';
 import { UsageError } from '../../src/options/usage-error.js';
 import { sized } from '../size.js';
-import { formats, misread, understood } from './histories/spellings.js';
+import { formats, misread, understood, withExtraFields } from './histories/spellings.js';
 import { anyTwins, type Operation } from './histories/twins.js';
 
 const directory = mkdtempSync(join(tmpdir(), 'splitbrain-histories-'));
@@ -41,6 +41,13 @@ describe.each(Object.entries(formats))('a history in %s', (_format, write) => {
     forAllTwins(async (history, verdict) => {
       const text = write(log(history));
       expect(await check(text), text).toMatchObject(verdict === 'pass' ? { verdict, messages: '' } : { verdict });
+    }),
+  );
+
+  it.each(Object.entries(withExtraFields))('gets that verdict, and names the extra fields: %s', (names, log) =>
+    forAllTwins(async (history, verdict) => {
+      const text = write(log(history));
+      expect(await check(text), text).toEqual({ verdict, messages: expect.stringContaining(`fields: ${names}.`) });
     }),
   );
 

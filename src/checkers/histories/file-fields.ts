@@ -1,12 +1,5 @@
 import type { Json } from '../../models/model.js';
 import { type FieldName, type Fields, type KnownFields, meaningOf, unitOf } from './fields.js';
-import { outcomeNamed } from './outcomes.js';
-
-/** Fields that Jepsen, splitbrain and pandas record, but that do not affect a verdict. */
-const UNREMARKABLE = ['', 'index', 'rejected'];
-
-/** Loggers add fields with these meanings for their own purposes, such as a thread or the ID of a request. */
-const INCIDENTAL: readonly (FieldName | null)[] = [null, 'process', 'request', 'timestamp'];
 
 /** Limits the memory for records whose field names are data. */
 const MOST_FIELDS = 1000;
@@ -21,7 +14,6 @@ interface Field {
   timesIgnored: number;
   firstIgnored: Json;
   varies: boolean;
-  namesFailure: boolean;
 }
 
 /** Resolves the field names of one file, and remembers the fields whose values were not used. */
@@ -32,6 +24,7 @@ export class FileFields {
   /** The fields of the previous record, in order. The next record usually has the same, which saves looking them up. */
   private readonly previous: Field[] = [];
   private records = 0;
+  private lastIndex = -1;
 
   /** Returns a record under the canonical names. The canonical name takes precedence, and then the first alias. */
   read(record: Fields): KnownFields {
@@ -51,6 +44,7 @@ export class FileFields {
       const field = this.fieldAt(position++, prefix, name);
       const value = record[name]!;
       const { meaning } = field;
+      if (meaning === null && this.isBookkeeping(field.name, record)) continue;
       if (meaning === null || wanted?.includes(meaning) === false) note(field, value);
       else if (meaning === name || (known[meaning] === undefined && record[meaning] === undefined)) {
         known[meaning] = value;
@@ -87,7 +81,7 @@ export class FileFields {
   }
 
   get hasUnknownNames(): boolean {
-    return [...this.fields.values()].some(({ name, meaning }) => meaning === null && !UNREMARKABLE.includes(name));
+    return [...this.fields.values()].some(({ meaning, timesIgnored }) => meaning === null && timesIgnored > 0);
   }
 
   get hasMixedUnits(): boolean {
@@ -95,15 +89,21 @@ export class FileFields {
     return start !== null && end !== null && start !== end;
   }
 
-  /**
-   * Returns the ignored fields that distinguish one record from another. A field is suspect if it has a known name, or
-   * a value such as `false` or `failed`.
-   */
-  ignored(): readonly { readonly name: string; readonly isSuspect: boolean }[] {
+  /** Returns the names of the ignored fields, except those that are the same in every record. */
+  ignored(): readonly string[] {
     return [...this.fields.values()]
-      .filter(({ name, timesIgnored }) => timesIgnored > 0 && !UNREMARKABLE.includes(name))
+      .filter(({ timesIgnored }) => timesIgnored > 0)
       .filter(({ varies, timesIgnored }) => varies || timesIgnored < this.records)
-      .map(({ name, meaning, namesFailure }) => ({ name, isSuspect: namesFailure || !INCIDENTAL.includes(meaning) }));
+      .map(({ name }) => name);
+  }
+
+  /** pandas and Jepsen number their records, and splitbrain marks some failures as `rejected`. */
+  private isBookkeeping(name: string, record: Fields): boolean {
+    if (name === 'rejected') return record.type === 'fail';
+    if (name !== 'index') return name === '';
+    const previous = this.lastIndex;
+    this.lastIndex = Number(record.index);
+    return this.lastIndex > previous;
   }
 
   private setSource(meaning: FieldName, field: Field): void {
@@ -129,7 +129,6 @@ export class FileFields {
       timesIgnored: 0,
       firstIgnored: null,
       varies: false,
-      namesFailure: false,
     };
     if (this.fields.size < MOST_FIELDS) this.fields.set(field.name, field);
     return field;
@@ -142,11 +141,4 @@ function note(field: Field, value: Json): void {
   if (value === field.firstIgnored) return;
   field.firstIgnored ??= value;
   field.varies ||= JSON.stringify(value) !== JSON.stringify(field.firstIgnored);
-  field.namesFailure ||= namesFailure(value);
-}
-
-function namesFailure(value: Json): boolean {
-  return typeof value === 'object' && value !== null
-    ? Object.values(value).some(namesFailure)
-    : outcomeNamed(value) === 'fail';
 }

@@ -43,7 +43,7 @@ export async function readHistoryFile(
     reader.read(text.end());
     reader.end();
   } catch (error) {
-    if (error instanceof UsageError) throw withCauses(error, reader);
+    if (error instanceof UsageError) throw reader.format === null ? error : withCauses(error, reader);
     if (error instanceof EncodingProblem) throw error.in(file);
     if (error instanceof HistoryProblem) throw withCauses(refusal(file, error), reader);
     throw new UsageError(`Cannot read ${file}: ${(error as Error).message}.`);

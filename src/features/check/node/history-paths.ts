@@ -1,15 +1,15 @@
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';
 import { basename, dirname } from 'node:path/posix';
-import { constants, gunzipSync } from 'node:zlib';
-import { csvHeaderOf, HEADER_WITHIN_BYTES } from '../../../checkers/histories/index.js';
 import { expand, forwardSlashes, noSuchFile } from '../../../environment/files.js';
 import { isPattern } from '../../../environment/glob.js';
 import { UsageError } from '../../../options/usage-error.js';
+import { isCsvReport } from '../../../report/reporters/csv.js';
 import { PROGRAM } from '../../../text/commands.js';
 
 /** File extensions of histories, optionally gzipped. */
 const historyFile = /\.(edn|ndjson|jsonl|json|log|txt|jepsen|fressian|csv|tsv)(\.gz)?$/i;
 const tableFile = /\.(csv|tsv)(\.gz)?$/i;
+const REPORT_HEADER_BYTES = 1024;
 
 /** The files in a Jepsen test directory that contain its history, in order of preference. */
 const ofOneTest = [
@@ -31,6 +31,11 @@ export function findHistories(paths: readonly string[]): readonly string[] {
   return [...new Set(paths.flatMap(historiesBehind))];
 }
 
+/** Whether a file is a table that no argument names. It may hold something other than a history, such as latencies. */
+export function isUnnamedTable(file: string, paths: readonly string[]): boolean {
+  return tableFile.test(file) && !paths.map(forwardSlashes).includes(file);
+}
+
 function historiesBehind(path: string): readonly string[] {
   if (path === '-') return [path];
   if (!isPattern(path) && !existsSync(path))
@@ -38,32 +43,28 @@ function historiesBehind(path: string): readonly string[] {
   const found = expand(forwardSlashes(path), historyFile);
   if (found instanceof UsageError) throw found;
   if (found.length === 1 && found[0] === forwardSlashes(path)) return found;
-  const chosen = onePerTest(found).filter((file) => !tableFile.test(file) || mayBeHistory(file));
+  const chosen = onePerTest(found).filter((file) => !(tableFile.test(file) && isOwnReport(file)));
   if (chosen.length === 0)
     throw new UsageError(
       `There is no history in ${path}.`,
-      'The name of a history file must end in .edn, .json, .jsonl, .ndjson, .csv, .tsv, .log or .txt, optionally followed by .gz. A CSV file needs a header such as client,op,value,start,end.',
+      'The name of a history file must end in .edn, .json, .jsonl, .ndjson, .csv, .tsv, .log or .txt, optionally followed by .gz.',
     );
   return chosen;
 }
 
-/** Tells a history from other tables, such as latencies, by its header. */
-function mayBeHistory(table: string): boolean {
+function isOwnReport(table: string): boolean {
   try {
-    const bytes = startOf(table);
-    const start = /\.gz$/i.test(table) ? gunzipSync(bytes, { finishFlush: constants.Z_SYNC_FLUSH }) : bytes;
-    // The known names are ASCII, so this finds them in any encoding.
-    const columns = csvHeaderOf(start.toString('latin1').replace(/[^\t-~]/g, ''))?.columns ?? [];
-    const has = (...fields: typeof columns) => fields.some((field) => columns.includes(field));
-    return has('f', 'type') && (has('value', 'input', 'output', 'end') || (has('f') && has('type')));
+    const start = startOf(table).toString();
+    // The file is still empty if the shell redirects this command's report to it.
+    return start === '' || isCsvReport(start);
   } catch {
     // The check reports why the file cannot be read.
-    return true;
+    return false;
   }
 }
 
 function startOf(file: string): Buffer {
-  const bytes = Buffer.alloc(HEADER_WITHIN_BYTES);
+  const bytes = Buffer.alloc(REPORT_HEADER_BYTES);
   const descriptor = openSync(file, 'r');
   try {
     return bytes.subarray(0, readSync(descriptor, bytes));

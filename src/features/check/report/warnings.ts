@@ -9,6 +9,8 @@ export interface JudgedHistory {
   readonly warnings: readonly HistoryWarning[];
   /** See `HistoryReader.onlyClient`. */
   readonly onlyClient: string | null;
+  /** Set if the check is inconclusive, and no operation succeeded. */
+  readonly hasNothingToCheck?: boolean;
 }
 
 const ONE_CLIENT: HistoryWarning = {
@@ -17,15 +19,32 @@ const ONE_CLIENT: HistoryWarning = {
   line: null,
 };
 
-/** Adds the warnings to every form of the reports. With `denyWarnings`, a history that has a warning fails. */
-export function withWarnings(histories: readonly JudgedHistory[], denyWarnings: boolean): readonly CheckReport[] {
+/**
+ * Adds the warnings to every form of the reports. With `denyWarnings`, a history that has a warning fails.
+ *
+ * @param skipped the files that are not histories. They have no report, so the last report names them.
+ */
+export function withWarnings(
+  histories: readonly JudgedHistory[],
+  skipped: readonly string[],
+  denyWarnings: boolean,
+): readonly CheckReport[] {
   const clients = histories.flatMap(({ onlyClient }) => onlyClient ?? []);
   // Files that all name the same client are separate tests.
   const mayBeOneTest = clients.length > 1 && clients.some((client) => client === '' || client !== clients[0]);
-  return histories.map(({ report, warnings, onlyClient }) => {
-    const all = mayBeOneTest && onlyClient !== null ? [...warnings, ONE_CLIENT] : warnings;
+  return histories.map(({ report, warnings, onlyClient }, index) => {
+    const all = [...warnings];
+    if (mayBeOneTest && onlyClient !== null) all.push(ONE_CLIENT);
+    if (index === histories.length - 1) all.push(...skipped.map(skippedFile));
     return warnedReport(report, all, denyWarnings && all.length > 0);
   });
+}
+
+function skippedFile(file: string): HistoryWarning {
+  return {
+    message: `${file} was skipped, because it is not a history that can be checked. Check it alone to see why, or move it.`,
+    line: null,
+  };
 }
 
 function warnedReport(report: CheckReport, warnings: readonly HistoryWarning[], isDenied: boolean): CheckReport {
