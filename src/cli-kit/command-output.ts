@@ -35,12 +35,17 @@ export function commandReporters(
  * Applies `checkWritable` to the files of the reporters.
  *
  * @param merged the reports that the command merges. The JSON report contains them, so it may replace one.
+ * @param renewals the files that renew the project's baseline
  */
-export function checkReportFiles(choices: readonly ReporterChoice[], merged: readonly string[] = []): void {
+export function checkReportFiles(
+  choices: readonly ReporterChoice[],
+  merged: readonly string[] = [],
+  renewals: readonly string[] = [],
+): void {
   const filesOf = (some: readonly ReporterChoice[]) => some.flatMap(({ file }) => file ?? []);
   const complete = filesOf(choices.filter(({ reporter }) => reporter === json));
   const updates = complete.filter((file) => replacedBy(file, merged) !== undefined);
-  checkWritable(filesOf(choices), updates);
+  checkWritable(filesOf(choices), [...updates, ...renewals]);
 }
 
 /** Returns whether every report was written. */

@@ -88,6 +88,7 @@ describe.skipIf(process.platform === 'win32')('no output replaces an input', () 
     ['hunt child.yaml', 's.json'],
     ['validate program.yaml', 'server.rb'],
     ['check logs', 'logs/h.csv'],
+    ['check logs', 'logs/skipped.csv'],
   ])('%s keeps %s, which it reads indirectly', (command, input) => {
     const directory = directoryWith({
       's.json': scenario,
@@ -95,8 +96,30 @@ describe.skipIf(process.platform === 'win32')('no output replaces an input', () 
       'program.yaml': 'scenario: program\nprotocol: { run: ruby server.rb, speaks: maelstrom }\n',
       'server.rb': 'loop { gets }',
       'logs/h.csv': history,
+      'logs/skipped.csv': 'a,b\n1,2\n',
     });
     expectRefusal([...command.split(' '), '--reporter', `json=${input}`], directory, input);
+  });
+
+  it("only a renewal replaces the project's baseline", () => {
+    const directory = directoryWith({ 's.json': scenario, 'splitbrain.yaml': 'baseline: a.json\n' });
+    for (const command of [
+      'run s.json --reporter baseline=a.json --reporter json=b.json',
+      'run s.json --reporter json=a.json',
+      'merge b.json --reporter baseline=a.json',
+    ]) {
+      writeFileSync(join(directory, 'a.json'), 'earlier');
+      expect(splitbrain(command.split(' '), { directory }).code, command).toBe(0);
+      expect(readFileSync(join(directory, 'a.json'), 'utf8')).toContain('small');
+    }
+    for (const command of [
+      'run s.json --reporter junit=a.json',
+      'run s.json --seed 1 --history a.json',
+      'run s.json --shard 1/2 --reporter json=a.json',
+      'merge b.json --reporter junit=a.json',
+      'explore s.json --reporter json=a.json',
+    ])
+      expectRefusal(command.split(' '), directory, 'a.json');
   });
 
   it('but a merged report may replace one of its shards, and a report its earlier version', () => {

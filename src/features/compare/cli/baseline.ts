@@ -29,17 +29,26 @@ export async function tolerancesOf(flags: BaselineFlags): Promise<readonly strin
   return [...((await projectOf(flags)).tolerance ?? []), flags.tolerance ?? []].flat();
 }
 
+/** Returns the files of those reporters that renew the project's baseline, and may therefore replace it. */
+export async function renewalsAmong(
+  reporters: readonly ReporterChoice[],
+  flags: ProjectFlags & Pick<SweepOptions, 'shard'>,
+): Promise<readonly string[]> {
+  const { baseline } = await projectOf(flags);
+  if (baseline === undefined || flags.shard !== undefined) return [];
+  return reporters
+    .filter(({ reporter }) => reporter === baselineReporter || reporter === json)
+    .flatMap(({ file }) => file ?? [])
+    .filter((file) => resolve(file) === resolve(baseline));
+}
+
 /** Returns the files to which the reporters write a baseline. The project's baseline may also be a JSON report. */
 export async function baselinesAmong(
   reporters: readonly ReporterChoice[],
   flags: ProjectFlags,
 ): Promise<readonly string[]> {
-  const { baseline } = await projectOf(flags);
-  return reporters.flatMap(({ reporter, file }) => {
-    if (file === null) return [];
-    const isOfProject = baseline !== undefined && resolve(file) === resolve(baseline);
-    return reporter === baselineReporter || isOfProject ? [file] : [];
-  });
+  const files = reporters.filter(({ reporter }) => reporter === baselineReporter).flatMap(({ file }) => file ?? []);
+  return [...new Set([...files, ...(await renewalsAmong(reporters, flags))])];
 }
 
 /** The arguments that repeat a sweep with the same scenarios and seeds, or null if no command can renew the baseline. */
@@ -82,9 +91,7 @@ export async function baselineOf(
     );
   const project = await projectOf(flags);
   const projectBaseline = shard === undefined && seed === undefined ? project.baseline : undefined;
-  const isRenewed =
-    projectBaseline !== undefined &&
-    reporters.some(({ file }) => file !== null && resolve(file) === resolve(projectBaseline));
+  const isRenewed = (await renewalsAmong(reporters, flags)).length > 0;
   const baseline = flags.baseline ?? (isRenewed ? undefined : projectBaseline);
   if (baseline === undefined) {
     if (flags.tolerance === undefined) return null;
