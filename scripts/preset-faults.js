@@ -2,7 +2,8 @@
 
 /** Each product's settings, and the length of a run that leaves time for a failover. */
 export const PRODUCTS = {
-  etcd: { settings: '', nodes: 3, rate: '4/s', seconds: 9, systemSeeds: 3 },
+  // etcd 3.4 disables pre-vote by default, whereas the preset enables it.
+  etcd: { settings: 'pre-vote: true', nodes: 3, rate: '4/s', seconds: 9, systemSeeds: 3 },
   patroni: { settings: 'ttl: 20, loop_wait: 5, retry_timeout: 5', nodes: 2, rate: '1/s', seconds: 35, systemSeeds: 1 },
 };
 
