@@ -123,6 +123,12 @@ describe('a YAML file', () => {
   });
 });
 
+it('leaves an empty variable unset for a system', () => {
+  const text = 'ETCD_CONFIG_FILE=""\nETCD_PRE_VOTE=\nETCD_MAX_WALS=5';
+  const definition = { includes: ['config-file'], flags: { booleans: ['pre-vote'] } };
+  expect(flagsAsYaml('own', text, definition)).toBe('"max-wals": 5\n');
+});
+
 it('refuses a start script for a system, but takes its flags alone', () => {
   const definition = {
     settings: { 'election-timeout': { about: 'The timeout.', default: 1000 } },

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { parseConfig } from '../../environment/product-config.js';
+import { flagsWithSeparateValue, parseConfig } from '../../environment/product-config.js';
 import { checkStartScript } from '../../environment/start-script.js';
 import { readText } from '../../environment/text-file.js';
 import type { ScenarioSource } from '../../jobs/subject.js';
@@ -95,12 +95,13 @@ function read(scenario: string, path: string, place: string, readers: readonly P
   const file = resolve(dirname(scenario), path.replaceAll('\\', '/'));
   try {
     const text = readText(file);
-    const warning = checkStartScript(path, text, {
+    const script = checkStartScript(path, text, {
       knows: (key) => isKnown(key, readers),
       needs: (key) => readers.some((preset) => key === preset.redirect || settingAt(preset, key) !== null),
     });
     const values = parseConfig(path, text);
-    requireUsable(path, [...values.keys()], readers);
+    requireUsable(path, values, readers);
+    const warning = script ?? refusedFlag(path, text, readers);
     const isUsed = (key: string) => presets.some((preset) => settingAt(preset, key) !== null);
     const used = Object.fromEntries([...values].map(([key, value]) => [key, isUsed(key) ? value : null]));
     return { path, values: used, ...(warning && { warning }) };
@@ -113,13 +114,27 @@ function read(scenario: string, path: string, place: string, readers: readonly P
   }
 }
 
+/** Go's parser of flags takes the word after a Boolean flag for an argument, not for the flag's value. */
+function refusedFlag(path: string, text: string, readers: readonly Preset[]): ConfigFile['warning'] {
+  for (const key of flagsWithSeparateValue(path, text)) {
+    const preset = readers.find(({ settings }) => settings[key]?.kind === 'flag');
+    if (preset === undefined) continue;
+    return {
+      message: `${preset.name} would refuse this configuration, because a space separates '--${key}' from its value`,
+      suggestion: `Write '--${key}=true' or '--${key}=false'.`,
+    };
+  }
+  return undefined;
+}
+
 function isKnown(key: string, readers: readonly Preset[]): boolean {
   return readers.some((preset) => kindOfKey(preset, key) !== 'unknown');
 }
 
 /** Refuses a file that would leave the preset with its defaults, although the product runs with other settings. */
-function requireUsable(path: string, keys: readonly string[], readers: readonly Preset[]): void {
-  const redirected = readers.find(({ redirect }) => redirect !== undefined && keys.includes(redirect));
+function requireUsable(path: string, values: ReadonlyMap<string, unknown>, readers: readonly Preset[]): void {
+  const keys = [...values.keys()];
+  const redirected = readers.find(({ redirect }) => redirect !== undefined && (values.get(redirect) ?? '') !== '');
   if (redirected !== undefined) {
     throw new UsageError(
       `${path} sets '${redirected.redirect}', so ${redirected.name} ignores its other settings.`,

@@ -15,15 +15,19 @@ const INTEGER = /^[-+]?(\d+|0x[\da-f]+)$/i;
 /** A flag has only text, but a value in YAML has a type, which `flags` gives where the text does not show it. */
 export function flagsAsYaml(path: string, text: string, definition: Partial<ConfigDefinition>): string {
   const { flags = {}, settings = {}, includes = [], recognisedBy = '' } = definition;
+  const needs = (key: string): boolean => Object.hasOwn(settings, key) || includes.includes(key);
   checkStartScript(path, text, {
     knows: (key) => new RegExp(recognisedBy, 'i').test(`"${key}":`),
-    needs: (key) => Object.hasOwn(settings, key) || includes.includes(key),
+    needs,
   });
   const lines = [...parseConfig(path, text, unquoted)].map(([key, value]) => {
     const isIn = (patterns: readonly string[] = []) => patterns.some((pattern) => matchesKey(pattern, key));
+    // An empty variable is unset. For a text, the empty string says the same.
+    if (value === null && (needs(key) || isIn(flags.booleans) || isIn(flags.durations))) return '';
+    const given = `${value ?? ''}`;
     const scalar = isIn(flags.texts)
-      ? JSON.stringify(`${value}`)
-      : scalarOf(`${value}`, isIn(flags.booleans), isIn(flags.durations));
+      ? JSON.stringify(given)
+      : scalarOf(given, isIn(flags.booleans), isIn(flags.durations));
     return `${JSON.stringify(key)}: ${scalar}\n`;
   });
   return lines.join('');
