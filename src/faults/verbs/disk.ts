@@ -86,7 +86,7 @@ export const disk = defineFault({
   },
 });
 
-function isSlow({ slow, sync }: { readonly slow?: number; readonly sync?: number }): boolean {
+export function isSlow({ slow, sync }: { readonly slow?: number; readonly sync?: number }): boolean {
   return slow !== undefined || sync !== undefined;
 }
 

@@ -13,22 +13,46 @@ interface Derived<Settings extends Fields> {
   value(options: Readonly<Record<string, unknown>>, settings: ValuesOf<Settings>): Written | null;
 }
 
+/** What faults did in a run. */
+export type Situation =
+  /** All servers were down at once, and then restarted. */
+  | 'all-restarted'
+  /** Most servers had a slow disk at once. */
+  | 'slow-disks'
+  /** A disk that may be the leader's stalled, or a leader was replaced because its disk was slow. */
+  | 'leader-disk-hung'
+  /** A Raft leader may have heard from no majority for half the shortest election timeout, and was not replaced. */
+  | 'lease-outlasted'
+  /** For `syncLimit`, a Zab leader heard nothing from followers that its own messages could reach. */
+  | 'followers-unheard'
+  /** Links were repaired after more than `syncLimit`, and no other Zab leader had been elected. */
+  | 'long-network-failure';
+
 /**
  * `clients` stands for every scenario with clients, and `verb` for every scenario with such a fault, which must set
  * the `modifier` if one is given. `server` stands for every scenario in which it holds for the options of some server,
  * and `mark` for every sweep that reaches it. `all` stands for those that meet each of its conditions.
+ * `situation` stands for every sweep in which it occurs, in a run that also reaches `withMark` if that is given.
  */
-export type Concern =
+export type Concern = Condition | { readonly situation: Situation; readonly withMark?: string };
+
+type Condition =
   | 'clients'
   | { readonly verb: string; readonly modifier?: string }
   | { readonly mark: string }
   | { readonly server: (options: Readonly<Record<string, unknown>>) => boolean }
-  | { readonly all: readonly Concern[] };
+  | { readonly all: readonly Condition[] };
 
 /** A difference between the product and its model, which the report notes if it concerns the scenario. */
 export interface Difference {
   readonly concerns: Concern;
   readonly note: string;
+}
+
+/** Why a product would not start with a configuration file, and the remedy. */
+export interface Refusal {
+  readonly reason: string;
+  readonly suggestion: string;
 }
 
 /** A product's settings, translated to the options of a built-in protocol. */
@@ -51,6 +75,8 @@ export interface Preset<Settings extends Fields = Fields> {
   readonly fileDefaults?: Partial<ValuesOf<Settings>>;
   /** Returns the reason why the product ignores a setting under this key, in a file with these keys, or null. */
   whyIgnored?(key: string, keys: readonly string[]): string | null;
+  /** Finds what the product refuses in a file that the preset can read. Only the keys of settings have their values. */
+  refusals?(file: ReadonlyMap<string, unknown>): readonly Refusal[];
   /** A key that names another configuration file, which the product then reads instead. */
   readonly redirect?: string;
   /** Some products correct invalid settings instead of rejecting them. Returns the corrected values. */

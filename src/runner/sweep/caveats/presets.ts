@@ -1,14 +1,19 @@
 import type { FaultEntry, FaultSubject, NemesisEntry, Target } from '../../../faults/fault.js';
 import { type FaultKind, uncomparedIn } from '../../../protocols/presets/comparisons.js';
 import { findPreset } from '../../../protocols/presets/index.js';
-import type { Concern, Preset } from '../../../protocols/presets/preset.js';
+import type { Concern, Preset, Situation } from '../../../protocols/presets/preset.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { optionsFor } from '../../build-simulation.js';
 import type { Fact } from '../../verdict/facts.js';
+import { entriesOf } from './situations.js';
 
 interface Totals {
   readonly scenario: Scenario;
-  readonly evidence: { readonly marks: { has(mark: string): boolean } };
+  readonly evidence: {
+    readonly marks: { has(mark: string): boolean };
+    /** A hunt does not collect these. */
+    readonly situations?: ReadonlySet<Situation>;
+  };
 }
 
 /** A nemesis can have many kinds of fault, and the note should stay short. */
@@ -31,6 +36,7 @@ function applies(concerns: Concern, totals: Totals): boolean {
     const faults = entriesOf(scenario).filter(({ verb }) => verb === concerns.verb);
     return faults.some(({ modifiers }) => concerns.modifier === undefined || concerns.modifier in modifiers);
   }
+  if ('situation' in concerns) return evidence.situations?.has(concerns.situation) === true;
   if ('mark' in concerns) return evidence.marks.has(concerns.mark);
   return scenario.nodes.some((server) => concerns.server(optionsFor(scenario, server)));
 }
@@ -49,10 +55,6 @@ function uncomparedNote(preset: Preset, scenario: Scenario): readonly string[] {
   return [
     `preset ${preset.name} may differ from the real product here, because they have not been compared for ${named}`,
   ];
-}
-
-function entriesOf({ faults, nemesis }: Scenario): readonly (FaultEntry | NemesisEntry)[] {
-  return [...faults, ...(nemesis?.entries ?? [])];
 }
 
 function kindOf({ verb, modifiers, subject }: FaultEntry | NemesisEntry, scenario: Scenario): FaultKind {
