@@ -76,6 +76,8 @@ class LogMatching implements Listener {
   private readonly logs: Place[];
   /** Length of the longest log seen so far. */
   private longest = 0;
+  /** The branches have discarded their entries before this index. */
+  private firstKept = 0;
 
   constructor(context: PropertyContext) {
     this.context = context;
@@ -116,12 +118,16 @@ class LogMatching implements Listener {
     this.logs[node] = { branch, length };
   }
 
-  /** Discards entries that every server has compacted, since they cannot be appended again. */
+  /**
+   * Discards the entries that precede every log. An empty log does not count, because a server that never joins would
+   * otherwise keep every entry in memory.
+   */
   private forget(): void {
     const { world } = this.context;
     const logs = world.servers.map((server) => world.diskOf(server).log('log'));
     const first = Math.min(...logs.map(({ firstIndex, length }) => (length < firstIndex ? this.longest : firstIndex)));
     for (const branch of this.branches) branch.forgetBefore(first);
+    this.firstKept = Math.max(this.firstKept, first);
   }
 
   /** A crash loses unsynced writes, including truncations, so the log is reloaded from disk. */
@@ -137,11 +143,33 @@ class LogMatching implements Listener {
     log.length = index;
     if (index <= this.longest) this.context.compared?.();
     const next = log.branch.at(index);
-    if (next === undefined || !isSame(next, entry)) this.extendOffBranch(node, index, entry);
+    let conflicting: NodeId | undefined;
+    if (next === undefined || !isSame(next, entry)) conflicting = this.extendOffBranch(node, index, entry);
+    if (index <= this.firstKept) conflicting ??= this.findConflictOnDisks(node, index, entry);
+    if (conflicting !== undefined) this.mismatch(node, index, entry, conflicting);
   }
 
-  /** Handles an appended entry that is missing from the server's branch or differs from the entry on that branch. */
-  private extendOffBranch(node: NodeId, index: number, entry: Entry): void {
+  /** Compares an entry with the servers' logs, because the branches have discarded its index or the previous one. */
+  private findConflictOnDisks(node: NodeId, index: number, entry: Entry): NodeId | undefined {
+    const { world } = this.context;
+    const previous = world
+      .diskOf(node)
+      .log<Entry>('log')
+      .at(index - 1);
+    return world.servers.find((server) => {
+      const log = world.diskOf(server).log<Entry>('log');
+      const other = log.at(index);
+      if (other?.term !== entry.term) return false;
+      if (!isSame(other, entry)) return true;
+      return previous !== undefined && !isSame(log.at(index - 1) ?? null, previous);
+    });
+  }
+
+  /**
+   * Handles an appended entry that is missing from the server's branch or differs from the entry on that branch. Returns
+   * the server that wrote a conflicting entry, if there is one.
+   */
+  private extendOffBranch(node: NodeId, index: number, entry: Entry): NodeId | undefined {
     const log = this.logs[node]!;
     const { branch } = log;
     if (branch.at(index) !== undefined) {
@@ -149,18 +177,18 @@ class LogMatching implements Listener {
         (one) => one.trunk === branch && one.start === index - 1 && isSame(one.at(index)!, entry),
       );
       log.branch = other ?? this.grow(branch, index - 1);
-      if (other !== undefined) return;
+      if (other !== undefined) return undefined;
     }
     const conflicting = index > this.longest ? undefined : this.find(index, ({ term }) => term === entry.term);
     if (conflicting !== undefined && isSame(conflicting.at(index)!, entry) && this.isOneLog(conflicting, node, index)) {
       log.branch = conflicting;
-      return;
+      return undefined;
     }
     log.branch.push(entry, node);
     const { start, end } = log.branch;
     if (end === start + 1 || end % BLOCK_LENGTH === 0) this.branchesNear(end).push(log.branch);
     if (index > this.longest) this.longest = index;
-    if (conflicting !== undefined) this.mismatch(node, index, entry, conflicting.writerOf(index));
+    return conflicting?.writerOf(index);
   }
 
   /**

@@ -194,6 +194,33 @@ describe('log-matching (Figure 3)', () => {
     });
   });
 
+  describe('two servers whose logs were empty when a third compacted its log', () => {
+    const compacted = () => new Servers(logMatching).append(0, ...ofTerms(1, 3, 3)).snapshot(0, 2, 3);
+
+    it('must agree on a compacted entry if its term is the same', () => {
+      const run = () => compacted().append(1, entry(1));
+      expect(run().append(2, entry(1)).messages).toEqual([]);
+      expect(run().append(2, entry(2, 1)).messages).toEqual([]);
+      expect(run().append(2, entry(1, 1)).violations).toMatchObject([{ nodes: [1, 2] }]);
+    });
+
+    it('must agree on a compacted entry that follows a snapshot on one of them', () => {
+      const run = () =>
+        compacted()
+          .snapshot(2, 1, 1)
+          .append(1, ...ofTerms(1, 3));
+      expect(run().append(2, entry(3)).messages).toEqual([]);
+      expect(run().append(2, entry(3, 1)).messages).toHaveLength(1);
+    });
+
+    it('must agree on the compacted entry before a common one', () => {
+      const run = () => compacted().append(1, ...ofTerms(1, 3, 3));
+      expect(run().append(2, ...ofTerms(1, 3, 3)).messages).toEqual([]);
+      expect(run().append(2, ...ofTerms(2, 3)).messages).toHaveLength(1);
+      expect(run().append(2, ...ofTerms(1, 2, 3)).messages).toHaveLength(1);
+    });
+  });
+
   it('compares the entries of a long log', () => {
     const prefix = Array.from({ length: 300 }, () => entry(1));
     const ends = (sequence: number) =>
