@@ -197,6 +197,7 @@ export class Ledger
     this.settle(node);
     this.lastForced[node] = 0;
     if (this.pending[node] !== undefined) this.pending[node] = [];
+    this.notify();
   }
 
   protected notify(): void {

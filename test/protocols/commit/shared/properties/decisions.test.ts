@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { commitProperties } from '../../../../../src/programs/shared/observations/commit.js';
 import { abortValidity } from '../../../../../src/protocols/commit/shared/properties/abort-validity.js';
 import { agreement } from '../../../../../src/protocols/commit/shared/properties/agreement.js';
 import { commitValidity } from '../../../../../src/protocols/commit/shared/properties/commit-validity.js';
@@ -81,6 +82,12 @@ describe('ac1-agreement', () => {
   it('counts a decision that survives a torn write', () => {
     expect(abortCounts(story().decide(1, 'abort', UNSYNCED).crash(1, 1))).toBe(true);
     expect(abortCounts(story().decide(1, 'abort', UNSYNCED).crash(1, 0))).toBe(false);
+  });
+
+  it('checks a decision that survives a torn write, even if the crash is the last event', () => {
+    const conflicting = () => story().decide(2, 'commit').decide(1, 'abort', UNSYNCED);
+    expect(conflicting().crash(1, 1).messages).toHaveLength(1);
+    expect(conflicting().crash(1, 0).messages).toEqual([]);
   });
 
   it('takes only a no vote on the same transaction as the announcement of an abort', () => {
@@ -182,6 +189,20 @@ describe('ac3-abort-validity', () => {
     expect(story().begin().decide(0, 'commit').messages).toEqual([]);
     // An abort by a participant is checked through the coordinator's decision.
     expect(story().begin().decide(1, 'abort').messages).toEqual([]);
+  });
+
+  it('accepts the cause that a program gives for an abort, even if it later repeats the decision without one', () => {
+    const aborts = (details: object) => {
+      const run = new Story(commitProperties.find(({ name }) => name === abortValidity.name)!);
+      const reports = (node: number, kind: string, fields = {}) =>
+        run.emit('onObservation', id(node), { kind, isReported: true, transaction: 't', ...fields });
+      reports(0, 'transaction:begun');
+      reports(1, 'transaction:voted', { vote: 'yes' });
+      reports(0, 'transaction:decided', { outcome: 'abort', ...details });
+      return reports(0, 'transaction:decided', { outcome: 'abort' });
+    };
+    expect(aborts({ cause: 'timeout' }).messages).toEqual([]);
+    expect(aborts({}).messages).toHaveLength(1);
   });
 
   it.each([
