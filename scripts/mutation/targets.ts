@@ -44,11 +44,11 @@ const checkers: Target = {
     'src/protocols/consensus/{raft,shared,multi-paxos}/properties/*.ts',
     'src/protocols/commit/shared/properties/*.ts',
     'src/protocols/replication/primary-backup/properties/*.ts',
-    'src/checkers/election-safety.ts',
+    'src/checkers/{election-safety,state-machine-safety,exactly-once}.ts',
     'src/checkers/liveness/{strong-completeness,eventual-strong-accuracy,suspicions,reported-suspicions,in-touch}.ts',
   ],
   tests: [
-    'test/checkers/detectors.test.ts',
+    'test/checkers/{detectors,generic-properties}.test.ts',
     'test/protocols/{consensus/raft,commit/shared}/properties/*.test.ts',
     'test/protocols/consensus/shared/properties.test.ts',
     'test/protocols/consensus/multi-paxos/{holes-filled,no-holes-applied,votes-kept}.test.ts',

@@ -125,6 +125,8 @@ export class Trial {
   /** The events that the trace of each violation would highlight, such as `n2 at 1000`. */
   readonly evidence: string[][] = [];
   readonly undecided: string[] = [];
+  /** What the property says that it has not checked. */
+  readonly leftOut: string[] = [];
   /** Whether the property has met a case in which it could fail. */
   hasCompared = false;
   readonly listeners: readonly Listener[];
@@ -155,6 +157,7 @@ export class Trial {
       compared: () => {
         this.hasCompared = true;
       },
+      leavesOut: (what) => this.leftOut.push(what),
       inconclusive: (why) => this.undecided.push(why),
     };
     const own = property.create(context);

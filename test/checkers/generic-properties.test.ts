@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { exactlyOnce } from '../../src/checkers/exactly-once.js';
 import { stateMachineSafety } from '../../src/checkers/state-machine-safety.js';
-import { id, Trial } from './fake-world.js';
+import { EXTRA_LOAD_SESSIONS } from '../../src/models/extra-load.js';
+import { register } from '../../src/models/register.js';
+import { FakeWorld, id, Trial } from './fake-world.js';
 
 const applied = (index: number, sequence: number, { session = 0, duplicate = false } = {}) => ({
   index,
@@ -68,6 +70,49 @@ describe('exactly-once', () => {
     expect(run.messages).toEqual([]);
   });
 
+  it('ignores the commands of a flood, which no client reports', () => {
+    const applies = (session: number) => trial().tell('onApply', id(0), applied(1, 1, { session }));
+    expect(applies(EXTRA_LOAD_SESSIONS)).toMatchObject({ messages: [], hasCompared: false });
+    expect(applies(EXTRA_LOAD_SESSIONS - 1)).toMatchObject({ violations: [{ nodes: [0] }], hasCompared: true });
+  });
+
+  it.each([
+    ['its effect', 1, 0],
+    ['only a skipped duplicate', 2, 1],
+  ])('judges the retry of a command after a crash has undone %s', (_, lostIndex, violations) => {
+    const run = trial().tell('onInvoke', id(4), asked(1, 5));
+    run.tell('onApply', id(0), applied(1, 1, { session: 5 }));
+    run.tell('onApply', id(0), applied(2, 1, { session: 5, duplicate: true }));
+    run.tell('onApply', id(0), applied(lostIndex, 1));
+    expect(run.tell('onApply', id(0), applied(3, 1, { session: 5 })).messages).toHaveLength(violations);
+  });
+
+  it('remembers the effect of a command that another replica skips at the same index', () => {
+    const run = trial().tell('onApply', id(0), applied(1, 1));
+    run.tell('onApply', id(1), applied(1, 1, { duplicate: true }));
+    expect(run.tell('onApply', id(1), applied(2, 1)).messages).toHaveLength(1);
+  });
+
+  it('holds if a second replica applies a command at the index to which a crash has moved it', () => {
+    const run = trial().tell('onApply', id(0), applied(2, 1)).tell('onApply', id(0), applied(1, 1));
+    expect(run.tell('onApply', id(1), applied(1, 1)).messages).toEqual([]);
+  });
+
+  it('is not checked if an update completes although no server reports what it applies', () => {
+    const completes = (f: string) =>
+      new Trial(exactlyOnce, new FakeWorld(), register)
+        .tell('onInvoke', id(3), asked(1))
+        .tell('onInvoke', id(3), { ...asked(2), f })
+        .tell('onOk', id(3), asked(2));
+    const outcomeOf = (run: Trial) => ({
+      notices: run.tell('onEnd').leftOut.length,
+      examined: exactlyOnce.subject!.count!([], run.listeners.at(-1)!),
+    });
+    expect(outcomeOf(completes('write'))).toEqual({ notices: 1, examined: 0 });
+    expect(outcomeOf(completes('read'))).toEqual({ notices: 0, examined: 2 });
+    expect(outcomeOf(completes('write').tell('onApply', id(0), applied(1, 2)))).toEqual({ notices: 0, examined: 3 });
+  });
+
   it('tracks sessions separately', () => {
     const run = trial().tell('onInvoke', id(4), asked(1, 1));
     run.tell('onApply', id(0), applied(1, 1)).tell('onApply', id(0), applied(2, 1, { session: 1 }));
@@ -101,6 +146,29 @@ describe('state-machine-safety', () => {
     const run = new Trial(stateMachineSafety);
     run.tell('onApply', id(0), applied(3, 1)).tell('onApply', id(0), applied(3, 2));
     expect(run.messages).toHaveLength(1);
+  });
+
+  it('tells apart the commands of two sessions with the same sequence number', () => {
+    const run = new Trial(stateMachineSafety).tell('onApply', id(1), applied(1, 3, { session: 2 }));
+    expect(run.tell('onApply', id(2), applied(1, 3, { session: 4 })).messages).toEqual([
+      'at index 1, n2 applied command 3 of session 2, but n3 applied command 3 of session 4.',
+    ]);
+  });
+
+  it('compares the commands of programs by their content', () => {
+    const applies = (index: number, command: string) =>
+      new Trial(stateMachineSafety)
+        .tell('onApply', id(0), { ...applied(1, 0), command: '"a"' })
+        .tell('onApply', id(1), { ...applied(index, 0), command });
+    expect(applies(1, '"a"')).toMatchObject({ messages: [], hasCompared: true });
+    expect(applies(2, '"b"')).toMatchObject({ messages: [], hasCompared: false });
+    expect(applies(1, '"b"').messages).toEqual(['at index 1, n1 applied "a", but n2 applied "b".']);
+  });
+
+  it.each([false, true])('is exercised only once an index is applied twice (duplicate: %s)', (duplicate) => {
+    const run = new Trial(stateMachineSafety).tell('onApply', id(0), applied(1, 1, { duplicate }));
+    expect(run.hasCompared).toBe(false);
+    expect(run.tell('onApply', id(1), applied(1, 1, { duplicate })).hasCompared).toBe(true);
   });
 
   it('accepts a skipped duplicate, because it is the same command at its index', () => {

@@ -156,6 +156,13 @@ describe('committed-is-durable (sections 5.3 and 5.4.2)', () => {
     expect(safeIndex(run().store([2], 1))).toBe(0);
   });
 
+  it('is violated after a snapshot of an entry that no quorum persisted', () => {
+    const compacted = (...holders: number[]) =>
+      cluster().store(holders, 1, entry(1)).snapshot(0, 1, 1).snapshot(1, 1, 1);
+    expect(safeIndex(compacted(0).store([0, 1], 1, entry(1)))).toBe(0);
+    expect(safeIndex(compacted(0, 1).store([0, 1], 1, entry(1)))).toBe(2);
+  });
+
   it('ignores other logs', () => {
     const run = () => cluster().store([0], 1, entry(1)).term(1, 1);
     expect(safeIndex(run().tell('onAppend', id(1), 'audit', 1, entry(1)).store([1], 2, entry(1)))).toBe(0);
