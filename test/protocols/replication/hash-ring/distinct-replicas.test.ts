@@ -29,3 +29,11 @@ it('is violated by a range with too few replicas or a repeated one', () => {
 it('holds if a node joins during a handover to fewer replicas', () => {
   expect(judged([[0, 1], moving], [[0, 1, 2], moving], [[0, 1, 2], { ...moving, from: null }])).toEqual([]);
 });
+
+it('is violated by the removal of a node that holds a range or is still handing it over', () => {
+  const removes = (range: Range) => judged([[0, 1, 2, 3], range], [[0, 1, 2], range]);
+  const moved: Range = { ...moving, holders: [0, 1, 2].map(id), from: null };
+  expect(removes(moved)).toEqual([]);
+  expect(removes({ ...moved, from: [id(3)] })).toEqual(['n4 was removed while range 0 still depended on it.']);
+  expect(removes({ ...moved, holders: [0, 1, 3].map(id) })).toHaveLength(1);
+});

@@ -48,3 +48,17 @@ it('ignores a handover that a coordinator crash has undone', () => {
   write(trial, { ...answering, isWhole: true });
   expect(trial.messages).toEqual([]);
 });
+
+it('is violated by a new owner that serves a range before the record of its handover is durable', () => {
+  const serves = (isDurable: boolean) => {
+    const trial = new Trial(handoverOrder, new Ring({ servers: 3 }));
+    write(trial, moving);
+    trial.world.sync(coordinator);
+    write(trial, { ...moving, from: null });
+    if (isDurable) trial.world.sync(coordinator);
+    trial.world.diskOf(id(1)).cell('layout', NO_LAYOUT).value = { ...NO_LAYOUT, ranges: [moving] };
+    return trial.emit('onRingServes', id(1), { ranges: [0] });
+  };
+  expect(serves(false).violations).toMatchObject([{ nodes: [1, coordinator] }]);
+  expect(serves(true).violations).toEqual([]);
+});

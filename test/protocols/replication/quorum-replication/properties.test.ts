@@ -60,6 +60,20 @@ describe('held-by-quorum', () => {
     expect(run.messages).toHaveLength(1);
   });
 
+  it('is violated by the deletion of a hint whose write is not durable on its replica', () => {
+    const deletesHint = (run: Replicas) => {
+      const entry: Entry = { number: 1, session: 7, sequence: 1, value: '7.1' };
+      run.world
+        .diskOf(id(2))
+        .map('hints')
+        .set('hint', { key: 'x', replica: id(1), entry });
+      run.world.sync(2);
+      return run.tell('onMap', id(2), 'hints', 'hint', undefined);
+    };
+    expect(deletesHint(new Replicas(heldByQuorum).writes(1, 1, 7, 1)).violations).toMatchObject([{ nodes: [2, 1] }]);
+    expect(deletesHint(new Replicas(heldByQuorum).durably(1, 1, 7, 1)).violations).toEqual([]);
+  });
+
   it('holds if the replicas have a newer version', () => {
     const run = new Replicas(heldByQuorum).durably(0, 1, 7, 1).durably(1, 2, 5, 1).answers('write', 7, 1);
     expect(run.answers('read', 8, 1, '7.1').tell('onEnd').messages).toEqual([]);

@@ -5,8 +5,10 @@ import type { Payment } from '../../../../src/protocols/resilience/checkpointing
 import { consistentCut } from '../../../../src/protocols/resilience/checkpointing/properties/consistent-cut.js';
 import { moneyConserved } from '../../../../src/protocols/resilience/checkpointing/properties/money-conserved.js';
 import { outputOnce } from '../../../../src/protocols/resilience/checkpointing/properties/output-once.js';
+import { paymentsArrive } from '../../../../src/protocols/resilience/checkpointing/properties/payments-arrive.js';
 import type { Status } from '../../../../src/sim/world.js';
 import { FakeWorld, id, Trial } from '../../../checkers/fake-world.js';
+import { type Event, judgeWindow } from '../../../checkers/liveness-trial.js';
 
 /** Two processes, each with a balance of 100. */
 class Payments extends Trial {
@@ -183,5 +185,14 @@ describe('output-once', () => {
     expect(run.messages).toEqual([
       'n1 gave c2 receipt 3 for account x1, but that receipt was already issued for a different payment.',
     ]);
+  });
+});
+
+describe('payments-arrive', () => {
+  it('is late unless every payment from before the window arrives', () => {
+    const paid: Event = ['onMoneyPaid', 0, { to: 1, amount: 5 }];
+    const received: Event = ['onMoneyReceived', 1, { from: 0, amount: 5 }];
+    expect(judgeWindow(paymentsArrive, [paid, paid], [received])).toMatchObject({ kind: 'late', nodes: [0, 1] });
+    expect(judgeWindow(paymentsArrive, [paid], [paid, received]).kind).toBe('met');
   });
 });
