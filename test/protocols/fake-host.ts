@@ -24,6 +24,8 @@ export class FakeHost implements Host {
   readonly timers = new Map<string, number>();
   role = '';
   time = 0;
+  /** The number of the last write that a message has had to wait for. */
+  private awaitedWrite = 0;
   private readonly signatures = new Signatures('1');
   private readonly stream: RandomStream = randomStream('1', 'fake host');
 
@@ -63,7 +65,13 @@ export class FakeHost implements Host {
     return this.stream();
   }
 
+  /** Cuts the power just after the last message has left. Only the writes that a message waited for survive. */
+  losePower(): void {
+    this.disk.crash(Math.max(0, this.awaitedWrite - this.disk.journal.durable));
+  }
+
   send(to: NodeId, message: Message): void {
+    this.awaitedWrite = this.disk.journal.forced;
     this.sent.push({ to, message });
   }
 

@@ -48,9 +48,9 @@ const classes = {
 
 type Handler = (from: NodeId, message: Message) => void;
 
-/** A single site that a test drives one event at a time. Its disk syncs immediately. */
+/** A single site that a test drives one event at a time. Its disk syncs immediately, unless `instant` is false. */
 export class Site {
-  readonly disk = new NodeDisk(true);
+  readonly disk: NodeDisk;
   host!: FakeHost;
   private process!: object;
   private readonly kind: keyof typeof classes;
@@ -58,7 +58,11 @@ export class Site {
   private readonly options: object;
   private time = 0;
 
-  constructor(kind: keyof typeof classes, { self = kind.endsWith('coordinator') ? 0 : 1, ...options } = {}) {
+  constructor(
+    kind: keyof typeof classes,
+    { self = kind.endsWith('coordinator') ? 0 : 1, instant = true, ...options } = {},
+  ) {
+    this.disk = new NodeDisk(instant);
     this.kind = kind;
     this.self = self;
     this.options = { ...OPTIONS, ...options };
@@ -76,6 +80,12 @@ export class Site {
     this.process = process;
     process.onStart();
     return this;
+  }
+
+  /** Restarts the site with only the writes that its messages waited for. */
+  losePower(): this {
+    this.host.losePower();
+    return this.restart();
   }
 
   receive(from: number, message: CommitMessage | Message): this {

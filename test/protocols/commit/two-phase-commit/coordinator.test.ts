@@ -181,3 +181,92 @@ describe('a two-phase commit coordinator', () => {
     expect(voting().receive(1, decision('abort')).told()).toEqual([]);
   });
 });
+
+const delegated = (options = {}) => {
+  const site = coordinator({ onePhase: true, ...options })
+    .receive(9, transferWithin(1))
+    .receive(1, executed);
+  site.take();
+  return site;
+};
+
+describe('a coordinator that loses power just after its messages', () => {
+  const SLOW = { instant: false };
+
+  it('keeps a commit', () => {
+    expect(committed(SLOW).losePower().records).toEqual(['commit']);
+  });
+
+  it('keeps an abort that is not presumed', () => {
+    const site = voting({ ...SLOW, presumed: 'nothing' }).receive(2, vote('no'));
+    expect(site.losePower().told()).toEqual(toAll('Decision abort'));
+  });
+
+  it('does not execute a command whose failure it has reported', () => {
+    expect(voting(SLOW).receive(2, vote('no')).losePower().receive(9, readAll).told()).toEqual(['Reply to 9']);
+  });
+
+  it('does not reuse its incarnation', () => {
+    expect(voting(SLOW).losePower().incarnation).toBe(2);
+  });
+});
+
+describe('a delegated decision', () => {
+  it('needs a sole participant', () => {
+    expect(voting({ onePhase: true }).receive(1, vote('yes')).told()).toEqual([]);
+  });
+
+  it('is delegated in Prepare exactly if the coordinator has logged that', () => {
+    for (const onePhase of [true, false]) {
+      const site = coordinator({ onePhase }).receive(9, transferWithin(1)).receive(1, executed);
+      expect(site.take().at(-1)).toMatchObject([1, { type: 'Prepare', onePhase }]);
+      expect(site.records).toEqual(onePhase ? ['delegated'] : []);
+    }
+  });
+
+  describe.each([
+    ['a timeout', () => delegated().expire('Vote')],
+    ['a power failure', () => delegated({ instant: false }).losePower()],
+  ])('after %s', (_, interrupted) => {
+    it.each([
+      ['commit', 'ok'],
+      ['abort', 'fail'],
+    ] as const)('is left to the participant, which may %s', (decided, outcome) => {
+      const site = interrupted().receive(9, transferWithin(1)).receive(1, ask);
+      expect(site.told()).toEqual(['DecisionRequest to 1']);
+      expect(site.receive(1, decision(decided)).take()).toMatchObject([[9, { result: { outcome } }]]);
+    });
+  });
+});
+
+describe('a delayed or duplicate message', () => {
+  it('counts as a vote only if it is one', () => {
+    expect(
+      voting().receive(1, executed).receive(1, ack).receive(2, vote('yes')).receive(3, vote('yes')).told(),
+    ).toEqual([]);
+  });
+
+  it('does not reverse a commit', () => {
+    const site = committed();
+    site.take();
+    site
+      .receive(1, vote('no'))
+      .receive(2, { ...executed, done: false })
+      .expire('Vote');
+    expect(site.receive(3, ask).told()).toEqual(['Decision commit to 3']);
+  });
+
+  it('does not reverse an abort', () => {
+    const site = voting().expire('Vote');
+    site.take();
+    for (const participant of [1, 2, 3]) site.receive(participant, vote('yes'));
+    expect(site.receive(3, ask).told()).toEqual(['Decision abort to 3']);
+  });
+
+  it('does not run a command again', () => {
+    expect(voting().receive(9, readAll).told()).toEqual([]);
+    const site = committed().receive(9, transferWithin(2));
+    site.take();
+    expect(site.receive(9, readAll).told()).toEqual(['Reply to 9']);
+  });
+});

@@ -192,3 +192,70 @@ describe('a two-phase commit participant', () => {
     ]);
   });
 });
+
+describe('a participant that loses power just after its reply', () => {
+  const SLOW = { instant: false };
+
+  it('keeps the record of a yes vote', () => {
+    expect(inDoubt(SLOW).losePower().records).toEqual(['prepared']);
+  });
+
+  it.each([
+    ['commit', 'abort'],
+    ['abort', 'nothing'],
+  ] as const)('keeps the %s that it has acknowledged (presumed: %s)', (outcome, presumed) => {
+    const site = inDoubt({ ...SLOW, presumed }).receive(0, decision(outcome));
+    expect(site.losePower().records).toEqual(['prepared', outcome]);
+  });
+
+  it('keeps a commit that it has decided alone', () => {
+    const site = participant(SLOW)
+      .receive(0, execute(-30))
+      .receive(0, { ...prepare(), onePhase: true });
+    expect(balanceOf(site.losePower())).toBe(70);
+  });
+
+  it('does not reuse its incarnation', () => {
+    expect(participant(SLOW).receive(0, execute(-30)).losePower().incarnation).toBe(2);
+  });
+});
+
+describe('a participant that has voted yes', () => {
+  it('does not vote no on a duplicate Prepare, before or after the commit', () => {
+    expect(inDoubt().receive(0, prepare()).told()).toEqual([]);
+    expect(inDoubt().receive(0, decision('commit')).restart().receive(0, prepare()).told()).toEqual([]);
+  });
+
+  it('does not abort when its wait for Prepare would have ended', () => {
+    expect(inDoubt().expire('Prepare').records).toEqual(['prepared']);
+  });
+
+  it.each([
+    ['commit', 70],
+    ['abort', 100],
+  ] as const)('recovers the decision to %s', (outcome, balance) => {
+    const site = inDoubt().receive(0, decision(outcome)).restart();
+    expect(site.receive(2, ask).told()).toEqual([`Decision ${outcome} to 2`]);
+    expect(balanceOf(site)).toBe(balance);
+  });
+
+  it('does not apply a duplicate commit over a later transaction', () => {
+    const later = '1.1.1';
+    const site = inDoubt()
+      .receive(0, decision('commit'))
+      .receive(0, execute(-10, { transaction: later }));
+    site.receive(0, prepare(1, later)).receive(0, decision('commit', later)).receive(0, decision('commit')).take();
+    expect(balanceOf(site)).toBe(60);
+    expect(site.receive(2, ask).told()).toEqual(['Decision commit to 2']);
+  });
+
+  it('has prepared its writes, even if readers may leave early', () => {
+    expect(inDoubt({ readOnly: true }).records).toEqual(['prepared']);
+  });
+});
+
+it('a participant votes no on work that is still waiting for a lock, and never executes it', () => {
+  const site = inDoubt().receive(0, execute(-10, { transaction: '1.1.1' }));
+  expect(site.receive(0, prepare(1, '1.1.1')).told()).toEqual(['Vote no to 0']);
+  expect(site.receive(0, decision('commit')).told()).toEqual(['DecisionAck to 0']);
+});

@@ -77,3 +77,9 @@ describe('a learner (section 2.3)', () => {
     expect(node.status).toMatchObject({ learned: null, accepted: { value: 'a' } });
   });
 });
+
+it('a vote is also a promise, so a delayed Accept of a lower ballot cannot replace it', () => {
+  const node = new PaxosNode().receive(2, { type: 'Accept', ballot: ballot(1, 2), value: 'new' }).restart();
+  node.receive(1, { type: 'Accept', ballot: ballot(1, 1), value: 'old' });
+  expect(node.status.accepted).toEqual({ ballot: ballot(1, 2), value: 'new' });
+});

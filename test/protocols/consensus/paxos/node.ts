@@ -25,9 +25,9 @@ export function ballot(round: number, node: number): Ballot {
   return { round, node: id(node) };
 }
 
-/** Proposer n1 of five, which a test drives one event at a time. Its disk syncs immediately. */
+/** Proposer n1 of five, which a test drives one event at a time. A restart loses the writes that no message waited for. */
 export class PaxosNode {
-  readonly disk = new NodeDisk(true);
+  readonly disk = new NodeDisk(false);
   host!: FakeHost;
   paxos!: Paxos;
   private readonly self: number;
@@ -41,6 +41,7 @@ export class PaxosNode {
 
   /** Restarts the process with the same disk. */
   restart(): this {
+    this.host?.losePower();
     const nodes = [0, 1, 2, 3, 4].map(id);
     this.host = new FakeHost({
       id: id(this.self),

@@ -111,3 +111,15 @@ describe('deciding', () => {
     expect(node.status.phase).toBe('accepting');
   });
 });
+
+describe('a ballot', () => {
+  it('has only one value, even if a late promise reports another', () => {
+    const node = new PaxosNode().promisedBy([null, null, null, [ballot(0, 3), 'late']]);
+    expect(new Set(node.taken<Accept>('Accept').map(({ value }) => value)).size).toBe(1);
+  });
+
+  it('inherits no promise from the previous ballot', () => {
+    const node = new PaxosNode().promisedBy([null, null]).promisedBy([]);
+    expect(node.receive(2, { type: 'Promise', ballot: ballot(2, 0), accepted: null }).taken('Accept')).toEqual([]);
+  });
+});

@@ -167,3 +167,13 @@ describe('suspicion', () => {
     expect(server.host.observed.filter(({ kind }) => kind === 'suspect')).toEqual([]);
   });
 });
+
+it('a candidate does not add up the votes of two elections', () => {
+  const server = new Server();
+  const vote = (voter: number, term: number) =>
+    server.receive(voter, { type: 'RequestVoteReply', term, granted: true });
+  server.raft.onElectionTimeout();
+  vote(1, 1).raft.onElectionTimeout();
+  expect(vote(2, 2).status.role).toBe('candidate');
+  expect(vote(1, 2).status.role).toBe('leader');
+});

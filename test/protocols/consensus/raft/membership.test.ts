@@ -1,11 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { AppendEntries, RequestVote } from '../../../../src/protocols/consensus/raft/messages.js';
-import { appendEntries, CLIENT, configuration, entry, id, request, requestVote, Server } from './server.js';
+import { appendEntries, CLIENT, configuration, entry, id, request, requestVote, Server, stored } from './server.js';
 
 const ask = (change: 'add' | 'remove' | 'transfer', node: number) =>
   ({ type: 'Reconfigure', change, node: id(node) }) as const;
-const stored = (term: number, index: number, round = 0) =>
-  ({ type: 'AppendEntriesReply', term, prevLogIndex: index - 1, success: true, index, round }) as const;
 const marks = (server: Server) =>
   server.host.observed.flatMap((observation) => (observation.kind === 'mark' ? [observation.name] : []));
 const receivers = (server: Server, type: string) =>
@@ -44,6 +42,18 @@ describe('a configuration (thesis, section 4.1)', () => {
     expect(marks(server)).toContain('configuration-rolled-back');
     server.raft.onElectionTimeout();
     expect(receivers(server, 'RequestVote')).toEqual([1, 2]);
+  });
+
+  it('stays in effect if only a later one is truncated', () => {
+    const log = [configuration(1, 0, 1, 2, 3), configuration(1, 0, 1, 2, 3, 4)];
+    const server = new Server({ term: 1, log, members: [0, 1, 2] }).receive(2, appendEntries(2, [1, 1], [entry(2)]));
+    expect(server.status.members).toEqual([0, 1, 2, 3]);
+  });
+
+  it('counts no learner towards a commit', () => {
+    const server = leaderOf(0, 1, 2).receive(0, { ...ask('add', 3), asLearner: true });
+    expect(server.receive(3, stored(1, 2)).status).toMatchObject({ commitIndex: 1, members: [0, 1, 2], learners: [3] });
+    expect(server.receive(1, stored(1, 2)).status.commitIndex).toBe(2);
   });
 
   it('counts votes of members only', () => {
@@ -153,6 +163,26 @@ describe('adding a server (thesis, section 4.2.1)', () => {
     expect(server.terms).toHaveLength(3);
   });
 
+  it('does not take the commit of an earlier entry for that of the previous configuration', () => {
+    const server = leaderOf(0, 1, 2, 3, 4).receive(CLIENT, request(1));
+    server.receive(0, ask('remove', 4)).receive(0, ask('remove', 3));
+    expect(server.receive(1, stored(1, 2)).receive(2, stored(1, 2)).status).toMatchObject({ commitIndex: 2, log: 3 });
+  });
+
+  it('is not resumed by a re-elected leader, which has committed nothing in its new term', () => {
+    const server = leaderOf(0, 1, 2).receive(0, ask('add', 3)).receive(1, requestVote(2)).elected();
+    expect(server.receive(3, stored(3, 2)).terms).toEqual([1, 3]);
+  });
+
+  it('appends only one configuration, however often the new server replies', () => {
+    const server = leaderOf(0, 1, 2).receive(0, ask('add', 3)).receive(3, stored(1, 1)).receive(3, stored(1, 2));
+    expect(server.status).toMatchObject({ log: 2, members: [0, 1, 2, 3] });
+  });
+
+  it('gives an existing member no second vote', () => {
+    expect(leaderOf(0, 1, 2).receive(0, ask('add', 2)).receive(2, stored(1, 1)).terms).toEqual([1]);
+  });
+
   it('waits until an entry of this term is committed (Ongaro, raft-dev, 2015)', () => {
     const server = new Server({ members: [0, 1, 2, 3, 4] }).elected().receive(0, ask('remove', 4));
     expect(server.terms).toEqual([1]);
@@ -242,4 +272,10 @@ describe('leadership transfer (thesis, section 3.10)', () => {
     const server = new Server({ term: 2 }).receive(1, { type: 'TimeoutNow', term: 1 });
     expect(server.take()).toEqual([]);
   });
+});
+
+it.each(['remove', 'transfer'] as const)('a follower ignores a request to %s', (change) => {
+  const server = leaderOf(0, 1, 2).receive(1, stored(2, 1)).receive(0, ask(change, 2));
+  expect(server.terms).toEqual([1]);
+  expect(server.take()).toEqual([]);
 });

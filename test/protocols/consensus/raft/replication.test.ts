@@ -1,12 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Reply } from '../../../../src/models/client.js';
 import type { AppendEntries, AppendEntriesReply, Entry } from '../../../../src/protocols/consensus/raft/messages.js';
-import { appendEntries, CLIENT, entry, request, Server } from './server.js';
+import { appendEntries, CLIENT, entry, request, Server, stored } from './server.js';
 
 const answers = (server: Server) =>
   server.taken<AppendEntriesReply>('AppendEntriesReply').map(({ success, index }) => [success, index]);
-const stored = (term: number, index: number) =>
-  ({ type: 'AppendEntriesReply', term, prevLogIndex: index - 1, success: true, index, round: 0 }) as const;
 /** A rejection of the entries after prevLogIndex, with the index to try next. */
 const refused = (term: number, prevLogIndex: number, index: number) =>
   ({ type: 'AppendEntriesReply', term, prevLogIndex, success: false, index, round: 0 }) as const;

@@ -33,6 +33,8 @@ const OPTIONS = {
   model: register,
 };
 
+export type Options = Partial<Record<keyof typeof raftOptions, unknown>>;
+
 /** The ID of a client, outside the range of server IDs. */
 export const CLIENT = 9 as NodeId;
 
@@ -56,7 +58,7 @@ export class Server {
   raft!: Raft;
 
   private readonly members: readonly number[];
-  private readonly options: Partial<typeof OPTIONS>;
+  private readonly options: Options;
 
   constructor({
     term = 0,
@@ -64,7 +66,7 @@ export class Server {
     votedFor = null as number | null,
     instant = true,
     members = [0, 1, 2, 3, 4] as readonly number[],
-    options = {} as Partial<typeof OPTIONS>,
+    options = {} as Options,
   } = {}) {
     this.members = members;
     this.options = options;
@@ -90,6 +92,17 @@ export class Server {
     });
     this.raft = new Raft(this.host);
     this.raft.onStart();
+    return this;
+  }
+
+  /** Restarts the server with only the writes that its messages waited for. */
+  losePower(): this {
+    this.host.losePower();
+    return this.restart();
+  }
+
+  at(timeUs: number): this {
+    this.host.time = timeUs;
     return this;
   }
 
@@ -159,4 +172,9 @@ export function appendEntries(
   leaderCommit = 0,
 ): AppendEntries {
   return { type: 'AppendEntries', term, prevLogIndex, prevLogTerm, entries, ahead: false, leaderCommit, round: 0 };
+}
+
+/** A follower's reply that its log matches up to `index`. */
+export function stored(term: number, index: number, round = 0) {
+  return { type: 'AppendEntriesReply', term, prevLogIndex: index - 1, success: true, index, round } as const;
 }

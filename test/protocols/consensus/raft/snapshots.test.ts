@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Entry, InstallSnapshot } from '../../../../src/protocols/consensus/raft/messages.js';
-import { appendEntries, entry, id, Server } from './server.js';
+import { appendEntries, configuration, entry, id, Server } from './server.js';
 
 /** A snapshot of the first four entries, the last of which is from term 2. */
 const snapshot: InstallSnapshot = {
@@ -48,6 +48,73 @@ describe('a snapshot', () => {
     server.restart().receive(1, appendEntries(1, [2, 1], entries));
     expect(server.taken('AppendEntriesReply')).toMatchObject([{ success: true, index: 5 }]);
   });
+});
+
+describe('a follower that receives a snapshot (Figure 13)', () => {
+  it("adopts the leader's term, the state and the members, and syncs them before it replies", () => {
+    const members = [0, 1, 2].map(id);
+    const server = new Server({ term: 1, instant: false }).receive(1, { ...snapshot, members });
+    const installed = { term: 2, log: 4, lastTerm: 2, commitIndex: 4, lastApplied: 4, members };
+    expect(server.status).toMatchObject({ ...installed, leader: 1 });
+    expect(server.losePower().status).toMatchObject(installed);
+  });
+
+  it('keeps its later entries only if its log matches the snapshot', () => {
+    const keeps = (term: number) => new Server({ term: 2, log: Array(5).fill(entry(term)) }).receive(1, snapshot).terms;
+    expect(keeps(2)).toEqual([2]);
+    expect(keeps(1)).toEqual([]);
+  });
+
+  it('keeps the entries after the snapshot when it restarts or receives earlier entries again', () => {
+    const server = new Server().receive(1, snapshot).receive(1, appendEntries(2, [4, 2], [entry(2)]));
+    expect(server.restart().terms).toEqual([2]);
+    expect(server.receive(1, appendEntries(2, [1, 1], [entry(1)])).terms).toEqual([2]);
+  });
+
+  it('does not roll back entries that it has applied, even during a slow installation', () => {
+    const commit = appendEntries(2, [0, 0], Array(5).fill(entry(2)), 5);
+    expect(new Server().receive(1, commit).receive(1, snapshot).status.lastApplied).toBe(5);
+    const slow = new Server({ options: { snapshotInstall: 1000 } }).receive(1, snapshot).receive(1, commit);
+    expect(slow.at(1000).receive(1, snapshot).status.lastApplied).toBe(5);
+  });
+
+  it('acknowledges only what it has installed', () => {
+    const server = new Server({ options: { snapshotInstall: 1000 } }).receive(1, snapshot);
+    expect(server.taken('InstallSnapshotReply')).toMatchObject([{ offset: snapshot.data.length }]);
+    server.at(1000).receive(2, { ...snapshot, term: 3, lastIndex: 8 });
+    expect(server.taken('InstallSnapshotReply')).toMatchObject([{ lastIndex: 4, offset: null }]);
+  });
+
+  it.each([
+    ['the next chunk', {}, 4],
+    ['no chunk of another term', { term: 3 }, 0],
+    ['no chunk of another snapshot', { lastIndex: 5 }, 0],
+    ['no chunk after a gap', { offset: 6 }, 0],
+  ])('appends %s', (_, difference, lastApplied) => {
+    const server = new Server().receive(1, { ...snapshot, data: snapshot.data.slice(0, 5), done: false });
+    server.receive(1, { ...snapshot, offset: 5, data: snapshot.data.slice(5), ...difference });
+    expect(server.status.lastApplied).toBe(lastApplied);
+  });
+});
+
+it('a server compacts only committed entries and configurations', () => {
+  const server = new Server({ options: { snapshotEvery: 1 } });
+  server.receive(1, appendEntries(2, [0, 0], [entry(1), configuration(2, 0, 1, 2, 3)], 1)).restart();
+  expect(server.terms).toEqual([2]);
+  server.receive(2, appendEntries(3, [1, 1], [entry(3)]));
+  expect(server.status).toMatchObject({ lastApplied: 1, lastTerm: 3, members: [0, 1, 2, 3, 4] });
+});
+
+it.each([
+  ['counts an installed snapshot', 2, null, { commitIndex: 1 }],
+  ['does not count a partial snapshot', 2, 5, { commitIndex: 0 }],
+  ['ignores a reply to a snapshot of an earlier term', 1, null, { commitIndex: 0 }],
+  ['steps down if the reply to a snapshot has a later term', 3, null, { commitIndex: 0, role: 'follower' }],
+])('a leader %s', (_, term, offset, status) => {
+  const server = new Server({ term: 1 }).elected();
+  for (const from of [1, 2])
+    server.receive(from, { type: 'InstallSnapshotReply', term, lastIndex: 1, offset, round: 1 });
+  expect(server.status).toMatchObject(status);
 });
 
 describe('a crash during snapshot installation', () => {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type {
+  Ping,
   Position,
   Replicate,
   ReplicateAck,
@@ -192,5 +193,170 @@ describe('a lease (Gray & Cheriton 1989)', () => {
 
   it('ends with the view', () => {
     expect(read(leased({ sentUs: 0 }).hear(1, { view: 7, refused: true, exchange: 2 }))).toEqual(['redirect']);
+  });
+});
+
+const START = { view: 0, length: 0 };
+
+function update(view: number, given: Partial<Replicate> = {}): Replicate {
+  return { type: 'Replicate', view, previous: START, entries: [], committed: 0, exchange: 1, ...given };
+}
+
+describe('a backup', () => {
+  const holding = (committed = 0) =>
+    new ReplicaByHand().receive(1, update(2, { entries: entries(2, 1, 2), committed }));
+
+  it('syncs an update and its view before it acknowledges them', () => {
+    const disk = new NodeDisk(false);
+    new ReplicaByHand({}, disk).receive(1, update(2, { entries: entries(2, 1) })).host.losePower();
+    expect(new ReplicaByHand({}, disk).server.status()).toMatchObject({ view: 2, log: 1 });
+  });
+
+  it('syncs a view before it reports having seen it', () => {
+    const disk = new NodeDisk(false);
+    const replica = new ReplicaByHand({}, disk).view(5, null);
+    replica.server.onReportTimeout();
+    replica.host.losePower();
+    expect(new ReplicaByHand({}, disk).server.status().view).toBe(5);
+  });
+
+  it('ignores a delayed view in which it was the primary', () => {
+    expect(new ReplicaByHand().view(5, 1).view(2, 0).ask(1).outcomes).toEqual(['redirect']);
+  });
+
+  it('keeps its later entries after a delayed update, but neither acknowledges nor commits them', () => {
+    const replica = holding().receive(1, update(3, { entries: entries(2, 1), committed: 2 }));
+    expect(replica.taken('ReplicateAck')).toMatchObject([{ held: 2 }, { held: 1 }]);
+    expect(replica.server.status()).toMatchObject({ log: 2, committed: 1 });
+  });
+
+  it('replaces conflicting entries, even if it has applied them', () => {
+    const replica = holding(2).receive(2, update(4, { entries: entries(4, 3), committed: 1 }));
+    expect(replica.server.status()).toMatchObject({ log: 1, committed: 1 });
+    expect(replica.host.observed.at(-1)).toMatchObject({ kind: 'apply', index: 1, sequence: 3 });
+  });
+
+  it('rejects a state transfer from an earlier view', () => {
+    const transfer = { ...update(1, { entries: entries(1, 3) }), type: 'Transfer', total: 1 } as const;
+    expect(holding().receive(2, transfer).server.status().log).toBe(2);
+  });
+
+  it('does not combine the chunks of two views', () => {
+    const chunk = { type: 'Transfer', total: 2, exchange: 1 } as const;
+    const replica = new ReplicaByHand().receive(1, { ...chunk, view: 2, previous: START, entries: entries(2, 1) });
+    replica.receive(1, { ...chunk, view: 6, previous: { view: 4, length: 1 }, entries: entries(4, 3) });
+    expect(replica.taken('ReplicateAck').at(-1)).toMatchObject({ held: null, received: 0 });
+  });
+
+  it('reports no view in a keep-alive, which does not wait for the disk', () => {
+    const replica = new ReplicaByHand({ heartbeatsWaitForDisk: false }, new NodeDisk(false)).view(5, null);
+    replica.server.onReportTimeout();
+    replica.server.onReportTimeout();
+    expect(replica.host.unforced).toMatchObject([{ message: { view: 0, acknowledges: false } }]);
+  });
+});
+
+describe('a primary', () => {
+  const backups = [id(1), id(2)];
+  const promoted = (options = {}, view: Partial<View> = {}) =>
+    new ReplicaByHand(options).receive(1, update(1, { entries: entries(1, 1, 2) })).view(2, 0, { backups, ...view });
+  const acknowledgesView = (replica: ReplicaByHand) => {
+    replica.server.onReportTimeout();
+    return replica.taken<Ping>('Ping').at(-1)!.acknowledges;
+  };
+
+  it('counts only acknowledgements from the current view', () => {
+    const replica = new ReplicaByHand()
+      .primary()
+      .ask(1)
+      .view(3, 0, { backups: [id(1)] });
+    expect(replica.acknowledge(1, 1, 2, 2).outcomes).toEqual([]);
+    expect(replica.acknowledge(1, 1, 2, 3).outcomes).toEqual(['ok']);
+  });
+
+  it('does not count a replica that is still joining', () => {
+    const replica = new ReplicaByHand()
+      .primary()
+      .view(3, 0, { backups: [id(1)], joining: [id(2)] })
+      .ask(1);
+    expect(replica.acknowledge(2, 1, 2, 3).outcomes).toEqual([]);
+  });
+
+  it('does not count a state transfer before its last chunk', () => {
+    const replica = promoted().acknowledge(1, 2, 1).lacks(2, START, 1);
+    expect(replica.hear(2, { received: 1, exchange: 2 }).server.status().committed).toBe(0);
+    expect(replica.hear(2, { received: 2, held: 2, exchange: 3 }).server.status().committed).toBe(2);
+  });
+
+  it('forgets what its backups held when it is deposed', () => {
+    const replica = new ReplicaByHand().primary().ask(1).acknowledge(1, 1, 2).view(4, 2);
+    expect(replica.view(7, 0, { backups: [id(1)] }).server.status().committed).toBe(0);
+  });
+
+  it('steps down for an update of a later view, and does not answer its client with that update', () => {
+    const replica = new ReplicaByHand()
+      .primary()
+      .ask(1)
+      .receive(1, update(4, { entries: entries(4, 2), committed: 1 }));
+    expect(replica.server.status()).toMatchObject({ role: 'backup', committed: 1 });
+    expect(replica.outcomes).toEqual([]);
+  });
+
+  it('commits nothing in a view without a primary', () => {
+    const replica = new ReplicaByHand().primary().ask(1).view(3, null);
+    replica.server.onDurable();
+    expect(replica.server.status()).toMatchObject({ role: 'backup', committed: 0 });
+    expect(acknowledgesView(replica)).toBe(false);
+  });
+
+  it.each([
+    [2, ['ok']],
+    [3, ['redirect']],
+  ])('commits and accepts updates with one backup only if minInSync allows it (%i)', (minInSync, outcomes) => {
+    const replica = new ReplicaByHand({ minInSync }).primary().ask(1).acknowledge(1, 1, 2);
+    expect(replica.view(3, 0, { backups: [id(1)] }).ask(2).outcomes).toEqual(outcomes);
+  });
+
+  it.each([
+    ['minReplicas have responded', { minReplicas: 2, replicaTimeout: 49_999 }],
+    ['the view service has responded', { demoteAfter: 50_000 }],
+  ])('accepts updates only if %s recently', (_, options) => {
+    const replica = new ReplicaByHand({ mode: 'asynchronous', ...options }).primary();
+    replica.host.time = 49_999;
+    expect(replica.ask(1).outcomes).toEqual(['ok']);
+    replica.host.time = 50_000;
+    expect(replica.ask(2).outcomes).toEqual(['redirect']);
+    expect(replica.view(2, 0, { backups, sentUs: 0 }).ask(3).outcomes).toEqual(['redirect']);
+  });
+
+  describe.each(['synchronous', 'semi-synchronous'])('acknowledges a %s view only once every backup has', (mode) => {
+    it('the log that the primary inherited', () => {
+      const replica = promoted({ mode }).acknowledge(1, 2, 1);
+      expect(acknowledgesView(replica)).toBe(false);
+      expect(acknowledgesView(replica.acknowledge(2, 1, 1))).toBe(false);
+      replica.server.onResendTimeout();
+      expect(acknowledgesView(replica.acknowledge(2, 2, 2))).toBe(true);
+    });
+
+    it('the updates that were committed before it joined', () => {
+      const replica = new ReplicaByHand({ mode })
+        .view(2, 0, { joining: [id(1)] })
+        .acknowledge(1, 0, 1)
+        .ask(1);
+      expect(acknowledgesView(replica.view(3, 0, { backups: [id(1)] }))).toBe(false);
+      expect(acknowledgesView(replica.acknowledge(1, 1, 2, 3))).toBe(true);
+    });
+  });
+
+  it('uses its lease only for reads, and only once it has applied the log that it inherited', () => {
+    const outcomes = (replica: ReplicaByHand, f: string) => {
+      replica.server.onRequest(CLIENT, command(8, f));
+      return replica.outcomes;
+    };
+    const leased = () => promoted({}, { lease: 100_000 }).acknowledge(1, 2, 1);
+    expect(outcomes(leased(), 'read')).toEqual([]);
+    expect(outcomes(leased().acknowledge(2, 2, 1), 'read')).toEqual(['ok']);
+    expect(outcomes(leased().acknowledge(2, 2, 1), 'increment')).toEqual([]);
+    expect(outcomes(leased().acknowledge(2, 2, 1).view(3, 0, { backups }), 'read')).toEqual([]);
   });
 });

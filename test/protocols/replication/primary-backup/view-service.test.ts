@@ -115,3 +115,94 @@ it('replies to each ping with the current view', () => {
     { type: 'View', number: 2, primary: 0, backups: [1, 2], joining: [], sentUs: 7, lease: 0 },
   ]);
 });
+
+it('syncs a view before it announces it', () => {
+  const disk = new NodeDisk(false);
+  new ServiceByHand({}, disk).settled().host.losePower();
+  expect(new ServiceByHand({}, disk).view).toEqual({ number: 2, primary: 0, backups: [1, 2] });
+});
+
+it.each([
+  ['its primary', 0, 2, true, null],
+  ['no ping without an acknowledgement', 0, 2, false, 0],
+  ['no ping of an earlier view', 0, 1, true, 0],
+  ['no backup', 1, 2, true, 0],
+])('a view is acknowledged by %s', (_, from, view, acknowledges, primary) => {
+  const service = new ServiceByHand().ping(1, 1).ping(0, 1, { acknowledges: true, synced: [id(1)] });
+  expect(service.ping(from, view, { acknowledges }).silence(120, 1).view.primary).toBe(primary);
+});
+
+it('a switchover waits until the primary has acknowledged the view', () => {
+  const service = new ServiceByHand().ping(1, 1).ping(0, 1, { acknowledges: true, synced: [id(1)] });
+  expect(service.ping(0, 2, { successor: id(1) }).view.primary).toBe(0);
+  expect(service.ping(0, 2, { successor: id(1), acknowledges: true }).view.primary).toBeNull();
+});
+
+describe('the successor', () => {
+  const at = (view: number, length: number) => ({ position: { view, length } });
+  const failing = () => dead({ mode: 'semi-synchronous' });
+
+  it.each([
+    [at(2, 3), at(2, 2)],
+    [at(2, 1), at(1, 9)],
+  ])('has the latest view in its log, and then the longest log: %j', (ahead, behind) => {
+    expect(failing().ping(1, 3, ahead).ping(2, 3, behind).view.primary).toBe(1);
+    expect(failing().ping(1, 3, behind).ping(2, 3, ahead).view.primary).toBe(2);
+  });
+
+  it('is the old primary if that reports more, but only after it has seen the view without a primary', () => {
+    const service = failing().ping(1, 3, at(2, 1));
+    expect(service.ping(0, 2, at(2, 2)).view.primary).toBeNull();
+    expect(service.ping(0, 3, at(2, 2)).view.primary).toBe(0);
+  });
+
+  it('must not lack an update that only a replica with priority 0 has', () => {
+    const primary = (length: number) =>
+      failing()
+        .ping(1, 3, { ...at(2, length), priority: 0 })
+        .ping(2, 3, at(2, 1)).view.primary;
+    expect(primary(1)).toBe(2);
+    expect(primary(2)).toBeNull();
+  });
+
+  it('is at most maxLag entries behind', () => {
+    const service = new ServiceByHand({ mode: 'asynchronous', maxLag: 2 })
+      .settled()
+      .ping(0, 2, at(2, 5))
+      .silence(120, 1);
+    expect(service.ping(1, 3, at(2, 2)).view.primary).toBeNull();
+    expect(service.ping(1, 3, at(2, 3)).view.primary).toBe(1);
+  });
+});
+
+describe('a lease', () => {
+  const LEASE = { lease: 200_000, clockBound: 0.25 };
+  const primaryAt = (service: ServiceByHand, timeUs: number) => {
+    service.host.time = timeUs;
+    return service.ping(1, 3).view.primary;
+  };
+
+  it('delays a failover from its last renewal, with an allowance for drift', () => {
+    const service = new ServiceByHand(LEASE).settled().silence(40, 0, 1, 2).silence(120, 1, 2);
+    expect(primaryAt(service, 289_999)).toBeNull();
+    expect(primaryAt(service, 290_000)).toBe(1);
+  });
+
+  it('is assumed to be new after a restart of the view service', () => {
+    const service = new ServiceByHand(LEASE, dead(LEASE).host.disk);
+    expect(primaryAt(service, 249_999)).toBeNull();
+    expect(primaryAt(service, 250_000)).toBe(1);
+  });
+
+  it('is granted only to a primary that knows the current view', () => {
+    const service = new ServiceByHand(LEASE).settled().ping(0, 2).ping(0, 1).ping(1, 2);
+    expect(service.taken<View>('View').map(({ lease }) => lease)).toEqual([200_000, 0, 0]);
+  });
+});
+
+it('with voting, a failover needs recent votes from a majority of the replicas', () => {
+  const lost = { type: 'PrimaryLost' } as const;
+  const service = dead({ voting: true }).receive(1, lost).receive(1, lost);
+  expect(service.silence(100, 1, 2).receive(2, lost).view.primary).toBe(0);
+  expect(service.receive(1, lost).view.primary).toBeNull();
+});
