@@ -93,6 +93,14 @@ describe('exactly-once', () => {
     expect(run.tell('onApply', id(1), applied(2, 1)).messages).toHaveLength(1);
   });
 
+  it('is violated by a replica that applies both copies of a command, although another skipped the first', () => {
+    const run = trial()
+      .tell('onApply', id(0), applied(1, 1, { duplicate: true }))
+      .tell('onApply', id(0), applied(2, 1));
+    expect(run.tell('onApply', id(1), applied(1, 1)).messages).toEqual([]);
+    expect(run.tell('onApply', id(1), applied(2, 1)).messages).toHaveLength(1);
+  });
+
   it('holds if a second replica applies a command at the index to which a crash has moved it', () => {
     const run = trial().tell('onApply', id(0), applied(2, 1)).tell('onApply', id(0), applied(1, 1));
     expect(run.tell('onApply', id(1), applied(1, 1)).messages).toEqual([]);

@@ -20,12 +20,6 @@ export const CLIENT = id(9);
 export const participants = [1, 2, 3].map(id);
 export const T = '0.1.1';
 
-class CommitHost extends FakeHost {
-  override nodesOf(): readonly NodeId[] {
-    throw new Error('ask by role');
-  }
-}
-
 const OPTIONS = {
   model: bank,
   voteTimeout: 300_000,
@@ -54,15 +48,17 @@ export class Site {
   host!: FakeHost;
   private process!: object;
   private readonly kind: keyof typeof classes;
+  private readonly coordinators: readonly NodeId[];
   private readonly self: number;
   private readonly options: object;
   private time = 0;
 
   constructor(
     kind: keyof typeof classes,
-    { self = kind.endsWith('coordinator') ? 0 : 1, instant = true, ...options } = {},
+    { self = kind.endsWith('coordinator') ? 0 : 1, instant = true, coordinators = [COORDINATOR], ...options } = {},
   ) {
     this.disk = new NodeDisk(instant);
+    this.coordinators = coordinators;
     this.kind = kind;
     this.self = self;
     this.options = { ...OPTIONS, ...options };
@@ -71,10 +67,10 @@ export class Site {
 
   /** Restarts the process with the same disk. */
   restart(): this {
-    const nodes = [COORDINATOR, ...participants];
+    const roles = { coordinator: this.coordinators, participant: participants };
+    const nodes = [...this.coordinators, ...participants];
     const declared = this.kind.startsWith('two-phase') ? twoPhaseOptions : commitOptions;
-    this.host = new CommitHost({ id: id(this.self), nodes, declared, options: this.options, disk: this.disk });
-    this.host.nodesOf = ((role: string) => (role === 'coordinator' ? [COORDINATOR] : participants)) as () => NodeId[];
+    this.host = new FakeHost({ id: id(this.self), nodes, roles, declared, options: this.options, disk: this.disk });
     this.host.time = this.time;
     const process = new classes[this.kind](this.host);
     this.process = process;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Execute } from '../../../../src/protocols/commit/shared/messages.js';
-import { ask, decision, readAll, Site, T, transferWithin } from '../shared/sites.js';
+import { ask, decision, id, readAll, Site, T, transferWithin } from '../shared/sites.js';
 
 const coordinator = (options = {}) => new Site('two-phase coordinator', options);
 const executed = { type: 'Executed', transaction: T, done: true, incarnation: 1, values: { a: 1 } } as const;
@@ -235,6 +235,7 @@ describe('a delegated decision', () => {
       const site = interrupted().receive(9, transferWithin(1)).receive(1, ask);
       expect(site.told()).toEqual(['DecisionRequest to 1']);
       expect(site.receive(1, decision(decided)).take()).toMatchObject([[9, { result: { outcome } }]]);
+      expect(site.receive(1, vote('no')).receive(1, ask).told()).toEqual([`Decision ${decided} to 1`]);
     });
   });
 });
@@ -268,5 +269,54 @@ describe('a delayed or duplicate message', () => {
     const site = committed().receive(9, transferWithin(2));
     site.take();
     expect(site.receive(9, readAll).told()).toEqual(['Reply to 9']);
+  });
+});
+
+describe('a session', () => {
+  it('has only one coordinator, so that no other runs a retry', () => {
+    const asks = (session: number) => {
+      const request = { ...transferWithin(1), session };
+      return coordinator({ coordinators: [id(0), id(4)] }).receive(9, request);
+    };
+    expect(asks(1).take()).toMatchObject([[9, { result: { outcome: 'redirect', hint: 4 } }]]);
+    expect(asks(2).told()).toEqual(['Execute to 1']);
+  });
+
+  it('does not run its latest command again after an earlier one has finished', () => {
+    const site = voting().receive(9, transferWithin(2)).receive(2, vote('no'));
+    site.take();
+    expect(site.receive(9, transferWithin(2)).told()).toEqual([]);
+  });
+
+  it('recovers a commit that followed a failure', () => {
+    const site = voting().receive(2, vote('no')).receive(9, transferWithin(2));
+    for (const message of [executed, vote('yes')]) site.receive(1, { ...message, transaction: '0.2.1' });
+    site.restart().take();
+    expect(site.receive(9, transferWithin(2)).take()).toMatchObject([[9, { result: { outcome: 'ok' } }]]);
+  });
+});
+
+describe('a transaction that a participant initiates', () => {
+  const initiated = () =>
+    coordinator({ initiator: 'participant' })
+      .receive(9, readAll)
+      .receive(2, { ...executed, incarnation: 2, values: { b: 2 } })
+      .receive(3, { ...executed, values: { c: 3 } })
+      .receive(1, { ...vote('yes'), values: { a: 1 } });
+
+  it('lets only the last participant vote early, and asks the incarnations that executed the rest', () => {
+    expect(initiated().take()).toMatchObject([
+      [2, { initiates: false }],
+      [3, { initiates: false }],
+      [1, { initiates: true }],
+      [2, { type: 'Prepare', incarnation: 2 }],
+      [3, { type: 'Prepare', incarnation: 1 }],
+    ]);
+  });
+
+  it('returns what every participant has read, and ignores a vote after the decision', () => {
+    const site = initiated().receive(2, vote('yes')).receive(3, vote('yes'));
+    expect(site.take().at(-1)).toMatchObject([9, { result: { value: { a: 1, b: 2, c: 3 } } }]);
+    expect(site.receive(2, vote('no')).told()).toEqual([]);
   });
 });

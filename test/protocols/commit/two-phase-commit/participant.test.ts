@@ -249,6 +249,13 @@ describe('a participant that has voted yes', () => {
     expect(site.receive(2, ask).told()).toEqual(['Decision commit to 2']);
   });
 
+  it('has committed if it is the only participant', () => {
+    const site = participant()
+      .receive(0, execute(-30))
+      .receive(0, { ...prepare(), onePhase: true });
+    expect(site.receive(0, ask).told().at(-1)).toBe('Decision commit to 0');
+  });
+
   it('has prepared its writes, even if readers may leave early', () => {
     expect(inDoubt({ readOnly: true }).records).toEqual(['prepared']);
   });
@@ -258,4 +265,19 @@ it('a participant votes no on work that is still waiting for a lock, and never e
   const site = inDoubt().receive(0, execute(-10, { transaction: '1.1.1' }));
   expect(site.receive(0, prepare(1, '1.1.1')).told()).toEqual(['Vote no to 0']);
   expect(site.receive(0, decision('commit')).told()).toEqual(['DecisionAck to 0']);
+});
+
+it('a read-only participant sends its reads with an early vote, and never votes again', () => {
+  const order = { ...execute(0, { reads: ['a'] }), initiates: true };
+  const site = participant({ readOnly: true }).receive(0, order);
+  expect(site.take()).toMatchObject([[0, { vote: 'read-only', values: { a: 100 } }]]);
+  expect(site.receive(0, order).receive(0, prepare()).told()).toEqual([]);
+});
+
+it('a participant that has voted read-only does not abort when its wait for Prepare would have ended', () => {
+  const site = participant({ readOnly: true })
+    .receive(0, execute(0, { reads: ['a'] }))
+    .receive(0, prepare());
+  site.take();
+  expect(site.expire('Prepare').receive(2, ask).told()).toEqual([]);
 });

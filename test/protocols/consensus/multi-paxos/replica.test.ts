@@ -153,3 +153,10 @@ describe('catching up', () => {
     expect(replica.taken<Reply>('Reply', CLIENT)[0]!.result).toEqual({ outcome: 'ok', value: null });
   });
 });
+
+it('a learner puts each command in its own slot, despite duplicates and reordering', () => {
+  const replica = new ReplicaByHand();
+  for (const first of [1, 1, 4, 3, 2, 1]) replica.receive(1, { type: 'Decided', first, commands: [command(first)] });
+  const log = replica.disk.log('log');
+  expect(log.slice(1, log.length)).toEqual([1, 2, 3, 4].map(command));
+});

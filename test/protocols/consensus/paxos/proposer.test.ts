@@ -118,6 +118,12 @@ describe('a ballot', () => {
     expect(new Set(node.taken<Accept>('Accept').map(({ value }) => value)).size).toBe(1);
   });
 
+  it('is not decided by delayed votes for the previous ballot', () => {
+    const node = new PaxosNode().promisedBy([null, null, null]).promisedBy([null, null, [ballot(1, 1), 'other']]);
+    for (const from of [2, 3, 4]) node.receive(from, { type: 'Accepted', ballot: ballot(1, 0), value: 'own' });
+    expect(node.status).toMatchObject({ phase: 'accepting', learned: null });
+  });
+
   it('inherits no promise from the previous ballot', () => {
     const node = new PaxosNode().promisedBy([null, null]).promisedBy([]);
     expect(node.receive(2, { type: 'Promise', ballot: ballot(2, 0), accepted: null }).taken('Accept')).toEqual([]);

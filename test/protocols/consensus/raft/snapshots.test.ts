@@ -65,6 +65,16 @@ describe('a follower that receives a snapshot (Figure 13)', () => {
     expect(keeps(1)).toEqual([]);
   });
 
+  it('discards a conflicting log even if the snapshot covers only one entry', () => {
+    expect(new Server({ log: [entry(1), entry(1)] }).receive(1, { ...snapshot, lastIndex: 1 }).terms).toEqual([]);
+  });
+
+  it('still checks the term of the first entry after the snapshot', () => {
+    const server = new Server().receive(1, snapshot).receive(1, appendEntries(2, [4, 2], [entry(2)]));
+    expect(server.receive(2, appendEntries(3, [5, 3], [entry(3)])).terms).toEqual([2]);
+    expect(server.receive(2, appendEntries(3, [5, 2], [entry(3)])).terms).toEqual([2, 3]);
+  });
+
   it('keeps the entries after the snapshot when it restarts or receives earlier entries again', () => {
     const server = new Server().receive(1, snapshot).receive(1, appendEntries(2, [4, 2], [entry(2)]));
     expect(server.restart().terms).toEqual([2]);

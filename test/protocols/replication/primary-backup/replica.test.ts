@@ -236,6 +236,24 @@ describe('a backup', () => {
     expect(replica.host.observed.at(-1)).toMatchObject({ kind: 'apply', index: 1, sequence: 3 });
   });
 
+  it.each([
+    ['keeps its last entry if that is sent again', entries(2, 1, 2)],
+    ['replaces its last entry if only that conflicts', [...entries(2, 1), ...entries(4, 3)]],
+  ])('%s', (_, sent) => {
+    const log = holding()
+      .receive(2, update(4, { entries: sent }))
+      .host.disk.log('log');
+    expect(log.slice(1, log.length)).toEqual(sent);
+  });
+
+  it('installs a second state transfer in the same view before it acknowledges it', () => {
+    const replica = new ReplicaByHand();
+    for (const sent of [entries(2, 1), entries(2, 1, 2)]) {
+      replica.receive(1, { ...update(2, { entries: sent }), type: 'Transfer', total: sent.length });
+      expect(replica.server.status().log).toBe(sent.length);
+    }
+  });
+
   it('rejects a state transfer from an earlier view', () => {
     const transfer = { ...update(1, { entries: entries(1, 3) }), type: 'Transfer', total: 1 } as const;
     expect(holding().receive(2, transfer).server.status().log).toBe(2);
@@ -326,7 +344,29 @@ describe('a primary', () => {
     expect(replica.ask(1).outcomes).toEqual(['ok']);
     replica.host.time = 50_000;
     expect(replica.ask(2).outcomes).toEqual(['redirect']);
-    expect(replica.view(2, 0, { backups, sentUs: 0 }).ask(3).outcomes).toEqual(['redirect']);
+  });
+
+  it('is not appointed by the response to a ping that is older than demoteAfter', () => {
+    const replica = new ReplicaByHand({ demoteAfter: 50_000 });
+    replica.host.time = 50_000;
+    expect(replica.view(2, 0, { sentUs: 0 }).server.status().role).toBe('backup');
+    expect(replica.view(2, 0, { sentUs: 1 }).server.status().role).toBe('primary');
+  });
+
+  it.each<[string, (replica: ReplicaByHand) => void, Partial<Ping>]>([
+    ['stop', ({ server }) => server.onShutdownSignal(), { leaving: true }],
+    [
+      'switchover',
+      ({ server }) => server.onReconfigure(CLIENT, { type: 'Reconfigure', change: 'transfer', node: id(2) }),
+      { successor: id(2) },
+    ],
+  ])('rejects updates during a %s, and hands over only once its log is replicated', (_, begin, handover) => {
+    const replica = new ReplicaByHand({ mode: 'asynchronous' }).primary().ask(1).acknowledge(1, 1, 2);
+    begin(replica);
+    replica.server.onReportTimeout();
+    expect(replica.taken('Ping')).not.toContainEqual(expect.objectContaining(handover));
+    expect(replica.ask(2).outcomes).toEqual(['redirect']);
+    expect(replica.acknowledge(2, 1, 2).taken('Ping')).toMatchObject([handover]);
   });
 
   describe.each(['synchronous', 'semi-synchronous'])('acknowledges a %s view only once every backup has', (mode) => {

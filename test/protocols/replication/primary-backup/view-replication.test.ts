@@ -12,7 +12,11 @@ import { id, ServiceByHand } from './by-hand.js';
 /** The second of five members, whose ballots are 6, 11 and so on. */
 class Member extends ServiceByHand {
   constructor(disk = new NodeDisk(false)) {
-    super({ viewElectionTimeout: uniform(150_000, 300_000) }, disk, [4, 3, 5, 6, 7].map(id));
+    super(
+      { viewElectionTimeout: uniform(150_000, 300_000), lease: 1000, clockBound: 0 },
+      disk,
+      [4, 3, 5, 6, 7].map(id),
+    );
   }
 
   campaigns(): this {
@@ -108,6 +112,15 @@ describe('the leader', () => {
     const { copy } = member.taken<ViewSync>('ViewSync').at(-1)!;
     expect(copy).toMatchObject({ version: 3, state: { number: 2 } });
     expect(member.losePower().isAsked(4).taken('ViewSyncAck')).toMatchObject([{ promised: 6, copy }]);
+  });
+
+  it('waits for a lease that its predecessor may have granted', () => {
+    const state = { number: 3, primary: null, backups: [id(1)], acknowledged: false, deposed: id(0) };
+    const member = new Member().campaigns().hears(4, { copy: { ballot: 4, version: 1, state } });
+    member.host.time = 5000;
+    expect(member.hears(5).ping(1, 3).view.primary).toBeNull();
+    member.host.time = 6000;
+    expect(member.ping(1, 3).view.primary).toBe(1);
   });
 
   it('steps down for a higher ballot', () => {

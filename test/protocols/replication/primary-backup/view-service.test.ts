@@ -138,6 +138,18 @@ it('a switchover waits until the primary has acknowledged the view', () => {
   expect(service.ping(0, 2, { successor: id(1), acknowledges: true }).view.primary).toBeNull();
 });
 
+it('a switchover waits for the old primary, which may have the only copy of an update', () => {
+  const service = new ServiceByHand({ mode: 'asynchronous' }).settled().ping(0, 2, { successor: id(2) });
+  expect(service.ping(1, 3).ping(2, 3).view.primary).toBeNull();
+  expect(service.ping(0, 3).view.primary).toBe(2);
+});
+
+it('no replica counts as two backups', () => {
+  const service = new ServiceByHand().ping(1, 1);
+  for (const view of [1, 2]) service.ping(0, view, { acknowledges: true, synced: [id(1)] });
+  expect(service.view.backups).toEqual([1]);
+});
+
 describe('the successor', () => {
   const at = (view: number, length: number) => ({ position: { view, length } });
   const failing = () => dead({ mode: 'semi-synchronous' });
@@ -169,6 +181,7 @@ describe('the successor', () => {
     const service = new ServiceByHand({ mode: 'asynchronous', maxLag: 2 })
       .settled()
       .ping(0, 2, at(2, 5))
+      .ping(0, 2, at(2, 4))
       .silence(120, 1);
     expect(service.ping(1, 3, at(2, 2)).view.primary).toBeNull();
     expect(service.ping(1, 3, at(2, 3)).view.primary).toBe(1);
