@@ -49,6 +49,13 @@ describe('a two-phase commit participant', () => {
     expect(site.told()).toEqual(['Executed to 0', 'DecisionAck to 0']);
   });
 
+  it('locks what it reads against writers, but not against other readers', () => {
+    const site = participant().receive(0, execute(0, { reads: ['a'] }));
+    site.take();
+    expect(balanceOf(site)).toBe(100);
+    expect(site.receive(0, execute(-10, { transaction: '1.1.1' })).told()).toEqual([]);
+  });
+
   it('aborts a transaction that waits too long for a lock', () => {
     const site = inDoubt()
       .receive(0, execute(-10, { transaction: '1.1.1' }))

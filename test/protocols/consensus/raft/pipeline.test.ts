@@ -33,6 +33,13 @@ describe('a follower with pipelining (thesis, section 10.2.2)', () => {
     ]);
   });
 
+  it('applies the rules for terms to an out-of-order request', () => {
+    const leader = following().elected().receive(1, ahead(5));
+    expect(leader.status).toMatchObject({ role: 'leader', leader: 0 });
+    expect(answers(leader)).toEqual([[false, 3]]);
+    expect(leader.receive(1, { ...ahead(5), term: 3 }).status).toMatchObject({ role: 'follower', term: 3 });
+  });
+
   it('discards buffered requests from an earlier term', () => {
     const server = following()
       .receive(1, ahead(2))

@@ -82,6 +82,14 @@ describe('agreement', () => {
     expect(run.messages).toEqual([]);
   });
 
+  it('identifies a command by its session and its sequence number', () => {
+    const learns = (value: Value) => new Acceptors(agreement).learns(0, 1, command(1)).learns(1, 1, value).messages;
+    expect(learns(command(1))).toEqual([]);
+    expect(learns(command(2))).toHaveLength(1);
+    expect(learns({ ...command(1), session: 8 })).toHaveLength(1);
+    expect(learns(null)).toHaveLength(1);
+  });
+
   it('counts a repeated vote once, and ignores a vote lost in a crash', () => {
     const run = new Acceptors(agreement);
     for (const node of [0, 1, 2]) run.votes(node, 1, [1, 0], 'a');

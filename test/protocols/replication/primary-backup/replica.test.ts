@@ -266,6 +266,18 @@ describe('a backup', () => {
     expect(replica.taken('ReplicateAck').at(-1)).toMatchObject({ held: null, received: 0 });
   });
 
+  it('votes to replace the primary only after deadAfter without a beacon of the current view', () => {
+    const replica = new ReplicaByHand({ voting: true }).view(2, 1);
+    const votesAt = (timeUs: number, view: number) => {
+      replica.host.time = timeUs;
+      replica.receive(1, { type: 'Beacon', view }).server.onReportTimeout();
+      return replica.taken('PrimaryLost').length;
+    };
+    expect(votesAt(50_000, 2)).toBe(0);
+    expect(votesAt(149_999, 1)).toBe(0);
+    expect(votesAt(150_000, 1)).toBe(1);
+  });
+
   it('reports no view in a keep-alive, which does not wait for the disk', () => {
     const replica = new ReplicaByHand({ heartbeatsWaitForDisk: false }, new NodeDisk(false)).view(5, null);
     replica.server.onReportTimeout();
