@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { EXTRA_LOAD_SESSIONS } from '../../../../src/models/extra-load.js';
 import type { Execute } from '../../../../src/protocols/commit/shared/messages.js';
 import { ask, decision, id, readAll, Site, T, transferWithin } from '../shared/sites.js';
 
@@ -286,6 +287,22 @@ describe('a session', () => {
     const site = voting().receive(9, transferWithin(2)).receive(2, vote('no'));
     site.take();
     expect(site.receive(9, transferWithin(2)).told()).toEqual([]);
+  });
+
+  it('of a flood runs an overtaken command, but not a duplicate of the latest one', () => {
+    const flood = (sequence: number) => ({ ...transferWithin(sequence), session: EXTRA_LOAD_SESSIONS });
+    const site = coordinator().receive(9, flood(2));
+    site.take();
+    expect(site.receive(9, flood(2)).told()).toEqual([]);
+    expect(site.receive(9, flood(1)).told()).toEqual(['Execute to 1']);
+  });
+
+  it('returns the logged result of a delegated read after a restart', () => {
+    const site = coordinator();
+    const record = { transaction: T, session: 0, sequence: 1, participants: [1], value: { a: 1 } };
+    site.disk.log('log').append({ record: 'delegated', ...record });
+    site.restart().receive(1, decision('commit')).take();
+    expect(site.receive(9, readAll).take()).toMatchObject([[9, { result: { value: { a: 1 } } }]]);
   });
 
   it('recovers a commit that followed a failure', () => {

@@ -263,6 +263,11 @@ describe('a participant that has voted yes', () => {
     expect(site.receive(0, ask).told().at(-1)).toBe('Decision commit to 0');
   });
 
+  it('never reverses its commit', () => {
+    const site = inDoubt().receive(0, decision('commit')).receive(2, decision('abort'));
+    expect(site.receive(3, ask).told().at(-1)).toBe('Decision commit to 3');
+  });
+
   it('has prepared its writes, even if readers may leave early', () => {
     expect(inDoubt({ readOnly: true }).records).toEqual(['prepared']);
   });

@@ -53,6 +53,17 @@ describe('a candidate', () => {
     expect(replica.receive(2, promise(1)).receive(3, promise(1)).status.role).toBe('follower');
   });
 
+  it('does not count its own promise if it has promised a higher ballot during the sync', () => {
+    const replica = campaigns(new ReplicaByHand({ instant: false, phase1Quorum: 1, phase2Quorum: 5 }));
+    const { journal, files } = replica.disk;
+    journal.startSync(files);
+    replica.receive(1, prepare(2));
+    journal.endSync(files);
+    replica.replica.onDurable();
+    expect(replica.status.role).toBe('follower');
+    expect(campaigns(replica).sync().status.role).toBe('leader');
+  });
+
   it('adopts its own earlier vote, but counts only a durable vote of the new ballot', () => {
     const replica = new ReplicaByHand({ instant: false }).receive(1, accept(0)).elected().sync();
     expect(replica.taken('Accept')).toMatchObject([{ first: 1, commands: accept(0).commands }]);

@@ -1,7 +1,7 @@
 import { register } from '../../../../src/models/register.js';
 import type { Command, MultiPaxosMessage, SlotVote } from '../../../../src/protocols/consensus/multi-paxos/messages.js';
 import { MultiPaxos } from '../../../../src/protocols/consensus/multi-paxos/multi-paxos.js';
-import { multiPaxosOptions } from '../../../../src/protocols/consensus/multi-paxos/options.js';
+import { type MultiPaxosOptions, multiPaxosOptions } from '../../../../src/protocols/consensus/multi-paxos/options.js';
 import type { Ballot } from '../../../../src/protocols/consensus/shared/ballot.js';
 import { NodeDisk } from '../../../../src/sim/disk/node-disk.js';
 import type { Message, NodeId } from '../../../../src/sim/message.js';
@@ -48,7 +48,7 @@ export class ReplicaByHand {
   replica!: MultiPaxos;
   private readonly options: object;
 
-  constructor({ instant = true, ...options }: Partial<typeof OPTIONS> & { readonly instant?: boolean } = {}) {
+  constructor({ instant = true, ...options }: Partial<MultiPaxosOptions> & { readonly instant?: boolean } = {}) {
     this.disk = new NodeDisk(instant);
     this.options = { ...OPTIONS, ...options };
     this.restart();

@@ -214,6 +214,7 @@ describe('removing a server (thesis, section 4.2.2)', () => {
     server.receive(2, stored(1, 2));
     expect(receivers(server, 'TimeoutNow')).toEqual([1]);
     expect(server.status).toMatchObject({ role: 'idle', commitIndex: 2 });
+    expect(server.host.timers.has('Heartbeat')).toBe(false);
   });
 });
 
@@ -266,6 +267,11 @@ describe('leadership transfer (thesis, section 3.10)', () => {
   it('starts an election immediately, in which servers vote despite an active leader', () => {
     const server = new Server({ term: 1 }).receive(1, { type: 'TimeoutNow', term: 1 });
     expect(server.taken<RequestVote>('RequestVote')[0]).toMatchObject({ term: 2, transfer: true });
+  });
+
+  it("starts an election above the sender's term, and only on a follower", () => {
+    expect(new Server().receive(1, { type: 'TimeoutNow', term: 4 }).status.term).toBe(5);
+    expect(leaderOf(0, 1, 2).receive(1, { type: 'TimeoutNow', term: 1 }).status.role).toBe('leader');
   });
 
   it('from a deposed leader is ignored', () => {

@@ -20,6 +20,13 @@ describe('a pre-vote (thesis, section 9.6)', () => {
     expect(collecting().receive(from, { type: 'PreVoteReply', term, granted }).status).toMatchObject(status);
   });
 
+  it('ends the previous election, so that no leader can become a candidate', () => {
+    const server = collecting().receive(2, { type: 'PreVoteReply', term: 2, granted: true });
+    server.raft.onElectionTimeout();
+    for (const voter of [1, 2]) server.receive(voter, { type: 'RequestVoteReply', term: 2, granted: true });
+    expect(server.status.role).toBe('follower');
+  });
+
   it('ends with a heartbeat, which may have renewed a lease', () => {
     const server = collecting().receive(3, appendEntries(1, [1, 1]));
     expect(server.receive(2, { type: 'PreVoteReply', term: 2, granted: true }).status.role).toBe('follower');

@@ -152,3 +152,11 @@ describe('a crash during snapshot installation', () => {
     expect(server.restart().status).toMatchObject({ log: 5, lastTerm: 2, commitIndex: 4 });
   });
 });
+
+it('a leader that has stepped down ignores the reply to a snapshot', () => {
+  const server = new Server({ options: { checkQuorum: true } }).elected();
+  server.raft.onQuorumTimeout();
+  for (const from of [1, 2])
+    server.receive(from, { type: 'InstallSnapshotReply', term: 1, lastIndex: 1, offset: null, round: 1 });
+  expect(server.status).toMatchObject({ role: 'follower', commitIndex: 0 });
+});

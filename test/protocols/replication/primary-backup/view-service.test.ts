@@ -144,6 +144,25 @@ it('a switchover waits for the old primary, which may have the only copy of an u
   expect(service.ping(0, 3).view.primary).toBe(2);
 });
 
+it('no backup joins a view that the primary has not acknowledged', () => {
+  const service = new ServiceByHand().ping(1, 1);
+  expect(service.ping(0, 1, { synced: [id(1)] }).view.backups).toEqual([]);
+  expect(service.ping(0, 1, { synced: [id(1)], acknowledges: true }).view.backups).toEqual([1]);
+});
+
+it('only the primary of the current view can ask for a switchover', () => {
+  const service = new ServiceByHand().settled();
+  expect(service.ping(0, 1, { successor: id(2) }).ping(1, 2, { successor: id(2) }).view.primary).toBe(0);
+});
+
+it('an unclean election promotes a replica outside the view only if no backup is left', () => {
+  const successors = (...live: number[]) =>
+    new ServiceByHand({ backups: 1, uncleanElection: true }).settled().silence(120, ...live).view;
+  expect(successors(0, 2).primary).toBe(0);
+  expect(successors(1, 2)).toMatchObject({ primary: null, backups: [1] });
+  expect(successors(2)).toMatchObject({ primary: null, backups: [2] });
+});
+
 it('no replica counts as two backups', () => {
   const service = new ServiceByHand().ping(1, 1);
   for (const view of [1, 2]) service.ping(0, view, { acknowledges: true, synced: [id(1)] });
