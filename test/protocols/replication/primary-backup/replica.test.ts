@@ -390,6 +390,14 @@ describe('a primary', () => {
       expect(acknowledgesView(replica.acknowledge(2, 2, 2))).toBe(true);
     });
 
+    it('replied, and filled any gap that it has reported since', () => {
+      const replica = new ReplicaByHand({ mode }).view(2, 0, { backups: [id(1)] });
+      expect(acknowledgesView(replica)).toBe(false);
+      replica.acknowledge(1, 0, 1).ask(1).acknowledge(1, 1, 2).ask(2);
+      expect(acknowledgesView(replica.lacks(1, START, 3))).toBe(false);
+      expect(acknowledgesView(replica.hear(1, { held: 2, received: 2, exchange: 4 }))).toBe(true);
+    });
+
     it('the updates that were committed before it joined', () => {
       const replica = new ReplicaByHand({ mode })
         .view(2, 0, { joining: [id(1)] })
