@@ -136,8 +136,18 @@ export interface OutcomesDefinition {
   readonly isOfRequest?: true;
   /** The outcomes that are reported as impossible unless the search finds them. */
   candidates(start: readonly ServerView[], cluster: Cluster): readonly string[];
-  /** Returns the outcomes that hold now. `start` is the state in which the search began. */
-  outcomesIn(now: readonly ServerView[], start: readonly ServerView[], cluster: Cluster): readonly string[];
+  /**
+   * Returns the outcomes that hold now.
+   *
+   * @param start the state in which the search began
+   * @param earlier for each server, the durable states that it had in the scenario's `given` and `steps`
+   */
+  outcomesIn(
+    now: readonly ServerView[],
+    start: readonly ServerView[],
+    cluster: Cluster,
+    earlier?: readonly (readonly ServerView[])[],
+  ): readonly string[];
 }
 
 /** Asks which server enters the leading role next. */

@@ -15,8 +15,23 @@ export interface StateGoal {
   reachedIn(now: readonly ServerView[], start: readonly ServerView[]): readonly string[];
 }
 
+/** The distinct durable states that each server has had before a search begins. */
+export class EarlierViews {
+  readonly byServer: ServerView[][] = [];
+
+  record(scenario: Scenario, steering: Steering): void {
+    for (const id of steering.run.simulation.servers) {
+      const machine = steering.machine(id);
+      const view = viewOf(scenario, machine)!;
+      this.byServer[id] ??= [];
+      const views = this.byServer[id];
+      if (!machine.disk.journal.isSyncing && !isEqual(view, views.at(-1))) views.push(view);
+    }
+  }
+}
+
 /** Returns null if the goal is a mark or a violation. */
-export function stateGoalOf(goal: string | null, scenario: Scenario): StateGoal | null {
+export function stateGoalOf(goal: string | null, scenario: Scenario, earlier?: EarlierViews): StateGoal | null {
   const reach = scenario.explore?.reach;
   if (goal === THE_STATE && typeof reach === 'object') {
     const isReached = (now: readonly ServerView[]) =>
@@ -26,7 +41,7 @@ export function stateGoalOf(goal: string | null, scenario: Scenario): StateGoal 
   if (goal !== AN_OUTCOME) return null;
   const { outcomesIn } = outcomesOf(scenario);
   const cluster = clusterOf(scenario);
-  return { collects: true, reachedIn: (now, start) => outcomesIn(now, start, cluster) };
+  return { collects: true, reachedIn: (now, start) => outcomesIn(now, start, cluster, earlier?.byServer) };
 }
 
 /** A running server has its fixed role, whether or not it announces one. */

@@ -3,7 +3,7 @@ import type { Schedule } from '../../../runner/steps/schedule.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Reconfigure } from '../../../sim/membership.js';
 import { hasFastSyncs, outcomesOf } from '../goals/outcome-plan.js';
-import { type StateGoal, stateGoalOf, viewOf } from '../goals/state-goal.js';
+import { type EarlierViews, type StateGoal, stateGoalOf, viewOf } from '../goals/state-goal.js';
 import { Observers } from '../properties/property-listeners.js';
 import { isCheckedByHistory, isCheckedLive } from '../properties/when-checked.js';
 import { ReplayRunner } from '../replay/replay-runner.js';
@@ -42,6 +42,7 @@ export class Pass {
     question: Question,
     method: Method,
     level: BudgetLevel,
+    earlier: EarlierViews,
     startDraws?: Schedule['startDraws'],
   ) {
     const { goal } = question;
@@ -57,7 +58,7 @@ export class Pass {
     this.question = question;
     this.method = method;
     this.runner = runner;
-    this.stateGoal = stateGoalOf(goal, scenario);
+    this.stateGoal = stateGoalOf(goal, scenario, earlier);
     if (this.stateGoal !== null) runner.nodes.viewOf = (machine) => viewOf(scenario, machine);
     if (method === 'snapshots') {
       const live = checked.filter((property) => !atEnd.includes(property));

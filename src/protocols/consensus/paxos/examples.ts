@@ -70,12 +70,13 @@ const chosenValue: OutcomesDefinition = {
     const proposals = proposersIn(cluster).map((id) => proposalOf(cluster.options as PaxosOptions, id));
     return [...votesIn(start).map(({ value }) => value), ...proposals];
   },
-  outcomesIn(now, _, { servers, options }) {
+  outcomesIn(now, _, { servers, options }, earlier = []) {
     const quorum = quorumOf(2, options, servers.filter(({ role }) => plays(role, 'acceptor')).length);
-    const votes = votesIn(now);
-    const chosen = votes.filter(
-      (vote) => votes.filter(({ ballot }) => isSameBallot(ballot, vote.ballot)).length >= quorum,
-    );
+    // A vote counts even if the acceptor has since replaced or forgotten it.
+    const byAcceptor = now.map((server, id) => votesIn([server, ...(earlier[id] ?? [])]));
+    const votersFor = ({ ballot, value }: Vote<string>) =>
+      byAcceptor.filter((votes) => votes.some((vote) => vote.value === value && isSameBallot(vote.ballot, ballot)));
+    const chosen = byAcceptor.flat().filter((vote) => votersFor(vote).length >= quorum);
     // A vote in a later ballot may have replaced one of the votes that chose a learned value.
     const learnedValues = now.flatMap(({ learned }) => (learned as string | null) ?? []);
     return [...chosen.map(({ value }) => value), ...learnedValues];
