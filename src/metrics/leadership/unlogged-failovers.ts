@@ -1,18 +1,28 @@
 // The roles of real servers come from patterns for their logs, which another version of the product may not match.
 import { hostOf } from '../../plugin/host-of.js';
+import type { NodeId } from '../../sim/message.js';
 import type { MeasuredProtocol, MeasuredRun } from '../metric.js';
 import { overlapping } from '../timeline/periods.js';
 import { firstAnswerAmong } from '../timeline/probes.js';
-import { periodsIn } from '../timeline/timeline.js';
+import { type ClusterState, periodsIn } from '../timeline/timeline.js';
 import type { Vacancy } from '../timeline/vacancies.js';
 
-/** The vacancies without a reported successor in which a write began and succeeded while the leader was not running. */
+/** A leader that is down or paused serves no write, so another node must have taken over. */
 export function unloggedFailovers(run: MeasuredRun, protocol: MeasuredProtocol): readonly Vacancy[] {
+  return servedVacancies(run, protocol, (node, { stopped, stillUp }) => stopped.has(node) && !stillUp?.includes(node));
+}
+
+/** The vacancies without a reported successor in which a write began and succeeded while the leader was stopped. */
+export function servedVacancies(
+  run: MeasuredRun,
+  protocol: MeasuredProtocol,
+  isStopped = (node: NodeId, { stopped }: ClusterState): boolean => stopped.has(node),
+): readonly Vacancy[] {
   if (!hostOf(protocol).readsLogs) return [];
   const { vacancies, timeline, service } = run;
   const writes = service.answered.filter((each) => each.outcome === 'ok' && service.rule.isWrite(each));
   const leaders = [...new Set(vacancies.map(({ leader }) => leader.node))];
-  const stops = new Map(leaders.map((node) => [node, periodsIn(timeline, ({ stopped }) => stopped.has(node))]));
+  const stops = new Map(leaders.map((node) => [node, periodsIn(timeline, (state) => isStopped(node, state))]));
   return vacancies.filter(({ leader, successor, fault, fromUs, untilUs }) => {
     if (successor !== null || fault === null) return false;
     return overlapping(stops.get(leader.node)!, fromUs, untilUs).some((stop) => {
