@@ -1,4 +1,5 @@
 import { plural, withCommas } from '../terminal/text.js';
+import { ABORTS } from './aborts.js';
 import type { DescribedRow } from './counterexample.js';
 import { rangeInWords } from './disk-watch.js';
 import type { TimelineRow } from './timeline.js';
@@ -103,11 +104,14 @@ function spansOf(work: readonly DescribedRow[], reached: Map<string | null, numb
 function sumUpAnswers(answers: readonly DescribedRow[]): readonly TimelineRow[] {
   const last = answers.at(-1);
   if (last === undefined || answers.length <= shownIndividually) return answers;
-  const refused = answers.filter(({ row }) => row.kind === 'fail').length;
+  const failed = answers.filter(({ row }) => row.kind === 'fail');
+  const aborted = failed.filter(({ text }) => text.endsWith(ABORTS)).length;
+  const refused = failed.length - aborted;
   const clients = new Set(answers.map(({ node }) => node));
   const notes = [
     clients.size === 1 ? '' : plural(clients.size, 'client'),
     refused === 0 ? '' : `${withCommas(refused)} refused`,
+    aborted === 0 ? '' : `${withCommas(aborted)} aborted`,
   ];
   const note = notes.filter((part) => part !== '').join(', ');
   const node = clients.size === 1 ? last.node : null;

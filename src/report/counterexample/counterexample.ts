@@ -2,6 +2,7 @@ import type { TraceRow } from '../../runner/result.js';
 import { ROLLBACK_ON_CLOSE } from '../../text/log-lines.js';
 import { span } from '../../text/quantities.js';
 import { Exchanges, errorsFirst, summaryOf } from '../processes/segments.js';
+import { refusalVerbs } from './aborts.js';
 import { DiskWatch } from './disk-watch.js';
 import { gistOf } from './gist.js';
 import { LazyDetail } from './lazy-detail.js';
@@ -238,7 +239,8 @@ class TraceDescriber {
 }
 
 export function wordsOf(rows: readonly TraceRow[], leaderRole: string | null | undefined, notation?: Notation): Words {
-  return { leaderRole: leaderRole ?? null, epoch: notation?.epochName ?? epochWord(rows), notation };
+  const epoch = notation?.epochName ?? epochWord(rows);
+  return { leaderRole: leaderRole ?? null, epoch, notation, refusal: refusalVerbs(rows) };
 }
 
 const epochWords: readonly string[] = ['term', 'ballot', 'view', 'epoch'];

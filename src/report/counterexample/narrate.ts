@@ -5,6 +5,7 @@ import { fileRecordInWords, pathInWords } from '../processes/file-records.js';
 import { reportedStepInWords } from '../processes/reported-steps.js';
 import type { Glyph } from '../symbols.js';
 import { printable } from '../terminal/text.js';
+import { IS_REFUSED } from './aborts.js';
 import { keyChangeOf } from './disk-changes.js';
 import { alterationOf, contentOf, typeOf } from './message-fields.js';
 import type { Notation } from './notation.js';
@@ -18,6 +19,8 @@ export interface Words {
   /** The leader role, or null if there is none. */
   readonly leaderRole: string | null;
   readonly notation?: Notation | undefined;
+  /** @internal The verb for a negative response. */
+  readonly refusal?: (response: TraceRow) => string;
 }
 
 /** Formats an epoch with its name, such as `term 3` or `ballot (3, n2)`. */
@@ -155,14 +158,18 @@ const narrators: Readonly<Record<string, Narrator>> = {
   invoke: (row) => say('»', 'dim', `invokes ${operationInWords(row)}`),
   // Print a null result as `null`, to match the checkers' messages and history files.
   ok: (row) => say('«', 'dim', `returns ${row.value === null ? 'null' : word(row.value)}`),
-  fail: (row) =>
-    say('«', row.refused === true ? 'dim' : 'warn', row.refused === true ? 'is refused' : 'fails', 'no effect'),
+  fail: (row, { refusal }) =>
+    row.refused === true
+      ? say('«', 'dim', refusal?.(row) ?? IS_REFUSED, 'no effect')
+      : say('«', 'warn', 'fails', 'no effect'),
   info: (row) =>
     row.rejected === true
       ? say('«', 'warn', 'is rejected', 'no effect')
       : say('?', 'warn', 'gives up', 'outcome unknown'),
-  late: (row) =>
-    say('«', 'warn', row.outcome === 'ok' ? `returns ${word(row.value ?? 'null')}` : 'is refused', 'late response'),
+  late: (row, { refusal }) => {
+    const text = row.outcome === 'ok' ? `returns ${word(row.value ?? 'null')}` : (refusal?.(row) ?? IS_REFUSED);
+    return say('«', 'warn', text, 'late response');
+  },
   mark: (row) => say('◆', 'accent', `reaches ${word(row.name)}`),
   measure: (row) => say('≈', 'dim', `measures ${word(row.name)} ${word(row.value)}`),
   'program:assertion': (row) =>

@@ -3,6 +3,7 @@ import type { TraceRow } from '../../runner/result.js';
 import { printable } from '../../text/display.js';
 import { instant } from '../../text/quantities.js';
 import { extentInWords, type ShownPeriod } from '../measured-periods.js';
+import { refusalVerbs } from './aborts.js';
 import { operationInWords } from './narrate.js';
 import type { TimelineRow } from './timeline.js';
 
@@ -33,20 +34,21 @@ export function periodRows(periods: readonly ShownPeriod[], trace: readonly Trac
 function operationsAt(times: ReadonlySet<number>, trace: readonly TraceRow[]): ReadonlyMap<number, string> {
   const descriptions = new Map<number, string>();
   const invocations = new Map<unknown, TraceRow>();
+  const refusal = refusalVerbs(trace);
   for (const row of trace) {
     if (row.kind === 'invoke') invocations.set(row.process, row);
     if (!times.has(row.timeUs) || descriptions.has(row.timeUs)) continue;
     const invocation = invocations.get(row.process);
-    const text = invocation === undefined ? null : inWords(row, invocation);
+    const text = invocation === undefined ? null : inWords(row, invocation, refusal(row));
     if (text !== null) descriptions.set(row.timeUs, printable(text));
   }
   return descriptions;
 }
 
-function inWords({ kind, node, refused }: TraceRow, invocation: TraceRow): string | null {
+function inWords({ kind, node, refused }: TraceRow, invocation: TraceRow, refusal: string): string | null {
   const operation = operationInWords(invocation);
   if (kind === 'invoke') return `${node} invokes ${operation}`;
   if (!Object.hasOwn(ENDINGS, kind)) return null;
-  const ending = refused === true ? 'is refused' : ENDINGS[kind];
+  const ending = refused === true ? refusal : ENDINGS[kind];
   return `${node}'s ${operation}, invoked at ${instant(invocation.timeUs)}, ${ending}`;
 }

@@ -8,7 +8,7 @@ import { BALLOTS_TO_DECIDE } from '../../metrics/protocol/ballots.js';
 import { MISTAKE_DURATION, MISTAKES } from '../../metrics/protocol/detectors.js';
 import { IN_DOUBT_TIME } from '../../metrics/protocol/in-doubt.js';
 import type { ScenarioResult } from '../../runner/result.js';
-import { span } from '../../text/quantities.js';
+import { duration, span } from '../../text/quantities.js';
 import { metricFigure, statisticFigure } from '../metric-figures.js';
 import type { Painter } from '../painter.js';
 import { faultlessRequestsInWords } from './requests.js';
@@ -96,16 +96,30 @@ export function blockingInWords(result: ScenarioResult): string | null {
 export function causeLines(result: ScenarioResult, columns: number): readonly string[] {
   const { firstFailure, explanations } = result.evidence;
   if (firstFailure !== null && firstFailure.violation.kind !== 'liveness') return [];
-  const obstacle = (firstFailure === null ? explanations.ofLongestOutage : explanations.ofFirstFailure)?.obstacle;
+  const { label, explanation } =
+    firstFailure === null ? explainedOutage(result) : { label: 'Cause', explanation: explanations.ofFirstFailure };
+  const obstacle = explanation?.obstacle;
   if (obstacle === undefined || (firstFailure === null && !isOutageNotable(result))) return [];
   // The answer of a search is its value, so the outages at that value are a detail.
   if (result.threshold !== undefined && result.verdict === 'pass') return [];
-  const seed = result.seeds.run === 1 ? '' : ` (seed ${result.evidence.longestOutage?.seed})`;
-  const label = firstFailure === null ? `Cause of the longest outage${seed}` : 'Cause';
   const beyond = exceedsTolerance(result)
     ? ` This is more than ${result.scenario.protocol.name} tolerates. ${howToAccept(result)}`
     : '';
   return wrap(printable(`${label}: ${obstacle}.${beyond}`), columns);
+}
+
+/** If the report shows the period that misses a bound, the cause comes from the same seed. */
+function explainedOutage({ scenario, evidence, expectations, seeds }: ScenarioResult) {
+  const label = 'Cause of the longest outage';
+  const seed = evidence.longestOutage?.seed;
+  const missed = expectations.find(({ verdict, firstSeed }) => verdict === 'fail' && firstSeed !== null);
+  const worst = evidence.worstMiss(scenario.expect.metrics.findIndex(({ name }) => name === missed?.name));
+  if (worst?.sample.period !== undefined && worst.seed !== seed)
+    return { label: `${label} of seed ${worst.seed}`, explanation: worst.explanation };
+  return {
+    label: seeds.run === 1 ? label : `${label} (seed ${seed})`,
+    explanation: evidence.explanations.ofLongestOutage,
+  };
 }
 
 /** Two leaders sound alarming beside a pass, so the sentence says whether clients could tell. */
@@ -129,7 +143,7 @@ export function pausedSuspectsInWords({ evidence, metrics, scenario }: ScenarioR
 
 export function suspicionsInWords(result: ScenarioResult): string | null {
   const { evidence, metrics, seeds, expectations, scenario } = result;
-  if (metrics[MISTAKES]?.max === 0) return 'none: no node was wrongly suspected';
+  if (metrics[MISTAKES]?.max === 0) return `no node was wrongly suspected in the first ${duration(evidence.longestUs)}`;
   const { named, hasMore, seeds: count } = evidence.explanations.falseSuspicions;
   if (count === 0) return pausedSuspectsInWords(result);
   const pairs = [...named].sort().join(', ') + (hasMore ? ', and others' : '');

@@ -20,12 +20,14 @@ interface Miss {
   readonly size: number;
 }
 
+export type MissedSample = Pick<RunResult, 'seed' | 'explanation'> & { readonly sample: Sample };
+
 /** Records how the samples of one expectation are spread over the seeds, and which seed lies furthest outside its bounds. */
 export class BoundWatch {
   seedsOutside = 0;
   /** @internal By fault entry, the length of the longest fault that ended undetected in less time than the bound allows. */
   readonly briefMisses = new Map<string, number>();
-  private readonly worstBy = new Map<string, Miss & { readonly seed: number; readonly sample: Sample }>();
+  private readonly worstBy = new Map<string, Miss & MissedSample>();
   private readonly firstBy = new Map<string, number>();
   private readonly sizesBy = new Map<string, SeedSizes>();
   private readonly names: readonly string[];
@@ -43,7 +45,7 @@ export class BoundWatch {
   }
 
   /** Returns whether the run is surely outside the bounds. See `appliesToSamples` for what is compared. */
-  add({ seed, faults, metrics, latencyRange, operations }: RunResult): boolean {
+  add({ seed, faults, metrics, latencyRange, operations, explanation }: RunResult): boolean {
     let isOutside = false;
     for (const name of this.names) {
       // A stored run has no list of latencies, but each successful operation has contributed one.
@@ -59,7 +61,7 @@ export class BoundWatch {
         const miss = isOpen ? { kind: MISSES.open, size: observedUs } : this.missOf(sample);
         if (appliesToSamples(this.expectation)) isOutside ||= miss !== null && !isOpen;
         else surely.add(isOpen ? Math.max(observedUs, (this.expectation.atLeast ?? 0) * 1000) : value);
-        if (miss !== null) this.addMiss(name, miss, seed, sample);
+        if (miss !== null) this.addMiss(name, { ...miss, seed, sample, explanation });
         if (this.mayNeverEnd && value === null && observedUs === undefined)
           this.addUndetected(faults.find(({ id }) => id === sample.fault));
       }
@@ -87,11 +89,12 @@ export class BoundWatch {
     this.briefMisses.set(fault.entry, Math.max(lengthUs, this.briefMisses.get(fault.entry) ?? 0));
   }
 
-  private addMiss(name: string, miss: Miss, seed: number, sample: Sample): void {
+  private addMiss(name: string, miss: Miss & MissedSample): void {
+    const { seed } = miss;
     if (!this.firstBy.has(name)) this.firstBy.set(name, seed);
     const worst = this.worstBy.get(name);
     const isWorse = worst === undefined || (miss.kind - worst.kind || miss.size - worst.size || worst.seed - seed) > 0;
-    if (isWorse) this.worstBy.set(name, { ...miss, seed, sample });
+    if (isWorse) this.worstBy.set(name, miss);
   }
 
   /** @param meaning the metric that the expectation's name resolves to */
@@ -105,8 +108,8 @@ export class BoundWatch {
   }
 
   /** @internal The sample for which `worstSeed` is the worst. */
-  worstSample(meaning: string | null): Sample | null {
-    return this.worstBy.get(this.nameFor(meaning))?.sample ?? null;
+  worstMiss(meaning: string | null): MissedSample | null {
+    return this.worstBy.get(this.nameFor(meaning)) ?? null;
   }
 
   /** @deprecated Use `worstSeed`. */

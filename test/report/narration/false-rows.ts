@@ -75,11 +75,15 @@ function describes(text: string, note: string, facts: Facts, at: number, cells: 
       const invoke = facts.trace.findLast(
         (each, index) => index < at && each.kind === 'invoke' && each.process === row.process,
       )!;
+      const begun = facts.last(at, 'transaction:begun', { session: row.process, sequence: row.sequence });
+      const isAbort =
+        begun && !facts.last(at, 'transaction:decided', { transaction: begun.transaction, refused: true });
+      const refusal = isAbort ? / aborts$/ : / is refused$/;
       const ending = {
         ok: / succeeds$| returns /,
-        fail: row.refused ? / is refused$/ : / fails$/,
+        fail: row.refused ? refusal : / fails$/,
         info: /^gives up on /,
-        late: / is refused$/,
+        late: refusal,
       }[outcome];
       const values = [invoke.f, invoke.key, invoke.value ?? (outcome === 'ok' ? (row.value ?? 'null') : '')];
       return (

@@ -60,7 +60,7 @@ export const multiPaxos = defineBuiltInProtocol<MultiPaxosMessage | Request, 'Le
     'quorum-lost': 'a leader stepped down after losing contact with a majority',
     preempted: 'a candidate or leader was rejected because an acceptor had promised a higher ballot',
     'prepare-disregarded': 'a replica ignored a Prepare because the current leader was still active',
-    'vote-refused': 'a replica rejected a proposal because it had promised a higher ballot',
+    'vote-refused': 'a replica refused to vote for a proposal',
     'value-adopted': 'a new leader proposed a value that was reported in phase 1',
     'hole-filled': 'a new leader proposed a no-op for a slot with no reported votes',
     'learned-past-hole': 'a replica learned the value of a slot before learning all earlier slots',

@@ -46,7 +46,7 @@ export const paxos = defineBuiltInProtocol<PaxosMessage, 'Learn' | 'Propose'>({
   marks: {
     preempted: 'a proposer abandoned its ballot because an acceptor had promised a higher one',
     'value-adopted': 'a proposer proposed a value that was reported in phase 1',
-    'vote-refused': 'an acceptor rejected a proposal because it had promised a higher ballot',
+    'vote-refused': 'an acceptor refused to vote for a proposal',
     'asked-for-decision': 'a node that had not learned the decision requested it from its peers',
   },
   disk: ['promised', 'accepted', 'round'],

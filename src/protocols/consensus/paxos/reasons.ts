@@ -73,6 +73,8 @@ class AcceptorReasons {
         return this.agree('promise', `promises ballot ${formatBallot(ballot)}`, ballot, handler);
       case 'paxos:vote':
         return this.agree('vote', `votes for ${value} in ballot ${formatBallot(ballot)}`, ballot, handler);
+      case 'mark vote-refused':
+        return this.refuse(handler);
       case 'send Rejected':
         return notable(
           'rejection',
@@ -82,6 +84,16 @@ class AcceptorReasons {
       default:
         return;
     }
+  }
+
+  /** An acceptor that has promised a higher ballot sends a rejection, which has its own reason. */
+  private refuse({ trigger, disk }: Handler): Reason | undefined {
+    if (disk === undefined || labelOf(trigger) !== 'deliver Accept') return;
+    const { ballot } = trigger!.message as Fields;
+    const promised = this.highest(this.stored);
+    if (promised !== undefined && this.compare(promised, ballot) > 0) return;
+    const facts = `it has promised ${promised === undefined ? 'nothing' : formatBallot(promised)}`;
+    return notable('refusal', `refuses to vote in ballot ${formatBallot(ballot)}`, facts);
   }
 
   private agree(kind: string, action: string, ballot: NamedBallot, { disk }: Handler): Reason {
