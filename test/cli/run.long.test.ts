@@ -239,7 +239,7 @@ describe('a failed sweep-level expectation', () => {
     const { code, stdout } = run('metrics.recovery-time.p99.atMost=1ms');
     expect(code).toBe(1);
     expect(stdout).toMatch(
-      /(\d+ ms), worst in seed 2;[\s\S]*\nseed 2: \1 after the crash of (n\d) at 2\.000 s\n.*\n {2}2\.000 s .* \2 crashes\n/,
+      /(\d+ ms); the worst seed is 2,[\s\S]*\nseed 2: \1 after the crash of (n\d) at 2\.000 s\n.*\n {2}2\.000 s .* \2 crashes\n/,
     );
     expect(stdout).toMatch(/ (n\d) becomes leader of term 2 [\s\S]* succeeds; \1 answers [\s\S]*\nReproduce: /);
   });

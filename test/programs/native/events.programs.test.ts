@@ -123,6 +123,25 @@ describe.runIf(isSupported)('operations in the events file', () => {
     expect(/no\s+log\s+pattern/.test(stdout), stdout).toBe(type === 'ok');
   });
 
+  it("that succeed while the leader's disk hangs show no failover", async () => {
+    const run = 'echo {name}; while sleep 0.3; do dd if=/dev/zero of={data}/log count=1 conv=fsync; done';
+    const load = shell(`while sleep 0.4; do ${call('write', 1)}; done`);
+    const file = scenario(
+      { db: { run, logs: [{ match: 'db1', role: 'leader' }] }, load },
+      {
+        nodes: { db: 3 },
+        clients: { from: 'load' },
+        faults: [{ at: '1s', disk: 'leader', stall: true, for: 'forever' }],
+        run: { for: '3s', settle: 0 },
+        expect: { eventually: [] },
+      },
+    );
+    const { metrics, faults } = await replay(file);
+    expect(faults[0]!.noEffect).toBeUndefined();
+    expect(metrics['leader-changes']).toMatchObject([{ value: 0 }]);
+    expect(metrics['leaderless-time']![0]!.value).toBeLessThan(1_000_000);
+  });
+
   it('count the time in which their program is down as an outage', async () => {
     const fields = { faults: [{ at: '1s', crash: 'load', for: '2s' }], run: { for: '3s', settle: '1s' } };
     const { metrics } = await replay(client([`while sleep 0.1; do ${call('write', 1)}; done`], 'lin-kv', fields));

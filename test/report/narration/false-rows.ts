@@ -75,10 +75,7 @@ function describes(text: string, note: string, facts: Facts, at: number, cells: 
       const invoke = facts.trace.findLast(
         (each, index) => index < at && each.kind === 'invoke' && each.process === row.process,
       )!;
-      const begun = facts.last(at, 'transaction:begun', { session: row.process, sequence: row.sequence });
-      const isAbort =
-        begun && !facts.last(at, 'transaction:decided', { transaction: begun.transaction, refused: true });
-      const refusal = isAbort ? / aborts$/ : / is refused$/;
+      const refusal = isAbort(row, facts) ? / aborts$/ : / is refused$/;
       const ending = {
         ok: / succeeds$| returns /,
         fail: row.refused ? refusal : / fails$/,
@@ -197,13 +194,16 @@ export function falseRows(
       completed += Number(count.replaceAll(',', '')) * Number(repeats);
       const summed = completions.slice(from, completed);
       const refused = /([\d,]+) refused/.exec(note)?.[1]?.replaceAll(',', '') ?? 0;
+      const aborted = /([\d,]+) aborted/.exec(note)?.[1]?.replaceAll(',', '') ?? 0;
+      const failed = summed.filter(({ kind }) => kind === 'fail');
       const clients = new Set(summed.map((each) => each.node));
       const isWho = node === null ? note.startsWith(`${clients.size} clients`) : `${[...clients]}` === node;
       return (
         repeats === '1' &&
         (summed.at(-1)?.timeUs !== timeUs ||
           !isWho ||
-          summed.filter(({ kind }) => kind === 'fail').length !== Number(refused))
+          failed.length !== Number(refused) + Number(aborted) ||
+          failed.filter((row) => isAbort(row, facts)).length !== Number(aborted))
       );
     }
     if (/^(commits|committed|applies|applied) (\d+ entries of )?[\d.]+$/.test(text) && !note.includes('duplicate'))
@@ -226,4 +226,12 @@ export function falseRows(
     ...wrong.map(({ timeUs, node, text, note }) => `${timeUs} ${node} ${text}: ${note}`),
     ...hidden.map((row) => `no line for ${JSON.stringify(row)}`),
   ];
+}
+
+function isAbort(response: TraceRow, facts: Facts): boolean {
+  const at = facts.trace.indexOf(response);
+  const begun = facts.last(at, 'transaction:begun', { session: response.process, sequence: response.sequence });
+  return (
+    begun !== undefined && !facts.last(at, 'transaction:decided', { transaction: begun.transaction, refused: true })
+  );
 }
