@@ -34,8 +34,8 @@ export function worstPeriodOf(
   { kind, name }: ExpectationResult,
 ): ShownPeriod | null {
   const index = kind === 'metric' ? scenario.expect.metrics.findIndex((bound) => bound.name === name) : -1;
-  const sample = evidence.worstMiss(index)?.sample;
-  return sample === undefined ? null : shownPeriodOf(scenario.expect.metrics[index]!.metric, sample, scenario);
+  const sample = evidence.worstSample(index);
+  return sample === null ? null : shownPeriodOf(scenario.expect.metrics[index]!.metric, sample, scenario);
 }
 
 /** The flags of `replay` that select a period, widened to whole milliseconds. */

@@ -124,7 +124,7 @@ describe.runIf(isSupported)('operations in the events file', () => {
   });
 
   it("that succeed while the leader's disk hangs show no failover", async () => {
-    const run = 'echo {name}; while sleep 0.3; do dd if=/dev/zero of={data}/log count=1 conv=fsync; done';
+    const run = 'echo {name}; while sleep 0.3; do echo entry >> log; sync log; done';
     const load = shell(`while sleep 0.4; do ${call('write', 1)}; done`);
     const file = scenario(
       { db: { run, logs: [{ match: 'db1', role: 'leader' }] }, load },
