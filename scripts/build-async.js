@@ -97,4 +97,5 @@ export async function buildAsyncRuntime() {
   const files = builds.flatMap(({ metafile }) => Object.keys(metafile.inputs).map((file) => join(root, file)));
   writeFileSync(join(output, 'LICENSES.txt'), `${licencesOf(files).join('\n\n---\n\n')}\n`);
   copyFileSync(join(root, 'src/programs/async/node-api/modules.json'), join(output, 'node-modules.json'));
+  copyFileSync(join(root, 'src/programs/async/node-api/globals.json'), join(output, 'node-globals.json'));
 }

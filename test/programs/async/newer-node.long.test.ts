@@ -42,8 +42,24 @@ describe('a program passes if it uses', () => {
     ],
     ['a lookup in a string', `assert.match("fs = process.getBuiltinModule?.('fs')", /process/);`],
     [
-      'a polyfill of AsyncDisposableStack',
-      'globalThis.AsyncDisposableStack ??= Map; new AsyncDisposableStack().clear();',
+      'AsyncDisposableStack',
+      `const order = [], first = new AsyncDisposableStack();
+      first.use({ [Symbol.dispose]: () => order.push(3) });
+      first.adopt(2, (value) => { order.push(value); throw new Error('lost'); });
+      first.defer(async () => order.push(await new Promise((done) => setTimeout(done, 5, 1))));
+      await assert.rejects(async () => { await using second = first.move(); }, /lost/);
+      assert.deepEqual([order, first.disposed], [[1, 2, 3], true]);`,
+    ],
+    [
+      'a fallback for a module that is not simulated',
+      `let child, os;
+      try { child = globalThis.process.getBuiltinModule('node:child_process'); } catch {}
+      try { os = globalThis.process.getBuiltinModule('node:os'); } catch {}
+      assert.ok(child ? child.execSync('hostname') : os.hostname());`,
+    ],
+    [
+      'a fallback for a function that it cannot bind',
+      'let pack = String; try { pack = zlib.zstdCompressSync.bind(null); } catch {} pack(1);',
     ],
     ['`using` with a timer', '{ using timer = setTimeout(assert.fail, 5); }'],
   ])('%s', async (_, script) => {
@@ -93,16 +109,16 @@ describe('a program passes if it uses', () => {
 
 describe('a seed is inconclusive, and names the gap, after', () => {
   it.each([
-    ['zlib.zstdCompress.bind(null);', 'node:zlib.zstdCompress'],
+    ['zlib.zstdCompress.bind(null)();', 'node:zlib.zstdCompress'],
     ['util.promisify(zlib.zstdCompress);', 'node:zlib.zstdCompress'],
     ['class Codec extends zlib.ZstdCompress {}', 'node:zlib.ZstdCompress'],
     ["import 'codec';", 'node:zlib.zstdCompress'],
     ['console.log(navigator.hardwareConcurrency);', 'navigator'],
     ['console.log(globalThis.navigator.hardwareConcurrency);', 'navigator'],
-    ["process.getBuiltinModule?.('node:sqlite');", 'process.getBuiltinModule'],
+    ["process.getBuiltinModule?.('bun:sqlite');", 'process.getBuiltinModule'],
     ["function require() {} process.getBuiltinModule?.('node:os').hostname();", 'process.getBuiltinModule'],
     ['delete Object.groupBy; Object.groupBy([], String);', 'Object.groupBy'],
-    ['new AsyncDisposableStack();', 'AsyncDisposableStack'],
+    ["try { process.getBuiltinModule('child_process').execSync('ls'); } catch {}", 'execSync'],
     ["import.meta.resolve('./main.mjs');", 'import.meta.resolve'],
   ])('%s', async (script, feature) => {
     const { violations, inconclusive } = await resultOf(script, zstdPackage('exports.arity = zstdCompress.length;'));
@@ -120,9 +136,53 @@ describe('a mistake fails although the program has tested for a newer member:', 
     'const message = {}; if (!process.ref) console.log(message.ref.id);',
     'const diff = [].pop(); if (!util.diff) console.log(diff.length);',
     'const rows = {}; rows.groupBy(String);',
+    'const Map = {}; Map.groupBy([], String);',
+    'if (!util.diff) console.log([].pop().diff);',
     '{ using plain = {}; }',
   ])('%s', async (script) => {
     const { violations, inconclusive } = await resultOf(script);
     expect([violations.length, inconclusive]).toEqual([1, []]);
   });
+});
+
+it.each([
+  '((options) => options.zstdCompress.bind(options))({});',
+  '((zstdCompress) => zstdCompress.bind(null))();',
+  'exports.size = ((zstdCompress) => zstdCompress.length)();',
+])('a mistake in a package fails although it has the name of a newer member: %s', async (use) => {
+  const { violations, inconclusive } = await resultOf("import 'codec';", zstdPackage(use));
+  expect([violations.length, inconclusive]).toEqual([1, []]);
+});
+
+it.each(['own.mjs', 'own.ts'])(
+  'idioms are rewritten in the code of %s, but not in strings or own names',
+  async (file) => {
+    const idioms = `
+    const require = createRequire(import.meta.url);
+    globalThis.process?.getBuiltinModule?.('os').hostname();
+    require.resolve('os');
+    require('os').hostname();
+    Object.getPrototypeOf(async function* () {});`;
+    const source = `import { createRequire } from 'node:module'; ${idioms}
+    export const text = \`${idioms}\`;
+    export const lookUp = (process) => process.getBuiltinModule('fs');
+    export const find = (require) => require.resolve('os');`;
+    const script = `import { text, lookUp, find } from './${file}';
+    assert.equal(btoa(text), '${btoa(idioms)}');
+    assert.deepEqual([lookUp({ getBuiltinModule: () => 1 }), find({ resolve: () => 2 })], [1, 2]);`;
+    expect(await resultOf(script, { [file]: source })).toEqual(passed);
+  },
+);
+
+it("a TypeScript file that reads its location keeps the project's settings, its names and its lines", async () => {
+  const { output, violations } = await resultOf("import './own.ts';", {
+    'tsconfig.json': '{ "compilerOptions": { "experimentalDecorators": true, "useDefineForClassFields": false } }',
+    'own.ts': `interface Unused {}
+      const log = (_: object, key: string) => console.log(key);
+      class Store { static self = Store; @log size?: number; }
+      console.log(Store.name, 'size' in new Store(), import.meta.filename);
+      throw new Error('here');`,
+  });
+  expect(output.slice(0, 2)).toEqual(['size', 'Store false /app/own.ts']);
+  expect(violations[0]!.message).toMatch(/[ (]own\.ts:5:13/);
 });

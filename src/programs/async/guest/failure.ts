@@ -15,9 +15,6 @@ const MAX_FRAMES = 10;
 const FRAME = new RegExp(`^\\s+at (?:(.*) \\()?${PROGRAM_SCRIPT}:(\\d+):(\\d+)\\)?$`);
 /** The engine's error, with the names that the bundler gives to `import.meta`. */
 const CALL_OF_RESOLVE = /^TypeError: \w*import_?meta\w*\.resolve is not a function/i;
-/** The engine's error for a function of the language that Node 20 lacks. Only a static function's owner is named. */
-const CALL_OF_NEWER_STATIC =
-  /^((Object|Map)\.groupBy|RegExp\.escape|Error\.isError|Math\.(f16round|sumPrecise)|Uint8Array\.from(Base64|Hex))(?= is not a function)/;
 const NATIVE_HOST = "On x86-64 Linux, 'speaks: sockets' with 'run: [node, FILE]' runs the real Node.js instead.";
 const maps = new WeakMap<ProgramInfo, TraceMap>();
 
@@ -71,39 +68,18 @@ function refusalOf(
  * Returns the full name of the member or global that Node 20 lacks, if its absence has caused the error. Having read
  * such a member is not enough, because packages test for them.
  */
-function newerMemberIn(error: unknown, { code }: ProgramInfo, frame: Frame | undefined): string | undefined {
+function newerMemberIn(error: unknown, { newerUses }: ProgramInfo, frame: Frame | undefined): string | undefined {
   const absent = nodeGlobals.newer.split(' ').filter((name) => current.global[name] === undefined);
   if (error instanceof ReferenceError) return absent.find((name) => error.message === `${name} is not defined`);
   if (!(error instanceof TypeError)) return undefined;
-  const [newerStatic] = CALL_OF_NEWER_STATIC.exec(error.message) ?? [];
-  if (newerStatic !== undefined) return newerStatic;
-  const words = error.message.split(/\W+/);
-  const named = [...current.newerMembers].find(([name]) => words.includes(name));
-  const mayBeOfUndefined = words.includes('undefined') || Reflect.get(error, 'code') === 'ERR_INVALID_ARG_TYPE';
-  if (named !== undefined || !mayBeOfUndefined) return named?.[1];
-  // The message does not say what was undefined, so the line must show a use of the member that fits the message.
-  const property = /\(reading '(\w+)'\)/.exec(error.message)?.[1];
-  const line = frame === undefined ? '' : code.split('\n')[frame.bundleLine - 1]!;
-  const isUsed = (name: string) => usePattern(name, property).test(line);
-  // A package may have stored the member under its bare name. In the program's files, that is more often a variable.
-  const isInPackage = packageOf(frame?.place ?? '') !== null;
-  const used = [...current.newerMembers].find(([name, inFull]) => isUsed(isInPackage ? name : withOwner(inFull)));
-  return used?.[1] ?? absent.find((name) => isUsed(`global\\w*\\.${name}`));
-}
-
-/** Matches a member such as `node:util.diff` after its owner, which the bundler may call `import_node_util2.default`. */
-function withOwner(inFull: string): string {
-  const [owner, name] = inFull.split(/\W/).slice(-2);
-  return `(import_\\w*)?${owner}\\d*(\\.default)?\\.${name}`;
-}
-
-/** Matches a read of that property of the member, or else the member as a base class or as the only argument. */
-function usePattern(name: string, property: string | undefined): RegExp {
-  // The bundler adds a number to a name that several modules declare.
-  const member = `\\b${name}\\d*`;
-  return new RegExp(
-    property === undefined ? `(extends |\\()[\\w$.]*${member}( \\{|\\))` : `${member}\\.${property}\\b`,
-  );
+  const isAbsent = (feature: string) => {
+    if (feature.startsWith('node:')) return [...current.newerMembers.values()].includes(feature);
+    return feature.split('.').reduce((owner, key) => Object(owner)[key], current.global) === undefined;
+  };
+  const uses = newerUses.filter(({ line, symptom }) => line === frame?.bundleLine && error.message.includes(symptom));
+  // The syntax does not show the owner of a method, such as a socket, so a failed call is matched by its name.
+  const called = /(\w+)(\)? is not a (function|constructor)|' as it is undefined)/.exec(error.message)?.[1];
+  return uses.map(({ feature }) => feature).find(isAbsent) ?? current.newerMembers.get(called ?? '');
 }
 
 /** Describes a main function that can never continue. */
@@ -189,9 +165,10 @@ function awaitFrames(sites: readonly AwaitSite[], program: ProgramInfo): readonl
 function frameAt([line, column]: AwaitSite, program: ProgramInfo, name: string | undefined): readonly Frame[] {
   if (!maps.has(program)) maps.set(program, new TraceMap(program.map));
   const [start, original] = program.moved.findLast(([first]) => first <= line) ?? [0, 0];
-  const found = originalPositionFor(maps.get(program)!, { line: line - start + original, column });
+  const bundleLine = line - start + original;
+  const found = originalPositionFor(maps.get(program)!, { line: bundleLine, column });
   if (!found.source) return [];
   const place = `${found.source}:${found.line}:${found.column + 1}`;
   const text = name === undefined ? place : `${name} (${place})`;
-  return [{ line: `${found.source}:${found.line}`, bundleLine: line, place, text }];
+  return [{ line: `${found.source}:${found.line}`, bundleLine, place, text }];
 }

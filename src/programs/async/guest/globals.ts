@@ -14,6 +14,7 @@ import { current } from './state.js';
 import { timers } from './timers.js';
 import { BroadcastChannel, MessageEvent } from './web/broadcast-channel.js';
 import { structuredClone } from './web/clone.js';
+import { AsyncDisposableStack } from './web/disposable-stack.js';
 import { File, FormData } from './web/form-data.js';
 import { TextDecoderStream, TextEncoderStream } from './web/text-streams.js';
 import { simulateWebAssembly } from './web-assembly.js';
@@ -32,9 +33,9 @@ export const STANDARD = new RegExp(
 
 /**
  * These globals get no stub, because each process sets them itself, or because packages test for them to detect a
- * browser or to install a polyfill.
+ * browser.
  */
-const NOT_STUBBED = /^(process|fetch|global|navigator|localStorage|sessionStorage|AsyncDisposableStack)$/;
+const NOT_STUBBED = /^(process|fetch|global|navigator|localStorage|sessionStorage)$/;
 
 const below = (bound: number) => Math.floor(current.port.random() * bound);
 
@@ -74,6 +75,7 @@ export function createGlobals(): Readonly<Record<string, unknown>> {
   // Node 20 adds these symbols only to its main realm.
   for (const name of ['dispose', 'asyncDispose'])
     if (!(name in Symbol)) Object.defineProperty(Symbol, name, { value: Symbol.for(`nodejs.${name}`) });
+  Reflect.set(AsyncDisposableStack.prototype, Symbol.asyncDispose, AsyncDisposableStack.prototype.disposeAsync);
   Object.defineProperty(Array, 'fromAsync', { value: fromAsync, writable: true, configurable: true });
   const { DOMException, Event, CustomEvent, EventTarget, AbortSignal, AbortController } = events;
   const globals = {
@@ -81,6 +83,7 @@ export function createGlobals(): Readonly<Record<string, unknown>> {
     TextEncoderStream,
     TextDecoderStream,
     Blob,
+    AsyncDisposableStack,
     ...timers,
     ...{ DOMException, Event, CustomEvent, EventTarget, AbortSignal, AbortController },
     ...{ MessageEvent, BroadcastChannel, File, FormData },

@@ -14,8 +14,6 @@ export type StartProcess = (port: Port, code: ProgramCode, program: ProgramInfo)
 /** Takes over a new realm, such as a `vm` context. */
 export function inPrivateRealm(): StartProcess {
   Object.assign(realm, createGlobals(), { process: null, fetch: null, global: realm });
-  // The engine's class awaits outside the simulated process.
-  delete realm.AsyncDisposableStack;
   Error.prepareStackTrace = formatStack;
   return (port, code, program) => createProcess(port, code, program, realm);
 }

@@ -13,12 +13,16 @@ export const METADATA_GUARD = `if (Reflect.metadata) __system.giveUp(${JSON.stri
 
 /** Whether tsc would emit metadata for a TypeScript file. */
 export function needsDecoratorMetadata(source: string, path: string): boolean {
-  if (!/^\s*@\w/m.test(source)) return false;
+  return /^\s*@\w/m.test(source) && compilerOptionsOf(path).emitDecoratorMetadata === true;
+}
+
+/** Returns the settings of the tsconfig.json that applies to a file. */
+export function compilerOptionsOf(path: string): Readonly<Record<string, unknown>> {
   const { getTsconfig } = loadTsconfigReader();
   try {
-    return getTsconfig(dirname(path))?.config.compilerOptions?.emitDecoratorMetadata === true;
+    return getTsconfig(dirname(path))?.config.compilerOptions ?? {};
   } catch {
     // The file extends one that is missing. The bundler ignores such a base too.
-    return false;
+    return {};
   }
 }

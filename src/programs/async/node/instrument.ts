@@ -1,5 +1,6 @@
 import type { CallExpression, FunctionExpression, Node, Statement } from 'acorn';
 import { loadParser, loadWalker } from '../../../environment/build-tools.js';
+import type { ProgramInfo } from '../port.js';
 import {
   ASYNC_HELPER,
   isAsyncCall,
@@ -8,7 +9,9 @@ import {
   missingReceivers,
   reuseGenerator,
 } from './async-functions.js';
+import { Bindings } from './bindings.js';
 import { type Edit, insertion } from './edits.js';
+import { NewerMembers } from './newer-members.js';
 import { withSloppyModules } from './sloppy-mode.js';
 
 /**
@@ -17,7 +20,10 @@ import { withSloppyModules } from './sloppy-mode.js';
  *
  * @param sloppy the paths of the modules that are not in strict mode
  */
-export function instrument(code: string, sloppy: ReadonlySet<string>): ReturnType<typeof withSloppyModules> {
+export function instrument(
+  code: string,
+  sloppy: ReadonlySet<string>,
+): Pick<ProgramInfo, 'moved' | 'newerUses'> & { readonly code: string } {
   // Shadow the compiler's async helper with the runtime's `callAsync` inside the program's function.
   const edits = [insertion(code.indexOf('{', programStart(code)) + 1, `const ${ASYNC_HELPER} = __system.callAsync;`)];
   const count = ({ body }: Node & { readonly body: Statement }) => {
@@ -26,7 +32,12 @@ export function instrument(code: string, sloppy: ReadonlySet<string>): ReturnTyp
   };
   let statements: readonly Statement[] = [];
   const receivers = new Set<Node>();
+  const bindings = new Bindings();
+  const newer = new NewerMembers();
   loadWalker().ancestor(loadParser().parse(code, { ecmaVersion: 'latest', locations: true }), {
+    ...bindings.visitors,
+    MemberExpression: (node) => newer.onMember(node),
+    Class: (node) => newer.onClass(node),
     WhileStatement: count,
     DoWhileStatement: count,
     ForStatement: count,
@@ -39,6 +50,7 @@ export function instrument(code: string, sloppy: ReadonlySet<string>): ReturnTyp
     },
     CallExpression(node, _, ancestors) {
       edits.push(...withoutNaming(node, code), ...withNodeResolution(node));
+      newer.onCall(node, ancestors);
       if (!isAsyncCall(node)) return;
       edits.push(...reuseGenerator(node, ancestors), ...markAsync(ancestors));
       // The program's function encloses all others, so it is visited last.
@@ -49,8 +61,8 @@ export function instrument(code: string, sloppy: ReadonlySet<string>): ReturnTyp
   // Read the parameter names from the compiled code, because the compiler may have renamed one.
   const start = programStart(code) + '(function('.length;
   const parameters = code.slice(start, code.indexOf(')', start)).split(', ');
-  edits.push(...finishCleanup(code), ...disposableGenerators(code));
-  return withSloppyModules(code, edits, { parameters, statements }, sloppy);
+  edits.push(...finishCleanup(code), ...disposableGenerators(code), ...newer.stubs(bindings));
+  return { ...withSloppyModules(code, edits, { parameters, statements }, sloppy), newerUses: newer.uses(bindings) };
 }
 
 /**
@@ -87,7 +99,7 @@ export function programStart(code: string): number {
  */
 function withoutNaming({ callee, arguments: [target, name] }: CallExpression, code: string): readonly Edit[] {
   const isClosure = target?.type === 'ArrowFunctionExpression' || target?.type === 'FunctionExpression';
-  if (callee.type !== 'Identifier' || callee.name !== '__name' || !isClosure || name === undefined) return [];
+  if (callee.type !== 'Identifier' || !/^__name\d*$/.test(callee.name) || !isClosure || name === undefined) return [];
   const blank = (start: number, end: number) => ({ start, end, text: code.slice(start, end).replace(/./g, ' ') });
   return [blank(callee.start, callee.end), blank(code.lastIndexOf(',', name.start), name.end)];
 }

@@ -107,13 +107,10 @@ export async function carriedPrograms(
     const lacking = NOT_IN_PAGES.find((id) => id in chains);
     if (lacking !== undefined) throw new UsageError(`A page cannot run ${program}, because it imports ${lacking}.`);
   }
-  // Each bundle is exported without its final call, so that the page has its text without a second copy.
-  const codes = bundles.map(([, { code }]) => [
-    `export default ${code.replace(/\(\)$/, '')};\n//# sourceURL=${PROGRAM_SCRIPT}`,
-  ]);
+  const codes = bundles.map(([, { code }]) => [`export default ${code};\n//# sourceURL=${PROGRAM_SCRIPT}`]);
   const table = bundles.map(
     ([name, { code: _, ...info }], index) =>
-      `${JSON.stringify(name)}: { ...${JSON.stringify(info)}, code: String(code${index}), run: code${index}() }`,
+      `${JSON.stringify(name)}: { ...${JSON.stringify(info)}, run: code${index} }`,
   );
   const linked = [
     'import definition from "',

@@ -1,0 +1,105 @@
+import module from 'node:module';
+import { isAbsolute } from 'node:path';
+import type { AnyNode, CallExpression, Program, VariableDeclarator } from 'acorn';
+import { loadParser, loadWalker } from '../../../environment/build-tools.js';
+import { Bindings, nameOf } from './bindings.js';
+import { applyEdits, type Edit } from './edits.js';
+import { isSimulated } from './modules.js';
+import { pathInProject } from './project.js';
+
+/** Only saves the parsing of files that cannot contain an idiom. */
+export const MAY_HAVE_IDIOM = /createRequire|getBuiltinModule|require\s*\.resolve|async function\s*\*\s*\(\)\s*\{\s*\}/;
+
+/**
+ * Replaces idioms that work only in Node's loader, or with native async functions, by their equivalents in a bundle.
+ *
+ * @param replaced the modules for which the scenario has a substitute
+ */
+export function withoutIdioms(code: string, path: string, root: string, replaced: readonly string[]): string {
+  const program = MAY_HAVE_IDIOM.test(code) ? (parse(code, 'module') ?? parse(code, 'script')) : null;
+  if (program === null) return code;
+  const bindings = new Bindings();
+  const calls: CallExpression[] = [];
+  const declarators: VariableDeclarator[] = [];
+  const withFallback = new Set<AnyNode | undefined>();
+  loadWalker().ancestor(program, {
+    ...bindings.visitors,
+    CallExpression: (node) => void calls.push(node),
+    VariableDeclarator: (node) => void declarators.push(node),
+    TryStatement({ block, handler }) {
+      if (block.body.length === 1 && handler?.body.body.every(resultOf)) withFallback.add(resultOf(block.body[0]!));
+    },
+  });
+  const edits: Edit[] = [];
+  const replace = ({ start, end }: AnyNode, text: string) =>
+    edits.push({ start, end, text: text + code.slice(start, end).replace(/./g, '') });
+  // The bundler follows calls of `require` only if the file does not declare that name.
+  // The compilation of TypeScript has added a number to it.
+  const loaderName = path.endsWith('ts') ? /^require\d*$/ : /^require$/;
+  const loaders = declarators.filter((each) => loaderName.test(nameOf(each.id)) && createsRequire(each));
+  for (const each of loaders) replace(each, nameOf(each.id) === 'require' ? '{} = 0' : `${nameOf(each.id)} = require`);
+  const isLoader = (name: string, at: AnyNode) => {
+    const declared = bindings.declarationOf(name, at);
+    return declared === undefined ? name === 'require' : loaders.some(({ id }) => id === declared.id);
+  };
+  const isRequire = (node: AnyNode) =>
+    node.type === 'Identifier' && loaderName.test(node.name) && isLoader(node.name, node);
+  for (const call of calls) {
+    // Packages write an empty async generator only to reach the built-in prototypes, which a compiled generator lacks.
+    for (const each of call.arguments.filter(isEmptyAsyncGenerator)) replace(each, '__system.emptyAsyncGenerator()');
+    const [{ callee }, [argument, other]] = [call, call.arguments];
+    if (loaders.some(({ start, end }) => start < call.start && call.end <= end)) continue;
+    if (isRequire(callee)) replace(callee, 'require');
+    if (argument?.type !== 'Literal' || typeof argument.value !== 'string' || other !== undefined) continue;
+    if (callee.type === 'MemberExpression' && nameOf(callee) === 'resolve' && isRequire(callee.object)) {
+      const found = resolved(argument.value, path, root);
+      if (found !== null) replace(call, JSON.stringify(found));
+    } else if (nameOf(callee) === 'getBuiltinModule' && bindings.originOf(callee) === 'process.getBuiltinModule') {
+      if (!isLoader('require', call)) continue;
+      const name = argument.value.replace(/^node:/, '');
+      const isProvided = isSimulated(name) || replaced.includes(name) || replaced.includes(`node:${name}`);
+      if (!isProvided && withFallback.has(call)) replace(call, 'void 0');
+      else if (isProvided || module.isBuiltin(argument.value)) replace(call, `require(${argument.raw})`);
+    }
+  }
+  return applyEdits(code, edits);
+}
+
+function parse(code: string, sourceType: 'module' | 'script'): Program | null {
+  try {
+    return loadParser().parse(code, { ecmaVersion: 'latest', sourceType, allowReturnOutsideFunction: true });
+  } catch {
+    return null;
+  }
+}
+
+/** Returns the expression that a statement assigns or returns. */
+function resultOf(node: AnyNode): AnyNode | undefined {
+  const unchained = (value: AnyNode) => (value.type === 'ChainExpression' ? value.expression : value);
+  if (node.type === 'ReturnStatement') return unchained(node.argument ?? node);
+  if (node.type === 'ExpressionStatement') return resultOf(node.expression);
+  return node.type === 'AssignmentExpression' ? unchained(node.right) : undefined;
+}
+
+/** Matches `name = createRequire(import.meta.url)`. */
+function createsRequire({ init }: VariableDeclarator): boolean {
+  if (init?.type !== 'CallExpression') return false;
+  const [base] = init.arguments;
+  const isOwnFile = base?.type === 'MemberExpression' && base.object.type === 'MetaProperty' && nameOf(base) === 'url';
+  return isOwnFile && nameOf(init.callee) === 'createRequire';
+}
+
+function isEmptyAsyncGenerator(node: AnyNode): boolean {
+  if (node.type !== 'FunctionExpression' || node.id) return false;
+  return node.async && node.generator && node.params.length + node.body.body.length === 0;
+}
+
+/** Evaluates `require.resolve` now, because the runtime does not know which file calls it. */
+function resolved(name: string, path: string, root: string): string | null {
+  try {
+    const found = module.createRequire(path).resolve(name);
+    return isAbsolute(found) ? pathInProject(found, root) : found;
+  } catch {
+    return null;
+  }
+}
