@@ -208,6 +208,16 @@ describe('grade', () => {
     expect((await grade(folder, quick)).submissions[0]!.error).toContain('no solution');
   });
 
+  it.runIf(process.platform === 'linux')('grades the rest of a class if submissions cannot be read', async () => {
+    const folders = [temporaryDirectory(), solution('raft'), solution('raft'), solution('raft')];
+    mkdirSync(Buffer.from(`${folders[0]}/Lösung`, 'latin1'));
+    mkdirSync(Buffer.from(`${folders[1]}/Lösung`, 'latin1'));
+    writeFileSync(Buffer.from(`${folders[2]}/Lösung.mjs`, 'latin1'), '');
+    const unreadable = { points: 0, error: expect.stringMatching(/^Cannot read .*sung/) };
+    const { submissions } = await grade(folders, { ...quick, lab: undefined });
+    expect(submissions).toMatchObject([unreadable, unreadable, unreadable, { points: 25 }]);
+  });
+
   it('tells Gradescope why a submission cannot be graded', () => {
     const directory = solution('raft');
     const lab = teachersLab();

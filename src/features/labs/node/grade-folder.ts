@@ -21,6 +21,7 @@ import {
   languageOf,
   SubmissionError,
   solutionFolder,
+  submittedFiles,
 } from './workspace.js';
 
 export interface GradingPlan extends Pick<CommonOptions, 'signal' | 'onWarning'> {
@@ -54,6 +55,8 @@ export async function gradeFolder(folder: string, name: string, plan: GradingPla
   };
   try {
     if (language === null) {
+      // The solution may be in a folder that cannot be read, which is then the better message.
+      submittedFiles(source, () => false);
       const expected = Object.values(lab.languages).map(({ submit }) => submit[0]);
       throw new SubmissionError(`The folder has no solution: expected ${expected.join(' or ')}.`);
     }

@@ -1,5 +1,5 @@
 import { execFile, spawnSync } from 'node:child_process';
-import { copyFileSync, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { accessSync, constants, copyFileSync, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { makeDirectory } from '../../../environment/sink.js';
 import { filesIn, type Lab, labFiles } from './lab.js';
@@ -14,9 +14,26 @@ const BUILD_LIMIT_MS = 300_000;
 
 /** Returns the folder, its only subfolder, and so on, because a student may submit an archive of the whole folder. */
 export function nestedFolders(folder: string): readonly string[] {
-  const inner = readdirSync(folder, { withFileTypes: true }).filter((each) => each.isDirectory());
-  const [only, other] = inner.filter(({ name }) => !TOOL_FOLDER.test(name));
-  return only === undefined || other !== undefined ? [folder] : [folder, ...nestedFolders(join(folder, only.name))];
+  try {
+    const inner = readdirSync(folder, { withFileTypes: true }).filter((each) => each.isDirectory());
+    const [only, other] = inner.filter(({ name }) => !TOOL_FOLDER.test(name));
+    return only === undefined || other !== undefined ? [folder] : [folder, ...nestedFolders(join(folder, only.name))];
+  } catch {
+    // `submittedFiles` reports the error in the row of this submission.
+    return [folder];
+  }
+}
+
+/** @throws SubmissionError if a folder or a wanted file cannot be read */
+export function submittedFiles(folder: string, isWanted: (file: string) => boolean): ReadonlyMap<string, string> {
+  try {
+    const files = new Map(filesIn(folder).filter(([file]) => isWanted(file)));
+    for (const source of files.values()) accessSync(source, constants.R_OK);
+    return files;
+  } catch (error) {
+    const { path, code } = error as NodeJS.ErrnoException;
+    throw new SubmissionError(`Cannot read ${path} (${code}). Check its permissions, and that its name is UTF-8.`);
+  }
 }
 
 export function solutionFolder(lab: Lab, folder: string): string {
@@ -37,7 +54,7 @@ export function languageOf(lab: Lab, folder: string): string | null {
  */
 export function gradedFiles(lab: Lab, language: string, folder: string): ReadonlyMap<string, string> {
   const { submit } = lab.languages[language]!;
-  const submitted = new Map(filesIn(folder).filter(([file]) => SOURCE_FILE.test(file) || submit.includes(file)));
+  const submitted = submittedFiles(folder, (file) => SOURCE_FILE.test(file) || submit.includes(file));
   if (!submit.some((file) => submitted.has(file))) throw new SubmissionError(`${submit[0]} is not a regular file.`);
   if ([...submitted.values()].reduce((sum, file) => sum + statSync(file).size, 0) > MAX_BYTES)
     throw new SubmissionError('The source files are larger than 10 MB in total.');
@@ -55,9 +72,13 @@ export function copyFiles(files: ReadonlyMap<string, string>, directory: string)
 export function hasSameFiles(files: ReadonlyMap<string, string>, folder: string): boolean {
   const present = new Map(filesIn(folder));
   const read = (path: string) => readFileSync(path, 'utf8').replaceAll('\r\n', '\n');
-  return [...files].every(
-    ([file, source]) => file.endsWith('.md') || (present.has(file) && read(present.get(file)!) === read(source)),
-  );
+  try {
+    return [...files].every(
+      ([file, source]) => file.endsWith('.md') || (present.has(file) && read(present.get(file)!) === read(source)),
+    );
+  } catch {
+    return false;
+  }
 }
 
 /** Runs the language's build command in the workspace. */
