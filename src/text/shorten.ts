@@ -34,7 +34,7 @@ const KEPT_OF_MESSAGE = 1000;
 /** Leaves out the middle of a message that is longer than `most`, and says where the whole of it is. */
 export function shortenedMessage(message: string, most = HUGE_MESSAGE): string {
   if (message.length <= most) return message;
-  const note = ` … (shortened from ${withCommas(message.length)} characters; the JSON report has all of it) … `;
+  const note = ` … (shortened from ${withCommas(message.length)} characters; replay --verbose shows all of it) … `;
   const half = Math.max(0, Math.floor(Math.min(KEPT_OF_MESSAGE, most - note.length) / 2));
   const start = message.slice(0, half).replace(/\p{Surrogate}$/u, '');
   const end = message.slice(message.length - half).replace(/^\p{Surrogate}/u, '');

@@ -16,10 +16,10 @@ const terminal = { painter: plainPainter, columns: 100 };
 describe('a huge message', () => {
   const message = `start${'x%'.repeat(25_000)}end\n    at thrower (main.js:1:1)`;
 
-  it('keeps its start and its stack in the terminal, and is whole in the report that the terminal names', () => {
+  it('keeps its start and its stack in the terminal, and is whole in the JSON report', () => {
     const text = defaultReport(throwing(message), terminal);
     expect(text.length).toBeLessThan(5000);
-    expect(text.replace(/\s+/g, ' ')).toMatch(/startx.*the JSON report has all of it.*end at thrower/);
+    expect(text.replace(/\s+/g, ' ')).toMatch(/startx.*replay --verbose shows all of it.*end at thrower/);
     expect(jsonReport(throwing(message), { version: '1' })).toContain(JSON.stringify(message));
   });
 
@@ -36,7 +36,7 @@ describe('a huge message', () => {
         .trimEnd(),
     );
     expect(shown.length).toBeLessThanOrEqual(4096);
-    expect(shown).toMatch(/the JSON report has all of it.*\nReproduce: .* --around violation$/);
+    expect(shown).toMatch(/replay --verbose shows all of it.*\nReproduce: .* --around violation$/);
   });
 
   it.each(['', 'a'])('is not cut within a character after %j', (start) => {
