@@ -7,6 +7,8 @@
 #
 # MERGE_OPTIONS are passed to `merge`. sbatch reads its own variables, such as SBATCH_PARTITION and SBATCH_TIMELIMIT.
 set -euf -o pipefail
+# Printed commands must work on a developer's machine.
+export SPLITBRAIN_RECIPE=1
 [ $# -gt 0 ] || { echo 'Usage: slurm.sh run|hunt ARGUMENTS...' >&2; exit 2; }
 shards=${SHARDS:-8}
 splitbrain=$(cd "$(dirname "$0")/.." && pwd)/bin/splitbrain.js

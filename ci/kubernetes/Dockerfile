@@ -6,5 +6,7 @@ WORKDIR /app
 COPY . .
 RUN npm ci --no-audit --no-fund
 USER 1000:1000
+# Printed commands must work on a developer's machine.
+ENV SPLITBRAIN_RECIPE=1
 # Node is process 1, so it gets SIGTERM on eviction. A missing package is an error, not a download.
 ENTRYPOINT ["node", "node_modules/splitbrain/bin/splitbrain.js"]

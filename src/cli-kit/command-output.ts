@@ -8,7 +8,7 @@ import { version } from '../version.js';
 import { inRepository } from './in-repository.js';
 import { attempt, checkWritable, sinkFor } from './outputs.js';
 import { parseReporters, type ReporterChoice } from './reporters.js';
-import { columnsOf, forStream } from './terminal.js';
+import { buildFor, columnsOf, forStream } from './terminal.js';
 
 /**
  * Parses the `--reporter` flags of a command that is not a sweep.
@@ -75,7 +75,7 @@ export async function writeReports(
   for (const choice of choices) {
     const isFile = choice.file !== null;
     const layout = isFile ? { painter: plainPainter, columns: 80 } : { painter, columns: columnsOf(process.stdout) };
-    const text = format(choice, { ...layout, pathOf: inRepository });
+    const text = buildFor(choice.reporter, choice.file, () => format(choice, { ...layout, pathOf: inRepository }));
     const isWritten = await attempt(async () => {
       const sink = sinkFor(choice);
       await sink.write(isFile ? text : forStream(text, choice.reporter));

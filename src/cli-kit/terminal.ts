@@ -1,7 +1,7 @@
 import { fstatSync } from 'node:fs';
-import { startedAs, withProgram } from '../environment/invocation.js';
 import { OutputError, writeAll } from '../environment/write-all.js';
 import type { Reporter } from '../report/reporters/reporter.js';
+import { forStoring } from '../text/commands.js';
 import { harmless, visibleLines, withoutCommands, withoutPaint } from '../text/display.js';
 import { exitCode } from './exit-code.js';
 
@@ -76,7 +76,7 @@ function isPlainFile({ fd, isTTY }: StandardStream): boolean {
 
 /** Prints a result to standard output, with a trailing newline. */
 export function print(text: string): void {
-  writeTo(process.stdout, forTerminal(text.endsWith('\n') ? text : `${text}\n`));
+  writeTo(process.stdout, forPeople(text.endsWith('\n') ? text : `${text}\n`));
 }
 
 /** Prints file contents to standard output. The contents are written verbatim unless the output is a terminal. */
@@ -98,7 +98,7 @@ export function statusLine(line: string | null): void {
 export function warn(text: string, isPainted = false): void {
   statusLine(null);
   const safe = isPainted ? forStandardError(text) : visibleLines(text);
-  process.stderr.write(forTerminal(safe.endsWith('\n') ? safe : `${safe}\n`));
+  process.stderr.write(forPeople(safe.endsWith('\n') ? safe : `${safe}\n`));
 }
 
 /** Neutralises terminal escape sequences and CI workflow commands, which files and messages could otherwise inject. */
@@ -106,15 +106,14 @@ function forPeople(text: string): string {
   return process.env.GITHUB_ACTIONS ? withoutCommands(harmless(text)) : harmless(text);
 }
 
-/** Like `forPeople`, but also writes each command in the way that the user started splitbrain. */
-function forTerminal(text: string): string {
-  return forPeople(withProgram(text, startedAs));
+/** Prepares a report for a standard stream. */
+export function forStream(text: string, { isForPeople }: Reporter): string {
+  return isForPeople ? forPeople(text) : text;
 }
 
-/** Prepares a report for a standard stream. Only plain text is read there: other formats are passed on or stored. */
-export function forStream(text: string, { isForPeople, extension }: Reporter): string {
-  if (!isForPeople) return text;
-  return extension === 'txt' ? forTerminal(text) : forPeople(text);
+/** Builds a part of a report. Only plain text on a standard stream is read here: the rest is passed on or stored. */
+export function buildFor<Part>({ isForPeople, extension }: Reporter, file: string | null, build: () => Part): Part {
+  return file === null && isForPeople && extension === 'txt' ? build() : forStoring(build);
 }
 
 /**

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { normalize } from 'node:path/posix';
 import { NothingSelected, UsageError } from '../options/usage-error.js';
-import { PROGRAM } from '../text/commands.js';
+import { invocation } from '../text/commands.js';
 import { nearest } from '../text/nearest.js';
 import { bundledFile, bundledNames, bundledPaths } from './bundled-paths.js';
 import { fixedPrefix, isPattern, patternToRegExp } from './glob.js';
@@ -154,7 +154,7 @@ function bundledPath(path: string): string | null {
  */
 export function noSuchFile(
   path: string,
-  otherwise = `See the scenarios that come with splitbrain: ${PROGRAM} list scenarios`,
+  otherwise = `See the scenarios that come with splitbrain: ${invocation.program} list scenarios`,
 ): UsageError {
   const brought = bundledPath(path);
   if (brought !== null) return new UsageError(`No such file: ${path}`, `It comes with splitbrain: ${brought}`);

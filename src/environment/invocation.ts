@@ -1,6 +1,6 @@
 import module from 'node:module';
 import { basename, delimiter, join, resolve } from 'node:path';
-import { PROGRAM, quoted } from '../text/commands.js';
+import { invocation, PROGRAM, quoted } from '../text/commands.js';
 import { packageRoot } from './package-root.js';
 
 /** How each package manager starts the copy of splitbrain that a project has installed. */
@@ -10,19 +10,16 @@ const PROJECT_COMMANDS: Readonly<Record<string, string>> = {
   yarn: 'yarn splitbrain',
 };
 
-/** A report may have wrapped its line between the two words. */
-const PRINTED_PROGRAM = /\bnpx( |\n *)splitbrain(?![\w@-])/g;
-
-/** Makes the commands in a text for the terminal start with `program`. Stored text keeps `npx splitbrain`. */
-export function withProgram(text: string, program: () => string): string {
-  return text.replace(PRINTED_PROGRAM, (printed, gap: string) => {
-    const command = program();
-    return command === PROGRAM ? printed : `${gap === ' ' ? '' : gap}${command}`;
-  });
+/** Yarn 1 starts a program in the project's root, so it would not find a file after `cd`. */
+export function programInSubdirectory(): string {
+  const isYarn1 = process.env.npm_config_user_agent?.startsWith('yarn/1.');
+  return isYarn1 && invocation.program === PROJECT_COMMANDS.yarn ? PROGRAM : invocation.program;
 }
 
 /** Returns the words that start this command line again, in the way that the user started it. */
 export function startedAs(): string {
+  // The recipes in ci/ set this variable, because their logs are read on another machine.
+  if (process.env.SPLITBRAIN_RECIPE) return PROGRAM;
   const { npm_lifecycle_event: event, npm_lifecycle_script: command = '' } = process.env;
   const script = process.argv[1] ?? '';
   // npx keeps a package that it was given by path or URL in `_npx`, and would not find it again by its name.

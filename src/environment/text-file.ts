@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer';
 import { readFileSync } from 'node:fs';
 import { TextDecoder } from 'node:util';
 import { UsageError } from '../options/usage-error.js';
-import { PROGRAM } from '../text/commands.js';
+import { invocation } from '../text/commands.js';
 import { noSuchFile } from './files.js';
 import { declareInputs } from './input-guard.js';
 
@@ -46,7 +46,9 @@ export function readText(file: string, hintIfMissing = hintFor(file)): string {
 }
 
 function hintFor(missing: string): string | undefined {
-  return /\.json$/i.test(missing) ? `To create a report, run: ${PROGRAM} run --reporter json=FILE` : undefined;
+  return /\.json$/i.test(missing)
+    ? `To create a report, run: ${invocation.program} run --reporter json=FILE`
+    : undefined;
 }
 
 /** Decodes a stream of bytes incrementally. Its methods throw `EncodingProblem` on invalid input. */

@@ -1,5 +1,5 @@
 import type { ScenarioResult } from '../runner/result.js';
-import { replayCommand, replayFileCommand } from '../text/commands.js';
+import { asInvoked, replayCommand, replayFileCommand } from '../text/commands.js';
 import { INLINE_FILE } from '../text/names.js';
 
 /**
@@ -14,7 +14,7 @@ export function reproduceCommand(
   seed: number,
   window: readonly string[] = [],
 ): string {
-  if (scenario.artifact !== undefined) return [replayFileCommand(scenario.artifact), ...window].join(' ');
+  if (scenario.artifact !== undefined) return [asInvoked(replayFileCommand(scenario.artifact)), ...window].join(' ');
   const { file, variant, bug, flags, protocol, options } = scenario;
   const { firstFailure, isStrict } = evidence;
   const hasDiverged = firstFailure?.seed === seed && firstFailure.violation.property === 'determinism';
@@ -22,7 +22,9 @@ export function reproduceCommand(
   const isReal = protocol.keepsRealTime?.(options) === true;
   const command = hasDiverged || isReal ? 'run' : 'replay';
   const extra = [...(isReal ? ['--trace', 'run.ndjson'] : []), ...(hasDiverged ? ['--check-determinism'] : [])];
-  const whole = replayCommand({ file, variant, bug: bug?.name ?? null, flags, isStrict }, seed, command, extra);
+  const whole = asInvoked(
+    replayCommand({ file, variant, bug: bug?.name ?? null, flags, isStrict }, seed, command, extra),
+  );
   return command === 'replay' && file !== INLINE_FILE ? [whole, ...window].join(' ') : whole;
 }
 

@@ -11,8 +11,38 @@ export interface ReplayTarget {
   readonly isStrict: boolean;
 }
 
-/** The start of a command that a report prints. */
+/** The start of a command in stored text, which may be read on another machine. */
 export const PROGRAM = 'npx splitbrain';
+
+/** The start of a command for the user of this process. The entry point sets it. */
+export const invocation = { program: PROGRAM };
+
+const invokedForms = new Map<string, string>();
+
+/** Returns the form for the user of this process, given a stored command or a text from `inBothForms`. */
+export function asInvoked(stored: string): string {
+  if (invocation.program === PROGRAM) return stored;
+  if (stored.startsWith(`${PROGRAM} `)) return invocation.program + stored.slice(PROGRAM.length);
+  return invokedForms.get(stored) ?? stored;
+}
+
+/** Builds a text that is both stored and printed later. Returns the form to store. */
+export function inBothForms(build: () => string): string {
+  const stored = forStoring(build);
+  if (invocation.program !== PROGRAM) invokedForms.set(stored, build());
+  return stored;
+}
+
+/** Builds text that will be stored, so that its commands start with `PROGRAM`. `build` must be synchronous. */
+export function forStoring<Built>(build: () => Built): Built {
+  const { program } = invocation;
+  invocation.program = PROGRAM;
+  try {
+    return build();
+  } finally {
+    invocation.program = program;
+  }
+}
 
 export function replayCommand(
   { file, variant, bug, flags, isStrict }: ReplayTarget,

@@ -14,7 +14,7 @@ import { isProtocolFile } from '../../scenario/registry.js';
 import { mixes } from '../../scenario/sections/faults/mixes.js';
 import { STATISTIC_PATTERN } from '../../scenario/sections/metric-bounds.js';
 import { nameMeant } from '../../scenario/sections/metric-words.js';
-import { PROGRAM } from '../../text/commands.js';
+import { invocation } from '../../text/commands.js';
 import { displayName } from '../../text/names.js';
 import { editDistance, isMisspelling } from '../../text/nearest.js';
 import {
@@ -117,7 +117,7 @@ function hintFor(name: string, entries: readonly Named[]): string {
     alike.startsWith(name) || isMisspelling(name, alike) || editDistance(name, alike) === 1;
   const meant = nameMeant(name, entries, isPlausible);
   return meant === null
-    ? `See the glossary: ${PROGRAM} list words. See the other categories: ${PROGRAM} list`
+    ? `See the glossary: ${invocation.program} list words. See the other categories: ${invocation.program} list`
     : `Did you mean '${meant}'?`;
 }
 

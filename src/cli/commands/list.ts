@@ -6,7 +6,7 @@ import { bundledScenarios } from '../../platform/load/bundled-scenarios.js';
 import { loadProtocol } from '../../platform/load/load-protocol.js';
 import type { Painter } from '../../report/painter.js';
 import { paragraph, widest } from '../../report/terminal/text.js';
-import { PROGRAM } from '../../text/commands.js';
+import { invocation } from '../../text/commands.js';
 import { jsonText } from '../../text/display.js';
 import { displayName } from '../../text/names.js';
 import { nearest } from '../../text/nearest.js';
@@ -100,8 +100,8 @@ function formatCategories(lists: readonly (readonly [Listable, readonly Row[]])[
     painter.bold('categories'),
     ...lines,
     '',
-    `List one category:  ${PROGRAM} list CATEGORY`,
-    `Describe one name:  ${PROGRAM} explain NAME`,
+    `List one category:  ${invocation.program} list CATEGORY`,
+    `Describe one name:  ${invocation.program} explain NAME`,
   ].join('\n');
 }
 

@@ -3,6 +3,7 @@ import { basename, dirname, join } from 'node:path';
 import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
 import { checkWritable } from '../../cli-kit/outputs.js';
 import { printFile, warn } from '../../cli-kit/terminal.js';
+import { programInSubdirectory } from '../../environment/invocation.js';
 import { packageRoot } from '../../environment/package-root.js';
 import { writeNewFile } from '../../environment/sink.js';
 import { UsageError } from '../../options/usage-error.js';
@@ -16,7 +17,7 @@ import { hosted } from '../../programs/plugins/index.js';
 import type { SystemDefinition } from '../../programs/systems/definition.js';
 import { bundledFolder, bundledSystems, readSystemFolder } from '../../programs/systems/node/folders.js';
 import { quoted } from '../../report/index.js';
-import { hasWindowsShell } from '../../text/commands.js';
+import { hasWindowsShell, invocation } from '../../text/commands.js';
 import { nearest } from '../../text/nearest.js';
 import { editorSchema } from '../editor-schema.js';
 import { starterForSystem, starterScenario } from '../starter.js';
@@ -48,7 +49,7 @@ export async function newCommand(name: string, options: NewOptions): Promise<Exi
     return exitCode.pass;
   }
   write(file, text);
-  warn(`Wrote ${file}. Run it: npx splitbrain run ${quoted(file)}`);
+  warn(`Wrote ${file}. Run it: ${invocation.program} run ${quoted(file)}`);
   return exitCode.pass;
 }
 
@@ -114,7 +115,7 @@ function newProgram(name: string, language: string, directory: string): ExitCode
   const steps = [
     directory === '.' ? null : `cd ${quoted(directory)}`,
     chosen.compile,
-    `npx splitbrain run ${name}.yaml`,
+    `${directory === '.' ? invocation.program : programInSubdirectory()} run ${name}.yaml`,
   ].filter((step) => step !== null);
   // Windows PowerShell has no `&&`.
   const commands = steps.join(hasWindowsShell() ? '\n' : ' && ');

@@ -7,7 +7,7 @@ import { type ShrinkOptions, shrink } from '../../platform/operations/shrink.js'
 import { continueCommand } from '../../report/counterexample/shrunk.js';
 import { quoted } from '../../report/reproduce.js';
 import { plural } from '../../report/terminal/text.js';
-import { PROGRAM } from '../../text/commands.js';
+import { asInvoked, invocation } from '../../text/commands.js';
 
 /** `splitbrain shrink`. Ctrl-C ends the search, and the smallest scenario found so far is still written. */
 export async function shrinkCommand(file: string, flags: ShrinkOptions & GlobalFlags): Promise<ExitCode> {
@@ -36,8 +36,9 @@ export async function shrinkCommand(file: string, flags: ShrinkOptions & GlobalF
     if (shrunk.end !== 'minimal') warn('To continue, save the scenario and shrink that file.');
     printFile(shrunk.text);
   } else if (await attempt(() => writeOutput(output, [shrunk.text]))) {
-    const again = `${PROGRAM} run ${quoted(output)}${strict ? ' --strict' : ''}`;
-    const next = shrunk.end === 'minimal' ? [] : [`Continue: ${continueCommand(output, shrunk.runs, strict)}`];
+    const again = `${invocation.program} run ${quoted(output)}${strict ? ' --strict' : ''}`;
+    const next =
+      shrunk.end === 'minimal' ? [] : [`Continue: ${asInvoked(continueCommand(output, shrunk.runs, strict))}`];
     print([...shrunk.summary, `Written to ${output}: ${again}`, ...next].join('\n'));
   } else {
     printFile(shrunk.text);

@@ -5,7 +5,7 @@ import { labelOf } from '../../report/label.js';
 import { quoted } from '../../report/reproduce.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { STEPS } from '../../runner/steps/example-error.js';
-import { PROGRAM } from '../../text/commands.js';
+import { invocation } from '../../text/commands.js';
 import { artifactNames } from '../formats/artifact.js';
 import type { OnWarning } from '../operations/options.js';
 import { shrinkRun } from '../operations/shrink.js';
@@ -55,7 +55,7 @@ export async function keepFailures(
       onWarning(
         isKnown
           ? `${file} already reproduces the failure of ${failure}: nothing new to keep.`
-          : `✖ NEW    ${file}  kept: ${PROGRAM} run ${quoted(file)}`,
+          : `✖ NEW    ${file}  kept: ${invocation.program} run ${quoted(file)}`,
       );
     } catch (error) {
       if (!(error instanceof UsageError || error instanceof OutputError)) throw error;

@@ -13,6 +13,7 @@ import { diagnosticOf } from '../../runner/verdict/facts.js';
 import { isCheap, workOf } from '../../runner/work.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import { isRegression } from '../../scenario/shrunk-name.js';
+import { inBothForms } from '../../text/commands.js';
 import { commandVerdict, hasCounterexample } from '../../verdicts/verdicts.js';
 import { parseChanges } from '../load/changes.js';
 import { selectScenarios } from '../load/select.js';
@@ -235,6 +236,6 @@ export async function describeRerun({ subjects, results }: Rerun, plan: RerunPla
   });
   const failureOf = (result: ScenarioResult) => failures.get(result) ?? null;
   return results.map((result) =>
-    defaultReport([result], { painter: plainPainter, columns: 80, quiet: true, failureOf }),
+    inBothForms(() => defaultReport([result], { painter: plainPainter, columns: 80, quiet: true, failureOf })),
   );
 }

@@ -5,7 +5,7 @@ import { metricsOf } from '../../metrics/registry.js';
 import { UsageError } from '../../options/usage-error.js';
 import { reportedRun } from '../../report/baseline/reported-run.js';
 import type { ReportedRun, ReportedScenario, SampleSummary } from '../../report/results/reported-scenario.js';
-import { PROGRAM } from '../../text/commands.js';
+import { invocation } from '../../text/commands.js';
 import { protocolsNamedIn } from '../load/protocols.js';
 import { parseDocument, readJson } from './read-document.js';
 import { baselineFile, comparedReport, huntShardReport, shardReport } from './report-schema.js';
@@ -70,7 +70,7 @@ export function readSweep(file: string): Promise<readonly ReportedScenario[]> {
 /** @param file names the document in errors */
 export async function scenariosIn(document: Stored, file: string): Promise<readonly ReportedScenario[]> {
   if (document.shard != null) {
-    const hint = `Merge the shards first: ${PROGRAM} merge shard-*.json --reporter json=report.json`;
+    const hint = `Merge the shards first: ${invocation.program} merge shard-*.json --reporter json=report.json`;
     throw new UsageError(`${file} is the report of a shard, not of a whole sweep.`, hint);
   }
   if (typeof document.command === 'string')

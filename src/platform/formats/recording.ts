@@ -11,7 +11,7 @@ import type { TraceRow } from '../../runner/result.js';
 import type { SeedRun } from '../../runner/run.js';
 import { resultOfSeed } from '../../runner/sweep/sweep.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { PROGRAM } from '../../text/commands.js';
+import { forStoring, invocation } from '../../text/commands.js';
 import { jsonLines } from './json-lines.js';
 import { readTrace, settingOfTrace } from './trace-file.js';
 
@@ -47,7 +47,9 @@ export function recordingOf(
     hash: result.hash,
     command: schedule
       ? replayFileCommand(schedule.file)
-      : reproduceCommand({ scenario, evidence: { isStrict: strict, firstFailure: null } as never }, result.seed),
+      : forStoring(() =>
+          reproduceCommand({ scenario, evidence: { isStrict: strict, firstFailure: null } as never }, result.seed),
+        ),
     bug: scenario.bug && { name: scenario.bug.name, about: scenario.bug.about },
     regions: scenario.regions ?? {},
     endUs: Math.max(result.virtualTimeUs, record!.trace.at(-1)?.timeUs ?? 0),
@@ -77,7 +79,7 @@ export function orderOfTrace(file: string): Order {
   const recording = pack(
     run,
     trace,
-    `To save only the start of the trace, run: ${PROGRAM} replay ${file} --until DURATION --trace FILE`,
+    `To save only the start of the trace, run: ${invocation.program} replay ${file} --until DURATION --trace FILE`,
   );
   return {
     file: '',

@@ -5,9 +5,9 @@ import { UsageError } from '../../options/usage-error.js';
 import { byName } from '../../report/faults-in-words.js';
 import type { TraceSetting } from '../../report/traces/trace-setting.js';
 import type { TraceRow } from '../../runner/result.js';
-import { PROGRAM } from '../../text/commands.js';
+import { invocation } from '../../text/commands.js';
 
-const HOW_TO_WRITE = `Write a trace with: ${PROGRAM} run SCENARIO --seed N --trace FILE.ndjson`;
+const howToWrite = (): string => `Write a trace with: ${invocation.program} run SCENARIO --seed N --trace FILE.ndjson`;
 
 /** Whether a file is a saved trace rather than a scenario or an artifact. `--trace` accepts any file name. */
 export function isTraceFile(file: string): boolean {
@@ -17,7 +17,7 @@ export function isTraceFile(file: string): boolean {
   if (/^(\{"displayTimeUnit"|<svg|sequenceDiagram|\s*\d+\.\d{6} )/.test(start)) {
     throw new UsageError(
       `${file} was exported for a different tool. Only NDJSON traces can be read back.`,
-      HOW_TO_WRITE,
+      howToWrite(),
     );
   }
   return /^\s*\{\s*"timeUs"/.test(start);
@@ -43,7 +43,7 @@ export function readTrace(file: string): readonly TraceRow[] {
     const isCut = row === undefined && index === lines.length - 1 && rows.length > 0;
     const problem = isCut ? 'the file ends in the middle of this line' : problemOf(row, rows.at(-1));
     if (problem !== null)
-      throw new UsageError(`${file}, line ${index + 1}, is not a trace event: ${problem}.`, HOW_TO_WRITE);
+      throw new UsageError(`${file}, line ${index + 1}, is not a trace event: ${problem}.`, howToWrite());
     rows.push(row as TraceRow);
   });
   return rows;

@@ -9,7 +9,7 @@ import { hostOf } from '../../plugin/host-of.js';
 import { reusableSearchPath } from '../../programs/native/node/recorded-path.js';
 import { changedBinaries, changedMachine } from '../../programs/wasm/node/binaries.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { PROGRAM } from '../../text/commands.js';
+import { invocation } from '../../text/commands.js';
 import type { Artifact } from '../formats/artifact.js';
 import type { CommonOptions } from '../operations/options.js';
 import { parseChanges } from './changes.js';
@@ -45,7 +45,7 @@ export async function chooseRun(input: ScenarioInput, options: SeedChoice, comma
   const subject = (takesFirst ? selection.subjects[0] : undefined) ?? onlySubject(selection, command);
   const seed = asked ?? (takesFirst ? subject.scenario.run.seeds[0]!.first : onlySeedOf(subject.scenario));
   if (seed === null) {
-    const example = `For example: ${PROGRAM} ${command} ${subject.source.file} --seed 17`;
+    const example = `For example: ${invocation.program} ${command} ${subject.source.file} --seed 17`;
     throw new UsageError(`${command} requires a seed.`, example);
   }
   return { subject, seed, strict: options.strict ?? false, artifact: null };
@@ -68,7 +68,7 @@ async function runOfArtifact(file: string, options: SeedChoice, command: string)
   if (artifact.schedule !== undefined && command !== 'replay' && command !== 'view') {
     throw new UsageError(
       `${file} contains a schedule instead of a seed, so ${command} cannot use it.`,
-      `To see its trace: ${PROGRAM} replay ${file}`,
+      `To see its trace: ${invocation.program} replay ${file}`,
     );
   }
   const { changes, seed, strict } = artifact;

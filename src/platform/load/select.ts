@@ -5,7 +5,7 @@ import type { Changes, ScenarioSource, Subject } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import { quoted } from '../../report/reproduce.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { PROGRAM } from '../../text/commands.js';
+import { invocation } from '../../text/commands.js';
 import { visibleLines } from '../../text/display.js';
 import { INLINE_FILE } from '../../text/names.js';
 import { plural } from '../../text/quantities.js';
@@ -46,7 +46,7 @@ export class InvalidScenarioError extends UsageError {
   /** @param fixable the files in which `validate --fix` would correct an error */
   constructor(problems: readonly string[], fixable: readonly string[] = []) {
     const count = plural(problems.length, 'error');
-    const command = `${PROGRAM} validate --fix ${fixable.map(quoted).join(' ')}`;
+    const command = `${invocation.program} validate --fix ${fixable.map(quoted).join(' ')}`;
     const remedy = fixable.length === 0 ? [] : [visibleLines(`To apply the unambiguous suggestions, run: ${command}`)];
     super([...problems, `${count}: nothing was run.`, ...remedy].join('\n'));
     this.name = 'InvalidScenarioError';

@@ -21,7 +21,7 @@ import {
   valueAt,
 } from '../../scenario/text/tree.js';
 import { parseYaml } from '../../scenario/text/yaml.js';
-import { PROGRAM } from '../../text/commands.js';
+import { invocation } from '../../text/commands.js';
 import { parseDuration } from '../duration.js';
 import { InvalidScenarioError } from '../load/select.js';
 
@@ -71,7 +71,7 @@ export function readProject(file: string, isRequired: boolean): Project {
   const isForeign = tree === null ? !FIELDS.some((field) => text.includes(`${field}:`)) : !FIELDS.some(has);
   if (!isRequired && (isScenario || isForeign)) return {};
   if (isScenario)
-    throw new UsageError(`${file} is a scenario, not a project file.`, `To run it: ${PROGRAM} run ${file}`);
+    throw new UsageError(`${file} is a scenario, not a project file.`, `To run it: ${invocation.program} run ${file}`);
   if (tree !== null && map === null)
     problems.error(tree.span, `expected settings, found ${described(tree)}`, {
       expected: "fields such as 'scenarios: [tests]'",

@@ -1,7 +1,7 @@
 // The public types include the fields that this module adds to them.
 import '../../programs/scenario/support.js';
 
-import { projectCommand, withProgram } from '../../environment/invocation.js';
+import { projectCommand } from '../../environment/invocation.js';
 import { reloadProtocols, userCode } from '../../environment/load-settings.js';
 import { NothingSelected, UsageError } from '../../options/usage-error.js';
 import { plainPainter } from '../../report/painter.js';
@@ -10,7 +10,7 @@ import { skippedLines } from '../../report/skipped.js';
 import { defaultReport } from '../../report/terminal/default-report.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { MemoryStore } from '../../runner/sweep/sweep.js';
-import { PROGRAM } from '../../text/commands.js';
+import { invocation, PROGRAM } from '../../text/commands.js';
 import { nearest } from '../../text/nearest.js';
 import { commandVerdict, hasCounterexample } from '../../verdicts/verdicts.js';
 import { version } from '../../version.js';
@@ -71,7 +71,7 @@ export class ScenarioError extends Error {
   readonly exitCode: number | null;
 
   constructor(message: string, exitCode: number | null) {
-    super(withProgram(message, () => projectCommand() ?? PROGRAM));
+    super(message);
     this.name = 'ScenarioError';
     this.exitCode = exitCode;
   }
@@ -86,6 +86,7 @@ export class ScenarioError extends Error {
  * @returns one result per variant; rejects with a `ScenarioError` unless all of them passed
  */
 export async function check(scenario: ScenarioInput, options: CheckOptions = {}): Promise<readonly CheckedScenario[]> {
+  invocation.program = projectCommand() ?? PROGRAM;
   userCode.delegations += 1;
   try {
     refuseUnknown(options);

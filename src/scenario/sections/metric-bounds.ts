@@ -3,7 +3,7 @@ import { metricsOf } from '../../metrics/registry.js';
 import { estimatedPercentOf, isOnlyShown } from '../../metrics/statistics/bounds.js';
 import { PERCENTILE_PATTERN } from '../../metrics/statistics/statistics.js';
 import { expressedElsewhere, synonymOf } from '../../options/synonyms.js';
-import { PROGRAM } from '../../text/commands.js';
+import { invocation } from '../../text/commands.js';
 import { displayName, keyFor } from '../../text/names.js';
 import { readQuantity } from '../fields/distribution-map.js';
 import { readLeaf } from '../fields/leaf.js';
@@ -170,7 +170,7 @@ function findMetric(
     const fixes = close === null ? [] : [renamedTo(keySpan, isWhole ? key : name, displayName(close))];
     const elsewhere = expressedElsewhere(name);
     const isBuiltIn = cast !== null && registry.protocols.some((each) => each.name === cast.protocol.name);
-    const list = `See: ${PROGRAM} list metrics${isBuiltIn ? ` --protocol ${cast.protocol.name}` : ''}`;
+    const list = `See: ${invocation.program} list metrics${isBuiltIn ? ` --protocol ${cast.protocol.name}` : ''}`;
     problems.error(keySpan, `unknown metric '${shortened(key)}'`, {
       choices: listed(names.map(displayName)),
       fixes,

@@ -6,7 +6,7 @@ import { migrate, storedFormats } from '../../../compat/stored-format.js';
 import { hasRoom, tuneEngine } from '../../../environment/engine.js';
 import { EncodingProblem, TextReader } from '../../../environment/text-file.js';
 import { UsageError } from '../../../options/usage-error.js';
-import { PROGRAM } from '../../../text/commands.js';
+import { invocation } from '../../../text/commands.js';
 import { withCauses } from '../misreading.js';
 import { historyError } from '../options.js';
 
@@ -80,7 +80,7 @@ function startsWith(magic: string): (start: string) => boolean {
 }
 
 function unpackedBy(command: string): (file: string) => string {
-  return (file) => `Read it with: ${command} ${file} | ${PROGRAM} check -`;
+  return (file) => `Read it with: ${command} ${file} | ${invocation.program} check -`;
 }
 
 function fromJepsen(load: string): (file: string) => string {

@@ -4,7 +4,7 @@ import { expand, forwardSlashes, noSuchFile } from '../../../environment/files.j
 import { isPattern } from '../../../environment/glob.js';
 import { UsageError } from '../../../options/usage-error.js';
 import { isCsvReport } from '../../../report/reporters/csv.js';
-import { PROGRAM } from '../../../text/commands.js';
+import { invocation } from '../../../text/commands.js';
 
 /** File extensions of histories, optionally gzipped. */
 const historyFile = /\.(edn|ndjson|jsonl|json|log|txt|jepsen|fressian|csv|tsv)(\.gz)?$/i;
@@ -39,7 +39,7 @@ export function isUnnamedTable(file: string, paths: readonly string[]): boolean 
 function historiesBehind(path: string): readonly string[] {
   if (path === '-') return [path];
   if (!isPattern(path) && !existsSync(path))
-    throw noSuchFile(path, `To record a history, run: ${PROGRAM} run FILE --seed N --history out.ndjson`);
+    throw noSuchFile(path, `To record a history, run: ${invocation.program} run FILE --seed N --history out.ndjson`);
   const found = expand(forwardSlashes(path), historyFile);
   if (found instanceof UsageError) throw found;
   if (found.length === 1 && found[0] === forwardSlashes(path)) return found;

@@ -11,7 +11,7 @@ import type { SweepOptions } from '../../../platform/operations/sweep.js';
 import { baseline as baselineReporter } from '../../../report/reporters/baseline.js';
 import { json } from '../../../report/reporters/json.js';
 import { quoted } from '../../../report/reproduce.js';
-import { PROGRAM } from '../../../text/commands.js';
+import { asInvoked, PROGRAM } from '../../../text/commands.js';
 import type { CompareOptions } from '../node/index.js';
 
 /** The flags with which `run` and `merge` compare their report with an earlier one. */
@@ -118,7 +118,7 @@ export async function baselineOf(
     return `${PROGRAM} ${words.map(quoted).join(' ')}`;
   };
   if (command !== null && !existsSync(baseline))
-    throw noSuchFile(baseline, `To record this baseline, run: ${recording(baselineReporter.name)}`);
+    throw noSuchFile(baseline, `To record this baseline, run: ${asInvoked(recording(baselineReporter.name))}`);
   const stored = readReportOrBaseline(baseline);
   const hasAllVariants = command?.[0] === 'run' && flagsNamed(['grep', 'tag', 'variant'], flags).length === 0;
   const compare = await prepareComparison(baseline, stored, scenarios, {

@@ -3,6 +3,7 @@ import { byVerdict } from '../../../report/reporters/gate.js';
 import { escaped, fenced, folded } from '../../../report/reporters/markdown.js';
 import type { Comparison, MetricComparison, ScenarioComparison } from '../../../report/results/comparison.js';
 import { plural, printable } from '../../../report/terminal/text.js';
+import { forStoring } from '../../../text/commands.js';
 import { changeLimit } from '../../../text/quantities.js';
 import { isSuccessRate } from '../tolerance.js';
 import { comparisonPage } from './page.js';
@@ -36,7 +37,7 @@ export function comparisonReport(comparison: Comparison): CommandReport {
     command: 'compare',
     covered: `Compared ${plural(compared.length, 'scenario')} with the baseline.`,
     verdict: comparison.verdict,
-    suites: comparison.scenarios.map(suiteOf),
+    suites: forStoring(() => comparison.scenarios.map(suiteOf)),
     hasFindings: notable.length > 0,
     afterPass: (layout) => notable.map((each) => scenarioLines(each, layout)),
     text: (layout) => comparisonText(comparison, layout),

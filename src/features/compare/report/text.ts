@@ -3,6 +3,7 @@ import type { Comparison, ScenarioComparison } from '../../../report/results/com
 import { tableLines } from '../../../report/terminal/table.js';
 import { hang, plural, printable, stack, wrap } from '../../../report/terminal/text.js';
 import { glyphOf, verdictLine } from '../../../report/terminal/verdict.js';
+import { asInvoked } from '../../../text/commands.js';
 import {
   ACCEPT,
   COLUMNS,
@@ -32,7 +33,7 @@ export function comparisonText(comparison: Comparison, layout: TextLayout): stri
     ...scenarios.flatMap((each) => (isQuiet(each) ? [] : [scenarioLines(each, layout)])),
     quiet === 0 || isPart ? [] : [`~ no significant change in ${plural(quiet, 'scenario')}`],
     scenarios.some((each) => hasTable(each)) ? wrap(legendOf(comparison), columns).map(painter.dim) : [],
-    accept === undefined ? [] : [...wrap(ACCEPT, columns), `  ${printable(accept)}`],
+    accept === undefined ? [] : [...wrap(ACCEPT, columns), `  ${printable(asInvoked(accept))}`],
     isPart ? [] : verdictLine(verdict, summaryOf(comparison), painter, columns),
   ]);
   return `${text}\n`;
@@ -58,7 +59,7 @@ export function scenarioLines(
       `${glyphOf(MARKS[severity], painter)} `,
       wrap(printable(severity === 'warning' ? `warning: ${message}` : message), columns - 4),
     ),
-    ...(replay === null ? [] : [`  Reproduce: ${replay}`]),
+    ...(replay === null ? [] : [`  Reproduce: ${asInvoked(replay)}`]),
   ]);
   return [
     `${glyphOf(scenario.verdict, painter)} ${painter.bold(labelOfCompared(scenario))}  ${scopeOf(scenario)}`,

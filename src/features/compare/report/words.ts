@@ -2,6 +2,7 @@ import { LOST_WRITES } from '../../../metrics/availability/lost-writes.js';
 import { metricsOf } from '../../../metrics/registry.js';
 import type { Comparison, MetricComparison, ScenarioComparison } from '../../../report/results/comparison.js';
 import { plural, printable } from '../../../report/terminal/text.js';
+import { asInvoked } from '../../../text/commands.js';
 import { displayLabel } from '../../../text/names.js';
 import { changeSize, distinctFigures, figure, share } from '../../../text/quantities.js';
 import { exceedsTolerance, TOLERANCE_MARGIN } from '../tolerance.js';
@@ -149,7 +150,10 @@ export function worstSeedLines(metric: MetricComparison): readonly string[] {
   if (metric.worstSeed === null) return [];
   const { seed, before, after, replay } = metric.worstSeed;
   const earlier = before === null ? '' : `${figure(before, metric.unit)} → `;
-  return [`Worst seed ${seed}: ${nameOf(metric)} ${earlier}${figure(after, metric.unit)}`, `Reproduce: ${replay}`];
+  return [
+    `Worst seed ${seed}: ${nameOf(metric)} ${earlier}${figure(after, metric.unit)}`,
+    `Reproduce: ${asInvoked(replay)}`,
+  ];
 }
 
 /** Describes the worst seed of the scenario's main regression. */

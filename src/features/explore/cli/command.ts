@@ -6,6 +6,7 @@ import { warn } from '../../../cli-kit/terminal.js';
 import { plainPainter } from '../../../report/painter.js';
 import type { CommandReport } from '../../../report/reporters/command-report.js';
 import { plural, withCommas } from '../../../report/terminal/text.js';
+import { forStoring } from '../../../text/commands.js';
 import { type ExploreOptions, type ExploreProgress, exploreUnformatted } from '../node/index.js';
 
 interface ExploreFlags extends ExploreOptions, GlobalFlags {
@@ -46,7 +47,13 @@ function reportOf({
   return {
     command: 'explore',
     verdict,
-    suites: [{ name, file, cases: [{ name: check, verdict, message: headline, text: format(plainPainter, 100) }] }],
+    suites: [
+      {
+        name,
+        file,
+        cases: [{ name: check, verdict, message: headline, text: forStoring(() => format(plainPainter, 100)) }],
+      },
+    ],
     text: ({ painter, columns }) => `${format(painter, columns)}\n`,
     document: () => ({
       ...result,

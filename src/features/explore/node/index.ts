@@ -20,7 +20,7 @@ import { hostOf } from '../../../plugin/host-of.js';
 import { labelOf } from '../../../report/label.js';
 import { plainPainter } from '../../../report/painter.js';
 import type { Answer } from '../../../scenario/sections/examples/answer.js';
-import { PROGRAM } from '../../../text/commands.js';
+import { invocation } from '../../../text/commands.js';
 import { nearest } from '../../../text/nearest.js';
 import { verdictOfFact } from '../../../verdicts/verdicts.js';
 import { goalOf } from '../answer-question.js';
@@ -283,13 +283,13 @@ function refuseUnexplorable({ scenario, source }: Subject, { goal }: Question): 
   if (scenario.protocol.asyncPrograms !== undefined) {
     throw new UsageError(
       'Async programs cannot be explored, because a suspended function cannot be saved and restored.',
-      `Search with random faults instead: ${PROGRAM} hunt ${source.file}`,
+      `Search with random faults instead: ${invocation.program} hunt ${source.file}`,
     );
   }
   if (hostOf(scenario.protocol).runsExecutables) {
     throw new UsageError(
       'Programs cannot be explored, because their state cannot be saved and restored.',
-      `Run seeds instead: ${PROGRAM} run ${source.file}`,
+      `Run seeds instead: ${invocation.program} run ${source.file}`,
     );
   }
   const two = twoLeaders(scenario);

@@ -6,6 +6,7 @@ import { warn } from '../../../cli-kit/terminal.js';
 import { UsageError } from '../../../options/usage-error.js';
 import { plainPainter } from '../../../report/painter.js';
 import { usual } from '../../../report/reporters/default-text.js';
+import { forStoring } from '../../../text/commands.js';
 import { type GradeOptions, grade } from '../node/grade.js';
 import { gradeFormats, gradescopeResults } from '../report/formats.js';
 
@@ -38,7 +39,8 @@ export async function gradeCommand(folders: readonly string[], flags: GradeFlags
   });
   let isWritten = true;
   for (const { name, file } of outputs) {
-    const text = gradeFormats[name]!(report, file === STANDARD_OUTPUT ? options.painter : plainPainter);
+    const format = () => gradeFormats[name]!(report, file === STANDARD_OUTPUT ? options.painter : plainPainter);
+    const text = name === usual.name && file === STANDARD_OUTPUT ? format() : forStoring(format);
     if (text !== null && !(await attempt(() => writeOutput(file, [text])))) isWritten = false;
   }
   if (report.ungraded.length > 0) warn(`Not graded: ${report.ungraded.join(', ')}`);

@@ -2,12 +2,13 @@ import { join } from 'node:path';
 import { type ExitCode, exitCode } from '../../../cli-kit/exit-code.js';
 import { warn } from '../../../cli-kit/terminal.js';
 import { quoted } from '../../../report/reproduce.js';
+import { invocation } from '../../../text/commands.js';
 import { type CreateLabOptions, createLab } from '../node/create-lab.js';
 
 /** `splitbrain lab`: creates the folder for a programming lab. */
 export function labCommand(name: string, flags: CreateLabOptions): ExitCode {
   const { directory, submit } = createLab(name, flags);
   warn(`Wrote ${directory}. Read ${join(directory, 'README.md')}, then edit ${submit.join(' and ')}.`);
-  warn(`To see your points, run: npx splitbrain grade ${quoted(directory)}`);
+  warn(`To see your points, run: ${invocation.program} grade ${quoted(directory)}`);
   return exitCode.pass;
 }

@@ -3,6 +3,7 @@ import { csvTable } from '../../../report/reporters/csv.js';
 import { junitDocument } from '../../../report/reporters/junit.js';
 import { tableLines } from '../../../report/terminal/table.js';
 import { stack } from '../../../report/terminal/text.js';
+import { asInvoked } from '../../../text/commands.js';
 import { jsonText, printable, visibleLines } from '../../../text/display.js';
 import type { GradeReport, ScenarioGrade, SubmissionGrade } from './grades.js';
 
@@ -63,7 +64,7 @@ function feedback(grade: ScenarioGrade, place: 'here' | 'inLab' = 'here'): strin
   const { reason, text, reproduce, page } = grade;
   if (reason === null) return skipsOf(grade).join('\n');
   const links = [
-    ...(reproduce === null ? [] : [`Reproduce: ${reproduce[place]}`]),
+    ...(reproduce === null ? [] : [`Reproduce: ${asInvoked(reproduce[place])}`]),
     ...(page === null || place === 'inLab' ? [] : [`Watch:     ${page}`]),
   ];
   return [...(text === '' ? [reason] : [text.trimEnd(), '']), ...links].join('\n').trimEnd();

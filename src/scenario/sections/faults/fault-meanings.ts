@@ -3,7 +3,7 @@ import { restore } from '../../../faults/verbs/backup.js';
 import { block, isolate } from '../../../faults/verbs/cuts.js';
 import { link } from '../../../faults/verbs/link.js';
 import { wordsOf } from '../../../options/synonyms.js';
-import { PROGRAM } from '../../../text/commands.js';
+import { invocation } from '../../../text/commands.js';
 import { onOneLine } from '../../fixes/apply.js';
 import { type Fix, removing, rewriting } from '../../fixes/fix.js';
 import type { Problems } from '../../text/problem.js';
@@ -107,7 +107,10 @@ export function reportMeantFault(
     const fixes = faults(request).map((meant) => ({ ...replacement(request, meant), ...doubt }));
     if (fixes.length === 0) continue;
     const { keySpan } = verb === undefined ? subject : (others[0] ?? subject);
-    problems.error(keySpan, message, { fixes, suggestion: `For an example, run: ${PROGRAM} explain faults` });
+    problems.error(keySpan, message, {
+      fixes,
+      suggestion: `For an example, run: ${invocation.program} explain faults`,
+    });
     return true;
   }
   return false;
