@@ -61,6 +61,7 @@ describe('a program passes if it uses', () => {
       'a fallback for a function that it cannot bind',
       'let pack = String; try { pack = zlib.zstdCompressSync.bind(null); } catch {} pack(1);',
     ],
+    ['an empty async generator', 'for await (const each of ((make) => make())(async function* () {})) throw each;'],
     ['`using` with a timer', '{ using timer = setTimeout(assert.fail, 5); }'],
   ])('%s', async (_, script) => {
     expect(await resultOf(script)).toEqual(passed);

@@ -30,8 +30,8 @@ export function identifyAsyncFunctions(): void {
   };
 }
 
-/** Stands in for `async function* () {}`, which packages write only to reach the prototypes of async generators. */
-export function emptyAsyncGenerator(): object {
+/** Gives the compiled form of `async function* () {}` the prototypes of async generators. */
+export function emptyAsyncGenerator(empty: () => unknown): object {
   const iterator = {
     [Symbol.asyncIterator]() {
       return this;
@@ -42,7 +42,6 @@ export function emptyAsyncGenerator(): object {
     prototype: { value: generator },
     constructor: { value: class AsyncGeneratorFunction {} },
   });
-  function empty() {}
   empty.prototype = Object.create(generator);
   return Object.setPrototypeOf(empty, kind);
 }

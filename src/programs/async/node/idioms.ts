@@ -8,10 +8,10 @@ import { isSimulated } from './modules.js';
 import { pathInProject } from './project.js';
 
 /** Only saves the parsing of files that cannot contain an idiom. */
-export const MAY_HAVE_IDIOM = /createRequire|getBuiltinModule|require\s*\.resolve|async function\s*\*\s*\(\)\s*\{\s*\}/;
+export const MAY_HAVE_IDIOM = /createRequire|getBuiltinModule|require\s*\.resolve/;
 
 /**
- * Replaces idioms that work only in Node's loader, or with native async functions, by their equivalents in a bundle.
+ * Replaces idioms that work only in Node's loader by their equivalents in a bundle.
  *
  * @param replaced the modules for which the scenario has a substitute
  */
@@ -45,8 +45,6 @@ export function withoutIdioms(code: string, path: string, root: string, replaced
   const isRequire = (node: AnyNode) =>
     node.type === 'Identifier' && loaderName.test(node.name) && isLoader(node.name, node);
   for (const call of calls) {
-    // Packages write an empty async generator only to reach the built-in prototypes, which a compiled generator lacks.
-    for (const each of call.arguments.filter(isEmptyAsyncGenerator)) replace(each, '__system.emptyAsyncGenerator()');
     const [{ callee }, [argument, other]] = [call, call.arguments];
     if (loaders.some(({ start, end }) => start < call.start && call.end <= end)) continue;
     if (isRequire(callee)) replace(callee, 'require');
@@ -67,7 +65,13 @@ export function withoutIdioms(code: string, path: string, root: string, replaced
 
 function parse(code: string, sourceType: 'module' | 'script'): Program | null {
   try {
-    return loadParser().parse(code, { ecmaVersion: 'latest', sourceType, allowReturnOutsideFunction: true });
+    // With locations, nodes have the same shape as those of the bundle, so the parser stays optimised.
+    return loadParser().parse(code, {
+      ecmaVersion: 'latest',
+      locations: true,
+      sourceType,
+      allowReturnOutsideFunction: true,
+    });
   } catch {
     return null;
   }
@@ -87,11 +91,6 @@ function createsRequire({ init }: VariableDeclarator): boolean {
   const [base] = init.arguments;
   const isOwnFile = base?.type === 'MemberExpression' && base.object.type === 'MetaProperty' && nameOf(base) === 'url';
   return isOwnFile && nameOf(init.callee) === 'createRequire';
-}
-
-function isEmptyAsyncGenerator(node: AnyNode): boolean {
-  if (node.type !== 'FunctionExpression' || node.id) return false;
-  return node.async && node.generator && node.params.length + node.body.body.length === 0;
 }
 
 /** Evaluates `require.resolve` now, because the runtime does not know which file calls it. */

@@ -8,6 +8,7 @@ import {
   markAsync,
   missingReceivers,
   reuseGenerator,
+  withGeneratorPrototypes,
 } from './async-functions.js';
 import { Bindings } from './bindings.js';
 import { type Edit, insertion } from './edits.js';
@@ -49,7 +50,7 @@ export function instrument(
       for (const receiver of missingReceivers(ancestors)) receivers.add(receiver);
     },
     CallExpression(node, _, ancestors) {
-      edits.push(...withoutNaming(node, code), ...withNodeResolution(node));
+      edits.push(...withoutNaming(node, code), ...withNodeResolution(node), ...withGeneratorPrototypes(node));
       newer.onCall(node, ancestors);
       if (!isAsyncCall(node)) return;
       edits.push(...reuseGenerator(node, ancestors), ...markAsync(ancestors));
