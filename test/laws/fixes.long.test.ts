@@ -88,3 +88,13 @@ describe('after one slip and --fix, a scenario loads as the original does, or is
     expect(restored).toBeGreaterThan(draws.length / 2);
   });
 });
+
+it.each([
+  ['expect: { $: [log-truncated] }', 'never', 'ever', 'nevr'],
+  ['faults: [{ at: 1s, crash: $ }]', 'any', 'many', 'anny'],
+  ['network: { $: 20ms }', 'latency', 'latencyMs', 'atency'],
+  ['options: { n1: { $: 1 } }', 'minInSync', 'maxInSync', 'minInSnyc'],
+])('in %s, %s is not what %s means, but is what %s means', (line, name, other, typo) => {
+  const textWith = (word: string) => `scenario: a\nprotocol: primary-backup\n${line.replace('$', word)}\n`;
+  expect([other, typo].map(textWith).map((text) => fixed(text))).toEqual([other, name].map(textWith));
+});

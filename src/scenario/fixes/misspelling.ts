@@ -6,6 +6,8 @@ import { SCENARIO_FIELDS } from '../fields/table.js';
 
 /** Two edits turn many a shorter word into another one, such as `learner` into `leader`. */
 const SHORTEST_WITH_TWO_TYPOS = 8;
+/** A shorter word with one letter more or less in front is often a word too, as `ever` and `many` are. */
+const SHORTEST_WITH_SHIFTED_START = 5;
 const LONGEST_COMPARED = 100;
 
 /** Whether a word can only be a slip for a name, and is not a similar word with a meaning of its own. */
@@ -15,7 +17,13 @@ export function isTypoOf(word: string, name: string): boolean {
   const mayHaveTwo = word.length >= SHORTEST_WITH_TWO_TYPOS || hasSameLetters(word, name);
   if (typos > (mayHaveTwo ? 2 : 1)) return false;
   const isOtherMessage = isResponseTo(word, name) || isResponseTo(name, word);
-  return !(isKnown(word) || rhymes(word, name) || hasOtherLabel(word, name) || isOtherMessage);
+  return !(
+    isKnown(word) ||
+    startsDifferently(word, name) ||
+    hasOtherPart(word, name) ||
+    hasOtherLabel(word, name) ||
+    isOtherMessage
+  );
 }
 
 /** The edit distance without regard to case, `-` and `_`. */
@@ -41,8 +49,19 @@ function isFieldIn(shapes: Shapes, word: string): boolean {
 }
 
 /** Typists rarely miss the first letter, so `fill` is likelier another word than a slip for `kill`. */
-function rhymes(word: string, name: string): boolean {
-  return word.slice(1) === name.slice(1);
+function startsDifferently(word: string, name: string): boolean {
+  if (word[0]?.toLowerCase() === name[0]?.toLowerCase() || hasSameLetters(word, name)) return false;
+  const isShifted = word === name.slice(1) || word.slice(1) === name;
+  return !isShifted || word.length < SHORTEST_WITH_SHIFTED_START;
+}
+
+/** A further part has a meaning, as in `latencyMs`, and so does another short one, as in `maxInSync` for `minInSync`. */
+function hasOtherPart(word: string, name: string): boolean {
+  const [written, parts] = [wordsOf(word), wordsOf(name)];
+  if (written.length !== parts.length) return parts.every((part) => written.includes(part));
+  const isReplaced = (part: string, index: number) =>
+    part.length < SHORTEST_WITH_TWO_TYPOS && typosBetween(part, written[index]!) > 1;
+  return parts.length > 1 && parts.some(isReplaced);
 }
 
 /** One character is all that distinguishes `c3` from `n3`, or `phase-a` from `phase-b`. */
