@@ -51,11 +51,17 @@ describe('a program passes if it uses', () => {
       assert.deepEqual([order, first.disposed], [[1, 2, 3], true]);`,
     ],
     [
-      'a fallback for a module that is not simulated',
-      `let child, os;
+      'a guarded lookup of a module that it never calls',
+      `let child;
       try { child = globalThis.process.getBuiltinModule('node:child_process'); } catch {}
-      try { os = globalThis.process.getBuiltinModule('node:os'); } catch {}
-      assert.ok(child ? child.execSync('hostname') : os.hostname());`,
+      assert.ok(child);`,
+    ],
+    [
+      'a lookup through a variable that holds process',
+      `((process) => {
+        assert.ok(process.getBuiltinModule('os').hostname())
+        process.getBuiltinModule('os').hostname()
+      })(process);`,
     ],
     [
       'a fallback for a function that it cannot bind',

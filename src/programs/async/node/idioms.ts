@@ -3,7 +3,7 @@ import { isAbsolute } from 'node:path';
 import type { AnyNode, CallExpression, Program, VariableDeclarator } from 'acorn';
 import { loadParser, loadWalker } from '../../../environment/build-tools.js';
 import { Bindings, nameOf } from './bindings.js';
-import { applyEdits, type Edit } from './edits.js';
+import { applyEdits, type Edit, insertion } from './edits.js';
 import { isSimulated } from './modules.js';
 import { pathInProject } from './project.js';
 
@@ -21,14 +21,12 @@ export function withoutIdioms(code: string, path: string, root: string, replaced
   const bindings = new Bindings();
   const calls: CallExpression[] = [];
   const declarators: VariableDeclarator[] = [];
-  const withFallback = new Set<AnyNode | undefined>();
+  const statementStarts = new Set<number>();
   loadWalker().ancestor(program, {
     ...bindings.visitors,
     CallExpression: (node) => void calls.push(node),
     VariableDeclarator: (node) => void declarators.push(node),
-    TryStatement({ block, handler }) {
-      if (block.body.length === 1 && handler?.body.body.every(resultOf)) withFallback.add(resultOf(block.body[0]!));
-    },
+    ExpressionStatement: ({ start }) => void statementStarts.add(start),
   });
   const edits: Edit[] = [];
   const replace = ({ start, end }: AnyNode, text: string) =>
@@ -52,12 +50,13 @@ export function withoutIdioms(code: string, path: string, root: string, replaced
     if (callee.type === 'MemberExpression' && nameOf(callee) === 'resolve' && isRequire(callee.object)) {
       const found = resolved(argument.value, path, root);
       if (found !== null) replace(call, JSON.stringify(found));
-    } else if (nameOf(callee) === 'getBuiltinModule' && bindings.originOf(callee) === 'process.getBuiltinModule') {
-      if (!isLoader('require', call)) continue;
+    } else if (nameOf(callee) === 'getBuiltinModule' && isLoader('require', call)) {
       const name = argument.value.replace(/^node:/, '');
       const isProvided = isSimulated(name) || replaced.includes(name) || replaced.includes(`node:${name}`);
-      if (!isProvided && withFallback.has(call)) replace(call, 'void 0');
-      else if (isProvided || module.isBuiltin(argument.value)) replace(call, `require(${argument.raw})`);
+      if (!isProvided && !module.isBuiltin(argument.value)) continue;
+      const required = `require(${argument.raw})`;
+      if (bindings.originOf(callee) === 'process.getBuiltinModule') replace(call, required);
+      else edits.push(...ifOfProcess(call, required, statementStarts.has(call.start)));
     }
   }
   return applyEdits(code, edits);
@@ -77,12 +76,19 @@ function parse(code: string, sourceType: 'module' | 'script'): Program | null {
   }
 }
 
-/** Returns the expression that a statement assigns or returns. */
-function resultOf(node: AnyNode): AnyNode | undefined {
-  const unchained = (value: AnyNode) => (value.type === 'ChainExpression' ? value.expression : value);
-  if (node.type === 'ReturnStatement') return unchained(node.argument ?? node);
-  if (node.type === 'ExpressionStatement') return resultOf(node.expression);
-  return node.type === 'AssignmentExpression' ? unchained(node.right) : undefined;
+/** Only the run can tell whether a variable, such as a parameter, holds Node's `process` or an object of the program. */
+function ifOfProcess(
+  { callee, start, end }: CallExpression,
+  required: string,
+  startsStatement: boolean,
+): readonly Edit[] {
+  if (callee.type !== 'MemberExpression' || callee.object.type !== 'Identifier') return [];
+  // A leading parenthesis would continue a previous statement that has no semicolon.
+  const opening = startsStatement ? '0, (' : '(';
+  return [
+    insertion(start, `${opening}${callee.object.name} === globalThis.process ? ${required} : `),
+    insertion(end, ')'),
+  ];
 }
 
 /** Matches `name = createRequire(import.meta.url)`. */
