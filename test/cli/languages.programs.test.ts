@@ -3,7 +3,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { languages } from '../../src/programs/external/node/languages.js';
+import { usePythonWithoutWrapper, useUnoptimisedRust } from '../programs/toolchains.js';
 import { splitbrain, temporaryDirectory } from './binary.js';
+
+usePythonWithoutWrapper();
+useUnoptimisedRust();
 
 /** The formatter check for each language. It prints nothing if the source is formatted correctly. */
 const formatters: Readonly<Record<string, string>> = {

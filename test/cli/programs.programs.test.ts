@@ -6,6 +6,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { openProgramGroup } from '../../src/programs/external/node/launcher.js';
 import { ProgramProcess } from '../../src/programs/external/node/program-process.js';
 import { Watchdog } from '../../src/programs/external/node/watchdog.js';
+import { usePythonWithoutWrapper } from '../programs/toolchains.js';
 import { binary, root, splitbrain, temporaryDirectory } from './binary.js';
 
 const hasPipes = process.platform !== 'win32';
@@ -122,6 +123,8 @@ it.skipIf(!hasPipes)('a process that is killed while creating its first pipes le
 });
 
 describe.skipIf(!has('python3'))('Raft in Python', () => {
+  usePythonWithoutWrapper();
+
   const copy = (change: (text: string) => string = (text) => text) => {
     const directory = temporaryDirectory();
     cpSync(join(root, 'clients', 'python'), directory, { recursive: true });

@@ -21,6 +21,8 @@ describe('a project with the tarball and the pinned packages of examples/', () =
     folder.run('npm install splitbrain');
     for (const name of ['vitest', 'esbuild', 'acorn', 'acorn-walk', 'koffi'])
       symlinkSync(join(root, 'node_modules', name), join(folder.path, 'node_modules', name), 'junction');
+    // This caches the large bundles. Otherwise, each command and its worker would both build them.
+    folder.run('npx splitbrain validate packages aedes automerge pouchdb redlock/tied-vote.yaml');
   }, 900_000);
 
   afterAll(() => folder.remove());

@@ -2,16 +2,21 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { library } from '../platform/built.js';
+import { resultOfSeed, sharedWorker } from '../platform/shared-worker.js';
 import { find, isSupported } from '../programs/native/scenarios.js';
+import { usePythonWithoutWrapper } from '../programs/toolchains.js';
 import { sized } from '../size.js';
 
 const EXAMPLE = join(root, 'examples/pysyncobj');
 /** The number of seeds in log-offsets.yaml. */
 const SEAWEEDFS_SEEDS = 8;
 const guide = readFileSync(join(root, 'docs/real-software/raft.md'), 'utf8');
+
+const pool = sharedWorker();
+usePythonWithoutWrapper();
 
 it('the guide to Raft libraries shows the files of its example', () => {
   for (const file of ['main.js', 'cluster.yaml', 'failover.yaml'])
@@ -53,12 +58,10 @@ it.runIf(isSupported && find('go'))(
     cpSync(join(root, 'examples/seaweedfs-raft'), directory, { recursive: true });
     const env = { ...process.env, CGO_ENABLED: '0' };
     execFileSync('go', ['build', '-o', 'server', '.'], { cwd: directory, env, stdio: 'pipe' });
-    const pool = new library.WorkerPool({ size: 1 });
-    onTestFinished(() => pool.close());
     const file = join(directory, 'log-offsets.yaml');
     const violates = async (seed: number) => {
-      const { result } = await library.replay(file, { pool, variant: 'late-responses', seed });
-      return result!.violations.some(({ property }) => property === 'state-machine-safety');
+      const { violations } = await resultOfSeed(file, { pool, variant: 'late-responses', seed });
+      return violations.some(({ property }) => property === 'state-machine-safety');
     };
     let seed = 1;
     while (seed <= SEAWEEDFS_SEEDS && !(await violates(seed))) seed += 1;

@@ -1,10 +1,12 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
 import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { library } from '../platform/built.js';
+import { resultOfSeed, sharedWorker } from '../platform/shared-worker.js';
 import { find, isSupported } from '../programs/native/scenarios.js';
+import { usePythonWithoutWrapper } from '../programs/toolchains.js';
 import { sized } from '../size.js';
 
 const examples = join(root, 'examples/storage');
@@ -19,8 +21,7 @@ const GALLERY = [
   ['turso', 'truncate', 'passive', 'Invalid page'],
 ] as const;
 
-const pool = new library.WorkerPool({ size: 1 });
-afterAll(() => pool.close());
+const pool = sharedWorker();
 
 function copy(file = 'store.yaml', from = '', to = '') {
   const directory = temporaryDirectory();
@@ -34,12 +35,7 @@ it('the guide shows the scenario of its example', () => {
 });
 
 describe.runIf(isSupported)('the guide to testing a storage engine', () => {
-  // A version manager's wrapper script would take most of the time of each start.
-  beforeAll(() => {
-    const python = execFileSync('python3', ['-c', 'import sys; print(sys.executable)'], { encoding: 'utf8' });
-    vi.stubEnv('PATH', `${dirname(python.trim())}:${process.env.PATH}`);
-    return () => vi.unstubAllEnvs();
-  });
+  usePythonWithoutWrapper();
 
   it('names the window of the first mistake', () => {
     const { code, stdout } = splitbrain(command, { directory: copy() });
@@ -59,8 +55,8 @@ describe.runIf(isSupported)('the guide to testing a storage engine', () => {
 
   it('finds nothing in SQLite', async () => {
     const file = join(copy('store.yaml', 'journal', 'on_sqlite'), 'store.yaml');
-    const { seeds } = await library.hunt(file, { crashPoints: true, pool, ...sized({ seeds: 8 }, {}) });
-    expect(seeds.passed).toBe(sized(8, seeds.run));
+    const { seeds } = await library.hunt(file, { crashPoints: true, pool, ...sized({ seeds: 4 }, {}) });
+    expect(seeds.passed).toBe(sized(4, seeds.run));
   });
 
   it.runIf(process.env.CI || find('beanstalkd'))(
@@ -70,9 +66,7 @@ describe.runIf(isSupported)('the guide to testing a storage engine', () => {
       const install = ['-m', 'pip', 'install', '--target', '.', '--requirement', 'requirements.txt'];
       execFileSync('python3', install, { cwd: directory, stdio: 'pipe' });
       for (const [name, failingVariant, passingVariant, symptom] of GALLERY) {
-        // `run` would repeat the failing seed several times to explain it.
-        const resultOf = async (variant: string) =>
-          (await library.replay(join(directory, `${name}.yaml`), { pool, variant, seed: 1 })).result!;
+        const resultOf = (variant: string) => resultOfSeed(join(directory, `${name}.yaml`), { pool, variant, seed: 1 });
         const failing = await resultOf(failingVariant);
         const passing = await resultOf(passingVariant);
         expect([name, failing.verdict, passing.verdict]).toEqual([name, 'fail', 'pass']);

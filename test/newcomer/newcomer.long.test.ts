@@ -21,7 +21,8 @@ const SEED = process.env.NEWCOMER_SEED ?? '1';
 /** Every third file goes through every command, and the others through `run` and a longer hunt. */
 const FILES = sized(13, 150);
 const EVERY_COMMAND_PERIOD = 3;
-const HUNT_SEEDS = { short: '4', long: sized('8', '40') } as const;
+/** At the small size, the longer hunt reaches the first seed of its second scenario. */
+const HUNT_SEEDS = { short: sized('2', '4'), long: String(sized(SEEDS_PER_SCENARIO + 1, 40)) } as const;
 const GENERATED_SCENARIOS = 12;
 
 const files = Array.from({ length: FILES }, (_, index) => newcomerFile(SEED, index + 1));

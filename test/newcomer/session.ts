@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { directoryWith, splitbrain } from '../cli/binary.js';
+import { sized } from '../size.js';
 
 export const EXIT = { pass: 0, fail: 1, usage: 2, inconclusive: 3 } as const;
 
@@ -26,7 +27,7 @@ const PRINTED_COMMAND =
 const NOT_AN_ARGUMENT = /^([A-Z]+|to)$/;
 /** The flags that keep a printed command short. No law depends on how far a search gets. */
 const LIMITS: Readonly<Record<string, readonly string[]>> = {
-  run: ['--jobs', '1', '--time-budget', '1s'],
+  run: ['--jobs', '1', '--time-budget', sized('300ms', '1s')],
   hunt: ['--jobs', '1', '--seeds', '2', '--time-budget', '10s'],
   shrink: ['--max-runs', '3'],
   explore: ['--time-budget', '200ms'],

@@ -3,9 +3,11 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { splitbrain, temporaryDirectory } from '../../cli/binary.js';
+import { temporaryDirectory } from '../../cli/binary.js';
+import { library } from '../../platform/built.js';
+import { sharedWorker, withoutShrinking } from '../../platform/shared-worker.js';
 import { find, isSupported } from '../../programs/native/scenarios.js';
-import { sampled } from '../../size.js';
+import { sampled, sized } from '../../size.js';
 
 /** What the report must say about each mistake. A deadline may notice a failure before the extra time does. */
 const SYMPTOMS = {
@@ -45,23 +47,37 @@ function scenarioOf(cell: (typeof cells)[number], mistake: string) {
   return { scenario: 'lasting', ...(hasThreads ? reported : generated), faults, run: length };
 }
 
-it.each(sampled(cells, 7))('$command reports a failure of $mistake with $faults faults on a $host node', (cell) => {
-  const directory = temporaryDirectory();
-  cpSync(import.meta.dirname, directory, { recursive: true });
-  if (cell.host === 'native') execFileSync('cc', ['-w', '-pthread', '-o', 'native', 'native.c'], { cwd: directory });
-  const flags = cell.command === 'hunt' ? ['--seeds', '12', '--bail'] : [];
-  const resultWith = (mistake: string) => {
-    writeFileSync(join(directory, 'a.yaml'), JSON.stringify(scenarioOf(cell, mistake)));
-    const { code, stdout, stderr } = splitbrain([cell.command, 'a.yaml', '--jobs', '1', ...flags], { directory });
-    return { code, report: `${stdout}${stderr}`.replace(/\s+/g, ' ') };
-  };
+const pool = sharedWorker();
 
-  const broken = resultWith(cell.mistake);
-  expect(broken.report).toMatch(SYMPTOMS[cell.mistake as keyof typeof SYMPTOMS]);
-  const mayWarn = cell.faults === 'lasting' && cell.mistake !== 'acknowledgement' && /warning/.test(broken.report);
-  expect(mayWarn ? [0, 1] : [1], broken.report).toContain(broken.code);
+/** Returns the verdict and all that the command prints. At the small size, a hunt does not shrink its finding. */
+async function outcomeOf(command: string, file: string) {
+  const warnings: string[] = [];
+  const options = { pool, onWarning: (text: string) => warnings.push(text) };
+  const limits = { seeds: 12, bail: true, ...sized(withoutShrinking(), {}) };
+  const { verdict, text } = await (command === 'run'
+    ? library.run(file, options)
+    : library.hunt(file, { ...options, ...limits }));
+  return { verdict, report: [text, ...warnings].join(' ').replace(/\s+/g, ' ') };
+}
 
-  const correct = resultWith(cell.mistake === 'acknowledgement' ? 'late' : 'none');
-  expect(correct.report).not.toContain('mayStop');
-  expect(correct.code, correct.report).toBe(0);
-});
+it.each(sampled(cells, 7))(
+  '$command reports a failure of $mistake with $faults faults on a $host node',
+  async (cell) => {
+    const directory = temporaryDirectory();
+    cpSync(import.meta.dirname, directory, { recursive: true });
+    if (cell.host === 'native') execFileSync('cc', ['-w', '-pthread', '-o', 'native', 'native.c'], { cwd: directory });
+    const resultWith = (mistake: string) => {
+      writeFileSync(join(directory, 'a.yaml'), JSON.stringify(scenarioOf(cell, mistake)));
+      return outcomeOf(cell.command, join(directory, 'a.yaml'));
+    };
+
+    const broken = await resultWith(cell.mistake);
+    expect(broken.report).toMatch(SYMPTOMS[cell.mistake as keyof typeof SYMPTOMS]);
+    const mayWarn = cell.faults === 'lasting' && cell.mistake !== 'acknowledgement' && /warning/.test(broken.report);
+    expect(mayWarn ? ['pass', 'fail'] : ['fail'], broken.report).toContain(broken.verdict);
+
+    const correct = await resultWith(cell.mistake === 'acknowledgement' ? 'late' : 'none');
+    expect(correct.report).not.toContain('mayStop');
+    expect(correct.verdict, correct.report).toBe('pass');
+  },
+);

@@ -2,15 +2,18 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import fc from 'fast-check';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { temporaryDirectory } from '../../cli/binary.js';
 import { compiled, isSupported } from '../../programs/native/scenarios.js';
 import { sized } from '../../size.js';
 import { library, written } from '../built.js';
+import { sharedWorker } from '../shared-worker.js';
 
-const pool = new library.WorkerPool({ size: 1 });
-afterAll(() => pool.close());
+const pool = sharedWorker();
+
+/** Clients keep writing while a run settles, and a search makes hundreds of runs. */
+const RUN = { for: '100ms', settle: sized('60ms', '200ms'), seed: 1 };
 
 /** A log with a record per line. It is rewritten at each start and after every third record. */
 const STORE = `import fs from 'node:fs';
@@ -54,7 +57,7 @@ function store(mistake = 'none', fields = {}, program = STORE) {
     nodes: 1,
     clients: { count: 1, workload: 'g-set', mix: { add: 1 }, rate: '50/s', timeout: '30ms' },
     disk: { sync: '1ms' },
-    run: { for: '100ms', settle: '200ms', seed: 1 },
+    run: RUN,
     expect: { always: ['nothing-lost'] },
     ...fields,
   };
@@ -126,7 +129,7 @@ it.each(fc.sample(generatedStores, { seed: 1, numRuns: sized(3, 24) }))(
   async ({ mistakes, bytes, period, seed, ...model }) => {
     const protocol = { main: './store.mjs', options: { mistake: mistakes.join(' ') }, ...model };
     const program = STORE.replace('1500', String(bytes)).replace('% 3', `% ${period}`);
-    const file = store('', { protocol, run: { for: '100ms', settle: '200ms', seed } }, program);
+    const file = store('', { protocol, run: { ...RUN, seed } }, program);
     await expectSameCauses(file);
   },
 );
@@ -139,9 +142,13 @@ it.runIf(isSupported).each(fc.sample(generatedStores, { seed: 2, numRuns: sized(
       protocol,
       clients: { from: 'node', workload: 'g-set' },
       disk: { sync: '1ms' },
-      run: { for: '200ms', settle: '500ms', seed },
+      run: { ...sized({ for: '50ms', settle: '200ms' }, { for: '200ms', settle: '500ms' }), seed },
     };
-    await expectSameCauses(compiled(source, fields, ['./program', mistakes.join(), `${bytes}`, `${period}`]));
+    // Even the small size appends a record after a compaction.
+    const records = sized(period + 1, 5);
+    await expectSameCauses(
+      compiled(source, fields, ['./program', mistakes.join(), `${bytes}`, `${period}`, `${records}`]),
+    );
   },
 );
 
@@ -150,7 +157,7 @@ it('goes on after a frequent failure, and passes if every cause is known', async
     if (fs.existsSync('rare')) throw new Error('rare');
     if (fs.existsSync('lock')) throw new Error('frequent');
     fs.mkdirSync('lock');
-    for (const name of 'ghijklmnopqr') { fs.mkdirSync(name); fs.renameSync(name, 'z'); fs.rmdirSync('z'); }
+    for (const name of 'ghijklmn') { fs.mkdirSync(name); fs.renameSync(name, 'z'); fs.rmdirSync('z'); }
     fs.mkdirSync('rare'); fs.rmdirSync('rare'); fs.rmdirSync('lock');`;
   const protocol = { main: './store.mjs', survives: ['kill'] };
   const knowing = (...known: string[]) =>
@@ -168,15 +175,16 @@ it('names every place of one symptom, even if it is known', async () => {
     for (const name of names) if (fs.existsSync(name)) throw new Error('left over');
     for (const name of names) { fs.mkdirSync(name); fs.rmdirSync(name); }`;
   const protocol = { main: './store.mjs', survives: ['kill'] };
-  const knowing = (...known: string[]) =>
-    hunt(store('none', { protocol, clients: undefined, expect: { known } }, program), { corpus: temporaryDirectory() });
-  const [orders, users] = entriesIn((await knowing()).text).sort();
+  const knowing = (known: string[], options = {}) =>
+    hunt(store('none', { protocol, clients: undefined, expect: { known } }, program), options);
+  const [orders, users] = entriesIn((await knowing([])).text).sort();
   expect(orders).toMatch(/left over.* after a kill at the creation of \S*orders/);
-  const rest = await knowing(orders!);
+  // Only a saved finding gets a counterexample, which needs a new worker.
+  const rest = await knowing([orders!], { corpus: temporaryDirectory() });
   expect(entriesIn(rest.text)).toEqual([users]);
   expect(rest.findings[0]!.counterexample).not.toContain('no seed met');
-  expect((await knowing(orders!, users!)).verdict).toBe('pass');
-  const { text } = await knowing('left over');
+  expect((await knowing([orders!, users!])).verdict).toBe('pass');
+  const { text } = await knowing(['left over']);
   expect(text.replace(/\s+/g, ' ')).toMatch(/mkdir \S*orders \(kill\), mkdir \S*users \(kill\)/);
 });
 

@@ -1,4 +1,5 @@
-// The log of search.programs.test.ts as an embedded store: store <mistakes> <bytes per record> <records per compaction>
+// The log of search.programs.test.ts as an embedded store:
+//   store <mistakes> <bytes per record> <records per compaction> <records per start>
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -55,7 +56,7 @@ int main(int argc, char **argv) {
   mistakes = argv[1];
   bytes = atoi(argv[2]);
   recover();
-  for (int added = 0; added < 5; added++) {
+  for (int added = 0; added < atoi(argv[4]); added++) {
     struct timeval now;
     gettimeofday(&now, NULL);
     numbers[count++] = now.tv_sec % 1000 * 1000000 + now.tv_usec;

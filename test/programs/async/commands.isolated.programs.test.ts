@@ -56,7 +56,7 @@ it('shrinks a failure to a scenario that runs from a different directory', async
 });
 
 it('finds a failure with hunt', () => {
-  const args = ['hunt', 'test.yaml', '--set', 'faults=[]', '--jobs', '1'];
+  const args = ['hunt', 'test.yaml', '--set', 'faults=[]', '--bail', '--jobs', '1'];
   const main = program("if (node.disk.get('a')) throw new Error('restarted'); await node.disk.set('a', 1);");
   const { code, stdout } = splitbrain(args, { directory: project({ ...files, 'main.ts': main }) });
   expect([code, stdout]).toEqual([1, expect.stringContaining('Error: restarted')]);

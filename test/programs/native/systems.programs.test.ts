@@ -1,10 +1,11 @@
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { hasFailover, scenarioOf } from '../../../scripts/preset-faults.js';
 import { root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
 import { library, written } from '../../platform/built.js';
+import { resultOfSeed, sharedWorker } from '../../platform/shared-worker.js';
 import { sized } from '../../size.js';
 import { firstFailure } from './scenarios.js';
 
@@ -22,16 +23,20 @@ function start(command: string, file: string, ...args: string[]) {
 const run = (file: string) => start('run', file, '--seed', '1', '--jobs', '1');
 
 // The tracer is much faster once V8 has optimised it, so all long runs share one worker.
-const pool = new library.WorkerPool({ size: 1 });
-afterAll(() => pool.close());
-/** Unlike `run`, this does not repeat a failing seed to explain it. */
-const replay = async (file: string, options = {}) =>
-  (await library.replay(file, { pool, seed: 1, ...options })).result!;
+const pool = sharedWorker();
+const resultOf = (file: string, options = {}) => resultOfSeed(file, { pool, seed: 1, ...options });
 
 /** Like `start('run', file)`, but in the shared worker. */
 async function sweep(file: string, options = {}) {
   const { verdict, text } = await library.run(file, { pool, ...options });
   return { verdict, text: text.replace(/\s+/g, ' ') };
+}
+
+/** Like `start('validate', file)`, but without a new process. */
+async function validate(file: string) {
+  const messages: string[] = [];
+  const { verdict } = await library.validate(file, { onWarning: (text) => messages.push(text) });
+  return { verdict, text: messages.join(' ').replace(/\s+/g, ' ') };
 }
 
 const RESTART = 'faults: [{ at: 1s..2s, kill: leader, for: 1s }]';
@@ -106,18 +111,18 @@ describe.runIf(isSupported)('a key that the product would ignore', () => {
     ['patroni', 'patroni', 'name: a\nbootstrap: { dcs: { loop-wait: 5, url: a } }\n', 'bootstrap.dcs.loop_wait'],
     ['patroni', 'patroni', 'name: a\nttl: 20\nbootstrap: { dcs: { loop_wait: 5 } }\n', 'bootstrap.dcs.ttl'],
   ] as const) {
-    it.runIf(has(program))(`gets a warning that suggests ${meant}`, () => {
-      const { text } = start('validate', scenario(`protocol: { system: ${system}, config: ./own }`, { own }));
+    it.runIf(has(program))(`gets a warning that suggests ${meant}`, async () => {
+      const { text } = await validate(scenario(`protocol: { system: ${system}, config: ./own }`, { own }));
       expect(text.match(/Did you mean '[^']*'/g)).toEqual([`Did you mean '${meant}'`]);
     });
   }
 });
 
 describe.runIf(isSupported && has('redis-server'))('the system redis', () => {
-  it('counts the writes that it is allowed to lose', () => {
-    const { code, text } = run(scenario(`protocol: { system: redis }\n${RESTART}\n${BRIEFLY}`));
+  it('counts the writes that it is allowed to lose', async () => {
+    const { verdict, text } = await sweep(scenario(`protocol: { system: redis }\n${RESTART}\n${BRIEFLY}`), { seed: 1 });
     expect(text).toMatch(/lost-writes [1-9]/);
-    expect(code).toBe(0);
+    expect(verdict).toBe('pass');
   });
 
   it('gives the comparison in the guide', async () => {
@@ -147,17 +152,20 @@ describe.runIf(isSupported && has('redis-server'))('the system redis', () => {
     expect(text).not.toMatch(/epoch \d/);
   });
 
-  it('says when nothing is checked or counted', () => {
-    const { text } = start('validate', scenario('protocol: { system: redis }\nclients: { workload: lin-kv }'));
+  it('says when nothing is checked or counted', async () => {
+    const { text } = await validate(scenario('protocol: { system: redis }\nclients: { workload: lin-kv }'));
     expect(text).toContain('lost writes are not counted either');
   });
 
   it.each([
     ['a base file', 'extends: ./base.yaml\nprotocol: { config: ./own }'],
     ['a variant', 'variants: { one: { protocol: { system: redis, config: ./own } } }'],
-  ])('reads its configuration if %s names the system', (_, text) => {
+  ])('reads its configuration if %s names the system', async (_, text) => {
     const file = scenario(text, { own: DURABLE, 'base.yaml': 'protocol: { system: redis }\n' });
-    expect(start('validate', file)).toMatchObject({ code: 0, text: expect.stringContaining('overrides bind, port') });
+    expect(await validate(file)).toMatchObject({
+      verdict: 'pass',
+      text: expect.stringContaining('overrides bind, port'),
+    });
   });
 
   it('refuses a sentinel.conf with two primaries', () => {
@@ -198,15 +206,16 @@ describe.runIf(isSupported)('a mistake in a driver is caught', () => {
       const file = scenario(
         `protocol: { system: ./copy }\n${fields}\nexpect: { always: [${property}], eventually: [] }`,
       );
-      cpSync(join(root, 'systems', system), join(dirname(file), 'copy'), { recursive: true });
-      const planted = join(temporaryDirectory(), 'planted');
-      cpSync(dirname(file), planted, { recursive: true });
-      const driver = join(planted, 'copy/driver.ts');
+      // Systems in one directory share the result of initdb.
+      for (const folder of ['copy', 'planted'])
+        cpSync(join(root, 'systems', system), join(dirname(file), folder), { recursive: true });
+      const driver = join(dirname(file), 'planted/driver.ts');
       const wrong = (right: string) => `(f === 'read' ? ${right} : ${OK})`;
       writeFileSync(driver, readFileSync(driver, 'utf8').replace(outcome, wrong));
-      const { seed, violations } = await firstFailure((seed) => replay(join(planted, 'a.yaml'), { seed }));
+      const set = { 'protocol.system': './planted' };
+      const { seed, violations } = await firstFailure((seed) => resultOf(file, { set, seed }));
       expect(violations).toMatchObject([{ property }]);
-      expect((await replay(file, { seed })).verdict).toBe('pass');
+      expect((await resultOf(file, { seed })).verdict).toBe('pass');
     });
   }
 });
@@ -236,10 +245,8 @@ describe.runIf(isSupported)('the gallery', () => {
   for (const [file, program, failing, control] of failures) {
     it.runIf(has(program))(`${file} fails, and its control passes`, async () => {
       const path = join(root, 'examples', `${file}.yaml`);
-      const { seed } = await firstFailure((seed) => replay(path, { variant: failing, seed }));
-      // Recording the trace would make this run much slower.
-      const { scenarios } = await library.run(path, { pool, variant: control, seed });
-      expect(scenarios[0]!.seeds.passed).toBe(1);
+      const { seed } = await firstFailure((seed) => resultOf(path, { variant: failing, seed }));
+      expect((await resultOf(path, { variant: control, seed })).verdict).toBe('pass');
     });
   }
 });
@@ -348,13 +355,13 @@ describe.runIf(isSupported)('a system beside other roles', () => {
       const file = scenario(
         `protocol: { run: ${JSON.stringify(roles)} }\nfaults: [{ at: 0.5s, crash: db }]\nrun: { for: 1s, settle: 3s }`,
       );
-      expect(await replay(file)).toMatchObject({ verdict: 'pass', violations: [] });
+      expect(await resultOf(file)).toMatchObject({ verdict: 'pass', violations: [] });
     },
   );
 
   it.runIf(has('patroni'))('refuses a setting for one node that the product would ignore', async () => {
     const file = scenario('protocol: { system: patroni }\noptions: { patroni2: { ttl: 20 } }');
-    await expect(replay(file)).rejects.toThrow("'ttl' applies to the whole cluster");
+    await expect(resultOf(file)).rejects.toThrow("'ttl' applies to the whole cluster");
   });
 });
 

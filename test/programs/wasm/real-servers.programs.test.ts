@@ -1,7 +1,8 @@
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { root } from '../../cli/binary.js';
 import { library } from '../../platform/built.js';
+import { resultOfSeed, sharedWorker } from '../../platform/shared-worker.js';
 import { sized } from '../../size.js';
 
 const firstSeeds = (count: number) => Array.from({ length: count }, (_, index) => index + 1);
@@ -22,11 +23,12 @@ const SERVERS = [
   },
   {
     server: 'nats',
-    passing: [{ file: 'lost-writes.yaml', variant: 'sync-always', seeds: sized('3..3', '1..6') }],
+    // Seeds 3 and 4 also lose writes, but their passing variant takes several times as long.
+    passing: [{ file: 'lost-writes.yaml', variant: 'sync-always', seeds: sized('5..5', '1..6') }],
     failing: {
       file: 'lost-writes.yaml',
       variant: 'default',
-      seeds: sized([3], firstSeeds(6)),
+      seeds: sized([5], firstSeeds(6)),
       property: 'nothing-lost',
     },
   },
@@ -34,8 +36,7 @@ const SERVERS = [
 
 describe.each(SERVERS)('the real server $server', { timeout: 1_800_000 }, ({ server, passing, failing }) => {
   // Each process has to instrument and compile a server again, so its cases share one.
-  const pool = new library.WorkerPool({ size: 1 });
-  afterAll(() => pool.close());
+  const pool = sharedWorker();
   const example = (file: string) => join(root, 'examples', server, file);
 
   it.each(passing)('passes $file $variant with seeds $seeds', async ({ file, variant, seeds }) => {
@@ -43,13 +44,11 @@ describe.each(SERVERS)('the real server $server', { timeout: 1_800_000 }, ({ ser
     expect(verdict, text).toBe('pass');
   });
 
-  // This comes last, because a worker that has held a large trace collects garbage more often from then on.
   it(`violates only ${failing.property} in ${failing.file} ${failing.variant}`, async () => {
     const { file, variant, seeds } = failing;
     const properties = new Set<string>();
     for (const seed of seeds) {
-      // `run` would repeat a failing seed several times, in another process, to explain it.
-      const { verdict, violations } = (await library.replay(example(file), { pool, variant, seed })).result!;
+      const { verdict, violations } = await resultOfSeed(example(file), { pool, variant, seed });
       expect(verdict).toBe(violations.length === 0 ? 'pass' : 'fail');
       for (const { property } of violations) properties.add(property);
     }

@@ -2,18 +2,18 @@ import { execFileSync } from 'node:child_process';
 import { appendFileSync, cpSync, readdirSync } from 'node:fs';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { RunResult } from '../../../src/runner/result.js';
 import { directoryWith, root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
 import { library, written } from '../../platform/built.js';
+import { resultOfSeed, sharedWorker } from '../../platform/shared-worker.js';
 import { sized } from '../../size.js';
 
 const server = join(root, 'test/programs/wasm/server');
 const driver = join(server, 'driver.ts');
-const SEEDS = Array.from({ length: sized(4, 20) }, (_, index) => index + 1);
+const SEEDS = Array.from({ length: sized(2, 20) }, (_, index) => index + 1);
 
-const pool = new library.WorkerPool({ size: 1 });
-afterAll(() => pool.close());
+const pool = sharedWorker();
 
 function textOf(protocol: object, fields: object = {}): string {
   const run = { for: '500ms', settle: '300ms', seeds: '1..4' };
@@ -29,7 +29,7 @@ async function logOf(file: string, seed = 1): Promise<readonly string[]> {
   return trace.filter(({ kind }) => kind === 'console:output').map(({ text }) => String(text));
 }
 
-const resultOf = async (file: string, seed = 1) => (await library.replay(file, { pool, seed })).result!;
+const resultOf = (file: string, seed = 1) => resultOfSeed(file, { pool, seed });
 
 const clients = { count: 2, workload: 'g-set', rate: '20/s', timeout: '100ms' };
 

@@ -1,21 +1,24 @@
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { SEEDS_PER_SCENARIO } from '../../../src/features/hunt/generate/result.js';
 import type { Diagnostic } from '../../../src/runner/result.js';
 import { library } from '../../platform/built.js';
+import { sharedWorker, withoutShrinking } from '../../platform/shared-worker.js';
+import { sized } from '../../size.js';
 import { type Cell, filesOf } from './table.js';
 
 /** These checks need more scenarios, because only those with a permanent crash or with final reads exercise them. */
 const RARELY_EXERCISED = ['strong-completeness', 'reads-converge'];
 
-function seedsFor({ kind, check }: Cell): number {
-  const scenarios = RARELY_EXERCISED.includes(check) ? 30 : 8;
+/** A hunt for a mistake stops at its first finding, so only the hunts of correct systems use all their seeds. */
+function seedsFor({ kind, check }: Cell, hasMistake: boolean): number {
+  const usual = hasMistake || kind === 'native' ? 8 : sized(4, 8);
+  const scenarios = RARELY_EXERCISED.includes(check) ? 30 : usual;
   return kind === 'native' ? scenarios : scenarios * SEEDS_PER_SCENARIO;
 }
 
 /** Defines the tests of the relation: what `run` rejects, `hunt FILE` and the gate reject too, and nothing else. */
 export function testAgreement(cells: readonly Cell[]): void {
-  const pool = new library.WorkerPool({ size: 1 });
-  afterAll(() => pool.close());
+  const pool = sharedWorker();
 
   async function ran(file: string) {
     const { verdict, expectations, diagnostics } = (await library.run(file, { pool })).scenarios[0]!;
@@ -28,24 +31,22 @@ export function testAgreement(cells: readonly Cell[]): void {
   }
 
   /** A list of files is hunted by configuration, as in the gate. */
-  async function hunted(target: string | readonly string[], cell: Cell) {
-    const shrinking = new AbortController();
-    const onProgress = ({ phase }: { readonly phase: string }) => void (phase === 'shrink' && shrinking.abort());
+  async function hunted(target: string | readonly string[], seeds: number) {
     const report = await library.hunt(target, {
       pool,
-      seeds: seedsFor(cell),
+      seeds,
       bail: true,
-      signal: shrinking.signal,
-      onProgress,
+      ...withoutShrinking(),
     });
     const { verdict, failures, diagnostics, evidence } = report.configurations?.[0] ?? report;
-    const exercised = Object.entries(evidence!.checks!).flatMap(([name, seeds]) => (seeds > 0 ? checkOf(name) : []));
+    const exercised = Object.entries(evidence!.checks!).flatMap(([name, count]) => (count > 0 ? checkOf(name) : []));
     return { verdict, failed: Object.keys(failures).map(checkOf), warnings: warningsIn(diagnostics), exercised };
   }
 
   async function outcomesOf(cell: Cell, hasMistake: boolean) {
     const { calm, faulty } = filesOf(cell, hasMistake);
-    return { run: await ran(faulty), hunt: await hunted(calm, cell), gate: await hunted([faulty], cell) };
+    const seeds = seedsFor(cell, hasMistake);
+    return { run: await ran(faulty), hunt: await hunted(calm, seeds), gate: await hunted([faulty], seeds) };
   }
 
   describe.each(cells)('$check, declared by $declaredBy, in a node of the kind $kind', (cell) => {
