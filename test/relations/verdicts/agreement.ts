@@ -3,16 +3,13 @@ import { SEEDS_PER_SCENARIO } from '../../../src/features/hunt/generate/result.j
 import type { Diagnostic } from '../../../src/runner/result.js';
 import { library } from '../../platform/built.js';
 import { sharedWorker, withoutShrinking } from '../../platform/shared-worker.js';
-import { sized } from '../../size.js';
 import { type Cell, filesOf } from './table.js';
 
 /** These checks need more scenarios, because only those with a permanent crash or with final reads exercise them. */
 const RARELY_EXERCISED = ['strong-completeness', 'reads-converge'];
 
-/** A hunt for a mistake stops at its first finding, so only the hunts of correct systems use all their seeds. */
-function seedsFor({ kind, check }: Cell, hasMistake: boolean): number {
-  const usual = hasMistake || kind === 'native' ? 8 : sized(4, 8);
-  const scenarios = RARELY_EXERCISED.includes(check) ? 30 : usual;
+function seedsFor({ kind, check }: Cell): number {
+  const scenarios = RARELY_EXERCISED.includes(check) ? 30 : 8;
   return kind === 'native' ? scenarios : scenarios * SEEDS_PER_SCENARIO;
 }
 
@@ -45,7 +42,7 @@ export function testAgreement(cells: readonly Cell[]): void {
 
   async function outcomesOf(cell: Cell, hasMistake: boolean) {
     const { calm, faulty } = filesOf(cell, hasMistake);
-    const seeds = seedsFor(cell, hasMistake);
+    const seeds = seedsFor(cell);
     return { run: await ran(faulty), hunt: await hunted(calm, seeds), gate: await hunted([faulty], seeds) };
   }
 
