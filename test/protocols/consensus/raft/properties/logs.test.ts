@@ -229,6 +229,19 @@ describe('log-matching (Figure 3)', () => {
     expect(ends(2).messages).toHaveLength(1);
   });
 
+  it('compares the entries of a log that grows long after a compaction', () => {
+    const many = (length: number) => Array.from({ length }, () => entry(1));
+    const ends = (sequence: number) => {
+      const run = new Servers(logMatching);
+      for (const node of [0, 1]) run.append(node, ...many(110));
+      for (const node of [0, 1]) run.snapshot(node, 100, 1);
+      for (const node of [0, 1]) run.append(node, ...many(149));
+      return run.append(0, entry(1, 1)).append(1, entry(1, sequence));
+    };
+    expect(ends(1).messages).toEqual([]);
+    expect(ends(2).messages).toHaveLength(1);
+  });
+
   it('ignores other logs, and the crash of a client', () => {
     const run = diverged().crash(3).tell('onAppend', id(1), 'audit', 1, entry(1, 9));
     run.tell('onTruncate', id(0), 'audit', 0).tell('onCompact', id(0), 'audit', 9);
