@@ -289,6 +289,7 @@ const INEXACT: Readonly<Record<string, string>> = {
 /** Words that may mean the suggested name, but have another meaning too: a `cut` may be in one direction or in both. */
 const AMBIGUOUS: Readonly<Record<string, string>> = {
   nodes: 'peers',
+  offset: 'skew',
   clients: 'load traffic',
   retry: 'retries',
   at: 'delay',
