@@ -198,7 +198,7 @@ it('createRequire fails on a missing package only when it is called, and ignores
   const files = {
     'own.mjs': `import{createRequire}from'node:module';const require=createRequire(import.meta.url);
       export const pretty = () => require('not-installed');
-      export const unused = () => require('./gone.json');
+      export const generated = () => require('./gone.json');
       export const locale = (name) => require('./locales/' + name);`,
     'locales/en.cjs': 'module.exports = 7;',
     'locales/README.md': '# Locales',
@@ -207,4 +207,14 @@ it('createRequire fails on a missing package only when it is called, and ignores
     assert.equal(locale('en.cjs'), 7);
     assert.throws(pretty, { code: 'MODULE_NOT_FOUND' });`;
   expect(await resultOf(script, files)).toEqual(passed);
+  const { inconclusive } = await resultOf("import { generated } from './own.mjs'; generated();", files);
+  expect(JSON.stringify(inconclusive)).toContain('gone.json');
+});
+
+it('a require that the program replaces is left alone', async () => {
+  const own = `import { createRequire } from 'node:module';
+    let require = createRequire(import.meta.url);
+    require = () => 7;
+    export default require('os');`;
+  expect(await resultOf("import own from './own.mjs'; assert.equal(own, 7);", { 'own.mjs': own })).toEqual(passed);
 });

@@ -21,11 +21,13 @@ export function withoutIdioms(code: string, path: string, root: string, replaced
   const bindings = new Bindings();
   const calls: CallExpression[] = [];
   const declarators: VariableDeclarator[] = [];
+  const reassigned = new Set<string>();
   const statementStarts = new Set<number>();
   loadWalker().ancestor(program, {
     ...bindings.visitors,
     CallExpression: (node) => void calls.push(node),
     VariableDeclarator: (node) => void declarators.push(node),
+    AssignmentExpression: ({ left }) => void (left.type === 'Identifier' && reassigned.add(left.name)),
     ExpressionStatement: ({ start }) => void statementStarts.add(start),
   });
   const edits: Edit[] = [];
@@ -34,7 +36,9 @@ export function withoutIdioms(code: string, path: string, root: string, replaced
   // The bundler follows calls of `require` only if the file does not declare that name.
   // The compilation of TypeScript has added a number to it.
   const loaderName = path.endsWith('ts') ? /^require\d*$/ : /^require$/;
-  const loaders = declarators.filter((each) => loaderName.test(nameOf(each.id)) && createsRequire(each));
+  const loaders = declarators.filter(
+    (each) => loaderName.test(nameOf(each.id)) && !reassigned.has(nameOf(each.id)) && createsRequire(each),
+  );
   for (const each of loaders) replace(each, nameOf(each.id) === 'require' ? '{} = 0' : `${nameOf(each.id)} = require`);
   const isLoader = (name: string, at: AnyNode) => {
     const declared = bindings.declarationOf(name, at);
