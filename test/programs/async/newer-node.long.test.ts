@@ -194,17 +194,15 @@ it("a TypeScript file that reads its location keeps the project's settings, its 
   expect(violations[0]!.message).toMatch(/[ (]own\.ts:5:13/);
 });
 
-it('createRequire fails on a missing package only when it is called, and ignores files that are no modules', async () => {
+it('a module that minified code cannot load matters only if the call is reached', async () => {
   const files = {
     'own.mjs': `import{createRequire}from'node:module';const require=createRequire(import.meta.url);
       export const pretty = () => require('not-installed');
       export const generated = () => require('./gone.json');
       export const locale = (name) => require('./locales/' + name);`,
-    'locales/en.cjs': 'module.exports = 7;',
     'locales/README.md': '# Locales',
   };
-  const script = `import { pretty, locale } from './own.mjs';
-    assert.equal(locale('en.cjs'), 7);
+  const script = `import { pretty } from './own.mjs';
     assert.throws(pretty, { code: 'MODULE_NOT_FOUND' });`;
   expect(await resultOf(script, files)).toEqual(passed);
   const { inconclusive } = await resultOf("import { generated } from './own.mjs'; generated();", files);

@@ -10,12 +10,16 @@ import { pathInProject } from './project.js';
 /** Only saves the parsing of files that cannot contain an idiom. */
 export const MAY_HAVE_IDIOM = /createRequire|getBuiltinModule|require\s*\.resolve/;
 
-/**
- * Replaces idioms that work only in Node's loader by their equivalents in a bundle.
- *
- * @param replaced the modules for which the scenario has a substitute
- */
-export function withoutIdioms(code: string, path: string, root: string, replaced: readonly string[]): string {
+export interface IdiomOptions {
+  readonly root: string;
+  /** The modules for which the scenario has a substitute. */
+  readonly replaced: readonly string[];
+  /** Whether the modules that minified code loads through `createRequire` are bundled too. */
+  readonly followsMinified: boolean;
+}
+
+/** Replaces idioms that work only in Node's loader by their equivalents in a bundle. */
+export function withoutIdioms(code: string, path: string, { root, replaced, followsMinified }: IdiomOptions): string {
   const program = MAY_HAVE_IDIOM.test(code) ? (parse(code, 'module') ?? parse(code, 'script')) : null;
   if (program === null) return code;
   const bindings = new Bindings();
@@ -36,9 +40,10 @@ export function withoutIdioms(code: string, path: string, root: string, replaced
   // The bundler follows calls of `require` only if the file does not declare that name.
   // The compilation of TypeScript has added a number to it.
   const loaderName = path.endsWith('ts') ? /^require\d*$/ : /^require$/;
-  const loaders = declarators.filter(
-    (each) => loaderName.test(nameOf(each.id)) && !reassigned.has(nameOf(each.id)) && createsRequire(each),
-  );
+  const loaders = declarators
+    .filter(({ id }) => loaderName.test(nameOf(id)) && !reassigned.has(nameOf(id)))
+    .filter(({ id }) => followsMinified || code[id.end] !== '=')
+    .filter(createsRequire);
   for (const each of loaders) replace(each, nameOf(each.id) === 'require' ? '{} = 0' : `${nameOf(each.id)} = require`);
   const isLoader = (name: string, at: AnyNode) => {
     const declared = bindings.declarationOf(name, at);
