@@ -10,6 +10,6 @@ protocol:
       restart: always
     load: { run: python3 load.py, after: api }
 clients: { from: load, workload: lin-kv }
-faults: [{ at: 2s..3s, crash: db, for: 1s }]
-run: { for: 5s, settle: 3s, seeds: 1..5 }
+faults: [{ at: 500ms..1s, crash: db, for: 1s }]
+run: { for: 3s, settle: 3s, seeds: 1..5 }
 expect: { metrics: { recovery-time.max: { atMost: 5s } } }

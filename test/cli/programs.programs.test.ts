@@ -7,6 +7,7 @@ import { openProgramGroup } from '../../src/programs/external/node/launcher.js';
 import { ProgramProcess } from '../../src/programs/external/node/program-process.js';
 import { Watchdog } from '../../src/programs/external/node/watchdog.js';
 import { usePythonWithoutWrapper } from '../programs/toolchains.js';
+import { sized } from '../size.js';
 import { binary, root, splitbrain, temporaryDirectory } from './binary.js';
 
 const hasPipes = process.platform !== 'win32';
@@ -196,7 +197,8 @@ run: { for: 1s, settle: 1s, seeds: 1 }
   });
 
   it('can be fuzzed with generated scenarios', () => {
-    const { code, stdout } = run('lin-kv', ['hunt', 'logs.yaml', '--seeds', '1']);
+    const lightly = sized(['--set', 'nodes=2', '--set', 'clients.count=2', '--set', 'clients.rate=5/s'], []);
+    const { code, stdout } = run('lin-kv', ['hunt', 'logs.yaml', '--seeds', '1', ...lightly]);
     expect([code, stdout]).toEqual([0, expect.stringContaining('1 seed')]);
   });
 

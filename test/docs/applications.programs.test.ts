@@ -2,6 +2,7 @@ import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
+import { useSharedCluster } from '../programs/native/initdb.js';
 import { find, isSupported } from '../programs/native/scenarios.js';
 import { sampled } from '../size.js';
 
@@ -16,6 +17,8 @@ it('the guides show the files of their examples', () => {
 });
 
 describe.runIf(isSupported)('the guide', () => {
+  useSharedCluster();
+
   const hasPostgres = ['/usr/lib/postgresql', '/usr/lib/python3/dist-packages/psycopg2'].every((path) =>
     existsSync(path),
   );

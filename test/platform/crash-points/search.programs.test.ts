@@ -110,7 +110,8 @@ const MISTAKES = [
 const generatedStores = fc.record({
   mistakes: fc.subarray(MISTAKES, { minLength: 1, maxLength: 2 }),
   bytes: fc.constantFrom(20, 700, 5000),
-  period: fc.integer({ min: 2, max: 4 }),
+  // An early compaction allows a short run, which has fewer crash points.
+  period: fc.integer({ min: 2, max: 4 }).map((period) => sized(2, period)),
   fileSystem: fc.constantFrom('posix', 'ext4'),
   survives: fc.constantFrom(['kill'], ['crash'], ['crash'], ['crash', 'disk']),
   seed: fc.integer({ min: 1, max: 1000 }),
@@ -129,7 +130,7 @@ it.each(fc.sample(generatedStores, { seed: 1, numRuns: sized(3, 24) }))(
   async ({ mistakes, bytes, period, seed, ...model }) => {
     const protocol = { main: './store.mjs', options: { mistake: mistakes.join(' ') }, ...model };
     const program = STORE.replace('1500', String(bytes)).replace('% 3', `% ${period}`);
-    const file = store('', { protocol, run: { ...RUN, seed } }, program);
+    const file = store('', { protocol, run: { ...RUN, for: sized('50ms', RUN.for), seed } }, program);
     await expectSameCauses(file);
   },
 );
@@ -146,9 +147,9 @@ it.runIf(isSupported).each(fc.sample(generatedStores, { seed: 2, numRuns: sized(
     };
     // Even the small size appends a record after a compaction.
     const records = sized(period + 1, 5);
-    await expectSameCauses(
-      compiled(source, fields, ['./program', mistakes.join(), `${bytes}`, `${period}`, `${records}`]),
-    );
+    const command = ['./program', mistakes.join(), `${bytes}`, `${period}`, `${records}`];
+    // A static program starts faster, and a search starts it hundreds of times.
+    await expectSameCauses(compiled(source, fields, command, sized(['-static'], [])));
   },
 );
 

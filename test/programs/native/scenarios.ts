@@ -44,8 +44,8 @@ export async function firstFailure<Result extends { readonly verdict: string }>(
 
 export const shell = (script: string) => ['sh', '-c', script];
 
-export function compiled(source: string, fields = {}, run: object = ['./program']) {
+export function compiled(source: string, fields = {}, run: object = ['./program'], flags: readonly string[] = []) {
   const file = scenario(run, { files: { 'program.c': source }, ...fields });
-  execFileSync('gcc', ['-w', '-pthread', 'program.c', '-o', 'program'], { cwd: dirname(file) });
+  execFileSync('gcc', ['-w', '-pthread', ...flags, 'program.c', '-o', 'program'], { cwd: dirname(file) });
   return file;
 }

@@ -7,6 +7,7 @@ import { root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
 import { library, written } from '../../platform/built.js';
 import { resultOfSeed, sharedWorker } from '../../platform/shared-worker.js';
 import { sized } from '../../size.js';
+import { useSharedCluster } from './initdb.js';
 import { firstFailure } from './scenarios.js';
 
 const isSupported = process.platform === 'linux' && process.arch === 'x64';
@@ -21,6 +22,8 @@ function start(command: string, file: string, ...args: string[]) {
   return { code, text: `${stdout} ${stderr}`.replace(/\s+/g, ' ') };
 }
 const run = (file: string) => start('run', file, '--seed', '1', '--jobs', '1');
+
+useSharedCluster();
 
 // The tracer is much faster once V8 has optimised it, so all long runs share one worker.
 const pool = sharedWorker();
@@ -75,7 +78,7 @@ describe.runIf(isSupported)('a system', () => {
       'patroni',
       'name: a\nbootstrap: { dcs: { ttl: 20, loop_wait: 5, retry_timeout: 5, synchronous_mode: true } }\n',
       // The cluster must be able to fail over from the moment when it is ready.
-      'faults: [{ at: 100ms, kill: leader, for: forever }]',
+      `faults: [{ at: 100ms, kill: leader, for: forever }]\n${sized('run: { for: 30s, settle: 5s }', '')}`,
       'new leader elected',
     ],
   ] as const) {
@@ -197,7 +200,7 @@ describe.runIf(isSupported)('a mistake in a driver is caught', () => {
       'zookeeper',
       'zkServer.sh',
       /(?<=call === null\) return ).*(?=;)/,
-      'nodes: 1\nfaults: [{ at: 1s, kill: leader, for: 100ms }]\nclients: { rate: 50/s }\nrun: { for: 3s, settle: 2s }',
+      `nodes: 1\nfaults: [{ at: 1s, kill: leader, for: 100ms }]\nclients: { rate: ${sized(15, 50)}/s }\nrun: { for: 3s, settle: 2s }`,
       'nothing-lost',
     ],
   ] as const;
@@ -242,11 +245,18 @@ describe.runIf(isSupported)('the gallery', () => {
     ['zookeeper/first-snapshot', 'zkServer.sh', 'early', 'late'],
     ['postgres/asynchronous-failover', 'patroni', 'asynchronous', 'strict'],
   ] as const;
+  /** What the small size changes in both variants. */
+  const reductions: Readonly<Record<string, object>> = {
+    'postgres/asynchronous-commit': { 'clients.count': 1 },
+    'zookeeper/interrupted-sync': { 'clients.rate': '2/s' },
+    'postgres/asynchronous-failover': { 'clients.rate': '1/s' },
+  };
   for (const [file, program, failing, control] of failures) {
     it.runIf(has(program))(`${file} fails, and its control passes`, async () => {
       const path = join(root, 'examples', `${file}.yaml`);
-      const { seed } = await firstFailure((seed) => resultOf(path, { variant: failing, seed }));
-      expect((await resultOf(path, { variant: control, seed })).verdict).toBe('pass');
+      const set = sized(reductions[file], undefined);
+      const { seed } = await firstFailure((seed) => resultOf(path, { variant: failing, seed, set }));
+      expect((await resultOf(path, { variant: control, seed, set })).verdict).toBe('pass');
     });
   }
 });
