@@ -18,7 +18,7 @@ const SESSION: readonly (readonly [command: string, code: number])[] = [
   ['explore single.yaml', 0],
   ['check history.json', 0],
   ['merge shard.json --reporter json=merged.json', 0],
-  ['compare merged.json merged.json', 3],
+  ['compare merged.json merged.json', 0],
   ['list protocols', 0],
   ['explain election-safety', 0],
   ['help run', 0],

@@ -74,7 +74,12 @@ describe.each(cases)('a scenario with $name (seed $seed)', ({ name, seed }) => {
       });
     const merged = JSON.parse(splitbrain(['merge', '1.json', '2.json', '--reporter', 'json'], { directory }).stdout);
     const { scenarios } = await library.run(join(directory, 'a.yaml'), { jobs: 1 });
-    expect(merged.scenarios).toMatchObject(scenarios.map(({ verdict, diagnostics }) => ({ verdict, diagnostics })));
+    // The JSON report does not say which notes the terminal omits.
+    const stored = scenarios.map(({ verdict, diagnostics }) => ({
+      verdict,
+      diagnostics: diagnostics.map(({ isDetail: _, ...each }) => each),
+    }));
+    expect(merged.scenarios).toMatchObject(stored);
   });
 });
 
