@@ -7,9 +7,13 @@ import { firstAnswerAmong } from '../timeline/probes.js';
 import { type ClusterState, periodsIn } from '../timeline/timeline.js';
 import type { Vacancy } from '../timeline/vacancies.js';
 
-/** A leader that is down or paused serves no write, so another node must have taken over. */
+/** A leader whose disk hangs may go on serving writes. The run shows that only if the clients saw no outage. */
 export function unloggedFailovers(run: MeasuredRun, protocol: MeasuredProtocol): readonly Vacancy[] {
-  return servedVacancies(run, protocol, (node, { stopped, stillUp }) => stopped.has(node) && !stillUp?.includes(node));
+  const isDown = (node: NodeId, { stopped, stillUp }: ClusterState) => stopped.has(node) && !stillUp?.includes(node);
+  const whileDown = new Set(servedVacancies(run, protocol, isDown));
+  const hasOutage = ({ fromUs, untilUs }: Vacancy) =>
+    run.service.longestWait(fromUs, untilUs) > run.service.rule.outageThresholdUs;
+  return servedVacancies(run, protocol).filter((vacancy) => whileDown.has(vacancy) || hasOutage(vacancy));
 }
 
 /** The vacancies without a reported successor in which a write began and succeeded while the leader was stopped. */

@@ -123,20 +123,31 @@ describe.runIf(isSupported)('operations in the events file', () => {
     expect(/no\s+log\s+pattern/.test(stdout), stdout).toBe(type === 'ok');
   });
 
-  it("that succeed while the leader's disk hangs show no failover", async () => {
+  function withHungLeader(script: string) {
     const run = 'echo {name}; while sleep 0.3; do echo entry >> log; sync log; done';
-    const load = shell(`while sleep 0.4; do ${call('write', 1)}; done`);
-    const file = scenario(
+    const load = shell(script);
+    return scenario(
       { db: { run, logs: [{ match: 'db1', role: 'leader' }] }, load },
       {
         nodes: { db: 3 },
         clients: { from: 'load' },
         faults: [{ at: '1s', disk: 'leader', stall: true, for: 'forever' }],
-        run: { for: '3s', settle: 0 },
+        run: { for: '6s', settle: 0 },
         expect: { eventually: [] },
       },
     );
-    const { metrics, faults } = await replay(file);
+  }
+
+  const writes = `while sleep 0.4; do ${call('write', 1)}; done`;
+
+  it("that resume after an outage while the leader's disk hangs do not show that it stayed", async () => {
+    const slowWrite = call('write', 1).replace('\n', '\nsleep 3\n');
+    const { metrics } = await replay(withHungLeader(`${call('write', 1)}; sleep 1.5; ${slowWrite}; ${writes}`));
+    expect(metrics['leader-changes'] ?? []).toEqual([]);
+  });
+
+  it("that succeed while the leader's disk hangs show no failover", async () => {
+    const { metrics, faults } = await replay(withHungLeader(writes));
     expect(faults[0]!.noEffect).toBeUndefined();
     expect(metrics['leader-changes']).toMatchObject([{ value: 0 }]);
     expect(metrics['leaderless-time']![0]!.value).toBeLessThan(1_000_000);
