@@ -24,7 +24,7 @@ export function presetNotes(totals: Totals): readonly Fact[] {
   const preset = findPreset(totals.scenario.preset ?? '');
   if (preset === null) return [];
   const known = (preset.differences ?? []).filter(({ concerns }) => applies(concerns, totals));
-  const notes = [...known.map(({ note }) => note), ...uncomparedNote(preset, totals.scenario)];
+  const notes = [...known.map(({ note }) => note), ...uncomparedNote(preset, totals)];
   return notes.map((message) => ({ kind: 'remark', message }));
 }
 
@@ -41,10 +41,11 @@ function applies(concerns: Concern, totals: Totals): boolean {
   return scenario.nodes.some((server) => concerns.server(optionsFor(scenario, server)));
 }
 
-function uncomparedNote(preset: Preset, scenario: Scenario): readonly string[] {
+function uncomparedNote(preset: Preset, { scenario, evidence }: Totals): readonly string[] {
   if (scenario.presetInput === undefined) return [];
   const kinds = entriesOf(scenario).map((entry) => kindOf(entry, scenario));
-  const { faults, settings } = uncomparedIn(preset, scenario.presetInput.settings, kinds);
+  const comparisons = preset.comparisons.filter((each) => !each.needsSituations || evidence.situations !== undefined);
+  const { faults, settings } = uncomparedIn({ ...preset, comparisons }, scenario.presetInput.settings, kinds);
   const ofNodes = Object.values(scenario.nodeOptions ?? {}).flatMap(Object.keys);
   // The options of a node include those that the preset has derived for it.
   const options = [...scenario.presetInput.overridden, ...ofNodes.filter((name) => !preset.derived?.[name])];
