@@ -194,20 +194,23 @@ it("a TypeScript file that reads its location keeps the project's settings, its 
   expect(violations[0]!.message).toMatch(/[ (]own\.ts:5:13/);
 });
 
-it('a module that minified code cannot load matters only if the call is reached', async () => {
-  const files = {
-    'own.mjs': `import{createRequire}from'node:module';const require=createRequire(import.meta.url);
+it.each(['require=', 'first = 1, require = '])(
+  'a module that `const %s` cannot load matters only if the call is reached',
+  async (declared) => {
+    const files = {
+      'own.mjs': `import{createRequire}from'node:module';const ${declared}createRequire(import.meta.url);
       export const pretty = () => require('not-installed');
       export const generated = () => require('./gone.json');
       export const locale = (name) => require('./locales/' + name);`,
-    'locales/README.md': '# Locales',
-  };
-  const script = `import { pretty } from './own.mjs';
+      'locales/README.md': '# Locales',
+    };
+    const script = `import { pretty } from './own.mjs';
     assert.throws(pretty, { code: 'MODULE_NOT_FOUND' });`;
-  expect(await resultOf(script, files)).toEqual(passed);
-  const { inconclusive } = await resultOf("import { generated } from './own.mjs'; generated();", files);
-  expect(JSON.stringify(inconclusive)).toContain('gone.json');
-});
+    expect(await resultOf(script, files)).toEqual(passed);
+    const { inconclusive } = await resultOf("import { generated } from './own.mjs'; generated();", files);
+    expect(JSON.stringify(inconclusive)).toContain('gone.json');
+  },
+);
 
 it('a require that the program replaces is left alone', async () => {
   const own = `import { createRequire } from 'node:module';

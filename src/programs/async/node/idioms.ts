@@ -10,16 +10,18 @@ import { pathInProject } from './project.js';
 /** Only saves the parsing of files that cannot contain an idiom. */
 export const MAY_HAVE_IDIOM = /createRequire|getBuiltinModule|require\s*\.resolve/;
 
+const USUAL_LOADER = /\b(const|let|var) require\d* = (\w+\.)?createRequire\(import\.meta\.url\)$/;
+
 export interface IdiomOptions {
   readonly root: string;
   /** The modules for which the scenario has a substitute. */
   readonly replaced: readonly string[];
-  /** Whether the modules that minified code loads through `createRequire` are bundled too. */
-  readonly followsMinified: boolean;
+  /** Whether `createRequire` is followed however it is written, as in minified code. */
+  readonly followsAll: boolean;
 }
 
 /** Replaces idioms that work only in Node's loader by their equivalents in a bundle. */
-export function withoutIdioms(code: string, path: string, { root, replaced, followsMinified }: IdiomOptions): string {
+export function withoutIdioms(code: string, path: string, { root, replaced, followsAll }: IdiomOptions): string {
   const program = MAY_HAVE_IDIOM.test(code) ? (parse(code, 'module') ?? parse(code, 'script')) : null;
   if (program === null) return code;
   const bindings = new Bindings();
@@ -42,7 +44,7 @@ export function withoutIdioms(code: string, path: string, { root, replaced, foll
   const loaderName = path.endsWith('ts') ? /^require\d*$/ : /^require$/;
   const loaders = declarators
     .filter(({ id }) => loaderName.test(nameOf(id)) && !reassigned.has(nameOf(id)))
-    .filter(({ id }) => followsMinified || code[id.end] !== '=')
+    .filter(({ start, end }) => followsAll || USUAL_LOADER.test(code.slice(code.lastIndexOf('\n', start) + 1, end)))
     .filter(createsRequire);
   for (const each of loaders) replace(each, nameOf(each.id) === 'require' ? '{} = 0' : `${nameOf(each.id)} = require`);
   const isLoader = (name: string, at: AnyNode) => {
