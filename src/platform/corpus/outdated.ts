@@ -4,11 +4,11 @@ import { defineProtocol } from '../../protocols/kit/define.js';
 import { quoted } from '../../report/reproduce.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { Sweep } from '../../runner/sweep/sweep.js';
-import { diagnosticOf } from '../../runner/verdict/facts.js';
+import { diagnosticOf, IN_REASON } from '../../runner/verdict/facts.js';
 import { loadScenarios } from '../../scenario/index.js';
 import { registryWith } from '../../scenario/registry-with.js';
 import { Node } from '../../sim/node.js';
-import { PROGRAM } from '../../text/commands.js';
+import { inBothForms, invocation } from '../../text/commands.js';
 import { InvalidScenarioError } from '../load/select.js';
 
 /** Returns the inconclusive result of a saved file that no longer loads, for example because a message was renamed. */
@@ -26,12 +26,10 @@ export function outdatedResult(file: string, error: UsageError): ScenarioResult 
   const [empty] = loadScenarios({ file, text, registry: registryWith([protocol]) }).scenarios;
   const sweep = new Sweep({ ...empty!, name: basename(file) }, { seedsArePartial: true });
   const problem = error instanceof InvalidScenarioError ? error.problems[0]! : error.message;
-  sweep.report(
-    diagnosticOf({
-      kind: 'undecided',
-      message: `this regression file is outdated: ${problem.split('\n')[0]!.replace(/\.$/, '')}`,
-      remedy: `Update or delete it. To see all errors: ${PROGRAM} validate ${quoted(file)}`,
-    }),
+  const reason = `this regression file is outdated: ${problem.split('\n')[0]!.replace(/\.$/, '')}`;
+  const message = inBothForms(
+    () => `${reason}. Update or delete it. To see all errors: ${invocation.program} validate ${quoted(file)}`,
   );
+  sweep.report(diagnosticOf({ kind: 'undecided', message, remedy: IN_REASON }));
   return sweep.finish();
 }

@@ -7,7 +7,8 @@ import { budgetMsOf } from '../../../platform/operations/options.js';
 import type { WorkerPool } from '../../../platform/pool/pool.js';
 import { Stop } from '../../../platform/pool/stop.js';
 import { quoted } from '../../../report/reproduce.js';
-import { diagnosticOf } from '../../../runner/verdict/facts.js';
+import { diagnosticOf, IN_REASON } from '../../../runner/verdict/facts.js';
+import { inBothForms, invocation } from '../../../text/commands.js';
 import { plural } from '../../../text/quantities.js';
 import { commandVerdict, verdictOfFact, worstVerdict } from '../../../verdicts/verdicts.js';
 import type { HuntResult } from '../generate/result.js';
@@ -109,15 +110,9 @@ export async function huntSelection(selection: Selection, plan: HuntPlan, option
     configurations,
     skipped,
   };
+  const allSkipped = () => `nothing was hunted, because every scenario was skipped. ${remedyForSkipped(unsaved)}`;
   const gaps = [
-    ...(hunted.length === 0
-      ? [
-          {
-            message: 'nothing was hunted, because every scenario was skipped',
-            remedy: remedyForSkipped(unsaved),
-          },
-        ]
-      : []),
+    ...(hunted.length === 0 ? [{ message: inBothForms(allSkipped), remedy: IN_REASON }] : []),
     ...selection.emptyPaths.map((path) => ({
       message: `there is no scenario file in ${path}`,
       remedy: 'Correct the path',
@@ -135,7 +130,7 @@ function remedyForSkipped(subjects: readonly Subject[]): string {
   const scenario = subjects.find(({ scenario: { steps } }) => steps === undefined)?.scenario;
   if (scenario === undefined) return 'Select a scenario that can be hunted';
   const variant = scenario.variant === null ? '' : ` --variant ${quoted(scenario.variant)}`;
-  return `To hunt one of them anyway: npx splitbrain hunt ${quoted(scenario.file)}${variant}`;
+  return `To hunt one of them anyway: ${invocation.program} hunt ${quoted(scenario.file)}${variant}`;
 }
 
 /** A hunt that did less than it was asked to do cannot pass. */

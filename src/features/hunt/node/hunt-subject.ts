@@ -16,6 +16,7 @@ import type { Diagnostic } from '../../../runner/result.js';
 import { presetNotes } from '../../../runner/sweep/caveats/presets.js';
 import { diagnosticOf } from '../../../runner/verdict/facts.js';
 import { isCostly } from '../../../runner/work.js';
+import { inBothForms, invocation } from '../../../text/commands.js';
 import { commandVerdict, findingOf, scenarioVerdict } from '../../../verdicts/verdicts.js';
 import { BaseScenario } from '../generate/base-scenario.js';
 import { ExercisedChecks } from '../generate/checks/exercised.js';
@@ -264,7 +265,12 @@ export function savingPlanOf(subject: Subject, plan: HuntPlan, options: HuntOpti
 export function withReplay(diagnostics: readonly Diagnostic[], artifact: string | null): readonly Diagnostic[] {
   return diagnostics.map((each) =>
     each.code === 'undecided' && artifact !== null
-      ? { ...each, message: `${each.message}. To see that seed: npx splitbrain replay ${quoted(artifact)}` }
+      ? {
+          ...each,
+          message: inBothForms(
+            () => `${each.message}. To see that seed: ${invocation.program} replay ${quoted(artifact)}`,
+          ),
+        }
       : each,
   );
 }
