@@ -59,3 +59,28 @@ describe.each(Object.entries(formats))('a history in %s', (_format, write) => {
     }),
   );
 });
+
+describe('a field that is not the value', () => {
+  const verdictOf = async (records: readonly Record<string, unknown>[]) =>
+    (await check(formats.jsonl!(records))).verdict;
+  const call = (process: number, f: string, fields: object) =>
+    ['invoke', 'ok'].map((type) => ({ process, type, f, ...fields }));
+
+  it.each([{ v: 0 }, { input: 'a' }])('does not name the holder of a lock: %j', async (fields) => {
+    const releasedBy = (process: number) =>
+      verdictOf([...call(0, 'acquire', fields), ...call(process, 'release', fields)]);
+    expect([await releasedBy(0), await releasedBy(1)]).toEqual(['pass', 'fail']);
+  });
+
+  it.each([{ value: null, result: 404 }, { result: null }])('is not the result of a read: %j', async (fields) => {
+    const [read, write] = [call(0, 'read', fields), call(0, 'write', { value: 1 })];
+    expect([await verdictOf([...read, ...write]), await verdictOf([...write, ...read])]).toEqual(['pass', 'fail']);
+  });
+
+  it('does not turn a response without a value into one', async () => {
+    const write = { client: 1, op: 'put', value: 1, start: 3, end: 4 };
+    const readAt = (start: number) =>
+      verdictOf([write, { client: 1, op: 'get', output: { revision: 3 }, start, end: start + 1 }]);
+    expect([await readAt(1), await readAt(5)]).toEqual(['pass', 'fail']);
+  });
+});

@@ -1,5 +1,5 @@
 import type { Json } from '../../models/model.js';
-import { type FieldName, type Fields, type KnownFields, meaningOf, unitOf } from './fields.js';
+import { type FieldName, type Fields, isDoubtfulAlias, type KnownFields, meaningOf, unitOf } from './fields.js';
 
 /** Limits the memory for records whose field names are data. */
 const MOST_FIELDS = 1000;
@@ -8,6 +8,7 @@ interface Field {
   /** The name in the file, such as `ClientId` or `Output.Ok`. */
   readonly name: string;
   readonly meaning: FieldName | null;
+  readonly isDoubtful: boolean;
   /** Whether the field is in `sources`, which is too slow to update for every record. */
   isSource: boolean;
   /** The number of records in which the field had a value that was not used. */
@@ -24,10 +25,12 @@ export class FileFields {
   /** The fields of the previous record, in order. The next record usually has the same, which saves looking them up. */
   private readonly previous: Field[] = [];
   private records = 0;
+  private hasUsualNames = false;
   private lastIndex = -1;
 
   /** Returns a record under the canonical names. The canonical name takes precedence, and then the first alias. */
-  read(record: Fields): KnownFields {
+  read(record: Fields, hasUsualNames: boolean): KnownFields {
+    this.hasUsualNames = hasUsualNames;
     this.records++;
     return this.readNested(record, '');
   }
@@ -43,7 +46,7 @@ export class FileFields {
     for (const name in record) {
       const field = this.fieldAt(position++, prefix, name);
       const value = record[name]!;
-      const { meaning } = field;
+      const meaning = field.isDoubtful && this.hasUsualNames ? null : field.meaning;
       if (meaning === null && this.isBookkeeping(field.name, record)) continue;
       if (meaning === null || wanted?.includes(meaning) === false) note(field, value);
       else if (meaning === name || (known[meaning] === undefined && record[meaning] === undefined)) {
@@ -66,10 +69,6 @@ export class FileFields {
 
   meaningOf(name: string, prefix = ''): FieldName | null {
     return this.fieldNamed(prefix, name).meaning;
-  }
-
-  hasName(name: string): boolean {
-    return this.fields.has(name);
   }
 
   nameOf(meaning: FieldName): string {
@@ -125,6 +124,7 @@ export class FileFields {
     const field = {
       name: prefix + name,
       meaning: meaningOf(name),
+      isDoubtful: isDoubtfulAlias(name),
       isSource: false,
       timesIgnored: 0,
       firstIgnored: null,
