@@ -5,6 +5,7 @@ import { addedOption } from '../../kit/added-options.js';
 import { Suspicions } from '../shared/suspicions.js';
 import type { Heartbeat, HeartbeatMessage, Ping, PingAck } from './messages.js';
 import type { HeartbeatOptions } from './options.js';
+import { PingGaps } from './ping-gaps.js';
 import { RestartingTimeouts } from './restarting-timeouts.js';
 
 /**
@@ -23,9 +24,7 @@ export class HeartbeatDetector
   protected latest = new Map<NodeId, number>();
   /** The number of the next freshness point to check. */
   protected due = 0;
-  private nextPing = 0;
-  /** The pings that a pause kept this node from sending before their freshness points. No peer owes a reply to them. */
-  private readonly missedPings = new Set<number>();
+  private readonly pingGaps = new PingGaps();
   private readonly timeouts =
     addedOption(this.options, 'timeout') == null
       ? null
@@ -36,7 +35,6 @@ export class HeartbeatDetector
    */
   override onStart(): void {
     this.due = Math.ceil(this.clock() / this.options.period);
-    this.nextPing = this.due;
     this.setTimer('Beat', this.until(this.due * this.options.period));
     if (this.timeouts === null) this.waitForFreshness();
     else for (const peer of this.peers) this.timeouts.restart(peer);
@@ -56,17 +54,9 @@ export class HeartbeatDetector
   onBeatTimeout(): void {
     const { period, mode } = this.options;
     const number = Math.floor(this.clock() / period);
-    if (mode === 'ping' && this.timeouts === null) this.noteMissedPings(number);
+    if (mode === 'ping' && this.timeouts === null) this.pingGaps.onPing(number, this.freshnessNow());
     this.broadcast({ type: mode === 'push' ? 'Heartbeat' : 'Ping', number });
     this.setTimer('Beat', this.until((number + 1) * period));
-  }
-
-  private noteMissedPings(current: number): void {
-    const passed = this.freshnessNow();
-    for (let number = Math.max(this.nextPing, passed); number < current; number += 1) this.missedPings.add(number);
-    // With a shift of zero, even a punctual ping is sent at its freshness point.
-    if (current >= this.nextPing && current === passed && this.shift() > 0) this.missedPings.add(current);
-    this.nextPing = current + 1;
   }
 
   onHeartbeat(from: NodeId, { number }: Heartbeat): void {
@@ -120,8 +110,8 @@ export class HeartbeatDetector
     }
     const now = this.freshnessNow();
     if (now === this.due) {
-      if (!this.missedPings.has(this.due)) this.judge(this.due);
-      this.missedPings.delete(this.due);
+      const owed = this.pingGaps.owedAt(this.due);
+      if (owed !== null) this.judge(owed);
       this.due += 1;
     } else {
       this.mark('judged-late');
