@@ -82,6 +82,14 @@ describe('latest-configuration (thesis, section 4.1)', () => {
     expect(run.sends(0)).toMatchObject({ violations: [{ nodes: [0] }], hasCompared: true });
   });
 
+  it('ignores a role in which no status lists members', () => {
+    const run = adopted()
+      .append(1, entry(1), membersFrom(1, 0, 1))
+      .uses(1, undefined);
+    run.world.roleOf = () => 'candidate';
+    expect(run.sends(1).messages).toEqual([]);
+  });
+
   it('is not exercised until the replicated log has a configuration', () => {
     const run = new Servers(latestConfiguration).uses(0, [0, 1, 2]).leads(0, 1).append(0, entry(1));
     expect(run.tell('onAppend', id(0), 'audit', 1, membersFrom(1, 0)).sends(0).hasCompared).toBe(false);
