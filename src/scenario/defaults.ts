@@ -25,6 +25,8 @@ export interface Defaults {
   presetOptions(preset: Preset, options: PresetOptions): PresetOptions;
   /** Whether the options that a preset derives follow the options that the scenario overrides. */
   readonly derivesAfterOverrides: boolean;
+  /** Whether a liveness property that a protocol adds is checked despite an inherited `promisesEventually`. */
+  readonly checksAddedLiveness: boolean;
   /** Completes the definition of a user's protocol. */
   customProtocol(defined: ProtocolDefinition): ProtocolDefinition;
   /** Completes an entry of a named nemesis. */
@@ -45,6 +47,7 @@ const CURRENT: Defaults = {
   settleWindow,
   presetOptions: (_, options) => options,
   derivesAfterOverrides: true,
+  checksAddedLiveness: true,
   customProtocol: (defined) => defined,
   mixEntry: (entry) => ({ ...entry, mayStopOne: true }),
 };
