@@ -96,10 +96,14 @@ class FileSink implements Sink {
   }
 }
 
+const UNCHANGED = -1;
+
 function copyPermissions({ mode, uid, gid }: Stats, descriptor: number): void {
   try {
     fchmodSync(descriptor, mode);
-    fchownSync(descriptor, uid, gid);
+    // Any member of the group may restore it, even if the owner cannot be restored.
+    fchownSync(descriptor, UNCHANGED, gid);
+    fchownSync(descriptor, uid, UNCHANGED);
   } catch {
     // Some file systems have no modes, and only root may give a file away. Neither is a reason to lose the output.
   }

@@ -101,24 +101,21 @@ describe.skipIf(process.platform === 'win32')('no output replaces an input', () 
     expectRefusal([...command.split(' '), '--reporter', `json=${input}`], directory, input);
   });
 
-  it("only a renewal replaces the project's baseline", () => {
+  it("a command that would compare with the project's baseline replaces it only by renewing it", () => {
     const directory = directoryWith({ 's.json': scenario, 'splitbrain.yaml': 'baseline: a.json\n' });
+    symlinkSync(directory, join(directory, 'linked'));
     for (const command of [
       'run s.json --reporter baseline=a.json --reporter json=b.json',
       'run s.json --reporter json=a.json',
       'merge b.json --reporter baseline=a.json',
+      'run s.json --reporter baseline=linked/a.json',
+      'run s.json --shard 1/2 --reporter json=a.json',
     ]) {
       writeFileSync(join(directory, 'a.json'), 'earlier');
       expect(splitbrain(command.split(' '), { directory }).code, command).toBe(0);
       expect(readFileSync(join(directory, 'a.json'), 'utf8')).toContain('small');
     }
-    for (const command of [
-      'run s.json --reporter junit=a.json',
-      'run s.json --seed 1 --history a.json',
-      'run s.json --shard 1/2 --reporter json=a.json',
-      'merge b.json --reporter junit=a.json',
-      'explore s.json --reporter json=a.json',
-    ])
+    for (const command of ['run s.json --reporter junit=a.json', 'merge b.json --reporter junit=a.json'])
       expectRefusal(command.split(' '), directory, 'a.json');
   });
 

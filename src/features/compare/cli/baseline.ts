@@ -4,7 +4,7 @@ import { type ProjectFlags, projectOf } from '../../../cli-kit/project.js';
 import type { ReporterChoice } from '../../../cli-kit/reporters.js';
 import type { ReportingPlan } from '../../../cli-kit/reporting.js';
 import { forwardSlashes, noSuchFile } from '../../../environment/files.js';
-import { refuseReplacing } from '../../../environment/input-guard.js';
+import { refuseReplacing, replacedBy } from '../../../environment/input-guard.js';
 import { UsageError } from '../../../options/usage-error.js';
 import type { Selection } from '../../../platform/load/select.js';
 import type { SweepOptions } from '../../../platform/operations/sweep.js';
@@ -32,14 +32,14 @@ export async function tolerancesOf(flags: BaselineFlags): Promise<readonly strin
 /** Returns the files of those reporters that renew the project's baseline, and may therefore replace it. */
 export async function renewalsAmong(
   reporters: readonly ReporterChoice[],
-  flags: ProjectFlags & Pick<SweepOptions, 'shard'>,
+  flags: ProjectFlags,
 ): Promise<readonly string[]> {
   const { baseline } = await projectOf(flags);
-  if (baseline === undefined || flags.shard !== undefined) return [];
+  if (baseline === undefined) return [];
   return reporters
     .filter(({ reporter }) => reporter === baselineReporter || reporter === json)
     .flatMap(({ file }) => file ?? [])
-    .filter((file) => resolve(file) === resolve(baseline));
+    .filter((file) => resolve(file) === resolve(baseline) || replacedBy(file, [baseline]) !== undefined);
 }
 
 /** Returns the files to which the reporters write a baseline. The project's baseline may also be a JSON report. */
