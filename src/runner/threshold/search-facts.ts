@@ -32,7 +32,7 @@ function factsOf(threshold: Threshold, scenario: Scenario): readonly Fact[] {
     return [{ kind: 'bound-in-doubt', message, remedy: "Raise 'run.for', or omit it" }];
   }
   if (confirmedBy === null && decidedBy === UNTESTED) {
-    const message = `no value of ${path} that was tried has tested every bound; see the warning`;
+    const message = `no value of ${path} passes with every bound tested; see the warning`;
     return [{ kind: 'bound-in-doubt', message, remedy: IN_REASON }];
   }
   if (confirmedBy === null)

@@ -68,6 +68,7 @@ export const heartbeat = defineBuiltInProtocol<HeartbeatMessage, 'Beat' | 'Fresh
   nodeFields: ['suspected'],
   liveness: [strongCompleteness, eventualStrongAccuracy],
   recoversWithinUs,
+  suspectsWithinUs: recoversWithinUs,
   survives: ['crash', 'restart', 'pause', 'partition', 'isolate', 'block', 'heal', 'link', 'message'],
   // Only NFD-S in push mode needs synchronised clocks.
   survivesToo: (options) => (options.mode === 'ping' || timeoutOf(options) != null ? ['clock'] : []),

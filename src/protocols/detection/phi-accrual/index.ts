@@ -33,6 +33,7 @@ export const phiAccrual = defineBuiltInProtocol<Heartbeat, 'Beat' | 'Suspicion'>
   nodeFields: ['suspected'],
   liveness: [strongCompleteness, eventualStrongAccuracy],
   recoversWithinUs,
+  suspectsWithinUs: recoversWithinUs,
   survives: ['crash', 'restart', 'pause', 'partition', 'isolate', 'block', 'heal', 'link', 'clock', 'message'],
   picture: detectorPicture,
   bugs: phiAccrualBugs,
