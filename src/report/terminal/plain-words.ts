@@ -108,13 +108,13 @@ export function causeLines(result: ScenarioResult, columns: number): readonly st
   return wrap(printable(`${label}: ${obstacle}.${beyond}`), columns);
 }
 
-/** If the report shows the period that misses a bound, the cause comes from the same seed. */
+/** If the report shows the period that misses a bound, the cause comes from the same seed, if it has one. */
 function explainedOutage({ scenario, evidence, expectations, seeds }: ScenarioResult) {
   const label = 'Cause of the longest outage';
   const seed = evidence.longestOutage?.seed;
   const missed = expectations.find(({ verdict, firstSeed }) => verdict === 'fail' && firstSeed !== null);
   const worst = evidence.worstMiss(scenario.expect.metrics.findIndex(({ name }) => name === missed?.name));
-  if (worst?.sample.period !== undefined && worst.seed !== seed)
+  if (worst?.sample.period !== undefined && worst.seed !== seed && worst.explanation?.obstacle !== undefined)
     return { label: `${label} of seed ${worst.seed}`, explanation: worst.explanation };
   return {
     label: seeds.run === 1 ? label : `${label} (seed ${seed})`,
