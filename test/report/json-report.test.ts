@@ -3,6 +3,7 @@ import schema from '../../schema/report.json' with { type: 'json' };
 import { jsonReport, reportDocument } from '../../src/report/index.js';
 import { jsonReportChunks } from '../../src/report/reporters/json.js';
 import type { RunResult, ScenarioResult } from '../../src/runner/result.js';
+import { CHECK_KINDS } from '../../src/verdicts/account.js';
 import { failed, leaderCrash, passed, resultOf, runOf } from './fixtures.js';
 import { violations } from './schema-check.js';
 
@@ -25,6 +26,10 @@ const censored: ScenarioResult = resultOf([
 ]);
 
 describe('the JSON report', () => {
+  it('has a schema that accepts every kind of unchecked property', () => {
+    expect(schema.$defs.uncheckedProperty.properties.kind.enum).toEqual(CHECK_KINDS);
+  });
+
   it('has the documented shape', () => {
     const report = parse([passed, failed]);
     expect(Object.keys(report)).toEqual(['schemaVersion', 'tool', 'verdict', 'scenarios']);
