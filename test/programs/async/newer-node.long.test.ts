@@ -1,5 +1,7 @@
 /** Correct code for a newer Node passes or is inconclusive, and a mistake beside it still fails. */
+
 import { describe, expect, it } from 'vitest';
+import { AsyncDisposableStack } from '../../../src/programs/async/guest/web/disposable-stack.js';
 import { type Files, project, scenarioOf, simulate } from './simulate.js';
 
 async function resultOf(script: string, files: Files = {}) {
@@ -41,15 +43,14 @@ describe('a program passes if it uses', () => {
       "if (globalThis.Bun) process.getBuiltinModule?.('bun:sqlite');",
     ],
     ['a lookup in a string', `assert.match("fs = process.getBuiltinModule?.('fs')", /process/);`],
+    ['the constructor of async generators', 'assert.ok(!(String instanceof (async function* () {}).constructor));'],
+    ['a guarded lookup of a newer module', "try { process.getBuiltinModule('node:future'); } catch {}"],
     [
-      'AsyncDisposableStack',
-      `const order = [], first = new AsyncDisposableStack();
-      first.use({ [Symbol.dispose]: () => order.push(3) });
-      first.adopt(2, (value) => { order.push(value); throw new Error('lost'); });
-      first.defer(async () => order.push(await new Promise((done) => setTimeout(done, 5, 1))));
-      await assert.rejects(async () => { await using second = first.move(); }, /lost/);
-      assert.deepEqual([order, first.disposed], [[1, 2, 3], true]);`,
+      'both kinds of disposable stack, or neither',
+      'assert.equal(typeof AsyncDisposableStack, typeof DisposableStack);',
     ],
+    ['a module that it receives to bind a newer function', '((fs) => fs.glob.bind(fs))(fs);'],
+    ['a newer function that it binds without a fallback', 'try { fs.glob.bind(fs); } catch (error) { throw error; }'],
     [
       'a guarded lookup of a module that it never calls',
       `let child;
@@ -118,6 +119,7 @@ describe('a seed is inconclusive, and names the gap, after', () => {
   it.each([
     ['zlib.zstdCompress.bind(null)();', 'node:zlib.zstdCompress'],
     ['util.promisify(zlib.zstdCompress);', 'node:zlib.zstdCompress'],
+    ['((zlib) => util.promisify(zlib.zstdCompress))(zlib);', 'node:zlib.zstdCompress'],
     ['class Codec extends zlib.ZstdCompress {}', 'node:zlib.ZstdCompress'],
     ["import 'codec';", 'node:zlib.zstdCompress'],
     ['console.log(navigator.hardwareConcurrency);', 'navigator'],
@@ -142,6 +144,7 @@ describe('a mistake fails although the program has tested for a newer member:', 
     'if (!globalThis.navigator) console.log(zlib.navigator.language);',
     'const message = {}; if (!process.ref) console.log(message.ref.id);',
     'const diff = [].pop(); if (!util.diff) console.log(diff.length);',
+    '((fs) => fs.glob.bind(fs))({});',
     'const rows = {}; rows.groupBy(String);',
     'const Map = {}; Map.groupBy([], String);',
     'if (!util.diff) console.log([].pop().diff);',
@@ -218,4 +221,45 @@ it('a require that the program replaces is left alone', async () => {
     require = () => 7;
     export default require('os');`;
   expect(await resultOf("import own from './own.mjs'; assert.equal(own, 7);", { 'own.mjs': own })).toEqual(passed);
+});
+
+it('a disposable stack that was moved disposes of everything in reverse order, despite an error', async () => {
+  const order: number[] = [];
+  const first = new AsyncDisposableStack();
+  first.use({ [Symbol.dispose]: () => order.push(3) } as never);
+  first.adopt(2, (value) => {
+    order.push(value);
+    throw new Error('lost');
+  });
+  first.defer(async () => order.push(await 1));
+  await expect(first.move().disposeAsync()).rejects.toThrow('lost');
+  expect([order, first.disposed]).toEqual([[1, 2, 3], true]);
+});
+
+it.each(['own.mjs', 'own.ts'])('createRequire works beside an import assertion in %s', async (file) => {
+  const source = `import { createRequire } from 'node:module';
+    import settings from './a.json' assert { type: 'json' };
+    const require = createRequire(import.meta.url);
+    export default require('./b.cjs') + settings.one;`;
+  const files = { [file]: source, 'a.json': '{ "one": 1 }', 'b.cjs': 'module.exports = 2;' };
+  expect(await resultOf(`import sum from './${file}'; assert.equal(sum, 3);`, files)).toEqual(passed);
+});
+
+it('a TypeScript file that reads its location keeps its strings, and its enums are inlined', async () => {
+  const { output } = await resultOf("import './own.ts';", {
+    'own.ts': `import { first } from './user';
+      export const enum Kind { First = 1 }
+      console.log(first, __dirname, import.meta.filename, 'see import.meta');`,
+    'user.ts': "import { Kind } from './own'; export const first = Kind.First;",
+  });
+  expect(output).toEqual(['1 /app /app/own.ts see import.meta', 'done']);
+});
+
+it('the settings of a tsconfig.json apply although its base is missing', async () => {
+  const { output } = await resultOf("import './own.ts';", {
+    'tsconfig.json': '{ "extends": "gone/tsconfig.json", "compilerOptions": { "experimentalDecorators": true } }',
+    'own.ts': `const log = (_: object, key: string) => console.log(key, require.resolve('os'));
+      export class Store { @log size = 1; }`,
+  });
+  expect(output).toEqual(['size os', 'done']);
 });

@@ -9,6 +9,7 @@ import {
   SHARED_GENERATOR,
 } from '../port.js';
 import { inspect } from './console.js';
+import { isAbsent } from './missing.js';
 import { current, UnsupportedError } from './state.js';
 
 const MAX_FRAMES = 10;
@@ -72,11 +73,9 @@ function newerMemberIn(error: unknown, { newerUses }: ProgramInfo, frame: Frame 
   const absent = nodeGlobals.newer.split(' ').filter((name) => current.global[name] === undefined);
   if (error instanceof ReferenceError) return absent.find((name) => error.message === `${name} is not defined`);
   if (!(error instanceof TypeError)) return undefined;
-  const isAbsent = (feature: string) => {
-    if (feature.startsWith('node:')) return [...current.newerMembers.values()].includes(feature);
-    return feature.split('.').reduce((owner, key) => Object(owner)[key], current.global) === undefined;
-  };
-  const uses = newerUses.filter(({ line, symptom }) => line === frame?.bundleLine && error.message.includes(symptom));
+  const uses = newerUses.filter(({ line, feature, symptom }) =>
+    line === frame?.bundleLine ? error.message.includes(symptom) : error.message.startsWith(`${feature} is not a`),
+  );
   // The syntax does not show the owner of a method, such as a socket, so a failed call is matched by its name.
   const called = /(\w+)(\)? is not a (function|constructor)|' as it is undefined)/.exec(error.message)?.[1];
   return uses.map(({ feature }) => feature).find(isAbsent) ?? current.newerMembers.get(called ?? '');

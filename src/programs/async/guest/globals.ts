@@ -33,9 +33,9 @@ export const STANDARD = new RegExp(
 
 /**
  * These globals get no stub, because each process sets them itself, or because packages test for them to detect a
- * browser.
+ * browser or to install a polyfill.
  */
-const NOT_STUBBED = /^(process|fetch|global|navigator|localStorage|sessionStorage)$/;
+const NOT_STUBBED = /^(process|fetch|global|navigator|localStorage|sessionStorage|AsyncDisposableStack)$/;
 
 const below = (bound: number) => Math.floor(current.port.random() * bound);
 
@@ -83,7 +83,8 @@ export function createGlobals(): Readonly<Record<string, unknown>> {
     TextEncoderStream,
     TextDecoderStream,
     Blob,
-    AsyncDisposableStack,
+    // A program that finds this class also expects `DisposableStack`, which only the engine provides.
+    ...('DisposableStack' in globalThis && { AsyncDisposableStack }),
     ...timers,
     ...{ DOMException, Event, CustomEvent, EventTarget, AbortSignal, AbortController },
     ...{ MessageEvent, BroadcastChannel, File, FormData },

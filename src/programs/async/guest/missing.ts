@@ -40,6 +40,16 @@ export function missing(feature: string, module: string | null): unknown {
   });
 }
 
+/** Whether a global of a later Node version is undefined, or the program has asked a module for such a member. */
+export function isAbsent(feature: string): boolean {
+  if (feature.startsWith('node:')) return [...current.newerMembers.values()].includes(feature);
+  return feature.split('.').reduce((owner, key) => Object(owner)[key], current.global) === undefined;
+}
+
+export function stubIfAbsent(feature: string): unknown {
+  return isAbsent(feature) ? missing(feature, null) : undefined;
+}
+
 /**
  * Adds the members of Node's API that this implementation lacks. Functions and objects become stubs, and constants keep
  * their values.

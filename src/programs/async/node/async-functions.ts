@@ -42,15 +42,14 @@ export function missingReceivers(ancestors: readonly AnyNode[]): readonly AnyNod
   return [...receivers, ...missingReceivers(ancestors.slice(0, at))];
 }
 
-/** Packages pass `async function* () {}` to a function to reach the built-in prototypes, which a compiled one lacks. */
-export function withGeneratorPrototypes({ arguments: all }: CallExpression): readonly Edit[] {
-  const last = all.at(-1);
-  if (last?.type !== 'FunctionExpression' || last.id || last.params.length > 0) return [];
-  const [first] = last.body.body;
+/** Packages inspect `async function* () {}` to reach the built-in prototypes, which a compiled one lacks. */
+export function withGeneratorPrototypes(operand: AnyNode | undefined): readonly Edit[] {
+  if (operand?.type !== 'FunctionExpression' || operand.id || operand.params.length > 0) return [];
+  const [first] = operand.body.body;
   const call = first?.type === 'ReturnStatement' ? first.argument : null;
   if (call?.type !== 'CallExpression' || nameOf(call.callee as Pattern) !== '__asyncGenerator') return [];
   if ((call.arguments[2] as FunctionExpression).body.body.length > 0) return [];
-  return [insertion(last.start, '__system.emptyAsyncGenerator('), insertion(last.end, ')')];
+  return [insertion(operand.start, '__system.emptyAsyncGenerator('), insertion(operand.end, ')')];
 }
 
 /** Ends the source text of a compiled async function with the marker by which the runtime recognizes it. */

@@ -76,6 +76,13 @@ export function nameOf(node: AnyNode): string {
   return node.type === 'Identifier' ? node.name : UNKNOWN;
 }
 
+/** Whether a node catches errors, and does not just throw again. */
+export function hasFallback(node: AnyNode): boolean {
+  return (
+    node.type === 'TryStatement' && node.handler?.body.body.every(({ type }) => type !== 'ThrowStatement') === true
+  );
+}
+
 function keyOf(node: MemberExpression | Property | AssignmentProperty): string {
   const key = node.type === 'Property' ? node.key : node.property;
   if (key.type === 'Literal') return String(key.value);

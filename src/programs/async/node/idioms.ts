@@ -2,7 +2,7 @@ import module from 'node:module';
 import { isAbsolute } from 'node:path';
 import type { AnyNode, CallExpression, Program, VariableDeclarator } from 'acorn';
 import { loadParser, loadWalker } from '../../../environment/build-tools.js';
-import { Bindings, nameOf } from './bindings.js';
+import { Bindings, hasFallback, nameOf } from './bindings.js';
 import { applyEdits, type Edit, insertion } from './edits.js';
 import { isSimulated } from './modules.js';
 import { pathInProject } from './project.js';
@@ -20,30 +20,44 @@ export interface IdiomOptions {
   readonly followsAll: boolean;
 }
 
-/** Replaces idioms that work only in Node's loader by their equivalents in a bundle. */
-export function withoutIdioms(code: string, path: string, { root, replaced, followsAll }: IdiomOptions): string {
-  const program = MAY_HAVE_IDIOM.test(code) ? (parse(code, 'module') ?? parse(code, 'script')) : null;
-  if (program === null) return code;
+/**
+ * Replaces idioms that work only in Node's loader by their equivalents in a bundle. Returns null if it cannot parse
+ * the code.
+ */
+export function withoutIdioms(
+  code: string,
+  path: string,
+  { root, replaced, followsAll }: IdiomOptions,
+  isCompiled = false,
+): string | null {
+  const program = parse(code, 'module') ?? parse(code, 'script');
+  if (program === null) return null;
   const bindings = new Bindings();
   const calls: CallExpression[] = [];
   const declarators: VariableDeclarator[] = [];
-  const reassigned = new Set<string>();
+  const assigned: AnyNode[] = [];
+  const guarded = new Set<AnyNode>();
   const statementStarts = new Set<number>();
   loadWalker().ancestor(program, {
     ...bindings.visitors,
-    CallExpression: (node) => void calls.push(node),
+    CallExpression(node, _, ancestors) {
+      calls.push(node);
+      if (ancestors.some(hasFallback)) guarded.add(node);
+    },
     VariableDeclarator: (node) => void declarators.push(node),
-    AssignmentExpression: ({ left }) => void (left.type === 'Identifier' && reassigned.add(left.name)),
+    AssignmentExpression: ({ left }) => void (left.type === 'Identifier' && assigned.push(left)),
     ExpressionStatement: ({ start }) => void statementStarts.add(start),
   });
   const edits: Edit[] = [];
   const replace = ({ start, end }: AnyNode, text: string) =>
     edits.push({ start, end, text: text + code.slice(start, end).replace(/./g, '') });
   // The bundler follows calls of `require` only if the file does not declare that name.
-  // The compilation of TypeScript has added a number to it.
-  const loaderName = path.endsWith('ts') ? /^require\d*$/ : /^require$/;
+  // The compiler has added a number to it.
+  const loaderName = isCompiled ? /^require\d*$/ : /^require$/;
+  const isReassigned = (id: AnyNode) =>
+    assigned.some((left) => nameOf(left) === nameOf(id) && bindings.declarationOf(nameOf(id), left)?.id === id);
   const loaders = declarators
-    .filter(({ id }) => loaderName.test(nameOf(id)) && !reassigned.has(nameOf(id)))
+    .filter(({ id }) => loaderName.test(nameOf(id)) && !isReassigned(id))
     .filter(({ start, end }) => followsAll || USUAL_LOADER.test(code.slice(code.lastIndexOf('\n', start) + 1, end)))
     .filter(createsRequire);
   for (const each of loaders) replace(each, nameOf(each.id) === 'require' ? '{} = 0' : `${nameOf(each.id)} = require`);
@@ -64,7 +78,8 @@ export function withoutIdioms(code: string, path: string, { root, replaced, foll
     } else if (nameOf(callee) === 'getBuiltinModule' && isLoader('require', call)) {
       const name = argument.value.replace(/^node:/, '');
       const isProvided = isSimulated(name) || replaced.includes(name) || replaced.includes(`node:${name}`);
-      if (!isProvided && !module.isBuiltin(argument.value)) continue;
+      const isProbe = guarded.has(call) && argument.value.startsWith('node:');
+      if (!isProvided && !isProbe && !module.isBuiltin(argument.value)) continue;
       const required = `require(${argument.raw})`;
       if (bindings.originOf(callee) === 'process.getBuiltinModule') replace(call, required);
       else edits.push(...ifOfProcess(call, required, statementStarts.has(call.start)));

@@ -37,7 +37,10 @@ export function instrument(
   const newer = new NewerMembers();
   loadWalker().ancestor(loadParser().parse(code, { ecmaVersion: 'latest', locations: true }), {
     ...bindings.visitors,
-    MemberExpression: (node) => newer.onMember(node),
+    MemberExpression(node) {
+      edits.push(...withGeneratorPrototypes(node.object));
+      newer.onMember(node);
+    },
     Class: (node) => newer.onClass(node),
     WhileStatement: count,
     DoWhileStatement: count,
@@ -50,7 +53,11 @@ export function instrument(
       for (const receiver of missingReceivers(ancestors)) receivers.add(receiver);
     },
     CallExpression(node, _, ancestors) {
-      edits.push(...withoutNaming(node, code), ...withNodeResolution(node), ...withGeneratorPrototypes(node));
+      edits.push(
+        ...withoutNaming(node, code),
+        ...withNodeResolution(node),
+        ...withGeneratorPrototypes(node.arguments.at(-1)),
+      );
       newer.onCall(node, ancestors);
       if (!isAsyncCall(node)) return;
       edits.push(...reuseGenerator(node, ancestors), ...markAsync(ancestors));

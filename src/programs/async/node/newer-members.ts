@@ -1,7 +1,7 @@
 import type { AnyNode, CallExpression, Class, MemberExpression } from 'acorn';
 import type { Shape } from '../guest/missing.js';
 import type { NewerUse } from '../port.js';
-import { type Bindings, nameOf } from './bindings.js';
+import { type Bindings, hasFallback, nameOf } from './bindings.js';
 import { type Edit, insertion } from './edits.js';
 import { globalShape, moduleShapes } from './modules.js';
 
@@ -37,23 +37,33 @@ export class NewerMembers {
     this.add(callee, `${nameOf(callee)} is not a function`);
     if (all.length === 1) this.add(all[0]!, 'must be');
     if (callee.type !== 'MemberExpression' || nameOf(callee) !== 'bind') return;
-    // A program that catches the error has a fallback.
-    if (!ancestors.some((each) => each.type === 'TryStatement' && each.handler)) this.bound.push(callee.object);
+    if (!ancestors.some(hasFallback)) this.bound.push(callee.object);
   }
 
   uses(bindings: Bindings): readonly NewerUse[] {
     return this.candidates
-      .map(([operand, symptom]) => ({ line: operand.loc!.end.line, feature: bindings.originOf(operand), symptom }))
+      .map(([operand, symptom]) => ({
+        line: operand.loc!.end.line,
+        feature: this.featureOf(operand, bindings),
+        symptom,
+      }))
       .filter(({ feature }) => this.features.has(feature));
   }
 
   /** A package may bind a newer function as it loads, and never call it. These edits make it bind a stub. */
   stubs(bindings: Bindings): readonly Edit[] {
     return this.bound.flatMap((operand) => {
-      const feature = bindings.originOf(operand);
+      const feature = this.featureOf(operand, bindings);
       if (!this.features.has(feature)) return [];
-      return [insertion(operand.start, '('), insertion(operand.end, ` ?? __system.missing('${feature}', null))`)];
+      return [insertion(operand.start, '('), insertion(operand.end, ` ?? __system.stubIfAbsent('${feature}'))`)];
     });
+  }
+
+  /** An owner that cannot be traced may be the module of that name. The run shows whether that module was asked. */
+  private featureOf(operand: AnyNode, bindings: Bindings): string {
+    const origin = bindings.originOf(operand);
+    if (this.features.has(origin) || operand.type !== 'MemberExpression') return origin;
+    return `node:${stemOf(nameOf(operand.object))}.${nameOf(operand)}`;
   }
 
   /** Resolving every operand would slow the bundling of large packages. */

@@ -1,4 +1,4 @@
-/** Replaces the engine's class, which Node 20 lacks, and which awaits outside the simulated process. */
+/** Replaces the engine's class, which awaits outside the simulated process. */
 export class AsyncDisposableStack {
   #callbacks: (() => unknown)[] | null = [];
 
