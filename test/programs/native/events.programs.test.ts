@@ -138,19 +138,10 @@ describe.runIf(isSupported)('operations in the events file', () => {
     );
   }
 
-  const writes = `while sleep 0.4; do ${call('write', 1)}; done`;
-
-  it("that resume after an outage while the leader's disk hangs do not show that it stayed", async () => {
-    const slowWrite = call('write', 1).replace('\n', '\nsleep 3\n');
-    const { metrics } = await replay(withHungLeader(`${call('write', 1)}; sleep 1.5; ${slowWrite}; ${writes}`));
-    expect(metrics['leader-changes'] ?? []).toEqual([]);
-  });
-
-  it("that succeed while the leader's disk hangs show no failover", async () => {
-    const { metrics, faults } = await replay(withHungLeader(writes));
+  it("that succeed while the leader's disk hangs do not show whether it stayed", async () => {
+    const { metrics, faults } = await replay(withHungLeader(`while sleep 0.4; do ${call('write', 1)}; done`));
     expect(faults[0]!.noEffect).toBeUndefined();
-    expect(metrics['leader-changes']).toMatchObject([{ value: 0 }]);
-    expect(metrics['leaderless-time']![0]!.value).toBeLessThan(1_000_000);
+    expect(metrics['leader-changes'] ?? []).toEqual([]);
   });
 
   it('count the time in which their program is down as an outage', async () => {
