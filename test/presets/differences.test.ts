@@ -37,15 +37,20 @@ it.each([
   ['etcd', 'disk: follower, sync: 100ms'],
   ['zookeeper', 'kill: leader, for: 15s'],
   ['zookeeper', 'pause: all, for: 15s'],
-  ['zookeeper', 'isolate: leader, for: 15s'],
-  ['zookeeper', 'isolate: follower, for: 15s'],
-  ['zookeeper', 'disk: follower, stall: true, for: 18s'],
   [CONSUL, 'kill: leader, for: 4s'],
   [CONSUL, 'pause: leader, for: 1500ms'],
   [CONSUL, 'pause: leader, for: 25s'],
-  [CONSUL, 'isolate: { any: 1, of: follower }, for: 4s'],
   [CONSUL, 'kill: leader, for: forever'],
   [CONSUL, 'pause: follower, for: 4s'],
 ])('preset %s has no note where no difference is known: %s', (preset, fault) => {
   expect(notesOf(preset, fault)).toEqual([]);
+});
+
+it.each([
+  ['zookeeper', 'isolate: follower, for: 15s'],
+  ['zookeeper', 'disk: follower, stall: true, for: 18s'],
+  [CONSUL, 'isolate: { any: 1, of: follower }, for: 4s'],
+  ['zookeeper', 'disk: { all: follower }, stall: true, for: 5s'],
+])('a comparison for the leader of preset %s does not cover another target: %s', (preset, fault) => {
+  expect(notesOf(preset, fault)).toEqual([expect.stringContaining('may differ')]);
 });

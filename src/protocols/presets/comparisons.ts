@@ -8,7 +8,7 @@ export interface Comparison {
   readonly settings?: Values;
   /** The faults, each written as in a scenario. The target `store` is the service that appoints the leader. */
   readonly faults: readonly string[];
-  /** Whether it found differences, which a report can name only if it knows the situations of its runs. */
+  /** Set if it covers its faults only in a sweep that has met one of the preset's situations. */
   readonly needsSituations?: boolean;
 }
 

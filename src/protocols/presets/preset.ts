@@ -19,7 +19,7 @@ export type Situation =
   | 'all-restarted'
   /** Most servers had a slow disk at once. */
   | 'slow-disks'
-  /** A disk that may be the leader's stalled, or a leader was replaced because its disk was slow. */
+  /** The leader's disk stalled, or a leader was replaced because its disk was slow. */
   | 'leader-disk-hung'
   /** A Raft leader may have heard from no majority for half the shortest election timeout, and was not replaced. */
   | 'lease-outlasted'

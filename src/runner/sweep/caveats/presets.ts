@@ -44,7 +44,7 @@ function applies(concerns: Concern, totals: Totals): boolean {
 function uncomparedNote(preset: Preset, { scenario, evidence }: Totals): readonly string[] {
   if (scenario.presetInput === undefined) return [];
   const kinds = entriesOf(scenario).map((entry) => kindOf(entry, scenario));
-  const comparisons = preset.comparisons.filter((each) => !each.needsSituations || evidence.situations !== undefined);
+  const comparisons = preset.comparisons.filter((each) => !each.needsSituations || evidence.situations?.size);
   const { faults, settings } = uncomparedIn({ ...preset, comparisons }, scenario.presetInput.settings, kinds);
   const ofNodes = Object.values(scenario.nodeOptions ?? {}).flatMap(Object.keys);
   // The options of a node include those that the preset has derived for it.

@@ -30,9 +30,9 @@ const RECOGNISERS: Readonly<Record<Situation, Recogniser>> = {
 
   'slow-disks': ({ serversWith }, { nodes }) => nodes.length > 1 && serversWith(slowsDisk) > nodes.length / 2,
 
-  'leader-disk-hung': (incident) => {
-    if (incident.modifiers.stall === true) return !isAimedAt('follower', incident);
-    return slowsDisk(incident) && incident.replacedLeader;
+  'leader-disk-hung': (incident, { protocol }) => {
+    if (incident.modifiers.stall !== true) return slowsDisk(incident) && incident.replacedLeader;
+    return incident.replacedLeader || isAimedAt(protocol.leaderRole!, incident);
   },
 
   'lease-outlasted': (incident, scenario) => {
