@@ -68,7 +68,7 @@ export const heartbeat = defineBuiltInProtocol<HeartbeatMessage, 'Beat' | 'Fresh
   nodeFields: ['suspected'],
   liveness: [strongCompleteness, eventualStrongAccuracy],
   recoversWithinUs,
-  suspectsWithinUs: recoversWithinUs,
+  suspectsWithinUs: (options) => timeoutOf(options) ?? (options as HeartbeatOptions).shift,
   survives: ['crash', 'restart', 'pause', 'partition', 'isolate', 'block', 'heal', 'link', 'message'],
   // Only NFD-S in push mode needs synchronised clocks.
   survivesToo: (options) => (options.mode === 'ping' || timeoutOf(options) != null ? ['clock'] : []),

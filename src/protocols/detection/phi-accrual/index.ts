@@ -33,7 +33,7 @@ export const phiAccrual = defineBuiltInProtocol<Heartbeat, 'Beat' | 'Suspicion'>
   nodeFields: ['suspected'],
   liveness: [strongCompleteness, eventualStrongAccuracy],
   recoversWithinUs,
-  suspectsWithinUs: recoversWithinUs,
+  suspectsWithinUs: (options) => recoversWithinUs(options) - (options as PhiAccrualOptions).period,
   survives: ['crash', 'restart', 'pause', 'partition', 'isolate', 'block', 'heal', 'link', 'clock', 'message'],
   picture: detectorPicture,
   bugs: phiAccrualBugs,
