@@ -72,7 +72,10 @@ describe('a field that is not the value', () => {
     expect([await releasedBy(0), await releasedBy(1)]).toEqual(['pass', 'fail']);
   });
 
-  it.each([{ value: null, result: 404 }, { result: null }])('is not the result of a read: %j', async (fields) => {
+  it.each([
+    { value: null, result: 404 },
+    { value: null, object: 'Client@1' },
+  ])('is not the result of a read: %j', async (fields) => {
     const [read, write] = [call(0, 'read', fields), call(0, 'write', { value: 1 })];
     expect([await verdictOf([...read, ...write]), await verdictOf([...write, ...read])]).toEqual(['pass', 'fail']);
   });
@@ -84,3 +87,10 @@ describe('a field that is not the value', () => {
     expect([await readAt(1), await readAt(5)]).toEqual(['pass', 'fail']);
   });
 });
+
+it('a table of events may use any alias for its keys and values', () =>
+  forAllTwins(async (history, verdict) => {
+    const text = formats.csv!(understood.events!(history)).replace('key,value', 'object,args');
+    expect(text).toContain('object,args');
+    expect(await check(text), text).toEqual({ verdict, messages: '' });
+  }));
