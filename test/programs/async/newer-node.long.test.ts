@@ -263,3 +263,12 @@ it('the settings of a tsconfig.json apply although its base is missing', async (
   });
   expect(output).toEqual(['size os', 'done']);
 });
+
+it('a missing import beside createRequire is reported at its place in the TypeScript file', async () => {
+  const own = `import { createRequire } from 'node:module';
+    interface Unused {}
+    const require = createRequire(import.meta.url);
+
+    import './gone';`;
+  await expect(resultOf("import './own.ts';", { 'own.ts': own })).rejects.toThrow('own.ts:5:12');
+});

@@ -10,14 +10,12 @@ import { pathInProject } from './project.js';
 /** Only saves the parsing of files that cannot contain an idiom. */
 export const MAY_HAVE_IDIOM = /createRequire|getBuiltinModule|require\s*\.resolve/;
 
-const USUAL_LOADER = /\b(const|let|var) require\d* = (\w+\.)?createRequire\(import\.meta\.url\)$/;
-
 export interface IdiomOptions {
   readonly root: string;
   /** The modules for which the scenario has a substitute. */
   readonly replaced: readonly string[];
-  /** Whether `createRequire` is followed however it is written, as in minified code. */
-  readonly followsAll: boolean;
+  /** Whether the modules that are loaded through `createRequire` are bundled. */
+  readonly followsLoaders: boolean;
 }
 
 /**
@@ -27,7 +25,7 @@ export interface IdiomOptions {
 export function withoutIdioms(
   code: string,
   path: string,
-  { root, replaced, followsAll }: IdiomOptions,
+  { root, replaced, followsLoaders }: IdiomOptions,
   isCompiled = false,
 ): string | null {
   const program = parse(code, 'module') ?? parse(code, 'script');
@@ -56,9 +54,8 @@ export function withoutIdioms(
   const loaderName = isCompiled ? /^require\d*$/ : /^require$/;
   const isReassigned = (id: AnyNode) =>
     assigned.some((left) => nameOf(left) === nameOf(id) && bindings.declarationOf(nameOf(id), left)?.id === id);
-  const loaders = declarators
+  const loaders = (followsLoaders ? declarators : [])
     .filter(({ id }) => loaderName.test(nameOf(id)) && !isReassigned(id))
-    .filter(({ start, end }) => followsAll || USUAL_LOADER.test(code.slice(code.lastIndexOf('\n', start) + 1, end)))
     .filter(createsRequire);
   for (const each of loaders) replace(each, nameOf(each.id) === 'require' ? '{} = 0' : `${nameOf(each.id)} = require`);
   const isLoader = (name: string, at: AnyNode) => {
