@@ -1,7 +1,7 @@
 import type { FaultEntry, FaultSubject, NemesisEntry, Target } from '../../../faults/fault.js';
 import { type FaultKind, uncomparedIn } from '../../../protocols/presets/comparisons.js';
 import { findPreset } from '../../../protocols/presets/index.js';
-import type { Concern, Preset, Situation } from '../../../protocols/presets/preset.js';
+import type { Concern, Preset } from '../../../protocols/presets/preset.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { optionsFor } from '../../build-simulation.js';
 import type { Fact } from '../../verdict/facts.js';
@@ -12,7 +12,7 @@ interface Totals {
   readonly evidence: {
     readonly marks: { has(mark: string): boolean };
     /** A hunt does not collect these. */
-    readonly situations?: ReadonlySet<Situation>;
+    readonly situations?: ReadonlySet<string>;
   };
 }
 
@@ -44,7 +44,9 @@ function applies(concerns: Concern, totals: Totals): boolean {
 function uncomparedNote(preset: Preset, { scenario, evidence }: Totals): readonly string[] {
   if (scenario.presetInput === undefined) return [];
   const kinds = entriesOf(scenario).map((entry) => kindOf(entry, scenario));
-  const comparisons = preset.comparisons.filter((each) => !each.needsSituations || evidence.situations?.size);
+  const comparisons = preset.comparisons.filter(
+    ({ situation }) => situation === undefined || evidence.situations?.has(situation),
+  );
   const { faults, settings } = uncomparedIn({ ...preset, comparisons }, scenario.presetInput.settings, kinds);
   const ofNodes = Object.values(scenario.nodeOptions ?? {}).flatMap(Object.keys);
   // The options of a node include those that the preset has derived for it.
