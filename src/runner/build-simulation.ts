@@ -171,7 +171,7 @@ function clientPlans(
  * @param end the ID of the first external service. Links to services never duplicate messages, because services cannot
  * detect duplicates.
  */
-function linkOptions(
+export function linkOptions(
   { network }: Scenario,
   names: readonly string[],
   end: number,
