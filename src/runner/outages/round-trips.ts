@@ -11,6 +11,7 @@ interface RoundTrips {
   readonly ofServersUs: Microseconds;
   /** What the active faults add to that. */
   readonly extraUs: Microseconds;
+  /** A client waits for its own links, and for those between the servers. */
   readonly ofClientUs: Microseconds;
 }
 
@@ -41,9 +42,10 @@ export function roundTripsIn(
   const defaultUs = 2 * scenario.network.latency.mean;
   const leaders = terms.length === 0 ? members : terms.map(({ node }) => node);
   const clients = [...names.keys()].slice(scenario.nodes.length) as NodeId[];
+  const ofServersUs = Math.min(defaultUs, awaitedBy(leaders, latencyOf));
   return {
-    ofServersUs: Math.min(defaultUs, awaitedBy(leaders, latencyOf)),
+    ofServersUs,
     extraUs: awaitedBy(leaders, delayOf),
-    ofClientUs: Math.min(defaultUs, awaitedBy(clients, latencyOf)),
+    ofClientUs: Math.max(ofServersUs, Math.min(defaultUs, awaitedBy(clients, latencyOf))),
   };
 }
