@@ -125,6 +125,8 @@ export const someDecided: LivenessProperty = {
   about: 'after nodes have reported a proposal or a vote, some node reports a decision',
   source: 'Lamport, "Paxos Made Simple", 2001, section 2.4',
   isState: true,
-  whyIdle: "no node reported a proposal, a vote or a decision, such as 'paxos:learn' or 'transaction:decided'",
+  whyIdle:
+    'no reported proposal or vote was pending when the check began, ' +
+    "and no node had reported a decision, such as 'paxos:learn' or 'transaction:decided', when it ended",
   create: ({ remaining }) => new SomeDecided(remaining),
 };
