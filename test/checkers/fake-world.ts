@@ -17,6 +17,7 @@ export class FakeWorld implements World {
   time = 0;
   readonly down = new Set<NodeId>();
   readonly paused = new Set<NodeId>();
+  readonly liars = new Set<NodeId>();
   /** The time for which a disk blocks each running node. */
   readonly held = new Map<NodeId, number>();
   /** The blocked links, as `from-to` node IDs. */
@@ -58,8 +59,8 @@ export class FakeWorld implements World {
     return this.paused.has(node);
   }
 
-  hasLied(): boolean {
-    return false;
+  hasLied(node: NodeId): boolean {
+    return this.liars.has(node);
   }
 
   isLying(): boolean {

@@ -277,6 +277,25 @@ describe('ac5-termination', () => {
     },
   );
 
+  it.each([
+    [true, 'late'],
+    [false, 'idle'],
+  ])('relies on a coordinator that restarted before a vote only if it had decided (%s: %s)', (hasDecided, kind) => {
+    const { world, monitor, prepare, decide, begin, end } = watch(false);
+    world.roles.set(id(0), { role: 'coordinator', epoch: 0 });
+    monitor.onTransactionBegun(id(0), { transaction: 't', session: 0, sequence: 1 });
+    if (hasDecided) decide(0);
+    world.time = 5;
+    monitor.onRestart(id(0));
+    world.time = 10;
+    prepare(1);
+    world.time = 20;
+    monitor.onRestart(id(1));
+    world.down.add(id(2)).add(id(3));
+    begin();
+    expect(end()).toBe(kind);
+  });
+
   it('is met by a decision if the scenario gives no server the role of coordinator', () => {
     const { world, prepare, decide, begin, end } = watch(true, [0]);
     world.declaredRoles = [];

@@ -221,6 +221,17 @@ describe('log-matching (Figure 3)', () => {
     });
   });
 
+  it('accepts a diverged log that is reloaded after another server has compacted those indexes', () => {
+    const reloaded = (lastTerm: number) => {
+      const run = new Servers(logMatching).append(1, ...ofTerms(1, 3, 3, 5)).snapshot(1, 4, 5);
+      run.append(2, ...ofTerms(1, 3, 3, 5)).snapshot(0, 1, 1);
+      run.append(1, entry(5)).append(0, ...ofTerms(2, 2, lastTerm));
+      return run.sync(0).crash(0);
+    };
+    expect(reloaded(2).messages).toEqual([]);
+    expect(reloaded(5).messages).not.toEqual([]);
+  });
+
   it('compares the entries of a long log', () => {
     const prefix = Array.from({ length: 300 }, () => entry(1));
     const ends = (sequence: number) =>
