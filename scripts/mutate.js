@@ -1,12 +1,23 @@
 // Makes small changes to a copy of the source, and prints those that no test catches:
-//   node scripts/mutate.js [TARGET | FILE …] [--seed N] [--sample N] [--tests FILE] [--budget SECONDS]
-// The targets are `verdicts` (the default), `checkers` and `protocols`. mutation/targets.ts lists their files and tests.
-// Files may be globs, and `--tests` may be repeated. `--budget` limits the CPU time of the tests that are chosen for
-// one mutant. After an interruption, the same command continues.
+//   node scripts/mutate.js --help
 // Modules are loaded only once, so a mutant in a callback that runs only during loading always survives.
 import { parseArgs } from 'node:util';
 import { root, withLibrary } from './library.js';
 import { wholeNumber } from './run-report.js';
+
+const USAGE = `Usage: npm run mutate -- [TARGET | FILE ...] [OPTION ...]
+
+Makes small changes to a copy of the source, and prints those that no test catches.
+After an interruption, the same command continues.
+
+The targets are verdicts (the default), checkers, liveness, linearizability and protocols.
+scripts/mutation/targets.ts lists their files and tests. A FILE may be a glob.
+
+  --sample N        Try at most N mutants (default: 300)
+  --seed N          Draw another sample (default: 1)
+  --tests FILE      Use these tests instead of the target's; may be repeated
+  --budget SECONDS  Limit the CPU time of the tests for one mutant (default: 5)
+  -h, --help        Print this text`;
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -15,8 +26,14 @@ const { values, positionals } = parseArgs({
     sample: { type: 'string', default: '300' },
     tests: { type: 'string', multiple: true },
     budget: { type: 'string', default: '5' },
+    help: { type: 'boolean', short: 'h' },
   },
 });
+if (values.help) {
+  console.log(USAGE);
+  process.exit(0);
+}
+
 const options = {
   sources: positionals.length > 0 ? positionals : undefined,
   tests: values.tests,

@@ -57,6 +57,27 @@ const checkers: Target = {
   ],
 };
 
+/** The liveness properties that protocols share. Their tests script the events too. */
+const liveness: Target = {
+  sources: ['src/checkers/liveness/{progress,one-leader,all-decided,some-decided}.ts'],
+  tests: ['test/checkers/{liveness,progress*,one-leader,all-decided,some-decided}.test.ts'],
+};
+
+/** The linearizability checker, without the code that explains a violation after the verdict. */
+const linearizability: Target = {
+  sources: [
+    'src/checkers/linearizable.ts',
+    'src/checkers/linearizability/!(states-at-end).ts',
+    'src/checkers/linearizability/search/*.ts',
+    'src/checkers/linearizability/collections/!(conflict).ts',
+  ],
+  tests: [
+    'test/checkers/linearizability/*.test.ts',
+    'test/checkers/user-models*.test.ts',
+    'test/models/{growth,json}.test.ts',
+  ],
+};
+
 const PROTOCOL_FOLDERS = [
   'consensus/{raft,paxos,multi-paxos,shared}',
   'commit/{two-phase-commit,shared}',
@@ -73,6 +94,6 @@ const protocols: Target = {
   tests: PROTOCOL_FOLDERS.map((folder) => `test/protocols/${folder}/*.test.ts`),
 };
 
-export const TARGETS = new Map(Object.entries({ verdicts, checkers, protocols }));
+export const TARGETS = new Map(Object.entries({ verdicts, checkers, liveness, linearizability, protocols }));
 
 export const DEFAULT_TARGET = verdicts;

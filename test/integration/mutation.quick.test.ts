@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { expect, it } from 'vitest';
 import { mutantsOf, withMutants } from '../../scripts/mutation/mutants.js';
 import { MutantSwitch } from '../../scripts/mutation/switch.js';
+import { TARGETS } from '../../scripts/mutation/targets.js';
 import { root } from '../cli/binary.js';
 
 it('each switched mutant behaves like the same edit of the text', () => {
@@ -26,6 +27,15 @@ it('each switched mutant behaves like the same edit of the text', () => {
 it('doubles a named threshold where it is used', () => {
   const text = "const LEVEL = ALPHA / 2;\nconst NAME = 'a';\nconst f = () => [LEVEL, NAME, 0, 1];";
   expect(mutantsOf('a.ts', text)).toMatchObject([{ line: 3, replacement: '2 * LEVEL' }]);
+});
+
+it('--help names every target', () => {
+  const { status, stdout } = spawnSync(process.execPath, ['scripts/mutate.js', '--help'], {
+    cwd: root,
+    encoding: 'utf8',
+  });
+  expect(status).toBe(0);
+  for (const name of TARGETS.keys()) expect(stdout).toContain(name);
 });
 
 it('the script counts only real catches, ends an endless loop, and continues after an interruption', async () => {
