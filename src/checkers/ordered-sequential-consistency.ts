@@ -137,8 +137,8 @@ function isAnswered({ ok, refused }: ClientOperation): boolean {
   return ok || refused;
 }
 
-function operationOf({ f, key, asked }: ClientOperation) {
-  return { f, key, value: asked };
+function operationOf({ f, askedKey, asked }: ClientOperation) {
+  return { f, key: askedKey, value: asked };
 }
 
 export const orderedSequentialConsistency: PropertyDefinition = {

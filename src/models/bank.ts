@@ -1,6 +1,7 @@
 import type { Operation } from './client.js';
 import { isRecord } from './json.js';
 import type { Effect, Model } from './model.js';
+import { builtIn } from './origin.js';
 
 /** Balances by account. */
 export type Balances = { readonly [account: string]: number };
@@ -17,7 +18,7 @@ export interface Transfer {
  * if it would make a balance negative and overdrafts are not allowed.
  */
 export function bankOf(initial: Balances, { allowOverdraft = false } = {}): Model<Balances> {
-  return {
+  return builtIn({
     name: 'bank',
     about: 'Bank accounts with transfers and a read of all balances. The total never changes.',
     initial,
@@ -32,7 +33,7 @@ export function bankOf(initial: Balances, { allowOverdraft = false } = {}): Mode
         ? null
         : 'transfer takes { from, to, amount } with a non-negative amount';
     },
-  };
+  });
 }
 
 /** A bank with five accounts, `a` to `e`, each with a balance of 100. */

@@ -1,8 +1,9 @@
 import type { Operation } from './client.js';
 import type { Effect, Model } from './model.js';
+import { builtIn } from './origin.js';
 
 /** A counter that starts at 0. A lost or duplicated increment is visible in the next read. */
-export const counter: Model<number> = {
+export const counter: Model<number> = builtIn({
   name: 'counter',
   about: 'A counter that starts at 0, with read and increment (by 1 or a given integer).',
   initial: 0,
@@ -25,7 +26,7 @@ export const counter: Model<number> = {
     if (f !== 'increment' || value === null || value === undefined) return null;
     return Number.isSafeInteger(value) ? null : 'increment takes an optional integer (default 1)';
   },
-};
+});
 
 function apply(state: number, { f, value }: Operation): Effect<number> {
   if (f !== 'increment') return { state, ok: true, value: state };

@@ -3,6 +3,8 @@
  * become equal. Such an integer is held as `{ $integer: 'digits' }`, which is still plain data.
  */
 
+import { keepingContents } from './json.js';
+
 /** Matches 16 consecutive digits. An integer with fewer digits is always below 2^53. */
 const LONG_DIGITS = /\d{16}/;
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
@@ -28,7 +30,7 @@ export function stringifyExact(value: unknown): string {
 
 /** Formats a client's value for a message. */
 export function valueText(value: unknown): string {
-  return value === undefined ? 'nothing' : stringifyExact(value);
+  return value === undefined ? 'nothing' : withPlainIntegers(JSON.stringify(value, keepingContents) ?? 'null');
 }
 
 /** Replaces each wrapped integer in a JSON text with its digits. */

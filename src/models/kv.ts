@@ -1,8 +1,9 @@
 import type { Operation } from './client.js';
 import type { Effect, Json, Model } from './model.js';
+import { builtIn } from './origin.js';
 
 /** A key-value store of strings. Every key starts as '', and `append` concatenates. */
-export const kv: Model<string> = {
+export const kv: Model<string> = builtIn({
   name: 'kv',
   about: 'A key-value store with get, put and append. Every key starts as the empty string.',
   initial: '',
@@ -34,7 +35,7 @@ export const kv: Model<string> = {
     // Some external stores return null for a key that was never written.
     return value === null ? '' : typeof value === 'number' ? String(value) : value;
   },
-};
+});
 
 function apply(state: string, { f, value }: Operation): Effect<string> {
   switch (f) {

@@ -1,6 +1,7 @@
 import type { Operation } from './client.js';
 import { isArray } from './json.js';
 import type { Effect, Json, Model } from './model.js';
+import { builtIn } from './origin.js';
 
 /** Lists by key. A missing key is an empty list. */
 export type Lists = { readonly [key: string]: readonly Json[] };
@@ -15,7 +16,7 @@ export type ListStep = readonly [f: 'append' | 'r', key: string, value: Json];
  * A set of lists that transactions append to and read atomically. Each read reveals the order of earlier appends
  * (Kingsbury & Alvaro 2020). Histories of this model are checked by the transaction checker.
  */
-export const listAppend: Model<Lists> = {
+export const listAppend: Model<Lists> = builtIn({
   name: 'list-append',
   about: 'One list per key, initially empty. A transaction appends to and reads several lists atomically.',
   initial: {},
@@ -32,7 +33,7 @@ export const listAppend: Model<Lists> = {
       ? null
       : 'txn takes a list of ["append", key, value] and ["r", key, null]';
   },
-};
+});
 
 function apply(state: Lists, { value }: Operation): Effect<Lists> {
   const steps = value as readonly ListStep[];

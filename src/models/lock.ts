@@ -1,6 +1,7 @@
 import type { Operation } from './client.js';
 import { equalJson, isRecord } from './json.js';
 import type { Effect, Json, Model } from './model.js';
+import { builtIn } from './origin.js';
 
 /**
  * The state of a lock. `owner` is valid only while the lock is held. `token` counts acquisitions and is the latest
@@ -13,7 +14,7 @@ export type LockState = { readonly held: boolean; readonly owner: Json; readonly
  * `release` identifies the client. `acquire` fails if the lock is held, and `release` fails unless the caller owns it.
  * `acquire` returns `{ token }`, which increases by one each time. If a history omits tokens, they are not checked.
  */
-export const lock: Model<LockState> = {
+export const lock: Model<LockState> = builtIn({
   name: 'lock',
   about:
     'One lock per key, initially free, with fencing tokens. The value of acquire and release identifies the client.',
@@ -32,7 +33,7 @@ export const lock: Model<LockState> = {
   observed(f, value) {
     return f === 'acquire' && isRecord(value) && typeof value.token === 'number' ? { token: value.token } : undefined;
   },
-};
+});
 
 function apply(state: LockState, operation: Operation): Effect<LockState> {
   const client = (operation.value ?? null) as Json;

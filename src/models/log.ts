@@ -1,9 +1,10 @@
 import type { Operation } from './client.js';
 import { equalJson, isArray } from './json.js';
 import type { Effect, Json, Model } from './model.js';
+import { builtIn } from './origin.js';
 
 /** An append-only log that starts empty. A read returns all entries. */
-export const log: Model<readonly Json[]> = {
+export const log: Model<readonly Json[]> = builtIn({
   name: 'log',
   about: 'An append-only log that starts empty. Clients append one entry or read all entries.',
   initial: [],
@@ -15,7 +16,7 @@ export const log: Model<readonly Json[]> = {
   apply,
   collection: 'log',
   growth: { grows: () => true, mayBecome: isPrefix },
-};
+});
 
 function apply(state: readonly Json[], { f, value }: Operation): Effect<readonly Json[]> {
   if (f !== 'append') return { state, ok: true, value: state };

@@ -1,8 +1,9 @@
 import type { Operation } from './client.js';
 import type { Effect, Json, Model } from './model.js';
+import { builtIn } from './origin.js';
 
 /** A FIFO queue that starts empty (the example in Herlihy & Wing 1990). */
-export const queue: Model<readonly Json[]> = {
+export const queue: Model<readonly Json[]> = builtIn({
   name: 'queue',
   about: 'A FIFO queue that starts empty, with enqueue and dequeue.',
   initial: [],
@@ -32,7 +33,7 @@ export const queue: Model<readonly Json[]> = {
   observed(f, value) {
     return f === 'dequeue' ? value : undefined;
   },
-};
+});
 
 function apply(state: readonly Json[], { f, value }: Operation): Effect<readonly Json[]> {
   if (f === 'enqueue') return { state: state.concat([value as Json]), ok: true, value: null };

@@ -1,12 +1,13 @@
 import type { Operation } from './client.js';
 import { equalJson, isArray } from './json.js';
 import type { Effect, Json, Model } from './model.js';
+import { builtIn } from './origin.js';
 
 /**
  * One register per key, initially null. `cas` takes `[from, to]` and fails unless the register holds `from` (Herlihy &
  * Wing 1990; compare-and-swap as in Herlihy 1991).
  */
-export const register: Model = {
+export const register: Model = builtIn({
   name: 'register',
   about: 'One register per key, initially null, with read, write and compare-and-set.',
   initial: null,
@@ -30,7 +31,7 @@ export const register: Model = {
   problemWith(operation) {
     return operation.f === 'cas' && !isPair(operation.value) ? 'cas takes a pair [from, to]' : null;
   },
-};
+});
 
 /** The register model under the name that most imported histories use. */
 export const casRegister: Model = { ...register, name: 'cas-register' };

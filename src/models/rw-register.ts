@@ -1,6 +1,7 @@
 import type { Operation } from './client.js';
 import { isArray } from './json.js';
 import type { Effect, Json, Model } from './model.js';
+import { builtIn } from './origin.js';
 
 /** Registers by key. A missing key holds null. */
 type Registers = { readonly [key: string]: Json };
@@ -9,7 +10,7 @@ type Registers = { readonly [key: string]: Json };
  * Registers that transactions atomically read and write. Histories of this model are checked by the transaction
  * checker.
  */
-export const rwRegister: Model<Registers> = {
+export const rwRegister: Model<Registers> = builtIn({
   name: 'rw-register',
   about: 'One register per key, initially null. A transaction reads and writes several registers atomically.',
   initial: {},
@@ -21,7 +22,7 @@ export const rwRegister: Model<Registers> = {
   },
   perKey: false,
   apply,
-};
+});
 
 function apply(state: Registers, { value }: Operation): Effect<Registers> {
   const registers = { ...state };

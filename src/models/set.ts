@@ -2,9 +2,10 @@ import { firstIndex } from '../collections/sorted.js';
 import type { Operation } from './client.js';
 import { compareJson, isArray } from './json.js';
 import type { Effect, Json, Model } from './model.js';
+import { builtIn } from './origin.js';
 
 /** A grow-only set that starts empty. A read returns the members sorted, but clients may report them in any order. */
-export const set: Model<readonly Json[]> = {
+export const set: Model<readonly Json[]> = builtIn({
   name: 'set',
   about: 'A grow-only set that starts empty. Clients add one member or read all members.',
   initial: [],
@@ -27,7 +28,7 @@ export const set: Model<readonly Json[]> = {
     if (value === null) return [];
     return isArray(value) ? sortedMembers(value) : value;
   },
-};
+});
 
 function apply(state: readonly Json[], { f, value }: Operation): Effect<readonly Json[]> {
   if (f !== 'add') return { state, ok: true, value: state };

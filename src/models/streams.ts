@@ -1,6 +1,7 @@
 import type { Operation } from './client.js';
 import { isArray, isRecord } from './json.js';
 import type { Effect, Json, Model } from './model.js';
+import { builtIn } from './origin.js';
 
 /** Messages by key. A message's index is its offset. */
 type Logs = { readonly [key: string]: readonly Json[] };
@@ -14,7 +15,7 @@ interface Streams {
 }
 
 /** Kafka-style logs that consumers read from an offset. The operations are those of Maelstrom's `kafka` workload. */
-export const streams: Model<Streams> = {
+export const streams: Model<Streams> = builtIn({
   name: 'kafka',
   about: 'One log per key, in which each message has an offset, plus the offsets that consumers have committed.',
   initial: { logs: {}, committed: {} },
@@ -35,7 +36,7 @@ export const streams: Model<Streams> = {
     if (f === 'list_committed_offsets') return isArray(given) ? null : `${f} takes a list of keys`;
     return isRecord(given) ? null : `${f} takes offsets by key, such as {"x1": 3}`;
   },
-};
+});
 
 function apply(state: Streams, { f, value }: Operation): Effect<Streams> {
   const { logs, committed } = state;

@@ -1,11 +1,12 @@
 import type { Model } from './model.js';
+import { builtIn } from './origin.js';
 
 /** An ID generator. The generator has no sequential specification, because any unused ID is a correct result. */
-export const uniqueIdsModel: Model = {
+export const uniqueIdsModel: Model = builtIn({
   name: 'unique-ids',
   about: 'Generates unique IDs.',
   initial: null,
   operations: { generate: { about: 'returns an ID that was not returned before', readOnly: false } },
   perKey: false,
   apply: (state) => ({ state, ok: true, value: null }),
-};
+});

@@ -17,13 +17,18 @@ export class Signatures {
   private readonly keys = new Map<NodeId, RollingHash>();
   /** A cache of verification results. Many nodes verify the same object, and sent objects are never mutated. */
   private readonly signers = new WeakMap<Signed<unknown>, NodeId | null>();
+  /** A signature omits the entries of Maps and Sets, and stored traces depend on it. They are therefore listed here. */
+  private readonly collections = new Set<string>();
 
   constructor(seed: string) {
     this.seed = seed;
   }
 
   sign<Content>(by: NodeId, content: Content): Signed<Content> {
-    const signed = { content, by, signature: this.signatureOf(by, content) };
+    const text = textOf(content);
+    const signed = { content, by, signature: this.signatureOf(by, text) };
+    const entries = entriesOf(signed, text);
+    if (entries !== null) this.collections.add(entries);
     this.signers.set(signed, by);
     return signed;
   }
@@ -33,7 +38,10 @@ export class Signatures {
     const known = this.signers.get(signed);
     if (known !== undefined) return known;
     const { content, by, signature } = signed;
-    const signer = signature === this.signatureOf(by, content) ? by : null;
+    const text = textOf(content);
+    const entries = entriesOf(signed, text);
+    const hasSignedEntries = entries === null || this.collections.has(entries);
+    const signer = hasSignedEntries && signature === this.signatureOf(by, text) ? by : null;
     this.signers.set(signed, signer);
     return signer;
   }
@@ -48,10 +56,21 @@ export class Signatures {
     return key;
   }
 
-  private signatureOf(by: NodeId, content: unknown): string {
+  private signatureOf(by: NodeId, text: string): string {
     const hash = this.keyOf(by).copy();
     // Hash the JSON string, because `foldValue` may not distinguish two very small numbers.
-    hash.foldText(JSON.stringify(content) ?? '');
+    hash.foldText(text);
     return hash.toString();
   }
+}
+
+function textOf(content: unknown): string {
+  return JSON.stringify(content) ?? '';
+}
+
+/** Returns the signature with the whole content, or null if `text` omits nothing. */
+function entriesOf({ content, signature }: Signed<unknown>, text: string): string | null {
+  if (!text.includes('{}')) return null;
+  const whole = JSON.stringify(content, (_, part) => (part instanceof Map || part instanceof Set ? [...part] : part));
+  return whole === text ? null : signature + whole;
 }

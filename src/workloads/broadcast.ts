@@ -1,8 +1,9 @@
 import type { Operation } from '../models/client.js';
 import type { Json, Model } from '../models/model.js';
+import { builtIn } from '../models/origin.js';
 import type { WorkloadDefinition } from './workload.js';
 
-const messages: Model = {
+const messages: Model = builtIn({
   name: 'broadcast',
   about: 'An unordered set of messages that must reach every node.',
   initial: [],
@@ -15,7 +16,7 @@ const messages: Model = {
     if (f === 'read') return { state, ok: true, value: state };
     return { state: [...(state as readonly Json[]), value as Json], ok: true, value: null };
   },
-};
+});
 
 /** Maelstrom's `broadcast`: every node must eventually have every message. */
 export const broadcastWorkload: WorkloadDefinition = {

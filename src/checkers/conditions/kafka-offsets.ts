@@ -1,6 +1,7 @@
 import { appendTo, entryOf } from '../../collections/maps.js';
 import { canonicalText, isArray } from '../../models/json.js';
 import type { Json, Model } from '../../models/model.js';
+import { builtIn } from '../../models/origin.js';
 import { type Condition, type ConditionResult, fails, passes, undecided } from './condition.js';
 import { type KafkaStep, kafkaSteps } from './kafka-steps.js';
 import { type ClientOperation, operationsOf } from './operations.js';
@@ -14,7 +15,7 @@ const names = [
  * The operations of a Kafka history. No operation is marked read-only, because even a failed poll can change a client's
  * position.
  */
-const kafka: Model = {
+const kafka: Model = builtIn({
   name: 'kafka',
   about: 'Append-only logs by key, in which each message has an offset.',
   initial: null,
@@ -27,7 +28,7 @@ const kafka: Model = {
     const isStructured = typeof value === 'object' && value !== null;
     return f === 'poll' && !isStructured ? 'poll takes offsets by key or a list of micro-operations' : null;
   },
-};
+});
 
 /**
  * Finds inconsistent offsets, duplicates, reads of failed sends, lost writes, and offsets that are skipped or go

@@ -1,6 +1,7 @@
 import { whoIs } from '../../text/process-names.js';
 import type { History } from '../../workloads/history.js';
 import { checkLinearizability } from '../linearizability/index.js';
+import { confirmedSearch } from '../linearizability/user-models/confirmed-search.js';
 import { say } from './by-key.js';
 import { type Condition, type ConditionResult, fails, passes, undecided } from './condition.js';
 import { type ClientOperation, ofKey, operationsOf } from './operations.js';
@@ -23,14 +24,19 @@ export const sequential: Condition = {
     const budget = options.budget ?? DEFAULT_BUDGET;
     const { verdict, steps } = checkLinearizability(history, model, { ...options, budget: Math.ceil(budget / 2) });
     if (verdict === 'linearizable') return passes('the history is linearizable, which implies sequential consistency');
-    const search = new ProgramOrderSearch([...operationsOf(history, model, options, options.refusals)], model);
-    const outcome = search.run(budget - steps);
+    const operations = [...operationsOf(history, model, options, options.refusals)];
+    const { attempt, caveat } = confirmedSearch(model, budget - steps, (searched, left, isRepeated) => {
+      const search = new ProgramOrderSearch(operations, searched);
+      const outcome = search.run(left, isRepeated);
+      return { search, outcome, steps: search.steps, orders: () => search.orders() };
+    });
+    const { search, outcome } = attempt;
     if (outcome === 'unknown') return undecided(`the budget of ${budget} steps ran out`);
-    return outcome === 'found' ? passes('a valid order exists') : describe(history, search);
+    return outcome === 'found' ? passes('a valid order exists') : describe(history, search, caveat);
   },
 };
 
-function describe(history: History, search: ProgramOrderSearch): ConditionResult {
+function describe(history: History, search: ProgramOrderSearch, caveat: string): ConditionResult {
   const stuck = search.stuck();
   const heads = stuck
     .slice(0, 3)
@@ -41,7 +47,7 @@ function describe(history: History, search: ProgramOrderSearch): ConditionResult
   const more = stuck.length > 3 ? ` and ${stuck.length - 3} more` : '';
   const events = stuck.flatMap(({ operation: { call, end } }) => (end < history.length ? [call, end] : [call]));
   return fails(
-    `no order explains more than ${search.deepest} operations; at that point, ${heads.join(', ')}${more}`,
+    `no order explains more than ${search.deepest} operations; at that point, ${heads.join(', ')}${more}${caveat}`,
     events,
   );
 }

@@ -1,4 +1,4 @@
-import { isArray } from '../../models/json.js';
+import { asJson, isArray } from '../../models/json.js';
 import type { Json } from '../../models/model.js';
 
 /** Returns a 32-bit hash of a JSON value, ignoring the order of object keys. */
@@ -10,8 +10,11 @@ export function hashJson(value: Json): number {
       return hashText(value);
     case 'boolean':
       return value ? 0x3c6ef372 : 0x1b873593;
+    case 'object':
+      return value === null ? 0x2545f491 : isArray(value) ? hashArray(value) : hashRecord(asJson(value));
     default:
-      return value === null ? 0x2545f491 : isArray(value) ? hashArray(value) : hashRecord(value);
+      // A user's state may contain undefined or a BigInt.
+      return hashText(String(value));
   }
 }
 

@@ -27,6 +27,12 @@ export class Interner {
   /** The IDs of the elements of pairs. These elements are not interned as values of their own. */
   private readonly parts = new Map<Json, number>();
   private readonly structures = new Map<number, number[]>();
+  private readonly hashOf: (value: Json) => number;
+
+  /** @param hashOf values with different hashes get different IDs, even if they are equal as JSON */
+  constructor(hashOf: (value: Json) => number = hashJson) {
+    this.hashOf = hashOf;
+  }
 
   /** Returns a value's ID. IDs are assigned from 0 in order of first appearance. */
   idOf(value: Json): number {
@@ -70,9 +76,9 @@ export class Interner {
   }
 
   private structure(value: Json): number {
-    const size = isArray(value) ? value.length : Object.keys(value as object).length;
+    const size = isArray(value) ? value.length : sizeOf(value as object);
     this.steps += isArray(value) ? size >> 3 : size * STEPS_OF_FIELD;
-    const hash = hashJson(value);
+    const hash = this.hashOf(value);
     const bucket = this.structures.get(hash);
     const known = bucket?.find((id) => equalJson(this.values[id]!, value));
     if (known !== undefined) return known;
@@ -82,6 +88,10 @@ export class Interner {
     else bucket.push(id);
     return id;
   }
+}
+
+function sizeOf(value: object): number {
+  return value instanceof Map || value instanceof Set ? value.size : Object.keys(value).length;
 }
 
 function isPrimitive(value: Json): boolean {

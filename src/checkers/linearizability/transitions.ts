@@ -1,12 +1,16 @@
-import { equalJson } from '../../models/json.js';
 import type { FirstInFirstOut, Json, Model } from '../../models/model.js';
 import { collectionStates } from './collections/index.js';
 import { Interner } from './interner.js';
-import type { Kind } from './kinds.js';
+import { isOutcomeOf, type Kind } from './kinds.js';
 import { readableStates } from './search/readable.js';
 import { ILLEGAL, type States } from './states.js';
 
 export { ILLEGAL };
+
+export interface SearchedModel extends Model {
+  /** Tells apart states that are equal as JSON. */
+  readonly $hashOfState?: (state: Json) => number;
+}
 
 /** If a history has more operation kinds than this limit, a dense transition table would be mostly empty. */
 const DENSE_KINDS = 256;
@@ -58,7 +62,13 @@ export class Transitions {
    * @param many if the history of a collection has at least this many operation kinds, its states share common data
    * instead of each holding a full copy
    */
-  constructor(model: Model, kinds: readonly Kind[], merges = false, states = new Interner(), many?: number) {
+  constructor(
+    model: SearchedModel,
+    kinds: readonly Kind[],
+    merges = false,
+    states = new Interner(model.$hashOfState),
+    many?: number,
+  ) {
     this.model = model;
     this.kinds = kinds;
     this.states = states;
@@ -186,10 +196,8 @@ export class Transitions {
     if (state === this.unread && this.overwrites[kind] === 0) {
       return this.kinds[kind]!.expectation === 'returned' ? ILLEGAL : state;
     }
-    const { operation, expectation, returned } = this.kinds[kind]!;
-    const effect = this.model.apply(this.states.values[state]!, operation);
-    if (effect.ok === (expectation === 'refused')) return ILLEGAL;
-    if (expectation === 'returned' && !equalJson(effect.value, returned)) return ILLEGAL;
+    const effect = this.model.apply(this.states.values[state]!, this.kinds[kind]!.operation);
+    if (!isOutcomeOf(this.kinds[kind]!, effect)) return ILLEGAL;
     if (effect.state === this.states.values[state] && state !== this.unread) return state;
     return this.readable?.has(effect.state) === false ? this.unread : this.states.idOf(effect.state);
   }

@@ -6,7 +6,11 @@ const SMALL = 2 ** 30;
 
 /** Assigns the same ID to equal values. Small integers, which are the most common values, need no memory. */
 export class ValueNumbers {
-  private readonly others = new Interner();
+  private readonly others: Interner;
+
+  constructor(hashOf?: (value: Json) => number) {
+    this.others = new Interner(hashOf);
+  }
 
   get bytes(): number {
     return this.others.bytes;

@@ -121,6 +121,7 @@ export function contextOf(running: RunningProperty, base: Watched, reports: Repo
       reports.record({ property: name, kind: 'safety', cause, nodes: [node], message, atUs, evidence });
     },
     leavesOut: (message) => reports.report({ kind: 'not-covered', property: name, message }),
+    doubts: (message) => reports.report({ kind: 'probable-mistake', property: name, message }),
     compared: () => {
       running.whyUnfailable = null;
     },

@@ -1,4 +1,6 @@
+import { keepingContents } from '../../../models/json.js';
 import type { Model } from '../../../models/model.js';
+import { isBuiltIn } from '../../../models/origin.js';
 import { whoIs } from '../../../text/process-names.js';
 import { type History, momentOf } from '../../../workloads/history.js';
 import type { Kinds } from '../kinds.js';
@@ -43,7 +45,7 @@ export function explain(
     value: returned.value,
     timeUs: returned.timeUs,
     invokedUs: asked.timeUs,
-    states: possible,
+    states: isBuiltIn(model) ? possible : JSON.parse(JSON.stringify(possible, keepingContents)),
     moreStates: mayBeMore,
     leftBy: writer === null || writer === NOTHING ? null : object.completion[writer]!,
     open: openAt(object, operation, entry),

@@ -1,3 +1,4 @@
+import { keepingContents } from '../../../models/json.js';
 import { isLocalTime } from '../../../models/object-states.js';
 import type { Schedule } from '../../../runner/steps/schedule.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -76,5 +77,5 @@ export function keyOf({ sends, observations }: Effects): string {
 /** Removes timestamps and counts of restarts before comparison, because snapshots reset them but a replay does not. */
 function withoutTimes(observations: readonly Observation[]): string {
   const comparable = observations.map((each) => (each.kind === 'restart' ? each.kind : each));
-  return JSON.stringify(comparable, (_, value) => (isLocalTime(value) ? 'time' : value));
+  return JSON.stringify(comparable, (field, value) => (isLocalTime(value) ? 'time' : keepingContents(field, value)));
 }

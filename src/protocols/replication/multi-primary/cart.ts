@@ -1,10 +1,11 @@
 import type { Operation } from '../../../models/client.js';
 import { canonicalText, compareJson, isArray } from '../../../models/json.js';
 import type { Effect, Json, Model } from '../../../models/model.js';
+import { builtIn } from '../../../models/origin.js';
 import type { WorkloadDefinition } from '../../../workloads/workload.js';
 
 /** A set with add and remove operations: the shopping cart of DeCandia et al. 2007. */
-const cart: Model<readonly Json[]> = {
+const cart: Model<readonly Json[]> = builtIn({
   name: 'cart',
   about: 'One shopping cart per key, initially empty. Clients add an item, remove an item or read all items.',
   initial: [],
@@ -15,7 +16,7 @@ const cart: Model<readonly Json[]> = {
   },
   perKey: true,
   apply,
-};
+});
 
 function apply(state: readonly Json[], { f, value }: Operation): Effect<readonly Json[]> {
   if (f === 'read') return { state, ok: true, value: state };

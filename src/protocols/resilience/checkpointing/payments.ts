@@ -1,5 +1,6 @@
 import type { Operation, Request } from '../../../models/client.js';
 import type { Model } from '../../../models/model.js';
+import { builtIn } from '../../../models/origin.js';
 import type { NodeId } from '../../../sim/message.js';
 import type { WorkloadDefinition } from '../../../workloads/workload.js';
 
@@ -66,7 +67,7 @@ export function receive(till: Wallet, amount: number): Wallet {
 }
 
 /** The client-visible model: a count of the payments made from each account. */
-const receipts: Model<number> = {
+const receipts: Model<number> = builtIn({
   name: 'receipts',
   about: 'One account per key. Clients make payments and read the payment count, which starts at 0.',
   initial: 0,
@@ -80,7 +81,7 @@ const receipts: Model<number> = {
   },
   growth: { grows: () => true, mayBecome: (count, returned) => typeof returned === 'number' && count <= returned },
   observed: (_operation, value) => value,
-};
+});
 
 export const paymentsWorkload: WorkloadDefinition = {
   name: 'payments',

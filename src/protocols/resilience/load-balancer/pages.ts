@@ -1,15 +1,19 @@
 import type { Model } from '../../../models/model.js';
+import { builtIn } from '../../../models/origin.js';
 import type { WorkloadDefinition } from '../../../workloads/workload.js';
 
 /** Static content, which is the same for every client at all times. */
-const pages: Model = {
-  name: 'pages',
-  about: 'Static pages.',
-  initial: null,
-  operations: { get: { about: 'returns the page for the key', readOnly: true } },
-  perKey: true,
-  apply: (state, { key }) => ({ state, ok: true, value: `page ${key}` }),
-};
+const pages: Model = builtIn(
+  {
+    name: 'pages',
+    about: 'Static pages.',
+    initial: null,
+    operations: { get: { about: 'returns the page for the key', readOnly: true } },
+    perKey: true,
+    apply: (state, { key }) => ({ state, ok: true, value: `page ${key}` }),
+  },
+  { readsKey: true },
+);
 
 /** The servers are stateless, so a history is linearizable if each client received the page that it requested. */
 export const pagesWorkload: WorkloadDefinition = {

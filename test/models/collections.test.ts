@@ -1,0 +1,29 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { hashJson } from '../../src/checkers/linearizability/hash-json.js';
+import { canonicalText, equalJson } from '../../src/models/json.js';
+import type { NodeId } from '../../src/sim/message.js';
+import { Signatures } from '../../src/sim/signatures.js';
+
+const members = fc.uniqueArray(fc.constantFrom<unknown>(2, 10, '2', null, -1), { maxLength: 2 });
+
+it.each([
+  ['Sets', (items: unknown[]) => new Set(items)],
+  ['Maps', (items: unknown[]) => new Map(items.map((item) => [item, new Set([item])]))],
+])('%s are equal only if they have the same entries, in any order', (_, create) => {
+  const property = fc.property(members, members, (some, others) => {
+    const [left, right] = [{ all: create(some) } as never, { all: create(others) } as never];
+    const areEqual = some.length === others.length && some.every((item) => others.includes(item));
+    expect(equalJson(left, right)).toBe(areEqual);
+    expect(canonicalText(left) === canonicalText(right)).toBe(areEqual);
+    expect(hashJson(left) === hashJson(right)).toBe(areEqual);
+  });
+  fc.assert(property, { seed: 1, numRuns: 300 });
+});
+
+it('a signature covers the entries of a Set', () => {
+  const signatures = new Signatures('1');
+  const signed = signatures.sign(2 as NodeId, { voters: new Set([1]) });
+  expect(signatures.signerOf(structuredClone(signed))).toBe(2);
+  expect(signatures.signerOf({ ...signed, content: { voters: new Set([1, 3]) } })).toBeNull();
+});
