@@ -75,6 +75,7 @@ export class Observers implements PropertyMonitor {
       ...ignoredVerdicts(checker),
       ...unusedCallbacks(checker, called, listeners).map((unused) => ({ ...unused, isDecisive: false })),
     ]);
+    for (const [why, property] of this.histories.mistakes) problems.push({ property, why, isDecisive: false });
     return { idle, problems };
   }
 

@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../checkers/property.js';
+import { isBuiltIn } from '../../../checkers/property.js';
 import { ObjectStates, type Saved } from '../../../models/object-states.js';
 import { PropertyChecker } from '../../../runner/checks/property-checker.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -32,7 +33,7 @@ export class PropertyStates {
   private readonly roots: readonly Listener[];
   private readonly runner: HandlerRunner;
   private readonly methods: ReadonlySet<string>;
-  private readonly objects = new ObjectStates({ isOrdered: false });
+  private readonly objects: ObjectStates;
   private readonly numbers = new Map<string, number>();
   private readonly saved: Saved[] = [];
   private readonly steps = new Map<number, PropertyStep[]>();
@@ -58,6 +59,8 @@ export class PropertyStates {
   constructor(property: PropertyDefinition, { clients, protocol, options }: Scenario, runner: HandlerRunner) {
     this.name = property.name;
     this.runner = runner;
+    // A user's property may read the order of a Map or a Set.
+    this.objects = new ObjectStates({ isOrdered: !isBuiltIn(property) });
     const { objects } = this;
     const world = new WatchedWorld(runner.simulation, {
       look: (node) => this.look(node),
