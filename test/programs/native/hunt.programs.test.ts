@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { userCode } from '../../../src/environment/load-settings.js';
 import { BaseScenario } from '../../../src/features/hunt/generate/base-scenario.js';
 import { probe } from '../../../src/features/hunt/generate/probe.js';
 import { DEFAULT_PROFILE } from '../../../src/features/hunt/generate/profile.js';
@@ -102,6 +103,29 @@ describe.runIf(isSupported)('a hunt of a server', () => {
     expect([await filesSeen(), await filesSeen(), probes]).toEqual([['/tmp/old'], ['/tmp/old'], 1]);
     writeFileSync(join(directory, 'library.sh'), writing('newer'));
     expect(await filesSeen()).toEqual(['/tmp/newer']);
+  });
+
+  it.each([
+    ['requires', "require('./name.json')"],
+    ['reads', "JSON.parse(fs.readFileSync('name.json'))"],
+  ])('reuses a probe until a file that an async program beside it %s has changed', async (_, name) => {
+    const store = `const fs = require('fs'); setInterval(() => fs.writeFileSync(${name}, 'x', { flush: true }), 200);`;
+    const directory = project({ 'store.js': store, 'name.json': '"old.log"' });
+    const mixed = { speaks: 'sockets', run: { helper: ['sleep', '9999'], store: './store.js' } };
+    let probes = 0;
+    const filesSeen = async () => {
+      userCode.revision += 1;
+      const subject = await subjectIn(directory, { protocol: mixed, nodes: undefined });
+      const counted = () => {
+        probes += 1;
+        return probe(BaseScenario.of(subject, 3));
+      };
+      return withoutPause((await probeCacheOf(subject))!({ version: 3 }, counted)).programs!.files.join();
+    };
+    await filesSeen();
+    expect([await filesSeen(), probes]).toEqual([expect.stringContaining('old.log'), 1]);
+    writeFileSync(join(directory, 'name.json'), '"new.log"');
+    expect(await filesSeen()).toContain('new.log');
   });
 
   it('limits the length and the crashes of a seed, although every start triggers a crash', async () => {

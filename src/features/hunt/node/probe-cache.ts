@@ -8,9 +8,15 @@ import { buildIdentity } from '../../../environment/build-identity.js';
 import { readCached, writeCached } from '../../../environment/cache.js';
 import type { Subject } from '../../../jobs/subject.js';
 import { identityOf } from '../../../platform/formats/identity.js';
-import { ProgramInputs, type ProjectAnswers } from '../../../programs/async/node/inputs.js';
-import { type Observations, processorModel, softwareByNode } from '../../../programs/native/node/installed-software.js';
-import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
+import { ProgramInputs, type ProjectAnswers, programsByNode } from '../../../programs/async/node/inputs.js';
+import {
+  type InstalledSoftware,
+  type Observations,
+  processorModel,
+  softwareByNode,
+} from '../../../programs/native/node/installed-software.js';
+import type { AsyncPrograms, ProtocolDefinition } from '../../../protocols/kit/definition.js';
+import { customProtocolPath } from '../../../scenario/load.js';
 import type { ProbeCache } from '../generate/probe.js';
 import type { Profile } from '../generate/profile.js';
 import { hasCostlySeeds } from '../generate/programs/cost.js';
@@ -29,14 +35,17 @@ interface Inputs {
 
 /** Returns null if the nodes can read something that splitbrain does not see. */
 export async function probeCacheOf(subject: Subject): Promise<ProbeCache | null> {
+  // A protocol file runs in Node itself, where it can read any file or variable.
+  if (customProtocolPath(subject.source.text, subject.changes.overrides) !== null) return null;
   const { protocol } = subject.scenario;
-  const inputs = inputsOfServers(protocol) ?? inputsOfAsyncPrograms(protocol);
+  const inputs = inputsOf(protocol);
   const build = buildIdentity();
   if (inputs === null || build === null) return null;
   const identity = [build, inputs.identity, resolve(subject.source.file), await identityOf(subject)];
   return function* (settings, probe) {
     const key = JSON.stringify([identity, settings]);
-    const kept = entryIn(readCached(key, 'probes'));
+    const stored = readCached(key, 'probes');
+    const kept: Entry | null = stored && JSON.parse(stored.toString());
     if (kept !== null && inputs.isUnchanged(kept.observations)) return kept.profile;
     const stop = inputs.startObserving();
     let profile: Profile;
@@ -52,9 +61,26 @@ export async function probeCacheOf(subject: Subject): Promise<ProbeCache | null>
   };
 }
 
-function inputsOfServers({ node }: ProtocolDefinition): Inputs | null {
+function inputsOf({ node, asyncPrograms }: ProtocolDefinition): Inputs | null {
   const software = softwareByNode.get(node)?.();
-  if (software === undefined) return null;
+  if (software === undefined) return asyncPrograms ? inputsOfAsyncPrograms(asyncPrograms) : null;
+  const parts = [inputsOfServers(software), ...programsByNode.get(node)!().map(inputsOfAsyncPrograms)];
+  return parts.every((part) => part !== null) ? combined(parts) : null;
+}
+
+function combined(parts: readonly Inputs[]): Inputs {
+  return {
+    identity: parts.flatMap(({ identity }) => identity),
+    startObserving() {
+      const stops = parts.map((part) => part.startObserving());
+      return () => stops.map((stop) => stop());
+    },
+    isUnchanged: (observations) =>
+      parts.every((part, index) => part.isUnchanged(observations[index] as Entry['observations'])),
+  };
+}
+
+function inputsOfServers(software: InstalledSoftware): Inputs {
   return {
     identity: [processorModel(), release(), software.searchPath],
     startObserving() {
@@ -65,20 +91,12 @@ function inputsOfServers({ node }: ProtocolDefinition): Inputs | null {
   };
 }
 
-function inputsOfAsyncPrograms({ asyncPrograms }: ProtocolDefinition): Inputs | null {
-  const programs = asyncPrograms && ProgramInputs.of(asyncPrograms);
-  if (!programs) return null;
+function inputsOfAsyncPrograms(asyncPrograms: AsyncPrograms): Inputs | null {
+  const programs = ProgramInputs.of(asyncPrograms);
+  if (programs === null) return null;
   return {
     identity: [process.version, programs.codeDigest],
     startObserving: () => programs.startObserving(),
     isUnchanged: (observations) => programs.isUnchanged(observations as ProjectAnswers),
   };
-}
-
-function entryIn(bytes: Buffer | null): Entry | null {
-  try {
-    return bytes && (JSON.parse(bytes.toString()) as Entry);
-  } catch {
-    return null;
-  }
 }

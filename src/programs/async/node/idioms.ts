@@ -5,6 +5,7 @@ import { loadParser, loadWalker } from '../../../environment/build-tools.js';
 import { Bindings, hasFallback, nameOf } from './bindings.js';
 import { applyEdits, type Edit, insertion } from './edits.js';
 import { isSimulated } from './modules.js';
+import type { Resolve } from './node-imports.js';
 import { pathInProject } from './project.js';
 
 /** Only saves the parsing of files that cannot contain an idiom. */
@@ -16,6 +17,7 @@ export interface IdiomOptions {
   readonly replaced: readonly string[];
   /** Whether the modules that are loaded through `createRequire` are bundled. */
   readonly followsLoaders: boolean;
+  readonly resolve: Resolve;
 }
 
 /**
@@ -25,7 +27,7 @@ export interface IdiomOptions {
 export function withoutIdioms(
   code: string,
   path: string,
-  { root, replaced, followsLoaders }: IdiomOptions,
+  { root, replaced, followsLoaders, resolve }: IdiomOptions,
   isCompiled = false,
 ): string | null {
   const program = parse(code, 'module') ?? parse(code, 'script');
@@ -70,8 +72,9 @@ export function withoutIdioms(
     if (isRequire(callee)) replace(callee, 'require');
     if (argument?.type !== 'Literal' || typeof argument.value !== 'string' || other !== undefined) continue;
     if (callee.type === 'MemberExpression' && nameOf(callee) === 'resolve' && isRequire(callee.object)) {
-      const found = resolved(argument.value, path, root);
-      if (found !== null) replace(call, JSON.stringify(found));
+      // The call is evaluated now, because the runtime does not know which file makes it.
+      const found = resolve(argument.value, path);
+      if (found !== null) replace(call, JSON.stringify(isAbsolute(found) ? pathInProject(found, root) : found));
     } else if (nameOf(callee) === 'getBuiltinModule' && isLoader('require', call)) {
       const name = argument.value.replace(/^node:/, '');
       const isProvided = isSimulated(name) || replaced.includes(name) || replaced.includes(`node:${name}`);
@@ -120,14 +123,4 @@ function createsRequire({ init }: VariableDeclarator): boolean {
   const [base] = init.arguments;
   const isOwnFile = base?.type === 'MemberExpression' && base.object.type === 'MetaProperty' && nameOf(base) === 'url';
   return isOwnFile && nameOf(init.callee) === 'createRequire';
-}
-
-/** Evaluates `require.resolve` now, because the runtime does not know which file calls it. */
-function resolved(name: string, path: string, root: string): string | null {
-  try {
-    const found = module.createRequire(path).resolve(name);
-    return isAbsolute(found) ? pathInProject(found, root) : found;
-  } catch {
-    return null;
-  }
 }

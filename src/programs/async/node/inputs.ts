@@ -11,6 +11,9 @@ export type ProjectAnswers = readonly (readonly [Question, path: string, digest:
 /** The bundled code of linked programs. Programs that use PostgreSQL are missing, because it is not in the bundle. */
 export const bundledCode = new WeakMap<AsyncPrograms, readonly string[]>();
 
+/** The async programs that run beside a protocol's servers. The key is the node class, because scenarios copy the definition. */
+export const programsByNode = new WeakMap<object, () => readonly AsyncPrograms[]>();
+
 export class ProgramInputs {
   readonly codeDigest: string;
   private readonly programs: LinkedPrograms;

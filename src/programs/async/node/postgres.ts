@@ -107,7 +107,7 @@ async function boot({ version, load }: Installation, inputs: VirtualInputs): Pro
   skipWebAssemblyOptimisation();
   const PGlite = load();
   const startParams = [...PGlite.defaultStartParams, '-c', 'shared_buffers=2MB', '-c', 'timezone=UTC'];
-  const key = `initdb ${version}`;
+  const key = `initdb ${version} ${startParams.join(' ')}`;
   let files = readCached(key);
   if (files === null) {
     const fresh = await inputs.during(1, () => PGlite.create({ startParams }));

@@ -15,6 +15,10 @@ export function ancestorsOf(directory: string): readonly string[] {
   return dirname(directory) === directory ? [directory] : [directory, ...ancestorsOf(dirname(directory))];
 }
 
+export function isInstalled(path: string): boolean {
+  return /[\\/]node_modules[\\/]/.test(path);
+}
+
 /** Returns the nearest directory with a package.json. Programs see it as /app. */
 export function projectRoot(directory: string): string {
   return ancestorsOf(directory).find((each) => existsSync(join(each, 'package.json'))) ?? directory;
@@ -38,7 +42,7 @@ export function readableProject(root: string, openDatabase: Project['openDatabas
   return { read, kindOf, isBuiltin: module.isBuiltin, openDatabase };
 }
 
-function remembering<Result>(compute: (path: string) => Result): (path: string) => Result {
+export function remembering<Result>(compute: (path: string) => Result): (path: string) => Result {
   const known = new Map<string, Result>();
   return (path) => {
     if (!known.has(path)) known.set(path, compute(path));

@@ -45,6 +45,7 @@ function entryIn(bytes: Buffer | null): Entry | null {
   try {
     return bytes && (deserialize(bytes) as Entry);
   } catch {
+    // A newer version of Node has written the entry.
     return null;
   }
 }

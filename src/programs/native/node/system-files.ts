@@ -13,7 +13,7 @@ export function readRange(path: string, offset: number, length: number): Uint8Ar
   }
 }
 
-/** Keeps the directories and small files of the system in memory, because an interpreter reads them at every start. */
+/** Keeps directories, and the small files of the system, in memory, because an interpreter reads them at every start. */
 export class SystemFiles {
   private readonly names = new Map<string, readonly string[]>();
   private readonly contents = new Map<string, Uint8Array>();

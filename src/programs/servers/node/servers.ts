@@ -4,6 +4,7 @@ import { CustomProtocolError } from '../../../environment/custom-protocol-error.
 import { headerOf, problemWithInterpreterLine } from '../../../environment/script-header.js';
 import type { AsyncPrograms, ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import { defineAsync, sourceWithoutFile } from '../../async/define.js';
+import { programsByNode } from '../../async/node/inputs.js';
 import { readDirectoryImage } from '../../native/node/directory-image.js';
 import { processorModel, softwareByNode } from '../../native/node/installed-software.js';
 import { isExecutable, NativePrograms, problemWithPlatform } from '../../native/node/native-programs.js';
@@ -78,6 +79,7 @@ export class Servers implements ServerSupport {
   define(run: Parameters<ServerSupport['define']>[0]): ProtocolDefinition {
     const protocol = defineServers(run, this.resources);
     softwareByNode.set(protocol.node, () => this.native.software);
+    programsByNode.set(protocol.node, () => [...this.programs.values()].map(({ files }) => files));
     registerBinaries(
       protocol,
       () => this.digests,

@@ -2,19 +2,18 @@ import { createHash } from 'node:crypto';
 import {
   accessSync,
   constants,
-  copyFileSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
-  renameSync,
   rmSync,
   statSync,
   writeFileSync,
 } from 'node:fs';
-import { homedir, tmpdir } from 'node:os';
-import { join, relative } from 'node:path';
+import { tmpdir } from 'node:os';
+import { join, parse, relative } from 'node:path';
 import { Worker } from 'node:worker_threads';
+import { cachePathOf, replaceEntry } from '../../../environment/cache.js';
 import { userCode } from '../../../environment/load-settings.js';
 import { overlayForDependencies } from './go-dependencies.js';
 import { type Overlay, overlayForLibrary } from './go-overlay.js';
@@ -22,6 +21,7 @@ import { BuildError, type BuildKind, type GoPackage, GoTool } from './go-tool.js
 
 /** Several builds of a package are kept, because a command that is still running may need an older one. */
 const BUILDS_KEPT = 4;
+const EXECUTABLE = 0o777;
 
 export function digestOf(content: Uint8Array | string): string {
   return createHash('sha256').update(content).digest('hex').slice(0, 16);
@@ -40,15 +40,27 @@ export function buildGoPackage(target: GoPackage, kind: BuildKind): string {
   const output = join(cache, `${process.pid}.tmp`);
   try {
     // Start from a copy of the newest build, because Go skips linking if the output file is up to date.
-    if (builds[0] !== undefined) copyFileSync(builds[0], output);
+    if (builds[0] !== undefined) copyIfIntact(builds[0], output);
     compile(target, kind, output);
     const binary = readFileSync(output);
     if (binary.toString('latin1', 0, 7) === '!<arch>') throw new BuildError('is not a program: it is not package main');
     const path = join(cache, `${digestOf(binary)}.${kind === 'native' ? 'elf' : 'wasm'}`);
-    renameSync(output, path);
-    for (const old of builds.filter((each) => each !== path).slice(BUILDS_KEPT - 1)) rmSync(old, { force: true });
+    replaceEntry(path, output);
+    for (const old of builds.filter((each) => each !== path).slice(BUILDS_KEPT - 1))
+      rmSync(old, { recursive: true, force: true });
     return path;
   } finally {
+    rmSync(output, { force: true });
+  }
+}
+
+/** Go reads only the build ID at the start of a file, so it would accept a damaged one as up to date. */
+function copyIfIntact(build: string, output: string): void {
+  try {
+    const binary = readFileSync(build);
+    if (digestOf(binary) === parse(build).name) writeFileSync(output, binary, { mode: EXECUTABLE });
+  } catch {
+    // Go links the program again.
     rmSync(output, { force: true });
   }
 }
@@ -106,7 +118,7 @@ function writeOverlay(overlay: Overlay, scratch: string): string {
 /** Falls back to a temporary directory if the user's cache is not writable. */
 function cacheFor(key: string): string {
   try {
-    const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'splitbrain/go', digestOf(key));
+    const cache = cachePathOf(key, 'go');
     mkdirSync(cache, { recursive: true });
     accessSync(cache, constants.W_OK);
     return cache;

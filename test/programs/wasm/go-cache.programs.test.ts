@@ -1,0 +1,34 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { relative } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { isInPath } from '../../../src/programs/external/node/programs.js';
+import { buildGoPackage, digestOf } from '../../../src/programs/wasm/node/go-build.js';
+import { directoryWith, temporaryDirectory } from '../../cli/binary.js';
+import { damages } from '../../laws/caches/entries.js';
+
+describe.runIf(isInPath('go', process.env))('the cache of Go builds', () => {
+  const emptyProgram = () => directoryWith({ 'go.mod': 'module a\n', 'a.go': 'package main\nfunc main() {}\n' });
+  const build = (directory: string) => buildGoPackage({ directory, name: '.' }, 'unmodified');
+
+  // Go's own cache would otherwise follow XDG_CACHE_HOME, and each test would compile the runtime.
+  beforeEach(() => void vi.stubEnv('GOCACHE', execFileSync('go', ['env', 'GOCACHE'], { encoding: 'utf8' }).trim()));
+  afterEach(() => void vi.unstubAllEnvs());
+
+  it('builds a damaged binary again', () => {
+    vi.stubEnv('XDG_CACHE_HOME', temporaryDirectory());
+    const directory = emptyProgram();
+    const path = build(directory);
+    const expected = digestOf(readFileSync(path));
+    for (const [name, damage] of Object.entries(damages)) {
+      damage(path);
+      expect(digestOf(readFileSync(build(directory))), name).toBe(expected);
+    }
+  });
+
+  it('can be named by a relative path', () => {
+    const cache = temporaryDirectory();
+    vi.stubEnv('XDG_CACHE_HOME', relative('.', cache));
+    expect(build(emptyProgram()).slice(0, cache.length)).toBe(cache);
+  });
+});
