@@ -9,6 +9,11 @@ export function insertion(at: number, text: string): Edit {
   return { start: at, end: at, text };
 }
 
+/** Returns what a replacement for this code must end with, so that later lines keep their numbers. */
+export function lineBreaksIn(code: string): string {
+  return code.replace(/./g, '');
+}
+
 /** Applies edits that do not overlap. Insertions at the same position keep their order. */
 export function applyEdits(code: string, edits: readonly Edit[]): string {
   let done = 0;

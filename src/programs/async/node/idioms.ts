@@ -3,13 +3,15 @@ import { isAbsolute } from 'node:path';
 import type { AnyNode, CallExpression, Program, VariableDeclarator } from 'acorn';
 import { loadParser, loadWalker } from '../../../environment/build-tools.js';
 import { Bindings, hasFallback, nameOf } from './bindings.js';
-import { applyEdits, type Edit, insertion } from './edits.js';
+import { type Edit, insertion, lineBreaksIn } from './edits.js';
 import { isSimulated } from './modules.js';
 import type { Resolve } from './node-imports.js';
 import { pathInProject } from './project.js';
 
 /** Only saves the parsing of files that cannot contain an idiom. */
 export const MAY_HAVE_IDIOM = /createRequire|getBuiltinModule|require\s*\.resolve/;
+/** Takes the place of `a = b` in a declaration, and declares nothing. */
+export const NO_DECLARATOR = '{} = 0';
 
 export interface IdiomOptions {
   readonly root: string;
@@ -21,16 +23,16 @@ export interface IdiomOptions {
 }
 
 /**
- * Replaces idioms that work only in Node's loader by their equivalents in a bundle. Returns null if it cannot parse
- * the code.
+ * Returns the edits that replace idioms of Node's loader by their equivalents in a bundle, or null if the code cannot be
+ * parsed.
  */
-export function withoutIdioms(
+export function editsForIdioms(
   code: string,
   path: string,
   { root, replaced, followsLoaders, resolve }: IdiomOptions,
   isCompiled = false,
-): string | null {
-  const program = parse(code, 'module') ?? parse(code, 'script');
+): readonly Edit[] | null {
+  const program = parseFile(code);
   if (program === null) return null;
   const bindings = new Bindings();
   const calls: CallExpression[] = [];
@@ -50,7 +52,7 @@ export function withoutIdioms(
   });
   const edits: Edit[] = [];
   const replace = ({ start, end }: AnyNode, text: string) =>
-    edits.push({ start, end, text: text + code.slice(start, end).replace(/./g, '') });
+    edits.push({ start, end, text: text + lineBreaksIn(code.slice(start, end)) });
   // The bundler follows calls of `require` only if the file does not declare that name.
   // The compiler has added a number to it.
   const loaderName = isCompiled ? /^require\d*$/ : /^require$/;
@@ -59,7 +61,8 @@ export function withoutIdioms(
   const loaders = (followsLoaders ? declarators : [])
     .filter(({ id }) => loaderName.test(nameOf(id)) && !isReassigned(id))
     .filter(createsRequire);
-  for (const each of loaders) replace(each, nameOf(each.id) === 'require' ? '{} = 0' : `${nameOf(each.id)} = require`);
+  for (const each of loaders)
+    replace(each, nameOf(each.id) === 'require' ? NO_DECLARATOR : `${nameOf(each.id)} = require`);
   const isLoader = (name: string, at: AnyNode) => {
     const declared = bindings.declarationOf(name, at);
     return declared === undefined ? name === 'require' : loaders.some(({ id }) => id === declared.id);
@@ -85,7 +88,11 @@ export function withoutIdioms(
       else edits.push(...ifOfProcess(call, required, statementStarts.has(call.start)));
     }
   }
-  return applyEdits(code, edits);
+  return edits;
+}
+
+export function parseFile(code: string): Program | null {
+  return parse(code, 'module') ?? parse(code, 'script');
 }
 
 function parse(code: string, sourceType: 'module' | 'script'): Program | null {
