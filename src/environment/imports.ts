@@ -3,8 +3,10 @@ import module from 'node:module';
 import { dirname, resolve } from 'node:path';
 import { parse } from 'es-module-lexer';
 
-const requireFile = module.createRequire(resolve('any.js'));
-const { cache } = requireFile;
+const { cache } = module.createRequire(resolve('any.js'));
+
+/** Whether a file belongs to an installed package. */
+export const isInstalled = (file: string): boolean => /[\\/]node_modules[\\/]/.test(file);
 
 /**
  * Returns the absolute paths of a module and of the local files that it imports, directly or indirectly. Missing files
@@ -16,22 +18,6 @@ export async function localModules(entry: string): Promise<readonly string[]> {
   return [...files];
 }
 
-/** Node caches CommonJS modules by file name, so a new URL does not reload them. */
-export async function forgetCommonJs(entry: string): Promise<void> {
-  const files = (await localModules(entry)).filter(existsSync).map((file) => realpathSync(file));
-  const requiring = files.filter((file) => cache[file]?.children.length);
-  for (const file of files) delete cache[file];
-  // If `import` is the first to reload a module of the form `module.exports = require(…)`, Node 20 wrongly detects a
-  // cycle and exports `{}`.
-  for (const file of requiring) {
-    try {
-      requireFile(file);
-    } catch {
-      // The import will fail in the same way and report the error.
-    }
-  }
-}
-
 /** Returns the absolute paths of the local files that a module imports directly. */
 export function importsOf(file: string): readonly string[] {
   try {
@@ -40,7 +26,7 @@ export function importsOf(file: string): readonly string[] {
     const imported = specifiersOf(real).flatMap((specifier) =>
       /^\.{0,2}\//.test(specifier) ? [sourceOf(resolve(dirname(real), specifier))] : [],
     );
-    return [...imported, ...required].filter((path) => !/[\\/]node_modules[\\/]/.test(path));
+    return [...imported, ...required].filter((path) => !isInstalled(path));
   } catch {
     // The loader reports a file that is missing or has a syntax error.
     return [];

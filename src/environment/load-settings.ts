@@ -7,6 +7,8 @@ export const userCode: {
   revision: number;
   /** Set by the binary and by workers; see `containUserCode`. */
   beforeLoad: ((path: string) => void) | null;
+  /** What users' files have thrown while they were loaded. The loader reports these errors. */
+  readonly loadErrors: Set<unknown>;
   /** Set by workers. Tells the watchdog that a long event, such as a preparation, is advancing. */
   onProgress: (() => void) | null;
   /** Shows a line about long work, such as a preparation. It is null when splitbrain is used as a library. */
@@ -23,6 +25,7 @@ export const userCode: {
   revision: 0,
   delegations: 0,
   beforeLoad: null,
+  loadErrors: new Set(),
   onProgress: null,
   onNotice: null,
   goBuilds: {},

@@ -7,6 +7,7 @@ import { userCode } from '../../environment/load-settings.js';
 import { entryModule } from '../../environment/package-root.js';
 import { ProtocolSourceError } from '../../protocols/kit/check-source.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
+import { forgetLocalModules, forgetModulesOf } from './commonjs-cache.js';
 import { problemsOfDefinition } from './custom-definition.js';
 import { HOOKS_NEED_THREAD } from './module-hooks.js';
 import { importWithHooks, REVISION_MARK } from './protocol-hooks.js';
@@ -41,6 +42,7 @@ export async function importUserFile(path: string, file: string): Promise<{ read
   try {
     return (await importStandalone(file, query)) ?? (await importWithHooks(url));
   } catch (error) {
+    userCode.loadErrors.add(error);
     const place = placeOf(error, file, url);
     const located = error instanceof SyntaxError && place === null ? await syntaxErrorIn(file, path) : null;
     throw new CustomProtocolError(path, located ?? describeFailure(error, path, place));
@@ -92,8 +94,12 @@ const revisions = new Map<string, number>();
 async function prepareReload(file: string): Promise<void> {
   const { revision } = userCode;
   const isReload = revisions.size > 0 && revision > 0 && revisions.get(file) !== revision;
+  const startsRevision = ![...revisions.values()].includes(revision);
   revisions.set(file, revision);
-  if (isReload) await (await import('../../environment/imports.js')).forgetCommonJs(file);
+  // A program that uses the library has modules of its own, which must keep their state.
+  const isLibrary = userCode.beforeLoad === null;
+  if (isLibrary && isReload) await forgetModulesOf(file);
+  if (!isLibrary && startsRevision) forgetLocalModules();
 }
 
 /** Lists the problems on a single line, because a code frame follows. */

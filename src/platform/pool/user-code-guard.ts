@@ -18,7 +18,10 @@ export function containUserCode(onStrayError: (reason: string) => void): void {
     process.abort = () => {
       throw new TypeError('process.abort() is not supported in workers');
     };
-    process.once('uncaughtException', (error: unknown) => {
+    process.on('uncaughtException', function onUncaught(error: unknown) {
+      // If an imported CommonJS module throws, Node rejects the import and also reports the error as unhandled.
+      if (userCode.loadErrors.has(error)) return;
+      process.off('uncaughtException', onUncaught);
       // The error does not identify its file, so name a file only if no other one was loaded.
       const owner = loaded.size === 1 ? path : 'a protocol file';
       onStrayError(strayErrorText(owner, error));
