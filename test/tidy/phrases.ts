@@ -24,6 +24,7 @@ const READERS: readonly string[] = [
   'src/programs/async/node/bundle.ts',
   'src/programs/native/node/installed-software.ts',
   'src/programs/wasm/node/go-tool.ts',
+  'src/platform/project/imported-files.ts',
   'src/platform/testing/vitest-plugin.ts',
 ];
 

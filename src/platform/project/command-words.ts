@@ -1,0 +1,28 @@
+import { mayRunPrograms } from '../../programs/scenario/named-programs.js';
+import { programWords } from '../../programs/scenario/program-words.js';
+import { type Override, protocolField, rootField } from '../../scenario/load.js';
+import { type Tree, textOf } from '../../scenario/text/tree.js';
+
+/** Separates the path in an argument such as `--config=a.conf` or `python3 a.py; sync`. */
+const SEPARATORS = /[\s=;&|<>'"]+/;
+
+/** Returns every word that may name a file of a scenario's executables, in any of its variants. */
+export function commandWords(text: string, overrides: readonly Override[] = []): readonly string[] {
+  if (!mayRunPrograms(text)) return [];
+  const varied = ['variants', 'matrix'].flatMap((name) => protocolSettingsIn(rootField(name, text, overrides)));
+  const words = [...programWords(text, overrides), ...varied.flatMap(wordsIn)];
+  // A Maelstrom program can write real files. Watching the file in `--log=a.log` would rerun it for ever.
+  if (textOf(protocolField('speaks', text, overrides)) === 'maelstrom') return words;
+  const parts = words.flatMap((word) => word.split(SEPARATORS)).filter((part) => part !== '');
+  return [...new Set([...words, ...parts])].map((word) => word.replace('{scenario}', '.'));
+}
+
+function protocolSettingsIn(tree: Tree | null): readonly Tree[] {
+  if (tree?.kind !== 'map') return [];
+  return tree.entries.flatMap(({ key, value }) => (/^protocol(\.|$)/.test(key) ? [value] : protocolSettingsIn(value)));
+}
+
+function wordsIn(tree: Tree): readonly string[] {
+  if (tree.kind === 'map') return tree.entries.flatMap(({ value }) => wordsIn(value));
+  return tree.kind === 'list' ? tree.items.flatMap(wordsIn) : tree.text.split(/\s+/);
+}

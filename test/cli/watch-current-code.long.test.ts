@@ -1,0 +1,76 @@
+/** The last result of `run --watch` is about the code that is on disk. */
+
+import { spawn } from 'node:child_process';
+import { renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { binary, directoryWith } from './binary.js';
+
+const GOOD = "module.exports = 'good';";
+const BAD = "module.exports = 'bad';";
+const CHECK = "if (value !== 'good') throw new Error('bug');";
+
+const protocolWith = (start: string) => `import { defineProtocol, Node } from 'splitbrain';
+${start}
+class Checker extends Node {
+  onStart() { ${CHECK} }
+}
+export default defineProtocol({ name: 'own', about: 'Checks a value.', node: Checker, nodes: 1, receives: {}, timers: {} });`;
+
+/** Starts watching a scenario that passes. Each returned function makes a change, and returns the rerun's output. */
+async function watching(protocol: string, files: Record<string, string>) {
+  const scenario = `scenario: test\nprotocol: ${protocol}\nnodes: 1\nrun: { for: 100ms, seeds: 1 }\nexpect: { always: [] }`;
+  const directory = directoryWith({ ...files, 'test.yaml': scenario });
+  const child = spawn(process.execPath, [binary, 'run', 'test.yaml', '--watch', '--quiet'], { cwd: directory });
+  onTestFinished(() => void child.kill('SIGKILL'));
+  let log = '';
+  for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (log += chunk));
+  const outputAfter = async (change: () => void) => {
+    log = '';
+    change();
+    await expect.poll(() => log, { timeout: 60_000 }).toContain('Watching for changes');
+    return log;
+  };
+  const replace = (name: string, text: string) => {
+    writeFileSync(join(directory, 'saving.tmp'), text);
+    renameSync(join(directory, 'saving.tmp'), join(directory, name));
+  };
+  expect(await outputAfter(() => {})).toContain('PASS');
+  return {
+    save: (name: string, text: string) => outputAfter(() => replace(name, text)),
+    remove: (name: string) => outputAfter(() => rmSync(join(directory, name))),
+  };
+}
+
+it("follows a program's file that disappears, returns and is shadowed", async () => {
+  const { save, remove } = await watching('{ main: ./main.js }', {
+    'main.js': `const value = require('./lib/store'); ${CHECK}`,
+    'lib/store.js': GOOD,
+  });
+  expect(await remove('lib/store.js')).toContain('Could not resolve');
+  expect(await save('lib/store.js', GOOD)).toContain('PASS');
+  expect(await save('lib/store.ts', BAD)).toContain('FAIL');
+}, 300_000);
+
+it('reloads a file that a protocol loads through createRequire', async () => {
+  const { save } = await watching('./own.mjs', {
+    'own.mjs': protocolWith(`import { createRequire } from 'node:module';
+      const value = createRequire(import.meta.url)('./value.json');`),
+    'value.json': '"good"',
+  });
+  expect(await save('value.json', '"bad"')).toContain('FAIL');
+  expect(await save('value.json', '"good"')).toContain('PASS');
+}, 300_000);
+
+it("reloads a protocol's CommonJS files after one is shadowed, and after a syntax error", async () => {
+  const outer = "module.exports = require('./inner');";
+  const { save } = await watching('./own.mjs', {
+    'own.mjs': protocolWith("import value from './outer.cjs';"),
+    'outer.cjs': outer,
+    'inner/index.js': GOOD,
+  });
+  expect(await save('inner.js', BAD)).toContain('FAIL');
+  expect(await save('inner.js', GOOD)).toContain('PASS');
+  expect(await save('outer.cjs', '(')).toContain('SyntaxError');
+  expect(await save('outer.cjs', outer)).toContain('PASS');
+}, 300_000);
