@@ -3,7 +3,6 @@ import { forwardSlashes } from '../../environment/files.js';
 import { atLeastOne } from '../../jobs/seeds/seeds.js';
 import { shrunkDocument } from '../../jobs/shrink/shrink-job.js';
 import type { Subject } from '../../jobs/subject.js';
-import { UsageError } from '../../options/usage-error.js';
 import { hostOf } from '../../plugin/host-of.js';
 import { asyncProgramsOf } from '../../programs/scenario/named-programs.js';
 import { shrunkComment, shrunkLines } from '../../report/counterexample/shrunk.js';
@@ -14,7 +13,9 @@ import { chooseRun, type OneRun, type SeedChoice } from '../load/failing-seed.js
 import type { ScenarioInput } from '../load/select.js';
 import { type WorkerPool, withPool } from '../pool/pool.js';
 import { Stop, type StopReason } from '../pool/stop.js';
+import { nothingToShrink } from './nothing-to-shrink.js';
 import { budgetMsOf, type TimeBudget } from './options.js';
+import { recordChosen } from './replay.js';
 
 /** Options of `shrink`. */
 export interface ShrinkOptions extends SeedChoice {
@@ -64,7 +65,7 @@ const DEFAULT_RUNS = { inProcess: 3000, programs: 200 } as const;
  * a stop keeps that warning.
  *
  * @param input a scenario (with the option `seed`) or the path of an artifact
- * @throws UsageError if the seed does not fail
+ * @throws UsageError if the seed violates no property, even if it misses a bound
  */
 export function shrink(input: ScenarioInput, options: ShrinkOptions = {}): Promise<ShrinkResult> {
   return withPool(options.pool, { size: 1 }, async (pool) => {
@@ -92,9 +93,10 @@ export async function shrinkRun(
   const { best, stopped, lost } = await search({ subject, seed, strict }, pool, options);
   if (best === null) {
     if (stopped !== null || lost !== null) return { name, seed, strict, shrunk: null, stopped, lost };
-    const what = expect.violated.length > 0 ? 'only properties that the scenario expects to be violated' : 'nothing';
-    const hint = 'Use splitbrain run to see which seeds fail, then shrink one of them.';
-    throw new UsageError(`Seed ${seed} of ${name} violates ${what}: there is nothing to shrink.`, hint);
+    if (expect.metrics.length === 0) throw nothingToShrink(subject.scenario, seed, null);
+    // The search keeps no result of a seed without a violation.
+    const { ran } = await recordChosen({ subject, seed, strict, artifact }, { pool, signal: options.signal });
+    throw nothingToShrink(subject.scenario, seed, ran?.result ?? null);
   }
   // This job needs no abort signal, because it is a single run of a scenario that is known to finish.
   const end = await pool.run('describe-shrunk', subject, { shrunk: best, strict, drawnBy });

@@ -1,0 +1,34 @@
+// Says why a seed cannot be shrunk, and what to run instead.
+import { UsageError } from '../../options/usage-error.js';
+import { reproduceLines } from '../../report/missed-period.js';
+import type { ExpectationResult, RunResult, ScenarioResult } from '../../runner/result.js';
+import { resultOfSeed } from '../../runner/sweep/sweep.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { invocation } from '../../text/commands.js';
+
+const RULE = 'Only violations of properties are shrunk';
+
+/** @param run the seed's result, if it is known */
+export function nothingToShrink(scenario: Scenario, seed: number, run: RunResult | null): UsageError {
+  const { name, expect } = scenario;
+  const what = expect.violated.length > 0 ? 'only properties that the scenario expects to be violated' : 'no property';
+  const message = `Seed ${seed} of ${name} violates ${what}: there is nothing to shrink.`;
+  const result = run && resultOfSeed(scenario, run);
+  const bound = result && exceededBound(result);
+  if (result === null || bound === null)
+    return new UsageError(message, `${RULE}. If a seed has one, '${invocation.program} run' names that seed.`);
+  const hint = [
+    `${RULE}, and a missed bound is not one.`,
+    `To see what led to the value of ${bound.name}, replay the seed.`,
+    ...reproduceLines(result, { ...bound, firstSeed: seed }, Number.POSITIVE_INFINITY),
+  ];
+  return new UsageError(message, hint.join('\n'));
+}
+
+/** One seed cannot fail a bound on a statistic, but `run` names the seed that has the worst sample. */
+function exceededBound({ expectations, evidence, scenario }: ScenarioResult): ExpectationResult | null {
+  const bounds = expectations.filter(({ kind }) => kind === 'metric');
+  const withSampleOutside = scenario.expect.metrics.find((_, index) => evidence.worstSample(index) !== null);
+  const failed = bounds.find(({ verdict }) => verdict === 'fail');
+  return failed ?? bounds.find(({ name }) => name === withSampleOutside?.name) ?? null;
+}
