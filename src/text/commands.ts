@@ -19,11 +19,14 @@ export const invocation = { program: PROGRAM };
 
 const invokedForms = new Map<string, string>();
 
+/** Finds the commands in a text that another process has built, such as a shard's. Other mentions may be a user's data. */
+const LABELLED_PROGRAM = new RegExp(`(?<=^Reproduce: |\\. To see [a-z ]+: )${PROGRAM}(?= )`, 'gm');
+
 /** Returns the form for the user of this process, given a stored command or a text from `inBothForms`. */
 export function asInvoked(stored: string): string {
   if (invocation.program === PROGRAM) return stored;
   if (stored.startsWith(`${PROGRAM} `)) return invocation.program + stored.slice(PROGRAM.length);
-  return invokedForms.get(stored) ?? stored;
+  return invokedForms.get(stored) ?? stored.replace(LABELLED_PROGRAM, () => invocation.program);
 }
 
 /** Builds a text that is both stored and printed later. Returns the form to store. */
