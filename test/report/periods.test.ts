@@ -39,6 +39,16 @@ describe('a measured period', () => {
     expect(timeline).toMatch(/(\S+ s) +└ recovery-time \d+ ms +from 1\.000 s to \1; c\d's (write|cas) .*, invoked at /);
   });
 
+  it('names only the operations of its own client', () => {
+    const faults = [{ at: '1s', crash: 'all', for: '1500ms' }];
+    const inStep = { clients: { count: 3, think: 0 }, network: { latency: '10ms' }, disk: { sync: 0 } };
+    const [scenario] = scenariosWith({ ...inStep, faults, run: { for: '3s', settle: '1s' } });
+    const { result, record } = runSeed(scenario!, 1, { record: true });
+    const timeline = formatTimeline(record!.trace, { ...layout, periods: shownPeriodsOf(scenario!, result) });
+    expect(timeline).toMatch(/client-outage of (c\d).* \1's /);
+    expect(timeline).not.toMatch(/client-outage of (c\d).* (?!\1)c\d's /);
+  });
+
   it('is named by a bound that it fails, with the command that shows it', () => {
     const report = reportOf({ expect: { metrics: { 'failover-time': { atMost: '1ms' } } } });
     expect(report).toMatch(

@@ -1,4 +1,4 @@
-import { groupBy } from '../../collections/maps.js';
+import { appendTo, groupBy } from '../../collections/maps.js';
 import type { TraceRow } from '../../runner/result.js';
 import { printable } from '../../text/display.js';
 import { instant } from '../../text/quantities.js';
@@ -10,6 +10,12 @@ import type { TimelineRow } from './timeline.js';
 /** The verb for each kind of row that ends an operation. */
 const ENDINGS: Readonly<Record<string, string>> = { ok: 'succeeds', fail: 'fails', info: 'is given up' };
 
+/** The invocation or completion of an operation. */
+interface OperationEvent {
+  readonly node: string | null;
+  readonly text: string;
+}
+
 /**
  * Returns a row for the start and the end of each period. A timeline summarises routine operations, so the rows name
  * the operations that bound a period.
@@ -18,29 +24,37 @@ export function periodRows(periods: readonly ShownPeriod[], trace: readonly Trac
   if (periods.length === 0) return [];
   const operations = operationsAt(new Set(periods.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs])), trace);
   const common = { node: null, tone: 'accent' } as const;
-  const starts = [...groupBy(periods, ({ fromUs }) => fromUs)].map(([timeUs, own]) => {
+  // Several clients may get their responses at the same instant.
+  const operationOf = ({ client }: ShownPeriod, timeUs: number) =>
+    operations.get(timeUs)?.find(({ node }) => client === undefined || node === client)?.text;
+  const byStart = groupBy(periods, (period) => `${period.fromUs} ${operationOf(period, period.fromUs)}`);
+  const starts = [...byStart.values()].map((own) => {
+    const timeUs = own[0]!.fromUs;
     const text = `start of ${own.map(({ name }) => name).join(', ')}`;
-    return { ...common, timeUs, glyph: '┌', text, note: operations.get(timeUs) ?? null };
+    return { ...common, timeUs, glyph: '┌', text, note: operationOf(own[0]!, timeUs) ?? null };
   });
   const ends = periods.map((period) => {
     const { name, figure, untilUs: timeUs } = period;
-    const note = [extentInWords(period), operations.get(timeUs)].filter((part) => part !== undefined).join('; ');
+    const note = [extentInWords(period), operationOf(period, timeUs)].filter((part) => part !== undefined).join('; ');
     return { ...common, timeUs, glyph: '└', text: `${name} ${figure}`, note };
   });
   return [...ends, ...starts];
 }
 
-/** Describes the first invocation or completion at each of some times. */
-function operationsAt(times: ReadonlySet<number>, trace: readonly TraceRow[]): ReadonlyMap<number, string> {
-  const descriptions = new Map<number, string>();
+/** Describes the invocations and completions at each of some times. */
+function operationsAt(
+  times: ReadonlySet<number>,
+  trace: readonly TraceRow[],
+): ReadonlyMap<number, readonly OperationEvent[]> {
+  const descriptions = new Map<number, OperationEvent[]>();
   const invocations = new Map<unknown, TraceRow>();
   const refusal = refusalVerbs(trace);
   for (const row of trace) {
     if (row.kind === 'invoke') invocations.set(row.process, row);
-    if (!times.has(row.timeUs) || descriptions.has(row.timeUs)) continue;
+    if (!times.has(row.timeUs)) continue;
     const invocation = invocations.get(row.process);
     const text = invocation === undefined ? null : inWords(row, invocation, refusal(row));
-    if (text !== null) descriptions.set(row.timeUs, printable(text));
+    if (text !== null) appendTo(descriptions, row.timeUs, { node: row.node, text: printable(text) });
   }
   return descriptions;
 }

@@ -4,7 +4,7 @@ import type { FaultyValue } from './faulty-value.js';
 import type { Senders } from './senders.js';
 import type { ServerHistory, Standing, ValueEvent } from './server-history.js';
 import { namesInWords } from './stall-text.js';
-import { messageTypeOf, type Step, triggerOf } from './step.js';
+import { messageOf, messageTypeOf, type Step, triggerOf } from './step.js';
 
 /**
  * Describes the decisions that depended on which servers had a value: its acknowledgement, the election of a leader
@@ -93,7 +93,8 @@ export class Decisions {
   /** Shows the first election of a leader that lacked the value, and the votes of the servers that had it. */
   private election(leaderRole: string | null): readonly ValueEvent[] {
     const isElection = ({ rows, timeUs }: Step) =>
-      timeUs >= this.value.visibleUs && rows.some(({ row }) => row.kind === 'role' && row.role === leaderRole);
+      timeUs >= this.value.visibleUs &&
+      rows.some(({ row, remains }) => row.kind === 'role' && row.role === leaderRole && !remains);
     const [first] = this.servers
       .flatMap((server) => [...server.standings.keys()].filter(isElection).map((step) => ({ server, step })))
       .filter(({ server, step }) => this.lackedIt(server, step))
@@ -143,9 +144,4 @@ export class Decisions {
 /** Returns a server's state at the end of a step, which may be a step of another node. */
 function standingAfter({ standings }: ServerHistory, step: Step): Standing | undefined {
   return standings.get(step) ?? [...standings].findLast(([{ index }]) => index < step.index)?.[1];
-}
-
-function messageOf(step: Step): string {
-  const fields = step.rows[0]!.note;
-  return `${messageTypeOf(triggerOf(step))}${fields === null ? '' : ` {${fields}}`}`;
 }

@@ -74,7 +74,7 @@ function actionInWords({ timer, rows: described }: Repeated, rows: readonly Trac
     case 'deliver':
       return `${names('node')}: ${isConstant(described) ? described[0]!.text : 'receives a message'}`;
     case 'role':
-      return `${names('node')}: becomes ${last.role}`;
+      return `${names('node')}: ${described.every(({ remains }) => remains) ? 'remains' : 'becomes'} ${last.role}`;
     default:
       return `${names('node')}: ${isConstant(described) ? described[0]!.text : last.kind}`;
   }

@@ -68,6 +68,12 @@ export function messageTypeOf({ message }: TraceRow): string | null {
   return type === null ? null : printable(type);
 }
 
+/** Describes the message that a step handles, with its fields. */
+export function messageOf(step: Step): string {
+  const fields = step.rows[0]!.note;
+  return `${messageTypeOf(triggerOf(step))}${fields === null ? '' : ` {${fields}}`}`;
+}
+
 /** Returns the row in which a node becomes the leader, unless it has that role already or from its start. */
 export function electionIn(step: Step, leaderRole: string | null): TraceRow | undefined {
   if (step.timeUs === 0 || triggerOf(step).kind === 'restart') return undefined;

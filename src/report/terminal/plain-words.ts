@@ -89,7 +89,8 @@ export function blockingInWords(result: ScenarioResult): string | null {
   const where = `in ${withCommas(evidence.blockedSeeds)} of ${plural(seeds.run, 'seed')}`;
   if (evidence.blockedSeeds === 0) return evidence.fired.size > 0 ? where : null;
   const longest = statisticFigure(result, IN_DOUBT_TIME, 'max');
-  return `${where}, with a participant in doubt for ${doubts.censored > 0 ? '' : 'up to '}${longest}`;
+  const length = doubts.censored === 0 ? `up to ${longest}` : `${longest} in the worst seed`;
+  return `${where}, with a participant in doubt for ${length}`;
 }
 
 /** States the cause of the first stall or, if no property was violated, of the longest outage. */

@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { notationOf } from '../../../src/report/counterexample/notation.js';
 import { keyEventsBetween } from '../../../src/report/index.js';
 import type { TraceRow } from '../../../src/runner/result.js';
+import { runSeed } from '../../../src/runner/run.js';
+import { scenariosOf } from '../../runner/scenario-of.js';
 
 const row = (timeUs: number, node: string | null, kind: string, fields: object = {}): TraceRow => {
   return { timeUs, node, kind, ...fields };
@@ -37,6 +40,18 @@ describe('the events between two times', () => {
     const times = keyEventsBetween(trace, 200, 700, 'leader').map(({ timeUs }) => timeUs);
     expect(times.slice(0, 3)).toEqual([200, 400, 409]);
     expect(times.length).toBeLessThan(10);
+  });
+
+  it.each([1, 2, 20])('include the votes that a decision has counted, in seed %i', (seed) => {
+    const scenario = scenariosOf(`scenario: a
+protocol: paxos
+faults: [{ at: 0s, partition: [[n1, n2], [n3, n4, n5]], for: 200ms }]`)[0]!;
+    const { trace } = runSeed(scenario, seed, { record: true }).record!;
+    const decidedUs = trace.find(({ kind }) => kind === 'paxos:learn')!.timeUs;
+    const rows = keyEventsBetween(trace, 0, decidedUs, null, notationOf(scenario));
+    const quorum = /the votes of (.*?) in/.exec(JSON.stringify(rows))![1]!.split(', ');
+    const voters = rows.filter(({ text }) => text.startsWith('votes for')).map(({ node }) => node);
+    expect(voters).toEqual(expect.arrayContaining(quorum));
   });
 
   it('are empty if nothing happened', () => {

@@ -52,6 +52,18 @@ nemesis: [{ when: { send: Reply }, chance: 20%, message: drop }]`);
     expect(new Set(entries).size).toBeGreaterThan(1);
   });
 
+  it('does not take the new view of a sitting primary for a promotion', () => {
+    const scenario = scenariosOf(`scenario: a
+protocol: { use: primary-backup, mode: asynchronous }
+clients: { count: 1, rate: 3/s }
+run: { for: 2300ms, settle: 0s }
+faults: [{ at: 200ms, isolate: n1, for: 2s }]
+expect: { always: [linearizable], eventually: [] }`)[0]!;
+    const { result, record } = runSeed(scenario, 2, { record: true });
+    const { rows } = diagnose(record!.trace, result.violations[0]!, [], 'primary').valueHistory!;
+    expect(rows.map(({ text }) => text)).not.toContain('becomes primary without it');
+  });
+
   it('shows the vote of a server that had the value for a leader that lacked it', () => {
     const { text } = historyOf(`protocol: { use: raft, preVote: false }
 bug: grants-any-log
