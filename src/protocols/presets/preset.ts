@@ -71,6 +71,10 @@ export interface Preset<Settings extends Fields = Fields> {
   readonly irrelevant: RegExp;
   /** Matches the configuration keys that affect failover or availability but are not modelled. */
   readonly notModelled: RegExp;
+  /** Matches those of `notModelled` that list or count the members. A preset and its system both use `nodes` instead. */
+  readonly members?: RegExp;
+  /** Matches the others of `notModelled` that the system does not apply either. */
+  readonly notInSystem?: RegExp;
   /** The product's defaults for settings that a configuration file omits, if they differ from those in `settings`. */
   readonly fileDefaults?: Partial<ValuesOf<Settings>>;
   /** Returns the reason why the product ignores a setting under this key, in a file with these keys, or null. */
