@@ -115,7 +115,7 @@ const TWINS: readonly Twins[] = [
     caughtBy: 'progress',
   },
   {
-    words: 'Everything may stop',
+    words: 'All operations may stop',
     correct: lostMajority,
     defect: { bug: 'sends-before-sync' },
     caughtBy: 'vote-durability',
