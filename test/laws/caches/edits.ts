@@ -55,6 +55,11 @@ const sources = {
     { 'src/all/notes.md': '' },
     { 'src/all/a.js': NEW },
   ),
+  'a new source map': importing(
+    './a',
+    { 'src/a.js': `${OLD}\n//# sourceMappingURL=../a.map` },
+    { 'a.map': json({ version: 3, sources: ['original.ts'], mappings: 'AAAA' }) },
+  ),
   'a new answer of require.resolve': edit("console.log(require.resolve('../a'));", {}, { 'a.js': '' }),
 };
 
