@@ -9,6 +9,10 @@ interface Stamp {
 
 /** Warns if the timestamps of events contradict the order of their lines, which is the order that is checked. */
 export class EventClock {
+  /** The invocations that have the same time as another process's response on an earlier line. */
+  readonly tiedLines: number[] = [];
+  /** The processes that had a response at the time of `latestEnd`. */
+  private readonly latestToEnd = new Set<number>();
   private readonly warnings: Warnings;
   /** The invocation of each process, and the latest start among the operations that were complete by then. */
   private readonly open = new Map<number, { readonly start: Stamp; readonly follows: Stamp | null }>();
@@ -28,6 +32,8 @@ export class EventClock {
     if (type === 'invoke') {
       this.open.set(process, { start: stamp, follows: this.latestCompletedStart });
       this.latestStart = later(stamp, this.latestStart);
+      const others = this.latestToEnd.size - Number(this.latestToEnd.has(process));
+      if (others > 0 && isTied(stamp, this.latestEnd)) this.tiedLines.push(stamp.line);
       if (!mayLag && isBefore(stamp, this.latestEnd))
         this.warnings.addForFailure('early-invocation', stamp.line, contradiction('invocation', this.latestEnd!));
       return;
@@ -36,6 +42,8 @@ export class EventClock {
     if (type === 'info' || call === undefined) return;
     const above = mayLag ? call.follows : this.latestStart;
     if (isBefore(stamp, above)) this.warnings.add('early-response', stamp.line, contradiction('response', above!));
+    if (!isTied(stamp, this.latestEnd)) this.latestToEnd.clear();
+    if (!mayLag) this.latestToEnd.add(process);
     this.latestEnd = later(stamp, this.latestEnd);
     this.latestCompletedStart = later(call.start, this.latestCompletedStart);
   }
@@ -43,6 +51,10 @@ export class EventClock {
 
 function isBefore(stamp: Stamp, other: Stamp | null): boolean {
   return other !== null && compareInstants(stamp.at, other.at) < 0;
+}
+
+function isTied(stamp: Stamp, other: Stamp | null): boolean {
+  return other !== null && compareInstants(stamp.at, other.at) === 0;
 }
 
 function later(stamp: Stamp, other: Stamp | null): Stamp {
