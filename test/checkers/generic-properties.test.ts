@@ -163,6 +163,14 @@ describe('state-machine-safety', () => {
     ]);
   });
 
+  it('compares a command that is not text by its contents', () => {
+    const adding = (member: number) => ({ ...applied(1, 0), command: { add: new Set([member]) } as never });
+    const trialWith = (member: number) =>
+      new Trial(stateMachineSafety).tell('onApply', id(0), adding(1)).tell('onApply', id(1), adding(member));
+    expect(trialWith(1).messages).toEqual([]);
+    expect(trialWith(2).messages).toHaveLength(1);
+  });
+
   it('compares the commands of programs by their content', () => {
     const applies = (index: number, command: string) =>
       new Trial(stateMachineSafety)

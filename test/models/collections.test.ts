@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { hashJson } from '../../src/checkers/linearizability/hash-json.js';
 import { canonicalText, equalJson } from '../../src/models/json.js';
+import { historyLines } from '../../src/platform/formats/json-lines.js';
 import type { NodeId } from '../../src/sim/message.js';
 import { Signatures } from '../../src/sim/signatures.js';
 
@@ -15,6 +16,7 @@ it.each([
     const [left, right] = [{ all: create(some) } as never, { all: create(others) } as never];
     const areEqual = some.length === others.length && some.every((item) => others.includes(item));
     expect(equalJson(left, right)).toBe(areEqual);
+    expect(equalJson(JSON.parse(historyLines([left])), right)).toBe(areEqual);
     expect(canonicalText(left) === canonicalText(right)).toBe(areEqual);
     expect(hashJson(left) === hashJson(right)).toBe(areEqual);
   });
