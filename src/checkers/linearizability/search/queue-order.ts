@@ -1,4 +1,5 @@
 import { Column } from '../../../models/column.js';
+import { isArray } from '../../../models/json.js';
 import type { Json } from '../../../models/model.js';
 import { Interner } from '../interner.js';
 import { NEVER, NOTHING, type ObjectHistory } from '../object-history.js';
@@ -116,6 +117,9 @@ function valuesOf(history: ObjectHistory, transitions: Transitions): Values {
     const isCertain = by[number] === undefined && history.returnAt[operation] !== NEVER;
     by[number] = isCertain ? operation : UNCERTAIN;
   };
+  // A dequeue of such a value may have returned the initial copy.
+  const initial = transitions.stateOf(transitions.initial);
+  for (const value of isArray(initial) ? initial : []) putBy[values.idOf(value)] = UNCERTAIN;
   for (let number = 0; number < history.operations; number++) {
     const { operation, expectation, returned } = transitions.kindOf(history.kind[number]!);
     if (operation.f === puts) note(putBy, operation.value as Json, number);
