@@ -68,14 +68,10 @@ const linearizability: Target = {
   sources: [
     'src/checkers/linearizable.ts',
     'src/checkers/linearizability/!(states-at-end).ts',
-    'src/checkers/linearizability/search/*.ts',
+    'src/checkers/linearizability/{search,user-models}/*.ts',
     'src/checkers/linearizability/collections/!(conflict).ts',
   ],
-  tests: [
-    'test/checkers/linearizability/*.test.ts',
-    'test/checkers/user-models*.test.ts',
-    'test/models/{growth,json}.test.ts',
-  ],
+  tests: ['test/checkers/linearizability/!(*.long).test.ts', 'test/checkers/user-models.test.ts'],
 };
 
 const PROTOCOL_FOLDERS = [

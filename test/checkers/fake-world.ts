@@ -128,6 +128,7 @@ export class Trial {
   readonly undecided: string[] = [];
   /** What the property says that it has not checked. */
   readonly leftOut: string[] = [];
+  readonly doubts: string[] = [];
   /** Whether the property has met a case in which it could fail. */
   hasCompared = false;
   readonly listeners: readonly Listener[];
@@ -159,6 +160,7 @@ export class Trial {
         this.hasCompared = true;
       },
       leavesOut: (what) => this.leftOut.push(what),
+      doubts: (what) => this.doubts.push(what),
       inconclusive: (why) => this.undecided.push(why),
     };
     const own = property.create(context);

@@ -4,6 +4,7 @@ import { checkLinearizability } from '../../../src/checkers/linearizability/inde
 import type { Model } from '../../../src/models/model.js';
 import { models } from '../../../src/models/registry.js';
 import { type HistoryEvent, SEQUENCES } from '../../../src/workloads/history.js';
+import { history as eventsOf } from '../conditions/text.js';
 import { draws, generateHistory, type Random, randomOf } from './generate.js';
 import { mutations } from './mutate.js';
 
@@ -81,6 +82,39 @@ describe('an order of commands', () => {
     expect(explains(asColumn([look, write]), history, register)).toBe(false);
     const later = [...read, ...written];
     expect(explains(asColumn([write, look]), later, register)).toBe(false);
+  });
+
+  /** Each process has one operation. */
+  const proves = (processes: readonly number[], text: string) =>
+    explains(asColumn(processes.map((process) => process * SEQUENCES + 1)), eventsOf(text), register);
+
+  it('may contain an operation whose outcome is unknown', () => {
+    const text = '0(write:1 0)write 1(write:2 1?write 2(read 2)read:2';
+    expect(proves([0, 1, 2], text)).toBe(true);
+    expect(proves([0, 2], text)).toBe(false);
+  });
+
+  it('may contain retries and foreign commands, which have no effect', () => {
+    const writes = '0(write:1 1(write:2 0)write 1)write';
+    expect(proves([0, 9, 1, 0, 2], `${writes} 2(read 2)read:2`)).toBe(true);
+    expect(proves([0, 9, 1, 0, 2], `${writes} 2(read 2)read:1`)).toBe(false);
+  });
+
+  it('must agree on which operations were refused', () => {
+    expect(proves([0], '0(cas:[1,2] 0!cas')).toBe(true);
+    expect(proves([0], '0(cas:[1,2] 0)cas')).toBe(false);
+    expect(proves([0], '0(cas:[null,2] 0!cas')).toBe(false);
+  });
+
+  it('keeps a state for each key', () => {
+    expect(proves([0, 1], '0(write:1 0)write 1(read@y 1)read@y')).toBe(true);
+    expect(proves([0, 1], '0(write:1 0)write 1(read@y 1)read:1@y')).toBe(false);
+  });
+
+  it('has an omitted read placed after all operations that precede it', () => {
+    const writes = '9(write:9 9?write 0(write:1 0)write 1(write:2 1)write 2(write:1 2)write';
+    expect(proves([0, 1, 2], `${writes} 3(read 3)read:1`)).toBe(true);
+    expect(proves([0, 1, 2], `${writes} 3(read 3)read:2`)).toBe(false);
   });
 
   it('may omit reads, which must then fit in between the updates', () => {

@@ -13,6 +13,7 @@ import { sized } from '../../size.js';
 import { draws, generateHistory, randomOf } from './generate.js';
 import { mutations } from './mutate.js';
 import { firstUnexplained, oracle, sorted, statesBefore } from './oracle.js';
+import { expectExplained } from './witness.js';
 
 /** The number of histories per model. */
 const HISTORIES = sized(700, 100_000);
@@ -135,33 +136,3 @@ describe.each(models.map((model) => [model.name, model] as const))(
     });
   },
 );
-
-/** Replays an order and checks that it matches the model's results and respects real-time order. */
-function expectExplained(history: readonly HistoryEvent[], model: Model, order: readonly number[]): void {
-  const states = new Map<string, Model['initial']>();
-  const endOf = (call: number) => {
-    const end = history.findIndex((event, at) => at > call && event.process === history[call]!.process);
-    return end < 0 || history[end]!.type === 'info' ? null : end;
-  };
-  const lastCall = new Map<string, number>();
-  for (const call of order) {
-    const operation = history[call]!;
-    const key = model.perKey ? operation.key : '';
-    const effect = model.apply(states.get(key) ?? model.initial, operation);
-    states.set(key, effect.state);
-    expect(effect.ok).toBe(true);
-    const end = endOf(call);
-    if (end !== null) {
-      expect(history[end]!.type).toBe('ok');
-      if (model.operations[operation.f]!.readOnly) expect(effect.value).toEqual(history[end]!.value);
-      expect(end).toBeGreaterThan(lastCall.get(key) ?? -1);
-    }
-    lastCall.set(key, Math.max(call, lastCall.get(key) ?? -1));
-  }
-  const placed = new Set(order);
-  const mustBePlaced = history.flatMap((event, call) => {
-    const end = event.type === 'invoke' ? endOf(call) : null;
-    return end !== null && history[end]!.type === 'ok' ? [call] : [];
-  });
-  expect(mustBePlaced.every((call) => placed.has(call))).toBe(true);
-}
