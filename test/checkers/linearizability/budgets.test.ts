@@ -41,3 +41,14 @@ it('a search that cannot list the effects of all crashed operations gives up, an
   const events = history(`${appends} 99(read 99)read:[2,1,0]`);
   expect(verdictsOfSearches(events, modelNamed('log')!)).toEqual(['linearizable', 'gave-up']);
 });
+
+it('a long log needs steps in proportion to its length', () => {
+  const appends = history(repeated(1200, (entry) => `0(append:${entry} 0)append`));
+  expect(checkLinearizability(appends, modelNamed('log')!, { budget: 12_000 }).verdict).toBe('linearizable');
+});
+
+it('the orders of appends that nobody reads cost few steps', () => {
+  const appends = concurrently(8, 'append', (process) => process);
+  const events = history(`${appends} 0(put:"a" 0)put 0(get 0)get:"b"`);
+  expect(checkLinearizability(events, modelNamed('kv')!, { budget: 20_000 }).verdict).toBe('not-linearizable');
+});

@@ -11,6 +11,7 @@ it('two values get the same 32-bit number only if they are equal', () => {
     [1, 0],
     [1, 1],
     [[0], 1],
+    [[0], [1]],
     [1, [0]],
     [null, '1'],
   ];

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { checkLinearizability } from '../../../src/checkers/linearizability/index.js';
+import { type Attempt, confirmedSearch } from '../../../src/checkers/linearizability/user-models/confirmed-search.js';
 import { exactHash } from '../../../src/checkers/linearizability/user-models/exact-hash.js';
 import type { Model } from '../../../src/models/model.js';
 import { erased, modelNamed } from '../../../src/models/registry.js';
@@ -73,9 +74,29 @@ describe("a user's model", () => {
   });
 });
 
+describe('if the search without shortcuts runs out of steps', () => {
+  /** The search with shortcuts has the given outcome, and no order that `apply` could confirm. */
+  function conclusionAfter(outcome: Attempt['outcome']) {
+    const orders = () => null;
+    return confirmedSearch<Attempt>(counter(), 1000, (_, budget, isRepeated) =>
+      isRepeated ? { outcome: 'unknown', steps: budget, orders } : { outcome, steps: 600, orders },
+    );
+  }
+
+  it('a failure stands, but an unconfirmed pass does not', () => {
+    expect(conclusionAfter('none').attempt.outcome).toBe('none');
+    expect(conclusionAfter('found').attempt.outcome).toBe('unknown');
+  });
+
+  it('the searches together have kept to the budget', () => {
+    expect(conclusionAfter('found').steps).toBe(1000);
+  });
+});
+
 it('two states have the same exact hash only if `apply` cannot tell them apart', () => {
   class Point {
     a = 1;
+    readonly [Symbol.toStringTag] = 'Point';
   }
   const states = () => [
     ...[null, undefined, true, false, 1, 2, 1.25, 1.5, 'a', 'b', 'ab'],

@@ -85,7 +85,21 @@ it('does not confuse the transitions that share a slot of its cache', () => {
   const { transitions } = transitionsOf(events, modelNamed('counter')!, false);
   const states = amounts.map((amount) => transitions.step(transitions.initial, amount));
   for (const [count, state] of states.slice(0, 10).entries()) {
-    for (const amount of [...amounts, ...amounts])
+    for (const amount of amounts.flatMap((each) => [each, each, 0]))
       assert.equal(transitions.stateOf(transitions.step(state, amount)), count + amount);
+  }
+});
+
+it('a read recognises each earlier state of a large set, after its table has grown', () => {
+  const members = Array.from({ length: 70 }, (_, member) => member);
+  const additions = members.map((member) => `0add:${member}`);
+  const reads = members.map((member) => `0read:[${members.slice(0, member + 1)}]`);
+  const { transitions } = transitionsOf(oneByOne([...additions, ...reads].join(' ')), modelNamed('set')!, true);
+  const states = [transitions.initial];
+  for (const member of members) states.push(transitions.step(states[member]!, member));
+  for (const member of members) {
+    const read = additions.length + member;
+    expect(transitions.step(states[member + 1]!, read)).not.toBe(ILLEGAL);
+    expect(transitions.step(states[member]!, read)).toBe(ILLEGAL);
   }
 });
