@@ -1,4 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { prepareHistory } from '../../../src/checkers/linearizability/object-history.js';
+import { DepthFirst } from '../../../src/checkers/linearizability/search/depth-first.js';
+import { Transitions } from '../../../src/checkers/linearizability/transitions.js';
 import { modelNamed } from '../../../src/models/registry.js';
 import { history } from '../conditions/text.js';
 import { concurrently, crowded, repeated, verdictsOfSearches } from './each-search.js';
@@ -16,6 +19,18 @@ describe.each(Object.entries(storiesByModel))('in every search of a %s', (name, 
     expect(verdictsOf(text.replaceAll('_', right))).toEqual(new Set(['linearizable']));
     expect(verdictsOf(text.replaceAll('_', wrong))).toEqual(new Set(['not-linearizable']));
   });
+});
+
+it('the depth-first search finds another order after each rejected one, until none is left', () => {
+  const register = modelNamed('register')!;
+  const { kinds, objects } = prepareHistory(history('0(write:1 1(write:2 0)write 1)write'), register, {});
+  const search = new DepthFirst(objects[0]!, new Transitions(register, kinds.list));
+  const nextOrder = () => {
+    const order = search.run(1000) === 'linearizable' ? search.order() : null;
+    search.reject();
+    return order;
+  };
+  expect([nextOrder(), nextOrder(), nextOrder()]).toEqual([[0, 1], [1, 0], null]);
 });
 
 describe('every search outgrows its initial tables', () => {
