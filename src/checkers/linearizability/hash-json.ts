@@ -35,7 +35,7 @@ function hashText(text: string): number {
 
 function hashArray(values: readonly Json[]): number {
   let hash = 0x9e3779b9 ^ values.length;
-  for (const value of values) hash = Math.imul(hash, 31) + hashJson(value);
+  for (let i = 0; i < values.length; i++) hash = (Math.imul(hash, 31) + hashJson(values[i]!)) | 0;
   return scramble(hash);
 }
 
