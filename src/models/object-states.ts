@@ -192,17 +192,21 @@ export class ObjectStates {
       const copy = ofSameClass(new Map(), value);
       copies.set(value, copy);
       for (const [key, item] of value) copy.set(this.copy(key, copies), this.copy(item, copies));
-      return copy;
+      return this.withFields(copy, value, copies);
     }
     if (value instanceof Set) {
       const copy = ofSameClass(new Set(), value);
       copies.set(value, copy);
       for (const item of value) copy.add(this.copy(item, copies));
-      return copy;
+      return this.withFields(copy, value, copies);
     }
     const copy = Object.create(Object.getPrototypeOf(value)) as Fields;
     copies.set(value, copy);
-    for (const key of Object.keys(value)) copy[key] = this.copy((value as Fields)[key], copies);
+    return this.withFields(copy, value, copies);
+  }
+
+  private withFields(copy: object, original: object, copies: Map<object, unknown>): object {
+    for (const key of Object.keys(original)) (copy as Fields)[key] = this.copy((original as Fields)[key], copies);
     return copy;
   }
 
@@ -352,6 +356,8 @@ export class ObjectStates {
     }
     if (!this.isOrdered) names.sort();
     this.text = before + names.join('');
+    // A subclass may have fields as well.
+    this.writeFields(items as unknown as Fields);
   }
 
   private writeFields(fields: Readonly<Fields>): void {
