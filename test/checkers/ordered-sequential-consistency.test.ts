@@ -12,13 +12,13 @@ type Said = readonly [process: number, type: HistoryEvent['type'], f: string, va
  * Returns the violations in a register history, given the order (process, sequence) in which replicas applied its
  * writes.
  */
-function judge(said: readonly Said[], order: readonly (readonly [number, number])[]): string[] {
+function judge(said: readonly Said[], order: readonly (readonly [number, number])[], model = register): string[] {
   const messages: string[] = [];
   const shared = new Map<string, Listener>();
   const world = new FakeWorld();
   const context: PropertyContext = {
     world,
-    model: register,
+    model,
     options: {},
     history: said.map(([process, type, f, value], index) => ({
       process,
@@ -80,4 +80,14 @@ it('requires updates to respect real-time order', () => {
   ]);
   const overlapping = [write(0, 1)[0]!, ...write(1, 2), write(0, 1)[1]!];
   expect(judge(overlapping, order)).toEqual([]);
+});
+
+it('gives the key to a model that keeps all keys in one state', () => {
+  const model: typeof register = {
+    ...register,
+    perKey: false,
+    apply: (state, { key }) => ({ state, ok: true, value: key === 'x' ? 1 : null }),
+  };
+  expect(judge(read(0, 1), [], model)).toEqual([]);
+  expect(judge(read(0, null), [], model)).toHaveLength(1);
 });
