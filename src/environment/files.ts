@@ -168,6 +168,11 @@ export function noSuchFile(
   return new UsageError(`No such file: ${path}`, meant === null ? otherwise : `Did you mean ${meant}?`);
 }
 
+/** Whether a path belongs to an installed package. */
+export function isInstalled(path: string): boolean {
+  return /[\\/]node_modules[\\/]/.test(path);
+}
+
 export function isFile(path: string): boolean {
   try {
     return statSync(path).isFile();

@@ -2,11 +2,9 @@ import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import module from 'node:module';
 import { dirname, resolve } from 'node:path';
 import { parse } from 'es-module-lexer';
+import { isInstalled } from './files.js';
 
 const { cache } = module.createRequire(resolve('any.js'));
-
-/** Whether a file belongs to an installed package. */
-export const isInstalled = (file: string): boolean => /[\\/]node_modules[\\/]/.test(file);
 
 /**
  * Returns the absolute paths of a module and of the local files that it imports, directly or indirectly. Missing files

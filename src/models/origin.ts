@@ -1,4 +1,4 @@
-/** Tells the built-in models, whose shortcuts are tested, from those that users write or derive. */
+/** Distinguishes the built-in models, whose shortcuts are tested, from those that users write or derive. */
 
 import type { Json, Model } from './model.js';
 

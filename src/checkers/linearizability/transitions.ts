@@ -8,7 +8,7 @@ import { ILLEGAL, type States } from './states.js';
 export { ILLEGAL };
 
 export interface SearchedModel extends Model {
-  /** Tells apart states that are equal as JSON. */
+  /** Distinguishes states that are equal as JSON. */
   readonly $hashOfState?: (state: Json) => number;
 }
 

@@ -1,8 +1,10 @@
 // Node caches CommonJS modules by file name, so a new URL does not reload them.
+
 import { existsSync, realpathSync } from 'node:fs';
 import module from 'node:module';
 import { resolve } from 'node:path';
-import { isInstalled, localModules } from '../../environment/imports.js';
+import { isInstalled } from '../../environment/files.js';
+import { localModules } from '../../environment/imports.js';
 
 const requireFile = module.createRequire(resolve('any.js'));
 const { cache } = requireFile;

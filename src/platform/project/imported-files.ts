@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { extname, resolve } from 'node:path';
 import type { BuildFailure, Loader, Metafile, Plugin } from 'esbuild';
 import { loadEsbuild, withEsbuildRestart } from '../../environment/build-tools.js';
-import { isInstalled } from '../../environment/imports.js';
+import { isInstalled } from '../../environment/files.js';
 
 const SCRIPT = /\.[cm]?[jt]sx?$/;
 /** Captures `load` in `const load = createRequire(…)`. */

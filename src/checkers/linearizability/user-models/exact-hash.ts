@@ -10,7 +10,7 @@ const PRIVATE_FIELD = /this\.#[\w$]+(?![\w$(])/;
 const readableClasses = new WeakSet<object>();
 
 /**
- * Hashes everything that `apply` can tell apart. Unlike `hashJson`, it includes classes, and the order of fields and
+ * Hashes everything that `apply` can distinguish. Unlike `hashJson`, it includes classes, and the order of fields and
  * entries, which an LRU cache may use.
  *
  * @throws ModelError if an object has hidden contents

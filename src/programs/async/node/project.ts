@@ -15,10 +15,6 @@ export function ancestorsOf(directory: string): readonly string[] {
   return dirname(directory) === directory ? [directory] : [directory, ...ancestorsOf(dirname(directory))];
 }
 
-export function isInstalled(path: string): boolean {
-  return /[\\/]node_modules[\\/]/.test(path);
-}
-
 /** Returns the nearest directory with a package.json. Programs see it as /app. */
 export function projectRoot(directory: string): string {
   return ancestorsOf(directory).find((each) => existsSync(join(each, 'package.json'))) ?? directory;
