@@ -18,8 +18,7 @@ export function nothingToShrink(scenario: Scenario, seed: number, run: RunResult
   if (result === null || bound === null)
     return new UsageError(message, `${RULE}. If a seed has one, '${invocation.program} run' names that seed.`);
   const hint = [
-    `${RULE}, and a missed bound is not one.`,
-    `To see what led to the value of ${bound.name}, replay the seed.`,
+    `${RULE}, and the bound on ${bound.name} is not a property. Replay the seed instead.`,
     ...reproduceLines(result, { ...bound, firstSeed: seed }, Number.POSITIVE_INFINITY),
   ];
   return new UsageError(message, hint.join('\n'));
