@@ -80,7 +80,28 @@ describe("the model of a user's workload", () => {
   });
 });
 
-it("explore tells apart the orders of a Set in a user's property", () => {
+it.each([
+  ['state', '{"a":1}', true],
+  ['state.a', '1', false],
+])('check suggests --initial only if it would accept the value (a read of `%s`)', (result, value, isSuggested) => {
+  const directory = directoryWith({
+    'own.jsonl': `{"client":0,"op":"get","value":${value},"start":1,"end":2}`,
+    'own.mjs': `export default {
+      name: 'own',
+      about: 'A map.',
+      initial: { a: 0 },
+      perKey: false,
+      operations: { get: { about: 'reads', readOnly: true } },
+      apply: (state) => ({ state, ok: true, value: ${result} }),
+    };`,
+  });
+  const checkWith = (...flags: string[]) =>
+    splitbrain(['check', 'own.jsonl', '--model', './own.mjs', ...flags], { directory });
+  expect(checkWith().stdout.includes('--initial')).toBe(isSuggested);
+  expect(checkWith('--initial', value).code).toBe(isSuggested ? 0 : 2);
+});
+
+it("explore distinguishes the orders of a Set in a user's property", () => {
   const codeIfForbidden = (order: string) => {
     const protocol = `
 import { defineProtocol, Node } from 'splitbrain';

@@ -61,6 +61,8 @@ function initialHint({ history, model, options }: Checked): string | null {
   const [first] = beforeWrites;
   const initial = beforeWrites.size === 1 ? first : [...candidates].find(explains);
   if (initial === undefined || initial === canonicalText(model.initial) || written.has(initial)) return null;
+  // A read may return only a part of the state, which `--initial` would refuse.
+  if (!mayReturn(model, JSON.parse(initial))) return null;
   const when = beforeWrites.size === 1 ? 'before the first write' : 'that no write explains';
   return `A read returned ${initial} ${when}. If that was the initial value of the ${model.name}, use --initial ${quotedText(initial)}.`;
 }
