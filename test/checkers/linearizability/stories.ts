@@ -190,6 +190,12 @@ const kv: readonly Story[] = [
 
 const queue: readonly Story[] = [
   [
+    'a crashed dequeue may remove a value while enqueues are open',
+    '0(enqueue:0 3(dequeue 2(enqueue:2 7(enqueue:0 1(enqueue:1 7)enqueue 1)enqueue 9(dequeue 9)dequeue:_',
+    '1',
+    'null',
+  ],
+  [
     'concurrent enqueues may take effect in either order',
     '0(enqueue:1 1(enqueue:2 0)enqueue 1)enqueue 0(dequeue 0)dequeue:2 0(dequeue 0)dequeue:_',
     '1',
