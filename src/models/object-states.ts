@@ -57,6 +57,8 @@ export class ObjectStates {
   hasTimes = false;
   /** The first construct found that may hold state that snapshots do not capture, such as a closure. */
   opaque: string | null = null;
+  /** True once a map or a set has had entries whose order was ignored. */
+  hasIgnoredOrder = false;
   private readonly functions = new WeakMap<object, number>();
   private readonly sources = new Map<string, number>();
   private readonly inspected = new WeakSet<object>();
@@ -354,7 +356,10 @@ export class ObjectStates {
       if (items instanceof Map) this.write(item);
       names.push(this.text);
     }
-    if (!this.isOrdered) names.sort();
+    if (!this.isOrdered && names.length > 1) {
+      names.sort();
+      this.hasIgnoredOrder = true;
+    }
     this.text = before + names.join('');
     // A subclass may have fields as well.
     this.writeFields(items as unknown as Fields);

@@ -101,8 +101,8 @@ it.each([
   expect(checkWith('--initial', value).code).toBe(isSuggested ? 0 : 2);
 });
 
-it("explore distinguishes the orders of a Set in a user's property", () => {
-  const codeIfForbidden = (order: string) => {
+describe("explore, with a Set in a user's property,", () => {
+  const forbidding = (order: string, nodes: number) => {
     const protocol = `
 import { defineProtocol, Node } from 'splitbrain';
 
@@ -129,7 +129,7 @@ class Order {
 export default defineProtocol({
   name: 'arrivals',
   about: 'Nodes arrive in any order.',
-  nodes: 8,
+  nodes: ${nodes},
   node: Member,
   receives: { Go: true },
   timers: {},
@@ -137,9 +137,18 @@ export default defineProtocol({
 });`;
     const scenario = 'scenario: own\nprotocol: ./own.mjs\nexplore: { crashes: 0 }';
     const directory = directoryWith({ 'own.mjs': protocol, 'own.yaml': scenario });
-    return splitbrain(['explore', 'own.yaml'], { directory }).code;
+    return splitbrain(['explore', 'own.yaml', '--time-budget', '10m'], { directory });
   };
-  // With fewer nodes, the replay of every path would find the order anyway.
-  expect(codeIfForbidden('3,1,2,5,4,7,6')).toBe(1);
-  expect(codeIfForbidden('0,1,3')).toBe(0);
+
+  it('distinguishes its orders', () => {
+    // With fewer nodes, the replay of every path would find the order anyway.
+    expect(forbidding('3,1,2,5,4,7,6', 8).code).toBe(1);
+    expect(forbidding('0,1,3', 8)).toMatchObject({ code: 0, stdout: expect.stringContaining('every state was tried') });
+  });
+
+  it('finishes, and names its assumption, if there are too many orders', () => {
+    const { code, stdout } = forbidding('0,1,3', 12);
+    expect(stdout).toContain('Assumed: order does not depend on the order of a Map or a Set.');
+    expect(code).toBe(0);
+  }, 300_000);
 });

@@ -47,8 +47,9 @@ export class Observers implements PropertyMonitor {
     scenario: Scenario,
     runner: HandlerRunner,
     goal: string | null = null,
+    keepsOrder = false,
   ) {
-    this.monitors = live.map((property) => new PropertyStates(property, scenario, runner));
+    this.monitors = live.map((property) => new PropertyStates(property, scenario, runner, keepsOrder));
     this.histories = new ClientHistories(atEnd, scenario, runner.simulation);
     this.runner = runner;
     this.goal = goal;
@@ -129,6 +130,11 @@ export class Observers implements PropertyMonitor {
    */
   opaqueExcept(trusted: readonly string[]): string | null {
     return this.monitors.find(({ name, opaque }) => opaque !== null && !trusted.includes(name))?.opaque ?? null;
+  }
+
+  /** The names of the user's properties in which the order of a Map or a Set was ignored. */
+  get unordered(): readonly string[] {
+    return this.monitors.filter(({ hasIgnoredOrder }) => hasIgnoredOrder).map(({ name }) => name);
   }
 
   atEnd(state: number, cells: Int32Array, base: number): Violation | null {

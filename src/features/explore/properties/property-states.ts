@@ -1,5 +1,4 @@
-import type { PropertyContext, PropertyDefinition } from '../../../checkers/property.js';
-import { isBuiltIn } from '../../../checkers/property.js';
+import { isBuiltIn, type PropertyContext, type PropertyDefinition } from '../../../checkers/property.js';
 import { ObjectStates, type Saved } from '../../../models/object-states.js';
 import { PropertyChecker } from '../../../runner/checks/property-checker.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -34,6 +33,8 @@ export class PropertyStates {
   private readonly runner: HandlerRunner;
   private readonly methods: ReadonlySet<string>;
   private readonly objects: ObjectStates;
+  /** A user's property may read the order of a Map or a Set. */
+  private readonly mayReadOrder: boolean;
   private readonly numbers = new Map<string, number>();
   private readonly saved: Saved[] = [];
   private readonly steps = new Map<number, PropertyStep[]>();
@@ -56,11 +57,16 @@ export class PropertyStates {
   private locals: ArrayLike<number> = [];
   private readonly reads = new Set<NodeId>();
 
-  constructor(property: PropertyDefinition, { clients, protocol, options }: Scenario, runner: HandlerRunner) {
+  constructor(
+    property: PropertyDefinition,
+    { clients, protocol, options }: Scenario,
+    runner: HandlerRunner,
+    keepsOrder: boolean,
+  ) {
     this.name = property.name;
     this.runner = runner;
-    // A user's property may read the order of a Map or a Set.
-    this.objects = new ObjectStates({ isOrdered: !isBuiltIn(property) });
+    this.mayReadOrder = !isBuiltIn(property);
+    this.objects = new ObjectStates({ isOrdered: keepsOrder && this.mayReadOrder });
     const { objects } = this;
     const world = new WatchedWorld(runner.simulation, {
       look: (node) => this.look(node),
@@ -173,6 +179,11 @@ export class PropertyStates {
    */
   get opaque(): string | null {
     return this.objects.opaque;
+  }
+
+  /** Whether states that the property could distinguish may have counted as equal. */
+  get hasIgnoredOrder(): boolean {
+    return this.mayReadOrder && this.objects.hasIgnoredOrder;
   }
 
   /** The reason why the property could not be checked, or null if it was checked. */

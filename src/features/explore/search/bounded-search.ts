@@ -21,6 +21,12 @@ import type { PropertyMonitor, TransitionSystem } from './system.js';
 /** How a search returns to a state that it has visited. */
 export type Method = 'snapshots' | 're-execution';
 
+export interface PassOptions {
+  readonly startDraws?: Schedule['startDraws'];
+  /** Whether each order of a Map or a Set in a user's property is a separate state. */
+  readonly keepsOrder?: boolean;
+}
+
 /**
  * Runs searches that use the same method and initial state. Searches at different budget levels share the computed
  * transitions.
@@ -43,7 +49,7 @@ export class Pass {
     method: Method,
     level: BudgetLevel,
     earlier: EarlierViews,
-    startDraws?: Schedule['startDraws'],
+    { startDraws, keepsOrder }: PassOptions = {},
   ) {
     const { goal } = question;
     const runner = new HandlerRunner(scenario, startDraws);
@@ -63,7 +69,7 @@ export class Pass {
     if (method === 'snapshots') {
       const live = checked.filter((property) => !atEnd.includes(property));
       this.system = runner;
-      this.monitor = new Observers({ live, atEnd }, scenario, runner, goal);
+      this.monitor = new Observers({ live, atEnd }, scenario, runner, goal, keepsOrder);
     } else {
       const replays = new ReplayRunner(scenario, runner, { goal, byHistory: atEnd.map(({ name }) => name) });
       this.system = replays;
