@@ -74,3 +74,16 @@ it("reloads a protocol's CommonJS files after one is shadowed, and after a synta
   expect(await save('outer.cjs', '(')).toContain('SyntaxError');
   expect(await save('outer.cjs', outer)).toContain('PASS');
 }, 300_000);
+
+it('runs only the CommonJS files that a protocol still imports', async () => {
+  const start = "import settings from '#settings'; const { value } = settings;";
+  const { save } = await watching('./own.mjs', {
+    'package.json': '{ "imports": { "#settings": "./outer.cjs" } }',
+    'own.mjs': protocolWith(`${start} import './override.cjs';`),
+    'override.cjs': "require('./inner.cjs').value = 'good';",
+    'outer.cjs': "module.exports = require('./inner.cjs');",
+    'inner.cjs': "module.exports = { value: 'bad' };",
+  });
+  expect(await save('own.mjs', protocolWith(start))).toContain('FAIL');
+  expect(await save('inner.cjs', "module.exports = { value: 'good' };")).toContain('PASS');
+}, 300_000);

@@ -2,9 +2,9 @@
 
 import { existsSync, realpathSync } from 'node:fs';
 import module from 'node:module';
-import { resolve } from 'node:path';
+import { isAbsolute, resolve } from 'node:path';
 import { isInstalled } from '../../environment/files.js';
-import { localModules } from '../../environment/imports.js';
+import { importsOf, localModules, specifiersOf } from '../../environment/imports.js';
 
 const requireFile = module.createRequire(resolve('any.js'));
 const { cache } = requireFile;
@@ -35,14 +35,25 @@ function forget(files: readonly string[]): void {
     delete cache[file];
   }
   forgetResolvedPaths();
-  // If `import` is the first to reload a module of the form `module.exports = require(…)`, Node 20 wrongly detects a
-  // cycle and exports `{}`.
-  for (const file of requiring) {
-    try {
-      requireFile(file);
-      requiring.delete(file);
-    } catch {
-      // The import will fail in the same way and report the error.
+}
+
+/**
+ * Loads the forgotten modules that a file still imports. If `import` is the first to reload a module of the form
+ * `module.exports = require(…)`, Node 20 wrongly detects a cycle and exports `{}`.
+ */
+export function requireImportsOf(entry: string): void {
+  if (requiring.size === 0) return;
+  const files = new Set([entry]);
+  for (const file of files) {
+    for (const name of [...importsOf(file), ...specifiersOf(file)]) {
+      try {
+        const imported = module.createRequire(file).resolve(name);
+        if (requiring.has(imported)) requireFile(imported);
+        requiring.delete(imported);
+        if (isAbsolute(imported) && !isInstalled(imported) && !(imported in cache)) files.add(imported);
+      } catch {
+        // If the import fails too, it reports the error.
+      }
     }
   }
 }
