@@ -53,6 +53,7 @@ it.each([
   ['{ speaks: sockets, run: server --config=a.json }', ['a.json']],
   ['{ speaks: sockets, run: sh }, variants: { other: { protocol.run: sh a.sh } }', ['a.sh']],
   ['{ speaks: sockets, run: sh }, matrix: { protocol.run: [[sh], [sh, a.sh]] }', ['a.sh']],
+  ['{ speaks: sockets, run: server --log=/proc/self/status }', []],
   ['{ speaks: maelstrom, run: server --log=a.json }', []],
 ])('the protocol %s depends on %j', async (fields, expected) => {
   const directory = directoryWith({ ...FILES, 'test.yaml': `{ protocol: ${fields} }` });

@@ -5,6 +5,8 @@ import { type Tree, textOf } from '../../scenario/text/tree.js';
 
 /** Separates the path in an argument such as `--config=a.conf` or `python3 a.py; sync`. */
 const SEPARATORS = /[\s=;&|<>'"]+/;
+/** A path such as `/dev/stderr` can lead to the file that receives the watcher's own output. */
+const DEVICE = /^\/(dev\/(std|fd\/)|proc\/)/;
 
 /** Returns every word that may name a file of a scenario's executables, in any of its variants. */
 export function commandWords(text: string, overrides: readonly Override[] = []): readonly string[] {
@@ -13,7 +15,7 @@ export function commandWords(text: string, overrides: readonly Override[] = []):
   const words = [...programWords(text, overrides), ...varied.flatMap(wordsIn)];
   // A Maelstrom program can write real files. Watching the file in `--log=a.log` would rerun it for ever.
   if (textOf(protocolField('speaks', text, overrides)) === 'maelstrom') return words;
-  const parts = words.flatMap((word) => word.split(SEPARATORS)).filter((part) => part !== '');
+  const parts = words.flatMap((word) => word.split(SEPARATORS)).filter((part) => part !== '' && !DEVICE.test(part));
   return [...new Set([...words, ...parts])].map((word) => word.replace('{scenario}', '.'));
 }
 
