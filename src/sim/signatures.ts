@@ -71,6 +71,13 @@ function textOf(content: unknown): string {
 /** Returns the signature with the whole content, or null if `text` omits nothing. */
 function entriesOf({ content, signature }: Signed<unknown>, text: string): string | null {
   if (!text.includes('{}')) return null;
-  const whole = JSON.stringify(content, (_, part) => (part instanceof Map || part instanceof Set ? [...part] : part));
+  const whole = JSON.stringify(content, withSortedEntries);
   return whole === text ? null : signature + whole;
+}
+
+/** A replacer for `JSON.stringify`. A verifier may rebuild the content, and insert its entries in another order. */
+function withSortedEntries(_field: string, part: unknown): unknown {
+  if (typeof part === 'bigint') return { $BigInt: String(part) };
+  if (!(part instanceof Map || part instanceof Set)) return part;
+  return [...part].map((entry) => JSON.stringify(entry, withSortedEntries)).sort();
 }

@@ -23,9 +23,9 @@ it.each([
   fc.assert(property, { seed: 1, numRuns: 300 });
 });
 
-it('a signature covers the entries of a Set', () => {
+it('a signature covers the entries of a Set, but not their order', () => {
   const signatures = new Signatures('1');
-  const signed = signatures.sign(2 as NodeId, { voters: new Set([1]) });
-  expect(signatures.signerOf(structuredClone(signed))).toBe(2);
+  const signed = signatures.sign(2 as NodeId, { voters: new Set([1, 2n]) });
+  expect(signatures.signerOf({ ...signed, content: { voters: new Set([2n, 1]) } })).toBe(2);
   expect(signatures.signerOf({ ...signed, content: { voters: new Set([1, 3]) } })).toBeNull();
 });
