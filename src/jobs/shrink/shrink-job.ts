@@ -18,8 +18,8 @@ export interface ShrinkInput {
   readonly stop?: StopName | undefined;
 }
 
-/** Shrinks a failing seed. Yields each smaller failing scenario; returns null if the seed does not fail. */
-export const shrinkJob: Job<ShrinkInput, Shrunk, Shrunk | null> = function* (
+/** Shrinks a failing seed. Yields each smaller failing scenario. */
+export const shrinkJob: Job<ShrinkInput, Shrunk, Pick<ShrinkSearch, 'found' | 'unshrinkable'>> = function* (
   { scenario, document, registry },
   { seed, strict, maxRuns, isBudgeted, stop },
   control,
@@ -37,7 +37,7 @@ export const shrinkJob: Job<ShrinkInput, Shrunk, Shrunk | null> = function* (
     // The last update carries the final number of runs.
     if (control.stop !== null && found !== null) yield found;
   }
-  return search.found;
+  return { found: search.found, unshrinkable: search.unshrinkable };
 };
 
 export interface DescribeInput {

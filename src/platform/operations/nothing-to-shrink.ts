@@ -8,14 +8,13 @@ import { invocation } from '../../text/commands.js';
 
 const RULE = 'Only violations of properties are shrunk';
 
-/** @param run the seed's result, if it is known */
-export function nothingToShrink(scenario: Scenario, seed: number, run: RunResult | null): UsageError {
+export function nothingToShrink(scenario: Scenario, seed: number, run: RunResult): UsageError {
   const { name, expect } = scenario;
   const what = expect.violated.length > 0 ? 'only properties that the scenario expects to be violated' : 'no property';
   const message = `Seed ${seed} of ${name} violates ${what}: there is nothing to shrink.`;
-  const result = run && resultOfSeed(scenario, run);
-  const bound = result && exceededBound(result);
-  if (result === null || bound === null)
+  const result = resultOfSeed(scenario, run);
+  const bound = exceededBound(result);
+  if (bound === null)
     return new UsageError(message, `${RULE}. If a seed has one, '${invocation.program} run' names that seed.`);
   const hint = [
     `${RULE}, and the bound on ${bound.name} is not a property. Replay the seed instead.`,

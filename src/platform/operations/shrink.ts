@@ -15,7 +15,6 @@ import { type WorkerPool, withPool } from '../pool/pool.js';
 import { Stop, type StopReason } from '../pool/stop.js';
 import { nothingToShrink } from './nothing-to-shrink.js';
 import { budgetMsOf, type TimeBudget } from './options.js';
-import { recordChosen } from './replay.js';
 
 /** Options of `shrink`. */
 export interface ShrinkOptions extends SeedChoice {
@@ -88,16 +87,10 @@ export async function shrinkRun(
   pool: WorkerPool,
   options: ShrinkRunOptions,
 ): Promise<ShrinkResult> {
-  const { name, expect } = subject.scenario;
+  const { name } = subject.scenario;
   const { output, drawnBy = artifact?.drawnBy ?? null } = options;
   const { best, stopped, lost } = await search({ subject, seed, strict }, pool, options);
-  if (best === null) {
-    if (stopped !== null || lost !== null) return { name, seed, strict, shrunk: null, stopped, lost };
-    if (expect.metrics.length === 0) throw nothingToShrink(subject.scenario, seed, null);
-    // The search keeps no result of a seed without a violation.
-    const { ran } = await recordChosen({ subject, seed, strict, artifact }, { pool, signal: options.signal });
-    throw nothingToShrink(subject.scenario, seed, ran?.result ?? null);
-  }
+  if (best === null) return { name, seed, strict, shrunk: null, stopped, lost };
   // This job needs no abort signal, because it is a single run of a scenario that is known to finish.
   const end = await pool.run('describe-shrunk', subject, { shrunk: best, strict, drawnBy });
   const comment = end.kind === 'done' ? end.result : shrunkComment(subject.scenario, best, [], { strict, drawnBy });
@@ -126,7 +119,11 @@ async function search(
   try {
     const input = { seed, strict, maxRuns, isBudgeted, stop: wanted };
     const end = await pool.run('shrink', subject, input, { signal: stop.signal, onUpdate });
-    if (end.kind === 'done') return { best: end.result, stopped: null, lost: null };
+    if (end.kind === 'done') {
+      const { found, unshrinkable } = end.result;
+      if (unshrinkable !== null) throw nothingToShrink(subject.scenario, seed, unshrinkable);
+      return { best: found, stopped: null, lost: null };
+    }
     return {
       best: best && { ...best, end: stop.reason === 'budget' ? 'time-up' : 'interrupted' },
       stopped: stop.reason ?? (end.kind === 'stopped' ? 'interrupt' : null),
