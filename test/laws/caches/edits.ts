@@ -164,6 +164,16 @@ const compilerSettings = {
     { 'src/tsconfig.json': json({ extends: 'base/tsconfig.json' }), 'node_modules/base/tsconfig.json': '{}' },
     { 'src/node_modules/base/tsconfig.json': WITHOUT_FIELDS },
   ),
+  'another base in the exports of a package': edit(
+    FIELD,
+    {
+      'tsconfig.json': json({ extends: 'base/strict' }),
+      'node_modules/base/package.json': json({ exports: { './strict': './old.json' } }),
+      'node_modules/base/old.json': '{}',
+      'node_modules/base/newer.json': WITHOUT_FIELDS,
+    },
+    { 'node_modules/base/package.json': json({ exports: { './strict': './newer.json' } }) },
+  ),
   'a file in an earlier target of paths': importing(
     'store',
     { 'tsconfig.json': alias('./first/a', './second/a'), 'second/a.ts': OLD },

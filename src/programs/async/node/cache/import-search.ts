@@ -13,6 +13,8 @@ const PACKAGE_NAME = /^(@[^/]*\/)?[^/]*/;
 const BYTE_ORDER_MARK = /^\uFEFF/;
 /** The reader of tsconfig.json names the paths that it has tried only in the keys of its cache. */
 const TRIED_PATH = /^\w+Sync:(.*?)(?::utf8)?$/;
+/** Such a key holds a result that the reader has derived from a package.json, which has a key of its own. */
+const RESOLVED_EXPORT = 'resolveFromPackageJsonPath:';
 
 type Manifest = Partial<Record<'name' | 'main' | 'module' | 'exports' | 'imports', unknown>>;
 /** Returns the paths that a tsconfig.json gives to a name. */
@@ -119,7 +121,8 @@ export class ImportSearch {
     const { parseTsconfig, createPathsMatcher } = loadTsconfigReader();
     const tried = new Map<string, string>();
     const config = parseTsconfig(path, tried);
-    for (const key of tried.keys()) this.visited.read(resolve(TRIED_PATH.exec(key)![1]!));
+    const accesses = [...tried.keys()].filter((key) => !key.startsWith(RESOLVED_EXPORT));
+    for (const key of accesses) this.visited.read(resolve(TRIED_PATH.exec(key)![1]!));
     const match = createPathsMatcher({ path, config });
     const bases = stringsIn(config.compilerOptions?.baseUrl).map((base) => resolve(dirname(path), base));
     return (specifier) => [
