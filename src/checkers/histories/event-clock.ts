@@ -7,12 +7,17 @@ interface Stamp {
   readonly line: number;
 }
 
+interface Place {
+  readonly process: number;
+  readonly line: number;
+}
+
 /** Warns if the timestamps of events contradict the order of their lines, which is the order that is checked. */
 export class EventClock {
-  /** The invocations that have the same time as another process's response on an earlier line. */
-  readonly tiedLines: number[] = [];
-  /** The processes that had a response at the time of `latestEnd`. */
-  private readonly latestToEnd = new Set<number>();
+  /** The invocations that have the same time as the responses on earlier lines. */
+  private readonly ties: (Place & { readonly responses: readonly Place[] })[] = [];
+  /** The responses at the time of `latestEnd`. */
+  private latestResponses: Place[] = [];
   private readonly warnings: Warnings;
   /** The invocation of each process, and the latest start among the operations that were complete by then. */
   private readonly open = new Map<number, { readonly start: Stamp; readonly follows: Stamp | null }>();
@@ -32,8 +37,8 @@ export class EventClock {
     if (type === 'invoke') {
       this.open.set(process, { start: stamp, follows: this.latestCompletedStart });
       this.latestStart = later(stamp, this.latestStart);
-      const others = this.latestToEnd.size - Number(this.latestToEnd.has(process));
-      if (others > 0 && isTied(stamp, this.latestEnd)) this.tiedLines.push(stamp.line);
+      if (!mayLag && isTied(stamp, this.latestEnd))
+        this.ties.push({ process, line: stamp.line, responses: this.latestResponses });
       if (!mayLag && isBefore(stamp, this.latestEnd))
         this.warnings.addForFailure('early-invocation', stamp.line, contradiction('invocation', this.latestEnd!));
       return;
@@ -42,10 +47,17 @@ export class EventClock {
     if (type === 'info' || call === undefined) return;
     const above = mayLag ? call.follows : this.latestStart;
     if (isBefore(stamp, above)) this.warnings.add('early-response', stamp.line, contradiction('response', above!));
-    if (!isTied(stamp, this.latestEnd)) this.latestToEnd.clear();
-    if (!mayLag) this.latestToEnd.add(process);
+    if (!isTied(stamp, this.latestEnd)) this.latestResponses = [];
+    if (!mayLag) this.latestResponses.push({ process, line: stamp.line });
     this.latestEnd = later(stamp, this.latestEnd);
     this.latestCompletedStart = later(call.start, this.latestCompletedStart);
+  }
+
+  /** Finds an invocation that follows another process's response only because of its line. Both must be among `lines`. */
+  tieAmong(lines: ReadonlySet<number>): number | undefined {
+    const precedes = (response: Place, call: Place) =>
+      lines.has(response.line) && response.line < call.line && response.process !== call.process;
+    return this.ties.find((call) => lines.has(call.line) && call.responses.some((each) => precedes(each, call)))?.line;
   }
 }
 
