@@ -62,9 +62,15 @@ function initialHint({ history, model, options }: Checked): string | null {
   const initial = beforeWrites.size === 1 ? first : [...candidates].find(explains);
   if (initial === undefined || initial === canonicalText(model.initial) || written.has(initial)) return null;
   // A read may return only a part of the state, which `--initial` would refuse.
-  if (!mayReturn(model, JSON.parse(initial))) return null;
+  if (!mayReturn(model, stateFrom(JSON.parse(initial), model))) return null;
   const when = beforeWrites.size === 1 ? 'before the first write' : 'that no write explains';
   return `A read returned ${initial} ${when}. If that was the initial value of the ${model.name}, use --initial ${quotedText(initial)}.`;
+}
+
+/** Returns the state for a value of `--initial`, which is written as the result of a read. */
+export function stateFrom(initial: Json, model: Model): Json {
+  const read = Object.keys(model.operations).find((f) => model.operations[f]!.readOnly) ?? '';
+  return model.observed?.(read, initial) ?? initial;
 }
 
 function writtenValues(history: ColumnHistory, model: Model): ReadonlySet<string> {
