@@ -1,6 +1,6 @@
 import { whoIs } from '../../text/process-names.js';
 import type { History } from '../../workloads/history.js';
-import { checkLinearizability } from '../linearizability/index.js';
+import { checkLinearizability, passesControl } from '../linearizability/check.js';
 import { confirmedSearch } from '../linearizability/user-models/confirmed-search.js';
 import { say } from './by-key.js';
 import { type Condition, type ConditionResult, fails, passes, undecided } from './condition.js';
@@ -25,11 +25,16 @@ export const sequential: Condition = {
     const { verdict, steps } = checkLinearizability(history, model, { ...options, budget: Math.ceil(budget / 2) });
     if (verdict === 'linearizable') return passes('the history is linearizable, which implies sequential consistency');
     const operations = [...operationsOf(history, model, options, options.refusals)];
-    const { attempt, caveat } = confirmedSearch(model, budget - steps, (searched, left, isRepeated) => {
-      const search = new ProgramOrderSearch(operations, searched);
-      const outcome = search.run(left, isRepeated);
-      return { search, outcome, steps: search.steps, orders: () => search.orders() };
-    });
+    const { attempt, caveat } = confirmedSearch(
+      model,
+      budget - steps,
+      (searched, left, isRepeated) => {
+        const search = new ProgramOrderSearch(operations, searched);
+        const outcome = search.run(left, isRepeated);
+        return { search, outcome, steps: search.steps, orders: () => search.orders() };
+      },
+      (searched) => passesControl(history, searched, options),
+    );
     const { search, outcome } = attempt;
     if (outcome === 'unknown') return undecided(`the budget of ${budget} steps ran out`);
     return outcome === 'found' ? passes('a valid order exists') : describe(history, search, caveat);

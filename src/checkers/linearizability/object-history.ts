@@ -64,9 +64,14 @@ interface ObjectSize {
 }
 
 /** @throws MalformedHistory if the history is not well formed for this model */
-export function prepareHistory(history: History, model: Model, options: LinearizabilityOptions): PreparedHistory {
+export function prepareHistory(
+  history: History,
+  model: Model,
+  options: LinearizabilityOptions,
+  sharesKeys?: boolean,
+): PreparedHistory {
   const pairing = pairOperations(history);
-  const kinds = new Kinds(model);
+  const kinds = new Kinds(model, sharesKeys);
   const sizes: ObjectSize[] = [];
   const classified = classify(history, pairing, model, options, kinds, sizes);
   return { kinds, objects: distribute(pairing, classified, sizes) };

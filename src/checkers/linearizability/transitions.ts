@@ -10,6 +10,8 @@ export { ILLEGAL };
 export interface SearchedModel extends Model {
   /** Distinguishes states that are equal as JSON. */
   readonly $hashOfState?: (state: Json) => number;
+  /** If true, reads are searched as writes are. */
+  readonly $mayReadsChange?: boolean;
 }
 
 /** If a history has more operation kinds than this limit, a dense transition table would be mostly empty. */
@@ -79,7 +81,8 @@ export class Transitions {
     this.firstInFirstOut = model.firstInFirstOut ?? null;
     const { growth } = model;
     for (let kind = 0; kind < kinds.length; kind++) {
-      const { operation, preserves } = kinds[kind]!;
+      const { operation, expectation } = kinds[kind]!;
+      const preserves = model.$mayReadsChange ? expectation === 'refused' : kinds[kind]!.preserves;
       if (preserves) this.preserves[kind] = 1;
       else if (model.operations[operation.f]!.overwrites === true) this.overwrites[kind] = 1;
       if (growth !== undefined && (preserves || growth.grows(operation))) this.grows[kind] = 1;

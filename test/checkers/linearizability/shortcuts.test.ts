@@ -78,8 +78,12 @@ describe('if the search without shortcuts runs out of steps', () => {
   /** The search with shortcuts has the given outcome, and no order that `apply` could confirm. */
   function conclusionAfter(outcome: Attempt['outcome']) {
     const orders = () => null;
-    return confirmedSearch<Attempt>(counter(), 1000, (_, budget, isRepeated) =>
-      isRepeated ? { outcome: 'unknown', steps: budget, orders } : { outcome, steps: 600, orders },
+    return confirmedSearch<Attempt>(
+      counter(),
+      1000,
+      (_, budget, isRepeated) =>
+        isRepeated ? { outcome: 'unknown', steps: budget, orders } : { outcome, steps: 600, orders },
+      () => true,
     );
   }
 
