@@ -87,3 +87,15 @@ it('runs only the CommonJS files that a protocol still imports', async () => {
   expect(await save('own.mjs', protocolWith(start))).toContain('FAIL');
   expect(await save('inner.cjs', "module.exports = { value: 'good' };")).toContain('PASS');
 }, 300_000);
+
+it('reloads a re-export at a computed path, after the code that precedes its import', async () => {
+  const start = (setting: string) => `globalThis.setting = '${setting}';
+    const { default: value } = await import('./outer' + '.cjs');`;
+  const { save } = await watching('./own.mjs', {
+    'own.mjs': protocolWith(start('good')),
+    'outer.cjs': "module.exports = require('./inner.cjs');",
+    'inner.cjs': 'module.exports = globalThis.setting;',
+  });
+  expect(await save('own.mjs', protocolWith(start('bad')))).toContain('FAIL');
+  expect(await save('own.mjs', protocolWith(start('good')))).toContain('PASS');
+}, 300_000);

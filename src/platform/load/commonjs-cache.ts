@@ -1,16 +1,19 @@
 // Node caches CommonJS modules by file name, so a new URL does not reload them.
 
-import { existsSync, realpathSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import module from 'node:module';
 import { isAbsolute, resolve } from 'node:path';
-import { isInstalled } from '../../environment/files.js';
-import { importsOf, localModules, specifiersOf } from '../../environment/imports.js';
+import { isFile, isInstalled } from '../../environment/files.js';
+import { localModules } from '../../environment/imports.js';
 
-const requireFile = module.createRequire(resolve('any.js'));
-const { cache } = requireFile;
+const { cache } = module.createRequire(resolve('any.js'));
+
+const REQUEST = /\brequire\(\s*['"]([^'"\n]+)['"]/g;
+/** A file from which no request resolves, even one that climbs many directories. */
+const NOWHERE = resolve('/', 'nowhere/'.repeat(20));
 
 let preloaded: ReadonlySet<string> | null = null;
-/** The forgotten modules that required others, until they have been loaded again. */
+/** The forgotten modules that required others. They stay listed, because a reload may fail before it reaches them. */
 const requiring = new Set<string>();
 
 /** Forgets the modules that can be traced from a file, and leaves the other modules of the process alone. */
@@ -35,25 +38,21 @@ function forget(files: readonly string[]): void {
     delete cache[file];
   }
   forgetResolvedPaths();
+  for (const file of [...requiring].filter(isFile)) forgetRequestsOf(file);
 }
 
 /**
- * Loads the forgotten modules that a file still imports. If `import` is the first to reload a module of the form
- * `module.exports = require(…)`, Node 20 wrongly detects a cycle and exports `{}`.
+ * Node 20 also caches the requests of each directory. If `import` reloads `module.exports = require(…)`, such an entry
+ * makes it detect a false cycle and export `{}`. A failing request removes the entry, and runs none of the user's code.
  */
-export function requireImportsOf(entry: string): void {
-  if (requiring.size === 0) return;
-  const files = new Set([entry]);
-  for (const file of files) {
-    for (const name of [...importsOf(file), ...specifiersOf(file)]) {
-      try {
-        const imported = module.createRequire(file).resolve(name);
-        if (requiring.has(imported)) requireFile(imported);
-        requiring.delete(imported);
-        if (isAbsolute(imported) && !isInstalled(imported) && !(imported in cache)) files.add(imported);
-      } catch {
-        // If the import fails too, it reports the error.
-      }
+function forgetRequestsOf(file: string): void {
+  const stranded = Object.assign(new module.Module(file), { filename: NOWHERE, paths: [] });
+  for (const [, request] of readFileSync(file, 'utf8').matchAll(REQUEST)) {
+    if (isAbsolute(request!) || module.isBuiltin(request!)) continue;
+    try {
+      stranded.require(request!);
+    } catch {
+      // The failure is intended.
     }
   }
 }

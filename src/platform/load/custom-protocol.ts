@@ -7,7 +7,7 @@ import { userCode } from '../../environment/load-settings.js';
 import { entryModule } from '../../environment/package-root.js';
 import { ProtocolSourceError } from '../../protocols/kit/check-source.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
-import { forgetLocalModules, forgetModulesOf, requireImportsOf } from './commonjs-cache.js';
+import { forgetLocalModules, forgetModulesOf } from './commonjs-cache.js';
 import { problemsOfDefinition } from './custom-definition.js';
 import { HOOKS_NEED_THREAD } from './module-hooks.js';
 import { importWithHooks, REVISION_MARK } from './protocol-hooks.js';
@@ -100,7 +100,6 @@ async function prepareReload(file: string): Promise<void> {
   const isLibrary = userCode.beforeLoad === null;
   if (isLibrary && isReload) await forgetModulesOf(file);
   if (!isLibrary && startsRevision) forgetLocalModules();
-  requireImportsOf(file);
 }
 
 /** Lists the problems on a single line, because a code frame follows. */
