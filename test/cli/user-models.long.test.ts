@@ -150,5 +150,5 @@ export default defineProtocol({
     const { code, stdout } = forbidding('0,1,3', 12);
     expect(stdout).toContain('Assumed: order does not depend on the order of a Map or a Set.');
     expect(code).toBe(0);
-  }, 300_000);
+  });
 });

@@ -21,6 +21,9 @@ import type { PropertyMonitor, TransitionSystem } from './system.js';
 /** How a search returns to a state that it has visited. */
 export type Method = 'snapshots' | 're-execution';
 
+/** A search that keeps every order rarely finds a property's step in the cache, so it must yield more often. */
+const ORDERED_EXPANSIONS = 128;
+
 export interface PassOptions {
   readonly startDraws?: Schedule['startDraws'];
   /** Whether each order of a Map or a Set in a user's property is a separate state. */
@@ -53,6 +56,7 @@ export class Pass {
   ) {
     const { goal } = question;
     const runner = new HandlerRunner(scenario, startDraws);
+    if (keepsOrder) runner.expansionsPerTurn = ORDERED_EXPANSIONS;
     const checked = goal === null ? checkedProperties(scenario) : [];
     const atEnd = checked.filter((property) => {
       return (

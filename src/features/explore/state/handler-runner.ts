@@ -74,7 +74,7 @@ interface HandlerResult {
  * event queue, the clocks and the random draws differ from an ordinary run.
  */
 export class HandlerRunner implements TransitionSystem {
-  readonly expansionsPerTurn = 4096;
+  expansionsPerTurn = 4096;
   readonly outcomes: Outcomes;
   readonly startDraws: Schedule['startDraws'];
   readonly simulation: Simulation;
