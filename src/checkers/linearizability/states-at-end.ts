@@ -57,6 +57,8 @@ function statesAfter(order: readonly number[], history: ObjectHistory, transitio
   const isUsed = new Uint8Array(operations);
   for (const operation of order) {
     last = transitions.step(last, kind[operation]!);
+    // The order may rest on a shortcut that does not hold for a user's model.
+    if (last === ILLEGAL) return [];
     isUsed[operation] = 1;
   }
   const over = Array.from(kind.keys()).filter((operation) => isUsed[operation] === 0);

@@ -53,6 +53,23 @@ describe("a user's model", () => {
     expect(verdictOf('0append:"a"@y 0append:"a" 0append:"b"')).toBe('not-linearizable');
   });
 
+  it('is never given an undefined state while a failure is explained', () => {
+    const kv = modelNamed('kv')!;
+    const short: Model = {
+      ...kv,
+      apply: (state, operation) => ({
+        ...kv.apply(state, operation),
+        ok: (state as string).length < 9 || operation.f !== 'append',
+      }),
+    };
+    const clients = [...'012345678'];
+    const calls = clients.map((client) => `${client}(append:"${client}"`).join(' ');
+    const responses = clients.map((client) => `${client})append`).join(' ');
+    const tooLong = [...'xyz'].map((letter) => `0(append:"${letter}" 0)append`).join(' ');
+    const events = history(`${calls} ${responses} ${tooLong} 0(get 0)get:""`);
+    expect(checkLinearizability(events, short, { budget: 20_000 }).verdict).toBe('not-linearizable');
+  });
+
   it('does not have an error in its own hint hidden', () => {
     const grows = () => {
       throw new Error('broken hint');
