@@ -99,3 +99,14 @@ it('reloads a re-export at a computed path, after the code that precedes its imp
   expect(await save('own.mjs', protocolWith(start('bad')))).toContain('FAIL');
   expect(await save('own.mjs', protocolWith(start('good')))).toContain('PASS');
 }, 300_000);
+
+it('reloads a re-export that has moved to another file', async () => {
+  const { save } = await watching('./own.mjs', {
+    'own.mjs': protocolWith("import value from './outer.cjs';"),
+    'outer.cjs': "module.exports = require('./inner.cjs');",
+    'middle.cjs': "module.exports = require('./inner.cjs');",
+    'inner.cjs': GOOD,
+  });
+  expect(await save('outer.cjs', "module.exports = require('./middle.cjs');")).toContain('PASS');
+  expect(await save('inner.cjs', BAD)).toContain('FAIL');
+}, 300_000);

@@ -2,15 +2,20 @@
 
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import module from 'node:module';
-import { isAbsolute, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { isFile, isInstalled } from '../../environment/files.js';
 import { localModules } from '../../environment/imports.js';
 
 const { cache } = module.createRequire(resolve('any.js'));
 
-const REQUEST = /\brequire\(\s*['"]([^'"\n]+)['"]/g;
-/** A file from which no request resolves, even one that climbs many directories. */
-const NOWHERE = resolve('/', 'nowhere/'.repeat(20));
+/** Node has no public way to clear its other caches. */
+const loader = module as {
+  readonly _pathCache?: Record<string, string>;
+  _load?(request: string, parent: object): unknown;
+};
+
+/** Captures the name of a package or an alias, which the cache of paths does not list by directory. */
+const NAMED_REQUEST = /\brequire\(\s*['"]([^.'"][^'"\n]*)['"]/g;
 
 let preloaded: ReadonlySet<string> | null = null;
 /** The forgotten modules that required others. They stay listed, because a reload may fail before it reaches them. */
@@ -38,27 +43,36 @@ function forget(files: readonly string[]): void {
     delete cache[file];
   }
   forgetResolvedPaths();
-  for (const file of [...requiring].filter(isFile)) forgetRequestsOf(file);
+  for (const file of [...requiring].filter(isFile))
+    for (const [, name] of readFileSync(file, 'utf8').matchAll(NAMED_REQUEST)) forgetRequest(name!, dirname(file));
 }
 
-/**
- * Node 20 also caches the requests of each directory. If `import` reloads `module.exports = require(…)`, such an entry
- * makes it detect a false cycle and export `{}`. A failing request removes the entry, and runs none of the user's code.
- */
-function forgetRequestsOf(file: string): void {
-  const stranded = Object.assign(new module.Module(file), { filename: NOWHERE, paths: [] });
-  for (const [, request] of readFileSync(file, 'utf8').matchAll(REQUEST)) {
-    if (isAbsolute(request!) || module.isBuiltin(request!)) continue;
-    try {
-      stranded.require(request!);
-    } catch {
-      // The failure is intended.
-    }
+/** `require('./a')` may now mean `a.js` instead of `a/index.js`. */
+function forgetResolvedPaths(): void {
+  const { _pathCache: paths = {} } = loader;
+  for (const [key, file] of Object.entries(paths)) {
+    if (isInstalled(file) || file in cache) continue;
+    delete paths[key];
+    const [request, directory] = key.split('\0');
+    forgetRequest(request!, directory!);
   }
 }
 
-/** `require('./a')` may now mean `a.js` instead of `a/index.js`. Node has no public way to clear this cache. */
-function forgetResolvedPaths(): void {
-  const { _pathCache: paths = {} } = module as { readonly _pathCache?: Record<string, string> };
-  for (const [request, file] of Object.entries(paths)) if (!isInstalled(file)) delete paths[request];
+/**
+ * Node also caches the requests of each directory. If `import` reloads `module.exports = require(…)`, such an entry
+ * makes it detect a false cycle and export `{}`. Repeating the request removes the entry.
+ */
+function forgetRequest(request: string, directory: string): void {
+  if (module.isBuiltin(request)) return;
+  const parent = {
+    path: directory,
+    get filename(): never {
+      throw new Error('The request must not resolve.');
+    },
+  };
+  try {
+    loader._load?.(request, parent);
+  } catch {
+    // The request has stopped before it could run any of the user's code.
+  }
 }
