@@ -5,6 +5,7 @@ import { loadWalker } from '../../../environment/build-tools.js';
 import { hasFallback, nameOf } from './bindings.js';
 import { lineBreaksIn } from './edits.js';
 import { parseFile } from './idioms.js';
+import { hasGuardedMain } from './skipped-main.js';
 
 const MAIN_TEST = /\b(?:require\.main\s*[!=]==?\s*module|module\s*[!=]==?\s*require\.main)\b(?!\??\.|\[)/g;
 
@@ -13,14 +14,18 @@ export async function withMainTests(
   text: string,
   isEntry: boolean,
   compile: (text: string) => Promise<string>,
+  onGuardedMain: () => void,
 ): Promise<string> {
   if (text.search(MAIN_TEST) < 0 || !/\bexport\b/.test(text)) return text;
   // A compiled copy shows which matches are code, and not strings or comments.
   const markAt = (at: number) => `__mainTest${at}`;
-  const program = parseFile(await compile(text.replace(MAIN_TEST, (_, at) => markAt(at))));
+  const code = await compile(text.replace(MAIN_TEST, (_, at) => markAt(at)));
+  const program = parseFile(code);
   if (program === null) return text;
   const { used, usedInTry } = variablesIn(program);
   const exported = isEntry ? defaultExportOf(program) : undefined;
+  const marks = [...text.matchAll(MAIN_TEST)].filter(([test]) => !test.includes('!')).map(({ index }) => markAt(index));
+  if (isEntry && exported === undefined && hasGuardedMain(program, code, marks)) onGuardedMain();
   return text.replace(MAIN_TEST, (test, at) => {
     // A file that catches the error is written to run as an ES module too, and starts through its default export.
     const handlesError = exported !== undefined && usedInTry.has(markAt(at));

@@ -1,0 +1,37 @@
+// `typeof module` is 'undefined' in TypeScript with an `export`, so a main test behind that guard never holds. Declaring
+// `module` would break the entry points that read its fields behind the same guard, so the run only warns.
+import type { AnyNode, Program } from 'acorn';
+import { loadWalker } from '../../../environment/build-tools.js';
+
+/** The compiler has normalised the spaces and the quotes. */
+const MODULE_GUARD = /^(typeof module (!==? "undefined"|===? "object")|"undefined" !==? typeof module)$/;
+
+/**
+ * Whether a file needs `module` in order to start.
+ * @param mainTests the names that stand for `require.main === module` in `code`
+ */
+export function hasGuardedMain(program: Program, code: string, mainTests: readonly string[]): boolean {
+  const needsModule = (test: AnyNode): boolean =>
+    test.type === 'LogicalExpression'
+      ? test.operator === '&&' && (needsModule(test.left) || needsModule(test.right))
+      : MODULE_GUARD.test(code.slice(test.start, test.end));
+  let isGuarded = false;
+  loadWalker().ancestor(program, {
+    Identifier({ name }, _, ancestors) {
+      const conditionOf = (node: AnyNode, at: number) =>
+        'alternate' in node && node.consequent === ancestors[at + 1] ? node.test : node;
+      isGuarded ||= mainTests.includes(name) && ancestors.map(conditionOf).some(needsModule);
+    },
+  });
+  return isGuarded && !hasEsModuleTest(code);
+}
+
+/** A file that also tests whether it is the main ES module starts in that way. */
+function hasEsModuleTest(code: string): boolean {
+  return code.includes('import.meta.main') || (code.includes('import.meta') && code.includes('argv[1]'));
+}
+
+export function skippedMainWarning(file: string): string {
+  const cause = "'typeof module' is 'undefined' in TypeScript with an export";
+  return `${file} skips the code under 'require.main === module', because ${cause}. Remove the test of 'typeof module'`;
+}
