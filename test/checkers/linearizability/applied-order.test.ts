@@ -112,6 +112,18 @@ describe('an order of commands', () => {
     expect(proof.explains(asColumn([first, second, first, third]), history, register, true)).toBe(isProven);
   });
 
+  it.each([
+    [2, true],
+    [1, false],
+  ])('checks a read that bypasses the log after an earlier proof (a read of %i: %s)', (value, isProven) => {
+    const order = asColumn([1, SEQUENCES + 1]);
+    const proof = new AppliedOrderProof();
+    const history = eventsOf('0(write:1 0)write 1(write:2 1)write');
+    proof.explains(order, history, register);
+    history.push(...eventsOf(`2(read 2)read:${value}`));
+    expect(proof.explains(order, history, register, true)).toBe(isProven);
+  });
+
   it('must agree on which operations were refused', () => {
     expect(proves([0], '0(cas:[1,2] 0!cas')).toBe(true);
     expect(proves([0], '0(cas:[1,2] 0)cas')).toBe(false);

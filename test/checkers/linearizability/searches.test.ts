@@ -42,6 +42,20 @@ describe('every search outgrows its initial tables', () => {
     expect(verdictsOf(298)).toEqual(['not-linearizable']);
   });
 
+  it('if equal writes are among more than 32 open operations', () => {
+    const calls = repeated(32, (index) => `${10 + index}(read`);
+    const returns = repeated(32, (index) => `${10 + index})read`);
+    // The cas must precede both writes, although one write waits for the other.
+    const writes = (from: string) => `0(read 1(cas:[${from},1] 2(read 3(write:2 4(write:2`;
+    const verdictsOf = (from: string) =>
+      verdictsOfSearches(
+        history(`${writes(from)} ${calls} 3)write 4)write 1)cas 0)read 2)read ${returns}`),
+        modelNamed('register')!,
+      );
+    expect(verdictsOf('null')).toEqual(['linearizable']);
+    expect(verdictsOf('3')).toEqual(['not-linearizable']);
+  });
+
   it('if many orders are possible', () => {
     const calls = repeated(7, (process) => `${process}(increment:-${2 ** process}`);
     const returns = repeated(6, (process) => `${process + 1})increment`);
