@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { defineProtocol, Node, type NodeId } from '../../src/api/index.js';
+import type { PropertyContext } from '../../src/checkers/property.js';
 import { drawIndex, randomStream } from '../../src/sim/random/random.js';
 import { sized } from '../size.js';
 import { byDeviations, bySteps, explore, smallScenario, someSeedFails } from './explore.js';
@@ -50,3 +52,43 @@ it.each(['field', 'map', 'typed array', 'frozen object', 'frozen map'] as const)
     expect([verdict, coverage.fallback]).toEqual(['fail', null]);
   },
 );
+
+it.each([
+  ['3,6,1,5,2,4', 'inconclusive'],
+  ['no order', 'pass'],
+])('if a property is undecided after the arrivals %s in its Set, the verdict is %s', (order, verdict) => {
+  class Greeter extends Node<{ readonly type: 'Hello' }> {
+    override onStart(): void {
+      if (this.id !== 0) this.send(0 as NodeId, { type: 'Hello' });
+    }
+    onHello(from: NodeId): void {
+      this.observe({ kind: 'hello:heard', from });
+    }
+  }
+  class Arrivals {
+    readonly seen = new Set<NodeId>();
+    readonly context: PropertyContext;
+    constructor(context: PropertyContext) {
+      this.context = context;
+    }
+    onHelloHeard(_node: NodeId, { from }: { from: NodeId }): void {
+      this.seen.add(from);
+    }
+    onEnd(): void {
+      if ([...this.seen].join() === order) this.context.inconclusive('an unusual order');
+    }
+  }
+  const protocol = defineProtocol<{ readonly type: 'Hello' }, never>({
+    name: 'arrivals',
+    about: 'Every node greets n1.',
+    // With fewer nodes, the search by re-execution would also try every order.
+    nodes: 7,
+    node: Greeter,
+    receives: { Hello: true },
+    timers: {},
+    properties: [
+      { name: 'usual', about: 'A usual order.', source: 'this test', create: (context) => new Arrivals(context) },
+    ],
+  });
+  expect(explore(smallScenario(protocol)).verdict).toBe(verdict);
+});

@@ -126,6 +126,15 @@ describe('run', () => {
   });
 });
 
+it('reloadProtocols reads an imported JSON file again', async () => {
+  const imports = "import settings from './settings.json' with { type: 'json' };";
+  const file = withHandler('if (settings.fails) this.fail();', imports, { 'settings.json': '{ "fails": false }' });
+  expect(await runsOf(file, { seed: 1, jobs: 1 })).toMatchObject([{ verdict: 'pass' }]);
+  writeFileSync(join(dirname(file), 'settings.json'), '{ "fails": true }');
+  reloadProtocols();
+  expect(await runsOf(file, { seed: 1, jobs: 1 })).toMatchObject([{ verdict: 'fail' }]);
+});
+
 describe('a shared pool', () => {
   it('keeps its worker, which reads edited imports after reloadProtocols', async () => {
     const handler = 'this.observe({ kind: "one:pid", pid: process.pid }); if (fails) this.fail();';

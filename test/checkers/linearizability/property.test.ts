@@ -113,3 +113,10 @@ it('warns of results that the model does not compare', () => {
   expect(doubtsOf(model)).toHaveLength(1);
   expect(doubtsOf({ ...model, observed: (_, value) => value })).toEqual([]);
 });
+
+it('accepts the order of the replicas if the initial state is circular', () => {
+  const ring: unknown[] = [];
+  ring.push(ring);
+  const model = { ...listWith((list) => [...list, 1]), initial: ring as never };
+  expect(pushOnce(model)).toMatchObject({ violations: [], undecided: [] });
+});

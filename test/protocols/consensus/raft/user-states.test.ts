@@ -1,0 +1,55 @@
+// A snapshot of a state that is not JSON data travels as fast as the same text would.
+import { expect, it } from 'vitest';
+import { defineProtocol } from '../../../../src/protocols/kit/define.js';
+import { protocols } from '../../../../src/protocols/registry.js';
+import { runSeed } from '../../../../src/runner/run.js';
+import { done, reads, writes } from '../../../checkers/user-models.js';
+import { scenariosOf } from '../../../runner/scenario-of.js';
+
+const SCENARIO = `scenario: a
+protocol: { use: ./test.js, snapshotEvery: 5 }
+nodes: 3
+network: { bandwidth: 100KB/s }
+clients: { count: 1, rate: 20/s }
+run: { for: 1500ms, settle: 1s }
+faults: [{ at: 500ms, crash: follower, for: 800ms }]`;
+
+/** Runs a counter whose state also contains a constant. */
+function hashWith(constant: unknown): string {
+  const model = {
+    name: 'counter',
+    about: 'A count.',
+    initial: { count: 0, constant },
+    perKey: false,
+    operations: { add: writes, get: reads },
+    apply: (state: { count: number }, { f }: { f: string }) =>
+      f === 'add' ? done({ ...state, count: state.count + 1 }) : done(state, state.count),
+  };
+  const draw = (f: string) => ({ f, key: '', value: null });
+  const workload = {
+    name: 'own',
+    about: 'Counts.',
+    model,
+    mix: { add: 1, get: 1 },
+    properties: ['linearizable'],
+    draw,
+  };
+  const raft = protocols.find(({ name }) => name === 'raft');
+  const protocol = defineProtocol({ ...raft, name: 'mine', workloads: [workload] } as never);
+  const { result } = runSeed(scenariosOf(SCENARIO, protocol)[0]!, 1);
+  expect(result.verdict).toBe('pass');
+  expect(result.marks).toContain('snapshot-installed');
+  return result.hash;
+}
+
+it.each([
+  ['a Date', new Date(0), '1970-01-01T00:00:00.000Z'],
+  ['an object without a prototype', Object.assign(Object.create(null), { a: 1 }), { a: 1 }],
+  ['a BigInt', 12n, '12'],
+])('%s counts once against the bandwidth', (_, value, twin) => {
+  expect(hashWith(value)).toBe(hashWith(twin));
+});
+
+it('the entries of a Map count against the bandwidth', () => {
+  expect(hashWith(new Map([[1, 'a'.repeat(1000)]]))).not.toBe(hashWith(new Map([[1, 'a']])));
+});
