@@ -33,6 +33,15 @@ export function valueText(value: unknown): string {
   return value === undefined ? 'nothing' : withPlainIntegers(JSON.stringify(value, keepingContents) ?? 'null');
 }
 
+/** Like `valueText`, but a circular value gives an empty text instead of an error. */
+export function valueTextOrEmpty(value: unknown): string {
+  try {
+    return valueText(value);
+  } catch {
+    return '';
+  }
+}
+
 /** Replaces each wrapped integer in a JSON text with its digits. */
 export function withPlainIntegers(json: string): string {
   return json.replace(WRAPPED, '$1');
