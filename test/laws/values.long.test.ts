@@ -1,6 +1,7 @@
 // The law: how a user's code holds a value does not change the result. Correct code passes, and a planted bug gives its
 // own violation.
 
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import { temporaryDirectory } from '../cli/binary.js';
@@ -64,4 +65,21 @@ describe.each(Object.keys(HOLDERS))('a value of the kind %s', (holder) => {
       expect(result!.marks).toContain('snapshot-installed');
     });
   });
+});
+
+it('a saved step identifies a snapshot by its text alone, as stored schedules do', async () => {
+  const scenario = {
+    scenario: 'counters',
+    protocol: { use: fileOf('counters.mjs'), snapshotEvery: 1 },
+    nodes: 3,
+    clients: { count: 1, workload: 'class' },
+    steps: 'fire n1 Election, flush, request c1 n1 add, flush n1 n2 c1, drop, fire n1 Heartbeat, flush n1 n2, drop',
+    explore: { crashes: 0, duplicates: 0 },
+  };
+  const saving = { writeArtifact: true, outputDir: temporaryDirectory() };
+  const { artifact } = await library.explore(scenario, { pool, reach: 'snapshot-installed', ...saving });
+  const saved = readFileSync(artifact!, 'utf8');
+  expect(saved).toContain('"type": "InstallSnapshot"');
+  expect(saved).not.toContain('$decoded');
+  expect((await library.replay(artifact!, { pool })).result!.marks).toContain('snapshot-installed');
 });

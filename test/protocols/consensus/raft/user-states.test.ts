@@ -15,7 +15,7 @@ run: { for: 1500ms, settle: 1s }
 faults: [{ at: 500ms, crash: follower, for: 800ms }]`;
 
 /** Runs a counter whose state also contains a constant. */
-function hashWith(constant: unknown): string {
+function runWith(constant: unknown) {
   const model = {
     name: 'counter',
     about: 'A count.',
@@ -36,20 +36,24 @@ function hashWith(constant: unknown): string {
   };
   const raft = protocols.find(({ name }) => name === 'raft');
   const protocol = defineProtocol({ ...raft, name: 'mine', workloads: [workload] } as never);
-  const { result } = runSeed(scenariosOf(SCENARIO, protocol)[0]!, 1);
+  const { result } = runSeed(scenariosOf(SCENARIO, protocol)[0]!, 1, { hashPayloads: true });
   expect(result.verdict).toBe('pass');
   expect(result.marks).toContain('snapshot-installed');
-  return result.hash;
+  return result;
 }
 
 it.each([
   ['a Date', new Date(0), '1970-01-01T00:00:00.000Z'],
-  ['an object without a prototype', Object.assign(Object.create(null), { a: 1 }), { a: 1 }],
-  ['a BigInt', 12n, '12'],
+  ['Infinity', Number.POSITIVE_INFINITY, null],
 ])('%s counts once against the bandwidth', (_, value, twin) => {
-  expect(hashWith(value)).toBe(hashWith(twin));
+  expect(runWith(value).hash).toBe(runWith(twin).hash);
 });
 
 it('the entries of a Map count against the bandwidth', () => {
-  expect(hashWith(new Map([[1, 'a'.repeat(1000)]]))).not.toBe(hashWith(new Map([[1, 'a']])));
+  expect(runWith(new Map([[1, 'a'.repeat(1000)]])).hash).not.toBe(runWith(new Map([[1, 'a']])).hash);
+});
+
+it('an object without a prototype is sent as JSON data', () => {
+  const { hash, payloadHash } = runWith({ a: 1 });
+  expect(runWith(Object.assign(Object.create(null), { a: 1 }))).toMatchObject({ hash, payloadHash });
 });
