@@ -20,7 +20,9 @@ export function hasGuardedMain(program: Program, code: string, mainTests: readon
     Identifier({ name }, _, ancestors) {
       const conditionOf = (node: AnyNode, at: number) =>
         'alternate' in node && node.consequent === ancestors[at + 1] ? node.test : node;
-      isGuarded ||= mainTests.includes(name) && ancestors.map(conditionOf).some(needsModule);
+      const guardAt = mainTests.includes(name) ? ancestors.map(conditionOf).findIndex(needsModule) : -1;
+      // The other operand of `||` may start the program.
+      isGuarded ||= guardAt >= 0 && !ancestors.slice(0, guardAt).some((node) => Reflect.get(node, 'operator') === '||');
     },
   });
   return isGuarded && !hasEsModuleTest(code);
