@@ -35,5 +35,5 @@ function hasEsModuleTest(code: string): boolean {
 
 export function skippedMainWarning(file: string): string {
   const cause = "'typeof module' is 'undefined' in TypeScript with an export";
-  return `${file} skips the code under 'require.main === module', because ${cause}. Remove the test of 'typeof module'`;
+  return `${file} may skip its main, because ${cause}. Test 'require.main === module' without that guard`;
 }
