@@ -2,7 +2,7 @@ import type { ConditionVerdict } from '../../../../checkers/check-history.js';
 import type { LinearizabilityViolation, Witness } from '../../../../checkers/linearizability/index.js';
 import { valueText } from '../../../../models/exact-json.js';
 import type { Painter } from '../../../../report/painter.js';
-import { hang, left, plural, printable, stack, widest, wrap } from '../../../../report/terminal/text.js';
+import { hang, left, plural, printable, stack, widest, withCommas, wrap } from '../../../../report/terminal/text.js';
 import { paintOf } from '../../../../report/terminal/verdict.js';
 import { shortenedApart } from '../../../../text/shorten.js';
 import { historyVerdict } from '../../../../verdicts/verdicts.js';
@@ -61,6 +61,7 @@ function headline(checked: CheckedHistory, painter: Painter, isDenied: boolean):
     model,
     `${plural(operations, 'operation')} by ${plural(counts.processes, 'process', 'processes')}`,
     ...(counts.keys > 1 ? [`${plural(counts.keys, 'key')}`] : []),
+    ...(counts.fail > 0 ? [`${withCommas(counts.fail)} failed`] : []),
     ...(unknown > 0 ? [`${plural(unknown, 'outcome')} unknown`] : []),
     ...(counts.ignored > 0 ? [`${plural(counts.ignored, 'non-client line')} ignored`] : []),
   ];

@@ -1,0 +1,42 @@
+// A history in which every update, or every read, has failed satisfies almost any condition.
+
+import { sequential } from '../../checkers/conditions/sequential.js';
+import type { HistoryWarning } from '../../checkers/histories/index.js';
+import { OK, type TransactionLog, WRITE } from '../../checkers/transactions/transaction-log.js';
+import type { Model } from '../../models/model.js';
+import type { History, HistoryEvent } from '../../workloads/history.js';
+
+type Access = 'update' | 'read';
+
+/** The conditions that check a refusal under `--fail observed`. The others ignore it. */
+export const CHECKING_REFUSALS: readonly string[] = ['linearizable', sequential.name];
+
+/** Warns if updates were invoked and none succeeded, and likewise for reads. A checked refusal counts as a success. */
+export function unsuccessfulOperations(history: History, model: Model, checksRefusals: boolean): HistoryWarning[] {
+  const invoked = new Set<Access>();
+  const succeeded = new Set<Access>();
+  for (let index = 0; index < history.length; index++) {
+    const { type, f } = history.at(index) as HistoryEvent;
+    const access = model.operations[f]!.readOnly ? 'read' : 'update';
+    const isCheckedRefusal = type === 'fail' && access === 'update' && checksRefusals;
+    if (type === 'invoke') invoked.add(access);
+    if (type === 'ok' || isCheckedRefusal) succeeded.add(access);
+  }
+  return [...invoked].filter((access) => !succeeded.has(access)).map(warningOf);
+}
+
+/** Warns if no transaction that writes has succeeded. Without a successful read, the check is already inconclusive. */
+export function unsuccessfulTransactions(log: TransactionLog): HistoryWarning[] {
+  let hasWrites = false;
+  for (let step = 0; step < log.steps; step++) {
+    if (log.role.at(step) !== WRITE) continue;
+    if (log.outcome.at(log.transactionOf(step)) === OK) return [];
+    hasWrites = true;
+  }
+  return hasWrites ? [warningOf('update')] : [];
+}
+
+function warningOf(access: Access): HistoryWarning {
+  const fact = `Every ${access} failed or has an unknown outcome, so this pass says little about lost writes.`;
+  return { message: `${fact} Record a history in which some ${access}s succeed.`, line: null };
+}
