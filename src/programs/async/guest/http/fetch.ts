@@ -57,7 +57,7 @@ function exchange(net: Endpoint, request: Outgoing, signal: AbortSignal): Promis
     if (protocol !== 'http:' && protocol !== 'https:') unsupported(`fetch of a ${protocol} URL`);
     const cause = whyForbidden(port, request.$headers);
     if (cause !== null) throw new TypeError('fetch failed', { cause });
-    const pending = pendingFetches(net);
+    const pending = pendingRequests(net);
     const ending =
       <Value>(settle: (value: Value) => void) =>
       (value: Value) => {
@@ -65,14 +65,14 @@ function exchange(net: Endpoint, request: Outgoing, signal: AbortSignal): Promis
         settle(value);
       };
     new Exchange(request, signal, ending(resolve), ending(reject)).start(net);
-    pending.add(request);
+    pending.set(request, `${request.method} ${request.url}`);
   });
 }
 
-const fetches = new WeakMap<Endpoint, Set<Outgoing>>();
+const requests = new WeakMap<Endpoint, Map<object, string>>();
 
-/** The requests of a process that have no response yet. */
-export function pendingFetches(net: Endpoint): Set<Outgoing> {
-  if (!fetches.has(net)) fetches.set(net, new Set());
-  return fetches.get(net)!;
+/** The requests of a process that have no response yet, each with its method and URL. */
+export function pendingRequests(net: Endpoint): Map<object, string> {
+  if (!requests.has(net)) requests.set(net, new Map());
+  return requests.get(net)!;
 }

@@ -1,0 +1,85 @@
+import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll } from 'vitest';
+import { runSeed } from '../../../src/runner/run.js';
+import { Sweep } from '../../../src/runner/sweep/sweep.js';
+import { scenarioOf } from './simulate.js';
+
+/** A register over HTTP and HTTPS. If FORGETS is set, it acknowledges a write and keeps nothing. */
+const SERVER = `
+  import http from 'node:http';
+  import https from 'node:https';
+  import { text } from 'node:stream/consumers';
+  let value = 'null';
+  async function respond(request, response) {
+    if (request.url === '/silent') return;
+    if (request.url === '/reset') return request.socket.destroy();
+    if (request.url === '/feed') return setInterval(() => response.write(value), 300);
+    const body = await text(request);
+    if (request.method === 'PUT' && !process.env.FORGETS) value = body;
+    response.end(value);
+  }
+  http.createServer(respond).listen(3000);
+  https.createServer(respond).listen(443);`;
+
+/** The start of every checker. `call` leaves an idle keep-alive socket, which outlasts the run. */
+const PRELUDE = `
+  import assert from 'node:assert';
+  import { once } from 'node:events';
+  import http from 'node:http';
+  import https from 'node:https';
+  import { text } from 'node:stream/consumers';
+  const url = 'http://server:3000/';
+  async function call(method, body) {
+    const [response] = await once(http.request(url, { method }).end(body), 'response');
+    return text(response);
+  }
+  async function keepsWrite() {
+    await call('PUT', '7');
+    return (await call('GET')) === '7';
+  }`;
+
+/** Writes the register and this checker to a directory that lasts for all tests of the file. */
+export function registerWith(checker: string): string {
+  const directory = realpathSync(mkdtempSync(join(tmpdir(), 'splitbrain-')));
+  afterAll(() => rmSync(directory, { recursive: true, force: true }));
+  writeFileSync(join(directory, 'server.mjs'), SERVER);
+  writeFileSync(join(directory, 'check.mjs'), `${PRELUDE}\n${checker}`);
+  return directory;
+}
+
+/** Returns code that runs the case that CASE names. Cases share a program, because bundling costs more than a run. */
+export function oneOf(cases: Readonly<Record<string, string>>): string {
+  const branches = Object.entries(cases).map(([name, code]) => `if (process.env.CASE === '${name}') { ${code} }`);
+  return [...branches, "assert.fail('unknown case');"].join('\nelse ');
+}
+
+export interface Settings {
+  readonly forgets?: boolean;
+  readonly run?: object;
+  readonly expect?: object;
+}
+
+/** Sweeps one seed of the register and one case of its checker. */
+export async function sweepCase(directory: string, name: string, { forgets = false, run, expect }: Settings = {}) {
+  const scenario = await scenarioOf(directory, {
+    protocol: {
+      main: { server: './server.mjs', check: './check.mjs' },
+      env: { CASE: name, ...(forgets && { FORGETS: 1 }) },
+    },
+    run: { for: '1s', settle: '1s', ...run },
+    expect,
+  });
+  const { result } = runSeed(scenario, 1);
+  const sweep = new Sweep(scenario, { seedsArePartial: false });
+  sweep.add(result);
+  const { verdict, diagnostics } = sweep.finish();
+  return {
+    verdict,
+    remarks: diagnostics.map(({ severity, message }) => `${severity}: ${message}`).join('\n'),
+    failure: result.violations[0]?.message ?? '',
+  };
+}
+
+export const PLAIN_PASS = { verdict: 'pass', remarks: '', failure: '' };

@@ -1,0 +1,86 @@
+import { describe, expect, it } from 'vitest';
+import { oneOf, registerWith } from './register.js';
+import { scenarioOf, simulate } from './simulate.js';
+
+const PLAIN_PASS = { verdict: 'pass', messages: [] };
+
+const EXIT_CODES = {
+  'sets it after a lost write': 'if (!(await keepsWrite())) process.exitCode = 1;',
+  'resets it after a kept write': 'process.exitCode = 1; if (await keepsWrite()) process.exitCode = 0;',
+};
+const PENDING = {
+  'of fetch': 'fetch(url);',
+  'of http': 'http.get(url, () => assert.fail());',
+  'of https': "https.request('https://server/a?b', { method: 'PUT' }).end();",
+  'on a reused socket': "await call('GET'); http.get(url + 'silent'); await sim.sleep(100);",
+  'that waits for a socket': `
+    const agent = new http.Agent({ maxSockets: 1 });
+    await once(http.get(url + 'feed', { agent }), 'response');
+    http.get(url + 'queued', { agent });`,
+};
+const ENDED = {
+  'is complete, and its socket is idle': "await call('GET');",
+  'has a response whose body is unread': "await once(https.get('https://server/'), 'response');",
+  'was refused': "await once(http.get('http://server:3001/'), 'error');",
+  'was reset': "await once(http.get(url + 'reset'), 'error');",
+  'got no socket': `
+    const createConnection = (_, done) => done(new Error('no route'));
+    await once(http.get(url, { createConnection }), 'error');`,
+  'was destroyed': "http.get(url).on('error', () => {}).destroy();",
+  'was aborted': "await once(http.get(url + 'silent', { signal: AbortSignal.timeout(100) }), 'error');",
+  'was destroyed with its agent': `
+    http.get(url + 'silent').on('error', () => {});
+    await sim.sleep(100);
+    http.globalAgent.destroy();`,
+};
+
+const directory = registerWith(`
+  import { test } from 'node:test';
+  import { simulation } from 'splitbrain/node-test';
+  test('an ordinary test is left to the test runner', () => assert.fail());
+  simulation('register', { hosts: { server: () => import('./server.mjs') } }, async (sim) => {
+    ${oneOf({ ...EXIT_CODES, ...PENDING, ...ENDED })}
+  });`);
+
+/** Runs one seed of the scenario that `simulation` generates, without starting a test runner. */
+async function outcomeOf(name: string, env: object = {}) {
+  const scenario = await scenarioOf(directory, {
+    protocol: {
+      main: { server: './check.mjs', test: './check.mjs' },
+      env: { CASE: name, ...env },
+      options: { simulation: 'register' },
+    },
+    run: { for: '60001ms', settle: 0, tests: ['test'] },
+  });
+  const { verdict, violations, warnings = [] } = simulate(scenario).result;
+  return { verdict, messages: [...violations.map(({ message }) => message), ...warnings] };
+}
+
+describe('the exit code of a simulation', () => {
+  it.each(Object.keys(EXIT_CODES))('decides the verdict if the body %s', async (name) => {
+    expect(await outcomeOf(name, { FORGETS: 1 })).toEqual({
+      verdict: 'fail',
+      messages: [expect.stringContaining('The test ended with process.exitCode 1')],
+    });
+    expect(await outcomeOf(name)).toEqual(PLAIN_PASS);
+  });
+});
+
+describe('at the end of a simulation, a request', () => {
+  it.each([
+    ['of fetch', 'GET http://server:3000/'],
+    ['of http', 'GET http://server:3000/'],
+    ['of https', 'PUT https://server/a?b'],
+    ['on a reused socket', 'GET http://server:3000/silent'],
+    ['that waits for a socket', 'GET http://server:3000/queued'],
+  ])('%s is named if it has no response', async (name, request) => {
+    expect(await outcomeOf(name)).toEqual({
+      verdict: 'pass',
+      messages: [expect.stringContaining(`never ran: ${request}. Await`)],
+    });
+  });
+
+  it.each(Object.keys(ENDED))('is not named if it %s', async (name) => {
+    expect(await outcomeOf(name)).toEqual(PLAIN_PASS);
+  });
+});
