@@ -175,3 +175,29 @@ describe.runIf(isSupported)('assertions', () => {
     expect([result.verdict, result.facts?.[0]?.kind]).toEqual([verdict, fact]);
   });
 });
+
+describe.runIf(isSupported)('the results that a program reports', () => {
+  const NOTE = "no property checks the clients' results, because 'clients.workload' is not set";
+
+  /** Runs a command on a program that writes 1, and then reads this value. */
+  function reading(value: string, clients: object, command: readonly string[] = ['run']) {
+    const script = `echo 1 > data; while ${call('write', '1')}; ${call('read', value)}; do sleep 0.3; done`;
+    const file = scenario(shell(script), {
+      protocol: { fileSystem: 'ext4', survives: ['crash'] },
+      clients: { from: 'node', ...clients },
+      run: { for: '500ms', settle: '1s', seed: 1 },
+    });
+    const { code, stdout } = splitbrain([...command, file], { directory: dirname(file) });
+    return { code, text: stdout.replace(/\s+/g, ' ') };
+  }
+
+  it.each(['run', 'hunt --crash-points'])('are named as unchecked by %s if there is no workload', (command) => {
+    expect(reading('null', {}, command.split(' '))).toEqual({ code: 0, text: expect.stringContaining(NOTE) });
+  });
+
+  it('are checked if there is a workload', () => {
+    const clients = { workload: 'register' };
+    expect(reading('null', clients)).toEqual({ code: 1, text: expect.stringContaining('linearizable') });
+    expect(reading('1', clients)).toEqual({ code: 0, text: expect.not.stringContaining(NOTE) });
+  });
+});
