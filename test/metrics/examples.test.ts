@@ -34,9 +34,35 @@ describe('metrics', () => {
     const slow = inDoubt('2500ms');
     expect(slow.metrics['in-doubt-time']!.max).toBeCloseTo(2500, -2);
     expect(warningsOf(slow)).toContain('in-doubt-time, which supersedes it, would miss it');
+    expect(warningsOf(slow)).toContain('Set the bound on in-doubt-time;');
     const fast = inDoubt('300ms');
     expect(fast.metrics['in-doubt-time']!.max).toBeCloseTo(2100, -2);
     expect(warningsOf(fast)).toBe('');
+  });
+
+  it.each([
+    {
+      bound: 'decision-time',
+      system: { protocol: 'paxos', faults: [{ at: '0s', partition: [['n1', 'n2'], 'rest'], for: '2s' }] },
+      advice: /leaves out the time in which no proposer .* on quorum-to-decision-time only if you do not mean to count/,
+    },
+    {
+      bound: 'redundancy-time',
+      system: { ...raft, faults: [{ at: '1s', crash: 'follower', for: '2s' }] },
+      advice: /leaves out the fault itself.* on catch-up-time only if you do not mean to count/,
+    },
+    {
+      bound: 'blocked-time.p50',
+      system: {
+        protocol: 'two-phase-commit',
+        clients: { count: 1, rate: '10/s' },
+        faults: [{ when: { deliver: 'Vote', nth: 5 }, crash: 'receiver', for: '2s' }],
+      },
+      advice: /ms\. Set the bound on in-doubt-time only if that metric is what you mean/,
+    },
+  ])('advise the successor only conditionally if $bound misses its bound', ({ bound, system, advice }) => {
+    const result = swept({ ...system, run: { for: '4s' }, expect: { metrics: { [bound]: { atMost: '1s' } } } }, 2);
+    expect(warningsOf(result)).toMatch(advice);
   });
 
   it('show the doubt that a fault causes, which the percentiles of all votes hide', () => {

@@ -29,7 +29,7 @@ function percentileOfMeans(bound: MetricExpectation): readonly Fact[] {
 }
 
 function superseded(bound: MetricExpectation, { evidence: { metrics, samples } }: Totals): readonly Fact[] {
-  const { supersededBy, unit } = metricNamed(bound.metric, metrics);
+  const { supersededBy, successorOmits, unit } = metricNamed(bound.metric, metrics);
   if (supersededBy === undefined || samples.of(supersededBy).count === 0) return [];
   const { isMet } = compareWithBound(bound, samples.of(bound.metric), unit);
   const successor = compareWithBound(bound, samples.of(supersededBy), unit);
@@ -37,7 +37,12 @@ function superseded(bound: MetricExpectation, { evidence: { metrics, samples } }
   const message =
     `${bound.name} ${isMet ? 'meets' : 'misses'} its bound, but ${supersededBy}, which supersedes it, ` +
     `would ${isMet ? 'miss' : 'meet'} it with ${figure(successor.value, unit, [bound])}`;
-  const remedy = `Set the bound on ${supersededBy}; 'splitbrain explain ${supersededBy}' defines it`;
+  const move = `Set the bound on ${supersededBy}`;
+  // Moving a missed bound turns a failure into a pass, although the user may have meant to bound the difference.
+  const moveIfMeant = successorOmits
+    ? `That metric leaves out ${successorOmits}. ${move} only if you do not mean to count that`
+    : `${move} only if that metric is what you mean to measure`;
+  const remedy = `${isMet ? move : moveIfMeant}; 'splitbrain explain ${supersededBy}' defines it`;
   return [{ kind: 'bound-misleads', message, remedy, line: bound.position?.line }];
 }
 
