@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { defineProtocol, Node } from '../../../src/api/index.js';
 import type { Untyped } from '../../laws/verdicts/defects.js';
-import { sweepOf } from './one-seed.js';
+import { builtIn, derived, sweepOf } from './one-seed.js';
 
 const ACCURACY = 'eventual-strong-accuracy';
 
@@ -135,6 +135,14 @@ describe('a detector that is still learning when the run ends', () => {
     const [, list] = /still learning.*set 'expect.eventually' to (\[.*\])/.exec(remarks)!;
     expect(list!.includes('strong-completeness')).toBe(length === 'forever');
     expect(sweepOf(`${text}expect: { eventually: ${list} }`, marked, SEED_WITH_LATE_MISTAKES).verdict).toBe('pass');
+  });
+
+  it('may be a subclass of heartbeat, but not the built-in detector', () => {
+    const using = (name: string) =>
+      `protocol: { use: ${name}, period: 30s, timeout: 30s }\nnodes: 2\nnetwork: { latency: 1..20ms }\nrun: { for: 2h }`;
+    expect(sweepOf(using('heartbeat')).remarks).toMatch(/failed only in the extra time$/m);
+    const subclass = derived('heartbeat', { node: class extends builtIn('heartbeat').node {} });
+    expect(sweepOf(using('./own.js'), subclass).remarks).toContain('still learning');
   });
 
   it.each([
