@@ -2,7 +2,7 @@
 
 import { describeFault } from '../../faults/describe-fault.js';
 import { expectedEffects } from '../../faults/effects.js';
-import type { FaultEntry } from '../../faults/fault.js';
+import type { FaultEntry, NemesisEntry } from '../../faults/fault.js';
 import { stopsNodes } from '../../faults/traits.js';
 import { deploy } from '../../faults/verbs/deploy.js';
 import { flood } from '../../faults/verbs/flood.js';
@@ -20,6 +20,7 @@ import { seedCount } from './wording.js';
 
 const REMEDY = 'Change its time or target, or remove it';
 const WAIT_REMEDY = 'To test the fault, start it while there is one';
+const FAILURE_REMEDY = 'A failure ended every run before the fault could start, so fix that failure first';
 
 interface Firings {
   readonly fired: Fired;
@@ -30,6 +31,7 @@ interface Firings {
   readonly hasVerdict: boolean;
   readonly swept: readonly Swept[];
   readonly examined?: ExaminedTotals;
+  readonly longestRunUs?: number;
 }
 
 /** Reports every fault entry and nemesis that had no effect in any seed. */
@@ -39,11 +41,12 @@ export function idleFaults(scenario: Scenario, firings: Firings): readonly Fact[
   const { faults, nemesis } = scenario;
   const where = seeds.run === 1 ? 'this seed' : `any of ${seedCount(seeds.run)}`;
   const silent = neverFired.map((path): Fact => {
-    const entry = [...faults, ...(nemesis?.entries ?? [])].find((each) => each.path === path);
-    const fault = entry === undefined ? path : `${path} (${describeFault(entry)})`;
-    const wait = entry?.verb === flood.verb ? null : examined?.whyIdle(targetOf(path), 'fault');
+    const entry = [...faults, ...(nemesis?.entries ?? [])].find((each) => each.path === path)!;
+    const fault = `${path} (${describeFault(entry)})`;
+    const wait = entry.verb === flood.verb ? null : examined?.whyIdle(targetOf(path), 'fault');
     const message = `never fired: ${fault}, in ${where}${wait ? `: ${wait}` : ''}`;
-    const remedy = entry?.verb === flood.verb ? floodRemedy(scenario) : wait ? WAIT_REMEDY : REMEDY;
+    const usual = entry.verb === flood.verb ? floodRemedy(scenario) : wait ? WAIT_REMEDY : REMEDY;
+    const remedy = usual === REMEDY && failedBefore(entry, scenario, firings) ? FAILURE_REMEDY : usual;
     return { kind: 'idle-fault', code: 'never-fired', message, remedy };
   });
   const afterDecision =
@@ -66,6 +69,13 @@ export function idleFaults(scenario: Scenario, firings: Firings): readonly Fact[
     ...lateFaults(scenario, firings),
     ...random,
   ];
+}
+
+/** Whether a failure ended every run while the fault could still have started. Most violations do not end a run. */
+function failedBefore(entry: FaultEntry | NemesisEntry, { run }: Scenario, { seeds, longestRunUs }: Firings): boolean {
+  if (seeds.failed < seeds.run || longestRunUs === undefined || longestRunUs >= run.forUs) return false;
+  if ('between' in entry) return longestRunUs <= entry.between.lastUs;
+  return entry.timing.kind !== 'at' || longestRunUs <= entry.timing.at.max;
 }
 
 function isIneffective({ path }: FaultEntry, fired: Fired): boolean {
