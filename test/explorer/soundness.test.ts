@@ -153,7 +153,35 @@ it('refuses a protocol whose state outlives its nodes', () => {
       if (count % 2 === 0) node.mark('seen');
     },
   });
-  expect(() => explore(smallScenario(protocol))).toThrow(/not deterministic: onPing of n1/);
+  expect(() => explore(smallScenario(protocol))).toThrow(
+    expect.objectContaining({
+      message: expect.stringMatching(/not deterministic: onPing of n1 behaved differently in a replay\. A replay/),
+      advice: expect.stringContaining('Keep state in the node'),
+    }),
+  );
+});
+
+it('refuses a Date in a message, and accepts the number that it advises', () => {
+  const sending = (encode: (time: number) => unknown) => {
+    class Announcer extends Node<{ type: 'Announce'; at: unknown }> {
+      last = 0;
+      override onStart() {
+        if (this.id === 0) for (const at of [1, 2]) this.send(1 as NodeId, { type: 'Announce', at: encode(at) });
+      }
+      onAnnounce(_from: NodeId, { at }: { at: unknown }) {
+        this.last = Math.max(this.last, Number(at));
+      }
+    }
+    const source = { name: 'date', about: 'Sends times.', nodes: 2, timers: {} };
+    return smallScenario(defineProtocol({ ...source, node: Announcer as never, receives: { Announce: true } }));
+  };
+  expect(() => explore(sending((time) => new Date(time)))).toThrow(
+    expect.objectContaining({
+      message: expect.stringContaining('could not be replayed. A replay'),
+      advice: expect.stringContaining('a Date, send a number'),
+    }),
+  );
+  expect(() => explore(sending((time) => time))).not.toThrow();
 });
 
 it('does not mistake the digests of PBFT for times', () => {
