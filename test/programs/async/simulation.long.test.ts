@@ -52,15 +52,15 @@ async function outcomeOf(name: string, env: object = {}) {
     },
     run: { for: '60001ms', settle: 0, tests: ['test'] },
   });
-  const { verdict, violations, warnings = [] } = simulate(scenario).result;
-  return { verdict, messages: [...violations.map(({ message }) => message), ...warnings] };
+  const { verdict, violations, facts = [], warnings = [] } = simulate(scenario).result;
+  return { verdict, messages: [...[...violations, ...facts].map(({ message }) => message), ...warnings] };
 }
 
 describe('the exit code of a simulation', () => {
-  it.each(Object.keys(EXIT_CODES))('decides the verdict if the body %s', async (name) => {
+  it.each(Object.keys(EXIT_CODES))('gives a warning if the body %s', async (name) => {
     expect(await outcomeOf(name, { FORGETS: 1 })).toEqual({
-      verdict: 'fail',
-      messages: [expect.stringContaining('The test ended with process.exitCode 1')],
+      verdict: 'pass',
+      messages: [expect.stringContaining('had process.exitCode 1 when the run ended')],
     });
     expect(await outcomeOf(name)).toEqual(PLAIN_PASS);
   });
