@@ -126,7 +126,7 @@ function replaysOf(scenario: Scenario, schedule: Schedule) {
   return [stored, branch].map((each) => playSchedule(scheduledScenario(scenario, each), each).result);
 }
 
-// Release 1.4.2 gave these hashes.
+// A stored schedule must keep its hash.
 it.each([
   ['register', 'd296f3df650e3b9b'],
   ['lock', 'ba85e8374dd8e262'],
