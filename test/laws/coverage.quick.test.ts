@@ -69,6 +69,8 @@ describe('the laws', () => {
       'fixes/fixed.ts',
       'grid/features.ts',
       'histories.long.test.ts',
+      'mistakes.long.test.ts',
+      'mistakes/exemptions.ts',
       'probes/mesh.ts',
       'probes/probe.ts',
       'simulate.ts',
