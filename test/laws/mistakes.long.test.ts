@@ -31,19 +31,20 @@ afterAll(() => pool.close());
 
 // A sweep stops at its first failure, because shrinking the counterexample would take most of the time.
 const COMMANDS = {
-  run(scenario: object, seeds: number) {
+  run(scenario: { scenario: string }, seeds: number) {
     const stop = new AbortController();
     const onRun = ({ verdict }: { verdict: string }) => verdict === 'fail' && stop.abort();
     const faulty = { ...scenario, faults: [BAD_LINKS], run: { for: '3s', settle: '2s' } };
     return library.run(faulty, { pool, seeds, onRun, signal: stop.signal });
   },
-  hunt(scenario: object, seeds: number) {
+  hunt(scenario: { scenario: string }, seeds: number) {
     const stop = new AbortController();
     const onProgress = ({ phase }: { phase: string }) => phase === 'shrink' && stop.abort();
     return library.hunt(scenario, { pool, seeds, bail: true, onProgress, signal: stop.signal });
   },
   // The store has no disk, so it is correct only without crashes.
-  explore: (scenario: object) => library.explore({ ...scenario, explore: { crashes: 0 } }, { pool, maxDeviations: 1 }),
+  explore: (scenario: { scenario: string }) =>
+    library.explore({ ...scenario, explore: { crashes: 0 } }, { pool, maxDeviations: 1 }),
 };
 
 function scenarioOf(mistake: string, workload: string) {
