@@ -2,7 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { oneOf, PLAIN_PASS, registerWith, type Settings, sweepCase } from './register.js';
 
 const SETS_CODE = 'if (!(await keepsWrite())) process.exitCode = 1;';
-const FAILURE = { verdict: 'fail', failure: expect.stringContaining('the program ended with process.exitCode 1') };
+/** The code is reported once: as one failure, and without a warning. */
+const FAILURE = {
+  verdict: 'fail',
+  remarks: expect.not.stringContaining('warning'),
+  failure: expect.stringMatching(/^.*the program ended with process.exitCode 1$/),
+};
 const WARNING = {
   verdict: 'pass',
   remarks: expect.stringMatching(/^warning: .*check1 had process.exitCode 1 .*work that could change it/),
@@ -38,15 +43,28 @@ const PROVISIONAL = {
   'a listener for exit': deciding("process.on('exit', decide);"),
   'a listener for beforeExit': deciding("process.on('beforeExit', decide);"),
 };
+/** These checkers have no socket, so they exit as soon as their timer has fired. */
+const EXITING = {
+  'a late timer': 'setTimeout(() => { process.exitCode = process.env.FORGETS ?? 0; }, 4000);',
+  'a late exit listener': `
+    setTimeout(() => {}, 4000);
+    process.on('exit', () => { process.exitCode = process.env.FORGETS ?? 0; });`,
+};
 const WORKER = "await call('GET'); setInterval(() => { process.exitCode = 1; }, 200);";
 
-const directory = registerWith(oneOf({ ...FINAL, ...PROVISIONAL, worker: WORKER }));
+const directory = registerWith(oneOf({ ...FINAL, ...PROVISIONAL, ...EXITING, worker: WORKER }));
 const sweep = (name: string, settings?: Settings) => sweepCase(directory, name, settings);
 
 describe('a final exit code', () => {
   it.each(Object.keys(FINAL))('decides the verdict although %s is left', async (name) => {
     expect(await sweep(name, { forgets: true })).toMatchObject(FAILURE);
     expect(await sweep(name)).toEqual(PLAIN_PASS);
+  });
+
+  it.each(Object.keys(EXITING))('is reported once if %s sets it in the extra time', async (name) => {
+    const run = { tests: ['check'] };
+    expect(await sweep(name, { run, forgets: true })).toMatchObject(FAILURE);
+    expect(await sweep(name, { run })).toMatchObject({ verdict: 'pass' });
   });
 
   it('can be a known finding, by its text', async () => {

@@ -78,7 +78,7 @@ export async function sweepCase(directory: string, name: string, { forgets = fal
   return {
     verdict,
     remarks: diagnostics.map(({ severity, message }) => `${severity}: ${message}`).join('\n'),
-    failure: result.violations[0]?.message ?? '',
+    failure: result.violations.map(({ message }) => message).join('\n'),
   };
 }
 
