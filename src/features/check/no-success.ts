@@ -17,7 +17,8 @@ export function unsuccessfulOperations(history: History, model: Model, checksRef
   const succeeded = new Set<Access>();
   for (let index = 0; index < history.length; index++) {
     const { type, f } = history.at(index) as HistoryEvent;
-    const access = model.operations[f]!.readOnly ? 'read' : 'update';
+    // A dequeue reads the queue, and succeeds even if nothing was written.
+    const access = model.operations[f]!.readOnly || f === model.firstInFirstOut?.takes ? 'read' : 'update';
     const isCheckedRefusal = type === 'fail' && access === 'update' && checksRefusals;
     if (type === 'invoke') invoked.add(access);
     if (type === 'ok' || isCheckedRefusal) succeeded.add(access);
