@@ -50,7 +50,7 @@ export const recovery = defineMetrics(
         'Per temporary disruptive fault: time from its start until every replica has durably stored what was committed by its end, except entries that no replica holds any more. Superseded by catch-up-time.',
       revision: 6,
       supersededBy: CATCH_UP_TIME,
-      successorOmits: 'the fault itself, and time in which other faults keep the last replica from a majority',
+      successorDiffers: 'leaves out the fault itself, and time in which other faults keep a replica from a majority',
       appliesTo: ({ replicatedLog }) => replicatedLog !== null,
       afterFault: { about: () => 'fault and catch-up' },
     },

@@ -29,7 +29,7 @@ function percentileOfMeans(bound: MetricExpectation): readonly Fact[] {
 }
 
 function superseded(bound: MetricExpectation, { evidence: { metrics, samples } }: Totals): readonly Fact[] {
-  const { supersededBy, successorOmits, unit } = metricNamed(bound.metric, metrics);
+  const { supersededBy, successorDiffers = 'is defined differently', unit } = metricNamed(bound.metric, metrics);
   if (supersededBy === undefined || samples.of(supersededBy).count === 0) return [];
   const { isMet } = compareWithBound(bound, samples.of(bound.metric), unit);
   const successor = compareWithBound(bound, samples.of(supersededBy), unit);
@@ -39,9 +39,7 @@ function superseded(bound: MetricExpectation, { evidence: { metrics, samples } }
     `would ${isMet ? 'miss' : 'meet'} it with ${figure(successor.value, unit, [bound])}`;
   const move = `Set the bound on ${supersededBy}`;
   // Moving a missed bound turns a failure into a pass, although the user may have meant to bound the difference.
-  const moveIfMeant = successorOmits
-    ? `That metric leaves out ${successorOmits}. ${move} only if you do not mean to count that`
-    : `${move} only if that metric is what you mean to measure`;
+  const moveIfMeant = `That metric ${successorDiffers}. ${move} only if you mean to count that way`;
   const remedy = `${isMet ? move : moveIfMeant}; 'splitbrain explain ${supersededBy}' defines it`;
   return [{ kind: 'bound-misleads', message, remedy, line: bound.position?.line }];
 }
