@@ -7,7 +7,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { workloads } from '../../src/workloads/registry.js';
 import { temporaryDirectory } from '../cli/binary.js';
 import { library } from '../platform/built.js';
-import { sized } from '../size.js';
+import { sampled, sized } from '../size.js';
 import { isExempt } from './mistakes/exemptions.js';
 
 const MISTAKES = ['forgets-writes', 'two-primaries', 'backup-reads', 'repeats-retries'];
@@ -22,29 +22,35 @@ const BAD_LINKS = {
   duplicate: '30%',
   for: '3s',
 };
-/** Most mistakes show at once, so only a plain pass is tried again with more seeds. */
-const MORE_SEEDS = 100;
-const SEEDS_IF_CORRECT = sized(3, 100);
+const BRIEF = { seeds: 1, maxDeviations: 0 };
+const THOROUGH = { seeds: 100, maxDeviations: 1 };
 
 const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());
 
-// A sweep stops at its first failure, because shrinking the counterexample would take most of the time.
+// Explaining and shrinking a failure would take most of the time, so `run` and `hunt` stop before they do.
 const COMMANDS = {
-  run(scenario: { scenario: string }, seeds: number) {
-    const stop = new AbortController();
-    const onRun = ({ verdict }: { verdict: string }) => verdict === 'fail' && stop.abort();
+  async run(scenario: { scenario: string }, { seeds }: typeof BRIEF) {
+    const failure = { verdict: 'fail', text: 'A seed failed.' };
+    const onRun = ({ verdict }: { verdict: string }) => {
+      if (verdict === 'fail') throw failure;
+    };
     const faulty = { ...scenario, faults: [BAD_LINKS], run: { for: '3s', settle: '2s' } };
-    return library.run(faulty, { pool, seeds, onRun, signal: stop.signal });
+    try {
+      return await library.run(faulty, { pool, seeds, onRun });
+    } catch (error) {
+      if (error !== failure) throw error;
+      return failure;
+    }
   },
-  hunt(scenario: { scenario: string }, seeds: number) {
+  hunt(scenario: { scenario: string }, { seeds }: typeof BRIEF) {
     const stop = new AbortController();
     const onProgress = ({ phase }: { phase: string }) => phase === 'shrink' && stop.abort();
     return library.hunt(scenario, { pool, seeds, bail: true, onProgress, signal: stop.signal });
   },
   // The store has no disk, so it is correct only without crashes.
-  explore: (scenario: { scenario: string }) =>
-    library.explore({ ...scenario, explore: { crashes: 0 } }, { pool, maxDeviations: 1 }),
+  explore: (scenario: { scenario: string }, { maxDeviations }: typeof BRIEF) =>
+    library.explore({ ...scenario, explore: { crashes: 0 } }, { pool, maxDeviations }),
 };
 
 function scenarioOf(mistake: string, workload: string) {
@@ -66,14 +72,17 @@ describe.each(workloads)('with the workload $name,', (workload) => {
       mistakes.filter((mistake) => !isExempt({ workload, command, mistake }));
 
     it.each(due(['none']))('does not fail the correct server', async (mistake) => {
-      const { verdict, text } = await perform(scenarioOf(mistake, workload.name), SEEDS_IF_CORRECT);
+      const { verdict, text } = await perform(scenarioOf(mistake, workload.name), sized(BRIEF, THOROUGH));
       expect(verdict, text).toMatch(command === 'explore' ? /pass|inconclusive/ : 'pass');
     });
 
-    it.each(due(MISTAKES))('gives no plain pass to the mistake %s', async (mistake) => {
+    // The small size tries every second mistake, and the next workload or command tries the others.
+    const offset = workloads.indexOf(workload) + Object.keys(COMMANDS).indexOf(command);
+    it.each(sampled(due(MISTAKES), 2, offset))('gives no plain pass to the mistake %s', async (mistake) => {
       const scenario = scenarioOf(mistake, workload.name);
-      const first = await perform(scenario, 1);
-      const result = isPlainPass(first) ? await perform(scenario, MORE_SEEDS) : first;
+      // Most mistakes show at once, so only a plain pass is tried again.
+      const first = await perform(scenario, sized(BRIEF, THOROUGH));
+      const result = isPlainPass(first) ? await perform(scenario, THOROUGH) : first;
       expect(isPlainPass(result), result.text).toBe(false);
     });
   });
