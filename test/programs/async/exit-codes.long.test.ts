@@ -10,7 +10,7 @@ const FAILURE = {
 };
 const WARNING = {
   verdict: 'pass',
-  remarks: expect.stringMatching(/^warning: .*check1 had process.exitCode 1 .*work that could change it/),
+  remarks: expect.stringMatching(/^warning: .*check1 had process.exitCode 1 .*could still change/),
 };
 
 /** The checker fails by default. `decide` resets its code if the server has kept the write. */
