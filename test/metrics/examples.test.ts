@@ -44,12 +44,12 @@ describe('metrics', () => {
     {
       bound: 'decision-time',
       system: { protocol: 'paxos', faults: [{ at: '0s', partition: [['n1', 'n2'], 'rest'], for: '2s' }] },
-      advice: /leaves out the time in which no proposer .* on quorum-to-decision-time only if you mean to count/,
+      advice: /leaves out the time in which no proposer .* on quorum-to-decision-time only if you intend that/,
     },
     {
       bound: 'redundancy-time',
       system: { ...raft, faults: [{ at: '1s', crash: 'follower', for: '2s' }] },
-      advice: /leaves out the fault itself.* on catch-up-time only if you mean to count/,
+      advice: /leaves out the fault itself.* on catch-up-time only if you intend that/,
     },
     {
       bound: 'blocked-time.p50',
@@ -58,7 +58,7 @@ describe('metrics', () => {
         clients: { count: 1, rate: '10/s' },
         faults: [{ when: { deliver: 'Vote', nth: 5 }, crash: 'receiver', for: '2s' }],
       },
-      advice: /also counts the participants that never block.* on in-doubt-time only if you mean to count/,
+      advice: /also counts the participants that never block.* on in-doubt-time only if you intend that/,
     },
   ])('advise the successor only conditionally if $bound misses its bound', ({ bound, system, advice }) => {
     const result = swept({ ...system, run: { for: '4s' }, expect: { metrics: { [bound]: { atMost: '1s' } } } }, 2);

@@ -39,7 +39,7 @@ function superseded(bound: MetricExpectation, { evidence: { metrics, samples } }
     `would ${isMet ? 'miss' : 'meet'} it with ${figure(successor.value, unit, [bound])}`;
   const move = `Set the bound on ${supersededBy}`;
   // Moving a missed bound turns a failure into a pass, although the user may have meant to bound the difference.
-  const moveIfMeant = `That metric ${successorDiffers}. ${move} only if you mean to count that way`;
+  const moveIfMeant = `That metric ${successorDiffers}. ${move} only if you intend that difference`;
   const remedy = `${isMet ? move : moveIfMeant}; 'splitbrain explain ${supersededBy}' defines it`;
   return [{ kind: 'bound-misleads', message, remedy, line: bound.position?.line }];
 }
