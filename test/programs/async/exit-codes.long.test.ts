@@ -43,16 +43,14 @@ const PROVISIONAL = {
   'a listener for exit': deciding("process.on('exit', decide);"),
   'a listener for beforeExit': deciding("process.on('beforeExit', decide);"),
 };
-/** These checkers have no socket, so they exit as soon as their timer has fired. */
-const EXITING = {
-  'a late timer': 'setTimeout(() => { process.exitCode = process.env.FORGETS ?? 0; }, 4000);',
-  'a late exit listener': `
-    setTimeout(() => {}, 4000);
-    process.on('exit', () => { process.exitCode = process.env.FORGETS ?? 0; });`,
-};
+/** `fetch` leaves no socket that keeps the checker alive, so it exits as soon as its timer has fired. */
+const LATE_EXIT = `
+  await (await fetch(url, { method: 'PUT', body: '7' })).text();
+  const isKept = (await (await fetch(url)).text()) === '7';
+  setTimeout(() => { if (!isKept) process.exitCode = 1; }, 4000);`;
 const WORKER = "await call('GET'); setInterval(() => { process.exitCode = 1; }, 200);";
 
-const directory = registerWith(oneOf({ ...FINAL, ...PROVISIONAL, ...EXITING, worker: WORKER }));
+const directory = registerWith(oneOf({ ...FINAL, ...PROVISIONAL, late: LATE_EXIT, worker: WORKER }));
 const sweep = (name: string, settings?: Settings) => sweepCase(directory, name, settings);
 
 describe('a final exit code', () => {
@@ -61,10 +59,10 @@ describe('a final exit code', () => {
     expect(await sweep(name)).toEqual(PLAIN_PASS);
   });
 
-  it.each(Object.keys(EXITING))('is reported once if %s sets it in the extra time', async (name) => {
+  it('is reported once if a finished test exits in the extra time', async () => {
     const run = { tests: ['check'] };
-    expect(await sweep(name, { run, forgets: true })).toMatchObject(FAILURE);
-    expect(await sweep(name, { run })).toMatchObject({ verdict: 'pass' });
+    expect(await sweep('late', { run, forgets: true })).toMatchObject(FAILURE);
+    expect(await sweep('late', { run })).toMatchObject({ verdict: 'pass' });
   });
 
   it('can be a known finding, by its text', async () => {
