@@ -48,9 +48,10 @@ const LATE_EXIT = `
   await (await fetch(url, { method: 'PUT', body: '7' })).text();
   const isKept = (await (await fetch(url)).text()) === '7';
   setTimeout(() => { if (!isKept) process.exitCode = 1; }, 4000);`;
+const EXITING = { 'no listener': LATE_EXIT, 'an idle listener': `${LATE_EXIT} process.on('exit', () => {});` };
 const WORKER = "await call('GET'); setInterval(() => { process.exitCode = 1; }, 200);";
 
-const directory = registerWith(oneOf({ ...FINAL, ...PROVISIONAL, late: LATE_EXIT, worker: WORKER }));
+const directory = registerWith(oneOf({ ...FINAL, ...PROVISIONAL, ...EXITING, worker: WORKER }));
 const sweep = (name: string, settings?: Settings) => sweepCase(directory, name, settings);
 
 describe('a final exit code', () => {
@@ -59,10 +60,10 @@ describe('a final exit code', () => {
     expect(await sweep(name)).toEqual(PLAIN_PASS);
   });
 
-  it('is reported once if a finished test exits in the extra time', async () => {
+  it.each(Object.keys(EXITING))('is reported once if a finished test with %s exits late', async (name) => {
     const run = { tests: ['check'] };
-    expect(await sweep('late', { run, forgets: true })).toMatchObject(FAILURE);
-    expect(await sweep('late', { run })).toMatchObject({ verdict: 'pass' });
+    expect(await sweep(name, { run, forgets: true })).toMatchObject(FAILURE);
+    expect(await sweep(name, { run })).toMatchObject({ verdict: 'pass' });
   });
 
   it('can be a known finding, by its text', async () => {
