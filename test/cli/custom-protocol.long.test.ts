@@ -129,27 +129,6 @@ describe('a custom protocol', () => {
     expect(splitbrain(['run', 'ring.yaml'], { directory: directoryWith('ring.ts', typed) }).code).toBe(0);
   });
 
-  function validateWithImport(file: string, imported: string, text: string) {
-    const directory = directoryWith(file, `import './${imported}';\n${ring}`);
-    writeFileSync(join(directory, imported), text);
-    return splitbrain(['validate', 'ring.yaml'], { directory });
-  }
-
-  it.each(['kinds.ts', 'kinds.mts'])('must be renamed if it is JavaScript and imports %s', (imported) => {
-    // Newer versions of Node strip types, but none of them compiles an enum.
-    const text = 'export enum Kind { A }';
-    const { code, stderr } = validateWithImport('ring.mjs', imported, text);
-    expect(code).toBe(2);
-    expect(stderr).toContain(`it imports TypeScript (${imported}), so rename ./ring.mjs to ./ring.ts`);
-    expect(validateWithImport('ring.ts', imported, text).code).toBe(0);
-  });
-
-  it('reports a real syntax error in imported TypeScript', () => {
-    const { stderr } = validateWithImport('ring.mjs', 'kinds.ts', 'export const = 1;');
-    expect(stderr).toMatch(/SyntaxError: .*kinds\.ts:1:14/);
-    expect(stderr).not.toContain('rename');
-  });
-
   it('may be several TypeScript files in a CommonJS package that has tsx', () => {
     const directory = directoryWith('ring.ts', "export { default } from './first.ts';");
     // Like tsx, this loader treats a file as CommonJS unless a resolve hook has given it a format.

@@ -11,7 +11,7 @@ import { forgetLocalModules, forgetModulesOf } from './commonjs-cache.js';
 import { problemsOfDefinition } from './custom-definition.js';
 import { HOOKS_NEED_THREAD } from './module-hooks.js';
 import { importWithHooks, REVISION_MARK } from './protocol-hooks.js';
-import { enableTypeScript, mayNeedTypeScript } from './typescript.js';
+import { enableTypeScript } from './typescript.js';
 
 /**
  * Loads the protocol that a scenario names by path (`protocol: { use: ./lock.js }`), relative to the scenario file.
@@ -44,23 +44,18 @@ export async function importUserFile(path: string, file: string): Promise<{ read
   } catch (error) {
     userCode.loadErrors.add(error);
     const place = placeOf(error, file, url);
-    const isAboutSource = error instanceof SyntaxError || mayNeedTypeScript(error);
-    const located = isAboutSource && place === null ? await problemInSources(error, file, path) : null;
+    const located = error instanceof SyntaxError && place === null ? await syntaxErrorIn(file, path) : null;
     throw new CustomProtocolError(path, located ?? describeFailure(error, path, place));
   }
 }
 
-/** Finds a syntax error or uncompiled TypeScript in a file or its local imports, because Node locates neither. */
-async function problemInSources(failure: unknown, file: string, path: string): Promise<string | null> {
+/** Finds a syntax error in a file or in its local imports, because Node reports none of their positions. */
+async function syntaxErrorIn(file: string, path: string): Promise<string | null> {
   const { loadEsbuild } = await import('../../environment/build-tools.js');
   const options = { bundle: true, write: false, packages: 'external', format: 'esm', logLevel: 'silent' } as const;
   try {
-    const absWorkingDir = realpathSync(dirname(file));
-    const { metafile } = await loadEsbuild().build({ ...options, entryPoints: [file], absWorkingDir, metafile: true });
-    const typed = Object.keys(metafile.inputs).find((name) => /\.m?ts$/.test(name));
-    const renamed = path.replace(/\.m?js$/, '.ts');
-    if (typed === undefined || renamed === path || !mayNeedTypeScript(failure)) return null;
-    return `loading ${path} failed: it imports TypeScript (${join(dirname(path), typed)}), so rename ${path} to ${renamed}`;
+    await loadEsbuild().build({ ...options, entryPoints: [file], absWorkingDir: realpathSync(dirname(file)) });
+    return null;
   } catch (error) {
     const { text, location } = (error as BuildFailure).errors?.[0] ?? {};
     if (location == null) return null;

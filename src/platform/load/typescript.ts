@@ -28,13 +28,6 @@ export function usesTsx(): boolean {
   return hasTsx;
 }
 
-/** Whether an import may have failed only because `enableTypeScript` had not been called. */
-export function mayNeedTypeScript(error: unknown): boolean {
-  if (isEnabled || hasTsx || !(error instanceof Error)) return false;
-  if (stripsTypes()) return 'code' in error && error.code === 'ERR_UNSUPPORTED_TYPESCRIPT_SYNTAX';
-  return error instanceof SyntaxError || ('code' in error && error.code === 'ERR_UNKNOWN_FILE_EXTENSION');
-}
-
 /** Enables importing TypeScript. Before Node 22.18, the user's `tsx` is preferred, because it reads tsconfig.json. */
 export async function enableTypeScript(directory: string): Promise<void> {
   const tsx = loadsTypeScript() ? null : (tsxFrom(directory) ?? tsxFrom(process.cwd()));
