@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { directoryWith, splitbrain } from '../../cli/binary.js';
 import { builtIn, derived, sweepOf } from './one-seed.js';
 
-const NOTE = 'conservation checks only the total of the balances, so a lost transfer passes';
+const NOTE = 'conservation checks only the total of the balances';
 
 const settings = (workload: string) =>
   `clients: { count: 3, workload: ${workload}, rate: 20/s }\nrun: { for: 2s, settle: 1s, seed: 1 }`;
