@@ -116,6 +116,19 @@ describe.each([
     for (const result of replaysOf(scenario, schedule))
       expect(result).toMatchObject({ verdict: 'fail', hash: played.result.hash });
   });
+
+  it('a poll that overlaps a send does not fail a correct server', () => {
+    expect(violatedIn(scenarioWith(Server, 'kafka'), question)).toBeUndefined();
+  });
+
+  it('a server that reuses an offset fails, and its schedule replays with its hash', () => {
+    const budgets = 'commands: [[{ send: [x1, 1] }], [{ send: [x1, 2] }]]';
+    const scenario = scenarioWith(Forgets, 'kafka', { budgets });
+    const { schedule, played } = explore(scenario, question).found!;
+    expect(schedule.invokesOnSend).toBeUndefined();
+    for (const result of replaysOf(scenario, schedule))
+      expect(result).toMatchObject({ verdict: 'fail', hash: played.result.hash });
+  });
 });
 
 /** Plays a stored schedule, and then a branch that leaves it after one step, but takes the same steps. */
