@@ -207,6 +207,44 @@ describe('each reason agrees with the trace and with the state of its node', () 
   });
 });
 
+describe('a leader that cannot commit a membership change', () => {
+  function reasonsAfter(...changes: string[]): readonly string[] {
+    const requests = changes.map((change, index) => `{ at: ${600 + index}ms, reconfigure: { ${change} } }`);
+    const text = `
+scenario: a
+protocol: { use: raft, catchUpRounds: 0, checkQuorum: false }
+nodes: 3
+clients: 0
+steps: [fire n1 Election, flush]
+run: { for: 1500ms, settle: 100ms }
+faults: [{ at: 500ms, crash: [n2, n3] }, ${requests.join(', ')}]`;
+    const { scenario, trace } = record(text, 1);
+    return [...reasonsOf(trace, scenario).values()]
+      .filter(({ kind }) => kind === 'postponed change')
+      .map(({ action, because }) => `${action}: ${because}`);
+  }
+
+  it.each([
+    ['add: n4', 'add n4'],
+    ['addLearner: n4', 'add n4'],
+    ['remove: n3', 'remove n3'],
+  ])('does not call %s a previous change when the request is repeated', (change, words) => {
+    expect(reasonsAfter(change)).toEqual([
+      `does not ${words} again: entry 2 already contains this change, and is not committed yet`,
+    ]);
+  });
+
+  it.each([
+    ['add: n4', 'add: n5', 'add n5'],
+    ['add: n4', 'remove: n3', 'remove n3'],
+    ['remove: n3', 'addLearner: n4', 'add n4'],
+  ])('names %s as the previous change when it postpones %s', (first, second, words) => {
+    expect(reasonsAfter(first, second)).toContain(
+      `does not ${words} yet: the previous change, entry 2, is not committed`,
+    );
+  });
+});
+
 it('the timeline, the captions and the hands-on mode give the same reason', () => {
   const { scenario, trace } = record(
     `${example('figure-7')}steps: [fire n7 Election, flush, fire n2 Election, flush]`,

@@ -1,4 +1,5 @@
-import type { Reconfigure } from '../../../../sim/membership.js';
+import { isReflectedIn, type Reconfigure } from '../../../../sim/membership.js';
+import type { NodeId } from '../../../../sim/message.js';
 import {
   breach,
   type ExplainerContext,
@@ -71,12 +72,18 @@ export class LeaderReasons {
   }
 
   private postpone({ message }: PicturedEvent, { disk, rest }: Handler): Reason | undefined {
-    const { change, node } = message as Reconfigure;
-    if (this.term === null || disk === undefined || change === 'transfer' || rest().length > 0) return;
-    const action = `does not ${change} ${this.context.servers[node] ?? node} yet`;
+    const request = message as Reconfigure;
+    if (this.term === null || disk === undefined || request.change === 'transfer' || rest().length > 0) return;
+    // A trace lists the members of an entry by name, but the node of a request by number.
+    const node = (this.context.servers[request.node] ?? request.node) as NodeId;
+    const action = `does not ${request.change} ${node} yet`;
     const previous = disk.log.findLastIndex((entry) => (entry as Entry | undefined)?.members !== undefined) + 1;
-    if (previous > this.committed)
-      return wait('postponed change', action, `the previous change, entry ${previous}, is not committed`);
+    const isPending = previous > this.committed;
+    if (isPending && isReflectedIn(disk.log[previous - 1] as Required<Entry>, { ...request, node })) {
+      const because = `entry ${previous} already contains this change, and is not committed yet`;
+      return wait('postponed change', `does not ${request.change} ${node} again`, because);
+    }
+    if (isPending) return wait('postponed change', action, `the previous change, entry ${previous}, is not committed`);
     if ((termAt(disk, this.committed) ?? this.term) === this.term) return;
     return wait('postponed change', action, `it has not committed an entry in its term ${this.term}`);
   }
