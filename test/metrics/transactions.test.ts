@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { TransactionMeter } from '../../src/metrics/protocol/transactions.js';
+import { TransactionMeter, transactions } from '../../src/metrics/protocol/transactions.js';
 import { FakeWorld, id } from '../checkers/fake-world.js';
+import { swept } from '../relations/systems.js';
 
 const PARTICIPANT = id(1);
 
@@ -32,5 +33,26 @@ describe('blocked-time', () => {
     expect(log.blockedTimes()).toEqual([null]);
     at(300).onRestart(PARTICIPANT);
     expect(log.blockedTimes()).toEqual([]);
+  });
+});
+
+describe('the costs per transaction', () => {
+  const COSTS = ['messages-per-transaction', 'acknowledgements-per-transaction', 'forced-writes-per-transaction'];
+  const metricsWith = (voteYes: string) =>
+    swept({
+      protocol: { use: 'two-phase-commit', voteYes },
+      nodes: 1,
+      clients: { count: 1, rate: '10/s', mix: { transfer: 1 } },
+      run: { for: '2s', settle: '2s' },
+    }).metrics;
+
+  it('leave out aborted transactions, and are defined as averages for a committed one', () => {
+    const [withAborts, withoutAborts] = [metricsWith('50%'), metricsWith('100%')];
+    expect(withAborts['abort-rate']!.mean).toBeGreaterThan(withoutAborts['abort-rate']!.mean!);
+    for (const cost of COSTS) {
+      expect(withAborts[cost]!.mean, cost).toBeGreaterThan(0);
+      expect(withAborts[cost]!.mean, cost).toBe(withoutAborts[cost]!.mean);
+      expect(transactions.metrics[cost]!.about).toMatch(/^The average .* a committed transaction/);
+    }
   });
 });
