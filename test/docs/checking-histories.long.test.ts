@@ -9,6 +9,7 @@ import { root, temporaryDirectory } from '../cli/binary.js';
 import { layOut, names, page, rows, section, withRealOutput } from './excerpts.js';
 
 const text = page('scenarios/checking-histories.md');
+const reference = page('reference/histories.md');
 
 /** To refresh the output: vitest run test/docs -u */
 it('shows what its commands print', async () => {
@@ -20,8 +21,8 @@ it('shows what its commands print', async () => {
 });
 
 it('states every condition as the code does, and the models that it applies to', () => {
-  const listed = rows(section(text, 'Conditions'));
-  expect(names(section(text, 'Conditions'))).toEqual(['linearizable', ...conditions.map(({ name }) => name)]);
+  const listed = rows(section(reference, 'Conditions'));
+  expect(names(section(reference, 'Conditions'))).toEqual(['linearizable', ...conditions.map(({ name }) => name)]);
   for (const { name, about, refusal, model: ownModel } of conditions) {
     const meant = (ownModel ? [ownModel] : models).filter((model) => refusal(model) === null).map(({ name }) => name);
     const [, states, applies] = listed.find(([first]) => first === name)!;
@@ -31,7 +32,7 @@ it('states every condition as the code does, and the models that it applies to',
 });
 
 it('names every model', () => {
-  const named = section(text, 'Models');
+  const named = section(reference, 'Models');
   expect(models.filter(({ name }) => !named.includes(`\`${name}\``))).toEqual([]);
 });
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { anomalies, anomalyNamed, levels } from '../../src/checkers/transactions/levels.js';
 import { names, page, rows, section } from './excerpts.js';
 
-const text = page('scenarios/checking-histories.md');
+const text = page('reference/histories.md');
 
 it('describes every anomaly as the code does', () => {
   const listed = rows(section(text, 'Anomalies'));
