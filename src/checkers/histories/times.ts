@@ -3,6 +3,8 @@ import type { Instant } from './parsed-event.js';
 import { shown, type Warnings } from './warnings.js';
 
 const DECIMAL = /^(\d+)(\.\d*)?$/;
+/** A number such as `1,000` or `2.500`, whose separator may mark either decimals or thousands. */
+export const MAY_HAVE_THOUSANDS = /^-?[1-9]\d{0,2}[.,]\d{3}$/;
 /** Some loggers put a colon or a hyphen before the milliseconds. An offset never has three digits. */
 const CALENDAR = /^(\d{4}-\d\d-\d\d[T ]\d\d:\d\d):(\d\d)(?:[.,](\d+)|[-:](\d{3})\b)?(.*)/;
 const SUFFIX = /^\s*(?:([AP])\.?M\b\.?)?\s*(Z|UTC|GMT)?\s*(?:([+-])(\d\d|\d\b)(?::?(\d\d))?\b)?(.*)/i;
