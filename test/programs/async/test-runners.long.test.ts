@@ -1,8 +1,11 @@
-import { symlinkSync } from 'node:fs';
+import { symlinkSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import * as vitest from 'vitest';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../cli/binary.js';
 import { oneOf, PLAIN_PASS, registerWith, type Settings, sweepCase } from './register.js';
+import { scenarioOf, simulate } from './simulate.js';
 
 const ASSERTION = "assert(await keepsWrite(), 'the write was lost');";
 const BODY = `async () => { ${ASSERTION} }`;
@@ -11,14 +14,17 @@ const TESTS = {
   'a test of node:test': `test('keeps a write', ${BODY});`,
   'a test with the default export of node:test': `defaultTest('keeps a write', ${BODY});`,
   'a suite of Vitest': `describe('the register', () => it('keeps a write', ${BODY}));`,
+  'a test with fixtures': `it.extend({ n: 1 })('keeps a write', ${BODY});`,
+  'a test for each row': `it.for([1])('keeps a write', ${BODY});`,
+  'a test in a suite for each row': `describe.for([1])('the register', () => it('keeps a write', ${BODY}));`,
   'a simulation': `simulation('keeps a write', { hosts: {} }, ${BODY});`,
 };
 
 const directory = registerWith(`
   import defaultTest, { after, test } from 'node:test';
   import { simulation } from 'splitbrain/node-test';
-  import { describe, it } from 'vitest';
-  ${oneOf({ ...TESTS, hook: `after(() => {}); ${ASSERTION}` })}`);
+  import { describe, it, vi } from 'vitest';
+  ${oneOf({ ...TESTS, hook: `after(() => {}); ${ASSERTION}`, mock: 'vi.fn();' })}`);
 symlinkSync(join(root, 'node_modules'), join(directory, 'node_modules'), 'junction');
 const sweep = (name: string, settings?: Settings) => sweepCase(directory, name, settings);
 
@@ -30,11 +36,123 @@ describe("a scenario's program", () => {
     });
   });
 
+  it('is inconclusive if it uses a mock', async () => {
+    expect((await sweep('mock')).remarks).toContain('vi.fn is not simulated');
+  });
+
   it('is judged by its top-level assertions if it only adds a hook', async () => {
     expect(await sweep('hook', { forgets: true })).toMatchObject({
       verdict: 'fail',
       failure: expect.stringContaining('the write was lost'),
     });
     expect(await sweep('hook')).toEqual(PLAIN_PASS);
+  });
+});
+
+const nodeTest = createRequire(import.meta.url)('node:test');
+
+/** The arguments of the modifiers that are called before the test or the suite is named. */
+const ARGUMENTS: Readonly<Record<string, string>> = {
+  each: '([1])',
+  for: '([1])',
+  skipIf: '(false)',
+  runIf: '(true)',
+  extend: "('n', () => 1)",
+  override: '({ n: 1 })',
+  scoped: '({ n: 1 })',
+};
+
+/** The members that define neither a test, nor a suite, nor a hook. */
+const OTHER_MEMBERS = ['length', 'name', 'prototype', 'fn', 'run', 'mock', 'snapshot', 'assert', 'getTestContext'];
+
+/** Returns code that calls each member of an installed runner's function, and asserts that only suites are entered. */
+function callsOf(name: string, real: object): string {
+  const members = Object.getOwnPropertyNames(real).filter((member) => !OTHER_MEMBERS.includes(member));
+  const calls = members.map(
+    (member) => `${name}.${member}${ARGUMENTS[member] ?? ''}('a', () => entered.push('${member}'));`,
+  );
+  const suites = members.filter((member) => /describe|suite/.test(`${name}.${member}`));
+  return `const entered = []; ${calls.join('\n')} assert.deepEqual(entered, ${JSON.stringify(suites)}); define();`;
+}
+
+const USES = {
+  'every member of test in Vitest': callsOf('test', vitest.test),
+  'every member of describe in Vitest': callsOf('describe', vitest.describe),
+  'every member of node:test': callsOf('nodeTest', nodeTest),
+  'every member of describe in node:test': callsOf('nodeTest.describe', nodeTest.describe),
+  'node:test as a function': "require('node:test')('a test', () => assert.fail()); define();",
+  'the promise of a test': "await nodeTest('a test', () => {}).then(define);",
+  'a test that an async function returns': "(await (async () => test.extend({}))())('a test', () => {}); define();",
+  'spread rows': "describe.each([[1, 2]])('a suite', (a, b) => b === 2 && define());",
+  'whole rows': "describe.for([[1, 2]])('a suite', {}, ([a, b]) => b === 2 && define());",
+  'mixed rows': "describe.each([[1, 2], 3])('a suite', (row) => row.length === 2 && define());",
+  'a template': `describe.each\`
+    a     | b
+    \${1} | \${2}
+    \${3} | \${4}\`('a suite', ({ a, b }) => a === 3 && b === 4 && define());`,
+  'a function as a name': 'describe(assert.fail, () => define());',
+  'the argument of a suite': "describe('a suite', (test) => { test('a test', () => {}); define(); });",
+  'nested async suites':
+    "describe('a', async () => { await 0; describe('b', async () => { await new Promise(setImmediate); define(); }); });",
+  'assertions of types': 'expectTypeOf(1).not.toBeString(); assertType(1); define();',
+  'settings of snapshots':
+    'expect.addSnapshotSerializer({}); nodeTest.snapshot.setResolveSnapshotPath(String); define();',
+  'a custom assertion': "nodeTest.assert.register('isEven', () => {}); define();",
+  'mock functions': 'vi.fn().mockReturnValue(1); nodeTest.mock.fn(); vitest.setConfig({}); define();',
+  'a hoisted value': 'if (vi.hoisted(() => 1) === 1) define();',
+};
+const REPLACEMENTS = {
+  'vi.mock': "vi.mock('./server.mjs'); define();",
+  'mock.timers.enable': 'nodeTest.mock.timers.enable(); define();',
+};
+const UNSUPPORTED = {
+  'creates a mock': 'define(() => vi.fn());',
+  'calls a mock': 'define(vi.fn());',
+  'reads a mock': 'const { calls } = vi.fn().mock; define(() => assert.equal(calls.length, 0));',
+  'asserts on a mock': 'const spy = vi.fn(); define(() => expect(spy).not.toHaveBeenCalled());',
+  'leaves assertions to the runner': 'define(() => onTestFinished(() => assert.fail()));',
+  'is defined inside a test': "nodeTest('a test', () => define());",
+};
+
+writeFileSync(
+  join(directory, 'simulation.mjs'),
+  `import assert from 'node:assert';
+  import nodeTest, { ${Object.keys(nodeTest).map((name) => `${name} as node_${name}`)} } from 'node:test';
+  import { simulation } from 'splitbrain/vitest';
+  import { ${Object.keys(vitest).filter((name) => name !== 'assert')} } from 'vitest';
+  const define = (body = () => console.log('ran')) => simulation('inside', { hosts: {} }, body);
+  if (process.env.CASE === 'exports') {
+    for (const each of [${Object.keys(vitest)}, ${Object.keys(nodeTest).map((name) => `node_${name}`)}]) assert(each);
+    define();
+  } else ${oneOf({ ...USES, ...REPLACEMENTS, ...UNSUPPORTED })}`,
+);
+
+/** Runs one seed of the scenario that `simulation` generates, without starting a test runner. */
+async function outcomeOf(name: string) {
+  const scenario = await scenarioOf(directory, {
+    protocol: { main: { test: './simulation.mjs' }, env: { CASE: name }, options: { simulation: 'inside' } },
+    run: { for: '1s', settle: 0, tests: ['test'] },
+  });
+  const { result, output } = simulate(scenario);
+  return { verdict: result.verdict, output, warnings: result.warnings ?? [] };
+}
+
+describe('a simulation', () => {
+  const RAN = { verdict: 'pass', output: ['ran'], warnings: [] };
+
+  it('runs if its file imports every export of both runners', async () => {
+    expect(await outcomeOf('exports')).toEqual(RAN);
+  });
+
+  it.each(Object.keys(USES))('runs if its file uses %s', async (name) => {
+    expect(await outcomeOf(name)).toEqual(RAN);
+  });
+
+  it.each(Object.keys(REPLACEMENTS))('warns that %s does not apply to it', async (name) => {
+    expect(await outcomeOf(name)).toEqual({ ...RAN, warnings: [expect.stringContaining(`${name} does not apply`)] });
+  });
+
+  it.each(Object.keys(UNSUPPORTED))('is inconclusive if it %s', async (name) => {
+    expect((await outcomeOf(name)).verdict).toBe('inconclusive');
   });
 });
