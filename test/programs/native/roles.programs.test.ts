@@ -5,7 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { splitbrain } from '../../cli/binary.js';
 import { library } from '../../platform/built.js';
 import { project } from '../async/simulate.js';
-import { isSupported, replayIn, scenario, shell } from './scenarios.js';
+import { find, isSupported, replayIn, scenario, shell } from './scenarios.js';
 
 const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());
@@ -116,6 +116,36 @@ describe.runIf(isSupported)('a program', () => {
     expect((await replay(scenario(['cat', '/etc/shells'], { protocol: { mounts: ['/etc/shells'] } }))).verdict).toBe(
       'pass',
     );
+  });
+});
+
+describe.runIf(isSupported)('a test that exits with code 0', () => {
+  async function isWarned(check: string, files = {}): Promise<boolean> {
+    const { verdict, facts = [] } = await replay(scenario({ check }, { files, run: { for: '1s', tests: ['check'] } }));
+    expect(verdict).toBe('pass');
+    return facts.some(({ kind, message }) => kind === 'probable-mistake' && message.includes('Exception in thread'));
+  }
+
+  it.runIf(find('python3')).each([
+    ['gets a warning if a Python thread has died', 'raise', true],
+    ['gets no warning for its own report of a caught exception', 'print(f"Exception in thread 1: {error}")', false],
+  ])('%s', async (_, handler, expected) => {
+    const program = [
+      'import threading',
+      'def check():',
+      '    try: assert 99 == 100, "the balance is wrong"',
+      `    except AssertionError as error: ${handler}`,
+      'threading.Thread(target=check).start()',
+    ];
+    expect(await isWarned('python3 -S check.py', { 'check.py': program.join('\n') })).toBe(expected);
+  });
+
+  // A JVM takes long to start, so a shell repeats its first write. A script may run Java again after `main` has thrown.
+  it.each([
+    ['gets a warning', 'Thread-0', true],
+    ['gets no warning', 'main', false],
+  ])('%s if the Java thread %s has died', async (_, thread, expected) => {
+    expect(await isWarned(`printf 'Exception in thread "${thread}" ' >&2; echo java.lang.Error >&2`)).toBe(expected);
   });
 });
 
