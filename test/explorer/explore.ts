@@ -1,5 +1,8 @@
 import type { ProtocolDefinition } from '../../src/api/index.js';
 import { Exploration, type ExplorationResult, type Question } from '../../src/features/explore/exploration.js';
+import { verdictOfSearch } from '../../src/features/explore/goals/verdict.js';
+import { exploreJob } from '../../src/features/explore/job.js';
+import type { Subject } from '../../src/jobs/subject.js';
 import { runSeed } from '../../src/runner/run.js';
 import { withoutPause } from '../../src/runner/turns.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
@@ -12,6 +15,16 @@ export function explore(scenario: Scenario, question = byDeviations): Exploratio
   const exploration = new Exploration(scenario, question);
   withoutPause(exploration.run());
   return exploration.result();
+}
+
+/** Takes random walks and then searches, as `explore --walks` does. */
+export function exploreWithWalks(scenario: Scenario, walks: number, bound = byDeviations) {
+  const question = { ...bound, walks };
+  const job = exploreJob(() => () => [])({ scenario } as Subject, question, { stop: null });
+  for (;;) {
+    const step = job.next();
+    if (step.done) return { ...step.value, verdict: verdictOfSearch({ ...step.value, question }) };
+  }
 }
 
 /** A short scenario without crashes, in which messages are reordered. */

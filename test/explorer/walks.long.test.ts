@@ -1,9 +1,14 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { defineProtocol, Node, type NodeId } from '../../src/api/index.js';
 import { Exploration } from '../../src/features/explore/exploration.js';
 import { sampleSchedules, WalkTally, withWalks } from '../../src/features/explore/sampling.js';
+import { Unexplorable } from '../../src/features/explore/unexplorable.js';
+import type { Reply, Request } from '../../src/models/client.js';
+import { protocols } from '../../src/protocols/registry.js';
 import { explorationVerdict } from '../../src/verdicts/verdicts.js';
-import { scenariosOf } from '../runner/scenario-of.js';
+import { scenarioOf, scenariosOf } from '../runner/scenario-of.js';
 import { sized } from '../size.js';
+import { bySteps, explore, exploreWithWalks } from './explore.js';
 import { randomWalk } from './random-walk.js';
 
 const WALKS = sized(5, 200);
@@ -49,4 +54,52 @@ it('reports violations that do not replay, and is inconclusive if they end the w
     unchecked: [expect.stringContaining('after 20 violations')],
   });
   expect(stopped.walked).toBeLessThan(100_000);
+});
+
+describe('--walks', () => {
+  const STEPS = sized(2000, 50_000);
+  /** Every built-in protocol that sends a timestamp does so within this bound. */
+  const SHALLOW = { ...bySteps, most: 2 };
+  /** A late message breaks three-phase commit, and the search finds that too. */
+  const UNSAFE = ['three-phase-commit'];
+
+  function isRefused(search: () => unknown): boolean {
+    try {
+      search();
+      return false;
+    } catch (error) {
+      if (error instanceof Unexplorable) return true;
+      throw error;
+    }
+  }
+
+  it.each(protocols.map(({ name }) => name))('refuses %s if the search does, and blames no correct node', (name) => {
+    const scenario = scenariosOf(`scenario: walk\nprotocol: ${name}`)[0]!;
+    if (isRefused(() => explore(scenario, SHALLOW))) {
+      expect(() => exploreWithWalks(scenario, STEPS, SHALLOW)).toThrow('cannot be explored');
+      return;
+    }
+    const property = exploreWithWalks(scenario, STEPS, SHALLOW).found?.finding.property;
+    expect(UNSAFE.includes(name) ? [undefined, 'none-uncertain'] : [undefined]).toContain(property);
+  });
+
+  it('sends no request to a server that does not handle requests', () => {
+    class Echo extends Node<Reply> {
+      onRequest(client: NodeId, { session, sequence, operation: { value } }: Request) {
+        this.send(client, { type: 'Reply', session, sequence, result: { outcome: 'ok', value } });
+      }
+    }
+    const protocol = defineProtocol({
+      name: 'watched',
+      about: 'A server and an idle monitor.',
+      nodes: 1,
+      countedRole: 'server',
+      roles: { server: 1, monitor: 1 },
+      node: { server: Echo, monitor: class extends Node {} },
+      receives: { Request: true },
+      timers: {},
+      workloads: ['echo'],
+    } as never);
+    expect(exploreWithWalks(scenarioOf('', protocol), 2000, SHALLOW).found).toBeNull();
+  });
 });

@@ -1,5 +1,6 @@
 import type { Reply } from '../../../models/client.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import { contactedServers } from '../../../scenario/server-classes.js';
 import type { SimulationEvent } from '../../../sim/events/event.js';
 import { drawIndex, drawOne, type RandomStream } from '../../../sim/random/random.js';
 import { Choices } from '../../../workloads/choices.js';
@@ -71,7 +72,7 @@ export class PartitionWalk implements Walk {
   private readonly random: RandomStream;
   private readonly settings: ReturnType<typeof settingsOf>;
   private readonly servers: readonly number[];
-  /** The servers that receive client requests. The walk may crash these servers. */
+  /** The servers that the walk may crash. */
   private readonly replicas: readonly number[];
   private readonly network: PhaseNetwork;
   private readonly choices: Choices;
@@ -186,10 +187,11 @@ export class PartitionWalk implements Walk {
    * exists.
    */
   private request(): void {
-    const { run, random, replicas } = this;
+    const { run, random } = this;
     const { clients, protocol } = this.scenario;
-    const leaders = replicas.filter((node) => run.machine(node).role === protocol.leaderRole);
-    const likely = random() < 0.9 && leaders.length > 0 ? leaders : replicas;
+    const contacted = contactedServers(this.scenario);
+    const leaders = contacted.filter((node) => run.machine(node).role === protocol.leaderRole);
+    const likely = random() < 0.9 && leaders.length > 0 ? leaders : contacted;
     const active = likely.filter((node) => this.network.group.includes(node));
     const server = drawOne(random, active.length > 0 && random() < 0.7 ? active : likely);
     // Clients take turns, because a workload may relate consecutive operations.
