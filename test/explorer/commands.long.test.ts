@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { defineProtocol, Node, type NodeId } from '../../src/api/index.js';
 import type { PropertyContext } from '../../src/checkers/property.js';
+import { Exploration } from '../../src/features/explore/exploration.js';
 import { scheduledScenario } from '../../src/features/explore/explored-scenario.js';
 import { scheduleUpTo } from '../../src/features/explore/interactive/branch.js';
 import { HandsOnSession } from '../../src/features/explore/interactive/hands-on.js';
@@ -12,7 +13,8 @@ import { plainPainter } from '../../src/report/index.js';
 import type { Schedule } from '../../src/runner/steps/schedule.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { scenarioOf } from '../runner/scenario-of.js';
-import { byDeviations, explore } from './explore.js';
+import { sized } from '../size.js';
+import { byDeviations, bySteps, explore, exploreWithWalks } from './explore.js';
 
 /** This server is correct if no request is retried. */
 class Server extends Node<Reply, { model: Model }> {
@@ -54,7 +56,17 @@ class AnswersOtherClient extends Server {
   }
 }
 
-function scenarioWith(node: typeof Server, workload: string, { budgets = '', definition = {} } = {}): Scenario {
+class IgnoresReads extends Server {
+  override onRequest(client: NodeId, request: Request) {
+    if (request.operation.f !== 'read') super.onRequest(client, request);
+  }
+}
+
+function scenarioWith(
+  node: typeof Server,
+  workload: string,
+  { budgets = '', definition = {}, rest = '' } = {},
+): Scenario {
   const protocol = defineProtocol({
     name: 'server',
     about: 'One server.',
@@ -66,7 +78,7 @@ function scenarioWith(node: typeof Server, workload: string, { budgets = '', def
     marks: { 'release-refused': 'a release was refused' },
     ...definition,
   } as never);
-  return scenarioOf(`explore: { crashes: 0, retries: 0, ${budgets} }`, protocol);
+  return scenarioOf(`explore: { crashes: 0, retries: 0, ${budgets} }\n${rest}`, protocol);
 }
 
 const violatedIn = (scenario: Scenario, question = byDeviations) => explore(scenario, question).found?.finding.property;
@@ -90,9 +102,9 @@ describe('a command of a search', () => {
 });
 
 /** The fields of a protocol with a property that examines the history at the end. */
-function checking(onEnd: (context: PropertyContext) => void) {
+function checking(onEnd: (context: PropertyContext) => void, name = 'own') {
   const create = (context: PropertyContext) => ({ onEnd: () => onEnd(context) });
-  return { properties: [{ name: 'own', about: 'Examines the history.', source: 'this test', create }] };
+  return { properties: [{ name, about: 'Examines the history.', source: 'this test', create }] };
 }
 
 describe.each([
@@ -151,6 +163,148 @@ it.each([
   ]);
   for (const result of replaysOf(scenarioWith(Forgets, workload), { clocks: 'true', steps }))
     expect(result).toMatchObject({ violations: [], hash });
+});
+
+describe('a property of the history', () => {
+  const needing = (type: string, f: string) =>
+    checking(({ history, inconclusive }) => {
+      if (!history.some((event) => event.type === type && event.f === f)) inconclusive(`there is no ${f}`);
+    });
+
+  it('is not left undecided by a history in which a client has yet to begin', () => {
+    expect(explore(scenarioWith(Server, 'register', { definition: needing('invoke', 'write') })).verdict).toBe('pass');
+  });
+
+  it('is left undecided if no history decides it', () => {
+    const scenario = scenarioWith(Server, 'register', { definition: needing('ok', 'cas') });
+    expect(explore(scenario, { ...bySteps, most: 3 }).coverage.unchecked).toEqual(['own: there is no cas']);
+  });
+
+  it('is left undecided if the only command after the steps gets no reply', () => {
+    const scenario = scenarioWith(IgnoresReads, 'register', {
+      budgets: 'commands: [[{ read: x1 }]]',
+      definition: needing('ok', 'read'),
+      rest: 'steps: [request c1 n1 write x1 1, flush]',
+    });
+    expect(explore(scenario).coverage.unchecked).toEqual(['own: there is no read']);
+  });
+
+  it('does not pass a store that forgets every transaction', () => {
+    expect(explore(scenarioWith(Forgets, 'txn')).verdict).toBe('inconclusive');
+  });
+
+  it.each([
+    ['fails a server that forgets writes', Forgets, 'own'],
+    ['passes a correct server', Server, undefined],
+  ])('that compares times %s in the main search', (_, node, property) => {
+    const definition = checking(({ history, violate }) => {
+      const first = (type: string, f: string) => history.find((event) => event.type === type && event.f === f);
+      const [written, asked, read] = [first('ok', 'write'), first('invoke', 'read'), first('ok', 'read')];
+      if (written && asked && written.timeUs < asked.timeUs && read?.value === null) violate([], 'A stale read.');
+    });
+    const exploration = new Exploration(scenarioWith(node, 'register', { definition }), byDeviations);
+    // A time budget can end the search before its cross-check, whose histories have the engine's times.
+    for (const _ of exploration.run()) if (exploration.coverage.isComplete) break;
+    expect(exploration.result().found?.finding.property).toBe(property);
+  });
+});
+
+describe('nothing-lost', () => {
+  const GAP = 'nothing-lost: a search has no final reads';
+  const ADD_AND_READ = 'commands: [[{ add: 1 }, { read: null }]]';
+  const WALKS = 2000;
+
+  it.each(sized(['g-set'], ['g-set', 'broadcast', 'pn-counter']))(
+    'does not fail a correct server of %s, and is named',
+    (workload) => {
+      const scenario = scenarioWith(Server, workload);
+      for (const result of [explore(scenario), exploreWithWalks(scenario, WALKS)])
+        expect(result).toMatchObject({ verdict: 'inconclusive', coverage: { unchecked: [GAP] } });
+    },
+  );
+
+  it.each([
+    ['pass', Server],
+    ['fail', Forgets],
+  ])("is checked if it is the user's own property: %s", (verdict, node) => {
+    const definition = checking(({ history, violate }) => {
+      const read = history.find(({ type, f }) => type === 'ok' && f === 'read');
+      if (read?.value === null) violate([], 'The write is lost.');
+    }, 'nothing-lost');
+    const budgets = 'commands: [[{ write: 1 }, { read: x1 }]]';
+    expect(explore(scenarioWith(node, 'register', { budgets, definition })).verdict).toBe(verdict);
+  });
+
+  describe('without commands', () => {
+    const budgets = 'commands: []';
+    const definition = checking(() => {});
+    /** A search needs an event, and walks draw their own requests. */
+    const ticking = (base: typeof Server) =>
+      class extends base {
+        override onStart() {
+          this.setTimer('Tick', 1000);
+        }
+        onTickTimeout() {}
+      };
+    const idle = (node: typeof Server, fields = {}, rest = '') =>
+      scenarioWith(ticking(node), 'g-set', { budgets, definition: { timers: { Tick: true }, ...fields }, rest });
+
+    it('judges steps that end with a read', () => {
+      const steps = 'steps: [request c1 n1 add 1, flush, request c1 n1 read, flush]';
+      expect(explore(idle(Server, {}, steps)).verdict).toBe('pass');
+      expect(violatedIn(idle(Forgets, {}, steps))).toBe('nothing-lost');
+    });
+
+    it('gives no pass as the only property', () => {
+      expect(explore(idle(Forgets)).verdict).toBe('inconclusive');
+    });
+
+    it('is no gap beside another property', () => {
+      expect(explore(idle(Server, definition)).verdict).toBe('pass');
+    });
+
+    it('is a gap only if a walk violates it', () => {
+      expect(exploreWithWalks(idle(IgnoresReads, definition), WALKS).verdict).toBe('pass');
+      expect(exploreWithWalks(idle(Forgets, definition), WALKS)).toMatchObject({
+        verdict: 'inconclusive',
+        coverage: { unchecked: [GAP] },
+      });
+    });
+  });
+
+  it('does not hide another violation from a walk', () => {
+    const definition = checking(({ history, violate }) => {
+      if (history.some(({ type, f }) => type === 'ok' && f === 'read')) violate([], 'A read has ended.');
+    });
+    const { found } = exploreWithWalks(scenarioWith(Forgets, 'g-set', { budgets: ADD_AND_READ, definition }), WALKS);
+    expect(found?.finding).toMatchObject({ property: 'own', path: [] });
+  });
+
+  it('is checked in the run that reaches a goal, as it is in its replay', () => {
+    class MarksReads extends Forgets {
+      override apply(operation: Operation) {
+        if (operation.f === 'read') this.observe({ kind: 'mark', name: 'read' });
+        return super.apply(operation);
+      }
+    }
+    const definition = { marks: { read: 'a read has arrived' } };
+    const scenario = scenarioWith(MarksReads, 'g-set', { budgets: ADD_AND_READ, definition });
+    const { schedule, played } = explore(scenario, { ...byDeviations, goal: 'read' }).found!;
+    const { verdict, hash } = played.result;
+    expect(verdict).not.toBe('pass');
+    for (const result of replaysOf(scenario, schedule)) expect(result).toMatchObject({ verdict, hash });
+  });
+
+  it('is still violated by a stored schedule, which keeps its hash', () => {
+    const operation = [
+      { timeout: 'Ask', on: 'c1', about: 0 },
+      { deliver: 'Request', from: 'c1', to: 'n1' },
+      { deliver: 'Reply', from: 'n1', to: 'c1' },
+    ];
+    const schedule: Schedule = { clocks: 'true', steps: [...operation, ...operation], invokesOnSend: true };
+    for (const result of replaysOf(scenarioWith(Forgets, 'g-set', { budgets: ADD_AND_READ }), schedule))
+      expect(result).toMatchObject({ violations: [{ property: 'nothing-lost' }], hash: '6dbdab687e250fd2' });
+  });
 });
 
 describe('the default commands of lock', () => {

@@ -1,5 +1,5 @@
-// The law: with the default checks, clients and commands, a grossly wrong server fails, is inconclusive, or passes with a
-// sentence that names the gap. Its correct twin never fails.
+// The law: with the default checks, clients and commands, a grossly wrong server fails. Where they cannot detect its
+// mistake, it is inconclusive, or passes with a sentence that names the gap. Its correct twin never fails.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { workloads } from '../../src/workloads/registry.js';
 import { temporaryDirectory } from '../cli/binary.js';
 import { library } from '../platform/built.js';
 import { sampled, sized } from '../size.js';
-import { isExempt } from './mistakes/exemptions.js';
+import { isDetectable, isExempt } from './mistakes/exemptions.js';
 
 const MISTAKES = ['forgets-writes', 'two-primaries', 'backup-reads', 'repeats-retries'];
 const GAPS = /conservation checks only the total|A single command cannot conflict with another/;
@@ -78,11 +78,19 @@ describe.each(workloads)('with the workload $name,', (workload) => {
 
     // The small size tries every second mistake, and the next workload or command tries the others.
     const offset = workloads.indexOf(workload) + Object.keys(COMMANDS).indexOf(command);
-    it.each(sampled(due(MISTAKES), 2, offset))('gives no plain pass to the mistake %s', async (mistake) => {
+    const tried = sampled(due(MISTAKES), 2, offset);
+    const isDetected = (mistake: string) => isDetectable({ workload, command, mistake });
+
+    it.each(tried.filter(isDetected))('fails the mistake %s', async (mistake) => {
       const scenario = scenarioOf(mistake, workload.name);
-      // Most mistakes show at once, so only a plain pass is tried again.
+      // Most mistakes show at once, so only the others are tried again.
       const first = await perform(scenario, sized(BRIEF, THOROUGH));
-      const result = isPlainPass(first) ? await perform(scenario, THOROUGH) : first;
+      const { verdict, text } = first.verdict === 'fail' ? first : await perform(scenario, THOROUGH);
+      expect(verdict, text).toBe('fail');
+    });
+
+    it.each(tried.filter((each) => !isDetected(each)))('gives no plain pass to the mistake %s', async (mistake) => {
+      const result = await perform(scenarioOf(mistake, workload.name), sized(BRIEF, THOROUGH));
       expect(isPlainPass(result), result.text).toBe(false);
     });
   });

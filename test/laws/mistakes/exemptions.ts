@@ -31,11 +31,23 @@ const EXEMPTIONS: Record<string, (cell: Cell) => boolean> = {
 
   'A known plain pass: nothing-skipped accepts the same message at two offsets.': ({ workload, mistake }) =>
     mistake === 'repeats-retries' && workload.name === 'kafka',
-
-  'A known false failure: explore has no final reads, so nothing-lost judges a read that overlaps the write.': (cell) =>
-    cell.command === 'explore' && cell.mistake === 'none' && isEventual(cell.workload),
 };
 
 export function isExempt(cell: Cell): boolean {
   return Object.values(EXEMPTIONS).some((applies) => applies(cell));
+}
+
+/** The cells in which the default checks and commands cannot detect a mistake, by reason. */
+const BLIND_SPOTS: Record<string, (cell: Cell) => boolean> = {
+  'Conservation checks only the total of the balances.': ({ workload }) => workload.name === 'bank',
+
+  'A search has no final reads or polls.': ({ workload, command }) =>
+    command === 'explore' && (isEventual(workload) || workload.name === 'kafka'),
+
+  'The search sends a single command, which cannot conflict with another.': ({ workload, command }) =>
+    command === 'explore' && Object.keys(workload.mix).length === 1,
+};
+
+export function isDetectable(cell: Cell): boolean {
+  return !Object.values(BLIND_SPOTS).some((applies) => applies(cell));
 }
