@@ -38,7 +38,7 @@ describe('a search for outcomes', () => {
   const rivals = { n1: { accepted }, n2: { accepted: { ballot: 2, value: 'Y' }, proposes: 'Z' } };
 
   it.each([
-    ['X can be chosen. Y cannot be chosen while n1 stays down.', CHOSEN],
+    ['X can be chosen. Y cannot be chosen.', CHOSEN],
     ['not value-1, value-2: every quorum of 2 running', { ...OPEN, given: { n1: { accepted }, n2: { down: true } } }],
     ['no value is proposed by n3', OPEN],
     ['X, Z cannot be chosen if only n2 can propose', { protocol: 'paxos', given: rivals }],

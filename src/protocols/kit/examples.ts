@@ -102,6 +102,8 @@ export interface Ruling {
   readonly condition?: string;
   /** True if the argument also holds while messages from before the given state are in flight. */
   readonly allowsOldMessages?: true;
+  /** True if the argument also holds after servers have restarted and links have healed. */
+  readonly allowsRecovery?: true;
 }
 
 /** The question that `explore --outcomes` answers. */

@@ -84,9 +84,10 @@ function claimOfOutcomes(
   const { predicate, predicateOfFirst = predicate, withoutOutcome, overview, caveatIn } = outcomesOf(scenario);
   const found = possible.map(({ outcome }) => outcome);
   const rulings = others.map((outcome) => ({ outcome, ruling: rulingOf(outcome, result.start!, found, scenario) }));
+  const allowsRecovery = found.length > 0 && rulings.every(({ ruling }) => ruling?.allowsRecovery);
   // A completed search rules an outcome out only within its budgets. The protocol's argument holds for any budgets.
   const conditions = new Set([
-    ...permanentFaults(result, scenario),
+    ...(allowsRecovery ? [] : permanentFaults(result, scenario)),
     ...(scenario.given?.conditions ?? []),
     ...rulings.flatMap(({ ruling }) => (ruling === null ? withinBudgets(result) : (ruling.condition ?? []))),
     ...(rulings.every(({ ruling }) => ruling?.allowsOldMessages) ? [] : withoutOldMessages(scenario)),

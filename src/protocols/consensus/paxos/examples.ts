@@ -16,8 +16,10 @@ function ruleOut(value: string, start: readonly ServerView[], cluster: Cluster):
   const running = acceptors.filter(({ down }) => !down);
   const [promises, accepts] = [quorumOf(1, options, acceptors.length), quorumOf(2, options, acceptors.length)];
   const [chosen] = chosenValue.outcomesIn(start, start, cluster);
-  if (chosen !== undefined && promises + accepts > acceptors.length)
-    return { reason: `${chosen} is already chosen, so every later ballot proposes ${chosen}`, allowsOldMessages: true };
+  if (chosen !== undefined && promises + accepts > acceptors.length) {
+    const reason = `${chosen} is already chosen, so every later ballot proposes ${chosen}`;
+    return { reason, allowsOldMessages: true, allowsRecovery: true };
+  }
   const needed = Math.max(promises, accepts);
   if (running.length < needed) {
     const lack = `needs ${needed} acceptors, and only ${running.length} can respond`;

@@ -16,8 +16,10 @@ function optionsIn({ ownOptions = [] }: Cluster): readonly RaftOptions[] {
 function ruleOut(name: string, start: readonly ServerView[], cluster: Cluster): Ruling | null {
   const { servers } = cluster;
   const options = optionsIn(cluster)[servers.findIndex((server) => server.name === name)];
-  if (options !== undefined && priorityOf(options) === NO_PRIORITY)
-    return { reason: 'a witness or a server with priority 0 never stands for election', allowsOldMessages: true };
+  if (options !== undefined && priorityOf(options) === NO_PRIORITY) {
+    const reason = 'a witness or a server with priority 0 never stands for election';
+    return { reason, allowsOldMessages: true, allowsRecovery: true };
+  }
   // A server that joins later changes the majority.
   if (servers.some(({ joins }) => joins)) return null;
   const needed = majorityOf(servers.length);
