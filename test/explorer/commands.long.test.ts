@@ -194,6 +194,13 @@ describe('a property of the history', () => {
   });
 
   it.each([
+    ['txn', 'strict-serializable: no transaction committed in some runs'],
+    ['kafka', 'nothing-skipped: no client polled after the last send in some runs'],
+  ])('of %s does not advise giving a search more time', (workload, gap) => {
+    expect(explore(scenarioWith(Server, workload)).coverage.unchecked).toEqual([gap]);
+  });
+
+  it.each([
     ['fails a server that forgets writes', Forgets, 'own'],
     ['passes a correct server', Server, undefined],
   ])('that compares times %s in the main search', (_, node, property) => {

@@ -47,7 +47,7 @@ it('starts with smaller budgets and reports their coverage', () => {
   const text = 'scenario: test\nprotocol: { use: ./test.js }\nexplore: { timers: 3 }';
   const exploration = new Exploration(scenariosOf(text, fragile)[0]!, byDeviations);
   for (const _ of exploration.run()) if (exploration.coverage.part?.isComplete) break;
-  const part = { runs: 'each timer fires at most once', isComplete: true };
+  const part = { runs: 'each timer fires at most once across all nodes', isComplete: true };
   expect(exploration.coverage).toMatchObject({ covered: -1, isComplete: false, part });
 });
 

@@ -11,6 +11,7 @@ export function budgetsInWords(
 ): { readonly allowed: readonly string[]; readonly never: readonly string[] } {
   const named = Object.entries(plan.timers).filter(([, count]) => count > 0);
   const others = Object.keys(protocol.timers).filter((name) => !Object.hasOwn(plan.timers, name));
+  const where = plan.hasNoRivals ? ', on any one server, until it is ahead of all others' : ' across all nodes';
   const allowed = [
     ...(plan.crashes > 0 ? [plural(plan.crashes, 'crash', 'crashes') + (plan.tornWrites ? ', torn writes' : '')] : []),
     ...(plan.pauses > 0 ? [plural(plan.pauses, 'pause')] : []),
@@ -19,12 +20,9 @@ export function budgetsInWords(
     ...(plan.duplicates === Number.POSITIVE_INFINITY ? ['any message duplicated'] : []),
     ...(plan.duplicates > 0 && Number.isFinite(plan.duplicates) ? [plural(plan.duplicates, 'duplicated message')] : []),
     ...(plan.commands.length > 0 && plan.retries > 0 ? [plural(plan.retries, 'retry', 'retries')] : []),
-    ...named.map(
-      ([name, count]) =>
-        `${name} ${count}×${plan.hasNoRivals ? ', on any one server, until it is ahead of all others' : ''}`,
-    ),
+    ...named.map(([name, count]) => `${name} ${count}×${where}`),
     ...(plan.otherTimers > 0 && others.length > 0
-      ? [`${named.length > 0 ? 'other timers' : 'each timer'} ${plan.otherTimers}×`]
+      ? [`${named.length > 0 ? 'other timers' : 'each timer'} ${plan.otherTimers}× across all nodes`]
       : []),
   ];
   const down = nodes.filter((_, id) => start[id]?.down).map(({ name }) => name);

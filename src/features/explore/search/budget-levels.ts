@@ -27,7 +27,7 @@ export function budgetLevels(plan: ExplorePlan): readonly BudgetLevel[] {
     otherTimers: Math.min(plan.otherTimers, 1),
   };
   const silent = 'clients send no requests';
-  const rare = 'each timer fires at most once';
+  const rare = 'each timer fires at most once across all nodes';
   return [
     ...(counts.some((count) => count > 1)
       ? [{ plan: once, hasRequests: false, runs: hasRequests ? `${silent} and ${rare}` : rare }]
