@@ -19,6 +19,8 @@ export interface Changes extends FormerDefaultsFlags {
   readonly variant: string | null;
   /** See `LoadInput.isStored`. */
   readonly isStored?: true;
+  /** @internal See `LoadInput.isUneditable`. */
+  readonly isUneditable?: true;
   /** See `LoadInput.release`. */
   readonly release?: string | undefined;
   /** The PATH of native programs, if it is that of a recorded run instead of this machine's. */

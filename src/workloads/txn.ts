@@ -33,6 +33,7 @@ export const txnWorkload: WorkloadDefinition = {
     'Clients run transactions of up to four append and read operations on a few lists. The oldest list is regularly replaced with a new one to keep the lists short.',
   model: listAppend as unknown as Model,
   mix: { txn: 1 },
+  keySettings: ['count'],
   properties: ['strict-serializable'],
   optionalProperties: [
     'read-uncommitted',

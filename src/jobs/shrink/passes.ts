@@ -2,6 +2,8 @@ import { faultNamed } from '../../faults/traits.js';
 import type { Failing } from '../../report/results/shrinking.js';
 import type { Document } from '../../scenario/index.js';
 import { asDuration } from '../../text/written-durations.js';
+import { workloads } from '../../workloads/registry.js';
+import { keySettingsOf } from '../../workloads/workload.js';
 import { durationOf } from './times.js';
 
 /** Generates smaller candidate scenarios, starting with the largest reduction. */
@@ -230,6 +232,8 @@ function* fewerOperations({ document }: Failing): Generator<Document> {
   const clients = fieldsOf(document.clients);
   if (clients.count === 0) return;
   const changed = (changes: Fields): Document => ({ ...document, clients: { ...clients, ...changes } });
+  const lacksKeys = workloads.some((each) => each.name === clients.workload && keySettingsOf(each).length === 0);
+  if (lacksKeys && clients.keys !== undefined) yield { ...document, clients: without(clients, 'keys') };
   if (typeof clients.keys === 'number' && clients.keys > 1) yield changed({ keys: 1 });
   const [, rate] = /^(\d+)\/s$/.exec(String(clients.rate)) ?? [];
   for (const fewer of new Set([1, 2, 5, 10, 20, Math.ceil(Number(rate) / 2)]))

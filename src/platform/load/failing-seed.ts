@@ -81,6 +81,7 @@ async function runOfArtifact(file: string, options: SeedChoice, command: string)
   const stored: Changes = {
     ...changes,
     isStored: true,
+    isUneditable: true,
     searchPath: reusableSearchPath(artifact.native),
     release: releaseWith(artifact),
   };

@@ -12,6 +12,7 @@ import { WorkerPool } from '../pool/pool.js';
 import { Stop, type StopReason } from '../pool/stop.js';
 import { findThreshold, NO_SEEDS, type RunTrial, refuseWithFind, type Searched } from '../sweeps/find-threshold.js';
 import { forecastMemory } from '../sweeps/memory-forecast.js';
+import { withReplacedSeeds } from '../sweeps/replaced-seeds.js';
 import { type RunPlan, runScenarios, type SweepOutcome } from '../sweeps/run-scenarios.js';
 import { discardingStore } from '../sweeps/run-spool.js';
 import { shardOf } from '../sweeps/shard.js';
@@ -35,6 +36,8 @@ export interface SweepOptions extends CommonOptions, FilterOptions {
   readonly seed?: number | string | undefined;
   /** `50` for seeds 1 to 50, `'7..20'`, `'1,5,9'`, or `'50@TEXT'` for 50 seeds derived from a string. Default: the scenario's seeds. */
   readonly seeds?: number | string | undefined;
+  /** @internal The project file, if it gave `seeds`. */
+  readonly seedsFile?: string | undefined;
   /** `'2/8'` runs the second of eight parts of the seeds. `'auto'` and `'auto/8'` read the index from Kubernetes, Slurm or GitLab. */
   readonly shard?: string | undefined;
   /** Requires messages and stored values to be JSON data, and hashes them. */
@@ -135,7 +138,8 @@ export async function withSweep<Result>(
     const sweepOf = (scenario: Scenario) => sweeps[selection.scenarios.indexOf(scenario)];
     const completed = (result: ScenarioResult) => {
       const { threshold, known = result } = sweepOf(result.scenario) ?? {};
-      return withThreshold(known.seeds.run > result.seeds.run ? known : result, threshold, denyWarnings);
+      const whole = withThreshold(known.seeds.run > result.seeds.run ? known : result, threshold, denyWarnings);
+      return withReplacedSeeds(whole, choice.seeds, options.seedsFile);
     };
     const total = sweeps.reduce((sum, { seeds }) => sum + countSeeds(seeds.ranges), 0);
     for (const line of forecastMemory(selection.scenarios, getHeapStatistics().heap_size_limit))

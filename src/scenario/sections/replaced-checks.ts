@@ -62,6 +62,12 @@ export function replacedChecks(layers: readonly Layer[], final: MapTree): readon
   });
 }
 
+/** Whether a dotted path leads to checks. `replacedChecks` reports the loss of these. */
+export function isCheck(path: string): boolean {
+  const [section, field] = path.split('.');
+  return section === 'expect' && typeof READERS[field as keyof typeof READERS] === 'function';
+}
+
 function writtenIn(root: MapTree): readonly Written[] {
   const expect = fieldOf(root, 'expect');
   return Object.entries(READERS).flatMap(([field, read]) => (read === 'no check' ? [] : read(fieldOf(expect, field))));

@@ -1,5 +1,6 @@
 import type { Axis } from '../scenario.js';
-import { pathInFull } from '../text/normalise.js';
+import { normalised, pathInFull } from '../text/normalise.js';
+import { setPath } from '../text/paths.js';
 import type { Problems } from '../text/problem.js';
 import { asList, asMap, unknownName } from '../text/section.js';
 import { type MapTree, type Span, type Tree, valueAt } from '../text/tree.js';
@@ -9,6 +10,11 @@ export interface Setting {
   readonly path: string;
   readonly value: Tree;
   readonly at: Span;
+}
+
+/** Applies variant, matrix and flag settings in that order. Later settings win. */
+export function withSettings(root: MapTree, settings: readonly Setting[], problems: Problems): MapTree {
+  return settings.reduce((tree, { path, value, at }) => normalised(setPath(tree, path, value, at, problems)), root);
 }
 
 /** One of the scenarios that a file expands to. */

@@ -75,6 +75,11 @@ export function valueAt(map: MapTree, key: string): Tree | null {
   return entryOf(map, key)?.value ?? null;
 }
 
+/** Returns the value at a dotted path through maps. */
+export function treeAt(root: MapTree, path: string): Tree | null {
+  return path.split('.').reduce<Tree | null>((tree, key) => (tree?.kind === 'map' ? valueAt(tree, key) : null), root);
+}
+
 /** Returns a copy of the map with one entry replaced in place or appended. */
 export function withEntry(map: MapTree, entry: MapEntry): MapTree {
   const known = map.entries.some(({ key }) => key === entry.key);
