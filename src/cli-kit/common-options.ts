@@ -8,6 +8,13 @@ export interface GlobalFlags extends ProjectFlags {
   readonly color?: boolean;
 }
 
+/** Prints a note that names those of the options `names` that were given. */
+export function noteIgnored(flags: object, names: readonly string[], reason: string): void {
+  const given = names.filter((name) => name in flags);
+  const typed = given.map((name) => `--${name.replace(/[A-Z]/g, (capital) => `-${capital.toLowerCase()}`)}`);
+  if (typed.length > 0) warn(`note: ignoring ${typed.join(', ')}, because ${reason}`);
+}
+
 /** Converts a command's flags to library options, and adds Ctrl-C handling, colours and a destination for warnings. */
 export async function commonOptions<Flags extends GlobalFlags>(
   flags: Flags & { readonly signal?: AbortSignal | undefined },

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { commonOptions, type GlobalFlags } from '../../cli-kit/common-options.js';
+import { commonOptions, type GlobalFlags, noteIgnored } from '../../cli-kit/common-options.js';
 import { type ExitCode, exitCode, exitCodeOf } from '../../cli-kit/exit-code.js';
 import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../../cli-kit/outputs.js';
 import { createPainter } from '../../cli-kit/painter.js';
@@ -57,6 +57,7 @@ const AFTER_US = 100_000;
 /** A stall is also explained by the attempts to recover that follow its start. */
 const AFTER_STALL_US = 500_000;
 const FAULTS_SHOWN_AT_MOST = 4;
+const TRACE_IS_FINISHED = 'a trace records a run that has already finished. Name the scenario file instead.';
 
 /** `splitbrain replay`: prints the timeline and verdict of one seed. The verdict determines the exit code. */
 export async function replayCommand(file: string, options: ReplayFlags): Promise<ExitCode> {
@@ -71,6 +72,7 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
     return { untilUs, ...near, ...(fromUs !== undefined && { fromUs }), nodes: options.node, violations };
   };
   if (isTraceFile(file)) {
+    noteIgnored(options, ['seed', 'set', 'variant', 'bug', 'strict', 'timeBudget'], TRACE_IS_FINISHED);
     const trace = readTrace(file);
     await present(trace, settingOfTrace(trace, file), partOf([]), options);
     return exitCode.pass;

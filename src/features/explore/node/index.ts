@@ -112,6 +112,8 @@ export async function exploreUnformatted(input: ScenarioInput, options: ExploreO
       const subject = onlySubject(await selectScenarios(input, changes, { ...options, pool }), 'explore');
       const question = withGoalOf(subject, asked);
       refuseUnexplorable(subject, question);
+      if (question.walks !== undefined && goalOf(subject.scenario) !== null)
+        options.onWarning?.("note: --walks looks only for violations. To search for 'explore.reach', omit --walks.");
       return resultOf(subject, question, await search(subject, question, { pool, stop, maxBytes }, options), options);
     });
   } finally {

@@ -64,6 +64,14 @@ export function configurationsOf(selection: Selection) {
   return { configurations, skipped };
 }
 
+/** Whether a configuration lacks a value that `--set` gave to its scenarios. */
+export function discards({ subject, sources }: Configuration, path: string): boolean {
+  const [section = '', field] = path.split('.');
+  const [given, kept] = [sources[0]!, subject].map(({ document }) => document[section] as Document | undefined);
+  const fields = field === undefined ? Object.keys(given ?? {}) : [field];
+  return fields.some((name) => given?.[name] !== undefined && kept?.[name] === undefined);
+}
+
 /** A named nemesis asks for random faults in general, and the hunt's own faults serve that purpose better. */
 export function withoutNamedNemesis(subject: Subject): Subject {
   if (subject.scenario.nemesis?.mix === undefined) return subject;

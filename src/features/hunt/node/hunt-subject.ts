@@ -17,6 +17,7 @@ import { presetNotes } from '../../../runner/sweep/caveats/presets.js';
 import { diagnosticOf } from '../../../runner/verdict/facts.js';
 import { isCostly } from '../../../runner/work.js';
 import { inBothForms, invocation } from '../../../text/commands.js';
+import { plural, withCommas } from '../../../text/quantities.js';
 import { commandVerdict, findingOf, scenarioVerdict } from '../../../verdicts/verdicts.js';
 import { BaseScenario } from '../generate/base-scenario.js';
 import { ExercisedChecks } from '../generate/checks/exercised.js';
@@ -104,6 +105,11 @@ export async function huntSubject(
   const omitted = omittedFaultFacts(BaseScenario.of(subject, settings.version), tally.droppedKinds);
   const gaps = seeds.failed > 0 ? [] : [...calibrationFacts(subject, settings.profile), ...checks.facts, ...omitted];
   const ofPreset = presetNotes({ scenario: subject.scenario, evidence: { marks: new Set(marks) } });
+  // A hunt of several scenarios reports this itself, and a failure is reason enough to end early.
+  const isCutShort = stopped === 'budget' && options.seeds !== undefined && !plan.sources && failures.length === 0;
+  const message = `the time budget ran out, so ${withCommas(planned - tried)} of ${plural(planned, 'seed')} did not run`;
+  if (isCutShort && tried < planned)
+    gaps.push({ kind: 'budget-spent', message, remedy: 'Raise or omit --time-budget' });
   const remarks = [...gaps, ...ofPreset, ...droppedExpectations(plan.sources ?? [], tally.marks)].map((fact) =>
     diagnosticOf(fact),
   );
