@@ -1,9 +1,12 @@
+import { withOptions } from '../options/known-options.js';
 import { describe, isRecord } from '../protocols/kit/check-rules.js';
 
 /** A run-time type check for an argument. */
 export interface Kind {
   readonly expected: string;
   readonly test: (value: unknown) => boolean;
+  /** The known keys, if the argument is the last one and holds options. */
+  readonly keys?: readonly string[];
 }
 
 /**
@@ -18,12 +21,14 @@ export function checked<Call extends (...args: never[]) => unknown>(
   kinds: Readonly<Record<string, Kind>>,
 ): Call {
   const parameters = Object.entries(kinds);
+  const { keys } = parameters.at(-1)![1];
+  const warning = keys === undefined ? call : withOptions(name, call, keys, parameters.length - 1);
   const checking = (...args: never[]) => {
     for (let index = 0; index < parameters.length; index += 1) {
       const [parameter, kind] = parameters[index]!;
       if (!kind.test(args[index])) refuse(name, parameter, args[index], kinds);
     }
-    return call(...args);
+    return warning(...args);
   };
   return checking as Call;
 }

@@ -46,6 +46,12 @@ function describeExport({ name, file }: Export): { readonly kind: string; readon
     if (next === undefined) throw new Error(`${file} neither declares nor re-exports ${name}`);
     return describeExport(next);
   }
+  // A function that only gains the warning of unknown options keeps the doc comment of the original.
+  const [, module] = /^ = withOptions\('\w+', (\w+)\./.exec(text.slice(match.index + match[0].length)) ?? [];
+  if (module !== undefined) {
+    const [, specifier] = new RegExp(`^import \\* as ${module} from '(.+)\\.js'`, 'm').exec(text)!;
+    return describeExport({ name, file: join(dirname(file), `${specifier}.ts`) });
+  }
   const before = text.slice(0, match.index).trimEnd();
   const comment = before.endsWith('*/') ? before.slice(before.lastIndexOf('/**') + 3, -2) : '';
   const prose = comment

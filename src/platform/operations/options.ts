@@ -25,6 +25,12 @@ export interface CommonOptions extends ChangeOptions {
   readonly painter?: Painter | undefined;
 }
 
+// The names of options that several functions of the library share.
+export const CHANGE_OPTIONS = ['set', 'bug', 'variant'] as const;
+export const WORK_OPTIONS = ['signal', 'pool', 'onWarning'] as const;
+const SEED_OPTIONS = ['seeds', 'shard', 'bail', 'maxFailures', 'timeBudget', 'jobs', 'strict', 'denyWarnings'] as const;
+export const SWEEP_OPTIONS = [...SEED_OPTIONS, 'grep', 'tag', ...CHANGE_OPTIONS, ...WORK_OPTIONS] as const;
+
 /** A wall-clock limit: milliseconds, or a duration such as `'30s'`. */
 export type TimeBudget = number | string;
 

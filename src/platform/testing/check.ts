@@ -3,6 +3,7 @@ import '../../programs/scenario/support.js';
 
 import { projectCommand } from '../../environment/invocation.js';
 import { reloadProtocols, userCode } from '../../environment/load-settings.js';
+import { unknownOptions } from '../../options/known-options.js';
 import { NothingSelected, UsageError } from '../../options/usage-error.js';
 import { plainPainter } from '../../report/painter.js';
 import { jsonReport } from '../../report/reporters/json.js';
@@ -11,12 +12,12 @@ import { defaultReport } from '../../report/terminal/default-report.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { MemoryStore } from '../../runner/sweep/sweep.js';
 import { invocation, PROGRAM } from '../../text/commands.js';
-import { nearest } from '../../text/nearest.js';
 import { commandVerdict, hasCounterexample } from '../../verdicts/verdicts.js';
 import { version } from '../../version.js';
 import type { OutputOptions } from '../formats/artifact.js';
 import { ArtifactKeeper } from '../formats/artifact-keeper.js';
 import { pathOrSource, type ScenarioInput } from '../load/select.js';
+import { SWEEP_OPTIONS } from '../operations/options.js';
 import { passOnWarnings } from '../operations/result-warnings.js';
 import { type PreparedSweep, type SweepOptions, withSweep } from '../operations/sweep.js';
 import { explainFailures } from '../sweeps/explain-failures.js';
@@ -37,27 +38,7 @@ export interface CheckedScenario
   readonly bug: string | null;
 }
 
-const OPTIONS = [
-  'seeds',
-  'seed',
-  'shard',
-  'variant',
-  'grep',
-  'tag',
-  'set',
-  'bug',
-  'strict',
-  'checkDeterminism',
-  'denyWarnings',
-  'bail',
-  'maxFailures',
-  'timeBudget',
-  'jobs',
-  'signal',
-  'pool',
-  'onWarning',
-  'outputDir',
-] as const;
+const OPTIONS = [...SWEEP_OPTIONS, 'seed', 'checkDeterminism', 'outputDir'] as const;
 
 /** The flags of `splitbrain run` in camel case. If `signal` fires, `check` rejects with its reason. */
 export interface CheckOptions extends Pick<SweepOptions & OutputOptions, (typeof OPTIONS)[number]> {
@@ -135,12 +116,6 @@ async function runAndCheck(sweep: PreparedSweep, { signal, onWarning, outputDir,
 }
 
 function refuseUnknown({ reproduce: _, ...options }: CheckOptions): void {
-  const known: readonly string[] = OPTIONS;
-  const [unknown] = Object.entries(options).find(([name, value]) => value !== undefined && !known.includes(name)) ?? [];
-  if (unknown === undefined) return;
-  const meant = nearest(unknown, known);
-  throw new UsageError(
-    `Unknown option '${unknown}'.`,
-    meant === null ? `Options: ${known.join(', ')}.` : `Did you mean '${meant}'?`,
-  );
+  for (const [name, advice] of unknownOptions(options, OPTIONS))
+    throw new UsageError(`Unknown option '${name}'.`, advice);
 }

@@ -1,0 +1,71 @@
+// The law: a function of the library accepts every option in its type, and names any other.
+
+import { afterAll, describe, expect, it } from 'vitest';
+import * as core from '../../../src/api/index.js';
+import * as commands from '../../../src/platform/index.js';
+import { passing, root } from '../../cli/binary.js';
+import { PublicTypes } from '../../types/public-types.js';
+
+const types = new PublicTypes(root);
+afterAll(() => types.close());
+
+const MOST_PARAMETERS = 4;
+/** The last parameter of these functions has optional fields, but is data or a definition. */
+const WITHOUT_OPTIONS = /^(applyCommand|earlierResult|readOnlyResult|withinBounds|defaultRegistry|define\w+|[A-Z]\w+)$/;
+/** The published declarations omit this option, which only the command line sets. */
+const INTERNAL = 'seedsFile';
+const MISSING_FILE = 'no-such-file';
+
+const input = { file: 'small.yaml', text: passing, registry: core.defaultRegistry() };
+/** The core functions check the types of their arguments first. The commands then fail on a missing file. */
+const ARGUMENTS = {
+  checkLinearizability: [[], core.modelNamed('register')],
+  checkTransactions: [new core.TransactionLog('list-append')],
+  defaultReport: [[]],
+  jsonReport: [[]],
+  formatTimeline: [[]],
+  narrateTimeline: [[]],
+  formatProblem: [{ message: '', severity: 'error' }, ''],
+  runSeed: [{ protocol: {}, nodes: 0, run: {} }, 1],
+};
+
+const functions = Object.entries({ splitbrain: core, 'splitbrain/node': commands }).flatMap(([entry, exports]) =>
+  Object.entries(exports).flatMap(([name, call]) => {
+    if (typeof call !== 'function' || WITHOUT_OPTIONS.test(name)) return [];
+    const parameters = Array.from({ length: MOST_PARAMETERS }, (_, at) => types.membersAt(`${entry}/${name}= (${at})`));
+    const position = parameters.findLastIndex((members) => members !== null);
+    if (!parameters[position]?.some((member) => member.endsWith('?'))) return [];
+    const options = parameters[position].map((member) => member.replace('?', '')).filter((each) => each !== INTERNAL);
+    return { name, call, options, leading: ARGUMENTS[name] ?? Array(position).fill(MISSING_FILE) };
+  }),
+);
+
+it('finds the functions of both entry points', () => {
+  expect(functions.map(({ name }) => name)).toEqual(expect.arrayContaining(['runSeed', 'run', 'grade']));
+});
+
+describe.each(functions)('$name', ({ name, call, options, leading }) => {
+  async function warningsOf(names) {
+    const warnings = [];
+    const given = Object.fromEntries(names.map((each) => [each, input[each] ?? true]));
+    try {
+      await call(...leading, { ...given, onWarning: (text) => warnings.push(text) });
+    } catch {
+      // The values are placeholders, and the warnings precede any work.
+    }
+    return warnings;
+  }
+
+  it('accepts every option of its type without a warning', async () => {
+    expect(await warningsOf(options)).toEqual([]);
+  });
+
+  it('names each misspelt option, and the option that was meant', async () => {
+    const meant = options.filter((each) => each !== 'onWarning');
+    const misspelt = (each) => `${each[0]}${each}`;
+    const warnings = await warningsOf([...options, ...meant.map(misspelt)]);
+    expect(warnings).toEqual(
+      meant.map((each) => `warning: ${name} ignores the unknown option '${misspelt(each)}'. Did you mean '${each}'?`),
+    );
+  });
+});
