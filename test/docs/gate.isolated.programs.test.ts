@@ -16,7 +16,15 @@ import { delimiter, join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { isInPath } from '../../src/programs/external/node/programs.js';
-import { binary, directoryWith, neutralEnvironment, passing, root, temporaryDirectory } from '../cli/binary.js';
+import {
+  binary,
+  directoryWith,
+  neutralEnvironment,
+  passing,
+  root,
+  splitbrain,
+  temporaryDirectory,
+} from '../cli/binary.js';
 import { calmScenario, store } from '../cli/gate/store.js';
 
 const text = readFileSync(join(root, 'docs', 'ci/gate.md'), 'utf8');
@@ -445,6 +453,32 @@ describe.skipIf(process.platform === 'win32')('ci/sweep.sh', () => {
     ['the file of --project', { OPTIONS: '--project "my ci.yaml"' }, { 'app/my ci.yaml': `baseline: ${JSON_REPORT}` }],
   ])('keeps a report that %s names as the baseline', (_, variables, files) => {
     expect(remaining(variables, files)).toContain('report.json');
+  });
+
+  describe('with its own report as the baseline of the project', () => {
+    function job(variables: Readonly<Record<string, string>>) {
+      const directory = directoryWith({
+        'a.yaml': passing,
+        'splitbrain.yaml': `scenarios: [a.yaml]\nbaseline: ${JSON_REPORT}\njobs: 1\n`,
+      });
+      splitbrain(['run', '--no-project', 'a.yaml', '--reporter', 'json=main.json'], { directory });
+      return shell(directory, 'bash "$SCRIPT"', { SCRIPT: join(root, 'ci/sweep.sh'), ...variables });
+    }
+
+    it.each([{}, { SHARD: 'merge' }])('refuses to skip the comparison with %j', (variables) => {
+      expect(job(variables)).toEqual({ code: 2, stdout: '', stderr: expect.stringContaining('Move the baseline') });
+    });
+
+    it.each([{ BASELINE: 'main.json' }, { OPTIONS: '--baseline main.json' }])('compares with %j', (variables) => {
+      const { code, stdout, stderr } = job(variables);
+      expect([code, stdout]).toEqual([0, expect.stringContaining('baseline')]);
+      expect(stderr).not.toContain('does not compare');
+    });
+
+    it('renews it if the options ask for that, and says that it did not compare', () => {
+      const { code, stderr } = job({ OPTIONS: `--reporter json=${JSON_REPORT}` });
+      expect([code, stderr]).toEqual([0, expect.stringContaining(`renews ${JSON_REPORT}, so it does not compare`)]);
+    });
   });
 
   it.each([

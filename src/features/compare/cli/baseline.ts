@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { type ProjectFlags, projectOf } from '../../../cli-kit/project.js';
 import type { ReporterChoice } from '../../../cli-kit/reporters.js';
 import type { ReportingPlan } from '../../../cli-kit/reporting.js';
+import { warn } from '../../../cli-kit/terminal.js';
 import { forwardSlashes, noSuchFile } from '../../../environment/files.js';
 import { refuseReplacing, replacedBy } from '../../../environment/input-guard.js';
 import { UsageError } from '../../../options/usage-error.js';
@@ -94,6 +95,7 @@ export async function baselineOf(
   const isRenewed = (await renewalsAmong(reporters, flags)).length > 0;
   const baseline = flags.baseline ?? (isRenewed ? undefined : projectBaseline);
   if (baseline === undefined) {
+    if (isRenewed) warn(`note: this command renews ${project.baseline}, so it does not compare the results with it.`);
     if (flags.tolerance === undefined) return null;
     throw new UsageError('--tolerance needs --baseline.', 'For example: --baseline main.json --tolerance 20%');
   }
