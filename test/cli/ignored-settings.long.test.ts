@@ -11,17 +11,17 @@ const RAFT = 'scenario: a\nprotocol: raft\nnodes: 3\n';
 const BRIEF = `${RAFT}run: { for: 1s, settle: 2s, seeds: 1 }\n`;
 
 /** Returns a function that runs a command line in a directory with these files. Its output is on one line. */
-function commandsWith(files) {
+function commandsWith(files: Readonly<Record<string, string>>) {
   const directory = directoryWith(files);
-  return (line) => {
+  return (line: string) => {
     const { code, stdout, stderr } = splitbrain(line.split(' '), { directory });
     return { code, output: (stderr + stdout).replace(/\s+/g, ' ') };
   };
 }
 
-const saying = (text, code = 0) => ({ code, output: expect.stringContaining(text) });
-const without = (text, code = 0) => ({ code, output: expect.not.stringContaining(text) });
-const linesOf = (events) => events.map((event) => JSON.stringify(event)).join('\n');
+const saying = (text: string, code = 0) => ({ code, output: expect.stringContaining(text) });
+const without = (text: string, code = 0) => ({ code, output: expect.not.stringContaining(text) });
+const linesOf = (events: readonly object[]) => events.map((event) => JSON.stringify(event)).join('\n');
 
 describe('an option', () => {
   it('is refused in the place of a value, unless = makes it the value', () => {
@@ -89,7 +89,8 @@ describe('check', () => {
 });
 
 describe("a project's seeds", () => {
-  const seeds = (text) => commandsWith({ 'splitbrain.yaml': 'seeds: 2', 'a.yaml': BRIEF.replace('seeds: 1', text) });
+  const seeds = (text: string) =>
+    commandsWith({ 'splitbrain.yaml': 'seeds: 2', 'a.yaml': BRIEF.replace('seeds: 1', text) });
 
   it.each([
     ['seeds: 89..89', '--quiet', "the scenario's seed 89"],

@@ -465,15 +465,18 @@ describe.skipIf(process.platform === 'win32')('ci/sweep.sh', () => {
       return shell(directory, 'bash "$SCRIPT"', { SCRIPT: join(root, 'ci/sweep.sh'), ...variables });
     }
 
-    it.each([{}, { SHARD: 'merge' }])('refuses to skip the comparison with %j', (variables) => {
+    it.each<Record<string, string>>([{}, { SHARD: 'merge' }])('refuses to skip the comparison with %j', (variables) => {
       expect(job(variables)).toEqual({ code: 2, stdout: '', stderr: expect.stringContaining('Move the baseline') });
     });
 
-    it.each([{ BASELINE: 'main.json' }, { OPTIONS: '--baseline main.json' }])('compares with %j', (variables) => {
-      const { code, stdout, stderr } = job(variables);
-      expect([code, stdout]).toEqual([0, expect.stringContaining('baseline')]);
-      expect(stderr).not.toContain('does not compare');
-    });
+    it.each<Record<string, string>>([{ BASELINE: 'main.json' }, { OPTIONS: '--baseline main.json' }])(
+      'compares with %j',
+      (variables) => {
+        const { code, stdout, stderr } = job(variables);
+        expect([code, stdout]).toEqual([0, expect.stringContaining('baseline')]);
+        expect(stderr).not.toContain('does not compare');
+      },
+    );
 
     it('renews it if the options ask for that, and says that it did not compare', () => {
       const { code, stderr } = job({ OPTIONS: `--reporter json=${JSON_REPORT}` });

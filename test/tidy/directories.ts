@@ -104,7 +104,7 @@ export const table: Readonly<Record<string, Permissions>> = {
 };
 
 /** The only files that import upwards: they list the tools for the export `splitbrain/node` and for the workers. */
-const TOOL_REGISTRIES = ['src/platform/index.ts', 'src/platform/pool/jobs.ts'];
+const TOOL_REGISTRIES = ['src/platform/index.ts', 'src/platform/functions.ts', 'src/platform/pool/jobs.ts'];
 
 /** Whether the row of a directory precedes that of another. */
 export function isBelow(directory: string, other: string): boolean {

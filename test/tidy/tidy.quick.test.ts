@@ -27,6 +27,7 @@ const reporterNames: Vocabulary = {
     { name: 'default', path: /^src\/(scenario|options)\//, because: 'fields have defaults, and so has the nemesis' },
     { name: 'default', path: /\/main-tests\.ts$/, because: 'it is the name of an export' },
     { name: 'baseline', path: /^src\/platform\/project\//, because: 'it is a field of the project file' },
+    { name: 'verbose', path: /^src\/api\/functions\.ts$/, because: 'it is an option of the library' },
     { name: 'csv', path: /\/histories\//, because: 'it is a format of histories' },
     { name: 'ndjson', path: /\/(histories|transactions)\//, because: 'it is a format of histories' },
     { name: 'html', path: /^src\/features\/lessons\//, because: 'it is a type of Markdown token' },

@@ -5,15 +5,22 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { conditions } from '../../../src/checkers/conditions/registry.js';
 import { checkHistory } from '../../../src/features/check/node/index.js';
+import type { Json, Model } from '../../../src/models/model.js';
 import { models } from '../../../src/models/registry.js';
-import { draws, generateHistory, randomOf } from '../../checkers/linearizability/generate.js';
+import {
+  draws,
+  type GeneratorOptions,
+  generateHistory,
+  type Random,
+  randomOf,
+} from '../../checkers/linearizability/generate.js';
 import { temporaryDirectory } from '../../cli/binary.js';
 import { sized } from '../../size.js';
 
 const SEEDS = Array.from({ length: sized(4, 100) }, (_, seed) => seed);
 const UPDATES = 10;
 /** No operation produces these values, so their loss shows. */
-const INITIAL = {
+const INITIAL: Readonly<Record<string, Json>> = {
   register: 1000,
   'cas-register': 1000,
   kv: 'initial',
@@ -27,38 +34,32 @@ const INITIAL = {
 /** By their definitions, these allow a loss that precedes everything that a process has read or written. */
 const SESSION_GUARANTEES = ['read-your-writes', 'monotonic-reads'];
 
-/** Observes the object alone, then updates it with distinct values, and then observes it until a queue is empty. */
-function historyOf(model, seed) {
-  const names = Object.keys(model.operations);
-  const observer = model.firstInFirstOut?.takes ?? names.find((f) => model.operations[f].readOnly);
-  const draw = (random, unique) => {
+/** A lone read, then concurrent updates with distinct values, and then enough reads or dequeues to see them all. */
+function historyOf(model: Model, seed: number) {
+  const read = Object.keys(model.operations).find((f) => model.operations[f]!.readOnly);
+  const observer = model.firstInFirstOut?.takes ?? read;
+  const draw = (random: Random, unique: number) => {
     if (unique >= UPDATES && observer !== undefined) return { f: observer, value: null };
-    const { f, value } = draws[model.name](random, unique);
-    if (f === 'cas' || f === 'append' || f === 'put') return { f: names[1], value: valueLike(model.initial, unique) };
+    const { f, value } = draws[model.name]!(random, unique);
+    if (f === 'cas') return { f: 'write', value: unique };
+    if (model.name === 'kv' && f !== read) return { f: 'put', value: `v${unique}` };
     return { f, value: typeof value === 'number' ? unique : value };
   };
-  const first = model.operations[observer]?.readOnly
-    ? [{ process: 0, f: observer, key: model.perKey ? 'k0' : '' }]
-    : [];
-  const reading = first.flatMap((call) => [
-    { ...call, type: 'invoke', value: null, timeUs: 0 },
-    { ...call, type: 'ok', value: model.apply(model.initial, call).value, timeUs: 0 },
-  ]);
-  const options = { clients: 3, operations: 3 * UPDATES, keys: 1, crash: 0, draw };
-  return [...reading, ...generateHistory(model, options, randomOf(seed))];
-}
-
-function valueLike(initial, unique) {
-  return typeof initial === 'string' ? `v${unique}` : unique;
+  const generated = (clients: number, operations: number, draw: GeneratorOptions['draw']) =>
+    generateHistory(model, { clients, operations, keys: 1, crash: 0, draw }, randomOf(seed));
+  const reading = read === undefined ? [] : generated(1, 1, () => ({ f: read, value: null }));
+  return [...reading, ...generated(3, 3 * UPDATES, draw)].map(({ timeUs: _, ...event }) => event);
 }
 
 const cases = models.flatMap((model) => {
   const accepting = conditions.filter((each) => each.model === undefined && each.refusal(model) === null);
-  return ['linearizable', ...accepting.map(({ name }) => name)].map((condition) => [model.name, condition, model]);
+  return ['linearizable', ...accepting.map(({ name }) => name)].map(
+    (condition) => [model.name, condition, model] as const,
+  );
 });
 
 describe.each(cases)('with the model %s, %s', (name, condition, model) => {
-  async function check(start, seed) {
+  async function check(start: Json, seed: number) {
     const file = join(temporaryDirectory(), 'history.ndjson');
     const events = historyOf({ ...model, initial: start }, seed);
     writeFileSync(file, events.map((event) => JSON.stringify(event)).join('\n'));
@@ -67,7 +68,7 @@ describe.each(cases)('with the model %s, %s', (name, condition, model) => {
 
   it('passes a history that begins with the initial value', async () => {
     for (const seed of SEEDS) {
-      const { verdict, text } = await check(INITIAL[name], seed);
+      const { verdict, text } = await check(INITIAL[name]!, seed);
       expect(verdict, text).toBe('pass');
     }
   });

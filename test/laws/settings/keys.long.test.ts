@@ -12,12 +12,12 @@ const require = createRequire(import.meta.url);
 const { defaultRegistry, loadScenarios, runSeed } = require(join(root, 'dist', 'index.js'));
 const { storeWith } = require('../mistakes/store.mjs');
 
-const CHANGES = [
+const CHANGES: [string, unknown, unknown][] = [
   ['keys', 2, 9],
   ['skew', { count: 9, skew: 0 }, { count: 9, skew: 4 }],
 ];
 
-function outcomeOf(workload, keys) {
+function outcomeOf(workload: string, keys: unknown) {
   const clients = { count: 2, rate: '50/s', workload, keys };
   const text = JSON.stringify({ scenario: 'keys', protocol: './store.mjs', clients, run: { for: '500ms', settle: 0 } });
   const registry = defaultRegistry(storeWith('none', workload));
@@ -25,7 +25,10 @@ function outcomeOf(workload, keys) {
   expect(scenarios, JSON.stringify(problems)).toHaveLength(1);
   const { history } = runSeed(scenarios[0], 1, { record: true }).record;
   expect(history).not.toHaveLength(0);
-  return { history, isNoted: warnings.some(({ message }) => message.includes('has no effect on the workload')) };
+  return {
+    history,
+    isNoted: warnings.some(({ message }: { message: string }) => message.includes('has no effect on the workload')),
+  };
 }
 
 describe.each(workloads)('with the workload $name,', ({ name }) => {

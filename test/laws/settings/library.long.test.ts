@@ -16,9 +16,13 @@ const WITHOUT_OPTIONS = /^(applyCommand|earlierResult|readOnlyResult|withinBound
 const INTERNAL = 'seedsFile';
 const MISSING_FILE = 'no-such-file';
 
-const input = { file: 'small.yaml', text: passing, registry: core.defaultRegistry() };
+const input: Readonly<Record<string, unknown>> = {
+  file: 'small.yaml',
+  text: passing,
+  registry: core.defaultRegistry(),
+};
 /** The core functions check the types of their arguments first. The commands then fail on a missing file. */
-const ARGUMENTS = {
+const ARGUMENTS: Readonly<Record<string, readonly unknown[]>> = {
   checkLinearizability: [[], core.modelNamed('register')],
   checkTransactions: [new core.TransactionLog('list-append')],
   defaultReport: [[]],
@@ -36,7 +40,12 @@ const functions = Object.entries({ splitbrain: core, 'splitbrain/node': commands
     const position = parameters.findLastIndex((members) => members !== null);
     if (!parameters[position]?.some((member) => member.endsWith('?'))) return [];
     const options = parameters[position].map((member) => member.replace('?', '')).filter((each) => each !== INTERNAL);
-    return { name, call, options, leading: ARGUMENTS[name] ?? Array(position).fill(MISSING_FILE) };
+    return {
+      name,
+      call: call as (...args: unknown[]) => unknown,
+      options,
+      leading: ARGUMENTS[name] ?? Array(position).fill(MISSING_FILE),
+    };
   }),
 );
 
@@ -45,11 +54,11 @@ it('finds the functions of both entry points', () => {
 });
 
 describe.each(functions)('$name', ({ name, call, options, leading }) => {
-  async function warningsOf(names) {
-    const warnings = [];
+  async function warningsOf(names: readonly string[]) {
+    const warnings: string[] = [];
     const given = Object.fromEntries(names.map((each) => [each, input[each] ?? true]));
     try {
-      await call(...leading, { ...given, onWarning: (text) => warnings.push(text) });
+      await call(...leading, { ...given, onWarning: (text: string) => warnings.push(text) });
     } catch {
       // The values are placeholders, and the warnings precede any work.
     }
@@ -62,7 +71,7 @@ describe.each(functions)('$name', ({ name, call, options, leading }) => {
 
   it('names each misspelt option, and the option that was meant', async () => {
     const meant = options.filter((each) => each !== 'onWarning');
-    const misspelt = (each) => `${each[0]}${each}`;
+    const misspelt = (each: string) => `${each[0]}${each}`;
     const warnings = await warningsOf([...options, ...meant.map(misspelt)]);
     expect(warnings).toEqual(
       meant.map((each) => `warning: ${name} ignores the unknown option '${misspelt(each)}'. Did you mean '${each}'?`),
