@@ -22,7 +22,7 @@ variants:
     clients.rate: 10/s
     network: { latency: { lognormal: { median: 3ms, p99: 1500ms } }, duplicate: 30%, loss: 10% }
     expect.eventually: []
-    run: { for: 15s, seeds: 1..4 }
+    run: { for: 15s, settle: 3s, seeds: 1..4 }
     nemesis:
       - { isolate: leader, every: 700ms, for: 300..900ms, max: 1 }
       - { when: { observe: restore }, chance: 30%, isolate: leader, for: 300..700ms, max: 1 }
