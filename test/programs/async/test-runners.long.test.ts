@@ -65,13 +65,13 @@ const ARGUMENTS: Readonly<Record<string, string>> = {
 /** The members that define neither a test, nor a suite, nor a hook. */
 const OTHER_MEMBERS = ['length', 'name', 'prototype', 'fn', 'run', 'mock', 'snapshot', 'assert', 'getTestContext'];
 
-/** Returns code that calls each member of an installed runner's function, and asserts that only suites are entered. */
+/** Returns code that calls each member of an installed runner's function, and asserts that only suites are entered at once. */
 function callsOf(name: string, real: object): string {
   const members = Object.getOwnPropertyNames(real).filter((member) => !OTHER_MEMBERS.includes(member));
   const calls = members.map(
     (member) => `${name}.${member}${ARGUMENTS[member] ?? ''}('a', () => entered.push('${member}'));`,
   );
-  const suites = members.filter((member) => /describe|suite/.test(`${name}.${member}`));
+  const suites = members.filter((member) => name.endsWith('describe') && member !== 'skip');
   return `const entered = []; ${calls.join('\n')} assert.deepEqual(entered, ${JSON.stringify(suites)}); define();`;
 }
 
@@ -90,6 +90,12 @@ const USES = {
     a     | b
     \${1} | \${2}
     \${3} | \${4}\`('a suite', ({ a, b }) => a === 3 && b === 4 && define());`,
+  'suites of test': "test.describe('a', () => assert.fail()); nodeTest.suite('b', () => assert.fail()); define();",
+  'skipped suites':
+    "describe.skip('a', () => assert.fail()); node_describe('b', { skip: true }, assert.fail); define();",
+  'a suite of test around it':
+    "test.describe.skip('a', () => assert.fail()); test.describe('b', () => test.describe('c', () => define()));",
+  'a suite around it that only the nodes skip': "node_describe('a', { skip: !process.env.SLOW }, () => define());",
   'a function as a name': 'describe(assert.fail, () => define());',
   'the argument of a suite': "describe('a suite', (test) => { test('a test', () => {}); define(); });",
   'nested async suites':
