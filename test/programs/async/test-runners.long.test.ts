@@ -95,7 +95,8 @@ const USES = {
     "describe.skip('a', () => assert.fail()); node_describe('b', { skip: true }, assert.fail); define();",
   'a suite of test around it':
     "test.describe.skip('a', () => assert.fail()); test.describe('b', () => test.describe('c', () => define()));",
-  'a suite around it that only the nodes skip': "node_describe('a', { skip: !process.env.SLOW }, () => define());",
+  'a suite around it that only the nodes skip':
+    "test.describe('a', () => assert.fail()); node_describe('b', { skip: !process.env.SLOW }, () => define());",
   'a function as a name': 'describe(assert.fail, () => define());',
   'the argument of a suite': "describe('a suite', (test) => { test('a test', () => {}); define(); });",
   'nested async suites':
