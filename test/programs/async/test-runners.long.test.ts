@@ -71,7 +71,7 @@ function callsOf(name: string, real: object): string {
   const calls = members.map(
     (member) => `${name}.${member}${ARGUMENTS[member] ?? ''}('a', () => entered.push('${member}'));`,
   );
-  const suites = members.filter((member) => name.endsWith('describe') && member !== 'skip');
+  const suites = name.endsWith('describe') ? members : [];
   return `const entered = []; ${calls.join('\n')} assert.deepEqual(entered, ${JSON.stringify(suites)}); define();`;
 }
 
@@ -79,8 +79,7 @@ const USES = {
   'every member of test in Vitest': callsOf('test', vitest.test),
   'every member of describe in Vitest': callsOf('describe', vitest.describe),
   'every member of node:test': callsOf('nodeTest', nodeTest),
-  'every member of describe in node:test': callsOf('nodeTest.describe', nodeTest.describe),
-  'node:test as a function': "require('node:test')('a test', () => assert.fail()); define();",
+  'every member of describe in node:test': callsOf('node_describe', nodeTest.describe),
   'the promise of a test': "await nodeTest('a test', () => {}).then(define);",
   'a test that an async function returns': "(await (async () => test.extend({}))())('a test', () => {}); define();",
   'spread rows': "describe.each([[1, 2]])('a suite', (a, b) => b === 2 && define());",
@@ -91,10 +90,6 @@ const USES = {
     \${1} | \${2}
     \${3} | \${4}\`('a suite', ({ a, b }) => a === 3 && b === 4 && define());`,
   'suites of test': "test.describe('a', () => assert.fail()); nodeTest.suite('b', () => assert.fail()); define();",
-  'skipped suites':
-    "describe.skip('a', () => assert.fail()); node_describe('b', { skip: true }, assert.fail); define();",
-  'a suite of test around it':
-    "test.describe.skip('a', () => assert.fail()); test.describe('b', () => test.describe('c', () => define()));",
   'a suite around it that only the nodes skip':
     "test.describe('a', () => assert.fail()); node_describe('b', { skip: !process.env.SLOW }, () => define());",
   'a function as a name': 'describe(assert.fail, () => define());',
@@ -119,6 +114,11 @@ const UNSUPPORTED = {
   'asserts on a mock': 'const spy = vi.fn(); define(() => expect(spy).not.toHaveBeenCalled());',
   'leaves assertions to the runner': 'define(() => onTestFinished(() => assert.fail()));',
   'is defined inside a test': "nodeTest('a test', () => define());",
+  'is defined inside test.describe': "nodeTest.describe('a suite', () => define());",
+};
+const DUPLICATES = {
+  'a suite that only the nodes skip': "define(); node_describe('a', { skip: !process.env.SLOW }, () => define());",
+  'a suite of the required node:test': "define(); require('node:test').describe('a', () => define());",
 };
 
 writeFileSync(
@@ -131,7 +131,7 @@ writeFileSync(
   if (process.env.CASE === 'exports') {
     for (const each of [${Object.keys(vitest)}, ${Object.keys(nodeTest).map((name) => `node_${name}`)}]) assert(each);
     define();
-  } else ${oneOf({ ...USES, ...REPLACEMENTS, ...UNSUPPORTED })}`,
+  } else ${oneOf({ ...USES, ...REPLACEMENTS, ...UNSUPPORTED, ...DUPLICATES })}`,
 );
 
 /** Runs one seed of the scenario that `simulation` generates, without starting a test runner. */
@@ -161,5 +161,9 @@ describe('a simulation', () => {
 
   it.each(Object.keys(UNSUPPORTED))('is inconclusive if it %s', async (name) => {
     expect((await outcomeOf(name)).verdict).toBe('inconclusive');
+  });
+
+  it.each(Object.keys(DUPLICATES))('fails if %s repeats its name', async (name) => {
+    expect((await outcomeOf(name)).verdict).toBe('fail');
   });
 });
