@@ -100,12 +100,12 @@ const USES = {
   'settings of snapshots':
     'expect.addSnapshotSerializer({}); nodeTest.snapshot.setResolveSnapshotPath(String); define();',
   'a custom assertion': "nodeTest.assert.register('isEven', () => {}); define();",
-  'mock functions': 'vi.fn().mockReturnValue(1); nodeTest.mock.fn(); vitest.setConfig({}); define();',
+  'mock functions': 'vi.fn().mockReturnValue(1); node_mock.fn(); vitest.setConfig({}); define();',
   'a hoisted value': 'if (vi.hoisted(() => 1) === 1) define();',
 };
 const REPLACEMENTS = {
   'vi.mock': "vi.mock('./server.mjs'); define();",
-  'mock.timers.enable': 'nodeTest.mock.timers.enable(); define();',
+  'mock.timers.enable': 'node_mock.timers.enable(); define();',
 };
 const UNSUPPORTED = {
   'creates a mock': 'define(() => vi.fn());',
