@@ -13,6 +13,7 @@ export function withReplacedSeeds(result: ScenarioResult, seeds?: string, projec
   if (path === undefined ? !isExcluded : JSON.stringify(run.seeds) === JSON.stringify(ranges)) return result;
   const own = path === undefined ? `the scenario's seed ${run.seeds[0]!.first}` : `--set ${path}=${flags[path]}`;
   const message = `'seeds: ${seeds.replace(/,$/, '')}' in the project file ${projectFile} replaces ${own}`;
-  const note = diagnosticOf({ kind: 'ignored-setting', message, remedy: 'To keep it, pass --no-project' });
+  const remedy = 'To keep it, pass --no-project and name the scenario file';
+  const note = diagnosticOf({ kind: 'ignored-setting', message, remedy });
   return { ...result, diagnostics: [...result.diagnostics, note] };
 }
