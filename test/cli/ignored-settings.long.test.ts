@@ -141,6 +141,13 @@ describe('a command', () => {
     expect(command(`${line} --variant a`)).toEqual(without('has no effect'));
   });
 
+  it('does not call a section of --set ineffective if a hunt uses a part of it', () => {
+    const command = commandsWith({ 'a.yaml': `${RAFT}variants: { a: {}, b: { nodes: 3 } }` });
+    expect(command('hunt a.yaml --seeds 1 --set clients={"workload":"counter","rate":"5/s"}')).toEqual(
+      without('has no effect'),
+    );
+  });
+
   it("says that the time budget has left out some of a hunt's seeds", () => {
     const command = commandsWith({ 'a.yaml': 'scenario: a\nprotocol: paxos' });
     expect(command('hunt a.yaml --seeds 10000000 --time-budget 1s').output).toContain(

@@ -64,12 +64,11 @@ export function configurationsOf(selection: Selection) {
   return { configurations, skipped };
 }
 
-/** Whether a configuration lacks a value that `--set` gave to its scenarios. */
+/** Whether a configuration lacks the field of a section, such as `run.for`, that `--set` gave to its scenarios. */
 export function discards({ subject, sources }: Configuration, path: string): boolean {
   const [section = '', field] = path.split('.');
   const [given, kept] = [sources[0]!, subject].map(({ document }) => document[section] as Document | undefined);
-  const fields = field === undefined ? Object.keys(given ?? {}) : [field];
-  return fields.some((name) => given?.[name] !== undefined && kept?.[name] === undefined);
+  return field !== undefined && given?.[field] !== undefined && kept?.[field] === undefined;
 }
 
 /** A named nemesis asks for random faults in general, and the hunt's own faults serve that purpose better. */
