@@ -132,6 +132,25 @@ describe('the note on a field', () => {
   });
 });
 
+describe('the note on a replaced section', () => {
+  const LOSSY = `${BRIEF}network: { latency: 5ms, loss: 2% }\n`;
+  const VARIANTS = 'variants:\n  slow: { network: { latency: 20ms } }\n  fast: { network: { latency: 1ms } }';
+
+  it.each(['run a.yaml', 'run a.yaml --quiet', 'run a.yaml --variant slow', 'validate a.yaml'])(
+    'shows in %s, and is not a warning',
+    (line) => {
+      expect(commandsWith({ 'a.yaml': LOSSY + VARIANTS })(`${line} --deny-warnings`)).toEqual(
+        saying("replacing the whole of 'network' removes 'loss: 2%'"),
+      );
+    },
+  );
+
+  it('has an annotation on the line of each variant', () => {
+    const { output } = commandsWith({ 'a.yaml': LOSSY + VARIANTS })('run a.yaml --reporter github');
+    expect(output.match(/(?<=::notice file=a.yaml,)line=\d+/g)).toEqual(['line=7', 'line=8']);
+  });
+});
+
 describe('a command', () => {
   it('names the values of --set that a hunt of several scenarios discards', () => {
     const command = commandsWith({ 'a.yaml': `${RAFT}variants: { a: {}, b: { nodes: 3 } }` });
