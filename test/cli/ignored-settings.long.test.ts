@@ -160,6 +160,18 @@ describe('a command', () => {
     expect(command(`${line} --variant a`)).toEqual(without('has no effect'));
   });
 
+  it('names the hunts that discard a value of --set, unless all of them do', () => {
+    const command = commandsWith({
+      'a.yaml': BRIEF,
+      'b.yaml': 'scenario: b\nprotocol: paxos',
+      'program.yaml': 'scenario: program\nprotocol: { main: ./main.mjs }\nnodes: 1\nrun: { for: 1s, seeds: 1 }',
+      'main.mjs': 'export default async function () {}',
+    });
+    const noteOf = (files: string) => command(`hunt ${files} --seeds 1 --set run.for=2s`).output;
+    expect(noteOf('a.yaml program.yaml')).toContain('--set run.for has no effect on the hunt of a.yaml.');
+    expect(noteOf('a.yaml b.yaml')).toContain('--set run.for has no effect on this hunt.');
+  });
+
   it('does not call a section of --set ineffective if a hunt uses a part of it', () => {
     const command = commandsWith({ 'a.yaml': `${RAFT}variants: { a: {}, b: { nodes: 3 } }` });
     expect(command('hunt a.yaml --seeds 1 --set clients={"workload":"counter","rate":"5/s"}')).toEqual(
