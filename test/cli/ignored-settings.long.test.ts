@@ -109,6 +109,22 @@ describe("a project's seeds", () => {
   ])('get no note with %s in %s', (own, line) => {
     expect(seeds(own)(line)).toEqual(without('project file'));
   });
+
+  it('keep their note in merged shards, which repeat no other note', () => {
+    const directory = directoryWith({
+      'splitbrain.yaml': 'seeds: 2',
+      'a.yaml': `${RAFT}run: { for: 1s, seed: 77 }\nclients: { workload: counter, keys: 3 }`,
+    });
+    const notesOf = (...args: string[]) => {
+      const [{ diagnostics }] = JSON.parse(splitbrain([...args, '--reporter', 'json'], { directory }).stdout).scenarios;
+      return diagnostics.filter(({ kind }: { kind: string }) => kind === 'ignored-setting');
+    };
+    for (const part of [1, 2])
+      splitbrain(['run', 'a.yaml', '--shard', `${part}/2`, '--reporter', `json=${part}.json`], { directory });
+    const unsharded = notesOf('run', 'a.yaml');
+    expect(unsharded).toHaveLength(2);
+    expect(notesOf('merge', '1.json', '2.json')).toEqual(unsharded);
+  });
 });
 
 describe('the note on a field', () => {
