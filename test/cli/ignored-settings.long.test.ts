@@ -140,6 +140,21 @@ describe('the note on a field', () => {
     },
   );
 
+  it('is the reason in a CSV report only if there is no other', () => {
+    const command = commandsWith({ 'a.yaml': COUNTER, 'b.yaml': `${COUNTER}expect: { always: [election-safety] }` });
+    expect(command('run a.yaml --reporter csv')).toEqual(saying(",pass,line 5: 'clients.keys' has no effect"));
+    expect(command('run b.yaml --reporter csv')).toEqual(saying(',pass,"not checked: '));
+  });
+
+  it('has one annotation for all variants, and so leaves room for other notices', () => {
+    const command = commandsWith({
+      'a.yaml': `${COUNTER}matrix: { network.latency: [1ms, 2ms, 3ms, 4ms], protocol.heartbeat: [40ms, 50ms, 60ms] }`,
+      'b.yaml': 'scenario: b\nprotocol: raft\nskip: broken',
+    });
+    const { output } = command('run a.yaml b.yaml --reporter github');
+    expect(output.match(/(?<=::notice file=)[\w.]+/g)).toEqual(['a.yaml', 'b.yaml']);
+  });
+
   it('leaves each variant its own failure', () => {
     const variants = 'variants: { calm: {}, lossy: { network.loss: 10% } }\nexpect: { never: [message-lost] }';
     const answer = commandsWith({ 'a.yaml': COUNTER + variants })('run a.yaml');
