@@ -79,6 +79,25 @@ describe('check', () => {
     expect(command('check history --model ./priorities.mjs')).toEqual(saying('every-element'));
   });
 
+  it.each([
+    ['counter-bounds', 'counter', '10', '0increment:1 1read:1'],
+    ['set-full', 'set', '[7]', '0add:1 1read:[1]'],
+    ['every-element', 'queue', '[7]', '0enqueue:1 1dequeue:1 1dequeue:null'],
+  ])("remarks that %s ignores --initial with a user's model", (condition, model, initial, lost) => {
+    const command = commandsWith({
+      lost: linesOf(oneByOne(lost)),
+      'own.mjs': `import { modelNamed } from 'splitbrain';
+        const model = modelNamed('${model}');
+        export default { ...model, apply: (state, operation) => model.apply(state, operation) };`,
+    });
+    const checked = (options: string) => command(`check lost --initial ${initial} ${options}`);
+    expect(checked(`--model ./own.mjs --condition ${condition}`)).toEqual(
+      saying(`--initial has no effect on ${condition}. To use it, check linearizable`),
+    );
+    expect(checked('--model ./own.mjs --condition linearizable')).toEqual(without('has no effect', 1));
+    expect(checked(`--model ${model} --condition ${condition}`)).toEqual(without('has no effect', 1));
+  });
+
   it('does not say that failed operations are unchecked if one causes the failure', () => {
     const events = history('0(add:1 0)add 0(add:2 0!add 1(read 1)read:[1,2]');
     const command = commandsWith({ history: linesOf(events) });
