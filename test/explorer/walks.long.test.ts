@@ -73,14 +73,28 @@ describe('--walks', () => {
     }
   }
 
-  it.each(protocols.map(({ name }) => name))('refuses %s if the search does, and blames no correct node', (name) => {
-    const scenario = scenariosOf(`scenario: walk\nprotocol: ${name}`)[0]!;
-    if (isRefused(() => explore(scenario, SHALLOW))) {
-      expect(() => exploreWithWalks(scenario, STEPS, SHALLOW)).toThrow('cannot be explored');
-      return;
-    }
-    const property = exploreWithWalks(scenario, STEPS, SHALLOW).found?.finding.property;
-    expect(UNSAFE.includes(name) ? [undefined, 'none-uncertain'] : [undefined]).toContain(property);
+  const SLOPPY = '{ use: quorum-replication, sloppy: true }\nnodes: 5\nclients: { workload: register }';
+  const scenarioFor = (protocol: string) => scenariosOf(`scenario: walk\nprotocol: ${protocol}`)[0]!;
+
+  it.each([...protocols.map(({ name }) => name), SLOPPY])(
+    'blames no correct node, and then refuses what the search does: %s',
+    (protocol) => {
+      const scenario = scenarioFor(protocol);
+      // A walk that finds a violation returns it, so a refusal shows that the walks found none.
+      if (isRefused(() => explore(scenario, SHALLOW))) {
+        expect(() => exploreWithWalks(scenario, STEPS, SHALLOW)).toThrow('cannot be explored');
+        return;
+      }
+      const property = exploreWithWalks(scenario, STEPS, SHALLOW).found?.finding.property;
+      expect(UNSAFE.includes(protocol) ? [undefined, 'none-uncertain'] : [undefined]).toContain(property);
+    },
+  );
+
+  it('names a property that measures time as not checked, although a run checks it', () => {
+    const { verdict, coverage } = exploreWithWalks(scenarioFor(SLOPPY), STEPS, { ...bySteps, most: 1 });
+    expect(verdict).toBe('pass');
+    expect(coverage.account).toContainEqual(expect.objectContaining({ name: 'keeps-offering', cause: 'no-time' }));
+    expect(scenarioFor(SLOPPY).expect.always.map(({ property }) => property)).toContain('keeps-offering');
   });
 
   it('sends no request to a server that does not handle requests', () => {
