@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { binary, splitbrain, temporaryDirectory } from './binary.js';
+import { binary, root, splitbrain, temporaryDirectory } from './binary.js';
 
 let directory: string;
 const run = (...args: readonly string[]) => splitbrain(args, { directory });
@@ -49,6 +49,16 @@ describe('splitbrain explore', () => {
       stdout: expect.stringMatching(/FAIL {2}after \d+ steps of a random walk/),
     });
     expect(run('replay', 'splitbrain-failures/orders-explored.json').stdout).toContain('This run matches the artifact');
+  });
+
+  it("finds with --walks a bug in a user's protocol that sends a timestamp, and refuses its correct twin", () => {
+    const lock = readFileSync(join(root, 'examples/protocols/lock.js'), 'utf8');
+    writeFileSync(join(directory, 'lock.js'), lock.replace("type: 'Acquire',", '$& sentAt: this.now(),'));
+    const budgets = 'explore: { crashes: 0, timers: { GiveUp: 2 } }';
+    writeFileSync(join(directory, 'lock.yaml'), `scenario: lock\nprotocol: { use: ./lock.js }\n${budgets}`);
+    const walk = (...flags: string[]) => run('explore', 'lock.yaml', '--walks', '2000', ...flags);
+    expect(walk('--bug', 'stale-grant')).toMatchObject({ code: 1, stdout: expect.stringContaining('one-holder') });
+    expect(walk()).toMatchObject({ code: 2, stderr: expect.stringContaining('sends a timestamp in Acquire') });
   });
 
   it('finds a planted bug and writes a schedule that replays', () => {

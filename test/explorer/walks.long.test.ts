@@ -90,6 +90,12 @@ describe('--walks', () => {
     },
   );
 
+  it('finds a planted bug of primary-backup, which the search refuses for its timestamps', () => {
+    const scenario = scenarioFor('primary-backup\nnodes: { replica: 3, view-service: 1 }\nbug: promotes-unsynced');
+    expect(() => explore(scenario, SHALLOW)).toThrow('sends a timestamp');
+    expect(exploreWithWalks(scenario, 20_000, SHALLOW).found?.finding.property).toBe('promote-only-current');
+  });
+
   it('names a property that measures time as not checked, although a run checks it', () => {
     const { verdict, coverage } = exploreWithWalks(scenarioFor(SLOPPY), STEPS, { ...bySteps, most: 1 });
     expect(verdict).toBe('pass');
