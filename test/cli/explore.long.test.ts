@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { page, writeFiles } from '../docs/excerpts.js';
 import { binary, root, splitbrain, temporaryDirectory } from './binary.js';
 
 let directory: string;
@@ -59,6 +60,22 @@ describe('splitbrain explore', () => {
     const walk = (...flags: string[]) => run('explore', 'lock.yaml', '--walks', '2000', ...flags);
     expect(walk('--bug', 'stale-grant')).toMatchObject({ code: 1, stdout: expect.stringContaining('one-holder') });
     expect(walk()).toMatchObject({ code: 2, stderr: expect.stringContaining('sends a timestamp in Acquire') });
+  });
+
+  it('says that a correct lease can fail a walk that needs a late timer', () => {
+    writeFiles(page('protocols/your-own-protocol.md'), directory);
+    const { code, stdout } = run('explore', 'lock.yaml', '--walks', '3000');
+    expect(code).toBe(1);
+    expect(stdout.replace(/\s+/g, ' ')).toMatch(/needs a late timer: .* can fail here although it is correct/);
+    expect(run('run', 'lock.yaml').code).toBe(0);
+  });
+
+  it('does not excuse the failure of a walk with accurate clocks', () => {
+    writeFileSync(join(directory, 'two.js'), twoTimers('this.seen'));
+    writeFileSync(join(directory, 'two.yaml'), 'scenario: two\nprotocol: { use: ./two.js }\nexplore: { crashes: 0 }\n');
+    const words = run('explore', 'two.yaml', '--walks', '300').stdout.replace(/\s+/g, ' ');
+    expect(words).toMatch(/of a random walk .* possible with accurate clocks/);
+    expect(words).not.toContain('although it is correct');
   });
 
   it('finds a planted bug and writes a schedule that replays', () => {
