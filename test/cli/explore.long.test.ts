@@ -224,6 +224,8 @@ export default defineProtocol({ ...raft, name: 'longest', node: Longest, bugs: [
     [['--memory', 'lots'], 'a size such as 4GB'],
     [['--set', 'protocol.reads=lease'], 'leases rely on bounded clock drift'],
     [['--set', 'protocol=primary-backup'], 'sends a timestamp in'],
+    [['--set', 'protocol=primary-backup'], 'splitbrain run, or splitbrain hunt'],
+    [['--set', 'protocol=heartbeat'], 'splitbrain run, or splitbrain hunt'],
     [['--set', 'network.fifo=true'], '--set network.fifo=false'],
     [['--set', 'explore.commands=[[{ wriet: 1 }]]'], "Did you mean 'write'?"],
   ])('refuses %j with advice', (options, advice) => {

@@ -1,3 +1,5 @@
+export const RUN_OR_HUNT = 'Run seeds instead: splitbrain run, or splitbrain hunt to search with random faults';
+
 /** Thrown if a protocol or scenario cannot be explored. `advice` suggests an alternative. */
 export class Unexplorable extends Error {
   readonly advice: string;

@@ -291,7 +291,7 @@ function refuseUnexplorable({ scenario, source }: Subject, { goal }: Question): 
   if (hostOf(scenario.protocol).runsExecutables) {
     throw new UsageError(
       'Programs cannot be explored, because their state cannot be saved and restored.',
-      `Run seeds instead: ${invocation.program} run ${source.file}`,
+      `Run seeds instead: ${invocation.program} run ${source.file}, or ${invocation.program} hunt ${source.file}`,
     );
   }
   const two = twoLeaders(scenario);

@@ -27,7 +27,7 @@ import {
 } from '../search/action.js';
 import type { TransitionSystem } from '../search/system.js';
 import { PairTable } from '../search/tables.js';
-import { Unexplorable } from '../unexplorable.js';
+import { RUN_OR_HUNT, Unexplorable } from '../unexplorable.js';
 import { ExampleStart } from './example-start.js';
 import type { LocalState, Transition } from './local-state.js';
 import { NodeStates } from './node-states.js';
@@ -45,8 +45,7 @@ class SentMessages implements EventQueue {
 
   push(event: SimulationEvent): void {
     if (event.kind === DELIVERY) this.messages.push(event);
-    else if (event.kind === WORK)
-      throw new Unexplorable('the protocol calls work(), which takes time', 'Run seeds instead: splitbrain run');
+    else if (event.kind === WORK) throw new Unexplorable('the protocol calls work(), which takes time', RUN_OR_HUNT);
   }
 
   pop(): undefined {
@@ -241,7 +240,7 @@ export class HandlerRunner implements TransitionSystem {
     throw new Unexplorable(
       'this protocol cannot be explored: it depends on timing, and exploration models only the order of events. ' +
         `${this.simulation.nameOf(from)} sends a timestamp in ${message.type} (${field})`,
-      'Run seeds instead: splitbrain run',
+      RUN_OR_HUNT,
     );
   }
 
