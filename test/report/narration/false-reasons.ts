@@ -521,6 +521,10 @@ const primaryBackup: readonly ReasonClaim[] = [
     /^view (\d+) has no backup that is known to be alive$/,
     ({ after }) => after.backups.every((name: string) => after.suspected.includes(name)) && [after.number],
   ],
+  [
+    /^view (\d+) has no backups, and only a backup can take over$/,
+    ({ after, options }) => after.backups.length === 0 && !options.uncleanElection && [after.number],
+  ],
   [/^too few replicas have voted for a failover$/, (d) => Boolean(d.options.voting) && d.row.name === 'too-few-votes'],
   [/^view (\d+) is confirmed by (.+)$/, confirmationsOf],
   [/^backups must catch up to rejoin$/, ({ row }) => row.value.backups.length === 0],

@@ -167,6 +167,8 @@ describe('each reason agrees with the trace and with the state of its node', () 
     ['closed connection', failing('dropDisconnected: true, failoverOnDisconnect: false', 'at: 500ms, kill: n2')],
     ['asks for a switchover', failing('backups: 2', 'at: 500ms, reconfigure: { transfer: n2 }')],
     ['has no backup that', failing('backups: 2', 'at: 500ms, crash: [n1, n2, n3]')],
+    ['only a backup can take over', failing('backups: 2', 'at: 500ms, crash: [n2, n3]', 'at: 1500ms, crash: n1')],
+    ['has no backup that', failing('uncleanElection: true', 'at: 500ms, crash: [n2, n3]', 'at: 1500ms, crash: n1')],
     ['has not acknowledged view', failing('backups: 2', 'at: 500ms, crash: n2', 'at: 600ms, crash: n1')],
     ['too few replicas have voted', failing('voting: true', 'at: 500ms, block: { from: n1, to: view1 }')],
     [

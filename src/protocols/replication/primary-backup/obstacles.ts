@@ -32,14 +32,17 @@ function tooFewInSync(cluster: BlockedCluster): string | null {
 }
 
 /** The view service reaches a mark whenever it declines to replace a primary. */
-function noSuccessor(marks: readonly AppointerMark[], { blame }: BlockedCluster): string | null {
+function noSuccessor(marks: readonly AppointerMark[], { blame, options }: BlockedCluster): string | null {
   for (const { name, status } of marks.toReversed()) {
     if (name === 'too-few-votes') return 'too few replicas had voted for a failover';
     if (name === 'too-far-behind') return `every backup lacked more entries than ${blame('maxLag')} allows`;
     if (name === 'none-promotable') return `only replicas with ${blame('priority')} 0 were known to be up to date`;
     if (name !== 'no-successor') continue;
-    if (status.acknowledged) return `view ${status.number} had no backup that was known to be alive`;
-    return `it had not acknowledged view ${status.number}, so no backup was known to be up to date`;
+    const view = `view ${status.number}`;
+    if (!status.acknowledged) return `it had not acknowledged ${view}, so no backup was known to be up to date`;
+    const hasBackups = (status.backups as readonly unknown[]).length > 0;
+    if (!hasBackups && !options.uncleanElection) return `${view} had no backups, and only a backup can take over`;
+    return `${view} had no backup that was known to be alive`;
   }
   return null;
 }

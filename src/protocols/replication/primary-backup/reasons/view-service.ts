@@ -67,7 +67,7 @@ export class ViewServiceReasons {
 
   /** The trace has no view until the service changes its first one. */
   private keepPrimary(view: ViewState | undefined): Reason {
-    if (view !== undefined) return wait('no successor', `cannot replace ${view.primary}`, whyIrreplaceable(view));
+    if (view !== undefined) return wait('no successor', `cannot replace ${view.primary}`, this.whyIrreplaceable(view));
     const first = this.context.servers[this.context.roles.indexOf('replica')];
     return wait('no successor', `cannot replace ${first}`, `${first} has not acknowledged view 1`);
   }
@@ -110,7 +110,7 @@ export class ViewServiceReasons {
   private depose(view: ViewState, action: string): Reason {
     const { primary, acknowledged } = view;
     const { uncleanElection, failback } = this.context.options;
-    if (!acknowledged && !uncleanElection) return breach('failover', action, whyIrreplaceable(view));
+    if (!acknowledged && !uncleanElection) return breach('failover', action, this.whyIrreplaceable(view));
     if (this.suspected.has(primary))
       return notable(
         'failover',
@@ -136,10 +136,11 @@ export class ViewServiceReasons {
     if (reports.length === 0) return `no ping from a live candidate has confirmed view ${number}`;
     return `view ${number} is confirmed by ${namesOf(reports)}`;
   }
-}
 
-function whyIrreplaceable({ primary, number, acknowledged }: ViewState): string {
-  return acknowledged
-    ? `view ${number} has no backup that is known to be alive`
-    : `${primary} has not acknowledged view ${number}`;
+  private whyIrreplaceable({ primary, number, backups, acknowledged }: ViewState): string {
+    if (!acknowledged) return `${primary} has not acknowledged view ${number}`;
+    if (backups.length === 0 && !this.context.options.uncleanElection)
+      return `view ${number} has no backups, and only a backup can take over`;
+    return `view ${number} has no backup that is known to be alive`;
+  }
 }
