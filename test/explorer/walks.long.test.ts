@@ -103,6 +103,16 @@ describe('--walks', () => {
     expect(scenarioFor(SLOPPY).expect.always.map(({ property }) => property)).toContain('keeps-offering');
   });
 
+  it('is inconclusive if the scenario lists a property that measures time', () => {
+    const walked = (always: string) =>
+      exploreWithWalks(scenarioFor(`${SLOPPY}\nexpect: { always: [${always}] }`), 200, { ...bySteps, most: 1 });
+    expect(walked('hinted-handoff-retry')).toMatchObject({
+      verdict: 'inconclusive',
+      coverage: { unchecked: [expect.stringContaining('expect.always (hinted-handoff-retry)')] },
+    });
+    expect(walked('all').verdict).toBe('pass');
+  });
+
   it('sends no request to a server that does not handle requests', () => {
     class Echo extends Node<Reply> {
       onRequest(client: NodeId, { session, sequence, operation: { value } }: Request) {
