@@ -171,7 +171,7 @@ describe('the note on a field', () => {
       'b.yaml': 'scenario: b\nprotocol: raft\nskip: broken',
     });
     const { output } = command('run a.yaml b.yaml --reporter github');
-    expect(output.match(/(?<=::notice file=)[\w.]+/g)).toEqual(['a.yaml', 'b.yaml']);
+    expect(output.match(/(?<=::notice file=)[\w.]+/g)).toEqual(['b.yaml', 'a.yaml']);
   });
 
   it('leaves each variant its own failure', () => {
@@ -198,6 +198,17 @@ describe('the note on a replaced section', () => {
   it('has an annotation on the line of each variant', () => {
     const { output } = commandsWith({ 'a.yaml': LOSSY + VARIANTS })('run a.yaml --reporter github');
     expect(output.match(/(?<=::notice file=a.yaml,)line=\d+/g)).toEqual(['line=7', 'line=8']);
+  });
+
+  it('displaces no other notice, even if each of many variants has one', () => {
+    const variants = Array.from({ length: 10 }, (_, at) => `  v${at}: { network: { latency: 2ms } }`);
+    const command = commandsWith({
+      'a.yaml': `${LOSSY}variants:\n${variants.join('\n')}`,
+      'b.yaml': `${BRIEF.replace('scenario: a', 'scenario: b')}expect: { always: [election-safety] }`,
+      'c.yaml': 'scenario: c\nprotocol: raft\nskip: broken',
+    });
+    const { output } = command('run a.yaml b.yaml c.yaml --reporter github');
+    expect(output).toMatch(/title=b::not checked: .* title=c::skipped: broken .* title=a\[v0\]::replacing/);
   });
 });
 
