@@ -208,7 +208,7 @@ describe('the note on a replaced section', () => {
       'c.yaml': 'scenario: c\nprotocol: raft\nskip: broken',
     });
     const { output } = command('run a.yaml b.yaml c.yaml --reporter github');
-    expect(output).toMatch(/title=b::not checked: .* title=c::skipped: broken .* title=a\[v0\]::replacing/);
+    expect(output).toMatch(/title=b::not checked: .*title=c::skipped: broken .*title=a\[v0\]::replacing/);
   });
 });
 
