@@ -40,8 +40,8 @@ function noSuccessor(marks: readonly AppointerMark[], { blame, options }: Blocke
     if (name !== 'no-successor') continue;
     const view = `view ${status.number}`;
     if (!status.acknowledged) return `it had not acknowledged ${view}, so no backup was known to be up to date`;
-    const hasBackups = (status.backups as readonly unknown[]).length > 0;
-    if (!hasBackups && !options.uncleanElection) return `${view} had no backups, and only a backup can take over`;
+    const hasNoBackups = Array.isArray(status.backups) && status.backups.length === 0;
+    if (hasNoBackups && !options.uncleanElection) return `${view} had no backups, and only a backup can take over`;
     return `${view} had no backup that was known to be alive`;
   }
   return null;
