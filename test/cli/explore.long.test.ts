@@ -70,6 +70,15 @@ describe('splitbrain explore', () => {
     expect(run('run', 'lock.yaml').code).toBe(0);
   });
 
+  it('advises smaller budgets only if the search has begun', () => {
+    writeFileSync(join(directory, 'two.js'), twoTimers('false'));
+    writeFileSync(join(directory, 'two.yaml'), 'scenario: two\nprotocol: { use: ./two.js }\n');
+    expect(run('explore', 'two.yaml', '--max-deviations', '0').stdout).toContain('To search deeper');
+    const endless = run('explore', 'two.yaml', '--walks', '1000000000000', '--time-budget', '1s');
+    expect(endless.code).toBe(3);
+    expect(endless.stdout).not.toContain('To search deeper');
+  });
+
   it('does not excuse the failure of a walk with accurate clocks', () => {
     writeFileSync(join(directory, 'two.js'), twoTimers('this.seen'));
     writeFileSync(join(directory, 'two.yaml'), 'scenario: two\nprotocol: { use: ./two.js }\nexplore: { crashes: 0 }\n');
