@@ -190,8 +190,24 @@ describe('the note on a replaced section', () => {
     'shows in %s, and is not a warning',
     (line) => {
       expect(commandsWith({ 'a.yaml': LOSSY + VARIANTS })(`${line} --deny-warnings`)).toEqual(
-        saying("replacing the whole of 'network' removes 'loss: 2%'"),
+        saying("replacing the whole of 'network' removes 'loss'"),
       );
+    },
+  );
+
+  it.each(['default', 'verbose', 'json', 'ndjson', 'junit', 'github', 'markdown', 'csv'])(
+    'names a field without its value, which may be secret, in the %s report',
+    (reporter) => {
+      const command = commandsWith({
+        'a.yaml': `scenario: a
+protocol: { preset: consul, encrypt: hunter2-example }
+run: { for: 1s, settle: 30s, seeds: 1 }
+clients: 0
+variants: { defaults: { protocol: { preset: consul } } }`,
+      });
+      const { output } = command(`run a.yaml --reporter ${reporter}`);
+      expect(output).toMatch(/removes \S*encrypt/);
+      expect(output).not.toContain('hunter2');
     },
   );
 
