@@ -2,6 +2,7 @@ import type { ProtocolDefinition } from '../../src/api/index.js';
 import { Exploration, type ExplorationResult, type Question } from '../../src/features/explore/exploration.js';
 import { verdictOfSearch } from '../../src/features/explore/goals/verdict.js';
 import { exploreJob } from '../../src/features/explore/job.js';
+import type { StopCause } from '../../src/jobs/job.js';
 import type { Subject } from '../../src/jobs/subject.js';
 import { runSeed } from '../../src/runner/run.js';
 import { withoutPause } from '../../src/runner/turns.js';
@@ -17,13 +18,19 @@ export function explore(scenario: Scenario, question = byDeviations): Exploratio
   return exploration.result();
 }
 
-/** Takes random walks and then searches, as `explore --walks` does. */
-export function exploreWithWalks(scenario: Scenario, walks: number, bound = byDeviations) {
+/**
+ * Takes random walks and then searches, as `explore --walks` does.
+ * @param lastTurn the number of turns after which the job is stopped, as by a time budget or a signal
+ */
+export function exploreWithWalks(scenario: Scenario, walks: number, bound = byDeviations, lastTurn = Infinity) {
   const question = { ...bound, walks };
-  const job = exploreJob(() => () => [])({ scenario } as Subject, question, { stop: null });
-  for (;;) {
+  const control = { stop: null as StopCause | null };
+  const job = exploreJob(() => () => [])({ scenario } as Subject, question, control);
+  for (let turns = 0; ; ) {
     const step = job.next();
     if (step.done) return { ...step.value, verdict: verdictOfSearch({ ...step.value, question }) };
+    if (typeof step.value === 'string') turns += 1;
+    if (turns >= lastTurn) control.stop = 'aborted';
   }
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { defineProtocol, Node, type NodeId } from '../../src/api/index.js';
 import { Exploration } from '../../src/features/explore/exploration.js';
-import { sampleSchedules, WalkTally, withWalks } from '../../src/features/explore/sampling.js';
+import { failureOf, sampleSchedules, WalkTally, withWalks } from '../../src/features/explore/sampling.js';
 import { Unexplorable } from '../../src/features/explore/unexplorable.js';
 import type { Reply, Request } from '../../src/models/client.js';
 import { protocols } from '../../src/protocols/registry.js';
@@ -94,6 +94,23 @@ describe('--walks', () => {
     const scenario = scenarioFor('primary-backup\nnodes: { replica: 3, view-service: 1 }\nbug: promotes-unsynced');
     expect(() => explore(scenario, SHALLOW)).toThrow('sends a timestamp');
     expect(exploreWithWalks(scenario, 20_000, SHALLOW).found?.finding.property).toBe('promote-only-current');
+  });
+
+  it('keeps a confirmed violation if the job is stopped while it shortens the schedule', () => {
+    const scenario = scenarioFor('primary-backup\nbug: promotes-unsynced');
+    const stoppedAfter = (turns: number) => exploreWithWalks(scenario, 2000, SHALLOW, turns);
+    // Each kind of walk begins with a turn, and the second kind finds the bug. Further turns shorten its schedule.
+    expect(stoppedAfter(2)).toMatchObject({ stop: 'aborted', verdict: 'inconclusive', found: null });
+    const { stop, verdict, found } = stoppedAfter(3);
+    expect([stop, verdict, found?.finding.property]).toEqual(['aborted', 'fail', 'promote-only-current']);
+    expect(failureOf(scenario, found!.schedule)?.result.violations[0]?.property).toBe('promote-only-current');
+  });
+
+  it('shortens the schedule of a violation if the job is not stopped', () => {
+    const scenario = scenarioFor('raft\nnodes: 3\nbug: vote-not-persisted');
+    const stepsAfter = (turns: number) =>
+      exploreWithWalks(scenario, 20_000, SHALLOW, turns).found!.schedule.steps.length;
+    expect(stepsAfter(Infinity)).toBeLessThan(stepsAfter(2));
   });
 
   it('names a property that measures time as not checked, although a run checks it', () => {
