@@ -7,9 +7,11 @@ import { BaseScenario } from '../../src/features/hunt/generate/base-scenario.js'
 import { probe } from '../../src/features/hunt/generate/probe.js';
 import { SEEDS_PER_SCENARIO } from '../../src/features/hunt/generate/result.js';
 import { ScenarioGenerator } from '../../src/features/hunt/generate/scenario-generator.js';
+import { DEFAULT_GENERATOR } from '../../src/features/hunt/generators.js';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { withoutPause } from '../../src/runner/turns.js';
+import { scenariosOf } from '../runner/scenario-of.js';
 import { sized } from '../size.js';
 
 type Digests = Readonly<Record<string, { readonly small: string; readonly full: string }>>;
@@ -28,9 +30,9 @@ const CORRECTED: Digests = {
   'load-balancer': { small: '7afa8a88638921fc', full: '422334b6d98b5880' },
 };
 
-function digestOf(protocol: string, fields: object = {}): string {
+function digestOf(protocol: string, fields: object = {}, versions = GENERATORS): string {
   const hash = createHash('sha256');
-  for (const version of GENERATORS) {
+  for (const version of versions) {
     const base = new BaseScenario(
       { scenario: 'hunt', protocol: { use: protocol }, ...fields },
       'hunt.yaml',
@@ -58,4 +60,18 @@ it.each(protocols.map(({ name }) => name))('keeps the generated scenarios of %s'
 it('keeps the generated scenarios of a run without a settle phase', () => {
   const released = sized('a795c3beab3db99c', '0cbebb4160ca1c88');
   expect(digestOf('paxos', { run: { for: '1s', settle: '0s' } })).toBe(released);
+});
+
+it('keeps the generated scenarios of a file that gets the notes on omitted settings', () => {
+  const fields = {
+    run: { for: '3s' },
+    faults: [
+      { at: '1s', pause: 'primary', for: '90ms' },
+      { at: '1500ms', deploy: 'all', every: '300ms' },
+    ],
+  };
+  const [written] = scenariosOf(JSON.stringify({ scenario: 'hunt', protocol: 'primary-backup', ...fields }));
+  // The digests are those of 1.4.5, which had no such notes.
+  expect(digestOf('primary-backup', fields, [DEFAULT_GENERATOR])).toBe(sized('66c3c25566518553', '4d944580d6b07a5d'));
+  expect(written!.warnings!.filter(({ code }) => code === 'omitted-setting')).toHaveLength(2);
 });
