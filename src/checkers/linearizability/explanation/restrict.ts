@@ -1,13 +1,17 @@
 import { NEVER, NOTHING, type ObjectHistory } from '../object-history.js';
 
+/** The operation keeps its constraints. */
+export const BOUND = 0;
+/** The operation may take effect at any time or never. */
+export const FREED = 1;
+/** The operation is removed from the history. */
+export const OMITTED = 2;
+
 /** Selects the part of an object's history to check. */
 export interface Restriction {
   /** The length of the prefix. Operations that return later are treated as open. */
   readonly length: number;
-  /**
-   * Marks the operations whose constraints are removed, indexed by operation: 0 keeps the constraints, 1 lets the
-   * operation take effect at any time or never, and 2 omits it. Null keeps all constraints.
-   */
+  /** Marks each operation as `BOUND`, `FREED` or `OMITTED`. Null keeps all constraints. */
   readonly free: Uint8Array | null;
   /** For each operation, the ID of the operation kind to use if `free` removes its constraints. */
   readonly freeKind: Int32Array;
@@ -37,8 +41,8 @@ export function restrict(object: ObjectHistory, restriction: Restriction): Objec
     if (operation < 0) {
       if (isKept[~operation] === 1) bound.push(operation);
     } else if (operation === without) {
-    } else if (free !== null && free[operation]! > 0) {
-      if (free[operation] === 1 && preserves[kind[operation]!] === 0) freed.push(operation);
+    } else if (free !== null && free[operation] !== BOUND) {
+      if (free[operation] === FREED && preserves[kind[operation]!] === 0) freed.push(operation);
     } else if (returnAt[operation]! < length || preserves[kind[operation]!] === 0) {
       isKept[operation] = 1;
       bound.push(operation);
