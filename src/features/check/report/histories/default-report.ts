@@ -108,7 +108,7 @@ function whyBlocks(
       : drawn(checked, `concurrent operations${more}`, [violation.event, ...around], violation.event, painter, columns),
     events.length === 0 || (around.length > 0 && coreIsShown)
       ? []
-      : drawn(checked, 'minimal counterexample', events, violation.event, painter, columns),
+      : drawn(checked, 'counterexample', events, violation.event, painter, columns),
   ];
 }
 
