@@ -172,6 +172,18 @@ describe('"GitHub\'s limits"', () => {
     expect(linesOf(githubReport([unmet(10, 'fail', 'ten')]), '::notice')).toEqual([]);
   });
 
+  it.each([
+    [0, 10, 10, undefined],
+    [0, 11, 9, '2 notices'],
+    [11, 9, 9, '1 error'],
+    [11, 10, 9, '1 error and 1 notice'],
+  ])('count each omitted annotation, of %i errors and %i notices', (errors, notices, shown, omitted) => {
+    const skipped = Array.from({ length: notices }, () => ({ ...leaderCrash, skip: 'too slow' }));
+    const report = githubReport([unmet(errors, 'fail', 'many')], { skipped });
+    expect(linesOf(report, '::notice file=')).toHaveLength(shown);
+    expect(/the other (.*) that did not fit/.exec(report)?.[1]).toBe(omitted);
+  });
+
   it('keep the summary within its size limit, with failures first', () => {
     const results = [
       ...Array.from({ length: 40 }, (_, index) => unmet(1, 'inconclusive', `open-${index}`)),
