@@ -23,6 +23,8 @@ export const AT_LEAST = '≥';
 /** A double has 15 reliable digits, and a change of unit may cost one of them. */
 const RELIABLE_DIGITS = 14;
 const MOST_DECIMALS = 20;
+/** A number with more significant digits than this comes from a computation, and not from a user. */
+const MOST_WRITTEN_DIGITS = 10;
 
 /** Formats an integer with thousands separators, in any locale. */
 export function withCommas(count: number): string {
@@ -158,9 +160,11 @@ export function changeSize(fraction: number, tolerance: number | null = null): s
   return `${digitsOf(size, PERCENT.scale, decimals, limitsOf([{ atMost: tolerance }]))}%`;
 }
 
-/** Formats the tolerance for a relative change without rounding, such as `10%`. */
+/** Formats a tolerance as it was written, such as `2.25%`. A computed one is rounded like a change. */
 export function changeLimit(fraction: number): string {
-  return `${reliable(fraction * PERCENT.scale)}%`;
+  const percent = reliable(fraction * PERCENT.scale);
+  const isWritten = percent === Number(percent.toPrecision(MOST_WRITTEN_DIGITS));
+  return isWritten ? `${percent}%` : changeSize(fraction);
 }
 
 /** Formats a number with a fixed number of decimals and with thousands separators, such as `1,203.5`. */

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { compareScenarios } from '../../src/features/compare/compare.js';
+import { comparisonReport } from '../../src/features/compare/report/report.js';
 import { chanceOfOnlyNew } from '../../src/features/compare/slow-seeds.js';
 import type { ReportedScenario } from '../../src/report/results/reported-scenario.js';
 import type { ExpectationResult } from '../../src/runner/result.js';
@@ -200,4 +201,14 @@ describe('much worse seeds', () => {
   it('fail if warnings are denied', () => {
     expect(compareScenarios([usual], [having([300])], () => 0.1, true).verdict).toBe('fail');
   });
+});
+
+it.each([
+  ['rounds a tolerance that it has derived', 0.1, 17 / 30, 'tolerance 4.3%'],
+  ['prints a tolerance as the user gave it', 0.02125, 0, 'tolerance 2.125%'],
+])('the report of a comparison %s', (_, tolerance, dictated, expected) => {
+  const sideOf = (value: number) => waits(() => [value], { dictated: { wait: dictated } });
+  const comparison = compareScenarios([sideOf(100)], [sideOf(150)], () => tolerance);
+  const { message } = comparisonReport(comparison).suites[0]!.cases.find(({ name }) => name === 'wait')!;
+  expect(message.split(', ').at(-1)).toBe(expected);
 });
