@@ -1,5 +1,5 @@
 import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { gradeFormats } from '../../../src/features/labs/report/formats.js';
 import { plainPainter } from '../../../src/report/painter.js';
@@ -20,6 +20,23 @@ function teachersLab(stages = '{ warm-up: { election-quiet: 7 } }'): string {
   writeFileSync(join(lab, 'lab.yaml'), manifest);
   return lab;
 }
+
+describe('the command that `lab` advises', () => {
+  const advised = (lab: string, directory: string) => {
+    const { stderr } = splitbrain(['lab', lab, '-o', 'handout'], { directory });
+    return /splitbrain (grade .*)/.exec(stderr)![1]!;
+  };
+
+  it("grades the handout of a teacher's lab", () => {
+    const directory = dirname(teachersLab());
+    const { code, stdout } = splitbrain([...advised('./lab', directory).split(' '), '--seeds', '1'], { directory });
+    expect([code, stdout]).toEqual([1, expect.stringContaining('warm-up')]);
+  });
+
+  it('does not name a bundled lab', () => {
+    expect(advised('raft', temporaryDirectory())).toBe('grade handout');
+  });
+});
 
 describe('createLab', () => {
   it('refuses unknown labs and languages by name, and never overwrites a file', () => {
