@@ -76,7 +76,6 @@ describe('a program passes if it uses', () => {
 
   it.each([
     ['a file', "await fs.promises.open('/tmp/a', 'w')", 'kept.fd === -1'],
-    ['a directory', "await fs.promises.opendir('/tmp')", 'true'],
     ['a stream', "fs.createWriteStream('/tmp/a')", 'kept.destroyed'],
     ['a server', "(await import('node:http')).createServer().listen(80)", '!kept.listening'],
     [
@@ -96,6 +95,18 @@ describe('a program passes if it uses', () => {
     ],
   ])('`await using` with %s', async (_, resource, isClosed) => {
     const script = `let kept; { await using resource = ${resource}; kept = resource; } assert.ok(${isClosed});`;
+    expect(await resultOf(script)).toEqual(passed);
+  });
+
+  // A simulated directory has no open state, and can still be read afterwards. Only the call shows its disposal.
+  it('`await using` with a directory', async () => {
+    const script = `const directory = await fs.promises.opendir('/tmp');
+      const key = Symbol.asyncDispose in directory ? Symbol.asyncDispose : Symbol.dispose;
+      const close = directory[key].bind(directory);
+      let closings = 0;
+      directory[key] = () => { closings += 1; return close(); };
+      { await using resource = directory; assert.equal(closings, 0); }
+      assert.equal(closings, 1);`;
     expect(await resultOf(script)).toEqual(passed);
   });
 
