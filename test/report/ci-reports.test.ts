@@ -178,7 +178,7 @@ describe('"GitHub\'s limits"', () => {
     [11, 9, 9, '1 error'],
     [11, 10, 9, '1 error and 1 notice'],
   ])('count each omitted annotation, of %i errors and %i notices', (errors, notices, shown, omitted) => {
-    const skipped = Array.from({ length: notices }, () => ({ ...leaderCrash, skip: 'too slow' }));
+    const skipped = Array.from({ length: notices }, () => ({ ...leaderCrash, skip: { reason: 'too slow' } }));
     const report = githubReport([unmet(errors, 'fail', 'many')], { skipped });
     expect(linesOf(report, '::notice file=')).toHaveLength(shown);
     expect(/the other (.*) that did not fit/.exec(report)?.[1]).toBe(omitted);
