@@ -69,7 +69,7 @@ describe('the note on a rollback', () => {
     expect(notesWith(faults)).toMatchObject([
       {
         isNote: true,
-        message: `the settle phase rolls back ${paths}, and restarts those nodes at once`,
+        message: `the settle phase rolls back ${paths}, and restarts all affected nodes at once`,
         suggestion: expect.stringContaining('for: forever'),
       },
     ]);
