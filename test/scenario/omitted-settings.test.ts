@@ -19,7 +19,7 @@ describe('the note on the phase of the timers', () => {
       {
         line: 5,
         isNote: true,
-        message: expect.stringMatching(/faults\[1\] can cause a silence close to the timeout.*the same phase$/),
+        message: expect.stringMatching(/the length of faults\[1\] is close to the timeout.*the same phase$/),
         suggestion: expect.stringContaining('--set run.start=0..200ms'),
       },
     ]);
@@ -27,7 +27,7 @@ describe('the note on the phase of the timers', () => {
 
   it('names the latency, which can bring even a brief pause close to the timeout', () => {
     const [note] = notesOf(PRIMARY_BACKUP, pause('20ms'), 'network: { latency: 1..900ms }');
-    expect(note!.message).toContain("the network's latency");
+    expect(note!.message).toContain('the variation in latency');
   });
 
   it.each([
