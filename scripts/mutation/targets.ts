@@ -51,7 +51,7 @@ const checkers: Target = {
     'test/checkers/{detectors,generic-properties}.test.ts',
     'test/protocols/{consensus/raft,commit/shared}/properties/*.test.ts',
     'test/protocols/consensus/shared/properties.test.ts',
-    'test/protocols/consensus/multi-paxos/{holes-filled,no-holes-applied,votes-kept}.test.ts',
+    'test/protocols/consensus/multi-paxos/{holes-filled,no-holes-applied,vote-retention}.test.ts',
     'test/protocols/commit/shared/lost-commits.test.ts',
     'test/protocols/replication/primary-backup/properties.test.ts',
   ],

@@ -9,7 +9,6 @@ import { findWorkload, type Registry } from '../../src/scenario/registry.js';
 import { STATISTIC_PATTERN, STATISTICS } from '../../src/scenario/sections/metric-bounds.js';
 import { MARK_SCOPES } from '../../src/scenario/sections/never.js';
 import { sentence } from '../../src/text/display.js';
-import { displayName } from '../../src/text/names.js';
 import { type JsonSchema, leafSchema, quantitySchema, reference } from './leaf-schema.js';
 import type { SpecialSchemas } from './map-schema.js';
 
@@ -34,7 +33,7 @@ export function expectSchemas(registry: Registry, protocol: ProtocolDefinition |
 }
 
 function safetyOf({ properties, workloads }: ProtocolDefinition, registry: Registry): Readonly<Record<string, string>> {
-  const own = properties.flatMap(({ name, about }) => spellings(name).map((each) => [each, about] as const));
+  const own = properties.map(({ name, about }) => [name, about] as const);
   const history = workloads.flatMap((name) => findWorkload(registry, name)?.properties ?? []);
   const generic = [...registry.properties, ...history].map((name) => [name, ''] as const);
   return { ...Object.fromEntries(generic), ...Object.fromEntries(own) };
@@ -96,18 +95,16 @@ function eventuallySchema(liveness: readonly LivenessProperty[], { faults }: Reg
 }
 
 function metricsSchema(metrics: readonly Metric[]): JsonSchema {
-  const entries = metrics.flatMap((metric) =>
-    spellings(metric.name).flatMap((name) =>
-      ['', ...STATISTICS.map((statistic) => `.${statistic}`)].map((suffix) => [
-        `${name}${suffix}`,
-        reference(`metric-${metric.name}`),
-      ]),
-    ),
+  const entries = metrics.flatMap(({ name }) =>
+    ['', ...STATISTICS.map((statistic) => `.${statistic}`)].map((suffix) => [
+      `${name}${suffix}`,
+      reference(`metric-${name}`),
+    ]),
   );
   // A protocol file may define its own metrics.
   const own = { type: 'object', properties: { atMost: {}, atLeast: {}, confidence: {} }, additionalProperties: false };
   const percentiles = metrics.map(({ name }) => [
-    `^(${spellings(name).join('|')})\\.(?!(${STATISTICS.join('|')})$)${PERCENTILE_PATTERN}$`,
+    `^${name}\\.(?!(${STATISTICS.join('|')})$)${PERCENTILE_PATTERN}$`,
     reference(`metric-${name}`),
   ]);
   return {
@@ -120,7 +117,7 @@ function metricsSchema(metrics: readonly Metric[]): JsonSchema {
 
 /** Restricts `expect.metrics` to the known metric names. The restriction applies only to built-in protocols. */
 export function knownMetricsSchema(registry: Registry): JsonSchema {
-  const names = metricsKnownTo(registry).flatMap(({ name }) => spellings(name));
+  const names = metricsKnownTo(registry).map(({ name }) => name);
   const pattern = `^(${names.join('|')})(\\.${STATISTIC_PATTERN})?$`;
   return { properties: { metrics: { propertyNames: { pattern } } } };
 }
@@ -144,9 +141,4 @@ function boundsSchema({ unit, about }: Metric): JsonSchema {
     properties: { atMost: bound, atLeast: bound, confidence: quantitySchema(SHARE) },
     additionalProperties: false,
   };
-}
-
-/** Returns the name of a property or metric, together with its alias if it has one. */
-function spellings(key: string): readonly string[] {
-  return [...new Set([displayName(key), key])];
 }

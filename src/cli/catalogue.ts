@@ -21,7 +21,7 @@ import type { Shapes } from '../scenario/fields/shape.js';
 import { SCENARIO_FIELDS } from '../scenario/fields/table.js';
 import { usualNodes } from '../scenario/sections/nodes.js';
 import { sentence } from '../text/display.js';
-import { displayName, withKind } from '../text/names.js';
+import { withKind } from '../text/names.js';
 import { workloads } from '../workloads/registry.js';
 import { glossary, synonyms } from './glossary.js';
 
@@ -108,7 +108,7 @@ export function catalogue(protocols: Protocols = ours): readonly Entry[] {
       protocol.bugs.map(
         (bug): Entry => ({
           ...{ kind: 'bugs', name: bug.name, about: bug.about, protocols: [protocol.name], source: bug.source },
-          details: sections({ 'Caught by': [displayName(bug.caughtBy)], 'Shown by': shownBy(protocol.name, bug) }),
+          details: sections({ 'Caught by': [bug.caughtBy], 'Shown by': shownBy(protocol.name, bug) }),
         }),
       ),
     ),
@@ -191,7 +191,7 @@ function describeProtocol(protocol: ProtocolDefinition): Entry {
     details: sections({
       Nodes: [nodesInWords(protocol)],
       Options: fieldLines(protocol.options),
-      Properties: protocol.properties.map(({ name, about }) => `${displayName(name)}: ${withKind(name, about)}`),
+      Properties: protocol.properties.map(({ name, about }) => `${name}: ${withKind(name, about)}`),
       'Liveness properties': livenessInWords(protocol),
       'Tolerated faults': [protocol.survives.join(', ')],
       'Permanent faults': permanentFaultsOf(protocol),
@@ -342,7 +342,7 @@ function fieldLines(fields: Modifiers): readonly string[] {
 
 function exampleBound({ name, unit, moreIsBetter }: Metric): string {
   if (moreIsBetter) return `${name}: { atLeast: ${{ ms: '1s', share: '95%', count: '10', '1/s': '10/s' }[unit]} }`;
-  if (unit === 'ms') return `${displayName(name)}.p99: { atMost: 900ms }`;
+  if (unit === 'ms') return `${name}.p99: { atMost: 900ms }`;
   return `${name}: { atMost: ${{ share: '5%', count: '10', '1/s': '10/s' }[unit]} }`;
 }
 

@@ -32,7 +32,7 @@ const GROUPS: readonly (readonly [Laws, readonly string[]])[] = [
       'detection-time',
       'detection-time.last',
       'failover-time.detection',
-      'aftermath',
+      'goodput-recovery-time',
     ],
   ],
   [

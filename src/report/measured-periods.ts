@@ -7,7 +7,6 @@ import { boundsOn } from '../metrics/statistics/bounds.js';
 import type { RunResult } from '../runner/result.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { printable } from '../text/display.js';
-import { displayName } from '../text/names.js';
 import { instant, lowerLimit, span } from '../text/quantities.js';
 import { isWorkedExample } from './traces/trace-setting.js';
 
@@ -51,7 +50,7 @@ export function shownPeriodOf(metric: string, { value, period }: Sample, { expec
   const lengthUs = measuredLengthOf(period);
   return {
     ...period,
-    name: printable(displayName(metric) + (period.client === undefined ? '' : ` of ${period.client}`)),
+    name: printable(metric + (period.client === undefined ? '' : ` of ${period.client}`)),
     figure: value === null ? lowerLimit(lengthUs / 1_000, 'ms', bounds) : span(lengthUs, bounds),
   };
 }

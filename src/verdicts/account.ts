@@ -1,6 +1,5 @@
 // The account of a result lists the checks that got no verdict. Every report words it with these functions.
 import { groupBy } from '../collections/maps.js';
-import { displayName } from '../text/names.js';
 import { plural } from '../text/quantities.js';
 
 export const CHECK_KINDS = ['safety', 'liveness', 'mark', 'bound', 'violation'] as const;
@@ -61,5 +60,5 @@ export function briefLineText(line: AccountLine): string {
 }
 
 function titleOf({ name, part }: UncheckedProperty): string {
-  return part === undefined ? displayName(name) : `${displayName(name)} ${part}`;
+  return part === undefined ? name : `${name} ${part}`;
 }

@@ -10,7 +10,7 @@ import { KINDS } from '../../src/programs/shared/observations/kinds.js';
 import { reportedLiveness, reportedSafety } from '../../src/programs/shared/observations/properties.js';
 import type { BugDefinition, ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { symbols } from '../../src/report/symbols.js';
-import { displayName, withKind } from '../../src/text/names.js';
+import { withKind } from '../../src/text/names.js';
 import { table as facts, type Row, type Scope, type Severity } from '../../src/verdicts/table.js';
 
 /** Generated Markdown, keyed by the name of the marker that it belongs to. */
@@ -108,7 +108,7 @@ export function metricBlocks(protocols: readonly ProtocolDefinition[]): Blocks {
     const users = protocols.filter((each) => appliesTo(each) && metricsOf(each).some((metric) => metric.name === name));
     const scope =
       users.length > 5 ? 'Common metrics' : users.map((each) => each.name).join(', ') || 'Maelstrom programs';
-    groups.set(scope, [...(groups.get(scope) ?? []), [code(displayName(name)), unit, about]]);
+    groups.set(scope, [...(groups.get(scope) ?? []), [code(name), unit, about]]);
   }
   const tables = [...groups].map(([scope, rows]) => `### ${scope}\n\n${table(['Metric', 'Unit', 'Definition'], rows)}`);
   return { metrics: tables.join('\n\n') };
@@ -149,7 +149,7 @@ function optionsOf({ options }: ProtocolDefinition): string {
 function propertiesOf({ properties, monitors = {}, liveness }: ProtocolDefinition): string {
   const specific = properties.filter((property) => !genericProperties.includes(property));
   const own = [
-    ...specific.map(({ name, about }) => [code(displayName(name)), withKind(name, about)]),
+    ...specific.map(({ name, about }) => [code(name), withKind(name, about)]),
     ...Object.values(monitors).map(({ name, about }) => [`${code(name)} (liveness)`, about]),
   ];
   const generic = [
@@ -167,11 +167,7 @@ function propertiesOf({ properties, monitors = {}, liveness }: ProtocolDefinitio
 }
 
 function bugsOf(protocol: ProtocolDefinition): string {
-  const rows = protocol.bugs.map((bug) => [
-    linkTo(bug, protocol),
-    sentence(bug.about),
-    code(displayName(bug.caughtBy)),
-  ]);
+  const rows = protocol.bugs.map((bug) => [linkTo(bug, protocol), sentence(bug.about), code(bug.caughtBy)]);
   return table(['`--bug`', 'Description', 'Caught by'], rows);
 }
 

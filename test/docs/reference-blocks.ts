@@ -1,10 +1,6 @@
 import type { Command, Option } from 'commander';
 import { createProgram } from '../../src/cli/program.js';
-import { aliasesOf } from '../../src/options/aliases.js';
-import { FIELD_ALIASES } from '../../src/protocols/kit/aliases.js';
-import { protocols } from '../../src/protocols/registry.js';
 import { reporters } from '../../src/report/index.js';
-import { DISPLAY_NAMES } from '../../src/text/names.js';
 import { type Blocks, code, sentence, table } from './generated-blocks.js';
 
 /** The generated parts of `docs/reference/cli.md`. */
@@ -52,31 +48,6 @@ export function cliBlocks(): Blocks {
     reporters: table(
       ['Reporter', 'Output'],
       reporters.map(({ name, about }) => [code(name), sentence(about)]),
-    ),
-  };
-}
-
-/** The generated part of `docs/reference/upgrading.md`. */
-export function aliasBlocks(): Blocks {
-  const aliases: readonly (readonly [kind: string, name: string, old: string])[] = [
-    ['Flag', '--max-deviations', '--surprises'],
-    ['Export', 'formatTimeline', 'narrateTimeline'],
-    ['Export', 'Retransmitter', 'Unanswered'],
-    ['Scenario field', 'expect.outageThreshold', 'expect.deadline'],
-    ['Field of Expectations and Service.rule', 'outageThresholdUs', 'deadlineUs'],
-    ['Field of MeasuredRun', 'settleStartUs', 'settleUs'],
-    ['Option of loadScenarios', "release: '0.7.0'", 'hasOldDefaults'],
-    ['Option of loadScenarios', "release: '0.4.0'", 'hasOldMixes'],
-    ...protocols.flatMap(({ name: protocol, options }) =>
-      aliasesOf(options).map(([name, old]) => [`Option of ${protocol}`, name, old] as const),
-    ),
-    ...Object.entries(FIELD_ALIASES).map(([name, old]) => ['Definition field', name, old] as const),
-    ...[...DISPLAY_NAMES].map(([old, name]) => [old === 'aftermath' ? 'Metric' : 'Property', name, old] as const),
-  ];
-  return {
-    aliases: table(
-      ['Kind', 'Name', 'Old name'],
-      aliases.map(([kind, name, old]) => [kind, code(name), code(old)]),
     ),
   };
 }

@@ -116,8 +116,10 @@ describe('--walks', () => {
   it('names a property that measures time as not checked, although a run checks it', () => {
     const { verdict, coverage } = exploreWithWalks(scenarioFor(SLOPPY), STEPS, { ...bySteps, most: 1 });
     expect(verdict).toBe('pass');
-    expect(coverage.account).toContainEqual(expect.objectContaining({ name: 'keeps-offering', cause: 'no-time' }));
-    expect(scenarioFor(SLOPPY).expect.always.map(({ property }) => property)).toContain('keeps-offering');
+    expect(coverage.account).toContainEqual(
+      expect.objectContaining({ name: 'hinted-handoff-retry', cause: 'no-time' }),
+    );
+    expect(scenarioFor(SLOPPY).expect.always.map(({ property }) => property)).toContain('hinted-handoff-retry');
   });
 
   it('is inconclusive if the scenario lists a property that measures time', () => {

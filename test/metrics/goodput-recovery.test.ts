@@ -25,31 +25,37 @@ function measured(operations: readonly ClientOperation[], episodes: readonly Mea
 
 describe('goodput recovery time', () => {
   it('is zero if service is healthy when the fault ends', () => {
-    expect(measured(answered(0, 20)).aftermath).toMatchObject([{ value: 0 }]);
+    expect(measured(answered(0, 20))['goodput-recovery-time']).toMatchObject([{ value: 0 }]);
   });
 
   it('lasts until responses are timely again', () => {
     const late = answered(5, 11, 200_000);
-    const { aftermath: samples, goodput } = measured([...answered(0, 5), ...late, ...answered(11, 20)]);
+    const { 'goodput-recovery-time': samples, goodput } = measured([...answered(0, 5), ...late, ...answered(11, 20)]);
     expect(samples).toMatchObject([{ value: 4 * second + 10_000 }]);
     expect(goodput).toEqual([70]);
   });
 
   it('ends with the last relapse', () => {
     const operations = [...answered(0, 8), ...answered(12, 20)];
-    expect(measured(operations).aftermath).toMatchObject([{ value: 5 * second + 10_000 }]);
+    expect(measured(operations)['goodput-recovery-time']).toMatchObject([{ value: 5 * second + 10_000 }]);
   });
 
   it('is censored if goodput never recovers', () => {
     const censored = { value: null, fault: null, observedUs: 9_990_000 };
-    expect(measured([...answered(0, 5), ...answered(5, 20, 200_000)]).aftermath).toMatchObject([censored]);
-    expect(measured([...answered(0, 14), ...answered(14, 20, 200_000)]).aftermath).toMatchObject([censored]);
+    expect(measured([...answered(0, 5), ...answered(5, 20, 200_000)])['goodput-recovery-time']).toMatchObject([
+      censored,
+    ]);
+    expect(measured([...answered(0, 14), ...answered(14, 20, 200_000)])['goodput-recovery-time']).toMatchObject([
+      censored,
+    ]);
   });
 
   it('has no sample without a finished fault, or with too few operations before or after it', () => {
-    expect(measured(answered(0, 20), []).aftermath).toEqual([]);
-    expect(measured(answered(0, 20), [fault, episode({ startUs: 6 * second, endUs: null })]).aftermath).toEqual([]);
-    expect(measured(answered(3, 20)).aftermath).toEqual([]);
-    expect(measured(answered(0, 9)).aftermath).toEqual([]);
+    expect(measured(answered(0, 20), [])['goodput-recovery-time']).toEqual([]);
+    expect(
+      measured(answered(0, 20), [fault, episode({ startUs: 6 * second, endUs: null })])['goodput-recovery-time'],
+    ).toEqual([]);
+    expect(measured(answered(3, 20))['goodput-recovery-time']).toEqual([]);
+    expect(measured(answered(0, 9))['goodput-recovery-time']).toEqual([]);
   });
 });

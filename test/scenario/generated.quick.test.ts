@@ -16,7 +16,7 @@ import {
   verdictBlocks,
   withBlocks,
 } from '../docs/generated-blocks.js';
-import { aliasBlocks, cliBlocks } from '../docs/reference-blocks.js';
+import { cliBlocks } from '../docs/reference-blocks.js';
 
 const STALE = 'To regenerate the reference, run: npx vitest run test/scenario/generated.quick.test.ts -u';
 
@@ -58,7 +58,6 @@ test('the examples in docs/reference/scenario.md are valid', () => {
 
 test.each([
   ['docs/reference/cli.md', cliBlocks()] as const,
-  ['docs/reference/upgrading.md', aliasBlocks()] as const,
   ['docs/reference/glossary.md', glossaryBlocks()] as const,
   ['docs/reference/properties.md', propertyBlocks()] as const,
   ['docs/reference/events.md', observationBlocks()] as const,

@@ -98,9 +98,16 @@ it('a late outcome needs as many matching replies as any other, and is reported 
 });
 
 it.each([
-  ['never-behind', 'believes-the-first', 'quorum-replication', 4, 'faults: [{ at: 500ms, crash: n1, for: 1s }]', 4],
   [
-    'orderly-hand-over',
+    'real-time-version-order',
+    'believes-the-first',
+    'quorum-replication',
+    4,
+    'faults: [{ at: 500ms, crash: n1, for: 1s }]',
+    4,
+  ],
+  [
+    'handover-order',
     'serves-before-the-data',
     '{ use: hash-ring, placement: modulo, ranges: 16 }',
     8,

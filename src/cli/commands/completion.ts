@@ -89,11 +89,8 @@ function flagsOf(command: Command): readonly string[] {
 }
 
 async function namesOf(kind: string | null): Promise<readonly string[]> {
-  const [{ catalogue }, { displayName }] = await Promise.all([
-    import('../catalogue.js'),
-    import('../../text/names.js'),
-  ]);
-  return catalogue().flatMap((entry) => (kind === null || entry.kind === kind ? [displayName(entry.name)] : []));
+  const { catalogue } = await import('../catalogue.js');
+  return catalogue().flatMap((entry) => (kind === null || entry.kind === kind ? [entry.name] : []));
 }
 
 async function valuesOf(option: string, flags: string, command: string): Promise<readonly string[]> {

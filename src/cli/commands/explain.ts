@@ -15,7 +15,6 @@ import { mixes } from '../../scenario/sections/faults/mixes.js';
 import { STATISTIC_PATTERN } from '../../scenario/sections/metric-bounds.js';
 import { nameMeant } from '../../scenario/sections/metric-words.js';
 import { invocation } from '../../text/commands.js';
-import { displayName } from '../../text/names.js';
 import { editDistance, isMisspelling } from '../../text/nearest.js';
 import {
   catalogue,
@@ -54,7 +53,7 @@ export async function explainCommand(name: string, options: ExplainOptions): Pro
   const chosen = options.protocol === undefined ? raft : await loadProtocol(options.protocol);
   const protocols = protocolsWith(chosen);
   const entries: readonly Named[] = [
-    ...catalogue(protocols).map((entry) => ({ ...entry, name: displayName(entry.name), kind: singular[entry.kind] })),
+    ...catalogue(protocols).map((entry) => ({ ...entry, kind: singular[entry.kind] })),
     ...(isProtocolFile(name) && existsSync(join(name, SYSTEM_FILE))
       ? [{ ...describeSystem(name, name), kind: singular.systems }]
       : []),
@@ -90,9 +89,7 @@ type Index = Readonly<Record<'entries' | 'fields' | 'others', readonly Named[]>>
 function entriesNamed(name: string, { entries, fields, others }: Index): readonly Named[] {
   const terms = glossaryTerms(name);
   const named = entries.filter((entry) =>
-    entry.kind === singular.words
-      ? terms.includes(entry.name)
-      : [name, withoutStatistic(name)].map(displayName).includes(entry.name),
+    entry.kind === singular.words ? terms.includes(entry.name) : [name, withoutStatistic(name)].includes(entry.name),
   );
   // A field can be looked up by the last part of its path, unless another item (other than a glossary term) has that
   // name.

@@ -8,7 +8,6 @@ import type { Painter } from '../../report/painter.js';
 import { paragraph, widest } from '../../report/terminal/text.js';
 import { invocation } from '../../text/commands.js';
 import { jsonText } from '../../text/display.js';
-import { displayName } from '../../text/names.js';
 import { nearest } from '../../text/nearest.js';
 import { catalogue, type Entry, kinds, protocolsWith } from '../catalogue.js';
 
@@ -108,7 +107,7 @@ function formatCategories(lists: readonly (readonly [Listable, readonly Row[]])[
 function formatList(kind: Listable, rows: readonly Row[], painter: Painter, columns: number): string {
   const heading = painter.bold(kind);
   if (rows.length === 0) return `${heading}\n  none`;
-  const names = rows.map(({ name, file }) => file ?? displayName(name));
+  const names = rows.map(({ name, file }) => file ?? name);
   const indent = Math.min(30, Math.max(...names.map(({ length }) => length)) + 4);
   const lines = rows.map(({ about, protocols }, index) => {
     const owners = protocols.length > 0 && kind !== 'scenarios' ? ` (${protocols.join(', ')})` : '';

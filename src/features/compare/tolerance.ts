@@ -2,7 +2,6 @@ import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
 import { TOLERANCE } from '../../options/tolerance.js';
 import { UsageError } from '../../options/usage-error.js';
 import type { MetricComparison } from '../../report/results/comparison.js';
-import { displayName, keyFor } from '../../text/names.js';
 import { nearest } from '../../text/nearest.js';
 import type { Unit } from '../../text/quantities.js';
 import { FAILING_SEEDS, INTERRUPTED, KNOWN_SEEDS, NOT_REACHED, SLOW_SEEDS } from './series.js';
@@ -35,10 +34,9 @@ export function parseTolerance(texts: readonly string[], metrics: readonly strin
         'For example: --tolerance 10% --tolerance failover-time=5%',
       );
     }
-    const [, written, percent] = match;
-    const name = written && keyFor(written, metrics);
+    const [, name, percent] = match;
     if (name !== undefined && !known.includes(name)) {
-      const meant = nearest(name, metrics.map(displayName));
+      const meant = nearest(name, metrics);
       const hint = meant === null ? 'See splitbrain list metrics.' : `Did you mean '${meant}'?`;
       throw new UsageError(`--tolerance: unknown metric '${name}'.`, hint);
     }

@@ -2,6 +2,7 @@ import type { Microseconds } from '../../sim/message.js';
 import { defineMetrics, type MeasuredRun, periodSample, type Samples } from '../metric.js';
 
 export const GOODPUT = 'goodput';
+const RECOVERY_TIME = 'goodput-recovery-time';
 
 /**
  * Service is healthy while its goodput is at least `share` of the baseline. Goodput is measured over the time that
@@ -21,7 +22,7 @@ export const goodputRecovery = defineMetrics(
       words: ['goodput', 'in-time', 'useful'],
       isDetail: true,
     },
-    aftermath: {
+    [RECOVERY_TIME]: {
       unit: 'ms',
       about:
         'The time from the end of the last fault until goodput returns to at least 75 % of its level before the first fault and stays there. Each run gives at most one sample.',
@@ -33,7 +34,7 @@ export const goodputRecovery = defineMetrics(
     samples: (run) => {
       if (!run.service.hasOperations) return {};
       const inTime = answersInTime(run);
-      return { [GOODPUT]: [(inTime.length * 1_000_000) / run.endUs], aftermath: recoveryOf(run, inTime) };
+      return { [GOODPUT]: [(inTime.length * 1_000_000) / run.endUs], [RECOVERY_TIME]: recoveryOf(run, inTime) };
     },
   }),
 );

@@ -2,7 +2,6 @@ import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
 import { isOnlyShown } from '../../metrics/statistics/bounds.js';
 import { type Bin, histogramOf } from '../../metrics/statistics/histogram.js';
 import type { ExpectationResult, ScenarioResult } from '../../runner/result.js';
-import { displayName } from '../../text/names.js';
 import { describe, outcomeOf } from '../terminal/expectations.js';
 
 /** The samples of a duration, with the scenario's bounds on it. Times are in microseconds. */
@@ -41,7 +40,7 @@ export function distributionsOf(result: ScenarioResult): readonly Distribution[]
     const ends = bounds.flatMap(({ limits }) => limits.map(({ us }) => us * PAST_BOUND));
     const { bins, censored } = histogramOf(evidence.samples.of(name).counted(), BINS_AT_MOST, [0, ...ends]);
     if (bins.length < 2) return [];
-    return { name: displayName(name), samples: statistics.count, unfinished: censored, bins, bounds };
+    return { name, samples: statistics.count, unfinished: censored, bins, bounds };
   });
 }
 

@@ -4,7 +4,6 @@ import { estimatedMeanOf, type Metric } from '../../metrics/metric.js';
 import { wilsonInterval } from '../../metrics/statistics/intervals.js';
 import { totalOf } from '../../metrics/statistics/statistics.js';
 import type { ScenarioResult, Statistics } from '../../runner/result.js';
-import { displayName } from '../../text/names.js';
 import { AT_LEAST, duration, number, perInWords, shareRoundedDown } from '../../text/quantities.js';
 import { metricFigure, statisticFigure } from '../metric-figures.js';
 import type { Painter } from '../painter.js';
@@ -260,7 +259,7 @@ export function measuredRowOf(metric: Metric, result: ScenarioResult): MeasuredR
   const statistics = metrics[name]!;
   const { count, censored } = statistics;
   return {
-    name: displayName(name),
+    name,
     about,
     per: perInWords(per),
     statistics,
@@ -268,6 +267,6 @@ export function measuredRowOf(metric: Metric, result: ScenarioResult): MeasuredR
     censored:
       censored === 0
         ? ''
-        : `${displayName(name)}: ${withCommas(censored)} of ${withCommas(count)} unfinished at the end of the run${estimate}`,
+        : `${name}: ${withCommas(censored)} of ${withCommas(count)} unfinished at the end of the run${estimate}`,
   };
 }

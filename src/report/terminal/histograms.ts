@@ -1,7 +1,6 @@
 import { histogramOf } from '../../metrics/statistics/histogram.js';
 import { wilsonInterval } from '../../metrics/statistics/intervals.js';
 import type { ScenarioResult } from '../../runner/result.js';
-import { displayName } from '../../text/names.js';
 import { fixed, shareRoundedDown, shareRoundedUp, timeUnit } from '../../text/quantities.js';
 import type { Painter } from '../painter.js';
 import { headingWidth, left, plural, right, section, widest, withCommas, wrap } from './text.js';
@@ -53,7 +52,7 @@ export function histograms(
     const room = Math.min(barWidth, columns - labelWidth - countWidth - 6);
     const most = Math.max(...bins.map(({ count }) => count));
     return [
-      `${painter.bold(displayName(name))} ${painter.dim(`(${plural(metrics[name]!.count, 'sample')})`)}`,
+      `${painter.bold(name)} ${painter.dim(`(${plural(metrics[name]!.count, 'sample')})`)}`,
       ...bins.map(({ count }, index) => {
         return `  ${right(labels[index]!, labelWidth)}  ${left(bar(count / most, room), room)}  ${right(counts[index]!, countWidth)}`;
       }),

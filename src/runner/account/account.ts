@@ -5,7 +5,6 @@ import { areMet } from '../../checkers/property.js';
 import { hostOf } from '../../plugin/host-of.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { UsualCheck } from '../../scenario/usual-checks.js';
-import { displayName } from '../../text/names.js';
 import type { UncheckedProperty } from '../../verdicts/account.js';
 import type { ExpectationResult, ScenarioResult } from '../result.js';
 import { isWrittenByUser } from '../sweep/missing-evidence.js';
@@ -33,7 +32,7 @@ function entriesOf(totals: Totals): readonly UncheckedProperty[] {
   const { scenario, evidence } = totals;
   const expected = expectedChecks(scenario).filter((check) => !isExempt(check, scenario, evidence.examined.observed));
   return expected.flatMap((check) => {
-    const results = totals.expectations.filter(({ name }) => displayName(name) === displayName(check.name));
+    const results = totals.expectations.filter(({ name }) => name === check.name);
     if (check.part !== undefined) return isReversed(check, results) ? [] : entryFor(check, whyOmitted(check, scenario));
     const excuse = whyExcused(results, totals);
     if (excuse !== null) return entryFor(check, excuse);
@@ -70,8 +69,7 @@ export function expectedChecks({ expect }: Scenario): readonly UsualCheck[] {
     ...expect.always.map(({ property }) => ({ name: property, kind: 'safety' as const })),
     ...expect.eventually.map(({ property }) => ({ name: property, kind: 'liveness' as const })),
   ];
-  const isSame = (one: UsualCheck, other: UsualCheck) =>
-    displayName(one.name) === displayName(other.name) && one.part === other.part;
+  const isSame = (one: UsualCheck, other: UsualCheck) => one.name === other.name && one.part === other.part;
   return all.filter((check) => all.find((other) => isSame(check, other)) === check);
 }
 

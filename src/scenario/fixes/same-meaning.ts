@@ -1,5 +1,4 @@
 import { CST, isMap, isNode, Lexer, type Node, parseDocument, type Range, visit } from 'yaml';
-import { displayName } from '../../text/names.js';
 import { ownText } from '../text/extends.js';
 import type { Reported } from '../text/problem.js';
 import { sourceOf, type Tree } from '../text/tree.js';
@@ -127,7 +126,7 @@ function splitsNumber({ fix, before }: Trial): boolean {
 /** Whether a fix writes the name of a property that the scenario cannot check. */
 function addsUncheckable({ fix, warnings }: Trial): boolean {
   const written = fix.edits.flatMap((edit) => ('text' in edit ? edit.text : []));
-  return warnings.some(({ check }) => check !== undefined && written.includes(displayName(check)));
+  return warnings.some(({ check }) => check !== undefined && written.includes(check));
 }
 
 function losesText({ before, after }: Trial): boolean {

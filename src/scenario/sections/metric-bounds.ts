@@ -4,7 +4,6 @@ import { estimatedPercentOf, isOnlyShown } from '../../metrics/statistics/bounds
 import { PERCENTILE_PATTERN } from '../../metrics/statistics/statistics.js';
 import { expressedElsewhere, synonymOf } from '../../options/synonyms.js';
 import { invocation } from '../../text/commands.js';
-import { displayName, keyFor } from '../../text/names.js';
 import { readQuantity } from '../fields/distribution-map.js';
 import { readLeaf } from '../fields/leaf.js';
 import { DURATION, RATE, SHARE } from '../fields/quantity.js';
@@ -46,11 +45,8 @@ function readMetric(
   reading: Reading,
 ): MetricExpectation | null {
   const { problems } = reading;
-  const name = keyFor(
-    entry.key,
-    known.map((metric) => metric.name),
-  );
-  const found = findMetric({ ...entry, key: name }, known, cast, reading);
+  const name = entry.key;
+  const found = findMetric(entry, known, cast, reading);
   const map = asMap(
     entry.value,
     entry.key,
@@ -87,7 +83,7 @@ function readMetric(
 /** Only a percentile has limits that hold for every distribution: one rare seed can move a mean or a maximum at will. */
 function readConfidence(tree: Tree, bound: MetricExpectation, { problems }: Reading): number | null {
   if (estimatedPercentOf(bound.stat) === null) {
-    const percentile = `${displayName(bound.metric)}.${bound.atMost === null && bound.atLeast !== null ? 'p1' : 'p99'}`;
+    const percentile = `${bound.metric}.${bound.atMost === null && bound.atLeast !== null ? 'p1' : 'p99'}`;
     problems.error(
       tree.span,
       "'confidence' needs a percentile, because no number of seeds limits a mean or an extreme",
@@ -167,12 +163,12 @@ function findMetric(
     const names = [...new Set(own.map((entry) => entry.name))];
     const close = synonymOf(name, names) ?? nameMeant(key, metrics) ?? nameMeant(name, metrics);
     const isWhole = close !== null && last !== null && !new RegExp(`^${STATISTIC_PATTERN}$`).test(last);
-    const fixes = close === null ? [] : [renamedTo(keySpan, isWhole ? key : name, displayName(close))];
+    const fixes = close === null ? [] : [renamedTo(keySpan, isWhole ? key : name, close)];
     const elsewhere = expressedElsewhere(name);
     const isBuiltIn = cast !== null && registry.protocols.some((each) => each.name === cast.protocol.name);
     const list = `See: ${invocation.program} list metrics${isBuiltIn ? ` --protocol ${cast.protocol.name}` : ''}`;
     problems.error(keySpan, `unknown metric '${shortened(key)}'`, {
-      choices: listed(names.map(displayName)),
+      choices: listed(names),
       fixes,
       suggestion: list,
       ...(elsewhere !== null && { choices: null, fixes: [], suggestion: elsewhere }),

@@ -1,7 +1,6 @@
 // A file that extends another, a variant and `--set` each replace a list in `expect`, although they seem to add to it.
 
 import { groupBy } from '../../collections/maps.js';
-import { displayName } from '../../text/names.js';
 import type { EXPECT_FIELDS } from '../fields/table.js';
 import { type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
 import type { Omission, UsualCheck } from '../usual-checks.js';
@@ -83,7 +82,7 @@ function eachItem(read: (name: string, item: Tree) => Written): Reader {
 }
 
 function keyOf(context: string, name: string): string {
-  return `${context} ${displayName(name)}`;
+  return `${context} ${name}`;
 }
 
 function listedUnder(field: string, name: string, kind: Written['kind']): Written {

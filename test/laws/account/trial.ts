@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { defaultReport, plainPainter, runSeed, type ScenarioResult, Sweep } from '../../../src/api/index.js';
 import { loadSource } from '../../../src/platform/load/load.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
-import { displayName } from '../../../src/text/names.js';
 import type { Edit } from './edits.js';
 
 const SHORT = { scenario: 'account', run: { for: '1s', settle: '2s', seeds: 1 } };
@@ -35,5 +34,5 @@ export function checkedIn({ expectations, scenario: { expect, protocol } }: Scen
 export function isNamed(check: string, result: ScenarioResult): boolean {
   if (result.diagnostics.some(({ severity, subject }) => severity === 'warning' && subject === check)) return true;
   const text = defaultReport([result], { painter: plainPainter, columns: 80, quiet: true });
-  return (result.unchecked ?? []).some(({ name }) => name === check) && text.includes(displayName(check));
+  return (result.unchecked ?? []).some(({ name }) => name === check) && text.includes(check);
 }

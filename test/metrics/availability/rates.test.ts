@@ -141,9 +141,9 @@ describe('goodput', () => {
     ['a longer gap', 400, steady(1077, 400), [77]],
     ['a silence of the usual length', 400, unanswered(1300), [0]],
     ['a longer silence', 400, unanswered(1350), [{ value: null, observedUs: 50 }]],
-  ])('has the right aftermath with %s', (_, startUs, later, expected) => {
+  ])('has the right goodput-recovery-time with %s', (_, startUs, later, expected) => {
     const run = runOf([...steady(100, 301), ...later], [fault(startUs, 500), fault(900, 1000)], { endUs: 2000 });
     const samples = expected.map((each) => (typeof each === 'number' ? { value: each } : each));
-    expect(samplesOf(goodputRecovery, run).aftermath).toMatchObject(samples);
+    expect(samplesOf(goodputRecovery, run)['goodput-recovery-time']).toMatchObject(samples);
   });
 });

@@ -16,7 +16,6 @@ import { firstReason } from '../../../report/reporters/csv.js';
 import { stack, wrap } from '../../../report/terminal/text.js';
 import type { RunViolation, ScenarioResult } from '../../../runner/result.js';
 import type { SeedRun } from '../../../runner/run.js';
-import { displayName } from '../../../text/names.js';
 import { scenarioVerdict } from '../../../verdicts/verdicts.js';
 import type { GraderMessage, Reproduction, ScenarioOutcome } from './messages.js';
 import { ownFramesIn, withOwnFrames } from './own-frames.js';
@@ -91,7 +90,7 @@ function endOutOfMemory(): never {
 const ADVICE = 'Keep state in the fields of your class or on this.disk, and share it by sending messages.';
 
 export function reasonOf(violation: RunViolation): string {
-  return `${displayName(violation.property)}: ${withOwnFrames(violation).message}`;
+  return `${violation.property}: ${withOwnFrames(violation).message}`;
 }
 
 function reproductionOf(command: 'run' | 'replay', subject: Subject, seed: number, transaction?: string): Reproduction {

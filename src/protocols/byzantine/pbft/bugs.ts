@@ -52,7 +52,7 @@ export const pbftBugs: readonly BugDefinition[] = [
     name: 'quorum-of-2f',
     about: 'The quorum size is 2f, so two quorums may intersect only in a Byzantine replica.',
     source: `${paper}, section 4.2`,
-    caughtBy: 'proofs-suffice',
+    caughtBy: 'valid-certificates',
     shownBy: 'equivocating-primary',
     node: QuorumOf2f,
   },

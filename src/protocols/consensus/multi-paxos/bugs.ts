@@ -152,7 +152,7 @@ export const multiPaxosBugs: readonly BugDefinition[] = [
     name: 'forgets-open-votes',
     about: 'A replica that takes a snapshot deletes all of its votes, including those in undecided slots.',
     source: `${SIMPLE}, section 2.2. An acceptor remembers the highest-numbered proposal that it has ever accepted.`,
-    caughtBy: 'votes-kept',
+    caughtBy: 'vote-retention',
     shownBy: 'lagging-replica',
     node: ForgetsOpenVotes,
   },

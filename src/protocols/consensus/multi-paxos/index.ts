@@ -24,7 +24,7 @@ import { type MultiPaxosOptions, multiPaxosOptions } from './options.js';
 import { multiPaxosPicture } from './picture.js';
 import { holesFilled } from './properties/holes-filled.js';
 import { noHolesApplied } from './properties/no-holes-applied.js';
-import { votesKept } from './properties/votes-kept.js';
+import { voteRetention } from './properties/vote-retention.js';
 import { multiPaxosExplainers } from './reasons.js';
 
 /** Warns about option values that are valid, and useful for teaching, but probably unintended. */
@@ -82,7 +82,7 @@ export const multiPaxos = defineBuiltInProtocol<MultiPaxosMessage | Request, 'Le
     agreement,
     learnOnlyChosen,
     noHolesApplied,
-    votesKept,
+    voteRetention,
     holesFilled,
     linearizable,
     exactlyOnce,

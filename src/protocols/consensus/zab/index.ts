@@ -16,11 +16,11 @@ import { type ZabOptions, zabOptions } from './options.js';
 import { zabPicture } from './picture.js';
 import { agreement } from './properties/agreement.js';
 import { committedIsDurable } from './properties/committed-is-durable.js';
+import { epochHistoryComplete } from './properties/epoch-history-complete.js';
 import { epochIsNew } from './properties/epoch-is-new.js';
-import { epochsKept } from './properties/epochs-kept.js';
-import { historyOfEpoch } from './properties/history-of-epoch.js';
+import { epochPromiseKept } from './properties/epoch-promise-kept.js';
 import { integrity } from './properties/integrity.js';
-import { latestOfQuorum } from './properties/latest-of-quorum.js';
+import { mostRecentHistory } from './properties/most-recent-history.js';
 import { primaryIntegrity } from './properties/primary-integrity.js';
 import { primaryOrder } from './properties/primary-order.js';
 import { totalOrder } from './properties/total-order.js';
@@ -34,9 +34,9 @@ const zabProperties = [
   primaryIntegrity,
   committedIsDurable,
   epochIsNew,
-  epochsKept,
-  historyOfEpoch,
-  latestOfQuorum,
+  epochPromiseKept,
+  epochHistoryComplete,
+  mostRecentHistory,
   electionSafety,
   linearizable,
   orderedSequentialConsistency,

@@ -110,7 +110,7 @@ export const quorumBugs: readonly BugDefinition[] = [
     about: 'Versions have no writer ID, so replicas disagree about two concurrent writes with the same number.',
     source:
       'Lynch & Shvartsman, "Robust Emulation of Shared Memory Using Dynamic Quorum-Acknowledged Broadcasts", 1997: multi-writer tags',
-    caughtBy: 'answers-from-disk',
+    caughtBy: 'replies-are-durable',
     shownBy: 'random-faults',
     node: VersionsWithoutWriter,
   },
@@ -119,7 +119,7 @@ export const quorumBugs: readonly BugDefinition[] = [
     about:
       'A writer derives its version from the first response alone. If that replica is stale, the write is ordered before a value that it should replace.',
     source: 'Gifford, "Weighted Voting for Replicated Data", 1979: a quorum has the latest version number',
-    caughtBy: 'never-behind',
+    caughtBy: 'real-time-version-order',
     shownBy: 'random-faults',
     node: UsesFirstResponse,
   },
@@ -167,7 +167,7 @@ export const quorumBugs: readonly BugDefinition[] = [
     name: 'hints-left-behind',
     about: 'A fallback node never delivers its stored hints after it restarts.',
     source: 'DeCandia et al., "Dynamo: Amazon\'s Highly Available Key-value Store", 2007: hinted handoff',
-    caughtBy: 'keeps-offering',
+    caughtBy: 'hinted-handoff-retry',
     shownBy: 'hinted-hand-off',
     node: HintsLeftBehind,
   },
@@ -176,7 +176,7 @@ export const quorumBugs: readonly BugDefinition[] = [
     about:
       'A replica acknowledges a hinted write before persisting it, so the write is lost if the replica crashes after the fallback node deletes the hint.',
     source: `${logging}: what must be logged`,
-    caughtBy: 'answers-from-disk',
+    caughtBy: 'replies-are-durable',
     shownBy: 'random-faults-stand-ins',
     node: TakesOverUnforced,
   },
@@ -185,7 +185,7 @@ export const quorumBugs: readonly BugDefinition[] = [
     about:
       'A restarted node reuses operation numbers, so late responses to an old operation are counted towards a new operation.',
     source: 'none published; specific to this implementation',
-    caughtBy: 'new-number-per-operation',
+    caughtBy: 'unique-operation-ids',
     node: CountsFromOne,
   },
   {

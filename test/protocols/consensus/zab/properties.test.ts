@@ -4,11 +4,11 @@ import { counter } from '../../../../src/models/counter.js';
 import type { AckEpoch, Transaction, ZabMessage } from '../../../../src/protocols/consensus/zab/messages.js';
 import { agreement } from '../../../../src/protocols/consensus/zab/properties/agreement.js';
 import { committedIsDurable } from '../../../../src/protocols/consensus/zab/properties/committed-is-durable.js';
+import { epochHistoryComplete } from '../../../../src/protocols/consensus/zab/properties/epoch-history-complete.js';
 import { epochIsNew } from '../../../../src/protocols/consensus/zab/properties/epoch-is-new.js';
-import { epochsKept } from '../../../../src/protocols/consensus/zab/properties/epochs-kept.js';
-import { historyOfEpoch } from '../../../../src/protocols/consensus/zab/properties/history-of-epoch.js';
+import { epochPromiseKept } from '../../../../src/protocols/consensus/zab/properties/epoch-promise-kept.js';
 import { integrity } from '../../../../src/protocols/consensus/zab/properties/integrity.js';
-import { latestOfQuorum } from '../../../../src/protocols/consensus/zab/properties/latest-of-quorum.js';
+import { mostRecentHistory } from '../../../../src/protocols/consensus/zab/properties/most-recent-history.js';
 import { primaryIntegrity } from '../../../../src/protocols/consensus/zab/properties/primary-integrity.js';
 import { primaryOrder } from '../../../../src/protocols/consensus/zab/properties/primary-order.js';
 import { totalOrder } from '../../../../src/protocols/consensus/zab/properties/total-order.js';
@@ -73,9 +73,9 @@ describe('total-order', () => {
   });
 });
 
-describe('latest-of-quorum', () => {
+describe('most-recent-history', () => {
   const beginsWith = (promise: Partial<AckEpoch> | null) => {
-    const run = new Servers(latestOfQuorum).appends(0, 1, 1, 2).writes(0, 'currentEpoch', 1);
+    const run = new Servers(mostRecentHistory).appends(0, 1, 1, 2).writes(0, 'currentEpoch', 1);
     run.tell('onRole', id(0), { role: 'prospect', epoch: 2 });
     const recency = { currentEpoch: 1, last: { epoch: 1, index: 2 } };
     const message = { type: 'AckEpoch', epoch: 2, isNew: true, ...recency, ...promise } as const;
@@ -166,11 +166,11 @@ describe('committed-is-durable', () => {
   });
 });
 
-describe('epochs-kept', () => {
+describe('epoch-promise-kept', () => {
   const promise = { type: 'AckEpoch', epoch: 3, isNew: true } as const;
 
   it('is violated by a promise to two leaders, an unpersisted promise, or an acknowledgement of an earlier epoch', () => {
-    const kept = () => new Servers(epochsKept).writes(0, 'acceptedEpoch', 3).sends(0, 1, promise);
+    const kept = () => new Servers(epochPromiseKept).writes(0, 'acceptedEpoch', 3).sends(0, 1, promise);
     expect(kept().sends(0, 1, promise).sends(0, 1, { type: 'Ack', epoch: 3 }).messages).toEqual([]);
     expect(kept().sends(0, 2, promise).messages).toEqual([
       'n1 promised epoch 3 to n2, and then promised it to n3 as well.',
@@ -178,16 +178,16 @@ describe('epochs-kept', () => {
     expect(kept().sends(0, 2, { type: 'Ack', epoch: 2 }).messages).toEqual([
       'n1 promised epoch 3 to n2, and then acknowledged epoch 2 to n3.',
     ]);
-    expect(new Servers(epochsKept).sends(0, 1, promise).messages).toEqual([
+    expect(new Servers(epochPromiseKept).sends(0, 1, promise).messages).toEqual([
       'n1 promised epoch 3 to n2 while its durable epoch was 0, ' +
         'so it could promise the same epoch again after a crash.',
     ]);
   });
 });
 
-describe('epochs-kept, on the disk,', () => {
+describe('epoch-promise-kept, on the disk,', () => {
   it('is violated by a server that accepts an epoch earlier than the one it promised', () => {
-    const run = new Servers(epochsKept).writes(0, 'acceptedEpoch', 3);
+    const run = new Servers(epochPromiseKept).writes(0, 'acceptedEpoch', 3);
     run.sends(0, 1, { type: 'AckEpoch', epoch: 3, isNew: true });
     expect(run.tell('onCell', id(0), 'acceptedEpoch', 4).messages).toEqual([]);
     expect(run.tell('onCell', id(0), 'acceptedEpoch', 2).messages).toEqual([
@@ -219,9 +219,9 @@ describe('epoch-is-new', () => {
   });
 });
 
-describe('history-of-epoch', () => {
+describe('epoch-history-complete', () => {
   it('is violated by compacting history that no snapshot covers', () => {
-    const run = new Servers(historyOfEpoch);
+    const run = new Servers(epochHistoryComplete);
     run.world.diskOf(id(0)).cell<object | null>('snapshot', null).value = { last: { epoch: 1, index: 4 }, state: null };
     expect(run.tell('onCompact', id(0), 'history', 5).messages).toEqual([]);
     expect(run.tell('onCompact', id(0), 'history', 6).messages).toEqual([
@@ -234,14 +234,14 @@ describe('history-of-epoch', () => {
     [2, 1],
   ])('allows a truncation only for a later leader (accepted epoch %i)', (accepted, violations) => {
     const begins = { type: 'NewLeader', epoch: 2, after: { epoch: 1, index: 1 }, transactions: [{}, {}] } as never;
-    const run = new Servers(historyOfEpoch).sends(0, 1, begins).appends(1, 1, 1).writes(1, 'currentEpoch', 2);
+    const run = new Servers(epochHistoryComplete).sends(0, 1, begins).appends(1, 1, 1).writes(1, 'currentEpoch', 2);
     run.writes(1, 'acceptedEpoch', accepted).tell('onTruncate', id(1), 'history', 1);
     expect(run.tell('onRestart', id(1), { incarnation: 2 }).violations).toHaveLength(violations);
   });
 
   it('is violated by a persisted epoch without its initial history', () => {
     const begins = { type: 'NewLeader', epoch: 2, after: { epoch: 1, index: 1 }, transactions: [{}, {}] } as never;
-    const run = new Servers(historyOfEpoch).sends(0, 1, begins).appends(1, 1, 1).writes(1, 'currentEpoch', 1);
+    const run = new Servers(epochHistoryComplete).sends(0, 1, begins).appends(1, 1, 1).writes(1, 'currentEpoch', 1);
     expect(run.tell('onRestart', id(1), { incarnation: 2 }).messages).toEqual([]);
     run.writes(1, 'currentEpoch', 2).tell('onRestart', id(1), { incarnation: 3 });
     expect(run.messages).toEqual([

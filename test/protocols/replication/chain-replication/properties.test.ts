@@ -181,7 +181,7 @@ describe('decided-by-majority', () => {
   });
 });
 
-describe('places-kept', () => {
+describe('read-lease-safety', () => {
   const SERVER = id(1);
   const MASTERS = [id(2), id(3), id(4)];
   class Cluster extends FakeWorld {

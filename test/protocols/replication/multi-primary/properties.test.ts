@@ -65,7 +65,7 @@ describe('converges', () => {
   });
 });
 
-describe('as-specified', () => {
+describe('crdt-semantics', () => {
   it('is violated by an increment that is not counted', () => {
     const run = new Replicas(crdtSemantics).update(0, 1, [0, 0, 0], 1).update(1, 1, [1, 0, 0], 1).tell('onEnd');
     expect(run.messages).toEqual([
@@ -89,7 +89,7 @@ describe('as-specified', () => {
   });
 });
 
-describe('holds-what-it-claims', () => {
+describe('version-vector-accuracy', () => {
   it('is violated by a vector that includes an update missing from the objects', () => {
     const run = new Replicas(versionVectorAccuracy).update(0, 1, [0, 0, 0], 1).holds(1, [0, 0, 0], 0, [1, 0, 0]);
     expect(run.messages).toEqual([

@@ -105,7 +105,7 @@ describe('one-version-per-write', () => {
   });
 });
 
-describe('answers-from-disk', () => {
+describe('replies-are-durable', () => {
   const entry: Entry = { number: 2, session: 7, sequence: 1, value: '7.1' };
   const asked = (run: Replicas) => run.hears(1, 0, { type: 'Query', operation: 9, key: 'x', write: null });
   const answer = (run: Replicas, held: Entry | null) =>

@@ -75,7 +75,7 @@ class ValidCertificates implements Listener {
 }
 
 export const validCertificates: PropertyDefinition = {
-  name: 'proofs-suffice',
+  name: 'valid-certificates',
   about:
     'Every certificate that an honest replica stores has enough distinct signers, and every pre-prepare comes from the primary.',
   source: 'Castro & Liskov, "Practical Byzantine Fault Tolerance", 1999, sections 4.2 to 4.4',

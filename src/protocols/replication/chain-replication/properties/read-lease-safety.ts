@@ -82,7 +82,7 @@ class ReadLeaseSafety implements Listener {
 }
 
 export const readLeaseSafety: PropertyDefinition = {
-  name: 'places-kept',
+  name: 'read-lease-safety',
   about: 'A server is not removed from the chain while it holds read leases from a majority of the masters.',
   source:
     'Gray & Cheriton, "Leases: An Efficient Fault-Tolerant Mechanism for Distributed File Cache Consistency", 1989',

@@ -83,7 +83,7 @@ class HandoverOrder implements Listener, Hears<'ring:serves', Ranges> {
 }
 
 export const handoverOrder: PropertyDefinition = {
-  name: 'orderly-hand-over',
+  name: 'handover-order',
   about:
     'A new owner serves a range only after the coordinator has recorded that the owner and a majority of the replicas have the data. Former replicas delete the range only after all new replicas have it.',
   source: 'Lamport, Malkhi & Zhou, "Vertical Paxos and Primary-Backup Replication", 2009: activation',

@@ -57,7 +57,7 @@ class AcknowledgedIsDurable implements Pick<Listener, 'onSend' | 'onCrash'>, Hea
 }
 
 export const acknowledgedIsDurable: PropertyDefinition = {
-  name: 'answered-is-durable',
+  name: 'acknowledged-is-durable',
   about: 'A node persists an update before it acknowledges the update to the client.',
   source: 'Petersen et al., "Flexible Update Propagation for Weakly Consistent Replication", 1997',
   create: (context) => new AcknowledgedIsDurable(context),

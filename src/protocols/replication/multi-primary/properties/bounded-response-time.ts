@@ -77,7 +77,7 @@ class BoundedResponseTime implements Listener {
 }
 
 export const boundedResponseTime: PropertyDefinition = {
-  name: 'clients-are-answered',
+  name: 'bounded-response-time',
   about: 'A running node replies to each request, or redirects the client, within one gossip round.',
   source: 'none published; specific to this implementation',
   create: (context) => new BoundedResponseTime(context),

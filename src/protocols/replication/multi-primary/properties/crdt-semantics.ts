@@ -99,7 +99,7 @@ function notRemoved(seen: readonly LoggedUpdate[]): Json {
 }
 
 export const crdtSemantics: PropertyDefinition = {
-  name: 'as-specified',
+  name: 'crdt-semantics',
   about:
     "A replica's value matches the specification of its data type: each increment counts once, removed items are absent, and a register holds the last write or all concurrent writes.",
   source:

@@ -72,7 +72,7 @@ class PromptDelivery implements Listener {
 }
 
 export const promptDelivery: PropertyDefinition = {
-  name: 'taken-in-time',
+  name: 'prompt-delivery',
   about: 'A received update is applied as soon as all its dependencies have been applied.',
   source: 'Birman, Schiper & Stephenson, "Lightweight Causal and Atomic Group Multicast", 1991: causal delivery',
   create: (context) => new PromptDelivery(context),

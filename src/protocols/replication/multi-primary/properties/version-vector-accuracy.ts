@@ -49,7 +49,7 @@ class VersionVectorAccuracy implements Listener {
 }
 
 export const versionVectorAccuracy: PropertyDefinition = {
-  name: 'holds-what-it-claims',
+  name: 'version-vector-accuracy',
   about: "Every update in a replica's version vector is reflected in its objects.",
   source: 'Petersen et al., "Flexible Update Propagation for Weakly Consistent Replication", 1997: the prefix property',
   create: (context) => new VersionVectorAccuracy(context),

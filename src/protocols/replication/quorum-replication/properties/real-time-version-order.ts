@@ -86,7 +86,7 @@ function nameOf(key: string, value: unknown): string {
 }
 
 export const realTimeVersionOrder: PropertyDefinition = {
-  name: 'never-behind',
+  name: 'real-time-version-order',
   about:
     'A write gets a newer version than all writes that completed before it began. A read returns a version at least as new as all writes that completed before the read began.',
   source: 'Lynch & Shvartsman 1997: tags respect the real-time order of operations',

@@ -91,7 +91,7 @@ class RepliesAreDurable implements Listener {
 }
 
 export const repliesAreDurable: PropertyDefinition = {
-  name: 'answers-from-disk',
+  name: 'replies-are-durable',
   about: 'A replica responds with its newest version, and only after that version or a newer one is durable.',
   source: 'Guerraoui & Levy, "Robust Emulations of Shared Memory in a Crash-Recovery Model", 2004: what must be logged',
   create: (context) => new RepliesAreDurable(context),

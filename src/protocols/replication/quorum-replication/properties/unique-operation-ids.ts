@@ -42,7 +42,7 @@ class UniqueOperationIds implements Listener {
 }
 
 export const uniqueOperationIds: PropertyDefinition = {
-  name: 'new-number-per-operation',
+  name: 'unique-operation-ids',
   about:
     'A node never reuses an operation number after a crash, so a late response cannot be counted towards a different operation.',
   source: 'none published; specific to this implementation',

@@ -64,7 +64,7 @@ class DnsTtl implements Listener {
 }
 
 export const dnsTtl: PropertyDefinition = {
-  name: 'address-kept',
+  name: 'dns-ttl',
   about:
     'A client keeps the address that DNS returned until the TTL expires, and then receives the address of a healthy balancer.',
   source: 'Mockapetris, RFC 1034, "Domain Names: Concepts and Facilities", 1987, section 3.6: TTL',

@@ -48,7 +48,7 @@ class GracefulDrain implements Listener {
 }
 
 export const gracefulDrain: PropertyDefinition = {
-  name: 'leaves-in-order',
+  name: 'graceful-drain',
   about:
     'A removed server finishes its outstanding requests before it leaves the cluster, and does not rejoin until an operator adds it again.',
   source: 'Kubernetes, documentation, "Pod Lifecycle"',

@@ -84,7 +84,7 @@ class HealthCheckThresholds implements Listener {
 }
 
 export const healthCheckThresholds: PropertyDefinition = {
-  name: 'checks-counted',
+  name: 'health-check-thresholds',
   about:
     'A node becomes unhealthy after exactly `fall` consecutive failed checks, and healthy again after exactly `rise` consecutive successful checks.',
   source: 'HAProxy, configuration manual, section 5.2: check, rise, fall',

@@ -28,7 +28,7 @@ class NoTrafficToExcluded implements Listener {
 }
 
 export const noTrafficToExcluded: PropertyDefinition = {
-  name: 'left-alone',
+  name: 'no-traffic-to-excluded',
   about:
     'A balancer sends no requests to a server that it knows is draining or removed. It also avoids unhealthy servers as long as enough servers are healthy.',
   source: 'Kubernetes, documentation, "Pod Lifecycle"',

@@ -184,7 +184,7 @@ class PolicyConformance implements Listener {
 }
 
 export const policyConformance: PropertyDefinition = {
-  name: 'as-the-policy-says',
+  name: 'policy-conformance',
   about: 'A balancer distributes requests according to its configured policy.',
   source: 'Mitzenmacher, "The Power of Two Choices in Randomized Load Balancing", 2001; nginx, "HTTP load balancing"',
   create: (context) => new PolicyConformance(context),

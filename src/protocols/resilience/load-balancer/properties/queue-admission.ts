@@ -85,7 +85,7 @@ class QueueAdmission implements Listener {
 }
 
 export const queueAdmission: PropertyDefinition = {
-  name: 'queue-as-said',
+  name: 'queue-admission',
   about:
     'A server accepts requests up to its capacity and responds to all of them. It rejects a request only if its queue is full.',
   source: 'Beyer et al., "Site Reliability Engineering", 2016, chapters 21 and 22: queues, load shedding',

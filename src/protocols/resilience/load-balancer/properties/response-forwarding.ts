@@ -145,7 +145,7 @@ function isAbout({ request }: Taken, session: number, sequence: number): boolean
 }
 
 export const responseForwarding: PropertyDefinition = {
-  name: 'told-what-came',
+  name: 'response-forwarding',
   about:
     'A balancer forwards or rejects each request immediately, and relays each response only to the client that made the request.',
   source: 'RFC 9110, "HTTP Semantics", 2022, sections 3.7 and 15.6',

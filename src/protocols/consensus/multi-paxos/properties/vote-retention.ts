@@ -7,7 +7,7 @@ import type { Command, SnapshotOfState } from '../messages.js';
  * Checks each vote that a replica deletes. Deletion is safe once the chosen value is in the replica's log or snapshot,
  * because promises then report that value.
  */
-class VotesKept implements Listener {
+class VoteRetention implements Listener {
   private readonly context: PropertyContext;
 
   constructor(context: PropertyContext) {
@@ -33,11 +33,11 @@ class VotesKept implements Listener {
   }
 }
 
-export const votesKept: PropertyDefinition = {
-  name: 'votes-kept',
+export const voteRetention: PropertyDefinition = {
+  name: 'vote-retention',
   about: 'A replica deletes its vote in a slot only after it has learned the chosen value.',
   source:
     'Lamport, "Paxos Made Simple", 2001, section 2.2. An acceptor remembers the highest-numbered proposal that it has ever accepted.',
   whyUnfailable: 'no replica deleted a vote',
-  create: (context) => new VotesKept(context),
+  create: (context) => new VoteRetention(context),
 };

@@ -4,7 +4,7 @@ import type { Message, NodeId } from '../../../../sim/message.js';
 import type { NewLeader, SnapshotOfState, Transaction } from '../messages.js';
 
 /** Checks the disk after each restart, because elections rely on the persisted epoch and history. */
-class HistoryOfEpoch implements Listener {
+class EpochHistoryComplete implements Listener {
   private readonly context: PropertyContext;
   /** The length of each epoch's initial history. */
   private readonly beginnings = new Map<number, number>();
@@ -70,10 +70,10 @@ class HistoryOfEpoch implements Listener {
   }
 }
 
-export const historyOfEpoch: PropertyDefinition = {
-  name: 'history-of-epoch',
+export const epochHistoryComplete: PropertyDefinition = {
+  name: 'epoch-history-complete',
   about:
     'If a server has persisted an epoch as its current epoch, it has the entire initial history of that epoch, or a snapshot that covers that history.',
   source: 'Junqueira, Reed & Serafini 2011, phase 2',
-  create: (context) => new HistoryOfEpoch(context),
+  create: (context) => new EpochHistoryComplete(context),
 };

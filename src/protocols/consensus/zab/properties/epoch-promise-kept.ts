@@ -14,7 +14,7 @@ interface Promised {
   readonly atUs: Microseconds;
 }
 
-class EpochsKept implements Listener {
+class EpochPromiseKept implements Listener {
   private readonly context: PropertyContext;
   private readonly promised: Promised[];
 
@@ -80,10 +80,10 @@ class EpochsKept implements Listener {
   }
 }
 
-export const epochsKept: PropertyDefinition = {
-  name: 'epochs-kept',
+export const epochPromiseKept: PropertyDefinition = {
+  name: 'epoch-promise-kept',
   about:
     'A server promises each epoch to only one leader and never acknowledges an earlier epoch afterwards, even across restarts.',
   source: 'Junqueira, Reed & Serafini 2011, phase 1',
-  create: (context) => new EpochsKept(context),
+  create: (context) => new EpochPromiseKept(context),
 };

@@ -15,7 +15,7 @@ interface Attempt extends Recency {
  * Checks a leader's history against the promises that the leader has received, at the moment when that history becomes
  * the initial history of the epoch.
  */
-class LatestOfQuorum implements Listener {
+class MostRecentHistory implements Listener {
   private readonly context: PropertyContext;
   private readonly attempts = new Map<NodeId, Attempt>();
 
@@ -75,10 +75,10 @@ function isMoreRecent(a: Recency, b: Recency): boolean {
   return difference > 0;
 }
 
-export const latestOfQuorum: PropertyDefinition = {
-  name: 'latest-of-quorum',
+export const mostRecentHistory: PropertyDefinition = {
+  name: 'most-recent-history',
   about:
     'The initial history of an epoch is the most recent history among a quorum of the servers that promised the epoch.',
   source: 'Junqueira, Reed & Serafini 2011, phase 1',
-  create: (context) => new LatestOfQuorum(context),
+  create: (context) => new MostRecentHistory(context),
 };

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { votesKept } from '../../../../src/protocols/consensus/multi-paxos/properties/votes-kept.js';
+import { voteRetention } from '../../../../src/protocols/consensus/multi-paxos/properties/vote-retention.js';
 import { FakeWorld, id, Trial } from '../../../checkers/fake-world.js';
 
 /** Node 0 deletes its vote in slot 3 while its log or snapshot covers the given number of slots. */
 function forgets({ log = 0, snapshot = 0 }): readonly string[] {
-  const trial = new Trial(votesKept, new FakeWorld({ servers: 3 }));
+  const trial = new Trial(voteRetention, new FakeWorld({ servers: 3 }));
   const disk = trial.world.diskOf(id(0));
   for (let slot = 1; slot <= log; slot += 1) disk.log('log').append(null);
   if (snapshot > 0) disk.cell<unknown>('snapshot', null).value = { index: snapshot, state: null };
@@ -20,7 +20,7 @@ it('is violated only if a vote is deleted before the chosen value is known', () 
 });
 
 it('judges only the deletion of a vote', () => {
-  const trial = new Trial(votesKept)
+  const trial = new Trial(voteRetention)
     .tell('onMap', id(0), 'accepted', 3, { value: null })
     .tell('onMap', id(0), 'proposed', 3, undefined);
   expect(trial).toMatchObject({ messages: [], hasCompared: false });
