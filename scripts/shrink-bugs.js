@@ -101,7 +101,7 @@ function shrinkOne(library, protocol, bug) {
     const { result: without } = run({ ...after.document, faults: faults.toSpliced(index, 1) });
     return without.violations.length === 0;
   });
-  const rows = library.diagnose(record.trace, violation, result.faults, scenario.protocol.office).timeline.length;
+  const rows = library.diagnose(record.trace, violation, result.faults, scenario.protocol.leaderRole).timeline.length;
   return { failing, before, after, faults: faults.length, needed: needed.length, rows, isMinimal: end === 'minimal' };
 }
 

@@ -51,7 +51,7 @@ export type {
 } from '../protocols/kit/definition.js';
 export type * from '../protocols/kit/picture.js';
 export { ReplicatedMachine } from '../protocols/kit/replicated-machine.js';
-export { type Numbered, Retransmitter, Unanswered } from '../protocols/kit/retransmitter.js';
+export { type Numbered, Retransmitter } from '../protocols/kit/retransmitter.js';
 export { emptyState, type ReplicatedOptions, type ReplicatedState } from '../protocols/kit/state-machine.js';
 export { type Painter, plainPainter, type ReportOptions } from '../report/index.js';
 export type * from '../runner/result.js';

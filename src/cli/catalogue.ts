@@ -294,11 +294,7 @@ function entriesOfFields(fields: Shapes, parent: string): readonly Omit<Entry, '
     const entry = { name, about: sentence(shape.about), protocols: [], source: null };
     const values = shape.kind === 'choice' ? shape.of.join(', ') : '';
     const details = sections({ Default: [given], Values: [values], Fields: lines });
-    const former =
-      'alias' in shape
-        ? [{ ...entry, name: parent + shape.alias, about: `The old name of ${name}.`, details: [] }]
-        : [];
-    return [{ ...entry, details }, ...former, ...entriesOfFields(within, `${name}.`)];
+    return [{ ...entry, details }, ...entriesOfFields(within, `${name}.`)];
   });
 }
 

@@ -170,8 +170,6 @@ export interface FaultDefinition<Kind extends SubjectKind = SubjectKind, M exten
   losesEverything?(modifiers: Given<M>): boolean;
   /** Set if the fault may hinder the service at any time while it lasts, and not only as it starts. */
   readonly degrades?: true;
-  /** @deprecated Has no effect. Use `degrades`. */
-  strikesLater?(modifiers: Given<M>): boolean;
   /** The property that checks the outcome of this fault regardless of `expect`, or null if there is none. */
   judgedBy?(modifiers: Given<M>): string | null;
   /** The fault ends all other active faults. */

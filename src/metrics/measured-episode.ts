@@ -38,9 +38,7 @@ export interface MeasuredEpisode {
    */
   wasSuspected: boolean;
   /** True if the fault disabled the leader, so that it could not run or was cut off from the nodes that it needs. */
-  disablesLeader?: boolean;
-  /** @deprecated Use `disablesLeader`. */
-  readonly hitsOffice: boolean;
+  disablesLeader: boolean;
   /**
    * The time at which the fault disabled the leader, which may be after the fault started. If the fault did not disable
    * the leader, this field holds the fault's start time.

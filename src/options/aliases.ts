@@ -1,4 +1,4 @@
-import type { Field, Fields } from './fields.js';
+import type { Field } from './fields.js';
 
 /** Returns the name of the entry that has `key` as its alias, or `key` itself if there is none. */
 export function currentName(table: Readonly<Record<string, object>>, key: string): string {
@@ -13,22 +13,6 @@ export function withAliasedValues<Values extends object>(
   const given = values as Readonly<Record<string, unknown>>;
   const copies = aliasesOf(table).flatMap(([name, alias]) => (name in given ? [[alias, given[name]] as const] : []));
   return copies.length === 0 ? values : { ...values, ...Object.fromEntries(copies) };
-}
-
-/**
- * Makes each option readable through a non-enumerable property named after its alias. If a derived option table
- * redeclares an option under its alias, that declaration replaces the original. Returns the same object if nothing
- * needs to change.
- */
-export function withAliasedOptions(fields: Fields): Fields {
-  const stale = aliasesOf(fields).filter(([name, alias]) => fields[alias] !== fields[name]);
-  if (stale.length === 0) return fields;
-  const table: Record<string, Field> = { ...fields };
-  for (const [name, alias] of aliasesOf(fields)) {
-    table[name] = { ...(table[alias] ?? table[name]!), alias };
-    Object.defineProperty(table, alias, { value: table[name], enumerable: false });
-  }
-  return table;
 }
 
 /** The entries of a table that have an alias, as `[name, alias]`. The table may not have been validated yet. */

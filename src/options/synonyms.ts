@@ -55,6 +55,7 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   sometimes: 'reachable cover coverage',
   metrics: 'slo slos sla thresholds bounds limits performance',
   within: 'timeout deadline in by',
+  outageThreshold: 'deadline',
   // Timing and triggers
   at: 'time start after from starts start-at delay',
   when: 'on trigger if upon',
@@ -141,6 +142,16 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   read: 'r read-quorum get',
   write: 'w write-quorum put set',
   cas: 'compare-and-set compare-and-swap',
+  viewChangeTimeout: 'patience',
+  retryTimeout: 'patience',
+  // Fields of a protocol definition
+  leaderRole: 'office',
+  singleLeader: 'exclusive-office',
+  warnings: 'advice',
+  retractsSuspicions: 'takes-suspicions-back',
+  entryRole: 'door',
+  unsupportedOperations: 'lacks',
+  replyQuorum: 'answers',
   // Properties
   'ac1-agreement': 'agreement atomicity atomic atomic-commit all-or-nothing',
   linearizable: 'linearizability atomic atomicity strong-consistency consistency knossos no-stale-reads fresh-reads',
@@ -211,6 +222,8 @@ const SYNONYMS: Readonly<Record<string, string>> = {
 const DIFFERENCES: Readonly<Record<string, string>> = {
   'failoverpriority priority': "Set 'priority' for every node, because its default is 100 and Patroni's is 1.",
   'nofailover priority': "Write 'priority: 0' for a node that never takes over.",
+  'deadline outageThreshold':
+    "To bound the recovery, write 'metrics: { recovery-time: { atMost: 1s } }'. 'outageThreshold' sets the wait that counts as an outage.",
   'timeout shift': "The timeout is 'period' + 'shift'.",
 };
 
@@ -240,6 +253,10 @@ const ELSEWHERE: readonly (readonly [words: RegExp, advice: string])[] = [
     "Replication lags if its links are slow, as with 'network: { links: [{ from: n1, to: n2, latency: 200ms }] }'. 'lost-writes' and 'catch-up-time' measure the effects.",
   ],
   [/^unavailable time$/, "Set an upper bound on 'total-outage', or a lower bound on 'available-time'."],
+  [
+    /^needs control$/,
+    "'calmLatency' and 'calmSync' in 'expect' set the timing of the extra time, as in 'calmLatency: 1..5ms'.",
+  ],
   [/^stale reads?$/, "A stale read violates a property, so write 'expect: { always: [linearizable] }'."],
   [
     /^detector$/,
@@ -289,6 +306,7 @@ const INEXACT: Readonly<Record<string, string>> = {
   mix: 'read-ratio reads writes',
   drift: 'rate speed',
   shift: 'timeout',
+  outageThreshold: 'deadline',
   heartbeat: 'heartbeat-timeout failure-detector',
   reconfigure: 'join leave add remove add-node remove-node grow shrink scale',
   deploy: 'rolling-restart',

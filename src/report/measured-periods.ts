@@ -18,6 +18,9 @@ export interface ShownPeriod extends MeasuredPeriod {
   readonly figure: string;
 }
 
+/** Its period consists of the fault and of `catch-up-time`, which are both shown. */
+const REDUNDANCY_TIME = 'redundancy-time';
+
 /** Every run has these periods, however healthy it is. They matter once they are as long as an outage. */
 const OF_EVERY_RUN: readonly string[] = [START_UP_TIME, LONGEST_OUTAGE, CLIENT_OUTAGE];
 
@@ -31,8 +34,8 @@ export function shownPeriodsOf(scenario: Scenario, { metrics }: RunResult, all =
   // The times of a worked example are those of its script.
   if (isWorkedExample(scenario)) return [];
   const { expect, protocol } = scenario;
-  const periods = metricsOf(protocol).flatMap(({ name, afterFault, supersededBy }) => {
-    const isInTable = afterFault !== undefined && supersededBy === undefined;
+  const periods = metricsOf(protocol).flatMap(({ name, afterFault }) => {
+    const isInTable = afterFault !== undefined && name !== REDUNDANCY_TIME;
     const isWanted = all || isInTable || boundsOn(name, expect.metrics).length > 0;
     if (!isWanted && !OF_EVERY_RUN.includes(name)) return [];
     const leastUs = isWanted ? 0 : expect.outageThresholdUs;

@@ -8,8 +8,6 @@ import type { HostLoader } from './host-loader.js';
 export interface CustomFile {
   /** @internal The operations in its source whose results depend on the machine, with their places. */
   readonly inexactMath?: readonly string[];
-  /** @deprecated No longer read. */
-  readonly text?: string;
   /**
    * The names of the scenarios located near the protocol file. The `shownBy` field of a planted bug must name one of
    * these scenarios.

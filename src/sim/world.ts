@@ -1,11 +1,8 @@
-import type { AddedMembers } from './added-members.js';
 import type { Disk } from './disk/disk-types.js';
 import type { Message, Microseconds, NodeId } from './message.js';
 
 /** A read-only view of a running simulation, used by properties, metrics, faults and reports. */
-export type World = WorldBase & AddedMembers<WorldFaults & WorldLearners>;
-
-interface WorldBase {
+export interface World {
   /** Returns the virtual time since the start of the run. */
   now(): Microseconds;
   /** The servers in order, excluding clients. */
@@ -38,14 +35,8 @@ interface WorldBase {
   statusOf(node: NodeId): Status | null;
   /** Returns the number of messages of this type sent since the start of the run. */
   sent(type: Message['type']): number;
-}
-
-interface WorldLearners {
   /** The servers that are expected to keep up with the log. A learner is one of them, and a removed node is not. */
   readonly membersAndLearners: readonly NodeId[];
-}
-
-interface WorldFaults {
   /**
    * Returns true if a fault has ever made the node send false messages. From then on, its observations, writes and
    * messages are untrusted, and properties and metrics ignore them.

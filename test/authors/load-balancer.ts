@@ -148,5 +148,5 @@ export default defineProtocol<Request | Done | ProbeAck | Work | Probe, 'Probe' 
   promises: () => [],
   liveness: ['progress'],
   survives: ['crash', 'restart', 'pause', 'partition', 'isolate', 'block', 'link', 'clock', 'flood', 'message'],
-  takesSuspicionsBack: true,
+  retractsSuspicions: true,
 });

@@ -337,7 +337,7 @@ export default defineProtocol<Between | Request, 'Patience' | 'Fetch'>({
   node: Replica,
   nodes: 4,
   heldRoles: ['backup', 'primary'],
-  office: 'primary',
+  leaderRole: 'primary',
   receives: {
     Forward: true,
     PrePrepare: true,

@@ -35,7 +35,7 @@ describe('all-decided', () => {
   });
 
   it('applies only to a protocol that declares it, or that has ballots and no log', () => {
-    const plain = { name: 'mine', office: null, replicatedLog: null, liveness: [] };
+    const plain = { name: 'mine', leaderRole: null, replicatedLog: null, liveness: [] };
     const appliesWith = (fields: object) => allDecided.whyNotJudged!({ ...plain, ...fields }) === null;
     const ballots = { role: 'proposer' };
     expect(appliesWith({})).toBe(false);

@@ -39,6 +39,10 @@ export class FakeWorld implements World {
     this.disks = all.map(() => new NodeDisk(instantDisks));
   }
 
+  get membersAndLearners(): readonly NodeId[] {
+    return this.members;
+  }
+
   now(): number {
     return this.time;
   }

@@ -65,7 +65,7 @@ describe('leader', () => {
   });
 
   it('applies only to a protocol that has a leader', () => {
-    const protocol = { name: 'mine', office: null, replicatedLog: null, liveness: [] };
+    const protocol = { name: 'mine', leaderRole: null, replicatedLog: null, liveness: [] };
     expect(oneLeader.whyNotJudged!({ ...protocol, leaderRole: 'primary' })).toBeNull();
     expect(oneLeader.whyNotJudged!({ ...protocol, leaderRole: null })).not.toBeNull();
   });

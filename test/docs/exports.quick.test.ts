@@ -57,7 +57,6 @@ function describeExport({ name, file }: Export): { readonly kind: string; readon
   const prose = comment
     .replace(/^\s*\* ?/gm, '')
     .replace(/\s+/g, ' ')
-    .replace('@deprecated', 'Deprecated:')
     .trim();
   const kind = match[0].split(' ').at(-2)!.replace('interface', 'type').replace('const', 'value');
   return { kind, summary: /^.*?(?<!\bal|\be\.g)\.(?= [A-Z`@]|$)/.exec(prose)?.[0] ?? prose };
@@ -82,8 +81,7 @@ function referencePage(): string {
   const sections = Object.entries(entryPoints).map(([name, entry]) => {
     const all = exportsOf(entry).map((each) => ({ name: `\`${each.name}\``, ...describeExport(each) }));
     const rows = all
-      // The page of aliases lists the deprecated names.
-      .filter(({ kind, summary }) => kind !== 'type' && !summary.startsWith('Deprecated:'))
+      .filter(({ kind }) => kind !== 'type')
       .map((each) => `|${each.name}|${each.summary.replaceAll('|', '\\|')}|`);
     return [`## ${name}`, '', '|Name|Summary|', '|---|---|', ...rows].join('\n');
   });
@@ -125,8 +123,7 @@ describe('the public interface', () => {
 
   it('exports every type that a protocol author may need to name', () => {
     const ofAuthors = ['checkers', 'metrics/metric', 'models', 'options', 'protocols', 'sim', 'workloads'];
-    // `AddedMembers` only makes members optional for implementers, who never have to name it.
-    const names = new Set([...exports.map(({ name }) => name), 'AddedMembers']);
+    const names = new Set(exports.map(({ name }) => name));
     const spokenOf = exports
       .filter(({ file }) => ofAuthors.some((part) => file.startsWith(join(source, part))))
       .flatMap((each) => typesIn(each).map((type) => `${type}, of ${each.name}`));

@@ -33,36 +33,8 @@ describe('metrics', () => {
   it('measure the time in doubt from the vote', () => {
     const slow = inDoubt('2500ms');
     expect(slow.metrics['in-doubt-time']!.max).toBeCloseTo(2500, -2);
-    expect(warningsOf(slow)).toContain('in-doubt-time, which supersedes it, would miss it');
-    expect(warningsOf(slow)).toContain('Set the bound on in-doubt-time;');
     const fast = inDoubt('300ms');
     expect(fast.metrics['in-doubt-time']!.max).toBeCloseTo(2100, -2);
-    expect(warningsOf(fast)).toBe('');
-  });
-
-  it.each([
-    {
-      bound: 'decision-time',
-      system: { protocol: 'paxos', faults: [{ at: '0s', partition: [['n1', 'n2'], 'rest'], for: '2s' }] },
-      advice: /leaves out the time in which no proposer .* on quorum-to-decision-time only if you intend that/,
-    },
-    {
-      bound: 'redundancy-time',
-      system: { ...raft, faults: [{ at: '1s', crash: 'follower', for: '2s' }] },
-      advice: /leaves out the fault itself.* on catch-up-time only if you intend that/,
-    },
-    {
-      bound: 'blocked-time.p50',
-      system: {
-        protocol: 'two-phase-commit',
-        clients: { count: 1, rate: '10/s' },
-        faults: [{ when: { deliver: 'Vote', nth: 5 }, crash: 'receiver', for: '2s' }],
-      },
-      advice: /also counts the participants that never block.* on in-doubt-time only if you intend that/,
-    },
-  ])('advise the successor only conditionally if $bound misses its bound', ({ bound, system, advice }) => {
-    const result = swept({ ...system, run: { for: '4s' }, expect: { metrics: { [bound]: { atMost: '1s' } } } }, 2);
-    expect(warningsOf(result)).toMatch(advice);
   });
 
   it('show the doubt that a fault causes, which the percentiles of all votes hide', () => {
@@ -163,7 +135,6 @@ describe('metrics', () => {
     expect(problems).toEqual([]);
     const result = resultOfSeed(scenarios[0]!, runSeed(scenarios[0]!, 1).result);
     expect(result.metrics[name]).toMatchObject({ unit: 'count', count: 1, max: 7 });
-    expect(textOf(result).includes('redundancy-time')).toBe(name === 'catch-up-time');
   });
 
   it('meet a bound that they equal', () => {

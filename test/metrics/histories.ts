@@ -32,7 +32,6 @@ const CRASH = {
 };
 const RULE: Service['rule'] = {
   outageThresholdUs: 1000,
-  deadlineUs: 1000,
   isAnswer: ({ outcome }) => outcome === 'ok',
   isWrite: ({ f }) => f !== 'read',
 };

@@ -32,7 +32,6 @@ export function serviceOf(
 ): Service {
   return new Service(operations, endUs, {
     outageThresholdUs,
-    deadlineUs: outageThresholdUs,
     isAnswer: isAnswered,
     isWrite: ({ f }) => f !== 'read',
   });
@@ -57,7 +56,6 @@ export function episode(given: Partial<MeasuredEpisode>): MeasuredEpisode {
     holder: null,
     holderEpoch: 0,
     disablesLeader: false,
-    hitsOffice: given.disablesLeader === true,
     hitUs: given.startUs ?? 1000,
     hitAgainUs: null,
     ...given,
@@ -111,11 +109,9 @@ export function measuredRun(
     episodes,
     endUs: service.endUs,
     settleStartUs: service.endUs,
-    settleUs: service.endUs,
     boundUs: 2_000_000,
     attemptUs,
     unsafe: false,
-    wholeAgain: null,
     ...fields,
   };
 }

@@ -161,7 +161,7 @@ export function documentOf({ protocol, faults, rate, scale, givesUp }: Cell): Fi
     network: { latency: '1..5ms' },
     disk: { sync: '100..1000us' },
     run: { for: '6s', settle: '3s' },
-    expect: { deadline: '1s', always: [], eventually: [] },
+    expect: { outageThreshold: '1s', always: [], eventually: [] },
     ...(rate > 0 && { clients }),
     ...faults,
   };

@@ -30,7 +30,6 @@ const raft: ProtocolDefinition = {
   nodes: 5,
   heldRoles: ['follower', 'candidate', 'leader'],
   leaderRole: 'leader',
-  office: 'leader',
   options: {},
   receives: {},
   timers: {},
@@ -101,7 +100,6 @@ export const leaderCrash: Scenario = {
     never: [],
     violated: [],
     outageThresholdUs: 1_000_000,
-    deadlineUs: 1_000_000,
     metrics: [
       {
         name: 'recovery-time.p99',

@@ -166,7 +166,7 @@ describe('the reply quorum', () => {
     [1.5, 'replyQuorum(3) returned 1.5; expected a whole number from 1 to 3'],
     [undefined, 'replyQuorum(3) returned undefined; expected a whole number from 1 to 3'],
   ])('cannot be %s with three servers', (given, message) => {
-    expect(told(load({ answers: () => given }).problems)).toEqual([`./ring.js: ${message}`]);
-    expect(told(load({ answers: () => 2 }).problems)).toEqual([]);
+    expect(told(load({ replyQuorum: () => given }).problems)).toEqual([`./ring.js: ${message}`]);
+    expect(told(load({ replyQuorum: () => 2 }).problems)).toEqual([]);
   });
 });

@@ -47,7 +47,7 @@ describe('an unambiguous fix', () => {
     ],
     ['protocol: raft\ndisk: { sync: 1000..2000ns }', 'protocol: raft\ndisk: { sync: 1..2us }'],
     ['protocol: raft\nrun: # short\nfor: 5s\nseeds: 3', 'protocol: raft\nrun: # short\n  for: 5s\n  seeds: 3'],
-    ['protocol: raft\ndeadline: 2s', 'protocol: raft\nexpect: { deadline: 2s }'],
+    ['protocol: raft\noutageThreshold: 2s', 'protocol: raft\nexpect: { outageThreshold: 2s }'],
     ['protocol: raft\nnetwork: { fifo: true, seeds: 3 }', 'protocol: raft\nnetwork: { fifo: true }\nrun: { seeds: 3 }'],
     ['protocol: raft\nabout: Raft: a\\b # why', 'protocol: raft\nabout: "Raft: a\\\\b" # why'],
     ['protocol: raft\nfaults: [{ time: 2s, crash: n1 }]', 'protocol: raft\nfaults: [{ at: 2s, crash: n1 }]'],

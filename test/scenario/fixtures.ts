@@ -54,7 +54,6 @@ const consensus: ProtocolDefinition = {
   nodes: 5,
   heldRoles: ['follower', 'candidate', 'leader'],
   leaderRole: 'leader',
-  office: 'leader',
   options: {
     electionTimeout: { kind: 'durations', about: 'silence before an election', default: '150..300ms', positive: true },
     heartbeat: { kind: 'duration', about: 'between two heartbeats', default: '50ms', positive: true },
@@ -89,7 +88,6 @@ const commit: ProtocolDefinition = {
   nodes: 4,
   heldRoles: [],
   leaderRole: 'coordinator',
-  office: 'coordinator',
   options: { voteYes: { kind: 'share', about: 'participants that vote yes', default: '100%' } },
   receives: { Prepare: true, Vote: true, Decision: true },
   survives: ['crash'],
@@ -107,7 +105,6 @@ const backup: ProtocolDefinition = {
   singleRoles: ['view-service'],
   heldRoles: ['backup', 'primary'],
   leaderRole: 'primary',
-  office: 'primary',
 };
 
 const detector: ProtocolDefinition = {
@@ -116,7 +113,6 @@ const detector: ProtocolDefinition = {
   nodes: 4,
   heldRoles: [],
   leaderRole: null,
-  office: null,
   options: {},
   properties: [],
   liveness: ['strong-completeness'],

@@ -1,48 +1,35 @@
 import { expect, test } from 'vitest';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { pbft } from '../../src/protocols/byzantine/pbft/index.js';
-import { defineProtocol } from '../../src/protocols/kit/define.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { type LoadInput, loadScenarios } from '../../src/scenario/index.js';
 
+const renamed: ProtocolDefinition = {
+  ...pbft,
+  options: { ...pbft.options, lease: { kind: 'duration', about: 'a renamed option', default: '1s', alias: 'grant' } },
+};
+
 function load(text: string, more: Partial<LoadInput> = {}) {
-  return loadScenarios({ file: 'alias.yaml', text: `scenario: alias\n${text}`, registry: defaultRegistry(), ...more });
+  const registry = { ...defaultRegistry(), protocols: [renamed] };
+  return loadScenarios({ file: 'alias.yaml', text: `scenario: alias\n${text}`, registry, ...more });
 }
 
-test.each([
-  ['pbft', 'viewChangeTimeout'],
-  ['hash-ring', 'retryTimeout'],
-  ['quorum-replication', 'retryTimeout'],
-])('%s accepts both patience and %s, and nodes can read both', (protocol, name) => {
-  for (const key of ['patience', name]) {
-    const [scenario] = load(
-      `protocol: { use: ${protocol}, ${key}: 70ms }\noptions: { n1: { ${key}: 80ms } }`,
-    ).scenarios;
-    expect(scenario!.options).toMatchObject({ [name]: 70_000, patience: 70_000 });
-    expect(scenario!.nodeOptions).toEqual({ n1: { [name]: 80_000, patience: 80_000 } });
-  }
+test.each(['lease', 'grant'])('an option with an alias can be set as %s, and nodes can read both names', (key) => {
+  const [scenario] = load(`protocol: { use: pbft, ${key}: 70ms }\noptions: { n1: { ${key}: 80ms } }`).scenarios;
+  expect(scenario!.options).toMatchObject({ lease: 70_000, grant: 70_000 });
+  expect(scenario!.nodeOptions).toEqual({ n1: { lease: 80_000, grant: 80_000 } });
 });
 
 test.each([
-  ['patience', 'viewChangeTimeout'],
-  ['viewChangeTimeout', 'patience'],
+  ['grant', 'lease'],
+  ['lease', 'grant'],
 ])('--set overrides %s in the file with %s', (inFile, inFlag) => {
   const overrides = [{ path: `protocol.${inFlag}`, value: '90ms' }];
   const [scenario] = load(`protocol: { use: pbft, ${inFile}: 70ms }`, { overrides }).scenarios;
-  expect(scenario!.options).toMatchObject({ viewChangeTimeout: 90_000, patience: 90_000 });
+  expect(scenario!.options).toMatchObject({ lease: 90_000, grant: 90_000 });
 });
 
-test('an error lists only the current names', () => {
+test('an error lists no aliases', () => {
   const [problem] = load('protocol: { use: pbft, unknown: 1 }').problems;
-  expect(problem!.expected).toBe('one of viewChangeTimeout, progress, checkpoint');
-});
-
-test.each<[string, (source: ProtocolDefinition) => ProtocolDefinition]>([
-  ['defineProtocol', (source) => defineProtocol(source as never)],
-  ['a spread', (source) => source],
-])('a protocol derived with %s can redeclare an option under its alias', (_, define) => {
-  const options = { ...pbft.options, patience: { ...pbft.options.patience!, default: '30ms' } as never };
-  const registry = { ...defaultRegistry(), protocols: [define({ ...pbft, options })] };
-  const [scenario] = load('protocol: pbft', { registry }).scenarios;
-  expect(scenario!.options).toMatchObject({ viewChangeTimeout: 30_000, patience: 30_000 });
+  expect(problem!.expected).toBe('one of viewChangeTimeout, progress, checkpoint, lease');
 });

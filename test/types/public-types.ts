@@ -11,15 +11,6 @@ import {
   type Type,
 } from 'typescript/unstable/sync';
 
-/**
- * The members of every type that a user can reach, separated by spaces: `name`, `name?` if optional, `"text"` for a string
- * literal that is not a sentence. Keys are access paths such as `splitbrain/World .diskOf ()`, so internal types can be renamed or moved.
- */
-export type Declarations = Readonly<Record<string, string>>;
-
-/** Undocumented ways into the kernel: the explorer's scheduling hook, and the implementations of faults. */
-const INTERNAL = /\(2\) \.direct$|\(\) \.faults \[\]$/;
-
 /** The types that a package exports, as the compiler sees them. */
 export class PublicTypes {
   private readonly api: API;
@@ -50,26 +41,10 @@ export class PublicTypes {
     this.api.close();
   }
 
-  /** Lists each type once, under its shortest path. */
-  record(): Declarations {
-    const recorded: Record<string, string> = {};
-    const queue = [...this.exported];
-    const seen = new Set<string>();
-    for (const [path, types] of queue) {
-      const key = keyOf(types.flatMap(alternativesOf));
-      const isNew = !seen.has(key);
-      seen.add(key);
-      const members = isNew && !path.endsWith('/version=') ? this.membersOf(types) : [];
-      if (members.length > 0 || this.exported.has(path)) recorded[path] = members.join(' ');
-      // Generic methods can create new types without end.
-      if (!isNew || path.split(' ').length > 8) continue;
-      if (INTERNAL.test(path)) continue;
-      for (const [step, next] of this.stepsFrom(types)) queue.push([`${path} ${step}`, next]);
-    }
-    return recorded;
-  }
-
-  /** The members at a recorded path; null if the path no longer exists. */
+  /**
+   * The members at a path such as `splitbrain/World .diskOf ()`, or null if there is no such path. An optional member ends
+   * in `?`, and a string literal is in quotes.
+   */
   membersAt(path: string): readonly string[] | null {
     const [name, ...steps] = path.split(' ');
     let types = this.exported.get(name!);

@@ -6,7 +6,7 @@ import type { LivenessProperty } from './property.js';
 import { ConvergesOnError, isEmptyState, isSameState, undefinedField } from './same-state.js';
 
 function replicasUp(world: World): readonly NodeId[] {
-  const replicas: readonly NodeId[] = world.membersAndLearners ?? world.members;
+  const replicas = world.membersAndLearners;
   return replicas.filter((node) => !world.isDown(node));
 }
 

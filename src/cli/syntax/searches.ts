@@ -1,4 +1,4 @@
-import { type Command, Option } from 'commander';
+import type { Command } from 'commander';
 import type { Answer } from '../../cli-kit/exit-code.js';
 import { addScenarioOptions, examples, options } from '../../cli-kit/help.js';
 import { DEFAULT_GENERATOR, GENERATORS } from '../../features/hunt/generators.js';
@@ -12,7 +12,6 @@ export function addExplore(program: Command, answer: Answer): void {
       '--max-deviations <n>',
       'search runs with up to n deviations, such as a lost or reordered message, an early timer or a crash',
     )
-    .addOption(new Option('--surprises <n>').hideHelp())
     .option('--steps <n>', 'search all runs of up to n steps instead, shortest first')
     .option('--walks <steps>', 'first spend this many steps on random walks, which reach deeper but prove nothing')
     .option(

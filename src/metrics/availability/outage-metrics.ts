@@ -2,7 +2,7 @@ import { defineMetrics, type MeasuredRun, periodSample, type Sample, timeSample 
 import { timesToDecision } from '../protocol/ballots.js';
 import type { Incident } from '../timeline/incidents.js';
 import { lengthOf, NEVER } from '../timeline/periods.js';
-import { CATCH_UP_TIME, endedFaults } from './catch-up.js';
+import { endedFaults } from './catch-up.js';
 import type { Outage } from './outages.js';
 import type { Service } from './service.js';
 
@@ -47,10 +47,9 @@ export const recovery = defineMetrics(
     'redundancy-time': {
       unit: 'ms',
       about:
-        'Per temporary disruptive fault: time from its start until every replica has durably stored what was committed by its end, except entries that no replica holds any more. Superseded by catch-up-time.',
+        'Per temporary disruptive fault: time from its start until every replica has durably stored what was committed by its end, except entries that no replica holds any more. Unlike catch-up-time, it includes the fault itself.',
       revision: 6,
-      supersededBy: CATCH_UP_TIME,
-      successorDiffers: 'leaves out the fault itself, and time in which other faults keep a replica from a majority',
+      isDetail: true,
       appliesTo: ({ replicatedLog }) => replicatedLog !== null,
       afterFault: { about: () => 'fault and catch-up' },
     },

@@ -4,13 +4,12 @@ import type { MeasuredPeriod } from '../metric.js';
 import { lengthOf, longestOf, overlapping, type Period } from '../timeline/periods.js';
 import { firstAnswerAmong } from '../timeline/probes.js';
 import type { Fault } from '../timeline/timeline.js';
-import { DeprecatedService } from './deprecated-service.js';
 import { silencesOf } from './silences.js';
 import { sortByKey } from './sort-by-key.js';
 import { type OutageRule, stallsOf, type Wait, waitsOf } from './stalls.js';
 
 /** Records which client operations completed, and when. */
-export class Service extends DeprecatedService {
+export class Service {
   /** The operations that succeeded or definitely failed, in response order, and their response times. */
   readonly answered: readonly ClientOperation[];
   readonly answers: readonly Microseconds[];
@@ -32,7 +31,6 @@ export class Service extends DeprecatedService {
     rule: OutageRule,
     faults: readonly Fault[] = [],
   ) {
-    super();
     this.faults = faults;
     this.operations = operations;
     this.endUs = endUs;

@@ -36,7 +36,6 @@ export function episodesOf(
       holderEpoch: leader?.epoch ?? 0,
       wasSuspected: disablesLeader && vacancy.detectedUs === vacancy.fromUs,
       disablesLeader,
-      hitsOffice: disablesLeader,
       hitUs: vacancy?.fromUs ?? fromUs,
       ...(vacancy && { confirmedUs: confirmedAt(vacancy) }),
       hitAgainUs: next !== undefined && next.leader === leader ? next.fromUs : null,

@@ -1,5 +1,4 @@
 import { progress } from '../../checkers/liveness/progress.js';
-import { withAliases } from '../../protocols/kit/aliases.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { ValuesOfShapes } from '../../scenario/fields/shape.js';
 import { findWorkload } from '../../scenario/registry.js';
@@ -35,13 +34,13 @@ export function readAsyncPrograms(tree: MapTree, root: MapTree, reading: Reading
   const options = asMap(valueAt(tree, 'options'), 'options', problems);
   const name = Object.values(typeof files.main === 'string' ? [files.main] : files.main)[0]!.replace(/^.*\//, '');
   return {
-    protocol: withAliases({
+    protocol: {
       ...registry.custom!,
       name,
       survivesToo: () => (given.survives == null ? registry.faults.map(({ verb }) => verb) : []),
       ...readFaultModel(given.survives ?? null, reading),
       ...clientsOf(root, registry.custom!, reading),
-    }),
+    },
     options: { ...(options && (dataOf(options) as ProtocolChoice['options'])), ...processOptionsOf(given, problems) },
   };
 }

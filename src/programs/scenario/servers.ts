@@ -2,7 +2,6 @@
 
 import { electionSafety } from '../../checkers/election-safety.js';
 import { areMet } from '../../checkers/property.js';
-import { withAliases } from '../../protocols/kit/aliases.js';
 import { offering, removing } from '../../scenario/fixes/fix.js';
 import type { ProtocolChoice, Reading } from '../../scenario/sections/cast.js';
 import type { Problems } from '../../scenario/text/problem.js';
@@ -110,7 +109,7 @@ export function readServers(
   const startsFirst = roles.flatMap(({ name, ready }) => (ready === null ? [] : [[name, ready] as const]));
   const startsAfter = readStartOrder(roles, problems);
   return {
-    protocol: withAliases({ ...protocol, ...clientsOf(root, protocol, reading) }),
+    protocol: { ...protocol, ...clientsOf(root, protocol, reading) },
     options: { ...(Array.isArray(options.run) ? first.options : options) },
     ...(!Array.isArray(options.run) && {
       roleOptions: Object.fromEntries(roles.map(({ name, options }) => [name, { ...options }])),

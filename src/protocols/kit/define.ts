@@ -3,8 +3,6 @@ import { livenessProperties } from '../../checkers/liveness/registry.js';
 import type { PropertyDefinition } from '../../checkers/property.js';
 import { genericProperties } from '../../checkers/registry.js';
 import type { Message } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
-import { withAliases } from './aliases.js';
 import { checkSource } from './check-source.js';
 import { crashRecovery } from './crash-recovery.js';
 import type { ProtocolDefinition, ProtocolSource } from './definition.js';
@@ -29,8 +27,7 @@ export function defineProtocol<Received extends Message, TimerName extends strin
   source: ProtocolSource<Received, TimerName>,
 ): ProtocolDefinition {
   checkSource(source);
-  const aliased = withAliases(source);
-  const definition: ProtocolDefinition = withAliases({
+  const definition: ProtocolDefinition = {
     source: ITS_OWN_FILE,
     heldRoles: ['node'],
     options: {},
@@ -42,14 +39,14 @@ export function defineProtocol<Received extends Message, TimerName extends strin
     bugs: [],
     replicatedLog: null,
     nodeFields: [],
-    ...aliased,
-    office: aliased.leaderRole ?? null,
+    ...source,
+    leaderRole: source.leaderRole ?? null,
     properties: (source.properties ?? []).map(propertyOf),
     liveness: (source.liveness ?? []).map(nameOf),
     monitors: ownLiveness(source),
     workloads: (source.workloads ?? []).map(nameOf),
     ownWorkloads: [...(source.ownWorkloads ?? []), ...(source.workloads ?? []).filter(isDefinition)],
-  });
+  };
   return withScopedPromises(definition);
 }
 
@@ -73,8 +70,7 @@ function ownLiveness({
 }: Pick<ProtocolSource<Message, string>, 'liveness' | 'monitors'>): Readonly<Record<string, LivenessProperty>> {
   const byName = Object.entries(monitors).map(([name, given]): LivenessProperty => {
     if ('name' in given) return given;
-    // Tests written for version 0.1 pass a `World` to `create` instead of a `LivenessContext`.
-    const create = (context: LivenessContext | World) => given.create('world' in context ? context.world : context);
+    const create = ({ world }: LivenessContext) => given.create(world);
     return { name, about: given.about, source: ITS_OWN_FILE, create };
   });
   const own = [...byName, ...liveness.filter(isDefinition)].filter((given) => !livenessProperties.includes(given));

@@ -59,8 +59,3 @@ export class Retransmitter<Sent extends Message = Message> {
     this.host.cancelTimer(this.timer);
   }
 }
-
-/** @deprecated Use `Retransmitter`. */
-export const Unanswered = Retransmitter;
-/** @deprecated Use `Retransmitter`. */
-export type Unanswered<Sent extends Message = Message> = Retransmitter<Sent>;

@@ -19,8 +19,6 @@ export interface TimelineOptions {
   readonly columns: number;
   /** The leader role from the protocol's definition. */
   readonly leaderRole?: string | null;
-  /** @deprecated Use `leaderRole`. */
-  readonly office?: string | null;
   /** The protocol's notation for epochs and values. Default: plain numbers and fields. */
   readonly notation?: Notation | undefined;
   /** If true, every message, write, timer and operation gets its own row. */
@@ -54,7 +52,7 @@ export function timelineRows(
   options: Omit<TimelineOptions, 'painter' | 'columns'>,
 ): readonly TimelineRow[] {
   const { fromUs = 0, untilUs = Number.POSITIVE_INFINITY, grep, nodes, verbose } = options;
-  const leaderRole = options.leaderRole ?? options.office ?? null;
+  const leaderRole = options.leaderRole ?? null;
   const unexplained =
     verbose || grep !== undefined
       ? describeTrace(rows, leaderRole, untilUs, options.notation)

@@ -11,8 +11,6 @@ import { type Column, columnsFor, hasFigures, isAllCensored, supports } from './
 import { tableLines } from './table.js';
 import { flow, hang, headingWidth, section, widest, withCommas, wrap } from './text.js';
 
-type Metrics = ScenarioResult['metrics'];
-
 /** The metrics that `serviceLines` prints. */
 const inServiceLines: ReadonlySet<string> = new Set([
   'availability',
@@ -160,11 +158,6 @@ function isTailFromStartUp({ evidence, metrics }: ScenarioResult): boolean {
   return longest !== null && counted > count / 100 && p99! * 1_000 <= longest.caveat.lengthUs;
 }
 
-/** A stored report may have no samples of the successor, and then still shows the older metric. */
-export function isSuperseded({ supersededBy }: Metric, metrics: Metrics): boolean {
-  return supersededBy !== undefined && supersededBy in metrics;
-}
-
 const OF_LEADERS: readonly string[] = ['leaderless-time', 'split-brain-time'];
 
 /** Returns the measured metrics that are not already shown in the service summary or the recovery tables. */
@@ -183,7 +176,6 @@ export function otherMetricsOf({ metrics, evidence }: ScenarioResult, verbose: b
         !inRateTables.has(name) &&
         afterFault === undefined,
     )
-    .filter((metric) => verbose || !isSuperseded(metric, metrics))
     .filter(
       ({ name, isDetail = false }) =>
         showsDetail(name) || !(typeof isDetail === 'function' ? isDetail(metrics) : isDetail),

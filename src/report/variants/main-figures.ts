@@ -42,12 +42,6 @@ export function mainFiguresOf(results: readonly ScenarioResult[]): readonly Figu
   // Unless some client waited while others were served, that figure only repeats the longest outage.
   const hasClientOutage = results.some(({ evidence }) => [...evidence.outages.keys()].some((key) => key !== null));
   if (!hasClientOutage) found.delete(CLIENT_OUTAGE);
-  for (const { name, supersededBy, mainFigure } of [...found.values()]) {
-    const successor = found.get(supersededBy ?? '');
-    if (successor === undefined) continue;
-    found.delete(name);
-    found.set(successor.name, { ...(mainFigure && { mainFigure }), ...successor });
-  }
   const hasTransactions = results.some(({ scenario }) => scenario.protocol.transactions !== undefined);
   for (const name of hasTransactions ? MISLEADING_FOR_TRANSACTIONS : [GOODPUT]) found.delete(name);
   return [...found.values()]

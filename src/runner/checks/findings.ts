@@ -8,10 +8,10 @@ import { TESTS } from '../../plugin/check-names.js';
 import type { Expectations } from '../../scenario/scenario.js';
 import { withoutNumbers } from '../../text/causes.js';
 import { findingOf } from '../../verdicts/verdicts.js';
-import type { Diagnostic, RunResult, RunViolation } from '../result.js';
+import type { RunResult, RunViolation } from '../result.js';
 import { SeedTally } from '../sweep/seed-tally.js';
 import { whichSeeds } from '../sweep/wording.js';
-import { diagnosticOf, type Fact } from '../verdict/facts.js';
+import type { Fact } from '../verdict/facts.js';
 
 type Failure = { readonly property: string; readonly cause?: string | undefined; readonly window?: string | undefined };
 
@@ -81,11 +81,6 @@ export class Findings {
   isOnlyKnown(name: string): boolean {
     const isIn = (findings: Findings['known']) => [...findings.values()].some(({ property }) => property === name);
     return isIn(this.known) && !isIn(this.unknown);
-  }
-
-  /** @deprecated Read the `diagnostics` of the scenario's result. */
-  diagnostics(expect: Expectations, isPartial: boolean): readonly Diagnostic[] {
-    return this.facts(expect, isPartial).map((fact) => diagnosticOf(fact));
   }
 
   /**

@@ -100,7 +100,6 @@ export function contextOf(running: RunningProperty, base: Watched, reports: Repo
     world,
     model,
     leaderRole,
-    office: leaderRole,
     options,
     searchBudget,
     entryServers,

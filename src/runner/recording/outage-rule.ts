@@ -11,7 +11,6 @@ export function outageRuleOf(scenario: Scenario, refusals: Refusals | null = nul
   };
   return {
     outageThresholdUs: scenario.expect.outageThresholdUs,
-    deadlineUs: scenario.expect.outageThresholdUs,
     isAnswer: (operation) =>
       operation.outcome === 'ok' ||
       (operation.outcome === 'fail' && (mayBeRejected(operation.f) || refusals?.has(operation) === true)),

@@ -28,7 +28,6 @@ export class BoundWatch {
   /** @internal By fault entry, the length of the longest fault that ended undetected in less time than the bound allows. */
   readonly briefMisses = new Map<string, number>();
   private readonly worstBy = new Map<string, Miss & MissedSample>();
-  private readonly firstBy = new Map<string, number>();
   private readonly sizesBy = new Map<string, SeedSizes>();
   private readonly names: readonly string[];
   readonly expectation: MetricExpectation;
@@ -90,10 +89,9 @@ export class BoundWatch {
   }
 
   private addMiss(name: string, miss: Miss & MissedSample): void {
-    const { seed } = miss;
-    if (!this.firstBy.has(name)) this.firstBy.set(name, seed);
     const worst = this.worstBy.get(name);
-    const isWorse = worst === undefined || (miss.kind - worst.kind || miss.size - worst.size || worst.seed - seed) > 0;
+    const isWorse =
+      worst === undefined || (miss.kind - worst.kind || miss.size - worst.size || worst.seed - miss.seed) > 0;
     if (isWorse) this.worstBy.set(name, miss);
   }
 
@@ -110,11 +108,6 @@ export class BoundWatch {
   /** @internal The sample for which `worstSeed` is the worst. */
   worstMiss(meaning: string | null): MissedSample | null {
     return this.worstBy.get(this.nameFor(meaning)) ?? null;
-  }
-
-  /** @deprecated Use `worstSeed`. */
-  firstSeed(meaning: string | null): number | null {
-    return this.firstBy.get(this.nameFor(meaning)) ?? null;
   }
 
   private nameFor(meaning: string | null): string {

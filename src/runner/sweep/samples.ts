@@ -71,11 +71,6 @@ export class Samples {
     return [...derived, ...this.byMetric.keys()];
   }
 
-  /** @deprecated `recovery-time` covers every fault. Returns the first of its two parts that has samples. */
-  get recoveryCase(): string | null {
-    return [`${RECOVERY_TIME}.leader`, `${RECOVERY_TIME}.other`].find((name) => this.byMetric.has(name)) ?? null;
-  }
-
   /**
    * Resolves a metric name, based on all seeds. An alias resolves to the first of its underlying metrics that has
    * samples. Otherwise, the name resolves to itself.

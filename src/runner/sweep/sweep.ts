@@ -1,5 +1,3 @@
-import { withReconciledProtocol } from '../../protocols/kit/aliases.js';
-import { withReconciledThreshold } from '../../scenario/outage-threshold.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { scenarioVerdict } from '../../verdicts/verdicts.js';
 import { accountOf } from '../account/account.js';
@@ -54,7 +52,7 @@ export class Sweep {
       throw new TypeError(
         'new Sweep(scenario, options): expected a scenario from loadScenarios, and the options { seedsArePartial }',
       );
-    this.scenario = withReconciledProtocol(withReconciledThreshold(scenario));
+    this.scenario = scenario;
     this.options = options;
     this.store = options.store ?? new MemoryStore();
     this.evidence = new Evidence(this.scenario);

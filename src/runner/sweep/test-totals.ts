@@ -2,9 +2,8 @@ import { entryOf } from '../../collections/maps.js';
 import { TESTS } from '../../plugin/check-names.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { whyUnfinished } from '../checks/unfinished-test.js';
-import type { Diagnostic } from '../result.js';
 import type { ProgramEnd, RunResult } from '../run-result.js';
-import { diagnosticOf, type Fact, IN_REASON } from '../verdict/facts.js';
+import { type Fact, IN_REASON } from '../verdict/facts.js';
 import { withFacts } from '../verdict/seed-facts.js';
 import { SeedTally } from './seed-tally.js';
 import { whichSeeds } from './wording.js';
@@ -55,11 +54,6 @@ export class TestTotals {
     const { test } = unfinished;
     const message = `${test.role} finished in other seeds, but not in ${whichSeeds(unfinished)}: ${whyUnfinished(test, scenario)}`;
     return [{ kind: 'test-unfinished', message, remedy: IN_REASON }];
-  }
-
-  /** @deprecated Read the `diagnostics` of the scenario's result. */
-  diagnostics(scenario: Scenario): readonly Diagnostic[] {
-    return this.facts(scenario).map((fact) => diagnosticOf(fact));
   }
 
   /** For each role that never finished and is not known to be a server, one of its programs. */

@@ -17,7 +17,7 @@ type Totals = Pick<ScenarioResult, 'scenario' | 'evidence'>;
 export function weakBoundsOf(totals: Totals): readonly Fact[] {
   return totals.scenario.expect.metrics
     .filter(({ metric }) => totals.evidence.samples.of(metric).count > 0)
-    .flatMap((bound) => [...percentileOfMeans(bound), ...superseded(bound, totals), ...diluted(bound, totals)]);
+    .flatMap((bound) => [...percentileOfMeans(bound), ...diluted(bound, totals)]);
 }
 
 function percentileOfMeans(bound: MetricExpectation): readonly Fact[] {
@@ -25,22 +25,6 @@ function percentileOfMeans(bound: MetricExpectation): readonly Fact[] {
   if (!MEAN_LATENCIES.includes(metric) || !stat?.startsWith('p') || isOnlyShown(bound)) return [];
   const message = `${name} is a percentile of means, so single operations may be much slower`;
   const remedy = `Set the bound on ${LATENCY}.${stat} for single operations, or on ${metric} for each mean`;
-  return [{ kind: 'bound-misleads', message, remedy, line: bound.position?.line }];
-}
-
-function superseded(bound: MetricExpectation, { evidence: { metrics, samples } }: Totals): readonly Fact[] {
-  const { supersededBy, successorDiffers = 'is defined differently', unit } = metricNamed(bound.metric, metrics);
-  if (supersededBy === undefined || samples.of(supersededBy).count === 0) return [];
-  const { isMet } = compareWithBound(bound, samples.of(bound.metric), unit);
-  const successor = compareWithBound(bound, samples.of(supersededBy), unit);
-  if (successor.isMet === isMet) return [];
-  const message =
-    `${bound.name} ${isMet ? 'meets' : 'misses'} its bound, but ${supersededBy}, which supersedes it, ` +
-    `would ${isMet ? 'miss' : 'meet'} it with ${figure(successor.value, unit, [bound])}`;
-  const move = `Set the bound on ${supersededBy}`;
-  // Moving a missed bound turns a failure into a pass, although the user may have meant to bound the difference.
-  const moveIfMeant = `That metric ${successorDiffers}. ${move} only if you intend that difference`;
-  const remedy = `${isMet ? move : moveIfMeant}; 'splitbrain explain ${supersededBy}' defines it`;
   return [{ kind: 'bound-misleads', message, remedy, line: bound.position?.line }];
 }
 

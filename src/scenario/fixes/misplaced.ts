@@ -1,4 +1,3 @@
-import { currentName } from '../../options/aliases.js';
 import { synonymsOf } from '../../options/synonyms.js';
 import type { Shapes } from '../fields/shape.js';
 import { RUN_FIELDS, SCENARIO_FIELDS } from '../fields/table.js';
@@ -34,7 +33,7 @@ export function otherPlaces(entry: MapEntry, section: string): readonly Fix[] {
   const homes = Object.entries(SCENARIO_FIELDS).flatMap(([name, shape]) =>
     shape.kind === 'section' && name !== section && name !== 'explore' ? [{ name, fields: shape.fields }] : [],
   );
-  const exact = homes.filter(({ fields }) => Object.hasOwn(fields, section === '' ? currentName(fields, key) : key));
+  const exact = homes.filter(({ fields }) => Object.hasOwn(fields, key));
   // At the top level, the exact name of a nested field is likelier than a typo, such as `seeds` for `steps`.
   const rank = section === '' && synonymsOf(key, Object.keys(SCENARIO_FIELDS)).length === 0 ? -0.5 : 1;
   const isGuess = dependsOnPlace(key, section);

@@ -34,7 +34,6 @@ const READERS: Readonly<Record<keyof typeof EXPECT_FIELDS, Reader | 'no check'>>
   never: eachItem((name) => listedUnder('never', name, 'mark')),
   violated: eachItem((name) => listedUnder('violated', name, 'violation')),
   metrics: boundsIn,
-  needsControl: 'no check',
   calmLatency: 'no check',
   calmSync: 'no check',
   leastWait: 'no check',

@@ -41,7 +41,6 @@ export const FORMS: Readonly<Record<string, readonly Form[]>> = {
     bound('throughput.mean', { atLeast: '1/s', atMost: '900/s' }),
     bound('recovery-time.p50', { atMost: '1s', confidence: '90%' }),
   ],
-  needsControl: [],
   calmLatency: [],
   calmSync: [],
   leastWait: [],

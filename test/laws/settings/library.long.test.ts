@@ -28,7 +28,6 @@ const ARGUMENTS: Readonly<Record<string, readonly unknown[]>> = {
   defaultReport: [[]],
   jsonReport: [[]],
   formatTimeline: [[]],
-  narrateTimeline: [[]],
   formatProblem: [{ message: '', severity: 'error' }, ''],
   runSeed: [{ protocol: {}, nodes: 0, run: {} }, 1],
 };

@@ -30,7 +30,6 @@ export function runOf(
 ): MeasuredRun {
   const service = new Service(typeof operations === 'string' ? operationsOf(operations) : operations, endUs, {
     outageThresholdUs: 100,
-    deadlineUs: 100,
     isAnswer: ({ outcome }) => outcome === 'ok',
     isWrite: ({ f }) => f !== 'read',
   });

@@ -119,7 +119,6 @@ describe('the calm phase', () => {
   it.each([
     ['', 'leader'],
     ['calmLatency: 1ms', 'needed-more-time'],
-    ['needsControl: true', 'needed-more-time'],
   ])("has the scenario's latency unless { %s } replaces it", (field, found) => {
     expect(findings({}, `eventually: [${FOREVER}], ${field}`, 'network: { latency: 100s }')).toEqual([found]);
   });

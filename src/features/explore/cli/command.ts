@@ -10,8 +10,6 @@ import { forStoring } from '../../../text/commands.js';
 import { type ExploreOptions, type ExploreProgress, exploreUnformatted } from '../node/index.js';
 
 interface ExploreFlags extends ExploreOptions, GlobalFlags {
-  /** An alias of `--max-deviations`. */
-  readonly surprises?: string;
   readonly reporter?: readonly string[];
 }
 
@@ -22,7 +20,6 @@ export async function exploreCommand(file: string, flags: ExploreFlags): Promise
   let progress: ExploreProgress | null = null;
   const work = exploreUnformatted(file, {
     ...options,
-    maxDeviations: flags.maxDeviations ?? flags.surprises,
     writeArtifact: true,
     onProgress: (latest) => {
       progress = latest;

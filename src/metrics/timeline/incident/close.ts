@@ -15,8 +15,6 @@ export interface Incident {
   /** The time without a request, which `recovery` leaves out by ending that much earlier. */
   readonly unaskedUs: Microseconds;
   readonly longestStall: Period;
-  /** @deprecated Use `longestStall`. */
-  readonly longestStallUs: Microseconds;
   /** @internal Its outages, as far as they lie before the next incident. */
   readonly outages: readonly Period[];
   /** @internal The vacancies that interrupt the service during the incident. */
@@ -41,7 +39,6 @@ export function closed(incident: OpenIncident): Incident {
     recovery,
     unaskedUs: incident.unaskedByEnd.get(recovery.untilUs) ?? 0,
     longestStall,
-    longestStallUs: lengthOf(longestStall),
     outages,
     leaderless: steps.flatMap(({ leaderless }) => leaderless),
     downUs: totalOf(outages),

@@ -1,5 +1,4 @@
 import type { Operation, Result } from '../../../models/client.js';
-import type { AddedMembers } from '../../../sim/added-members.js';
 import type { Observation } from '../../../sim/listening/observation.js';
 
 // biome-ignore lint/suspicious/noExplicitAny: programs without type arguments must accept any message and option
@@ -26,22 +25,12 @@ export interface CallOptions {
   readonly signal?: Global<'AbortSignal'>;
 }
 
-interface LaterMembers {
-  /** 1 when the node first starts, and one more after each restart. */
-  readonly incarnation: number;
-  /** Reports that the node has applied the log entry at this index, for `state-machine-safety`. The command is JSON data. */
-  applied(index: number, command: unknown): void;
-  /** Reports an observation in the format of the events file, such as `{ observe: 'restore', index: 7 }`. */
-  report(record: { readonly observe: string; readonly [field: string]: unknown }): void;
-}
-
 /**
  * The argument of an async program's default export.
  *
  * @typeParam Api maps each message type to its handler's signature, such as `{ Read(key: string): number }`
  */
-export interface AsyncNode<Api extends Record<keyof Api, Handler> = Record<string, (body: Any) => Any>, Options = Any>
-  extends AddedMembers<LaterMembers> {
+export interface AsyncNode<Api extends Record<keyof Api, Handler> = Record<string, (body: Any) => Any>, Options = Any> {
   /** The node's name, which is also its host name. */
   readonly name: string;
   /** All servers, including this one. */
@@ -91,4 +80,10 @@ export interface AsyncNode<Api extends Record<keyof Api, Handler> = Record<strin
   observe(observation: Observation): void;
   /** Returns the node's state for failure reports and properties. This function must have no side effects. */
   status?: () => object;
+  /** 1 when the node first starts, and one more after each restart. */
+  readonly incarnation: number;
+  /** Reports that the node has applied the log entry at this index, for `state-machine-safety`. The command is JSON data. */
+  applied(index: number, command: unknown): void;
+  /** Reports an observation in the format of the events file, such as `{ observe: 'restore', index: 7 }`. */
+  report(record: { readonly observe: string; readonly [field: string]: unknown }): void;
 }

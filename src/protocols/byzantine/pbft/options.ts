@@ -3,7 +3,6 @@ import type { ReplicatedOptions } from '../../kit/state-machine.js';
 
 export const pbftOptions = {
   viewChangeTimeout: {
-    alias: 'patience',
     kind: 'duration',
     default: '150ms',
     positive: true,

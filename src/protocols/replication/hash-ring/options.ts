@@ -44,7 +44,6 @@ export const hashRingOptions = {
     delaysRecovery: true,
   },
   retryTimeout: {
-    alias: 'patience',
     kind: 'duration',
     default: '50ms',
     positive: true,

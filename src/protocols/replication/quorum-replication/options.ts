@@ -16,7 +16,6 @@ export const quorumOptions = {
     about: 'use fallback nodes in place of unresponsive replicas, with hinted handoff',
   },
   retryTimeout: {
-    alias: 'patience',
     kind: 'duration',
     default: '50ms',
     positive: true,
