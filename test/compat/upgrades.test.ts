@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { defaultsMarksOf, releaseWith } from '../../src/compat/artifacts.js';
-import { withFormerName } from '../../src/compat/fact-kinds.js';
 import { upgradeReport } from '../../src/compat/reports.js';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import type { RunFact } from '../../src/runner/run-result.js';
@@ -35,12 +34,11 @@ describe('a stored report', () => {
     ['never-worked', 'always-rejected'],
     ['not-retried', 'undeclared-stop'],
     ['silent-server', 'undeclared-stop'],
-  ] as const)('has one warning for %s, which is written under both names again', (former, kind) => {
+  ] as const)('has one warning for %s', (former, kind) => {
     const fact = { property: 'progress', message: 'stopped' };
     for (const stored of [[former], [kind, former]]) {
       const { facts } = upgradedRun({ facts: stored.map((name) => ({ ...fact, kind: name })) });
       expect(facts).toMatchObject([{ ...fact, kind }]);
-      expect(facts.flatMap(withFormerName)).toEqual([kind, former]);
     }
     expect(severityOf(kind)).toBe('warning');
   });

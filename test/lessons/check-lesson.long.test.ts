@@ -4,7 +4,6 @@ import { checkLesson } from '../../src/features/lessons/check-lesson.js';
 import { withoutAnswers } from '../../src/features/lessons/lesson.js';
 import { blockLines } from '../../src/features/lessons/lesson-text.js';
 import { readLesson } from '../../src/features/lessons/read-lesson.js';
-import { saysSo } from '../../src/features/lessons/witness.js';
 import { plainPainter } from '../../src/report/painter.js';
 
 /** A valid lesson. Each test breaks one part of it. */
@@ -253,17 +252,5 @@ describe('ordinary Markdown', () => {
   it('keeps the formatting and the feedback of an option', () => {
     const { lesson } = readLesson('test', right.replace('- [ ] n1', '- [ ] **n1**\n  > Too slow.'));
     expect(lesson.steps[0]!.question![1]).toMatchObject({ parts: [{ kind: 'strong' }], feedback: [{ kind: 'quote' }] });
-  });
-});
-
-describe('the words of a moment', () => {
-  it.each([
-    ['c1 invokes write x1 = 3', 'c1 asks for write x1'],
-    ['c1 read x1 returns 3 after 4 ms', 'c1 read x1 is answered 3'],
-    ['c1 write x1 = 3 succeeds after 4 ms', 'c1 write is done'],
-    ['n1 resumes', 'n1 goes on'],
-    ['n3 truncates log to entry 3', 'n3 cuts log back to entry 3'],
-  ])('match "%s" in the wording of earlier releases too', (line, former) => {
-    expect([saysSo(line, line), saysSo(line, former), saysSo('n1 crashes', former)]).toEqual([true, true, false]);
   });
 });

@@ -1,4 +1,3 @@
-import { inFormerWording } from '../../compat/wording.js';
 import { defaultRegistry } from '../../programs/default-registry.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { describeTrace } from '../../report/counterexample/counterexample.js';
@@ -133,12 +132,9 @@ const wordsOf = (text: string) =>
     .filter((word) => word !== '')
     .map(transactionName);
 
-/**
- * Returns true if the line contains all the words in order. Both the current wording of the line and its wording in
- * earlier releases are tried.
- */
+/** Returns true if the line contains all the words in order. */
 export function saysSo(line: string, words: string): boolean {
-  return line.split('\n').some((each) => hasWords(each, words) || hasWords(inFormerWording(each), words));
+  return line.split('\n').some((each) => hasWords(each, words));
 }
 
 export function hasWords(line: string, words: string): boolean {

@@ -3,7 +3,6 @@
 import { livenessProperties } from '../../checkers/liveness/registry.js';
 import { genericProperties } from '../../checkers/registry.js';
 import { entryOf } from '../../collections/maps.js';
-import { upgradeKnownCause } from '../../compat/wording.js';
 import { TESTS } from '../../plugin/check-names.js';
 import type { Expectations } from '../../scenario/scenario.js';
 import { withoutNumbers } from '../../text/causes.js';
@@ -35,7 +34,7 @@ function matches(text: string, failure: Failure, expect: Expectations): boolean 
   if (window !== undefined && text.replace(LINE, '') === knownEntryOf(failure).replace(LINE, '')) return true;
   if (cause === undefined || isPropertyName(text, expect)) return text === property;
   if (property !== 'exception') return text === property || cause.includes(text);
-  return withoutNumbers(cause).includes(withoutNumbers(upgradeKnownCause(text)));
+  return withoutNumbers(cause).includes(withoutNumbers(text));
 }
 
 /** A name such as `progress` or `leader` is also a common word in exceptions, which it must not excuse. */

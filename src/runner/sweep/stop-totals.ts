@@ -1,5 +1,4 @@
 import { progress } from '../../checkers/liveness/progress.js';
-import { currentKind } from '../../compat/fact-kinds.js';
 import type { MayStop, Scenario } from '../../scenario/scenario.js';
 import { declaredNames, lineFor, unionOf } from '../liveness/excuses.js';
 import type { RunResult } from '../run-result.js';
@@ -16,11 +15,9 @@ export class StopTotals {
   private hasAlwaysRecovered: boolean | null = null;
 
   add({ mayStop, verdict, violations, operations, facts = [] }: RunResult): void {
-    const current = facts.map((fact) => ({ ...fact, kind: currentKind(fact.kind) }));
     // A deadline that `mayStop` has waived needs it too, although the outage has ended.
-    const isWaived = current.some(({ kind, property }) => kind === 'may-stop' && property === progress.name);
-    if (verdict !== 'pass' || violations.length > 0 || isWaived || current.some(isStop))
-      this.hasAlwaysRecovered = false;
+    const isWaived = facts.some(({ kind, property }) => kind === 'may-stop' && property === progress.name);
+    if (verdict !== 'pass' || violations.length > 0 || isWaived || facts.some(isStop)) this.hasAlwaysRecovered = false;
     else if (operations.ok > 0) this.hasAlwaysRecovered ??= true;
     if (mayStop === undefined) return;
     const before = this.needed ?? mayStop;

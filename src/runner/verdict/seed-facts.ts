@@ -1,6 +1,5 @@
 // Besides its violations, a seed has one list of facts. A result publishes that list in four fields, and this file
 // converts between the two forms.
-import { currentKind } from '../../compat/fact-kinds.js';
 import type { FactSubject } from '../../verdicts/fact-details.js';
 import { type FactKind, STOPS, severityOf } from '../../verdicts/table.js';
 import { seedVerdict } from '../../verdicts/verdicts.js';
@@ -64,7 +63,7 @@ export function factsOf({ inconclusive, idle = [], facts = [], warnings = [] }: 
       return { ...rest, kind, subject, message: why };
     }),
     ...idle.map(({ subject = 'property', property, why }) => idleFact(subject, property, why)),
-    ...facts.map((fact) => ({ ...fact, kind: currentKind(fact.kind) })),
+    ...facts,
     ...warnings.map(codeWarning),
   ];
 }

@@ -75,7 +75,7 @@ describe('operations that stop for good', () => {
   it('have both of their released names in a JSON report if they have never worked', () => {
     const { sweep, text } = run(({ key }) => (key === 'x1' ? 'ignore' : 'serve'));
     const [seed] = JSON.parse(jsonReport([sweep], { version: '1' })).scenarios[0].runs;
-    expect(seed.facts).toMatchObject([{ kind: 'always-rejected' }, { kind: 'never-worked' }]);
+    expect(seed.facts).toMatchObject([{ kind: 'always-rejected', symptom: 'no-result' }]);
     expect(text).toContain('get no result. They never worked');
   });
 

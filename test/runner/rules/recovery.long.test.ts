@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { currentKind } from '../../../src/compat/fact-kinds.js';
 import { runSeed } from '../../../src/runner/run.js';
 import { Draws } from '../../../src/sim/random/draws.js';
 import { randomStream } from '../../../src/sim/random/random.js';
@@ -115,9 +114,7 @@ variants:
   it.each(awkward)('passes without a warning in the variant $variant, and records only the run itself', (scenario) => {
     for (const seed of [1, 2, 3]) {
       const { result, record } = runSeed(scenario, seed, { record: true });
-      const kinds = (result.facts ?? [])
-        .map(({ kind }) => kind)
-        .filter((kind) => severityOf(currentKind(kind)) !== 'note');
+      const kinds = (result.facts ?? []).map(({ kind }) => kind).filter((kind) => severityOf(kind) !== 'note');
       expect([result.verdict, kinds]).toEqual(['pass', []]);
       expect(record!.trace.at(-1)!.timeUs).toBeLessThanOrEqual(result.virtualTimeUs);
     }

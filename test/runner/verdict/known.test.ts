@@ -14,7 +14,6 @@ it.each([
   ['nothing-lost after a kill', loss, false],
   [`linearizable after ${loss.window}`, loss, false],
   [`nothing-lost after ${loss.window}`, { property: loss.property }, false],
-  ['exited with code 1: bad header at _Exit (store)', exit, true],
 ])('the entry "%s" accepts %j: %s', (text, failure, expected) => {
   expect(isKnown(failure, knowing(text))).toBe(expected);
 });

@@ -1,4 +1,3 @@
-import { currentKind } from '../../../compat/fact-kinds.js';
 import { NOT_SIMULATED } from '../../../plugin/check-names.js';
 import { endsAtKnownFinding } from '../../../runner/checks/findings.js';
 import type { RunResult, TraceRow } from '../../../runner/result.js';
@@ -96,7 +95,7 @@ export function isDecided(
   partialChecks: readonly string[],
 ): boolean {
   const { verdict, facts = [] } = result;
-  if (verdict !== 'pass' || facts.some(({ kind }) => severityOf(currentKind(kind)) !== 'note')) return false;
+  if (verdict !== 'pass' || facts.some(({ kind }) => severityOf(kind) !== 'note')) return false;
   if (endsAtKnownFinding(result)) return true;
   if (partialChecksOf(result).some((name) => !partialChecks.includes(name))) return false;
   const [updatedUs] = activity.answersSince(Math.max(faultUs, activity.lastRestartUs));
