@@ -43,7 +43,7 @@ class Isolation implements Listener {
     const result = checkTransactions(log);
     const { verdict, detail } = checkLevel(result, this.level);
     if (verdict === 'inconclusive')
-      this.context.inconclusive(`${detail.replace(/\.$/, '')}. Give the clients more time without faults`, true);
+      this.context.needsTime!(detail.replace(/\.$/, ''), 'Give the clients more time without faults', true);
     if (verdict !== 'fail') return;
     const worst = result.anomalies.find((anomaly) => refutes(anomaly, this.level));
     const ends = worst!.transactions.map(({ process, calledUs, endedUs }) => {

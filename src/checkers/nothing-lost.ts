@@ -197,10 +197,11 @@ class NothingLost implements Listener {
 
   /** A read may omit a write that had not been acknowledged yet, so it does not show whether that write was lost. */
   private tooEarly({ node }: Read): void {
-    const { world, inconclusive } = this.context;
-    inconclusive(
+    const { world, needsTime } = this.context;
+    needsTime!(
       `the final read of ${world.nameOf(node)} happened while a write was still unacknowledged, ` +
-        'so it cannot show whether that write was lost; increase run.settle',
+        'so it cannot show whether that write was lost',
+      "Increase 'run.settle'",
     );
   }
 

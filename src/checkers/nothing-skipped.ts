@@ -142,7 +142,7 @@ class NothingSkipped implements Listener {
     const [missed] = this.missed();
     if (missed !== undefined) this.reportMissed(missed);
     else if (this.logs.size > 0 && !this.polls.some(({ beganUs }) => beganUs > this.lastSendUs))
-      this.context.inconclusive("no client polled after the last send. Increase 'run.settle'");
+      this.context.needsTime!('no client polled after the last send', "Increase 'run.settle'");
   }
 
   private *missed(): Generator<Missed> {

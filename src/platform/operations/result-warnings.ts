@@ -6,9 +6,7 @@ import type { OnWarning } from './options.js';
 /** Passes on the warnings that the runs have caused. The loader has already passed on those about the file. */
 export function passOnWarnings(results: readonly ScenarioResult[], onWarning: OnWarning | undefined): void {
   for (const { scenario, diagnostics } of results) {
-    for (const warning of diagnostics.filter(({ severity }) => severity === 'warning')) {
-      const isAboutFile = scenario.warnings?.some(({ message }) => warning.message.includes(message));
-      if (!isAboutFile) onWarning?.(`${labelOf(scenario)}: ${diagnosticText(warning)}`);
-    }
+    const warnings = diagnostics.filter(({ severity, isFromLoader }) => severity === 'warning' && !isFromLoader);
+    for (const warning of warnings) onWarning?.(`${labelOf(scenario)}: ${diagnosticText(warning)}`);
   }
 }

@@ -1,5 +1,4 @@
 import { plural, withCommas } from '../terminal/text.js';
-import { ABORTS } from './aborts.js';
 import type { DescribedRow } from './counterexample.js';
 import { rangeInWords } from './disk-watch.js';
 import type { TimelineRow } from './timeline.js';
@@ -105,7 +104,7 @@ function sumUpAnswers(answers: readonly DescribedRow[]): readonly TimelineRow[] 
   const last = answers.at(-1);
   if (last === undefined || answers.length <= shownIndividually) return answers;
   const failed = answers.filter(({ row }) => row.kind === 'fail');
-  const aborted = failed.filter(({ text }) => text.endsWith(ABORTS)).length;
+  const aborted = failed.filter(({ isAbort }) => isAbort).length;
   const refused = failed.length - aborted;
   const clients = new Set(answers.map(({ node }) => node));
   const notes = [

@@ -30,6 +30,7 @@ export interface DescribedRow extends TimelineRow {
   readonly briefNote?: string | undefined;
   /** Set if the line gives only the reason for a decision. */
   readonly isReason?: true;
+  readonly isAbort?: Sentence['isAbort'];
   /** Set if a routine line is one of the protocol's own steps. */
   readonly isStep?: true;
   /** Set if the note lists the nodes that elected a leader. */

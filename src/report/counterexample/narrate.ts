@@ -5,7 +5,7 @@ import { fileRecordInWords, pathInWords } from '../processes/file-records.js';
 import { reportedStepInWords } from '../processes/reported-steps.js';
 import type { Glyph } from '../symbols.js';
 import { printable } from '../terminal/text.js';
-import { IS_REFUSED } from './aborts.js';
+import { ABORTS, IS_REFUSED } from './aborts.js';
 import { keyChangeOf } from './disk-changes.js';
 import { alterationOf, contentOf, typeOf } from './message-fields.js';
 import type { Notation } from './notation.js';
@@ -34,6 +34,8 @@ export interface Sentence {
   readonly tone: Tone;
   readonly text: string;
   readonly note: string | null;
+  /** True if the sentence reports that a client's transaction has aborted. */
+  readonly isAbort?: boolean;
 }
 
 type Narrator = (row: TraceRow, words: Words) => Sentence;
@@ -158,10 +160,11 @@ const narrators: Readonly<Record<string, Narrator>> = {
   invoke: (row) => say('»', 'dim', `invokes ${operationInWords(row)}`),
   // Print a null result as `null`, to match the checkers' messages and history files.
   ok: (row) => say('«', 'dim', `returns ${row.value === null ? 'null' : word(row.value)}`),
-  fail: (row, { refusal }) =>
-    row.refused === true
-      ? say('«', 'dim', refusal?.(row) ?? IS_REFUSED, 'no effect')
-      : say('«', 'warn', 'fails', 'no effect'),
+  fail: (row, { refusal }) => {
+    if (row.refused !== true) return say('«', 'warn', 'fails', 'no effect');
+    const verb = refusal?.(row) ?? IS_REFUSED;
+    return { ...say('«', 'dim', verb, 'no effect'), isAbort: verb === ABORTS };
+  },
   info: (row) =>
     row.rejected === true
       ? say('«', 'warn', 'is rejected', 'no effect')

@@ -15,9 +15,6 @@ interface Remark {
   readonly key: string;
 }
 
-/** A number, unless it is part of a name such as `n2` or `faults[0]`, and its unit of time. */
-const FIGURE = /(?<![\w[])\d[\d.,]*( ?m?s\b)?/g;
-
 /**
  * @param variants the scenarios of one file that have no report of their own
  * @param all every scenario in the report
@@ -50,8 +47,8 @@ function remarksOf(result: ScenarioResult, painter: Painter, columns: number): r
   const notes = notesLast(result.diagnostics).map((diagnostic) => {
     const lines = warningLines({ ...result, diagnostics: [diagnostic] }, painter, columns);
     // Such a note decides no verdict, and one variant's figures illustrate it well enough.
-    const isIllustrated = diagnostic.kind === 'figure-misleads';
-    return { result, lines, key: isIllustrated ? diagnostic.message.replace(FIGURE, '') : lines.join() };
+    const topic = diagnostic.kind === 'figure-misleads' ? diagnostic.topic : undefined;
+    return { result, lines, key: topic ?? lines.join() };
   });
   const threshold = thresholdLines(result, painter, columns);
   return [...notes, { result, lines: threshold, key: threshold.join() }].filter(({ lines }) => lines.length > 0);

@@ -2,6 +2,7 @@
 import type { PropertyContext, Violation } from '../../checkers/property.js';
 import type { NodeId } from '../../sim/message.js';
 import type { HistoryRecorder } from '../../workloads/history-recorder.js';
+import type { SeedFact } from '../verdict/seed-facts.js';
 import type { CheckLog, TimersOf } from './check-log.js';
 import type { RunningProperty } from './running-property.js';
 
@@ -94,6 +95,10 @@ export function contextOf(running: RunningProperty, base: Watched, reports: Repo
     if (reports.repairable.includes(name)) reports.defer(violation, { dueUs: atUs });
     else reports.record(violation);
   };
+  const reportUndecided = (text: Pick<SeedFact, 'message' | 'finding'>, isVacuous?: boolean) => {
+    if (isVacuous === true && base.hasFixedRequests) running.lacksRequests = true;
+    else reports.report({ kind: 'undecided', property: name, ...text, ...(isVacuous === true && { isVacuous }) });
+  };
   // The context is built field by field, because V8 may give a spread copy its own hidden class, which slows every
   // access.
   const context: Omit<PropertyContext, 'history' | 'violate'> & Internals = {
@@ -109,11 +114,9 @@ export function contextOf(running: RunningProperty, base: Watched, reports: Repo
       running.shared.push(listener);
       return listener;
     },
-    inconclusive: (why, isVacuous) => {
-      if (isVacuous === true && base.hasFixedRequests) running.lacksRequests = true;
-      else
-        reports.report({ kind: 'undecided', property: name, message: why, ...(isVacuous === true && { isVacuous }) });
-    },
+    inconclusive: (message, isVacuous) => reportUndecided({ message }, isVacuous),
+    needsTime: (finding, remedy, isVacuous) =>
+      reportUndecided({ message: `${finding}. ${remedy}`, finding }, isVacuous),
     violateBy: (cause, node, message) => {
       const atUs = world.now();
       const evidence = () => [{ node, atUs }];

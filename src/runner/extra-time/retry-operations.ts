@@ -70,11 +70,9 @@ function explainMiss(
   return { obligation, outcome: { kind: 'missed', hasLostOnlyKeys }, overdue, message };
 }
 
-export const USE_FEWER_KEYS = "To check them, use fewer keys or increase 'run.settle'";
-
 function reportOmitted(run: ExtraTime, { property }: Obligation, omitted: readonly OperationGroup[]): void {
   const message =
     `${property} retries at most ${MOST_UNTRIED} groups of operations that no client has tried since the faults. ` +
-    `It left out ${omitted.length}, such as ${omitted[0]!.name}. ${USE_FEWER_KEYS}`;
-  run.observers.checker.report({ kind: 'not-covered', property, message });
+    `It left out ${omitted.length}, such as ${omitted[0]!.name}. To check them, use fewer keys or increase 'run.settle'`;
+  run.observers.checker.report({ kind: 'not-covered', property, message, hasTooManyKeys: true });
 }

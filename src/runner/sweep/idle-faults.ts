@@ -104,7 +104,8 @@ function missedDecision(late: readonly FaultEntry[], scenario: Scenario, firings
   const areRestarts = late.every(
     (entry) => stopsNodes(entry) && entry.verb !== pause.verb && entry.lasts !== 'forever',
   );
-  return [{ kind: areRestarts && !whyUnmeasured ? 'figure-misleads' : 'late-fault', message, remedy }];
+  const topic = `late faults ${late.map(({ path, verb }) => `${path} ${verb}`).join(', ')}`;
+  return [{ kind: areRestarts && !whyUnmeasured ? 'figure-misleads' : 'late-fault', message, remedy, topic }];
 }
 
 function floodRemedy({ clients }: Scenario): string {

@@ -10,6 +10,8 @@ export interface SeedFact extends Omit<RunFact, 'kind'> {
   readonly kind: FactKind;
   /** The check is undecided only because too few operations succeeded. */
   readonly isVacuous?: true;
+  /** The message without its remedy, if that remedy is a longer run. */
+  readonly finding?: string;
 }
 
 type Published = Pick<RunResult, 'inconclusive' | 'idle' | 'facts' | 'warnings'>;

@@ -9,6 +9,7 @@ import { HistoryRecorder } from '../../../workloads/history-recorder.js';
 import { READS_HISTORY } from '../state/client-histories.js';
 import type { HandlerRunner } from '../state/handler-runner.js';
 import type { Transition } from '../state/local-state.js';
+import { undecidedIn } from './undecided.js';
 import { WatchedWorld } from './watched-world.js';
 
 /** A property's response to a transition, given the states of the nodes that it read. */
@@ -188,7 +189,7 @@ export class PropertyStates {
 
   /** The reason why the property could not be checked, or null if it was checked. */
   get undecided(): string | null {
-    return this.hasReadHistory ? READS_HISTORY : (this.checker.inconclusive[0]?.why ?? null);
+    return this.hasReadHistory ? READS_HISTORY : (undecidedIn(this.checker)[0]?.why ?? null);
   }
 
   /**
