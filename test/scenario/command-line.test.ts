@@ -41,7 +41,7 @@ it.each([
   ['a \\\r\n b', '-c', 'exec a \\\n b'],
   ['printf "a\r\n" | b', '-c', 'printf "a\r\n" | b'],
   ['echo \\$PORT', '-c', 'exec echo \\$PORT'],
-  ['DEBUG=1 server', '-c', 'exec env DEBUG=1 server'],
+  ['DEBUG=1 server', '-c', 'DEBUG=1 exec server'],
 ])('runs %j in a shell', (text, flags, script) => {
   expect(parse(text).shell?.command).toEqual(['sh', flags, script]);
 });

@@ -11,7 +11,7 @@ import type { Launch, Port, Project, TimerName } from './port.js';
 /** The fields of a class definition that do not apply to programs. */
 const CLASS_FIELDS = ['node', 'receives', 'timers', 'disk', 'bugs', 'replicatedLog', 'asyncPrograms'] as const;
 
-/** The faults that a named nemesis injects by default. Stored seeds depend on this list. */
+/** The faults that a named nemesis injects unless the definition lists what the program survives. */
 const NEMESIS_FAULTS = ['crash', 'restart', 'kill', 'stop', 'pause', 'partition', 'isolate', 'block', 'link'];
 
 /** The argument of `defineAsync`. */

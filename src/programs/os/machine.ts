@@ -7,7 +7,7 @@ import { isSegment, NetStack } from './net/stack.js';
 
 /**
  * The dates on which runs start, in microseconds since 1970. A scenario that has a Go or native program starts on
- * 2026-01-01, and any other on 2025-01-01. Stored seeds depend on both dates.
+ * 2026-01-01, and any other on 2025-01-01. Programs can read the date, so it is part of a run.
  */
 export const EPOCH_US = { compiled: 1_767_225_600_000_000, scripts: 1_735_689_600_000_000 } as const;
 

@@ -147,24 +147,7 @@ function withExec(words: readonly Word[]): string {
   const hasSeveral = ANY_OPERATOR.test(bareOf(words)) || substitutions.some((part) => OPERATOR.test(part));
   if (start < 0 || hasSeveral || SHELL_WORD.test(words[start]!.bare)) return textOf(words);
   if (start === 0) return `exec ${textOf(words)}`;
-  const assignments = words.slice(0, start);
-  const program = textOf(words.slice(start));
-  // Stored seeds depend on the extra step through `env`, so it stays wherever it gives the same variables.
-  if (!assignments.every(canBeArgument)) return `${textOf(assignments)} exec${program}`;
-  return `exec env ${assignments.map(asArgument).join(' ')}${program}`;
-}
-
-function canBeArgument(word: Word, index: number, all: readonly Word[]): boolean {
-  const names = all.slice(0, index).map(({ text }) => text.split('=')[0]);
-  const usesEarlier = names.some((name) => new RegExp(`\\$\\{?${name}\\b`).test(word.text));
-  const hasUnquotedExpansion = word.parts.some((part) => /^[$`]/.test(part));
-  const isHardToQuote = hasUnquotedExpansion && /['"\\`<>]/.test(word.text);
-  return !usesEarlier && !isHardToQuote && !word.bare.includes('~');
-}
-
-/** A shell splits the expansions in an argument at spaces, but not those in an assignment. */
-function asArgument({ text, parts }: Word): string {
-  return parts.some((part) => part.startsWith('$')) ? `"${text}"` : text;
+  return `${textOf(words.slice(0, start))} exec${textOf(words.slice(start))}`;
 }
 
 function ambiguousLines(words: readonly Word[]): readonly Ambiguity[] {

@@ -61,8 +61,7 @@ export const LOG_PATTERN_FIELDS = {
 export const EXECUTABLE_FIELDS = {
   events: {
     kind: 'flag',
-    about:
-      'gives programs the events file, in `SPLITBRAIN_EVENTS` and `ANTITHESIS_SDK_LOCAL_OUTPUT`; true by default if `clients.from` is set',
+    about: 'gives programs the events file, in `SPLITBRAIN_EVENTS`; true by default if `clients.from` is set',
     default: false,
   },
   restart: {
@@ -93,7 +92,7 @@ export const NODE_FIELDS = {
     kind: 'special',
     special: 'pattern',
     about:
-      "the log line that shows that the server is ready; or `mark` if its driver calls `node.mark('ready')`; or, with `events`, `setup_complete`. Time 0 is the moment when all roles with this field are ready",
+      "the log line that shows that the server is ready; or `mark` if its driver calls `node.mark('ready')`; or `setup_complete` if it uses an Antithesis SDK. Time 0 is the moment when all roles with this field are ready",
     default: 'none',
   },
   driver: {

@@ -8,7 +8,7 @@ import type { Problems } from '../../scenario/text/problem.js';
 import { asList, readGiven } from '../../scenario/text/section.js';
 import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../../scenario/text/tree.js';
 import { assertions, SETUP_COMPLETE } from '../servers/events/assertions.js';
-import { logsAssertions } from '../servers/events/events-file.js';
+import { readsAssertions } from '../servers/events/events-file.js';
 import { type Command, commandFor, isAsyncProgram, type ServerOptions } from '../servers/options.js';
 import { clientsOf } from './async-programs.js';
 import { nameOf, readCommand, readFaultModel, type Shell } from './commands.js';
@@ -90,7 +90,7 @@ export function readServers(
   const hasEpochs = logs.some(({ match, observe = 'role' }) => observe === 'role' && groupsOf(match).includes('epoch'));
   // A pattern asks for the properties of its observation, so the report must say if it never matches.
   const logged = logs.flatMap(({ observe = 'role' }) => (observe === 'role' ? [] : observe));
-  const hasAssertions = roles.some(({ options }) => options.events || logsAssertions(options));
+  const hasAssertions = roles.some(({ options }) => readsAssertions(options));
   const observes = [...new Set(roles.flatMap(({ options, program }) => observableKinds(options, program)))];
   const protocol = {
     ...base,

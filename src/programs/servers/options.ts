@@ -32,7 +32,7 @@ export interface ServerOptions {
   readonly logs: readonly LogPattern[];
   readonly exitCodes: readonly number[];
   readonly fileSystem: Durability;
-  /** Whether the node has the events file. */
+  /** Whether the node's programs report operations and observations in the events file. */
   readonly events: boolean;
   /** The model of the scenario's workload. */
   readonly model?: Model | null;

@@ -9,6 +9,7 @@ import type { DirectoryImage } from '../os/fs/image.js';
 import { imageOf } from '../os/fs/inodes.js';
 import { EPOCH_US, GuestMachine } from '../os/machine.js';
 import { NotSimulatedError, ProgramError } from '../shared/errors.js';
+import { DISCARDED, SDK_VARIABLE } from './events/events-file.js';
 import type { ServerProgram } from './guest.js';
 import type { ServerOptions } from './options.js';
 import { ServerProcess } from './server-process.js';
@@ -75,7 +76,14 @@ export function prepare({ program, image, options, ...command }: Preparation, on
     host,
     machine,
     random,
-    options: { ...options, stalls: false, exitCodes: [], events: false, restart: 'no' },
+    options: {
+      ...options,
+      env: { ...options.env, [SDK_VARIABLE]: DISCARDED },
+      stalls: false,
+      exitCodes: [],
+      events: false,
+      restart: 'no',
+    },
   });
   try {
     for (process.run(); !process.hasEnded; ) {

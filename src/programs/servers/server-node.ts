@@ -7,7 +7,7 @@ import { EPOCH_US, GuestMachine } from '../os/machine.js';
 import { ProgramError } from '../shared/errors.js';
 import { MachineNode } from '../shared/machine-node.js';
 import { createDriver, type Driver } from './driver.js';
-import { EVENTS_VARIABLES } from './events/events-file.js';
+import { eventsVariables } from './events/events-file.js';
 import type { ServerProgram } from './guest.js';
 import { installedBytes, rootImage } from './installed-files.js';
 import { type Command, commandFor, expand, type ServerOptions } from './options.js';
@@ -45,11 +45,7 @@ export abstract class ServerNode extends MachineNode<ServerOptions> {
     const { host, resources, ownOptions: options, machine } = this;
     const { run, driver } = options;
     const name = host.nodeName!(this.id);
-    const { program, ...command } = this.resolve(
-      commandFor(run, this.fixedRole)!,
-      name,
-      options.events ? EVENTS_VARIABLES : {},
-    );
+    const { program, ...command } = this.resolve(commandFor(run, this.fixedRole)!, name, eventsVariables(options));
     const random = randomStream(`${this.random()} ${this.random()}`, 'process');
     const storage = machine.mount({ durability: options.fileSystem, image: () => this.initialFiles(program) }, random);
     this.settingsWriter.write(storage, options, host);

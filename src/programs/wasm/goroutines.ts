@@ -1,6 +1,6 @@
 /**
  * Makes a suspended Go program print its goroutines, by calling the function with which its runtime reports a panic.
- * Adding code to the program instead would move its data, and change the runs of stored seeds.
+ * Adding code to the program instead would move its data, and so change its runs.
  */
 import type { GoExports } from './go-module.js';
 import type { Memory } from './memory.js';

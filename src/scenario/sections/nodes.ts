@@ -94,7 +94,7 @@ function named(counts: Counts, protocol: ProtocolDefinition): readonly ServerPla
 
 /** Replicas are named `n1`, a view service is `view1`, and other nodes are named after their role. */
 function nodeName(role: string, protocol: ProtocolDefinition): string {
-  // The first node of the program s3 is s3-1. Stored seeds depend on the names that node classes have.
+  // The first node of the program s3 is s3-1, because the names of programs and their roles are also host names.
   if (!hostOf(protocol).isDeclared && /\d$/.test(role)) return `${role}-`;
   return role === 'replica' ? 'n' : role.replace(/-service$/, '');
 }

@@ -44,7 +44,7 @@ function drawTail(files: readonly StoredHandle[], random: RandomStream): DiskRec
   return drawRecord(tails.filter(isDurable), random);
 }
 
-/** The first draw includes the unsynced records, because stored seeds depend on it. */
+/** Every durable record is equally likely. Unsynced records are rare, so the first draw usually finds one. */
 function drawDurable(files: readonly StoredHandle[], random: RandomStream): DiskRecord | undefined {
   const records = files.flatMap(recordsOf);
   const drawn = drawRecord(records, random);

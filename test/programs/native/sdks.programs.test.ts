@@ -58,7 +58,7 @@ for (const [language, install] of Object.entries(INSTALLERS)) {
       program = install(directory);
       return () => rmSync(directory, { recursive: true });
     });
-    const run = (broken: string, protocol: object = { events: true, ready: 'setup_complete' }) =>
+    const run = (broken: string, protocol: object = { ready: 'setup_complete' }) =>
       replay(scenario([...program.command, broken], { protocol: { ...program.fields, ...protocol } }));
 
     it('reports readiness and marks', async () => {
@@ -77,8 +77,18 @@ for (const [language, install] of Object.entries(INSTALLERS)) {
       ]);
     });
 
+    it('checks the assertions of a program whose scenario does not mention events', async () => {
+      expect((await run('always', {})).violations).toMatchObject([{ property: 'assertions' }]);
+      expect((await run('nothing', {})).verdict).toBe('pass');
+    });
+
+    it('ignores the assertions that the scenario discards', async () => {
+      expect((await run('always', { env: { ANTITHESIS_SDK_LOCAL_OUTPUT: '/dev/null' } })).verdict).toBe('pass');
+    });
+
     it('is inconclusive if nothing reads its assertions', async () => {
-      expect((await run('always', {})).inconclusive[0]?.why).toContain("Set 'events: true'");
+      const { inconclusive } = await run('always', { env: { ANTITHESIS_SDK_LOCAL_OUTPUT: 'records.jsonl' } });
+      expect(inconclusive[0]?.why).toContain("Remove ANTITHESIS_SDK_LOCAL_OUTPUT from 'env'");
     });
 
     it.runIf(language === 'python3')('is also read from standard output', async () => {

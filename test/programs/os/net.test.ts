@@ -11,10 +11,10 @@ import { randomStream } from '../../../src/sim/random/random.js';
 import { sized } from '../../size.js';
 
 /** Two stacks with an open connection, on a link that loses, duplicates and reorders segments. */
-function connected(seed = 1, faultRate = 0) {
+function connected(seed = 1, faultRate = 0, delayUs = 0) {
   const random = randomStream(String(seed), 'link');
   const events = new Map<number, { readonly at: number; readonly action: () => void }>();
-  const link = { now: 0, isUp: true };
+  const link = { now: 0, isUp: true, sent: [] as Segment[] };
   let lastId = 0;
   const startTimer = (delayUs: number, action: () => void) => {
     events.set(++lastId, { at: link.now + delayUs, action });
@@ -38,9 +38,10 @@ function connected(seed = 1, faultRate = 0) {
   }) as [NetStack, NetStack];
   const [a, b] = stacks.map((stack, id) => {
     const send = (to: number, segment: Segment) => {
+      link.sent.push(segment);
       const copies = random() < faultRate ? Math.floor(random() * 2) * 2 : 1;
       for (let at = 0; at < copies; at += 1)
-        startTimer(random() * 5000, () => link.isUp && stacks[to]!.receive(id, segment));
+        startTimer(delayUs + random() * 5000, () => link.isUp && stacks[to]!.receive(id, segment));
     };
     const sizes = { segmentBytes: 1460, sendBufferBytes: 0 };
     return stack.attach({ ...sizes, timerName: '', hasDirectLoopback: false, random, send, enter: (input) => input() });
@@ -96,6 +97,21 @@ describe('TCP', () => {
       expect([Buffer.concat(parts).equals(data), server.isAtEnd, errors]).toEqual([true, true, []]);
     });
     fc.assert(property, { seed: 1, numRuns: sized(6, 200) });
+  });
+
+  describe.each(['client', 'server'] as const)('with a round trip of 600 ms, the %s', (end) => {
+    function copiesSent(isUp: boolean): number {
+      const connection = connected(1, 0, 300_000);
+      const { link, run, [end]: sender } = connection;
+      Object.assign(link, { isUp, sent: [] });
+      sender.write(pattern(1));
+      sender.flush();
+      run(3);
+      return link.sent.filter(({ data }) => data !== undefined).length;
+    }
+
+    it('does not retransmit its first segment if that arrives', () => expect(copiesSent(true)).toBe(1));
+    it('retransmits a segment that is lost', () => expect(copiesSent(false)).toBeGreaterThan(1));
   });
 
   it('holds up a writer for as long as its peer does not read', () => {

@@ -33,16 +33,10 @@ export class FileErrors {
     return this.device.health.errors.length > 0 && this.faultOn('ENOSPC', file) !== undefined;
   }
 
-  /**
-   * A program may treat a short write as the error, or get ENOSPC when it writes the rest. Returns whether the record of
-   * the write is flagged as short.
-   */
-  noteShortWrite(file: RegularFile): boolean {
-    const { mayExit = false, once = false } = this.faultOn('ENOSPC', file) ?? {};
-    if (mayExit) this.device.health.excusesExit = true;
+  /** A program may treat a short write as the error, or get ENOSPC when it writes the rest. */
+  noteShortWrite(file: RegularFile): void {
+    if (this.faultOn('ENOSPC', file)?.mayExit) this.device.health.excusesExit = true;
     this.device.onError?.();
-    // The stored payload hashes of other faults do not include the flag.
-    return mayExit || once;
   }
 
   failForSpace(path: string, { number: inode }: Inode): never {

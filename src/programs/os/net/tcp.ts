@@ -62,8 +62,9 @@ export class Connection {
   #end: 'queued' | 'sent' | null = null;
   /** Segments and their retransmission timers, by sequence number. Sequence number 0 belongs to TcpOpen. */
   readonly #unacked = new Map<number, Unacknowledged>();
-  /** Null until a timeout finds its segment still queued on the link. Stored seeds depend on fixed timeouts until then. */
-  #roundTrips: RoundTrips | null = null;
+  readonly #roundTrips = new RoundTrips();
+  /** When this end has sent TcpAccept. The handshake gives the accepting end its first round trip. */
+  readonly #acceptedUs: Microseconds[] = [];
   /** The peer's window is closed while its buffer has filled up more often than it has been drained. */
   readonly #peerBuffer = { full: 0, drained: 0 };
 
@@ -269,6 +270,7 @@ export class Connection {
     if (type === 'TcpReset') this.onReset();
     else if (type === 'TcpOpen') {
       this.#peerId = $from;
+      this.#acceptedUs.push(this.#owner.now());
       this.#post({
         type: 'TcpAccept',
         $port: segment.port === this.localPort ? undefined : (this.localPort as number),
@@ -368,6 +370,7 @@ export class Connection {
     // The client's first segment completes the handshake, so a stale TcpOpen never reaches the application.
     if (this.#state === 'half-open') {
       this.#state = 'open';
+      this.#roundTrips.measure(this.#acceptedUs, this.#owner.now());
       this.#owner.accept(this);
       if (!this.#owner.hasConnection(this.id)) return false;
     }
@@ -430,8 +433,6 @@ export class Connection {
     const nowUs = this.#owner.now();
     departures[0] ??= this.#owner.departureTime(this.peer);
     const departureUs = departures[0] ?? nowUs;
-    if (departureUs > nowUs) this.#roundTrips ??= new RoundTrips();
-    if (this.#roundTrips === null) return 0;
     const remainingUs = departureUs + this.#roundTrips.allowanceUs + waitUs - nowUs;
     return this.#stalledSinceUs === null ? remainingUs : Math.min(remainingUs, this.#patienceUs());
   }
@@ -473,7 +474,7 @@ export class Connection {
     const sent = this.#unacked.get(sequence);
     if (sent === undefined) return false;
     this.#owner.stopTimer(sent.timer);
-    this.#roundTrips?.measure(sent.departures, this.#owner.now());
+    this.#roundTrips.measure(sent.departures, this.#owner.now());
     return this.#unacked.delete(sequence);
   }
 

@@ -21,7 +21,7 @@ const PATH = `/${DIRECTORY}/${NAME}`;
 export const SDK_VARIABLE = 'ANTITHESIS_SDK_LOCAL_OUTPUT';
 export const EVENTS_VARIABLES = { SPLITBRAIN_EVENTS: PATH, [SDK_VARIABLE]: PATH };
 
-const DISCARDED = '/dev/null';
+export const DISCARDED = '/dev/null';
 const CHARACTERS_SHOWN = 200;
 
 /** The file is in memory, where no fault reaches it, and programs cannot remove it. */
@@ -30,8 +30,23 @@ function createEventsFile(storage: Storage): RegularFile {
   return (storage.install(storage.root, DIRECTORY, image) as Directory).get(NAME) as RegularFile;
 }
 
+/** Every server gets the SDK's variable, because an interpreted program shows its SDK only once it is running. */
+export function eventsVariables(options: ServerOptions): ServerOptions['env'] {
+  if (options.events) return EVENTS_VARIABLES;
+  return hasEventsFile(options) ? { [SDK_VARIABLE]: PATH } : {};
+}
+
+function hasEventsFile({ env, events }: ServerOptions): boolean {
+  return events || env[SDK_VARIABLE] === undefined;
+}
+
+/** Whether the records of an SDK reach splitbrain, through the events file or the log. */
+export function readsAssertions(options: ServerOptions): boolean {
+  return hasEventsFile(options) || logsAssertions(options);
+}
+
 /** Whether the scenario sends the SDK's records to the program's log, from which they are then read. */
-export function logsAssertions({ env, events }: ServerOptions): boolean {
+function logsAssertions({ env, events }: ServerOptions): boolean {
   return !events && /^\/dev\/std(out|err)$/.test(env[SDK_VARIABLE] ?? '');
 }
 
@@ -56,24 +71,24 @@ export class EventsReader {
     this.isClient = reporter !== null;
     this.operations = new Operations(reporter, options.model ?? null);
     this.readsLog = logsAssertions(options);
-    if (options.events) createEventsFile(storage).sink = (bytes) => this.lines.add(bytes);
+    if (hasEventsFile(options)) createEventsFile(storage).sink = (bytes) => this.lines.add(bytes);
   }
 
-  /** Called for a program that uses an SDK. Setting the variable for it unasked would change the runs of stored seeds. */
+  /** Called for a program that uses an SDK. */
   onSdk(): void {
     const { host, options } = this;
     if (this.hasSdk) return;
     this.hasSdk = true;
-    if (options.events || this.readsLog || options.env[SDK_VARIABLE] === DISCARDED) return;
+    if (readsAssertions(options) || options.env[SDK_VARIABLE] === DISCARDED) return;
     const message =
-      `${host.nodeName!(host.id)} uses an Antithesis SDK, but its assertions are not checked. Set 'events: true' in ` +
-      `'protocol'. To ignore them, set ${SDK_VARIABLE} to ${DISCARDED} in 'env'`;
+      `${host.nodeName!(host.id)} uses an Antithesis SDK, but its assertions are not checked. ` +
+      `Remove ${SDK_VARIABLE} from 'env', or set it to ${DISCARDED} to ignore them`;
     host.reportFact?.({ kind: 'unread-assertions', property: assertions.name, message });
   }
 
   /** Whether an SDK has written nothing so far, perhaps because it buffers its output. */
   get hasSilentSdk(): boolean {
-    return this.hasSdk && !this.hasSdkRecord && (this.options.events || this.readsLog);
+    return this.hasSdk && !this.hasSdkRecord && readsAssertions(this.options);
   }
 
   onLog(bytes: Uint8Array): void {

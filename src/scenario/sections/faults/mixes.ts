@@ -11,7 +11,7 @@ export interface Mix {
 }
 
 /**
- * The contents of `default` must not change, because the bounds in existing scenarios were measured with these faults.
+ * Users measure their bounds under `default`, so a change to its contents can make their scenarios fail.
  */
 export const mixes: Readonly<Record<string, Mix>> = {
   default: {

@@ -6,7 +6,7 @@ import { Machine, textIn } from './machine.js';
 import { codeOf, type Shell, shellAfter } from './shell.js';
 
 const inode = expect.any(Number);
-const full = { op: 'write', path: '/f', at: 4095, data: 'x' };
+const full = { op: 'write', path: '/f', at: 4095, data: 'x', short: true };
 
 it.each([
   ['write f x 1', { op: 'write', path: '/f', at: 1, data: 'x' }],
@@ -17,8 +17,8 @@ it.each([
   ['sync; kill; rm f', { op: 'sync', path: '/' }],
   ['fault ENOSPC; mkdir a', { op: 'fail', code: 'ENOSPC', path: '/a' }],
   ['fault ENOSPC; write f xy 4095', full],
-  ['fault ENOSPC f once; write f xy 4095', { ...full, short: true }],
-  ['fault ENOSPC f may-exit; write f xy 4095', { ...full, short: true }],
+  ['fault ENOSPC f once; write f xy 4095', full],
+  ['fault ENOSPC f may-exit; write f xy 4095', full],
 ])('the trace and the payload hash get the record of "%s"', (script, record) => {
   const [traced, hashed] = [shellAfter(''), shellAfter('')];
   const [appended, strict] = [vi.fn(), vi.fn()];
