@@ -132,6 +132,7 @@ describe.each([
       world: { servers: [0], clients: [1], now: () => nowUs, nameOf: String },
       violate: () => (found = 'fail'),
       inconclusive: () => (found = 'inconclusive'),
+      needsTime: () => (found = 'inconclusive'),
     } as never) as Record<string, (...args: unknown[]) => void>;
     check.onInvoke!(1, { process: 1, f: 'add', value: 1 });
     check.onInvoke!(2, { process: 2, f: 'read' });
