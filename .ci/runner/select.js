@@ -6,8 +6,8 @@ import { groupOf } from './files.js';
 /** A change to one of these files can affect any test. */
 const AFFECTS_ALL = /^(package(-lock)?\.json|vitest\.config\.ts|bin\/.*|scripts\/(build.*|precompile)\.js)$/;
 
-/** This file reruns the seeds of every release, so it notices a change of behaviour anywhere in the simulator. */
-const RELEASED_HASHES = 'test/released/released.long.test.ts';
+/** This file replays the artifacts of every release, so it notices a change of behaviour anywhere in the simulator. */
+const RELEASED_HASHES = 'test/released/stored.long.test.ts';
 
 /** A test that imports one of these registries goes through its entries, so it depends on the registry's whole folder. */
 export const REGISTRIES = ['src/protocols/registry.ts', 'src/metrics/registry.ts'];

@@ -1,4 +1,3 @@
-import type { FormerDefaultsFlags } from '../scenario/former-defaults.js';
 import { loaderOf } from '../scenario/host-loader.js';
 import type { Override } from '../scenario/load.js';
 import type { Registry } from '../scenario/registry.js';
@@ -13,7 +12,7 @@ export interface ScenarioSource {
 }
 
 /** What `--set`, `--bug` and `--variant` change in a scenario file. */
-export interface Changes extends FormerDefaultsFlags {
+export interface Changes {
   readonly overrides: readonly Override[];
   readonly bug: string | null;
   readonly variant: string | null;
@@ -21,8 +20,6 @@ export interface Changes extends FormerDefaultsFlags {
   readonly isStored?: true;
   /** @internal See `LoadInput.isUneditable`. */
   readonly isUneditable?: true;
-  /** See `LoadInput.release`. */
-  readonly release?: string | undefined;
   /** The PATH of native programs, if it is that of a recorded run instead of this machine's. */
   readonly searchPath?: string | undefined;
 }

@@ -5,7 +5,7 @@ import { DISTANT_EFFECTS, REGISTRIES, selectTests, TESTED_IN } from '../../.ci/r
 import { root } from '../cli/binary.js';
 import { commitAll, repositoryWith, write } from './repository.js';
 
-const RELEASED = 'test/released/released.long.test.ts';
+const RELEASED = 'test/released/stored.long.test.ts';
 const FILES = {
   'src/checkers/liveness/progress.ts': '',
   'test/checkers/progress.test.ts': '',

@@ -36,12 +36,12 @@ describe('the shards of a sweep', () => {
   });
 
   it('are refused if their run, build or protocol code differs', async () => {
-    const echo = readFileSync(join(root, 'test/released/0.1.0/files/echo.js'), 'utf8');
+    const echo = readFileSync(join(root, 'test/released/programs/echo.js'), 'utf8');
     const { cli, write, json, path } = project({
-      'a.yaml': readFileSync(join(root, 'test/released/0.1.0/files/echo.yaml'), 'utf8'),
+      'a.yaml': readFileSync(join(root, 'test/released/programs/echo.yaml'), 'utf8'),
       'echo.js': `import './part.js';\n${echo}`,
       'part.js': '// one\n',
-      'answered-once.js': readFileSync(join(root, 'test/released/0.1.0/files/answered-once.js'), 'utf8'),
+      'completed-once.js': readFileSync(join(root, 'test/released/programs/completed-once.js'), 'utf8'),
       'package.json': '{ "type": "module" }',
     });
     const shard = (index: number) => cli(`run ${path('a.yaml')} --seeds 2 --shard ${index}/2 --run-id r ${DEFER}`).code;

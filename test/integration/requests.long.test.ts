@@ -242,15 +242,6 @@ describe.each(Object.keys(mixes))('the nemesis %s reaches', (nemesis) => {
     const [, faults] = /made no node lie.*'faults: (.*?)'/.exec(remarks.join())!;
     expect(injected({ ...early, faults: faults! }, byzantineGenerals, 10).remarks.join()).not.toContain('no node lie');
   });
-
-  it('only what it used to reach in an old artifact', () => {
-    const text = `scenario: a\nprotocol: pbft\nnodes: 4\nnemesis: ${nemesis}`;
-    const entriesOf = (old: object) =>
-      loadScenarios({ file: 'a.yaml', text, registry: defaultRegistry(), ...old }).scenarios[0]!.nemesis!.entries;
-    expect(entriesOf({ hasOldMixes: true })).toEqual(
-      entriesOf({}).map((entry) => ({ ...entry, mayStopOne: undefined })),
-    );
-  });
 });
 
 it("'sender' names a role unless the fault has a trigger", () => {

@@ -17,7 +17,7 @@ describe('definition revisions', () => {
 
   it('keep shards with different definitions from being merged', () => {
     const [first, second] = [1, 2].map((index) =>
-      readShard(fileURLToPath(new URL(`../released/0.1.0/files/shard-${index}.json`, import.meta.url))),
+      readShard(fileURLToPath(new URL(`../released/stored/0.1.0/shard-${index}.json`, import.meta.url))),
     );
     expect(matchShards([first!, second!])).toHaveLength(2);
     const revised = { ...second!, scenarios: second!.scenarios.map((each) => ({ ...each, metricRevisions: current })) };

@@ -245,7 +245,7 @@ describe.skipIf(missing !== null)('the stage', () => {
 
   it('says that a recorded trace cannot be changed, and shows the state of a node instead', async () => {
     const file = join(temporaryDirectory(), 'trace.html');
-    splitbrain(['view', join(root, 'test/released/0.1.0/files/trace.ndjson'), '-o', file]);
+    splitbrain(['view', join(root, 'test/released/stored/0.1.0/trace.ndjson'), '-o', file]);
     const { page } = await visit(file, '#at=0s&events=0&do=next');
     expect(await page.textContent('.hint')).toContain('This run is a recording');
     await button(page, 'Inspect n2').click();

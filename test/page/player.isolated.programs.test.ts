@@ -3,7 +3,7 @@ import module from 'node:module';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { passing, root, splitbrain, temporaryDirectory } from '../cli/binary.js';
+import { directoryWith, passing, root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { gradeOf, solution } from '../platform/labs/submissions.js';
 import { canvasText, clusterText } from './audit.js';
 import { missing, visit } from './browser.js';
@@ -150,10 +150,14 @@ describe.skipIf(missing !== null)('a page of `view`', () => {
   });
 
   // Older versions of Node need a package to read TypeScript.
-  const own = ['lock', ...('stripTypeScriptTypes' in module ? ['typed-echo'] : [])];
+  const own = ['lock.js', ...('stripTypeScriptTypes' in module ? ['typed.ts'] : [])];
   it.each(own)("embeds a user's protocol file and its imports: %s", async (name) => {
     const output = join(temporaryDirectory(), 'own.html');
-    const file = join(root, `test/released/0.1.0/files/${name}.yaml`);
+    const protocol = JSON.stringify({ use: join(root, 'test/released/programs', name) });
+    const file = join(
+      directoryWith({ 'own.yaml': `scenario: own\nprotocol: ${protocol}\nrun: { for: 1s }` }),
+      'own.yaml',
+    );
     expect(splitbrain(['view', file, '--seed', '1', '-o', output]).stderr).toBe('');
     const { page, troubles } = await visit(output);
     expect(await page.textContent('.hash code')).toBe(hashInTerminal(root, await command(page)));

@@ -61,7 +61,7 @@ faults: [{ at: 100ms, crash: n1, for: 10ms }]`;
 
   it('of an earlier release plays without a verdict, and exports its window', async () => {
     const output = join(temporaryDirectory(), 'trace.html');
-    expect(splitbrain(['view', join(root, 'test/released/0.1.0/files/trace.ndjson'), '-o', output]).stderr).toBe('');
+    expect(splitbrain(['view', join(root, 'test/released/stored/0.1.0/trace.ndjson'), '-o', output]).stderr).toBe('');
     const { page, troubles } = await visit(output, '#at=2s');
     expect(await page.textContent('.caption strong')).toMatch(/^n4(, the leader,)? crashes$/);
     expect(await page.textContent('.verdict')).toContain('inconclusive');

@@ -245,7 +245,7 @@ describe('invalid input', () => {
   });
 
   it('a shard or a corrupted report', async () => {
-    const shard = join(root, 'test/released/0.1.0/files/shard-1.json');
+    const shard = join(root, 'test/released/stored/0.1.0/shard-1.json');
     await expect(compare(shard, shard)).rejects.toThrow('is the report of a shard');
     await expect(compared(recovery(), recovery(1, { runs: [{}] }))).rejects.toThrow(
       'scenarios.0.runs.0.seed is missing',

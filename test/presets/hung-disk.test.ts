@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { runSeed } from '../../src/runner/run.js';
 import { loadScenarios } from '../../src/scenario/index.js';
+import { asStoredBy } from '../migrations/as-stored.js';
 
 const STALL = '{ at: 30s, disk: LEADER, stall: true, for: 60s }';
 
@@ -15,7 +16,11 @@ protocol: { preset: ${preset}, ${options} }
 clients: { count: 1, rate: 1/s, mix: { write: 1 } }
 run: { for: 100s }
 faults: [${fault.replace('LEADER', leader)}]`;
-    const { scenarios } = loadScenarios({ file: 'test.yaml', text, registry: defaultRegistry(), release });
+    const { scenarios } = loadScenarios({
+      file: 'test.yaml',
+      text: asStoredBy(release, text),
+      registry: defaultRegistry(),
+    });
     const { hash, marks, metrics, violations } = runSeed(scenarios[0]!, 1).result;
     expect(violations).toEqual([]);
     return { hash, marks, leaderChanges: metrics['leader-changes']![0]!.value };

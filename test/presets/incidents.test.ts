@@ -2,11 +2,16 @@ import { describe, expect, it } from 'vitest';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { runSeed } from '../../src/runner/run.js';
 import { loadScenarios } from '../../src/scenario/index.js';
+import { asStoredBy } from '../migrations/as-stored.js';
 
 const SECOND_US = 1_000_000;
 
 function run(text: string, { seed = 1, release }: { seed?: number; release?: string } = {}) {
-  const source = { file: 'test.yaml', text: `scenario: test\n${text}`, registry: defaultRegistry(), release };
+  const source = {
+    file: 'test.yaml',
+    text: asStoredBy(release, `scenario: test\n${text}`),
+    registry: defaultRegistry(),
+  };
   const { marks, metrics, operations, violations } = runSeed(loadScenarios(source).scenarios[0]!, seed).result;
   expect(violations).toEqual([]);
   const outageSeconds = metrics['longest-outage']![0]!.value! / SECOND_US;

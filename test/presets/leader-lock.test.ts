@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { runSeed } from '../../src/runner/run.js';
 import { loadScenarios } from '../../src/scenario/index.js';
+import { asStoredBy } from '../migrations/as-stored.js';
 import { swept } from '../report/swept.js';
 
 function textOf(settings: string, faults: string): string {
@@ -15,7 +16,11 @@ faults: [${faults}]`;
 
 function run(settings: string, faults: string, release?: string) {
   const text = `scenario: test\n${textOf(settings, faults)}`;
-  const { scenarios } = loadScenarios({ file: 'test.yaml', text, registry: defaultRegistry(), release });
+  const { scenarios } = loadScenarios({
+    file: 'test.yaml',
+    text: asStoredBy(release, text),
+    registry: defaultRegistry(),
+  });
   return runSeed(scenarios[0]!, 1).result;
 }
 

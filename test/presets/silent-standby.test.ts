@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { runSeed } from '../../src/runner/run.js';
 import { loadScenarios } from '../../src/scenario/index.js';
+import { asStoredBy } from '../migrations/as-stored.js';
 
 const SECOND_US = 1_000_000;
 const PARTITION = '{ at: 45s, partition: [[n1], [n2]], for: 150s }';
@@ -14,7 +15,11 @@ nodes: 2
 clients: { count: 1, rate: 1/s, mix: { write: 1 } }
 run: { for: 240s }
 faults: [${faults}]`;
-    const { scenarios } = loadScenarios({ file: 'test.yaml', text, registry: defaultRegistry(), release });
+    const { scenarios } = loadScenarios({
+      file: 'test.yaml',
+      text: asStoredBy(release, text),
+      registry: defaultRegistry(),
+    });
     const { hash, marks, metrics, violations } = runSeed(scenarios[0]!, 1).result;
     expect(violations).toEqual([]);
     return { hash, marks, outageSeconds: metrics['longest-outage']![0]!.value! / SECOND_US };

@@ -13,7 +13,7 @@ interface Permissions {
 /** The directories that load, run and report a scenario. They import nothing from `programs`. */
 export const simulator = [
   ...['text', 'verdicts', 'sim', 'options', 'models', 'plugin', 'faults', 'workloads', 'checkers', 'metrics'],
-  ...['protocols', 'scenario', 'compat', 'runner', 'report'],
+  ...['protocols', 'scenario', 'runner', 'report'],
 ];
 
 const below = (directory: string): readonly string[] => simulator.slice(0, simulator.indexOf(directory));
@@ -51,10 +51,9 @@ export const table: Readonly<Record<string, Permissions>> = {
     types: [],
     packages: ['yaml'],
   },
-  compat: { directories: ['options', 'scenario'], types: ['verdicts'], packages: [] },
   runner: { directories: below('runner'), types: [], packages: [] },
   report: {
-    directories: ['verdicts', 'models', 'compat', 'plugin', 'faults', 'metrics'],
+    directories: ['verdicts', 'models', 'plugin', 'faults', 'metrics'],
     types: below('report'),
     packages: ['cli-table3'],
   },
@@ -75,8 +74,9 @@ export const table: Readonly<Record<string, Permissions>> = {
   picture: { directories: withPrograms, types: [], packages: ['valibot'] },
   jobs: { directories: withPrograms, types: [], packages: ['yaml'] },
   api: { directories: withPrograms, types: [], packages: [] },
+  migrations: { directories: ['options', 'metrics', 'scenario'], types: ['verdicts', 'protocols'], packages: ['yaml'] },
   platform: {
-    directories: [...withPrograms, 'environment', 'jobs'],
+    directories: [...withPrograms, 'environment', 'jobs', 'migrations'],
     types: [],
     packages: [
       'yaml',
@@ -95,7 +95,7 @@ export const table: Readonly<Record<string, Permissions>> = {
   'cli-kit': { directories: withPlatform, types: [], packages: ['commander', 'chalk'] },
   // features.ts has the rules within and between features.
   features: {
-    directories: [...withPlatform, 'picture', 'cli-kit'],
+    directories: [...withPlatform, 'migrations', 'picture', 'cli-kit'],
     types: [],
     packages: ['commander', 'esbuild', 'marked', 'valibot', 'yaml'],
   },

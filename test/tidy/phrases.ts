@@ -3,7 +3,7 @@ import { blank, type Finding, lineAt, type Source } from './source.js';
 /** The files that read source files, users' commands or the output of other programs. */
 const READERS: readonly string[] = [
   // Reads the names and messages that earlier releases have stored.
-  'src/compat/reports.ts',
+  'src/migrations/reports.ts',
   'src/text/causes.ts',
   'src/cli/commands/new.ts',
   'src/runner/steps/play-command.ts',

@@ -5,11 +5,13 @@ import { makeDirectory, writeNewFile } from '../../environment/sink.js';
 import { readText } from '../../environment/text-file.js';
 import { OutputError } from '../../environment/write-all.js';
 import type { Subject } from '../../jobs/subject.js';
+import { storedNamesOf } from '../../migrations/names.js';
 import { UsageError } from '../../options/usage-error.js';
 import { hostOf } from '../../plugin/host-of.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import type { Document } from '../../scenario/text/document.js';
 import { commandVerdict } from '../../verdicts/verdicts.js';
+import { withMigratedRegression } from '../formats/stored-scenario.js';
 import { type Original, originalPathOf, originalText } from './original.js';
 import { type Rerun, type RerunPlan, rerun } from './rerun.js';
 import { hasSameSettings, isSameKind, signatureOf } from './signature.js';
@@ -79,9 +81,10 @@ export class Corpus {
    * @throws OutputError if the file cannot be written
    */
   async add(candidate: Candidate, plan: RerunPlan): Promise<{ readonly file: string; readonly isKnown: boolean }> {
-    const stemOf = (name: string) => safeStem(`${name}-${candidate.property}`);
-    const stem = stemOf(candidate.name);
-    const stems = [stem, stemOf(candidate.alias ?? candidate.name)];
+    const stem = safeStem(`${candidate.name}-${candidate.property}`);
+    const stems = [candidate.name, candidate.alias ?? candidate.name].flatMap((name) =>
+      storedNamesOf(candidate.property).map((property) => safeStem(`${name}-${property}`)),
+    );
     const related = this.files().filter((name) => stems.includes(name.replace(/(\.\d+)?\.yaml$/, '')));
     for (const file of related.map((name) => this.pathOf(name))) {
       if (await this.reproduces(file, candidate, plan)) return { file, isKnown: true };
@@ -135,7 +138,7 @@ export class Corpus {
     plan: RerunPlan,
   ): Promise<boolean> {
     try {
-      const saved = readText(file);
+      const { text: saved } = await withMigratedRegression({ file, text: readText(file) });
       if (!isSameKind(signatureOf(saved), signatureOf(text)) || !hasSameSettings(saved, text, document)) return false;
       if (!this.results.has(file)) await this.rerun([file], plan);
     } catch (error) {

@@ -4,7 +4,8 @@ import type { FailureRate } from '../../jobs/shrink/failure-rate-job.js';
 import type { Subject } from '../../jobs/subject.js';
 import type { RunResult } from '../../runner/result.js';
 import { workOf } from '../../runner/work.js';
-import { type Document, writeDocument } from '../../scenario/text/document.js';
+import type { Document } from '../../scenario/text/document.js';
+import { writeRegression } from '../formats/regression-file.js';
 import { movedTo, type SmallestScenario } from '../operations/shrink.js';
 import type { RerunPlan } from './rerun.js';
 
@@ -51,7 +52,7 @@ export async function originalText(original: Original, file: string, plan: Rerun
     ...fields,
     run: { ...(fields.run as Document), seeds: `1..${seeds}` },
   };
-  return writeDocument(movedTo(file, document, subject), [
+  return writeRegression(movedTo(file, document, subject), [
     `Seed ${before.seed} of this scenario violated ${before.violation.property}.`,
     runs === 0 ? 'The failure rate was not measured.' : `${RATE_LABEL} ${failed} of ${runs}.`,
     'This scenario runs whenever the shrunk scenario beside it passes. Commit both files.',

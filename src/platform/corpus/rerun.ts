@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { readText } from '../../environment/text-file.js';
 import { violationsOf } from '../../jobs/shrink/forbidden-marks.js';
-import type { Subject } from '../../jobs/subject.js';
+import type { Changes, Subject } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import { plainPainter } from '../../report/painter.js';
 import { defaultReport } from '../../report/terminal/default-report.js';
@@ -68,8 +68,16 @@ interface Passed {
  */
 export async function rerun(files: readonly string[], plan: RerunPlan): Promise<Rerun> {
   if (files.length === 0) return NOTHING_RERUN;
-  const check = new RegressionCheck(plan);
+  const check = new RegressionCheck(plan, parseChanges({}));
   await check.run(files);
+  return check;
+}
+
+/** Like `rerun`, for a scenario that has been loaded. Its `--set` and `--bug` also apply to its original. */
+export async function rerunLoaded(subject: Subject, plan: RerunPlan): Promise<RegressionCheck> {
+  const check = new RegressionCheck(plan, subject.changes);
+  check.subjects.push(subject);
+  await check.run([]);
   return check;
 }
 
@@ -77,9 +85,13 @@ class RegressionCheck implements Rerun {
   readonly subjects: Subject[] = [];
   readonly results: ScenarioResult[] = [];
   readonly attempts = new Map<ScenarioResult, Attempt>();
+  /** The results for which other runs than the saved ones were tried. */
+  readonly searched = new Set<ScenarioResult>();
   private readonly plan: RerunPlan;
+  private readonly changes: Changes;
 
-  constructor(plan: RerunPlan) {
+  constructor(plan: RerunPlan, changes: Changes) {
+    this.changes = changes;
     this.plan = plan;
   }
 
@@ -94,6 +106,7 @@ class RegressionCheck implements Rerun {
     }));
     for (const saved of await sweep(sweeps, this.plan, Number.POSITIVE_INFINITY)) {
       const result = saved.verdict !== 'pass' && isFinal(saved) ? saved : await this.confirm(saved);
+      if (result !== saved || this.attempts.has(result)) this.searched.add(result);
       this.results.push(result);
     }
   }
@@ -101,7 +114,7 @@ class RegressionCheck implements Rerun {
   /** A file that no longer loads gets an inconclusive result, so that the other files still run. */
   private async load(file: string): Promise<{ subjects: readonly Subject[]; outdated?: ScenarioResult }> {
     try {
-      const { subjects } = await selectScenarios(file, parseChanges({}));
+      const { subjects } = await selectScenarios(file, this.changes);
       this.subjects.push(...subjects);
       return { subjects };
     } catch (error) {

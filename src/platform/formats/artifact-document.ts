@@ -1,7 +1,5 @@
 // This module imports nothing from Node, because the player also writes artifacts.
 
-import { type DefaultsMarks, defaultsMarksOf } from '../../compat/artifacts.js';
-import { storedFormats } from '../../compat/stored-format.js';
 import type { Changes, ScenarioSource } from '../../jobs/subject.js';
 import { type Binaries, binariesOf, type NativeRecord, nativeRecordOf } from '../../programs/wasm/node/binaries.js';
 import type { RunResult } from '../../runner/result.js';
@@ -9,10 +7,10 @@ import type { Schedule } from '../../runner/steps/schedule.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { version } from '../../version.js';
 
-const SCHEMA = storedFormats.failure.length + 1;
+const SCHEMA_VERSION = 2;
 
 /** A failing seed, with everything needed to replay it and to check that this build produces the same run. */
-export interface Artifact extends DefaultsMarks {
+export interface Artifact {
   readonly schemaVersion: number;
   /** A failing seed, or a schedule from `explore` or the player. */
   readonly kind: 'failure' | 'schedule';
@@ -26,16 +24,11 @@ export interface Artifact extends DefaultsMarks {
   readonly strict: boolean;
   /** The trace hash of the run. */
   readonly hash: string;
-  /** See `RunResult.digest`. Releases before 0.6.0 did not store it. */
+  /** See `RunResult.digest`. */
   readonly digest?: string | undefined;
   /** The programs and files that the scenario names, if its nodes are servers or WebAssembly programs. */
   readonly binaries?: Binaries | undefined;
   readonly native?: NativeRecord | undefined;
-  /**
-   * Set if the scenario builds a Go package. If an artifact has binaries but lacks this field, replay uses the
-   * unmodified Go runtime.
-   */
-  readonly patchesGo?: true;
   /** The targets and times that the seed chose for the faults. */
   readonly faults: RunResult['faults'];
   /** The command that generated the scenario, such as `splitbrain hunt raft`. */
@@ -52,7 +45,7 @@ export function artifactOf(scenario: Scenario, source: ScenarioSource, run: RunR
   const violation =
     property === undefined ? null : { property, kind: kind!, atUs: atUs!, nodes: nodes!, message: message! };
   return {
-    schemaVersion: SCHEMA,
+    schemaVersion: SCHEMA_VERSION,
     kind: 'failure',
     tool: { name: 'splitbrain', version },
     scenario: scenario.name,
@@ -61,8 +54,6 @@ export function artifactOf(scenario: Scenario, source: ScenarioSource, run: RunR
     digest: run.digest,
     binaries: binariesOf(scenario.protocol),
     native: nativeRecordOf(scenario.protocol, run.loadedCode),
-    ...(scenario.protocol.goBuild && { patchesGo: true }),
-    ...defaultsMarksOf(scenario),
     strict,
     violation,
     faults: run.faults,

@@ -5,6 +5,7 @@ import { isFile } from '../../environment/files.js';
 import type { Subject } from '../../jobs/subject.js';
 import { binariesOf } from '../../programs/wasm/node/binaries.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import type { Document } from '../../scenario/text/document.js';
 import { programHomeOf } from '../load/program-home.js';
 
 /** Hashes that identify a scenario and its protocol code. The hashes do not depend on the location of the files. */
@@ -45,7 +46,7 @@ export async function originOf(
 
 export async function identityOf(subject: Subject): Promise<Identity> {
   const { document, isUserCode, source } = subject;
-  const scenario = hashOf([JSON.stringify(document)]);
+  const scenario = hashOfDocument(document);
   if (!isUserCode) return { scenario, protocol: null };
   const home = programHomeOf(source, subject.changes);
   const named = wordsIn(document.protocol).map((word) => resolve(home, word));
@@ -57,6 +58,10 @@ export async function identityOf(subject: Subject): Promise<Identity> {
     .map((file) => readFileSync(file, 'latin1').replaceAll('\r\n', '\n'));
   const binaries = Object.values(binariesOf(subject.scenario.protocol) ?? {});
   return { scenario, protocol: hashOf([...contents, ...binaries]) };
+}
+
+export function hashOfDocument(document: Document | null): string {
+  return hashOf([JSON.stringify(document)]);
 }
 
 /** One identity for several scenarios. */

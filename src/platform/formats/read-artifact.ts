@@ -1,9 +1,12 @@
+import { existsSync } from 'node:fs';
+import { dirname, relative, resolve } from 'node:path';
 import * as v from 'valibot';
-import { withItsGoRuntime } from '../../compat/artifacts.js';
-import { migrate, storedFormats } from '../../compat/stored-format.js';
+import { forwardSlashes } from '../../environment/files.js';
+import { migrateArtifact } from '../../migrations/artifacts.js';
 import { UsageError } from '../../options/usage-error.js';
 import { ARTIFACTS, type Artifact } from './artifact.js';
 import { changesSchema, count, parseDocument, readJson, sourceSchema } from './read-document.js';
+import { protocolOf } from './stored-scenario.js';
 
 const HINT = `Artifacts are written to ${ARTIFACTS}/ when a seed fails.`;
 
@@ -37,12 +40,25 @@ const schemas = {
 };
 
 /** @throws UsageError if the file is missing or is not a valid artifact */
-export function readArtifact(path: string): Artifact {
+export async function readArtifact(path: string): Promise<Artifact> {
   const stored = readJson(path);
   if (!v.is(v.object({ kind: v.picklist(['failure', 'schedule']) }), stored)) {
     throw new UsageError(`${path} is not a failure artifact.`, HINT);
   }
-  const document = migrate(stored, storedFormats.failure, path);
+  const document = await migrateArtifact(stored, path, () => {
+    const { source, changes, workingDirectory } = parseDocument(schemas[stored.kind], stored, path, HINT);
+    const file = scenarioPathOf({ source, workingDirectory }, path);
+    return protocolOf({ ...source, file }, changes.overrides);
+  });
   parseDocument(schemas[stored.kind], document, path, HINT);
-  return withItsGoRuntime(document as unknown as Artifact);
+  return document as unknown as Artifact;
+}
+
+/** The code of a scenario lies beside its file. The current directory comes first, because it may have a fixed version. */
+export function scenarioPathOf(
+  { source: { file }, workingDirectory = '..' }: Pick<Artifact, 'source' | 'workingDirectory'>,
+  artifactPath: string,
+): string {
+  const original = resolve(dirname(artifactPath), workingDirectory, file);
+  return existsSync(file) || !existsSync(original) ? file : forwardSlashes(relative('.', original));
 }

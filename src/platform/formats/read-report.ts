@@ -1,12 +1,11 @@
 import * as v from 'valibot';
-import { upgradeReport } from '../../compat/reports.js';
-import { migrate, type Stored, storedFormats } from '../../compat/stored-format.js';
-import { metricsOf } from '../../metrics/registry.js';
+import type { NamesInUse } from '../../migrations/names.js';
+import { migrateReport } from '../../migrations/reports.js';
+import type { Stored } from '../../migrations/stored.js';
 import { UsageError } from '../../options/usage-error.js';
 import { reportedRun } from '../../report/baseline/reported-run.js';
 import type { ReportedRun, ReportedScenario, SampleSummary } from '../../report/results/reported-scenario.js';
 import { invocation } from '../../text/commands.js';
-import { protocolsNamedIn } from '../load/protocols.js';
 import { parseDocument, readJson } from './read-document.js';
 import { baselineFile, comparedReport, huntShardReport, shardReport } from './report-schema.js';
 
@@ -16,31 +15,33 @@ const HINTS = {
   sweep: 'To create a report for comparison, use `splitbrain run --reporter json=FILE` or `merge`.',
 };
 
+const NO_NAMES: NamesInUse = new Set();
+
 /**
  * Reads any JSON report. The caller checks its fields.
  *
  * @throws UsageError if the file is missing, is not a report, or has a newer schema
  */
-export function readReport(file: string, hint = HINTS.shard): Stored {
-  const document = readReportOrBaseline(file, hint);
+export function readReport(file: string, inUse = NO_NAMES, hint = HINTS.shard): Stored {
+  const document = readReportOrBaseline(file, inUse, hint);
   if (!document.isBaseline) return document;
   const remedy = 'To create a full report, use `splitbrain run --reporter json=FILE`.';
   throw new UsageError(`${file} is a baseline, which only compare and --baseline can read.`, remedy);
 }
 
-export function readReportOrBaseline(file: string, hint = HINTS.sweep): Stored {
+export function readReportOrBaseline(file: string, inUse = NO_NAMES, hint = HINTS.sweep): Stored {
   const stored = readJson(file, 'The file is empty: did that shard end early?');
   if (!v.is(v.object({ tool: v.object({ name: v.literal('splitbrain') }) }), stored)) {
     throw new UsageError(`${file} is not a splitbrain report.`, hint);
   }
-  return upgradeReport(migrate(stored, storedFormats.report, file));
+  return migrateReport(stored, file, inUse);
 }
 
 export type ShardReport = ReturnType<typeof readShard>;
 
 /** @throws UsageError if the file is missing, is not the report of a shard, or has a newer schema */
-export function readShard(file: string) {
-  const document = readReport(file);
+export function readShard(file: string, inUse = NO_NAMES) {
+  const document = readReport(file, inUse);
   if (typeof document.command === 'string')
     throw new UsageError(`${file} is a report of ${document.command}, not of a sweep.`, HINTS.shard);
   if (document.shard == null)
@@ -55,20 +56,25 @@ export function isHuntReport(file: string): boolean {
 
 /** @throws UsageError if the file is not the JSON report of one shard of a hunt */
 export function readHuntShard(file: string) {
-  const document = readReport(file, HINTS.hunt);
+  const document = readReport(file, NO_NAMES, HINTS.hunt);
   if (document.command !== 'hunt' || document.shard == null)
     throw new UsageError(`${file} is not a shard report written by hunt.`, HINTS.hunt);
   const { tool, ...rest } = parseDocument(huntShardReport, document, file, HINTS.hunt);
   return { ...rest, file, version: tool.version };
 }
 
-/** @throws UsageError if the file is missing, or is not the JSON report of a whole sweep */
-export function readSweep(file: string): Promise<readonly ReportedScenario[]> {
-  return scenariosIn(readReportOrBaseline(file), file);
+/**
+ * @param report the path of a report, or the parsed report
+ * @param name names a parsed report in errors
+ * @throws UsageError if the file is missing, or is not the JSON report of a whole sweep
+ */
+export function readSweep(report: string | object, name: string, inUse = NO_NAMES): readonly ReportedScenario[] {
+  if (typeof report === 'string') return scenariosIn(readReportOrBaseline(report, inUse), report);
+  return scenariosIn(migrateReport(report as Stored, name, inUse), name);
 }
 
 /** @param file names the document in errors */
-export async function scenariosIn(document: Stored, file: string): Promise<readonly ReportedScenario[]> {
+export function scenariosIn(document: Stored, file: string): readonly ReportedScenario[] {
   if (document.shard != null) {
     const hint = `Merge the shards first: ${invocation.program} merge shard-*.json --reporter json=report.json`;
     throw new UsageError(`${file} is the report of a shard, not of a whole sweep.`, hint);
@@ -79,17 +85,8 @@ export async function scenariosIn(document: Stored, file: string): Promise<reado
     ? parseDocument(baselineFile, document, file, HINTS.sweep)
     : parseDocument(comparedReport, document, file, HINTS.sweep);
   const scenarios: readonly ComparedScenario[] = parsed.scenarios;
-  // Reports from earlier versions do not record whether higher values are better. For the metrics of built-in
-  // protocols, that information can be looked up instead.
-  const unlisted = scenarios.filter(({ moreIsBetter }) => moreIsBetter === undefined);
-  const protocols = await protocolsNamedIn(unlisted.map(({ protocol }) => protocol));
   return scenarios.map((scenario) => {
     const { protocol, overrides, flags, identity, seeds, metrics, runs, ...rest } = scenario;
-    const listed = rest.moreIsBetter;
-    const directions =
-      listed === undefined
-        ? metricsOf(protocols.find(({ name }) => name === protocol) ?? {})
-        : Object.keys(metrics).map((name) => ({ name, moreIsBetter: listed.includes(name) }));
     return {
       ...rest,
       version: tool?.version,
@@ -99,7 +96,7 @@ export async function scenariosIn(document: Stored, file: string): Promise<reado
       codeHash: identity?.protocol ?? null,
       plannedSeeds: seeds.planned ?? runs.length,
       units: Object.fromEntries(Object.entries(metrics).map(([name, { unit }]) => [name, unit])),
-      moreIsBetter: Object.fromEntries(directions.map(({ name, moreIsBetter = false }) => [name, moreIsBetter])),
+      moreIsBetter: Object.fromEntries(Object.keys(metrics).map((name) => [name, rest.moreIsBetter.includes(name)])),
       runs: runsOf(scenario),
     };
   });

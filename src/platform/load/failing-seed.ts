@@ -1,7 +1,5 @@
 import { existsSync } from 'node:fs';
-import { dirname, relative, resolve } from 'node:path';
-import { releaseWith } from '../../compat/artifacts.js';
-import { forwardSlashes } from '../../environment/files.js';
+import { dirname, resolve } from 'node:path';
 import { parseSeed } from '../../jobs/seeds/seeds.js';
 import type { Changes, Subject } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
@@ -64,7 +62,8 @@ async function runOfArtifact(file: string, options: SeedChoice, command: string)
       'Name the scenario file instead.',
     );
   }
-  const artifact = (await import('../formats/read-artifact.js')).readArtifact(file);
+  const { readArtifact, scenarioPathOf } = await import('../formats/read-artifact.js');
+  const artifact = await readArtifact(file);
   if (artifact.schedule !== undefined && command !== 'replay' && command !== 'view') {
     throw new UsageError(
       `${file} contains a schedule instead of a seed, so ${command} cannot use it.`,
@@ -83,7 +82,6 @@ async function runOfArtifact(file: string, options: SeedChoice, command: string)
     isStored: true,
     isUneditable: true,
     searchPath: reusableSearchPath(artifact.native),
-    release: releaseWith(artifact),
   };
   const subject = onlySubject(await selectScenarios(source, stored, options), command);
   const { protocol } = subject.scenario;
@@ -95,10 +93,4 @@ async function runOfArtifact(file: string, options: SeedChoice, command: string)
   for (const warning of [...changedBinaries(artifact.binaries, protocol), ...changedMachine(artifact.native, protocol)])
     options.onWarning?.(warning);
   return { subject, seed, strict, artifact };
-}
-
-/** The code of a scenario lies beside its file. The current directory comes first, because it may have a fixed version. */
-function scenarioPathOf({ source: { file }, workingDirectory = '..' }: Artifact, artifactPath: string): string {
-  const original = resolve(dirname(artifactPath), workingDirectory, file);
-  return existsSync(file) || !existsSync(original) ? file : forwardSlashes(relative('.', original));
 }

@@ -9,6 +9,7 @@ import { invocation } from '../../text/commands.js';
 import { visibleLines } from '../../text/display.js';
 import { INLINE_FILE } from '../../text/names.js';
 import { plural } from '../../text/quantities.js';
+import { withMigratedRegression } from '../formats/stored-scenario.js';
 import type { CommonOptions } from '../operations/options.js';
 import { applyFilter, type Filter } from './filter.js';
 import { isUserCode, loadSource, namesExecutables, readSources } from './load.js';
@@ -82,7 +83,9 @@ export async function selectScenarios(
   const wanted = [...files.filter((file) => !skip?.(file)), ...inline];
   const read = [...mistakes, ...readSources(wanted, changes.overrides).map(({ source }) => source)];
   const problems = read.filter((each) => each instanceof UsageError).map(({ text }) => visibleLines(text));
-  const sources = read.filter((each): each is ScenarioSource => !(each instanceof UsageError));
+  const sources: ScenarioSource[] = [];
+  for (const each of read)
+    if (!(each instanceof UsageError)) sources.push(changes.isStored ? each : await withMigratedRegression(each));
   // A Go package must be built before a worker loads it, or the worker would build it too.
   if (
     sources[0] !== undefined &&
@@ -113,6 +116,18 @@ export function forSweep(selection: Selection, filter: Filter | null, onWarning?
   const scenarios = matching.filter(({ skip }) => skip === undefined);
   const subjects = selection.subjects.filter(({ scenario }) => scenarios.includes(scenario));
   return { ...selection, subjects, scenarios, skipped: matching.filter(({ skip }) => skip !== undefined) };
+}
+
+/** Replaces the scenarios of a selection. Some may come from further files. */
+export function withSubjects(selection: Selection, subjects: readonly Subject[]): Selection {
+  const files = new Set(selection.sources.map(({ file }) => file));
+  const added = subjects.map(({ source }) => source).filter(({ file }) => !files.has(file));
+  return {
+    ...selection,
+    subjects,
+    scenarios: subjects.map(({ scenario }) => scenario),
+    sources: [...selection.sources, ...added],
+  };
 }
 
 /** A URL is converted to a relative path, because reports include the path in the command that reproduces a failure. */

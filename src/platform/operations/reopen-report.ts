@@ -1,17 +1,23 @@
-import type { Stored } from '../../compat/stored-format.js';
 import { bundledPaths } from '../../environment/bundled-paths.js';
 import type { Changes, Subject } from '../../jobs/subject.js';
 import { LATENCY } from '../../metrics/availability/operation-latency.js';
+import type { Metric } from '../../metrics/metric.js';
+import { namesOf } from '../../migrations/names.js';
+import { needsMigration } from '../../migrations/scenarios/steps.js';
 import { UsageError } from '../../options/usage-error.js';
 import { labelOf } from '../../report/label.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { Sweep } from '../../runner/sweep/sweep.js';
 import { deniedWarnings } from '../../runner/verdict/facts.js';
+import { documentOf } from '../../scenario/text/document.js';
 import { scenarioVerdict, worstVerdict } from '../../verdicts/verdicts.js';
 import { version as thisVersion } from '../../version.js';
-import { identityOf, type Origin } from '../formats/identity.js';
+import { hashOfDocument, type Origin } from '../formats/identity.js';
 import { parseDocument } from '../formats/read-document.js';
+import { readReport } from '../formats/read-report.js';
 import { type StoredScenario, sweepReport } from '../formats/report-schema.js';
+import { type SweptSource, stagesOfSwept, withMigratedRegression } from '../formats/stored-scenario.js';
+import { readSources } from '../load/load.js';
 import { InvalidScenarioError, type Selection, selectScenarios } from '../load/select.js';
 
 const HINT =
@@ -24,30 +30,38 @@ const HINT =
  * @throws UsageError if a scenario file is missing or has changed
  */
 export async function reopenReport(
-  document: Stored,
   file: string,
   options: { readonly runId?: string | undefined; readonly denyWarnings?: boolean | undefined },
 ) {
-  const stored = parseDocument(sweepReport, document, file, HINT);
-  const { build, runId, isSelection, scenarios: parts } = stored;
+  const stored = parseDocument(sweepReport, readReport(file), file, HINT);
+  const { build, runId, isSelection } = stored;
+  const { version } = stored.tool;
   if (options.runId !== undefined && runId !== options.runId)
     throw new UsageError(`${file} does not belong to run '${options.runId}'.`);
   const subjects: Subject[] = [];
-  const results: ScenarioResult[] = [];
-  for (const part of parts) {
-    const subject = await subjectOf(part, file, stored.tool.version);
-    if (part.identity !== null && part.identity.scenario !== (await identityOf(subject)).scenario)
+  for (const part of stored.scenarios) {
+    const { subject, hashes } = await subjectOf(part, file, version);
+    if (part.identity !== null && !hashes.includes(part.identity.scenario))
       throw new UsageError(
         `${labelOf(part)} in ${part.file} has changed since ${file} was written.`,
-        hintFor(part, stored.tool.version),
+        hintFor(part, version),
       );
     subjects.push(subject);
-    results.push(resultOf(subject, part, options.denyWarnings ?? false));
   }
+  // Only the scenarios' protocols tell which names in the report of another release are the user's own.
+  const inUse = namesOf(...subjects.map(({ scenario }) => scenario.protocol));
+  const {
+    scenarios: parts,
+    comparison,
+    hunt,
+  } = version === thisVersion ? stored : parseDocument(sweepReport, readReport(file, inUse), file, HINT);
+  const results = parts.map((part, index) =>
+    withRelease(resultOf(subjects[index]!, part, options.denyWarnings ?? false), version),
+  );
   const skipped = [];
   for (const { reason, ...where } of stored.skipped) {
-    const { scenario } = await subjectOf({ ...where, bug: null, overrides: {} }, file, stored.tool.version);
-    skipped.push({ ...scenario, skip: { reason } });
+    const { subject } = await subjectOf({ ...where, bug: null, overrides: {} }, file, version);
+    skipped.push({ ...subject.scenario, skip: { reason } });
   }
   const scenarios = subjects.map(({ scenario }) => scenario);
   // The variants of one file must share one source object, because pages group variants by object identity.
@@ -63,7 +77,7 @@ export async function reopenReport(
   const origin: Origin = { build, runId, isSelection, identities };
   const changes: Changes = subjects[0]?.changes ?? { overrides: [], bug: null, variant: null };
   const strict = parts.some(({ runs }) => runs.some(({ payloadHash }) => payloadHash !== null));
-  return { selection, changes, strict, results, origin, comparison: stored.comparison, hunt: stored.hunt };
+  return { selection, changes, strict, results, origin, comparison, hunt };
 }
 
 function hintFor({ file }: StoredScenario, version: string): string {
@@ -71,6 +85,7 @@ function hintFor({ file }: StoredScenario, version: string): string {
   return `That scenario comes with splitbrain, and releases edit such files. Copy it from splitbrain ${version} to ./${file}, or run the sweep again.`;
 }
 
+/** Also returns the scenario's hash at each step of its migration, one of which its report has recorded. */
 async function subjectOf(
   {
     name,
@@ -82,12 +97,17 @@ async function subjectOf(
   }: Pick<StoredScenario, 'name' | 'file' | 'variant' | 'bug' | 'overrides' | 'flags'>,
   report: string,
   version: string,
-): Promise<Subject> {
+): Promise<{ readonly subject: Subject; readonly hashes: readonly string[] }> {
   const changes = { variant, bug, overrides: Object.entries(flags).map(([path, value]) => ({ path, value })) };
   try {
-    const { subjects } = await selectScenarios(file, { ...changes, isStored: true, release: version });
+    const stages = await stagesOfFile(file, changes, version);
+    const { subjects } = await selectScenarios(stages.at(-1)!.source, stages.at(-1)!.changes);
     const subject = subjects.find(({ scenario }) => scenario.name === name && scenario.variant === variant);
-    if (subject !== undefined) return subject;
+    if (subject !== undefined) {
+      const { registry } = subject;
+      const hashes = stages.map((stage) => hashOfDocument(documentOf({ ...stage.source, ...stage.changes, registry })));
+      return { subject, hashes };
+    }
   } catch (error) {
     if (!(error instanceof UsageError) || error instanceof InvalidScenarioError) throw error;
   }
@@ -97,9 +117,32 @@ async function subjectOf(
   );
 }
 
+async function stagesOfFile(file: string, changes: Changes, version: string): Promise<readonly SweptSource[]> {
+  const { source } = readSources([file], changes.overrides)[0]!;
+  if (source instanceof UsageError) throw source;
+  return stagesOfSwept(
+    { source: needsMigration(version) ? source : await withMigratedRegression(source), changes },
+    version,
+  );
+}
+
+export function withRelease(result: ScenarioResult, ranBy: string): ScenarioResult {
+  return ranBy === thisVersion ? result : { ...result, ranBy };
+}
+
+/** Describes the metrics of stored runs, so that a report keeps those that their protocol no longer has. */
+export function metricsIn(parts: readonly StoredScenario[]): readonly Metric[] {
+  const all = parts.flatMap(({ metrics, moreIsBetter }) =>
+    Object.entries(metrics).map(([name, { unit }]): Metric => {
+      return { name, unit, about: 'A metric of the stored runs.', moreIsBetter: moreIsBetter.includes(name) };
+    }),
+  );
+  return [...new Map(all.map((metric) => [metric.name, metric])).values()];
+}
+
 /** The statistics are computed again, but the verdicts are those of the report. */
 export function resultOf({ scenario }: Subject, part: StoredScenario, denyWarnings: boolean): ScenarioResult {
-  const sweep = new Sweep(scenario, { seedsArePartial: false });
+  const sweep = new Sweep(scenario, { seedsArePartial: false, storedMetrics: metricsIn([part]) });
   for (const run of part.runs) sweep.add(run);
   sweep.evidence.samples.ofRuns(LATENCY).addCounted(part.latencies);
   const result = sweep.finish(false, { planned: part.seeds.planned ?? part.runs.length, fewerWillDo: false });

@@ -8,7 +8,8 @@ import { asyncProgramsOf } from '../../programs/scenario/named-programs.js';
 import { shrunkComment, shrunkLines } from '../../report/counterexample/shrunk.js';
 import type { Shrunk, StopName } from '../../report/results/shrinking.js';
 import { customProtocolPath } from '../../scenario/load.js';
-import { type Document, writeDocument } from '../../scenario/text/document.js';
+import type { Document } from '../../scenario/text/document.js';
+import { writeRegression } from '../formats/regression-file.js';
 import { chooseRun, type OneRun, type SeedChoice } from '../load/failing-seed.js';
 import type { ScenarioInput } from '../load/select.js';
 import { type WorkerPool, withPool } from '../pool/pool.js';
@@ -95,7 +96,7 @@ export async function shrinkRun(
   const end = await pool.run('describe-shrunk', subject, { shrunk: best, strict, drawnBy });
   const comment = end.kind === 'done' ? end.result : shrunkComment(subject.scenario, best, [], { strict, drawnBy });
   const document = shrunkDocument(name, best);
-  const text = writeDocument(output === undefined ? document : movedTo(output, document, subject), comment);
+  const text = writeRegression(output === undefined ? document : movedTo(output, document, subject), comment);
   const summary = [`${name}, seed ${seed}: ${best.after.violation.property}`, ...shrunkLines(best)];
   return { name, seed, strict, shrunk: { ...best, text, summary }, stopped, lost };
 }

@@ -1,17 +1,25 @@
 import { getHeapStatistics } from 'node:v8';
 import { atLeastOne, type Shard, selectSeeds } from '../../jobs/seeds/seeds.js';
 import type { Changes } from '../../jobs/subject.js';
-import type { RunResult, ScenarioResult } from '../../runner/result.js';
+import type { Diagnostic, RunResult, ScenarioResult } from '../../runner/result.js';
 import { withThreshold } from '../../runner/threshold/search-facts.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import { parseChanges } from '../load/changes.js';
 import { type Filter, type FilterOptions, filterOf } from '../load/filter.js';
-import { forSweep, type ScenarioInput, type Selection, type SelectOptions, selectScenarios } from '../load/select.js';
+import {
+  forSweep,
+  type ScenarioInput,
+  type Selection,
+  type SelectOptions,
+  selectScenarios,
+  withSubjects,
+} from '../load/select.js';
 import { WorkerPool } from '../pool/pool.js';
 import { Stop, type StopReason } from '../pool/stop.js';
 import { findThreshold, NO_SEEDS, type RunTrial, refuseWithFind, type Searched } from '../sweeps/find-threshold.js';
 import { forecastMemory } from '../sweeps/memory-forecast.js';
+import { secondLookAt, withNote } from '../sweeps/other-release.js';
 import { withReplacedSeeds } from '../sweeps/replaced-seeds.js';
 import { type RunPlan, runScenarios, type SweepOutcome } from '../sweeps/run-scenarios.js';
 import { discardingStore } from '../sweeps/run-spool.js';
@@ -117,6 +125,7 @@ export async function withSweep<Result>(
     if (searches.length > 0) options.onSearch?.(written.scenarios);
     const common = { strict, checkDeterminism, denyWarnings, jobs, pool };
     const sweeps: Searched[] = [];
+    const notes = new Map<Scenario, Diagnostic>();
     const fraction = searches.length < written.subjects.length ? SEARCH_FRACTION : 1;
     const searchStop = new Stop(options.signal, budgetMs && fraction * budgetMs);
     stops.push(searchStop);
@@ -124,7 +133,14 @@ export async function withSweep<Result>(
     for (const subject of written.subjects) {
       const { seeds: own } = subject.scenario.run;
       const position = searches.indexOf(subject);
-      if (position < 0) sweeps.push({ subject, seeds: selectSeeds(own, choice, shard) });
+      // A shard leaves the search to `merge`, and `--seed` asks for one exact run.
+      const mayLook = shard === null && choice.seed === undefined;
+      const look = mayLook ? await secondLookAt(subject, { strict, pool, stop: searchStop }) : null;
+      if (look !== null) notes.set((look.failure?.subject ?? subject).scenario, look.note);
+      if (look?.failure) {
+        const { subject: failing, seed } = look.failure;
+        sweeps.push({ subject: failing, seeds: { ranges: [{ first: seed, last: seed }], partial: true } });
+      } else if (position < 0) sweeps.push({ subject, seeds: selectSeeds(own, choice, shard) });
       // Each step of a search needs all seeds, so the shards divide the searches instead.
       else if (shard !== null && position % shard.of !== shard.index - 1) sweeps.push({ subject, seeds: NO_SEEDS });
       else {
@@ -134,12 +150,12 @@ export async function withSweep<Result>(
     }
     const leftMs = budgetMs && Math.max(0, budgetMs - (performance.now() - searchStartMs));
     const subjects = sweeps.map(({ subject }) => subject);
-    const selection = { ...written, subjects, scenarios: subjects.map(({ scenario }) => scenario) };
+    const selection = withSubjects(written, subjects);
     const sweepOf = (scenario: Scenario) => sweeps[selection.scenarios.indexOf(scenario)];
     const completed = (result: ScenarioResult) => {
       const { threshold, known = result } = sweepOf(result.scenario) ?? {};
       const whole = withThreshold(known.seeds.run > result.seeds.run ? known : result, threshold, denyWarnings);
-      return withReplacedSeeds(whole, choice.seeds, options.seedsFile);
+      return withReplacedSeeds(withNote(whole, notes.get(result.scenario)), choice.seeds, options.seedsFile);
     };
     const total = sweeps.reduce((sum, { seeds }) => sum + countSeeds(seeds.ranges), 0);
     for (const line of forecastMemory(selection.scenarios, getHeapStatistics().heap_size_limit))

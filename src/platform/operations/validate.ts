@@ -8,6 +8,7 @@ import { countSeeds } from '../../scenario/sections/seeds.js';
 import { formatProblem } from '../../scenario/text/frame.js';
 import { visibleLines } from '../../text/display.js';
 import { worstVerdict } from '../../verdicts/verdicts.js';
+import { withMigratedRegression } from '../formats/stored-scenario.js';
 import { parseChanges } from '../load/changes.js';
 import { fixFile } from '../load/fix-file.js';
 import { loadSource, readSources } from '../load/load.js';
@@ -49,7 +50,8 @@ export async function validate(
   return { verdict: worstVerdict(verdicts), files, unmatched: found.emptyPaths };
 }
 
-async function validateSource(source: ScenarioSource, options: ValidateOptions): Promise<ValidatedFile> {
+async function validateSource(written: ScenarioSource, options: ValidateOptions): Promise<ValidatedFile> {
+  const source = await withMigratedRegression(written);
   const { scenarios, problems, warnings, details } = await loadSource(source, parseChanges(options), options.painter);
   for (const text of [...problems, ...warnings]) options.onWarning?.(`${text}\n`, true);
   const of = (severity: string): readonly ValidationProblem[] =>

@@ -16,9 +16,8 @@ export function withScopedPromises(definition: ProtocolDefinition): ProtocolDefi
 }
 
 /** Adds to the inherited promises each property that is outside their scope. */
-export function withAddedPromises(definition: ProtocolDefinition, addsLiveness: boolean): ProtocolDefinition {
+export function withAddedPromises(definition: ProtocolDefinition): ProtocolDefinition {
   return withEachPromise(definition, (promises, names) => {
-    if (!addsLiveness && promises === definition.promisesEventually) return promises;
     const scope = promises[SCOPE] ?? names;
     const added = names.filter((name) => !scope.includes(name));
     return added.length === 0 ? promises : (options) => [...promises(options), ...added];

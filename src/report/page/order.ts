@@ -9,8 +9,6 @@ export interface Order {
   readonly variant: string | null;
   readonly bug: string | null;
   readonly overrides: readonly { readonly path: string; readonly value: string }[];
-  /** See `LoadInput.release`. */
-  readonly release?: string | undefined;
   /** The events that a lesson refers to, in order. The page is notified of the time at which each one occurs. */
   readonly moments?: readonly string[];
   /** The modules of a custom protocol, or null for a built-in protocol. */

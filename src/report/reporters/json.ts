@@ -9,6 +9,7 @@ import {
   type JsonReportOptions,
   runDocuments,
   scenarioDocument,
+  schemaVersion,
   skippedField,
   unmatchedField,
 } from './json-report.js';
@@ -32,7 +33,7 @@ export const json: Reporter = {
 function historiesDocument(reports: readonly CheckReport[]): JsonObject {
   const documents = reports.map((report) => report.document());
   if (documents.length === 1) return documents[0]!;
-  const { schemaVersion = 1, tool = null } = documents[0] ?? {};
+  const { tool = null } = documents[0] ?? {};
   return { schemaVersion, tool, verdict: worstOf(reports), histories: documents };
 }
 

@@ -8,23 +8,12 @@ import type { SeedFact } from '../verdict/seed-facts.js';
 
 type Warning = SeedFact & { readonly kind: 'bound-misleads' };
 
-/** The runs of these releases do not record such a wait. */
-const WITHOUT_WAITS = /^(0\.|1\.[0-2]\.)/;
-
 /** `after: anytime` needs one response in each window, so a wait of almost two windows can pass. */
 export function waitsAcrossWindows({ scenario, observers }: ObservedRun): readonly SeedFact[] {
   if (observers.checker.standing.length > 0) return [];
   return observers.liveness.checks.all.flatMap(({ entry, monitor }) =>
     monitor instanceof Progress ? longWait(scenario, entry, monitor.longestWaitUs) : [],
   );
-}
-
-/** For stored runs, the longest `client-outage` stands in for the wait, unless it would have missed a window. */
-export function storedWaits(scenario: Scenario, outageUs: number): readonly Warning[] {
-  if (!WITHOUT_WAITS.test(scenario.run.release ?? '')) return [];
-  return scenario.expect.eventually
-    .filter(({ property, withinUs }) => property === progress.name && outageUs < 2 * withinUs)
-    .flatMap((entry) => longWait(scenario, entry, outageUs));
 }
 
 function longWait(

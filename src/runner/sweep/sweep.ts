@@ -1,3 +1,4 @@
+import type { Metric } from '../../metrics/metric.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { scenarioVerdict } from '../../verdicts/verdicts.js';
 import { accountOf } from '../account/account.js';
@@ -25,6 +26,8 @@ export interface SweepSettings {
   readonly store?: RunStore;
   /** If true, any warning causes the scenario to fail. */
   readonly denyWarnings?: boolean;
+  /** @internal The metrics of stored runs, which may include some that the protocol does not have. */
+  readonly storedMetrics?: readonly Metric[];
 }
 
 export interface SeedPlan {
@@ -55,7 +58,7 @@ export class Sweep {
     this.scenario = scenario;
     this.options = options;
     this.store = options.store ?? new MemoryStore();
-    this.evidence = new Evidence(this.scenario);
+    this.evidence = new Evidence(this.scenario, options.storedMetrics);
   }
 
   add(result: RunResult): void {

@@ -10,8 +10,6 @@ import type { Span } from '../text/tree.js';
 export interface Reading {
   readonly registry: Registry;
   readonly problems: Problems;
-  /** See `LoadInput.release`. */
-  readonly release?: string | undefined;
 }
 
 /** The fields of a scenario that its section `protocol` determines. */

@@ -1,7 +1,6 @@
 import { withAliasedValues } from '../../options/aliases.js';
 import type { Fields, ValuesOf } from '../../options/fields.js';
 import type { Preset } from '../../protocols/presets/preset.js';
-import { defaultsOf } from '../defaults.js';
 import { defaultOf, readLeaf, written } from '../fields/leaf.js';
 import { Problems } from '../text/problem.js';
 import type { Span } from '../text/tree.js';
@@ -26,11 +25,10 @@ interface Configured {
 export function presetOptions(
   { preset, settings, fields, span }: Configured,
   overrides: Values,
-  { release, problems }: Reading,
+  { problems }: Reading,
 ): Pick<ProtocolChoice, 'options' | 'derivedFrom'> {
-  const defaults = defaultsOf(release);
   const parsed = (computed: Computed, place: Span): Values => {
-    const entries = Object.entries(defaults.presetOptions(preset, computed));
+    const entries = Object.entries(computed);
     return Object.fromEntries(entries.map(([name, value]) => [name, checked(name, String(value), place)]));
   };
   const checked = (name: string, text: string, place: Span): unknown => {
@@ -54,9 +52,8 @@ export function presetOptions(
     return parsed(Object.fromEntries(entries), place);
   };
   const overridden = { ...translated, ...overrides };
-  const derived = derive(rules, defaults.derivesAfterOverrides ? overridden : translated, span);
+  const derived = derive(rules, overridden, span);
   const options = withAliasedValues(fields, { ...overridden, ...derived });
-  if (!defaults.derivesAfterOverrides) return { options };
   const derivedFrom = (changes: Values, place: Span = span): Values => {
     const isChanged = (name: string) => Object.hasOwn(changes, name);
     const affected = rules.filter(([name, { from }]) => !isChanged(name) && from.some(isChanged));

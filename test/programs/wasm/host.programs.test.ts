@@ -221,15 +221,15 @@ describe('a Go program', { timeout: 600_000 }, () => {
   });
 });
 
-it('an artifact of version 0.3 makes its package be built without changes to the runtime', () => {
+it('an artifact of version 0.3 makes its package be built without changes to the runtime', async () => {
   const source = { file: 'a.yaml', text: '' };
   const changes = { overrides: [], variant: null, bug: null };
   const common = { schemaVersion: 1, kind: 'failure', tool: { version: '0.3.0' }, seed: 1, hash: '0'.repeat(16) };
   const artifact = { ...common, violation: null, source, changes, binaries: { '.': '0' } };
-  const overridesOf = (document: object) =>
-    readArtifact(written({ 'a.json': JSON.stringify(document) })).changes.overrides;
-  expect(overridesOf(artifact)).toEqual([{ path: 'protocol.goRuntime', value: 'unmodified' }]);
-  expect(overridesOf({ ...artifact, patchesGo: true })).toEqual([]);
+  const overridesOf = async (document: object) =>
+    (await readArtifact(written({ 'a.json': JSON.stringify(document) }))).changes.overrides;
+  expect(await overridesOf(artifact)).toEqual([{ path: 'protocol.goRuntime', value: 'unmodified' }]);
+  expect(await overridesOf({ ...artifact, patchesGo: true })).toEqual([]);
 });
 
 it('a program is found in the PATH under the extensions that Windows adds', () => {

@@ -17,6 +17,7 @@ const registry = defaultRegistry(beatingWith(Beating));
 const VALUES: Readonly<Record<keyof typeof SCENARIO_FIELDS, readonly unknown[]>> = {
   scenario: ['other'],
   about: ['Another text.'],
+  savedBy: ['9.0.0'],
   extends: ['./base.yaml'],
   directory: ['..'],
   tags: [['slow']],

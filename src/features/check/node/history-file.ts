@@ -2,9 +2,9 @@ import { createReadStream, statSync } from 'node:fs';
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { type EventTaker, HistoryProblem, HistoryReader, type ParsedEvent } from '../../../checkers/histories/index.js';
-import { migrate, storedFormats } from '../../../compat/stored-format.js';
 import { hasRoom, tuneEngine } from '../../../environment/engine.js';
 import { EncodingProblem, TextReader } from '../../../environment/text-file.js';
+import { migrate } from '../../../migrations/formats.js';
 import { UsageError } from '../../../options/usage-error.js';
 import { invocation } from '../../../text/commands.js';
 import { withCauses } from '../misreading.js';
@@ -117,6 +117,6 @@ function refuseBinary(first: Buffer, file: string): void {
 }
 
 function refusal(file: string, { line, message, text }: HistoryProblem): UsageError {
-  if (text?.startsWith('{"schemaVersion":')) migrate(JSON.parse(text), storedFormats.history, file);
+  if (text?.startsWith('{"schemaVersion":')) migrate(JSON.parse(text), [], file);
   return historyError(file, line, message, text);
 }

@@ -121,7 +121,8 @@ export async function baselineOf(
   };
   if (command !== null && !existsSync(baseline))
     throw noSuchFile(baseline, `To record this baseline, run: ${asInvoked(recording(baselineReporter.name))}`);
-  const stored = readReportOrBaseline(baseline);
+  const { namesOf } = await import('../../../migrations/names.js');
+  const stored = readReportOrBaseline(baseline, namesOf(...scenarios.map(({ protocol }) => protocol)));
   const hasAllVariants = command?.[0] === 'run' && flagsNamed(['grep', 'tag', 'variant'], flags).length === 0;
   const compare = await prepareComparison(baseline, stored, scenarios, {
     tolerance: await tolerancesOf(flags),

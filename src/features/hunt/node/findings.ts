@@ -7,6 +7,7 @@ import type { Original } from '../../../platform/corpus/original.js';
 import { describeRerun, type RerunPlan, rerun } from '../../../platform/corpus/rerun.js';
 import { type Signature, signatureOf } from '../../../platform/corpus/signature.js';
 import { artifactOf, artifactPath, writeArtifact } from '../../../platform/formats/artifact.js';
+import { writeRegression } from '../../../platform/formats/regression-file.js';
 import { parseChanges } from '../../../platform/load/changes.js';
 import type { OnWarning } from '../../../platform/operations/options.js';
 import { movedTo, shrinkRun } from '../../../platform/operations/shrink.js';
@@ -16,7 +17,7 @@ import { continueCommand } from '../../../report/counterexample/shrunk.js';
 import type { StopName } from '../../../report/results/shrinking.js';
 import type { RunResult } from '../../../runner/result.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { type Document, writeDocument } from '../../../scenario/text/document.js';
+import type { Document } from '../../../scenario/text/document.js';
 import { findingOf } from '../../../verdicts/verdicts.js';
 import { generatorOf } from '../generate/hunt-job.js';
 import type { Finding } from '../generate/result.js';
@@ -173,7 +174,7 @@ export async function shrunkDraft(
     `Found by ${plan.command}, seed ${seed}. Not shrunk.`,
     ...`${failure.property}: ${failure.message}`.split('\n'),
   ];
-  const text = shrunk?.text ?? writeDocument(output === undefined ? whole : movedTo(output, whole, subject), comment);
+  const text = shrunk?.text ?? writeRegression(output === undefined ? whole : movedTo(output, whole, subject), comment);
   const message = shrunk?.after.violation.message ?? failure.message;
   const cutOffAfter = !canShrink || shrunk?.end === 'minimal' ? null : (shrunk?.runs ?? 0);
   return {

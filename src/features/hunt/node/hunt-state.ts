@@ -1,9 +1,9 @@
 import { closeSync, existsSync, openSync, rmSync, statSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as v from 'valibot';
-import { migrate, storedFormats } from '../../../compat/stored-format.js';
 import { makeDirectory, reasonOf, writeFileAtomically } from '../../../environment/sink.js';
 import { OutputError } from '../../../environment/write-all.js';
+import { migrate } from '../../../migrations/formats.js';
 import { UsageError } from '../../../options/usage-error.js';
 import type { Corpus } from '../../../platform/corpus/corpus.js';
 import { count, parseDocument, readJson } from '../../../platform/formats/read-document.js';
@@ -51,7 +51,7 @@ export async function savePosition(corpus: Corpus, hunt: string, position: HuntP
     const { next, marks } = hunts[hunt] ?? START;
     const merged = { next: Math.max(next, position.next), marks: [...new Set([...marks, ...position.marks])].sort() };
     const document = {
-      schemaVersion: storedFormats.hunts.length + 1,
+      schemaVersion: 1,
       kind: 'hunts',
       hunts: { ...hunts, [hunt]: merged },
     };
@@ -76,5 +76,5 @@ function acquire(lock: string): boolean {
 function readHunts(file: string): Readonly<Record<string, HuntPosition>> {
   if (!existsSync(file)) return {};
   const stored = parseDocument(v.looseObject({ kind: schema.entries.kind }), readJson(file, HINT), file, HINT);
-  return parseDocument(schema, migrate(stored, storedFormats.hunts, file), file, HINT).hunts;
+  return parseDocument(schema, migrate(stored, [], file), file, HINT).hunts;
 }

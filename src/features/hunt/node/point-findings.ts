@@ -3,12 +3,12 @@
 import { groupBy } from '../../../collections/maps.js';
 import { describeRerun } from '../../../platform/corpus/rerun.js';
 import { signatureOf } from '../../../platform/corpus/signature.js';
+import { writeRegression } from '../../../platform/formats/regression-file.js';
 import { movedTo } from '../../../platform/operations/shrink.js';
 import { Stop } from '../../../platform/pool/stop.js';
 import { knownEntryOf } from '../../../runner/checks/findings.js';
 import { Sweep } from '../../../runner/sweep/sweep.js';
 import { shrunkName } from '../../../scenario/shrunk-name.js';
-import { writeDocument } from '../../../scenario/text/document.js';
 import { hashText } from '../../../sim/hash.js';
 import type { PointRun } from '../crash-points/observed-run.js';
 import type { ReducedRun } from '../crash-points/reduce-job.js';
@@ -60,7 +60,7 @@ async function draftOf(failure: PointFailure, plan: SavingPlan): Promise<Draft> 
   const document = { scenario: shrunkName(name), ...fields };
   const placed = corpus?.accepts(subject) ? movedTo(corpus.pathOf(`${name}.yaml`), document, subject) : document;
   const where = failure.window === undefined ? '' : `, after ${failure.window}`;
-  const text = writeDocument(placed, [
+  const text = writeRegression(placed, [
     `Found by ${plan.command}${where}.`,
     `${failure.property}: ${message.split('\n')[0]}`,
   ]);

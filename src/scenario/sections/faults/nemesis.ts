@@ -2,7 +2,6 @@ import type { Target, WorseNetwork } from '../../../faults/fault.js';
 import { verbOfSection } from '../../../faults/traits.js';
 import { RANDOM_FAULT } from '../../../options/synonyms.js';
 import { asSeconds } from '../../../text/written-durations.js';
-import { defaultsOf } from '../../defaults.js';
 import { readQuantity } from '../../fields/distribution-map.js';
 import { readLeaf } from '../../fields/leaf.js';
 import { DURATION } from '../../fields/quantity.js';
@@ -104,8 +103,7 @@ function readEntries(items: readonly Tree[], swarm: boolean, context: EntryConte
     const entry = map === null ? null : readEntry(map, index, context);
     return entry === null ? [] : [entry];
   });
-  const defaults = defaultsOf(context.release);
-  const entries = read.map(({ entry }): NemesisEntry => (mix === undefined ? entry : defaults.mixEntry(entry)));
+  const entries = read.map(({ entry }): NemesisEntry => (mix === undefined ? entry : { ...entry, mayStopOne: true }));
   return {
     plan: { swarm, entries, network: null, ...(mix !== undefined && { mix }) },
     verbs: read.map(({ verb }) => verb),

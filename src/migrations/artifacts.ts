@@ -1,0 +1,72 @@
+import type { ProtocolDefinition } from '../protocols/kit/definition.js';
+import { migrate } from './formats.js';
+import { namesOf, withNewName } from './names.js';
+import { fieldsOf, withDefault } from './scenarios/fields.js';
+import type { StoredScenario } from './scenarios/step.js';
+import { LAST_OF_1, migrateScenario } from './scenarios/steps.js';
+import type { Stored } from './stored.js';
+
+/** The fields of a validated artifact that a migration reads. */
+interface ValidArtifact {
+  readonly source: { readonly file: string; readonly text: string };
+  readonly changes: Pick<StoredScenario, 'overrides'>;
+  readonly violation: { readonly property: string } | null;
+  readonly schedule?: Stored & { readonly steps: readonly Stored[] };
+}
+
+/**
+ * Migrates a failure or a schedule.
+ *
+ * @param prepare validates an older artifact, and loads the user's protocol file if its scenario names one
+ * @throws UsageError if the artifact has no version, or a newer one than this release supports
+ */
+export async function migrateArtifact(
+  artifact: Stored,
+  file: string,
+  prepare: () => Promise<ProtocolDefinition | null>,
+): Promise<Stored> {
+  const protocol = artifact.schemaVersion === 1 ? await prepare() : null;
+  return migrate(artifact, [(older) => toVersion2(older as Stored & ValidArtifact, protocol)], file);
+}
+
+function toVersion2(artifact: Stored & ValidArtifact, protocol: ProtocolDefinition | null): Stored {
+  const { source, changes, violation } = artifact;
+  const stored = { text: source.text, overrides: changes.overrides };
+  const pinned = withLockCommands(withGoRuntime(stored, artifact), artifact, protocol);
+  const { overrides, ...contents } = migrateScenario(pinned, { release: releaseOfDefaults(artifact), protocol });
+  return {
+    ...artifact,
+    source: { ...source, ...contents },
+    changes: { ...changes, overrides },
+    violation: violation && { ...violation, property: withNewName(violation.property, namesOf(protocol)) },
+  };
+}
+
+/**
+ * Returns the last release with the defaults that an artifact's marks describe. Its `tool.version` does not tell,
+ * because a run that was shrunk or saved again kept the defaults of the release that found it.
+ */
+function releaseOfDefaults(marks: Stored): string {
+  if (!marks.hasFittedDefaults) return '0.7.0';
+  if (!marks.derivesAfterOverrides) return '0.8.0';
+  if (!marks.presetsStateHandOver) return '1.0.0';
+  return marks.presetsStateLeaderLock ? LAST_OF_1 : '1.2.0';
+}
+
+/** An artifact that has binaries but lacks `patchesGo` was built with the unmodified Go runtime. */
+function withGoRuntime(scenario: StoredScenario, { binaries, patchesGo }: Stored): StoredScenario {
+  if (binaries === undefined || patchesGo === true) return scenario;
+  return { ...scenario, overrides: [...scenario.overrides, { path: 'protocol.goRuntime', value: 'unmodified' }] };
+}
+
+/** Before 1.4.3, which added `invokesOnSend`, the second default client of `lock` only released. */
+function withLockCommands(
+  scenario: StoredScenario,
+  { schedule }: ValidArtifact,
+  protocol: ProtocolDefinition | null,
+): StoredScenario {
+  if (schedule === undefined || schedule.invokesOnSend || schedule.takeover) return scenario;
+  const written = fieldsOf(scenario).findLast(({ path }) => path === 'clients.workload');
+  if ((written?.data ?? protocol?.workloads[0]) !== 'lock') return scenario;
+  return withDefault(scenario, 'explore.commands', '[[{ acquire: c1, key: x1 }], [{ release: c2, key: x1 }]]');
+}

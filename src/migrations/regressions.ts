@@ -1,0 +1,29 @@
+import { fieldsOf, withDefault } from './scenarios/fields.js';
+import type { Origin, StoredScenario } from './scenarios/step.js';
+import { LAST_OF_1, migrateScenario } from './scenarios/steps.js';
+
+/** What `savedBy` says of a file that does not record its release. */
+const UNRECORDED = '1.x';
+
+/** A user may have renamed the scenario, or removed the comment, so either identifies a saved failure. */
+const SAVED_NAME = /-shrunk$/;
+const SAVED_COMMENT = /^# (Shrunk from |Found by .*splitbrain |Seed \d+ of this scenario violated )/;
+
+/** Returns the release whose defaults a regression file has, or null if `shrink`, `--keep` or `hunt` did not write it. */
+export function releaseOfRegression(file: string, text: string): string | null {
+  const isSaved = file.endsWith('.original') || SAVED_COMMENT.test(text);
+  // Most files are not regressions, and need not be parsed.
+  if (!isSaved && !text.includes('-shrunk') && !text.includes('savedBy')) return null;
+  const written = fieldsOf({ text, overrides: [] }).filter(({ place }) => place === 'file');
+  const valueAt = (wanted: string) => written.find(({ path }) => path === wanted)?.data;
+  const savedBy = valueAt('savedBy') ?? (isSaved || SAVED_NAME.test(String(valueAt('scenario'))) ? UNRECORDED : null);
+  if (savedBy === null) return null;
+  return savedBy === UNRECORDED ? LAST_OF_1 : String(savedBy);
+}
+
+/** The overrides of a command line are written for this release, so only the file is migrated. */
+export function migrateRegression(text: string, origin: Origin): Omit<StoredScenario, 'overrides'> {
+  const recorded = withDefault({ text, overrides: [] }, 'savedBy', UNRECORDED);
+  const { overrides: _, ...contents } = migrateScenario(recorded, origin);
+  return contents;
+}

@@ -1,0 +1,36 @@
+import { isBefore } from '../stored.js';
+import { fixedPhases } from './fixed-phases.js';
+import { knownCauses } from './known-causes.js';
+import { needsControl } from './needs-control.js';
+import { presetOptions } from './preset-options.js';
+import { renamedChecks, renamedFields } from './renames.js';
+import type { Origin, ScenarioStep, StoredScenario } from './step.js';
+
+export const LAST_OF_1 = '1.4.6';
+
+/** Each step sees the result of those before it. */
+const STEPS: readonly ScenarioStep[] = [
+  renamedChecks,
+  renamedFields,
+  needsControl,
+  knownCauses,
+  fixedPhases,
+  ...presetOptions,
+];
+
+/** Returns the scenario as it was stored, and after each step that its release needs. */
+export function stagesOf(stored: StoredScenario, origin: Origin): readonly StoredScenario[] {
+  const stages = [stored];
+  for (const step of STEPS)
+    if (isBefore(origin.release, step.changedIn)) stages.push(step.apply(stages.at(-1)!, origin));
+  return stages;
+}
+
+export function needsMigration(release: string): boolean {
+  return STEPS.some(({ changedIn }) => isBefore(release, changedIn));
+}
+
+/** Rewrites a stored scenario in today's language, and states each default that has changed since. */
+export function migrateScenario(stored: StoredScenario, origin: Origin): StoredScenario {
+  return stagesOf(stored, origin).at(-1)!;
+}

@@ -1,0 +1,49 @@
+// The scenarios in stored files are migrated here, so that the loader knows only today's language and defaults.
+import { CustomProtocolError } from '../../environment/custom-protocol-error.js';
+import type { Changes, ScenarioSource } from '../../jobs/subject.js';
+import { migrateRegression, releaseOfRegression } from '../../migrations/regressions.js';
+import { needsMigration, stagesOf } from '../../migrations/scenarios/steps.js';
+import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
+import { customProtocolPath, type Override } from '../../scenario/load.js';
+
+/** Loads the user's protocol file. Returns null if there is none, or if it has an error, which the loader will report. */
+export async function protocolOf(
+  { file, text }: ScenarioSource,
+  overrides: readonly Override[],
+): Promise<ProtocolDefinition | null> {
+  const path = customProtocolPath(text, overrides);
+  if (path === null) return null;
+  try {
+    return await (await import('../load/custom-protocol.js')).loadCustomProtocol(path, file);
+  } catch (error) {
+    if (error instanceof CustomProtocolError) return null;
+    throw error;
+  }
+}
+
+/** Migrates a file that `shrink`, `--keep` or `hunt` wrote. Any other scenario is returned as it is. */
+export async function withMigratedRegression(source: ScenarioSource): Promise<ScenarioSource> {
+  const release = releaseOfRegression(source.file, source.text);
+  if (release === null || !needsMigration(release)) return source;
+  return { ...source, ...migrateRegression(source.text, { release, protocol: await protocolOf(source, []) }) };
+}
+
+/** A scenario's source, and the flags with which a sweep ran it. */
+export interface SweptSource {
+  readonly source: ScenarioSource;
+  readonly changes: Changes;
+}
+
+/** Returns a scenario that a release has swept as it was then, and after each step of its migration. */
+export async function stagesOfSwept(
+  { source, changes }: SweptSource,
+  release: string,
+): Promise<readonly SweptSource[]> {
+  const protocol = needsMigration(release) ? await protocolOf(source, changes.overrides) : null;
+  return stagesOf({ ...source, overrides: changes.overrides }, { release, protocol }).map(
+    ({ overrides, ...contents }) => ({
+      source: { ...source, ...contents },
+      changes: { ...changes, overrides, isStored: true },
+    }),
+  );
+}

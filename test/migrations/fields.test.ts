@@ -1,0 +1,96 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { parse, parseAllDocuments, stringify } from 'yaml';
+import { edited, fieldsOf, withDefault } from '../../src/migrations/scenarios/fields.js';
+
+const stored = (text: string) => ({ text, overrides: [] });
+const pinned = (text: string, path = 'run.start') => withDefault(stored(text), path, '0').text;
+
+describe('the fields of a stored scenario', () => {
+  it('have the path that they set, wherever they are written', () => {
+    const text = `run: &run { for: 1s }
+variants: { a: { run.for: 2s }, b: { run: { <<: *run } } }
+matrix: { run.for: [3s], run: [{ for: 4s }] }
+--- # base
+run: { for: 5s }`;
+    const overrides = [
+      { path: 'run', value: '{ for: 6s }' },
+      { path: 'variants.c.run.for', value: '7s' },
+    ];
+    const found = fieldsOf({ text, overrides }).filter(
+      ({ path, data }) => path === 'run.for' && typeof data === 'string',
+    );
+    expect(found.map(({ data, place }) => `${data} ${place}`)).toEqual([
+      ...['1s file', '2s variant', '1s variant', '3s variant', '4s variant'],
+      ...['5s base', '6s flag', '7s flag'],
+    ]);
+  });
+
+  it.each(['run: { for: 1s', 'a: &a [*a]', 'a: *missing', ''])('stay as they are in the invalid file %j', (text) => {
+    expect(pinned(text)).toBe(text);
+  });
+});
+
+describe('a default', () => {
+  it.each([
+    ['a: 1 # one\n', 'a: 1 # one\nrun: { start: 0 }\n'],
+    ['run: { for: 1s } # short\na: 1', 'run: { start: 0, for: 1s } # short\na: 1'],
+    ['run:\n    for: 1s # short\na: 1', 'run:\n    for: 1s # short\n    start: 0\na: 1'],
+    ['run:\na: 1', 'run: { start: 0 }\na: 1'],
+    ['run: {}', 'run: { start: 0 }'],
+    ['{"a":1}', '{run: { start: 0 }, "a":1}'],
+    ['a: |\n  text\n', 'a: |\n  text\nrun: { start: 0 }\n'],
+  ])('is added to %j', (text, expected) => {
+    expect(pinned(text)).toBe(expected);
+  });
+
+  it('expands a shorthand', () => {
+    expect(parse(pinned('clients: 5', 'clients.rate'))).toEqual({ clients: { count: 5, rate: 0 } });
+  });
+
+  it.each(['run: { start: 1s }', 'a: 1\n--- # base\nrun: { start: 1s }'])('yields to the value in %j', (text) => {
+    expect(pinned(text)).toBe(text);
+  });
+
+  it('goes into the own file, below a variant that sets the field', () => {
+    const documents = parseAllDocuments(pinned('variants: { a: { run.start: 1s } }\n--- # base\nrun: { for: 1s }'));
+    expect(documents.map((each) => each.toJS())).toEqual([
+      { variants: { a: { 'run.start': '1s' } }, run: { start: 0 } },
+      { run: { for: '1s' } },
+    ]);
+  });
+});
+
+it('an edit of the text equals the same edit of its data, in every style', () => {
+  const key = fc.constantFrom('a', 'b', 'gone', 'old', 'changed');
+  const { value } = fc.letrec((tie) => ({
+    value: fc.oneof(
+      { maxDepth: 3 },
+      fc.constantFrom(1, 'x y', 'two\nlines', null),
+      tie('map'),
+      fc.array(tie('value'), { maxLength: 3 }),
+    ),
+    map: fc.dictionary(key, tie('value'), { noNullPrototype: true }),
+  }));
+  const expected = (data: unknown): unknown => {
+    if (Array.isArray(data)) return data.map(expected);
+    if (data === null || typeof data !== 'object') return data;
+    const entries = Object.entries(data).filter(([name]) => name !== 'gone');
+    const kept = entries.map(([name, inner]) => [
+      name === 'old' ? 'new' : name,
+      name === 'changed' ? 7 : expected(inner),
+    ]);
+    return { ...Object.fromEntries(kept), added: true };
+  };
+  const style = fc.constantFrom('block' as const, 'flow' as const);
+  const property = fc.property(fc.dictionary(key, value, { noNullPrototype: true }), style, (data, collectionStyle) => {
+    const text = stringify(data, { collectionStyle, aliasDuplicateObjects: false });
+    const result = edited(stored(text), (field) => {
+      if (field.key === 'gone') return { isRemoved: true };
+      if (field.key === 'changed') return { value: '7' };
+      return { add: { added: 'true' }, ...(field.key === 'old' && { key: 'new' }) };
+    });
+    expect(parse(result.text)).toEqual(expected(data));
+  });
+  fc.assert(property, { seed: 1, numRuns: 500 });
+});

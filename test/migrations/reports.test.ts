@@ -1,0 +1,94 @@
+import { describe, expect, it } from 'vitest';
+import { migrateReport } from '../../src/migrations/reports.js';
+import type { RunFact } from '../../src/runner/run-result.js';
+import { severityOf } from '../../src/verdicts/table.js';
+
+function upgradeReport(report: object, inUse: readonly string[] = []) {
+  const { schemaVersion: _, ...fields } = migrateReport({ schemaVersion: 1, ...report }, 'r.json', new Set(inUse));
+  return fields;
+}
+
+function upgradedRun(run: object) {
+  const { scenarios } = upgradeReport({ scenarios: [{ runs: [run] }] });
+  return (scenarios as { runs: { facts: RunFact[] }[] }[])[0]!.runs[0]!;
+}
+
+describe('a stored report', () => {
+  it.each([
+    ['start-up', 'run'],
+    ['mayStop keys[0]', 'excuse'],
+    ['ballots under faults[0]', 'fault'],
+    ['operations of app', 'role'],
+    ['store.invariant', 'callback'],
+    ['my.property', 'property'],
+    ['linearizable', 'property'],
+  ])('gets the subject of the check %s', (property, subject) => {
+    const run = { idle: [{ property }], inconclusive: [{ property }], examined: { 'my.property': {} } };
+    expect(upgradedRun(run)).toMatchObject({ idle: [{ subject }], inconclusive: [{ subject, kind: 'undecided' }] });
+  });
+
+  it('keeps a subject and a kind that it has', () => {
+    const run = { inconclusive: [{ property: 'start-up', subject: 'node', kind: 'gap-near-failure' }] };
+    expect(upgradedRun(run)).toEqual(run);
+  });
+
+  it.each([
+    ['never-worked', 'always-rejected'],
+    ['not-retried', 'undeclared-stop'],
+    ['silent-server', 'undeclared-stop'],
+  ] as const)('has one warning for %s', (former, kind) => {
+    const fact = { property: 'progress', message: 'stopped' };
+    for (const stored of [[former], [kind, former]]) {
+      const { facts } = upgradedRun({ facts: stored.map((name) => ({ ...fact, kind: name })) });
+      expect(facts).toMatchObject([{ ...fact, kind }]);
+    }
+    expect(severityOf(kind)).toBe('warning');
+  });
+
+  it('gets the kind of the answer of a search, and of no other note', () => {
+    const diagnostics = [{ severity: 'note' }, { severity: 'note' }];
+    expect(upgradeReport({ scenarios: [{ threshold: {}, diagnostics }, { diagnostics }] }).scenarios).toEqual([
+      { threshold: {}, diagnostics: [{ severity: 'note', kind: 'search-answer' }, { severity: 'note' }] },
+      { diagnostics },
+    ]);
+  });
+
+  describe('with a renamed property and metric', () => {
+    const scenarioWith = (property: string, metric: string) => ({
+      name: 'aftermath',
+      expectations: [
+        { kind: 'always', name: property },
+        { kind: 'metric', name: `${metric}.p99` },
+        { kind: 'sometimes', name: 'left-alone' },
+      ],
+      metrics: { [metric]: { unit: 'ms' } },
+      moreIsBetter: [],
+      marks: { 'left-alone': 1 },
+      runs: [{ violations: [{ property }], examined: { [property]: {} }, metrics: { [metric]: [] } }],
+    });
+    const report = { scenarios: [scenarioWith('votes-kept', 'aftermath')] };
+
+    it('gets their new names, but keeps those of its scenario and its marks', () => {
+      expect(upgradeReport(report).scenarios).toEqual([scenarioWith('vote-retention', 'goodput-recovery-time')]);
+    });
+
+    it("keeps the name of a user's own property", () => {
+      expect(upgradeReport(report, ['votes-kept']).scenarios).toEqual([
+        scenarioWith('votes-kept', 'goodput-recovery-time'),
+      ]);
+    });
+  });
+
+  it('learns for which metrics a higher value is better, unless it says so', () => {
+    const metrics = { 'throughput.during-fault': {}, 'recovery-time': {} };
+    expect(upgradeReport({ scenarios: [{ metrics }, { metrics, moreIsBetter: [] }] }).scenarios).toMatchObject([
+      { moreIsBetter: ['throughput.during-fault'] },
+      { moreIsBetter: [] },
+    ]);
+  });
+
+  it('is left to the validation where it is malformed', () => {
+    const report = { scenarios: [null, { runs: 3 }, { runs: [{ idle: ['a'], facts: [null, { kind: 'toString' }] }] }] };
+    expect(upgradeReport(report)).toEqual(report);
+  });
+});
