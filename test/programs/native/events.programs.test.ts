@@ -189,8 +189,8 @@ describe.runIf(isSupported)('operations in the events file', () => {
     expect(stdout).not.toContain('load2');
   });
 
-  it('leave the environment of other scenarios alone', async () => {
-    expect((await replay(scenario(['env']))).log.join()).not.toMatch(/SPLITBRAIN_EVENTS|ANTITHESIS/);
+  it('are not expected of other scenarios', async () => {
+    expect((await replay(scenario(['env']))).log.join()).not.toMatch(/SPLITBRAIN_EVENTS/);
   });
 });
 

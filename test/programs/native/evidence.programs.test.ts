@@ -167,7 +167,8 @@ describe.runIf(isSupported)('assertions', () => {
   });
 
   it.each([
-    [{}, 'inconclusive', undefined],
+    [{}, 'pass', 'silent-sdk'],
+    [{ env: { ANTITHESIS_SDK_LOCAL_OUTPUT: 'records.jsonl' } }, 'inconclusive', undefined],
     [{ env: { ANTITHESIS_SDK_LOCAL_OUTPUT: '/dev/null' } }, 'pass', undefined],
     [protocol, 'pass', 'silent-sdk'],
   ])('of an SDK that writes nothing, with %j', async (protocol, verdict, fact) => {
