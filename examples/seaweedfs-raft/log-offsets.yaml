@@ -19,7 +19,7 @@ variants:
       - { at: 3s, link: { from: n3, to: n1 }, delay: 400ms, for: 1500ms }
       - { at: 5s, kill: n1, for: forever }
       - { at: 5s, kill: [n2, n3], for: 10ms }
-    expect: { always: [], violated: [state-machine-safety] }
+    expect: { always: [], eventually: null, violated: [state-machine-safety] }
   control:
     faults:
       - { at: 5s, kill: n1, for: forever }

@@ -14,5 +14,5 @@ faults:
 variants:
   witness: { expect.metrics: { longest-outage: { atLeast: 3s } } }
   full-member:
-    options.n5: { priority: 50 }
+    options.n5: { witness: null, priority: 50 }
     expect.metrics: { longest-outage: { atMost: 2500ms } }

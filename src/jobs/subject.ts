@@ -4,11 +4,11 @@ import type { Registry } from '../scenario/registry.js';
 import { registryWith } from '../scenario/registry-with.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { type Document, documentOf } from '../scenario/text/document.js';
+import type { ScenarioText } from '../scenario/text/scenario-text.js';
 
-/** The text of a scenario file. Runs use this text even if the file changes later. */
-export interface ScenarioSource {
+/** The content of a scenario file and of those that it refers to. Runs use it even if the files change later. */
+export interface ScenarioSource extends ScenarioText {
   readonly file: string;
-  readonly text: string;
 }
 
 /** What `--set`, `--bug` and `--variant` change in a scenario file. */

@@ -1,7 +1,7 @@
 import type { Distribution } from '../sim/random/distribution.js';
 import { parseSearchRange, type SearchRange, settingText } from './fields/search-range.js';
 import { FIND_FIELDS } from './fields/table.js';
-import type { Setting } from './sections/variants.js';
+import { fieldsSetBy, type Setting } from './layers/merge.js';
 import { pathInFull } from './text/normalise.js';
 import type { Problems } from './text/problem.js';
 import { asMap, checkKeys } from './text/section.js';
@@ -49,7 +49,7 @@ export function readFind(
   }
   const at = target.value.span;
   const isSame = (setting: Setting) => pathInFull(setting.path) === pathInFull(path);
-  if (given.flags.some(isSame)) return null;
+  if (given.flags.flatMap(fieldsSetBy).some(isSame)) return null;
   if (NOT_A_SETTING.test(path)) {
     problems.error(at, `'find' cannot vary '${path}'`, { expected: 'a setting of the system, its load or its faults' });
     return null;

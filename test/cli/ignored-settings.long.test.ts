@@ -108,41 +108,33 @@ describe('check', () => {
 });
 
 describe("a project's seeds", () => {
-  const seeds = (text: string) =>
-    commandsWith({ 'splitbrain.yaml': 'seeds: 2', 'a.yaml': BRIEF.replace('seeds: 1', text) });
-
-  it.each([
-    ['seeds: 89..89', '--quiet', "the scenario's seed 89"],
-    ['seeds: 1', '--set run.seeds=7..9', '--set run.seeds=7..9'],
-  ])('get a note if they replace %s with %s', (own, options, replaced) => {
-    expect(seeds(own)(`run a.yaml --deny-warnings ${options}`)).toEqual(
-      saying(`'seeds: 2' in the project file splitbrain.yaml replaces ${replaced}. To keep it, pass --no-project`),
-    );
-  });
-
-  it.each([
-    ['seeds: 2..2', 'run a.yaml'],
-    ['seeds: 80..89', 'run a.yaml'],
-    ['seeds: 89..89', 'run a.yaml --no-project'],
-    ['seeds: 89..89', 'run a.yaml --seeds 2'],
-  ])('get no note with %s in %s', (own, line) => {
-    expect(seeds(own)(line)).toEqual(without('project file'));
-  });
-
-  it('keep their note in merged shards, which repeat no other note', () => {
-    const directory = directoryWith({
+  const seedsIn = (report: string): number[][] =>
+    JSON.parse(report).scenarios.map(({ runs }: { runs: { seed: number }[] }) => runs.map(({ seed }) => seed));
+  const project = () =>
+    directoryWith({
       'splitbrain.yaml': 'seeds: 2',
-      'a.yaml': `${RAFT}run: { for: 1s, seed: 77 }\nclients: { workload: counter, keys: 3 }`,
+      'default.yaml': 'scenario: default\nprotocol: raft\nrun: { for: 1s }',
+      'one.yaml': 'scenario: one\nprotocol: raft\nrun: { for: 1s, seed: 77 }',
+      'several.yaml': 'scenario: several\nprotocol: raft\nrun: { for: 1s, seeds: [5, 9, 12] }',
     });
-    const notesOf = (...args: string[]) => {
-      const [{ diagnostics }] = JSON.parse(splitbrain([...args, '--reporter', 'json'], { directory }).stdout).scenarios;
-      return diagnostics.filter(({ kind }: { kind: string }) => kind === 'ignored-setting');
-    };
+  const RUN = ['run', 'default.yaml', 'one.yaml', 'several.yaml'];
+  const AS_WRITTEN = [[1, 2], [77], [5, 9, 12]];
+
+  it.each([
+    ['apply only to a scenario that names none', [], AS_WRITTEN],
+    ['yield to --set', ['--set', 'run.seeds=7..7'], [[7], [7], [7]]],
+    ['yield to --seeds', ['--seeds', '1'], [[1], [1], [1]]],
+  ])('%s', (_, flags, seeds) => {
+    const { stdout } = splitbrain([...RUN, ...flags, '--reporter', 'json'], { directory: project() });
+    expect(seedsIn(stdout)).toEqual(seeds);
+  });
+
+  it('are the same in merged shards, which need no project file', () => {
+    const directory = project();
     for (const part of [1, 2])
-      splitbrain(['run', 'a.yaml', '--shard', `${part}/2`, '--reporter', `json=${part}.json`], { directory });
-    const unsharded = notesOf('run', 'a.yaml');
-    expect(unsharded).toHaveLength(2);
-    expect(notesOf('merge', '1.json', '2.json')).toEqual(unsharded);
+      splitbrain([...RUN, '--shard', `${part}/2`, '--reporter', `json=${part}.json`], { directory });
+    const { stdout } = splitbrain(['merge', '1.json', '2.json', '--no-project', '--reporter', 'json'], { directory });
+    expect(seedsIn(stdout)).toEqual(AS_WRITTEN);
   });
 });
 
@@ -179,52 +171,6 @@ describe('the note on a field', () => {
     const answer = commandsWith({ 'a.yaml': COUNTER + variants })('run a.yaml');
     expect(answer).toEqual(saying('no effect on the workload', 1));
     expect(answer.output).toMatch(/replay \S+ .*--variant lossy|replay \S*lossy/);
-  });
-});
-
-describe('the note on a replaced section', () => {
-  const LOSSY = `${BRIEF}network: { latency: 5ms, loss: 2% }\n`;
-  const VARIANTS = 'variants:\n  slow: { network: { latency: 20ms } }\n  fast: { network: { latency: 1ms } }';
-
-  it.each(['run a.yaml', 'run a.yaml --quiet', 'run a.yaml --variant slow', 'validate a.yaml'])(
-    'shows in %s, and is not a warning',
-    (line) => {
-      expect(commandsWith({ 'a.yaml': LOSSY + VARIANTS })(`${line} --deny-warnings`)).toEqual(
-        saying("replacing the whole of 'network' removes 'loss'"),
-      );
-    },
-  );
-
-  it.each(['default', 'verbose', 'json', 'ndjson', 'junit', 'github', 'markdown', 'csv'])(
-    'names a field without its value, which may be secret, in the %s report',
-    (reporter) => {
-      const command = commandsWith({
-        'a.yaml': `scenario: a
-protocol: { preset: consul, encrypt: hunter2-example }
-run: { for: 1s, settle: 30s, seeds: 1 }
-clients: 0
-variants: { defaults: { protocol: { preset: consul } } }`,
-      });
-      const { output } = command(`run a.yaml --reporter ${reporter}`);
-      expect(output).toMatch(/removes \S*encrypt/);
-      expect(output).not.toContain('hunter2');
-    },
-  );
-
-  it('has an annotation on the line of each variant', () => {
-    const { output } = commandsWith({ 'a.yaml': LOSSY + VARIANTS })('run a.yaml --reporter github');
-    expect(output.match(/(?<=::notice file=a.yaml,)line=\d+/g)).toEqual(['line=7', 'line=8']);
-  });
-
-  it('displaces no other notice, even if each of many variants has one', () => {
-    const variants = Array.from({ length: 10 }, (_, at) => `  v${at}: { network: { latency: 2ms } }`);
-    const command = commandsWith({
-      'a.yaml': `${LOSSY}variants:\n${variants.join('\n')}`,
-      'b.yaml': `${BRIEF.replace('scenario: a', 'scenario: b')}expect: { always: [election-safety] }`,
-      'c.yaml': 'scenario: c\nprotocol: raft\nskip: broken',
-    });
-    const { output } = command('run a.yaml b.yaml c.yaml --reporter github');
-    expect(output).toMatch(/title=b::not checked: .*title=c::skipped: broken .*title=a\[v0\]::replacing/);
   });
 });
 

@@ -164,7 +164,7 @@ describe.each(Object.entries(cases))('the verdict on %s', (title, each) => {
 
   // The pages neither deny warnings nor load protocol files from disk.
   it.skipIf(denyWarnings || isUnreliable)('is the same in the playground and the player', () => {
-    expect(examine(text).verdict).toBe(verdict);
+    expect(examine({ text }).verdict).toBe(verdict);
     const audience = { onProgress: () => {}, onGlimpse: () => {} };
     const animations = scenariosOf(text).flatMap((scenario) =>
       SEEDS.map((seed) => record(scenario, { seed, strict: false }, audience).animation),

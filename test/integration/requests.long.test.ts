@@ -7,7 +7,7 @@ import { keepsDown } from '../../src/faults/traits.js';
 import { compare } from '../../src/features/compare/node/index.js';
 import { LATENCY } from '../../src/metrics/availability/operation-latency.js';
 import { metricsOf } from '../../src/metrics/registry.js';
-import { withBases } from '../../src/platform/load/bases.js';
+import { withReferencedFiles } from '../../src/platform/load/referenced-files.js';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { byzantineGenerals } from '../../src/protocols/byzantine/byzantine-generals/index.js';
 import { pbft } from '../../src/protocols/byzantine/pbft/index.js';
@@ -255,7 +255,8 @@ it("'sender' names a role unless the fault has a trigger", () => {
 describe.each(presets)('a configuration file of $name', ({ name }) => {
   it.each(['', '# only a comment\n', 'no-such-key: 1\n'])('is an error if nothing is read from %j', (text) => {
     const file = join(directoryWith({ 'a.yml': text }), 'a.yaml');
-    const read = (config: string) => withBases({ file, text: `scenario: a\nprotocol: { preset: ${name}${config} }` });
+    const read = (config: string) =>
+      withReferencedFiles({ file, text: `scenario: a\nprotocol: { preset: ${name}${config} }` });
     expect(() => read('')).not.toThrow();
     expect(() => read(', config: ./a.yml')).toThrow(/is empty|has no key that the preset recognises/);
   });

@@ -39,6 +39,6 @@ describe('the verdict that a page shows', () => {
     });
     expect([animation.verdict, run.verdict, byHand.animation.verdict]).toEqual([verdict, verdict, verdict]);
     expect(/nothing is checked/.test(`${animation.reasons[0]}`)).toBe(verdict !== 'pass');
-    expect(examine(text).isVacuous).toBe(verdict !== 'pass');
+    expect(examine({ text }).isVacuous).toBe(verdict !== 'pass');
   });
 });

@@ -106,7 +106,7 @@ describe("'violated' without 'always'", () => {
 
 describe('an override of a part of expect', () => {
   const BOUND = 'expect: { metrics: { recovery-time: { atMost: 50ms } } }';
-  const OTHER = '{ lost-writes: { atMost: 0 } }';
+  const OTHER = '{ recovery-time: null, lost-writes: { atMost: 0 } }';
 
   it('names a bound that a variant drops, and keeps it out of the footer', () => {
     const { text } = projectOf([

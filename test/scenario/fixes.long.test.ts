@@ -30,14 +30,6 @@ describe('an unambiguous fix', () => {
       'protocol: heartbeat\nfaults: [{ at: 1s, link: { from: all, to: all }, delay: 50ms }]',
     ],
     [
-      'protocol: raft\nvariants: { a: {}, b: { protocol: { heartbeat: 20ms, preVote: false } } }',
-      'protocol: raft\nvariants: { a: {}, b: { protocol.heartbeat: 20ms, protocol.preVote: false } }',
-    ],
-    [
-      'protocol: raft\nvariants:\n  b:\n    protocol:\n      heartbeat: 20ms\n      preVote: false\n    nodes: 3',
-      'protocol: raft\nvariants:\n  b:\n    protocol.heartbeat: 20ms\n    protocol.preVote: false\n    nodes: 3',
-    ],
-    [
       'protocol: raft\nfaults: [{ at: 1s, crash: n1, permanent: true }]',
       'protocol: raft\nfaults: [{ at: 1s, crash: n1, for: forever }]',
     ],

@@ -80,7 +80,7 @@ describe('--set', () => {
     ['.a', '1', "--set .a=1  '.a' is not a valid path. Expected fields joined by dots, such as network.loss."],
     ['nodes', '', '--set nodes=  the value is missing. Expected a value.'],
     ['nodes', '> 2', '--set nodes=> 2  not valid YAML'],
-    ['protocol.heartbeat', 'null', '--set protocol.heartbeat=null  the value is missing. Expected a duration'],
+    ['protocol', '{ heartbeat: }', '--set protocol={ heartbeat: }  the value is missing. Expected a duration'],
   ])('%s=%s is rejected', (path, value, heading) => {
     const loaded = load(`${MINIMAL}nodes: 5\nfaults: [{ at: 2s, crash: n1 }]\n`, set(path, value));
     expect(loaded.problems.map((problem) => formatProblem(problem, MINIMAL))[0]).toContain(heading);
@@ -219,7 +219,7 @@ matrix: { nodes: [3, 5], network.duplicate: [0%, 1%] }
 
   test('a flag also determines nested paths and the expansion of a shorthand', () => {
     const of = (path: string, values: string) => `${MINIMAL}matrix: { ${path}: [${values}] }\n`;
-    expect(load(of('network.loss', '1%, 2%'), set('network', '{ latency: 1ms }')).scenarios).toHaveLength(1);
+    expect(load(of('network.loss', '1%, 2%'), set('network', '{ loss: 3% }')).scenarios).toHaveLength(1);
     expect(load(of('clients.count', '1, 2'), set('clients', '3')).scenarios).toHaveLength(1);
     expect(load(of('protocol', 'raft, heartbeat'), set('protocol.use', 'raft')).scenarios).toHaveLength(1);
     expect(load(of('bug', 'none, vote-not-persisted'), { bug: 'vote-not-persisted' }).scenarios).toHaveLength(1);
@@ -248,9 +248,9 @@ matrix: { nodes: [3, 5], network.duplicate: [0%, 1%] }
 
 describe('a setting that a later setting replaces', () => {
   test.each([
-    ['matrix: { network.loss: [0%, 50%], network: [{ latency: 1ms }] }', 'network.loss', 'network'],
+    ['matrix: { network.loss: [0%, 50%], network: [{ loss: 1% }] }', 'network.loss', 'network'],
     ['variants: { big: { nodes: 7 } }\nmatrix: { nodes: [3, 5] }', 'nodes', 'nodes'],
-    ['variants: { a: { protocol.heartbeat: 20ms, protocol: raft } }', 'protocol.heartbeat', 'protocol'],
+    ['variants: { a: { protocol.heartbeat: 20ms, protocol: heartbeat } }', 'protocol.heartbeat', 'protocol'],
     ['variants: { a: { clients: 2 } }\nmatrix: { clients.count: [1, 3] }', 'clients', 'clients.count'],
   ])('is refused: %s', (text, earlier, later) => {
     expect(load(`${MINIMAL}\n${text}`).problems.map(({ message }) => message)).toEqual([

@@ -59,10 +59,10 @@ const CASES: readonly (readonly [scenario: string, wrong: string, advice: string
   ],
   [
     'variants: { a: { VALUE } }',
-    'clients.count: 2, clients: { rate: 5/s }',
+    'clients.count: 2, clients: {}',
     "Set 'clients' first",
-    'clients: { rate: 5/s }, clients.count: 2',
-    'clients.count: 2, clients.rate: 5/s',
+    'clients: {}, clients.count: 2',
+    'clients.count: 2, clients.rate: null',
   ],
   ['variants: { a: { nodes: 3 } }VALUE', '\nmatrix: { nodes: [3, 5] }', 'in only one place', ''],
   ['faults: [{ at: 1s, partition: VALUE }]', '[n1, n2]', 'write [[n1, n2], [all]]', '[[n1, n2], [all]]'],

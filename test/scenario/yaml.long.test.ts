@@ -112,7 +112,7 @@ describe('a protocol from a file', () => {
     ['protocol: [', null],
     ['', null],
   ])('%s', (text, path) => {
-    expect(customProtocolPath(text)).toBe(path);
+    expect(customProtocolPath({ text })).toBe(path);
   });
 });
 

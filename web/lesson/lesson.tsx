@@ -173,7 +173,7 @@ function Task({ exercise }: { readonly exercise: Exercise }) {
       onSubmit={(event) => {
         event.preventDefault();
         tried.value = value.value;
-        examine(text, ownProtocol());
+        examine({ text }, ownProtocol());
       }}
     >
       <label>

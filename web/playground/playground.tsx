@@ -2,6 +2,7 @@ import { effect, signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { Order } from '../../src/report/page/opening.js';
 import type { Shelf as Embedded, Example } from '../../src/report/page/shelf.js';
+import { type ScenarioText, textsOf } from '../../src/scenario/text/scenario-text.js';
 import { link } from '../player/link.js';
 import { orderOf, seedIn } from '../player/order.js';
 import { Player } from '../player/player.js';
@@ -40,17 +41,27 @@ let origin: Example | undefined;
 /** The value of the draft in the list of examples. */
 const DRAFT = '.draft';
 
-/** Returns the modules of the protocol file that a scenario names. Several folders may have a file of that name. */
-function protocolOf({ examples }: Shelf, scenario: string): Order['protocol'] {
+/** Adds the files that a scenario refers to. Only the examples have such files, and several may use the same name. */
+function sourceOf({ examples }: Shelf, scenario: string): ScenarioText {
+  const isNamed = ({ path }: { readonly path: string }) => scenario.includes(path.split('/').at(-1)!);
   const fits = (example: Example | undefined) =>
-    example?.protocol !== undefined && scenario.includes(example.protocol.path);
-  return [origin, ...examples].find(fits)?.protocol?.modules ?? null;
+    example?.files !== undefined && [...example.files.bases, ...example.files.configs].some(isNamed);
+  const known = examples.filter((example) => example.text === scenario);
+  return { text: scenario, files: [origin, ...known, ...examples].find(fits)?.files };
+}
+
+/** Returns the modules of the protocol file that a scenario names. Several folders may have a file of that name. */
+function protocolOf(shelf: Shelf, scenario: string): Order['protocol'] {
+  const texts = textsOf(sourceOf(shelf, scenario)).join('\n');
+  const fits = (example: Example | undefined) =>
+    example?.protocol !== undefined && texts.includes(example.protocol.path);
+  return [origin, ...shelf.examples].find(fits)?.protocol?.modules ?? null;
 }
 
 /** Builds a run request for the editor's text. An unmodified example keeps its file name, so that the displayed command works. */
-function orderFor(shelf: Shelf, seed = seedIn(text.value)): Order {
+function orderFor(shelf: Shelf, seed = seedIn(textsOf(sourceOf(shelf, text.value)).join('\n'))): Order {
   const known = shelf.examples.find((entry) => entry.text === text.value);
-  const order = orderOf(text.value, seed, [], protocolOf(shelf, text.value));
+  const order = { ...orderOf(text.value, seed, [], protocolOf(shelf, text.value)), ...sourceOf(shelf, text.value) };
   return known === undefined ? order : { ...order, file: known.file };
 }
 
@@ -115,7 +126,7 @@ function describe({ examples }: Shelf): () => void {
     else {
       pack(ran).then((packed) => {
         if (state.order.value?.text === ran)
-          state.source.value = { ...(origin?.protocol && { scenario: origin.name }), text: packed };
+          state.source.value = { ...((origin?.protocol ?? origin?.files) && { scenario: origin!.name }), text: packed };
       });
     }
   });
@@ -166,14 +177,14 @@ export function Playground({ shelf }: { readonly shelf: Shelf }) {
         <Editor
           text={text}
           schema={shelf.schema}
-          findProblems={(edited) => findProblems(edited, protocolOf(shelf, edited))}
+          findProblems={(edited) => findProblems(sourceOf(shelf, edited), protocolOf(shelf, edited))}
           onRun={() => run(shelf)}
         />
         <div class="do">
           <button type="button" class="go" title="Ctrl+Enter" onClick={() => run(shelf)}>
             Run
           </button>
-          <button type="button" onClick={() => examine(text.value, protocolOf(shelf, text.value))}>
+          <button type="button" onClick={() => examine(sourceOf(shelf, text.value), protocolOf(shelf, text.value))}>
             Run all seeds
           </button>
           <VariantPicker />

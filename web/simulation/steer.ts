@@ -134,7 +134,7 @@ export function steer(scenario: Scenario, request: SteerRequest): Steered & { re
   const result = player.run.result();
   const { animation, kept } = recorder.develop({ endUs: player.now, isWhole: false });
   const artifact = aheadMs === 0 && {
-    ...artifactOf(scenario, { file: order.file, text: order.text }, result, order.strict),
+    ...artifactOf(scenario, order, result, order.strict),
     kind: 'schedule',
     schedule: session.schedule,
   };

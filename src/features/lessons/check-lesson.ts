@@ -215,7 +215,7 @@ class Checker {
     const { line, value, answers, wrongAnswers } = exercise;
     const passes = (text: string) => {
       try {
-        return { ...examine(solved(exercise, text), this.custom), isInvalid: false };
+        return { ...examine({ text: solved(exercise, text) }, this.custom), isInvalid: false };
       } catch (error) {
         return { isSolved: false, isInvalid: true, reasons: [(error as Error).message] };
       }

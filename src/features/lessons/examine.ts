@@ -5,9 +5,10 @@ import type { ScenarioResult, Verdict } from '../../runner/result.js';
 import { runSeed } from '../../runner/run.js';
 import { Sweep } from '../../runner/sweep/sweep.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
+import type { ScenarioText } from '../../scenario/text/scenario-text.js';
 import { commandVerdict, isVacuousPass } from '../../verdicts/verdicts.js';
 import { failureInWords, successInWords, unmet, unmetInWords } from './feedback.js';
-import { scenariosOf } from './witness.js';
+import { LESSON_FILE, scenariosIn } from './witness.js';
 
 /** The combined result of running every seed and variant of an exercise or a playground scenario. */
 export interface Mark {
@@ -36,11 +37,11 @@ const MOST_SEEDS = 500;
  * @throws Error if the scenario is invalid or has too many seeds
  */
 export function examine(
-  text: string,
+  source: ScenarioText,
   custom?: ProtocolDefinition,
   onProgress: (fraction: number) => void = () => {},
 ): Mark {
-  const scenarios = scenariosOf(text, custom);
+  const scenarios = scenariosIn({ file: LESSON_FILE, ...source }, custom);
   const counts = scenarios.map(({ run }) => countSeeds(run.seeds));
   const most = Math.max(...counts);
   if (most > MOST_SEEDS) throw new Error(`The scenario has ${most} seeds, but the limit here is ${MOST_SEEDS}.`);

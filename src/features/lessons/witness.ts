@@ -6,6 +6,7 @@ import { captionsOf } from '../../report/narration/captions.js';
 import type { RunRecord, RunResult, ScenarioResult, TraceRow } from '../../runner/result.js';
 import { runSeed } from '../../runner/run.js';
 import { resultOfSeed } from '../../runner/sweep/sweep.js';
+import type { LayersInput } from '../../scenario/layers/layers.js';
 import { loadScenarios, type Override } from '../../scenario/load.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { formatProblem, sentences } from '../../scenario/text/frame.js';
@@ -36,6 +37,9 @@ export interface RunSummary {
   readonly trace: readonly TraceRow[];
 }
 
+/** The file in error messages, if the caller names none. */
+export const LESSON_FILE = 'lesson.md';
+
 /** The message describes and locates every problem, for the author of a lesson. */
 export class InvalidScenario extends Error {
   /** The first error without its position, for a student who does not see the file. */
@@ -56,13 +60,17 @@ export class InvalidScenario extends Error {
 export function scenariosOf(
   text: string,
   custom?: ProtocolDefinition,
-  file = 'lesson.md',
+  file = LESSON_FILE,
   line = 1,
   overrides: readonly Override[] = [],
 ): readonly Scenario[] {
-  const placed = '\n'.repeat(line - 1) + text;
-  const { scenarios, problems } = loadScenarios({ file, text: placed, overrides, registry: defaultRegistry(custom) });
-  if (scenarios.length === 0) throw new InvalidScenario(problems, placed);
+  return scenariosIn({ file, text: '\n'.repeat(line - 1) + text, overrides }, custom);
+}
+
+/** @throws InvalidScenario */
+export function scenariosIn(input: LayersInput, custom?: ProtocolDefinition): readonly Scenario[] {
+  const { scenarios, problems } = loadScenarios({ ...input, registry: defaultRegistry(custom) });
+  if (scenarios.length === 0) throw new InvalidScenario(problems, input.text);
   return scenarios;
 }
 

@@ -1,6 +1,6 @@
 import { UsageError } from '../../options/usage-error.js';
 import { withCommas } from '../../report/terminal/text.js';
-import type { SeedRange } from '../../scenario/scenario.js';
+import type { Scenario, SeedRange } from '../../scenario/scenario.js';
 import { countSeeds, parseSeedItem, parseSeeds } from '../../scenario/sections/seeds.js';
 import { hashText } from '../../sim/hash.js';
 
@@ -102,6 +102,11 @@ function derivedSeeds(number: string, text: string, option: string): readonly Se
   for (let draw = 0; seeds.size < count; draw += 1)
     seeds.add(Number.parseInt(hashText(`${text}/${draw}`).slice(0, 8), 16));
   return [...seeds].sort((a, b) => a - b).map((seed) => ({ first: seed, last: seed }));
+}
+
+/** Returns the seeds of a scenario. Those of a project file apply only if the scenario names none. */
+export function ownSeedsOf({ run }: Scenario, defaultSeeds: string | undefined): readonly SeedRange[] {
+  return run.hasDefaultSeeds && defaultSeeds !== undefined ? parseRanges(defaultSeeds) : run.seeds;
 }
 
 /** The seeds that the options select, or the scenario's `run.seeds` by default. */

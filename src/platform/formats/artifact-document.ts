@@ -58,7 +58,7 @@ export function artifactOf(scenario: Scenario, source: ScenarioSource, run: RunR
     violation,
     faults: run.faults,
     changes: changesOf(scenario),
-    source: { file: source.file, text: source.text },
+    source: { file: source.file, text: source.text, files: source.files },
   };
 }
 

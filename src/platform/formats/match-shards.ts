@@ -124,13 +124,14 @@ function refuseRepetition(shards: readonly AnyShard[]): void {
 /** Describes how the sweeps of two shards differ. Returns null if both shards belong to the same sweep. */
 function differenceOf({ shard: a }: ShardReport, { shard: b }: ShardReport): string | null {
   if (a.seeds !== b.seeds) return `one ran with ${seedsFlag(a.seeds)}, the other with ${seedsFlag(b.seeds)}`;
+  if (a.defaultSeeds !== b.defaultSeeds) return "their project files have different 'seeds'";
   if (JSON.stringify(a.changes) !== JSON.stringify(b.changes))
     return 'they ran with different --set, --bug or --variant';
   if (JSON.stringify(a.filter) !== JSON.stringify(b.filter)) return 'they ran with different --grep or --tag';
   if (a.strict !== b.strict) return 'only one of them ran with --strict';
   const files = (sources: typeof a.sources) => sources.map(({ file }) => file).join(', ');
   if (files(a.sources) !== files(b.sources)) return `one ran ${files(a.sources)}, the other ${files(b.sources)}`;
-  const changed = a.sources.find(({ text }, index) => text !== b.sources[index]!.text);
+  const changed = a.sources.find((source, index) => JSON.stringify(source) !== JSON.stringify(b.sources[index]));
   return changed === undefined ? null : `${changed.file} had different contents in the two shards`;
 }
 

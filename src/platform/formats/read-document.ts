@@ -11,7 +11,19 @@ export const changesSchema = v.object({
   variant: v.nullable(v.string()),
 });
 
-export const sourceSchema = v.object({ file: v.string(), text: v.string() });
+const configFile = v.object({
+  path: v.string(),
+  values: v.record(v.string(), v.nullable(v.union([v.string(), v.number(), v.boolean()]))),
+  warning: v.optional(v.object({ message: v.string(), suggestion: v.string() })),
+});
+
+export const sourceSchema = v.object({
+  file: v.string(),
+  text: v.string(),
+  files: v.optional(
+    v.object({ bases: v.array(v.object({ path: v.string(), text: v.string() })), configs: v.array(configFile) }),
+  ),
+});
 
 /** @throws UsageError if the file is missing or is not JSON */
 export function readJson(file: string, ifEmpty = 'The file is empty.'): unknown {

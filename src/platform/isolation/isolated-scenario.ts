@@ -18,7 +18,7 @@ export function isolationOf(subject: Subject): Promise<Isolation | null> {
 }
 
 async function isolate({ scenario, source, changes }: Subject): Promise<Isolation | null> {
-  const path = customProtocolPath(source.text, changes.overrides);
+  const path = customProtocolPath(source, changes.overrides);
   if (path === null || !hasUserClasses(scenario.protocol)) return null;
   checkInstallation();
   try {

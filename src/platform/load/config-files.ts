@@ -7,67 +7,72 @@ import type { ScenarioSource } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import { findPreset, presets } from '../../protocols/presets/index.js';
 import { kindOfKey, type Preset, settingAt } from '../../protocols/presets/preset.js';
-import type { Override } from '../../scenario/load.js';
-import { type ConfigFile, configFilesOf, mapConfigs, withConfigFile } from '../../scenario/text/config-files.js';
-import { parseExtended } from '../../scenario/text/extends.js';
+import { type Override, readOverrides } from '../../scenario/layers/flags.js';
+import { unvariedTree } from '../../scenario/layers/layers.js';
+import { mapConfigs } from '../../scenario/text/config-files.js';
 import { Problems, positionOf } from '../../scenario/text/problem.js';
-import { type MapTree, type ScalarTree, sourceOf, textOf, valueAt } from '../../scenario/text/tree.js';
+import { type BaseFile, type ConfigFile, pathFrom } from '../../scenario/text/scenario-text.js';
+import { type MapTree, type ScalarTree, sourceOf, type Tree, textOf, valueAt } from '../../scenario/text/tree.js';
 import { parseYaml } from '../../scenario/text/yaml.js';
 
 /**
- * Reads the configuration files that the presets of one scenario file name, and appends their keys to its text.
+ * Reads the configuration files that the presets of a scenario, of its bases and of `--set` name.
  *
- * @param bases the texts of the files that it extends, nearest first
  * @throws UsageError if a file is missing or malformed, unless an override replaces it
  */
-export function withConfigFiles(
-  file: string,
-  text: string,
-  bases: readonly string[],
+export function readConfigFiles(
+  source: ScenarioSource,
+  bases: readonly BaseFile[],
   overrides: readonly Override[],
-): string {
-  if (configFilesOf(text).length > 0) return text;
+): readonly ConfigFile[] {
+  const flags = readOverrides(overrides, source.file, [], new Problems());
+  const ofFlag = flags.flatMap(({ path, value }) => pathsIn(value, path)).at(-1);
+  const isReplaced = ofFlag !== undefined || flags.some(({ path }) => path === 'protocol.config');
+  const all = [{ path: '', text: source.text }, ...bases];
+  const ofFiles = all.flatMap((_, depth) => namedInFile(source.file, all.slice(depth), isReplaced));
+  if (ofFlag === undefined) return ofFiles;
+
+  const tree = unvariedTree({ ...source, files: { bases, configs: [] }, overrides });
+  if (tree === null || !mayUsePreset(tree)) return ofFiles;
+  const preset = overrides.findLast(({ path }) => path === 'protocol.preset')?.value;
+  const config = read(source.file, ofFlag.text, ofFlag.span.source.flag!, presetsOf(tree, preset));
+  const path = pathFrom('', ofFlag.text);
+  return [...ofFiles.filter((each) => each.path !== path), { ...config, path }];
+}
+
+/** Reads the configuration files that the first of `files` names. The others are the files that it extends. */
+function namedInFile(scenario: string, files: readonly BaseFile[], isReplaced: boolean): readonly ConfigFile[] {
+  const { path: writtenIn, text } = files[0]!;
+  const file = writtenIn === '' ? scenario : pathFrom(scenario, writtenIn);
   const tree = text.includes('config') ? treeOf(file, text) : null;
-  if (tree === null || !mayUsePreset(tree)) return text;
+  if (tree === null || !mayUsePreset(tree)) return [];
   // A system reads its own configuration files.
-  const inherited = [tree, ...bases.map((base) => treeOf(file, base))].map((each) => each && valueAt(each, 'protocol'));
-  const kinds = inherited.flatMap((protocol) =>
-    protocol?.kind === 'map' ? protocol.entries.map(({ key }) => key) : [],
-  );
-  if (kinds.find((key) => key === 'preset' || key === 'system') === 'system') return text;
-  const named: ScalarTree[] = [];
-  mapConfigs(tree, (config) => {
-    if (config.kind === 'scalar' && typeof config.value === 'string') named.push(config);
-    return config;
+  const inherited = [tree, ...files.slice(1).map((base) => treeOf(file, base.text))];
+  const kinds = inherited.flatMap((each) => {
+    const protocol = each && valueAt(each, 'protocol');
+    return protocol?.kind === 'map' ? protocol.entries.map(({ key }) => key) : [];
   });
-  const isReplaced = overrides.some(({ path }) => path === 'protocol.config');
-  const files = named.flatMap(({ text: path, span }) => {
+  if (kinds.find((key) => key === 'preset' || key === 'system') === 'system') return [];
+  return pathsIn(tree).flatMap(({ text: path, span }) => {
     try {
-      return [read(file, path, `${file}:${positionOf(span).line}`, presetsOf(tree))];
+      const config = read(file, path, `${file}:${positionOf(span).line}`, presetsOf(tree));
+      return [{ ...config, path: pathFrom(writtenIn, path) }];
     } catch (error) {
       if (isReplaced && error instanceof UsageError) return [];
       throw error;
     }
   });
-  return files.reduce(withConfigFile, text);
 }
 
-/**
- * Reads the file that `--set protocol.config=PATH` names, and appends its keys to the scenario's text.
- *
- * @throws UsageError if the file is missing or malformed
- */
-export function withConfigOfFlag(source: ScenarioSource, overrides: readonly Override[]): ScenarioSource {
-  const { file, text } = source;
-  const given = overrides.findLast(({ path }) => path === 'protocol.config')?.value;
-  const value = given === undefined ? null : parseYaml(sourceOf(file, given, null), new Problems());
-  if (value?.kind !== 'scalar' || typeof value.value !== 'string') return source;
-  if (configFilesOf(text).some(({ isOfFlag }) => isOfFlag)) return source;
-  const tree = parseExtended(file, text, new Problems());
-  const preset = overrides.findLast(({ path }) => path === 'protocol.preset')?.value;
-  if (tree === null || (preset === undefined && !mayUsePreset(tree))) return source;
-  const config = read(file, value.text, `--set protocol.config=${given}`, presetsOf(tree, preset));
-  return { file, text: withConfigFile(text, { ...config, isOfFlag: true }) };
+/** Returns the paths of configuration files in a scenario, or in the value at a dotted path. */
+function pathsIn(tree: Tree, path?: string): readonly ScalarTree[] {
+  const named: ScalarTree[] = [];
+  const collect = (config: Tree) => {
+    if (config.kind === 'scalar' && typeof config.value === 'string') named.push(config);
+    return config;
+  };
+  mapConfigs(tree, collect, path);
+  return named;
 }
 
 function treeOf(file: string, text: string): MapTree | null {

@@ -26,23 +26,21 @@ export async function fixFile(
   if (!existsSync(file)) return unchanged;
   const content = readFileSync(file, 'utf8');
   const original = content.replace(/^\u{FEFF}/u, '');
-  if (!source.text.startsWith(original)) {
+  if (source.text !== original) {
     if ((await nextEdits(source)) !== undefined)
       onNote?.(`note: ${file} was not changed. To use --fix, save it as UTF-8 with LF or CRLF line endings.`);
     return unchanged;
   }
-  // The loader appends the files that a scenario refers to.
-  const bases = source.text.slice(original.length);
   let text = original;
   for (let count = 0; count < MOST_FIXES; count++) {
-    const edits = await nextEdits({ ...source, text: text + bases });
+    const edits = await nextEdits({ ...source, text });
     const next = edits === undefined ? null : edited(text, edits);
     if (next === null) break;
     text = next;
   }
   if (text === original) return unchanged;
   await replace(file, content === original ? text : `\u{FEFF}${text}`);
-  return { fixed: { ...source, text: text + bases }, changes: changedLines(original, text) };
+  return { fixed: { ...source, text }, changes: changedLines(original, text) };
 }
 
 /** The file is loaded without overrides, because `--set` can make a field invalid that is right as it is written. */

@@ -19,14 +19,13 @@ import { customProtocolPath, loadScenarios, type Override } from '../../scenario
 import type { CustomFile } from '../../scenario/registry.js';
 import { registryWith } from '../../scenario/registry-with.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { ownText, topLevelField } from '../../scenario/text/extends.js';
 import { formatProblem } from '../../scenario/text/frame.js';
 import type { Problem } from '../../scenario/text/problem.js';
+import { textsOf, topLevelField } from '../../scenario/text/scenario-text.js';
 import { PROJECT_FILES } from '../project/names.js';
-import { baseFilesOf, withBases } from './bases.js';
-import { withConfigOfFlag } from './config-files.js';
 import { programHomeOf } from './program-home.js';
 import { allProtocols, protocolsNamedIn } from './protocols.js';
+import { baseFilesOf, withReferencedFiles } from './referenced-files.js';
 
 export type { Changes, ScenarioSource };
 
@@ -55,12 +54,12 @@ export async function loadSource(
     return { subjects: [], scenarios: [], problems: [format(missing)], warnings: [], details: [missing] };
   if (isGuardingInputs() && isUserCode(source, changes))
     declareInputs(await (await import('./code-files.js')).codeOf(source, changes.overrides));
-  const custom = await customProtocol(file, text, changes.overrides);
+  const custom = await customProtocol(source, changes.overrides);
   if (custom !== null && 'severity' in custom)
     return { subjects: [], scenarios: [], problems: [format(custom)], warnings: [], details: [custom] };
-  const customPath = customProtocolPath(text, changes.overrides);
+  const customPath = customProtocolPath(source, changes.overrides);
   const customFile = customPath === null ? undefined : await aroundProtocol(file, customPath);
-  const programs = namesExecutables(text, changes.overrides)
+  const programs = namesExecutables(source, changes.overrides)
     ? (await import('../../programs/external/node/programs.js')).programsOf(
         programHomeOf(source, changes),
         changes.searchPath,
@@ -69,9 +68,9 @@ export async function loadSource(
   const read = async (protocols: readonly ProtocolDefinition[], needsPlugins: boolean) => {
     const plain = registryWith(protocols, custom ?? undefined, customFile, programs);
     const registry = needsPlugins ? (await import('../../programs/plugins/index.js')).withPlugins(plain) : plain;
-    return loadScenarios({ file, text, registry, ...changes });
+    return loadScenarios({ ...source, registry, ...changes });
   };
-  const named = await protocolsNamedIn([text, ...changes.overrides.map(({ value }) => value)]);
+  const named = await protocolsNamedIn([...textsOf(source), ...changes.overrides.map(({ value }) => value)]);
   const first = await read(named, programs !== undefined || (custom !== null && definesPrograms(custom)));
   // If there are errors, retry with all protocols and plugins. The error message may need to suggest any of them, and the
   // text search may have missed a protocol's name in unusual YAML.
@@ -92,29 +91,26 @@ export async function loadSource(
 }
 
 function problemWithDirectory(source: ScenarioSource, changes: Changes): Problem | null {
-  const path = programDirectoryOf(source.text, changes.overrides);
+  const path = programDirectoryOf(source, changes.overrides);
   const home = programHomeOf(source, changes);
   if (path === '.' || (existsSync(home) && statSync(home).isDirectory())) return null;
   const message = `${home} is not a directory. 'directory' must lead from this file to its programs`;
-  const problem = problemOf({ message, path, field: 'run' }, source.file, ownText(source.text), changes.overrides);
+  const problem = problemOf({ message, path, field: 'run' }, source.file, source.text, changes.overrides);
   return { ...problem, flag: problem.flag && `--set directory=${path}` };
 }
 
 /** Completes the loading of a scenario with `speaks: sockets`. */
-async function linkProblem(
-  servers: Servers,
-  { file, text }: ScenarioSource,
-  changes: Changes,
-): Promise<Problem | null> {
+async function linkProblem(servers: Servers, source: ScenarioSource, changes: Changes): Promise<Problem | null> {
+  const { file } = source;
   try {
-    await servers.link(resolve(programHomeOf({ file, text }, changes), basename(file)));
+    await servers.link(resolve(programHomeOf(source, changes), basename(file)));
     return null;
   } catch (error) {
     if (!(error instanceof CustomProtocolError)) throw error;
     return problemOf(
       { message: error.message, path: error.path, field: /\.[cm]?[jt]s$/.test(error.path) ? 'driver' : 'run' },
       file,
-      ownText(text),
+      source.text,
       changes.overrides,
     );
   }
@@ -128,7 +124,7 @@ function readSource(file: string, overrides: readonly Override[]): ScenarioSourc
       `Create one in the same directory, such as ${name.replace(/\.[^.]+$/, '.yaml')}:\n\n  scenario: my-first\n  protocol: { use: ./${name} }`,
     );
   }
-  return caught(() => withBases({ file, text: readText(locateScenario(file)) }, overrides));
+  return caught(() => withReferencedFiles({ file, text: readText(locateScenario(file)) }, overrides));
 }
 
 /**
@@ -140,14 +136,15 @@ export function readSources(
   overrides: readonly Override[] = [],
 ): readonly { readonly file: string; readonly source: ScenarioSource | UsageError }[] {
   const read = inputs.map((input) => {
-    const source = typeof input === 'string' ? readSource(input, overrides) : caught(() => withBases(input, overrides));
+    const source =
+      typeof input === 'string' ? readSource(input, overrides) : caught(() => withReferencedFiles(input, overrides));
     const file = typeof input === 'string' ? input : input.file;
-    return { file, source: source instanceof UsageError ? source : caught(() => withConfigOfFlag(source, overrides)) };
+    return { file, source };
   });
   const bases = new Set(read.flatMap(({ source }) => (source instanceof UsageError ? [] : baseFilesOf(source))));
   return read.filter(({ file, source }) => {
     const isAuxiliary = bases.has(resolve(file)) || (read.length > 1 && PROJECT_FILES.includes(basename(file)));
-    return !isAuxiliary || source instanceof UsageError || topLevelField(ownText(source.text), 'scenario') !== null;
+    return !isAuxiliary || source instanceof UsageError || topLevelField(source.text, 'scenario') !== null;
   });
 }
 
@@ -161,25 +158,25 @@ function caught(read: () => ScenarioSource): ScenarioSource | UsageError {
 }
 
 /** Whether a scenario runs a user's protocol file or programs. */
-export function isUserCode({ text }: ScenarioSource, { overrides }: Changes): boolean {
+export function isUserCode(source: ScenarioSource, { overrides }: Changes): boolean {
   return (
-    customProtocolPath(text, overrides) !== null ||
-    asyncProgramsOf(text, overrides) !== null ||
-    namesExecutables(text, overrides)
+    customProtocolPath(source, overrides) !== null ||
+    asyncProgramsOf(source, overrides) !== null ||
+    namesExecutables(source, overrides)
   );
 }
 
-export function namesExecutables(text: string, overrides: readonly Override[]): boolean {
-  return [text, ...overrides.map(({ path, value }) => `${path}=${value}`)].some(mayRunPrograms);
+export function namesExecutables(source: ScenarioSource, overrides: readonly Override[]): boolean {
+  return [...textsOf(source), ...overrides.map(({ path, value }) => `${path}=${value}`)].some(mayRunPrograms);
 }
 
 async function customProtocol(
-  file: string,
-  text: string,
+  source: ScenarioSource,
   overrides: readonly Override[],
 ): Promise<ProtocolDefinition | Problem | null> {
-  const path = customProtocolPath(text, overrides);
-  const programs = asyncProgramsOf(text, overrides);
+  const { file } = source;
+  const path = customProtocolPath(source, overrides);
+  const programs = asyncProgramsOf(source, overrides);
   if (path === null && programs === null) return null;
   const loader = await import('./custom-protocol.js');
   try {
@@ -197,7 +194,7 @@ async function customProtocol(
     if (!(error instanceof CustomProtocolError)) throw error;
     // An error in a program is reported at its definition file, if the scenario names one.
     const named = { message: error.message, path: path ?? error.path, field: path === null ? 'main' : 'use' };
-    return problemOf(named, file, ownText(text), overrides);
+    return problemOf(named, file, source.text, overrides);
   }
 }
 

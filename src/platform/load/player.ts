@@ -20,15 +20,16 @@ export function playerPage(): string {
 
 /** The scenario's protocol file and its imports, for embedding in a page; null for a built-in protocol. */
 export async function carriedProtocol(
-  { file, text }: ScenarioSource,
+  source: ScenarioSource,
   { overrides }: Pick<Changes, 'overrides'>,
 ): Promise<CarriedModules | null> {
-  if (namesExecutables(text, overrides)) {
+  const { file } = source;
+  if (namesExecutables(source, overrides)) {
     throw new UsageError(`Cannot embed ${file} in a page, because a browser cannot start its programs.`);
   }
-  const path = customProtocolPath(text, overrides);
+  const path = customProtocolPath(source, overrides);
   if (path === null) {
-    const programs = asyncProgramsOf(text, overrides);
+    const programs = asyncProgramsOf(source, overrides);
     return programs && (await import('../../programs/async/node/load.js')).carriedPrograms(programs, file, null);
   }
   const definition = resolve(dirname(file), path);

@@ -3,7 +3,7 @@ import type { Changes, ScenarioSource } from '../../jobs/subject.js';
 import { programDirectoryOf } from '../../programs/scenario/named-programs.js';
 
 /** Returns the directory in which the paths of a scenario's `protocol` start. */
-export function programHomeOf({ file, text }: ScenarioSource, { overrides }: Pick<Changes, 'overrides'>): string {
-  const directory = programDirectoryOf(text, overrides);
-  return isAbsolute(directory) ? directory : join(dirname(file), directory);
+export function programHomeOf(source: ScenarioSource, { overrides }: Pick<Changes, 'overrides'>): string {
+  const directory = programDirectoryOf(source, overrides);
+  return isAbsolute(directory) ? directory : join(dirname(source.file), directory);
 }

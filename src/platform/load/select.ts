@@ -18,6 +18,8 @@ import { isUserCode, loadSource, namesExecutables, readSources } from './load.js
 export interface InlineScenario {
   readonly text: string;
   readonly file?: string;
+  /** @internal The files that a stored scenario refers to. By default, they are read from disk. */
+  readonly files?: ScenarioSource['files'];
 }
 
 /** A path (file, directory or glob pattern), a `file:` URL, YAML text, or the fields of a scenario as an object. */
@@ -87,11 +89,7 @@ export async function selectScenarios(
   for (const each of read)
     if (!(each instanceof UsageError)) sources.push(changes.isStored ? each : await withMigratedRegression(each));
   // A Go package must be built before a worker loads it, or the worker would build it too.
-  if (
-    sources[0] !== undefined &&
-    isUserCode(sources[0], changes) &&
-    !namesExecutables(sources[0].text, changes.overrides)
-  )
+  if (sources[0] !== undefined && isUserCode(sources[0], changes) && !namesExecutables(sources[0], changes.overrides))
     pool?.preload({ source: sources[0], changes, index: 0 });
   const subjects: Subject[] = [];
   const fixable: string[] = [];
@@ -136,7 +134,8 @@ export function pathOrSource(input: ScenarioInput): string | ScenarioSource {
   if (input instanceof URL) return relative(process.cwd(), fileURLToPath(input));
   if (typeof input === 'object' && input !== null) {
     if ('scenario' in input) return { file: INLINE_FILE, text: JSON.stringify(input, null, 2) };
-    if (typeof input.text === 'string') return { file: input.file ?? INLINE_FILE, text: input.text };
+    if (typeof input.text === 'string')
+      return { file: input.file ?? INLINE_FILE, text: input.text, files: input.files };
   }
   throw new UsageError("A scenario is a path, a URL, { text: 'YAML' }, or an object with a 'scenario' field.");
 }

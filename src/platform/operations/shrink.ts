@@ -154,9 +154,9 @@ export function movedTo(output: string, document: Document, { source, scenario }
     Object.fromEntries(Object.entries(files).map(([name, file]) => [name, file && moved(file)]));
   const text = JSON.stringify(document);
   const protocol = document.protocol as Document;
-  const use = customProtocolPath(text);
+  const use = customProtocolPath({ text });
   if (use !== null) return { ...document, protocol: { ...protocol, use: moved(use) } };
-  const programs = asyncProgramsOf(text);
+  const programs = asyncProgramsOf({ text });
   if (programs === null) return document;
   const main = typeof programs.main === 'string' ? moved(programs.main) : allMoved(programs.main);
   const replace = protocol.replace === undefined ? {} : { replace: allMoved(programs.replace) };

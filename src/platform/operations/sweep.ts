@@ -1,5 +1,5 @@
 import { getHeapStatistics } from 'node:v8';
-import { atLeastOne, type Shard, selectSeeds } from '../../jobs/seeds/seeds.js';
+import { atLeastOne, ownSeedsOf, type Shard, selectSeeds } from '../../jobs/seeds/seeds.js';
 import type { Changes } from '../../jobs/subject.js';
 import type { Diagnostic, RunResult, ScenarioResult } from '../../runner/result.js';
 import { withThreshold } from '../../runner/threshold/search-facts.js';
@@ -20,7 +20,6 @@ import { Stop, type StopReason } from '../pool/stop.js';
 import { findThreshold, NO_SEEDS, type RunTrial, refuseWithFind, type Searched } from '../sweeps/find-threshold.js';
 import { forecastMemory } from '../sweeps/memory-forecast.js';
 import { secondLookAt, withNote } from '../sweeps/other-release.js';
-import { withReplacedSeeds } from '../sweeps/replaced-seeds.js';
 import { type RunPlan, runScenarios, type SweepOutcome } from '../sweeps/run-scenarios.js';
 import { discardingStore } from '../sweeps/run-spool.js';
 import { shardOf } from '../sweeps/shard.js';
@@ -44,8 +43,8 @@ export interface SweepOptions extends CommonOptions, FilterOptions {
   readonly seed?: number | string | undefined;
   /** `50` for seeds 1 to 50, `'7..20'`, `'1,5,9'`, or `'50@TEXT'` for 50 seeds derived from a string. Default: the scenario's seeds. */
   readonly seeds?: number | string | undefined;
-  /** @internal The project file, if it gave `seeds`. */
-  readonly seedsFile?: string | undefined;
+  /** @internal The `seeds` of the project file, which apply to the scenarios that name none. */
+  readonly defaultSeeds?: string | undefined;
   /** `'2/8'` runs the second of eight parts of the seeds. `'auto'` and `'auto/8'` read the index from Kubernetes, Slurm or GitLab. */
   readonly shard?: string | undefined;
   /** Requires messages and stored values to be JSON data, and hashes them. */
@@ -131,7 +130,7 @@ export async function withSweep<Result>(
     stops.push(searchStop);
     const searchStartMs = performance.now();
     for (const subject of written.subjects) {
-      const { seeds: own } = subject.scenario.run;
+      const own = ownSeedsOf(subject.scenario, options.defaultSeeds);
       const position = searches.indexOf(subject);
       // A shard leaves the search to `merge`, and `--seed` asks for one exact run.
       const mayLook = shard === null && choice.seed === undefined;
@@ -155,7 +154,7 @@ export async function withSweep<Result>(
     const completed = (result: ScenarioResult) => {
       const { threshold, known = result } = sweepOf(result.scenario) ?? {};
       const whole = withThreshold(known.seeds.run > result.seeds.run ? known : result, threshold, denyWarnings);
-      return withReplacedSeeds(withNote(whole, notes.get(result.scenario)), choice.seeds, options.seedsFile);
+      return withNote(whole, notes.get(result.scenario));
     };
     const total = sweeps.reduce((sum, { seeds }) => sum + countSeeds(seeds.ranges), 0);
     for (const line of forecastMemory(selection.scenarios, getHeapStatistics().heap_size_limit))

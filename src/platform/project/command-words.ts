@@ -1,6 +1,7 @@
 import { mayRunPrograms } from '../../programs/scenario/named-programs.js';
 import { programWords } from '../../programs/scenario/program-words.js';
 import { type Override, protocolField, rootField } from '../../scenario/load.js';
+import { type ScenarioText, textsOf } from '../../scenario/text/scenario-text.js';
 import { type Tree, textOf } from '../../scenario/text/tree.js';
 
 /** Separates the path in an argument such as `--config=a.conf` or `python3 a.py; sync`. */
@@ -9,12 +10,12 @@ const SEPARATORS = /[\s=;&|<>'"]+/;
 const DEVICE = /^\/(dev\/(std|fd\/)|proc\/)/;
 
 /** Returns every word that may name a file of a scenario's executables, in any of its variants. */
-export function commandWords(text: string, overrides: readonly Override[] = []): readonly string[] {
-  if (!mayRunPrograms(text)) return [];
-  const varied = ['variants', 'matrix'].flatMap((name) => protocolSettingsIn(rootField(name, text, overrides)));
-  const words = [...programWords(text, overrides), ...varied.flatMap(wordsIn)];
+export function commandWords(source: ScenarioText, overrides: readonly Override[] = []): readonly string[] {
+  if (!textsOf(source).some(mayRunPrograms)) return [];
+  const varied = ['variants', 'matrix'].flatMap((name) => protocolSettingsIn(rootField(name, source, overrides)));
+  const words = [...programWords(source, overrides), ...varied.flatMap(wordsIn)];
   // A Maelstrom program can write real files. Watching the file in `--log=a.log` would rerun it for ever.
-  if (textOf(protocolField('speaks', text, overrides)) === 'maelstrom') return words;
+  if (textOf(protocolField('speaks', source, overrides)) === 'maelstrom') return words;
   const parts = words.flatMap((word) => word.split(SEPARATORS)).filter((part) => part !== '' && !DEVICE.test(part));
   return [...new Set([...words, ...parts])].map((word) => word.replace('{scenario}', '.'));
 }

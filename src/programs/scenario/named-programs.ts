@@ -3,6 +3,7 @@
 import type { AsyncPrograms, ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { type Override, rootField } from '../../scenario/load.js';
 import { Problems } from '../../scenario/text/problem.js';
+import { type ScenarioText, textsOf } from '../../scenario/text/scenario-text.js';
 import { asMap } from '../../scenario/text/section.js';
 import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../../scenario/text/tree.js';
 
@@ -20,19 +21,24 @@ export function definesPrograms({ runsPrograms, asyncPrograms }: ProtocolDefinit
 }
 
 /** Returns the directory in which the paths of a scenario's executables start, relative to the scenario's own. */
-export function programDirectoryOf(text: string, overrides: readonly Override[] = []): string {
-  if (!text.includes('directory') && !overrides.some(({ path }) => path === 'directory')) return '.';
-  return textOf(rootField('directory', text, overrides)) ?? '.';
+export function programDirectoryOf(source: ScenarioText, overrides: readonly Override[] = []): string {
+  const isWritten = textsOf(source).some((text) => text.includes('directory'));
+  if (!isWritten && !overrides.some(({ path }) => path === 'directory')) return '.';
+  return textOf(rootField('directory', source, overrides)) ?? '.';
 }
 
 /**
  * Returns the program files of a scenario that has `protocol: { main }`. Returns null for any other scenario, or if the
  * file list is invalid.
  */
-export function asyncProgramsOf(text: string, overrides: readonly Override[] = []): AsyncPrograms | null {
-  if (![text, ...overrides.map(({ path, value }) => `${path}=${value}`)].some((each) => /\bmain\b/.test(each)))
+export function asyncProgramsOf(source: ScenarioText, overrides: readonly Override[] = []): AsyncPrograms | null {
+  if (
+    ![...textsOf(source), ...overrides.map(({ path, value }) => `${path}=${value}`)].some((each) =>
+      /\bmain\b/.test(each),
+    )
+  )
     return null;
-  const protocol = rootField('protocol', text, overrides);
+  const protocol = rootField('protocol', source, overrides);
   return protocol?.kind === 'map' && namesAsyncPrograms(protocol) ? readProgramFiles(protocol, new Problems()) : null;
 }
 

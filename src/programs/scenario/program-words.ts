@@ -1,4 +1,5 @@
 import { type Override, protocolField } from '../../scenario/load.js';
+import { type ScenarioText, textsOf } from '../../scenario/text/scenario-text.js';
 import { type Tree, textOf } from '../../scenario/text/tree.js';
 import { FILE_NAMING_FIELDS } from './fields.js';
 import { mayRunPrograms } from './named-programs.js';
@@ -7,9 +8,9 @@ import { mayRunPrograms } from './named-programs.js';
  * Returns the command and arguments that start a scenario's nodes, or an empty list if the nodes are not external
  * programs.
  */
-export function programWords(text: string, overrides: readonly Override[] = []): readonly string[] {
-  const fields = mayRunPrograms(text) ? FILE_NAMING_FIELDS : [];
-  return fields.flatMap((name) => wordsOf(protocolField(name, text, overrides)));
+export function programWords(source: ScenarioText, overrides: readonly Override[] = []): readonly string[] {
+  const fields = textsOf(source).some(mayRunPrograms) ? FILE_NAMING_FIELDS : [];
+  return fields.flatMap((name) => wordsOf(protocolField(name, source, overrides)));
 }
 
 function wordsOf(tree: Tree | null): readonly string[] {

@@ -4,13 +4,12 @@ import { nothingLost } from '../../checkers/nothing-lost.js';
 import { appliesByDefault } from '../../checkers/property.js';
 import { withHost } from '../../plugin/host-of.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
-import { SCENARIO_FIELDS } from '../../scenario/fields/table.js';
 import type { Expanded } from '../../scenario/host-loader.js';
+import { withDefaults } from '../../scenario/layers/merge.js';
 import { findWorkload, isProtocolFile } from '../../scenario/registry.js';
 import type { ProtocolChoice, Reading, SystemInUse } from '../../scenario/sections/cast.js';
 import { readNodes } from '../../scenario/sections/nodes.js';
 import { flattened } from '../../scenario/text/config-files.js';
-import { merged } from '../../scenario/text/extends.js';
 import { Problems } from '../../scenario/text/problem.js';
 import { listed, unknownName } from '../../scenario/text/section.js';
 import {
@@ -108,9 +107,7 @@ export function expandSystems(root: MapTree, { problems, registry }: Reading): E
   const own = withEntry(root, { ...entryOf(root, 'protocol')!, value: fields });
   const systems = [...built].map(([use, { inUse }]): SystemInUse => ({ ...inUse, hasClients: use === uses[0] }));
   const { guarantee } = systems[0]!;
-  const whole = isAlone
-    ? merged(treeOf(defaultsFor(system, root, problems), span) as MapTree, own, SCENARIO_FIELDS, '')
-    : own;
+  const whole = isAlone ? withDefaults(treeOf(defaultsFor(system, root, problems), span) as MapTree, own) : own;
   if (isAlone && !choosesChecks(root)) noteUnchecked(guarantee, whole, span, { problems, registry });
   const application = entries.find((_, index) => uses[index] === null)?.key;
   return {

@@ -1,9 +1,9 @@
 import type { Schedule } from '../../runner/steps/schedule.js';
+import type { ScenarioText } from '../../scenario/text/scenario-text.js';
 
 /** The simulation run that the HTML page executes. The fields correspond to the arguments of `replay`. */
-export interface Order {
+export interface Order extends ScenarioText {
   readonly file: string;
-  readonly text: string;
   readonly seed: number;
   readonly strict: boolean;
   readonly variant: string | null;
@@ -42,7 +42,7 @@ export function isEditable({ recording, schedule }: Order): boolean {
 export type CarriedModules = readonly (readonly (string | number)[])[];
 
 /** The source files that the page needs to run a seed of a scenario. */
-export interface Source extends Pick<Order, 'file' | 'text' | 'protocol'> {
+export interface Source extends Pick<Order, 'file' | 'text' | 'files' | 'protocol'> {
   /** False if the protocol needs features that a browser does not have. */
   readonly isPlayable: boolean;
 }

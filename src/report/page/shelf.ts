@@ -1,3 +1,4 @@
+import type { ScenarioText } from '../../scenario/text/scenario-text.js';
 import type { CarriedModules } from './opening.js';
 
 /** The data that is embedded in the playground. */
@@ -8,13 +9,12 @@ export interface Shelf<Schema = unknown> {
 }
 
 /** A scenario that the playground offers. */
-export interface Example {
+export interface Example extends ScenarioText {
   /** A folder and a name, such as `raft/leader-crash`. */
   readonly name: string;
   /** The path for the command that the page shows. */
   readonly file: string;
   readonly about: string;
-  readonly text: string;
   /** The scenario's custom protocol, and its path as written in the scenario. */
   readonly protocol?: { readonly path: string; readonly modules: CarriedModules };
 }

@@ -1,6 +1,5 @@
-import { ownText } from '../text/extends.js';
 import type { Problem, Reported } from '../text/problem.js';
-import { sourceOf } from '../text/tree.js';
+import { depthOf } from '../text/tree.js';
 import { edited, fieldOnOneLine } from './apply.js';
 import { type Fix, suggestionOf } from './fix.js';
 import { flawsOf, keepsMeaning, type Trial } from './same-meaning.js';
@@ -11,12 +10,15 @@ const LONGEST_SHOWN = 110;
 
 type Findings = Readonly<Record<'problems' | 'warnings', readonly Reported[]>>;
 
+/** The text of the scenario file, followed by those of the files that it extends. */
+type Texts = readonly string[];
+
 /** A fix that works. */
 interface Tried extends Trial {
   /** The further fixes that the edited lines needed. */
   readonly further: readonly Fix[];
-  /** The text after those fixes. */
-  readonly text: string;
+  /** The files after those fixes. */
+  readonly texts: Texts;
 }
 
 /** The best fixes of an error, and the one that may be applied without asking, if any. */
@@ -29,24 +31,24 @@ const NONE_WORKS: Working = { best: [], certain: null };
 
 /** Applies the candidate fixes of each error to the scenario's text, and suggests only those that remove the error. */
 export class FixChecker {
-  private readonly read: (text: string) => Findings;
+  private readonly read: (texts: Texts) => Findings;
   private readonly ownNames: readonly string[];
   private trials: number;
 
   /** @param trials how many edited texts may be validated */
-  constructor(read: (text: string) => Findings, ownNames: readonly string[], trials: number) {
+  constructor(read: (texts: Texts) => Findings, ownNames: readonly string[], trials: number) {
     this.ownNames = ownNames;
     this.read = read;
     this.trials = trials;
   }
 
-  checked(text: string, errors: readonly Reported[]): readonly Problem[] {
+  checked(texts: Texts, errors: readonly Reported[]): readonly Problem[] {
     return errors.map((error) => {
       const { remedy, ...problem } = error;
       if (remedy === undefined) return problem;
       // A flag is not part of the text. Its suggestion comes from a list of valid names or has been parsed.
       if (error.flag !== null || this.trials <= 0) return problem;
-      const { best, certain } = this.working(text, errors, error, 0);
+      const { best, certain } = this.working(texts, errors, error, 0);
       const [first] = best;
       if (first === undefined) return { ...problem, ...remedy.otherwise };
       const suggestion = suggestionOf(best.map(wordsOf)) + (best.length === 1 ? furtherSteps(first) : '');
@@ -57,48 +59,49 @@ export class FixChecker {
   }
 
   /** Returns the best fixes that work: those of the lowest rank that leave the fewest errors. */
-  private working(text: string, errors: readonly Reported[], error: Reported, depth: number): Working {
+  private working(texts: Texts, errors: readonly Reported[], error: Reported, depth: number): Working {
     const fixes = error.remedy?.fixes ?? [];
     for (const rank of [...new Set(fixes.map((fix) => fix.rank ?? 0))].sort((a, b) => a - b)) {
       const candidates = fixes.filter((fix) => (fix.rank ?? 0) === rank);
-      const tried = candidates.flatMap((fix) => this.tried(text, errors, error, fix, depth) ?? []);
+      const tried = candidates.flatMap((fix) => this.tried(texts, errors, error, fix, depth) ?? []);
       if (tried.length === 0) continue;
       const mostComplete = withFewest(tried, ({ left }) => left);
       const best = withFewest(mostComplete, flawsOf);
       const first = best[0]!;
-      const rivals = tried.filter(({ text }) => text !== first.text);
+      const rivals = tried.filter(({ texts: other }) => other.some((text, index) => text !== first.texts[index]));
       return { best, certain: keepsMeaning(first, rivals, this.ownNames) ? first : null };
     }
     return NONE_WORKS;
   }
 
   /** The options of an unknown protocol are not read, so any field loses its error if it moves there. */
-  private hidesField({ fix, after, problems }: Pick<Trial, 'fix' | 'after' | 'problems'>): boolean {
+  private hidesField(fix: Fix, after: Texts, problems: readonly Reported[]): boolean {
     if (!fix.edits.some((edit) => edit.kind === 'move' && edit.path[0] === 'protocol')) return false;
-    const own = ownText(after);
-    const probe = edited(own, [{ kind: 'set', path: ['protocol', 'noSuchOption'], text: '0' }]);
-    return probe !== null && this.read(probe + after.slice(own.length)).problems.length === problems.length;
+    const probe = edited(after[0]!, [{ kind: 'set', path: ['protocol', 'noSuchOption'], text: '0' }]);
+    return probe !== null && this.read(after.with(0, probe)).problems.length === problems.length;
   }
 
-  private tried(before: string, errors: readonly Reported[], error: Reported, fix: Fix, depth: number): Tried | null {
-    let text = editedAt(before, error, fix);
-    if (text === null || this.trials-- <= 0) return null;
-    const { problems, warnings } = this.read(text);
+  private tried(before: Texts, errors: readonly Reported[], error: Reported, fix: Fix, depth: number): Tried | null {
+    const file = depthOf(error);
+    const changed = edited(before[file]!, fix.edits);
+    if (changed === null || this.trials-- <= 0) return null;
+    let texts: Texts = before.with(file, changed);
+    const { problems, warnings } = this.read(texts);
     let after = problems;
     if (countOf(after, error) >= countOf(errors, error)) return null;
     const added = problems.filter((each) => countOf(problems, each) > countOf(errors, each));
     if (added.some(isSyntax) && !isSyntax(error)) return null;
-    const trial = { fix, error, before, after: text, added, warnings, problems };
-    const oldLines = new Set(before.split('\n'));
+    const trial = { fix, error, before: before[file]!, after: changed, added, warnings, problems };
+    const oldLines = new Set(before.flatMap((text) => text.split('\n')));
     const further: Fix[] = [];
     for (;;) {
       const now: readonly Reported[] = after;
-      const lines: readonly string[] = text.split('\n');
-      const isEdited = ({ line, base }: Reported) => !oldLines.has(lines[line - 1 + (base?.linesBefore ?? 0)]!);
+      const lines: readonly Texts[] = texts.map((text) => text.split('\n'));
+      const isEdited = (each: Reported) => !oldLines.has(lines[depthOf(each)]![each.line - 1]!);
       const caused: readonly Reported[] = now.filter(
         (each) => countOf(now, each) > countOf(errors, each) && isEdited(each),
       );
-      const current: string = text;
+      const current: Texts = texts;
       const remedies: readonly Working[] = caused.map((each) =>
         depth < DEEPEST ? this.working(current, now, each, depth + 1) : NONE_WORKS,
       );
@@ -109,13 +112,13 @@ export class FixChecker {
         const isWrong = caused.some((each, index) => remedies[index]!.best.length === 0 && isFatal(each));
         // An example that is offered as a whole must be right as it stands.
         if (isWrong || (fix.isGuess && !fix.isPartial && caused.length + further.length > 0)) return null;
-        if (this.hidesField(trial)) return null;
+        if (this.hidesField(fix, before.with(file, changed), problems)) return null;
         const open = remedies.flatMap(({ best }) => suggestionOf(best.map(wordsOf)) ?? []);
-        return { ...trial, text, further, left: caused.length, open };
+        return { ...trial, texts, further, left: caused.length, open };
       }
       further.push(next.fix, ...next.further);
-      text = next.text;
-      after = this.read(text).problems;
+      texts = next.texts;
+      after = this.read(texts).problems;
       // A further fix undoes this one if two variants need different words in the same place.
       if (countOf(after, error) >= countOf(errors, error)) return null;
     }
@@ -137,16 +140,8 @@ function countOf(errors: readonly Reported[], { message }: Reported): number {
   return errors.filter((each) => each.message === message).length;
 }
 
-/** Edits the file that has the error, which is the scenario's own file or one that it extends. */
-function editedAt(text: string, { base }: Reported, { edits }: Fix): string | null {
-  const start = base === undefined ? 0 : (sourceOf('', text, null).lineStarts[base.linesBefore] ?? text.length);
-  const file = ownText(text.slice(start));
-  const changed = edited(file, edits);
-  return changed === null ? null : text.slice(0, start) + changed + text.slice(start + file.length);
-}
-
-function shownBy({ fix, text, left }: Tried): string | null {
-  const field = fix.shows === undefined || left > 0 ? null : fieldOnOneLine(ownText(text), fix.shows);
+function shownBy({ fix, texts, left }: Tried): string | null {
+  const field = fix.shows === undefined || left > 0 ? null : fieldOnOneLine(texts[0]!, fix.shows);
   return field !== null && field.length <= LONGEST_SHOWN ? `'${field}'` : null;
 }
 

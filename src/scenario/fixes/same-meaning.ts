@@ -1,7 +1,6 @@
 import { CST, isMap, isNode, Lexer, type Node, parseDocument, type Range, visit } from 'yaml';
-import { ownText } from '../text/extends.js';
 import type { Reported } from '../text/problem.js';
-import { sourceOf, type Tree } from '../text/tree.js';
+import { depthOf, sourceOf, type Tree } from '../text/tree.js';
 import type { Fix } from './fix.js';
 
 // `validate --fix` never changes what a file means. This file decides which fixes it makes. The others are only suggested.
@@ -11,6 +10,7 @@ export interface Trial {
   readonly fix: Fix;
   /** The error that the fix removed. */
   readonly error: Reported;
+  /** The file that has the error, which is the scenario's own or one that it extends. */
   readonly before: string;
   readonly after: string;
   /** The errors of the edited text. */
@@ -68,7 +68,7 @@ function leavesEntryInvalid({ fix, error, after, problems }: Trial): boolean {
   const meanings = error.remedy!.fixes.filter(({ rank }) => rank === fix.rank);
   if (meanings.length === 1 || problems.length === 0) return false;
   const { lineStarts } = sourceOf('', after, null);
-  const places = problems.map((problem) => offsetOf(problem, lineStarts));
+  const places = inFileOf(error, problems).map((problem) => offsetOf(problem, lineStarts));
   const entries = rangesIn(after, (node, index) => index !== null && isMap(node));
   return entries.some((entry) => hasAny(entry, offsetsOf(fix)) && hasAny(entry, places));
 }
@@ -106,7 +106,7 @@ function rejectsValue({ fix, error, after, added, left, open }: Trial): boolean 
     const keyEnd = edit.start + edit.text.length;
     const colon = /^["']? *:(?:\s|#.*)*/.exec(after.slice(keyEnd));
     if (colon === null) return false;
-    return added.some((problem) => {
+    return inFileOf(error, added).some((problem) => {
       const { length, remedy } = problem;
       const start = offsetOf(problem, lineStarts);
       // A map in block style starts at the same offset as its first key.
@@ -137,7 +137,7 @@ const ANNOTATIONS: readonly (string | null)[] = ['comment', 'anchor', 'alias', '
 
 /** Lists what a text has besides its keys and values, in alphabetical order. The text need not be valid YAML. */
 function annotationsIn(text: string): readonly string[] {
-  const tokens = [...new Lexer().lex(ownText(text))];
+  const tokens = [...new Lexer().lex(text)];
   return tokens
     .filter((token, index) => tokens[index - 1] !== CST.SCALAR && ANNOTATIONS.includes(CST.tokenType(token)))
     .map((token) => token.trimEnd())
@@ -152,7 +152,7 @@ function changesAliases({ fix, before, added }: Trial): boolean {
 
 function rangesIn(text: string, isWanted: (node: Node, index: number | null) => boolean): readonly Range[] {
   const ranges: Range[] = [];
-  visit(parseDocument(ownText(text)), (key, node) => {
+  visit(parseDocument(text), (key, node) => {
     if (isNode(node) && node.range && isWanted(node, typeof key === 'number' ? key : null)) ranges.push(node.range);
   });
   return ranges;
@@ -166,6 +166,10 @@ function offsetsOf({ edits }: Fix): readonly number[] {
   return edits.flatMap((edit) => ('start' in edit ? edit.start : 'at' in edit ? edit.at : []));
 }
 
-function offsetOf({ line, column, base }: Reported, lineStarts: readonly number[]): number {
-  return lineStarts[line - 1 + (base?.linesBefore ?? 0)]! + column - 1;
+function inFileOf(error: Reported, problems: readonly Reported[]): readonly Reported[] {
+  return problems.filter((problem) => depthOf(problem) === depthOf(error));
+}
+
+function offsetOf({ line, column }: Reported, lineStarts: readonly number[]): number {
+  return lineStarts[line - 1]! + column - 1;
 }

@@ -29,7 +29,7 @@ export function formatProblem(problem: Problem, text: string, { colour }: { colo
     ...(problem.lines ?? []).map((each) => `  ${visible(each.replaceAll('\t', '  '))}`),
   ].join('\n');
   if (problem.flag !== null) return heading;
-  const { line, pointer } = excerpt(lineOf(text, problem.line + (problem.base?.linesBefore ?? 0)), problem);
+  const { line, pointer } = excerpt(lineOf(problem.base?.text ?? text, problem.line), problem);
   const number = `${problem.line}`;
   const margin = ' '.repeat(number.length);
   return [

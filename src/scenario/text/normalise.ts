@@ -1,5 +1,5 @@
 import { SCENARIO_FIELDS } from '../fields/table.js';
-import { entryOf, isNothing, type MapTree, withEntry } from './tree.js';
+import { entryOf, isNothing, type MapTree, type Tree, withEntry } from './tree.js';
 
 /** Expands shorthands so that dotted paths resolve: `protocol: raft` becomes `protocol: { use: raft }`. */
 export function normalised(root: MapTree): MapTree {
@@ -16,8 +16,12 @@ const SHORTHANDS: Readonly<Record<string, string>> = { protocol: 'use', clients:
 
 function inFull(root: MapTree, field: string, key: string): MapTree {
   const entry = entryOf(root, field);
-  if (entry === null || entry.value.kind !== 'scalar' || isNothing(entry.value)) return root;
-  const { span } = entry.value;
-  const value = { kind: 'map', entries: [{ key, keySpan: span, value: entry.value }], span, size: 2 } as const;
-  return withEntry(root, { ...entry, value });
+  return entry?.value.kind === 'scalar' ? withEntry(root, { ...entry, value: asMapOf(key, entry.value) }) : root;
+}
+
+/** Turns a shorthand into a map with one field. Any other value is returned as it is. */
+export function asMapOf(key: string, value: Tree): Tree {
+  if (value.kind !== 'scalar' || isNothing(value)) return value;
+  const { span } = value;
+  return { kind: 'map', entries: [{ key, keySpan: span, value }], span, size: 2 };
 }

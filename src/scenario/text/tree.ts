@@ -15,8 +15,13 @@ export interface Source {
 export interface BasePosition {
   /** The line of `extends` in the scenario file. Reports use this line as the position of any inherited value. */
   readonly extendsLine: number;
-  /** The number of lines that precede this embedded file in the scenario's text. */
-  readonly linesBefore: number;
+  /** The number of `extends` that lead from the scenario file to this file. */
+  readonly depth: number;
+}
+
+/** Returns the number of `extends` that lead to a place, which is 0 in the scenario file and in a flag. */
+export function depthOf({ base }: { readonly base?: BasePosition }): number {
+  return base?.depth ?? 0;
 }
 
 export function sourceOf(file: string, text: string, flag: string | null): Source {
@@ -89,6 +94,10 @@ export function withEntry(map: MapTree, entry: MapEntry): MapTree {
   return { ...map, entries };
 }
 
+export function without(map: MapTree, keys: readonly string[]): MapTree {
+  return { ...map, entries: map.entries.filter(({ key }) => !keys.includes(key)) };
+}
+
 /** Returns the value of a string scalar, or null for any other value. */
 export function textOf(tree: Tree | null): string | null {
   return tree?.kind === 'scalar' && typeof tree.value === 'string' ? tree.value : null;
@@ -96,6 +105,15 @@ export function textOf(tree: Tree | null): string | null {
 
 export function isNothing(tree: Tree): boolean {
   return tree.kind === 'scalar' && tree.value === null;
+}
+
+/** Returns true for a written `null` or `~`, but not for a value that is left blank. */
+export function isNull(tree: Tree): boolean {
+  return tree.kind === 'scalar' && tree.value === null && tree.text !== '';
+}
+
+export function isEmptyMap(tree: Tree): boolean {
+  return tree.kind === 'map' && tree.entries.length === 0;
 }
 
 /** Returns true for the keyword `none`, which removes a fault or a list of faults. */
@@ -114,6 +132,11 @@ export function described(tree: Tree): string {
 /** Truncates long values to keep error messages readable. */
 export function shortened(text: string): string {
   return text.length <= 60 ? text : `${text.slice(0, 57)}...`;
+}
+
+/** Returns a value as it was written. */
+export function sourceText({ span }: Tree): string {
+  return span.source.text.slice(span.start, span.end).trim();
 }
 
 /** Converts a syntax tree to plain data. */

@@ -13,7 +13,7 @@ const MOST_PARAMETERS = 4;
 /** The last parameter of these functions has optional fields, but is data or a definition. */
 const WITHOUT_OPTIONS = /^(applyCommand|earlierResult|readOnlyResult|withinBounds|defaultRegistry|define\w+|[A-Z]\w+)$/;
 /** The published declarations omit this option, which only the command line sets. */
-const INTERNAL = 'seedsFile';
+const INTERNAL = 'defaultSeeds';
 const MISSING_FILE = 'no-such-file';
 
 const input: Readonly<Record<string, unknown>> = {

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { withBases } from '../../../src/platform/load/bases.js';
 import { loadSource } from '../../../src/platform/load/load.js';
+import { withReferencedFiles } from '../../../src/platform/load/referenced-files.js';
 import { runSeed } from '../../../src/runner/run.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import { temporaryDirectory } from '../../cli/binary.js';
@@ -24,7 +24,7 @@ export function project(files: Files): string {
 export function load(directory: string, fields: object = {}) {
   const usual = { scenario: 'test', protocol: { main: './main.ts' }, nodes: 1, run: { for: '2s', settle: '3s' } };
   const source = { file: join(directory, 'test.yaml'), text: JSON.stringify({ ...usual, ...fields }) };
-  return loadSource(withBases(source), { overrides: [], bug: null, variant: null });
+  return loadSource(withReferencedFiles(source), { overrides: [], bug: null, variant: null });
 }
 
 export async function scenarioOf(directory: string, fields: object = {}): Promise<Scenario> {

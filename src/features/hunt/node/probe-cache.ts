@@ -36,7 +36,7 @@ interface Inputs {
 /** Returns null if the nodes can read something that splitbrain does not see. */
 export async function probeCacheOf(subject: Subject): Promise<ProbeCache | null> {
   // A protocol file runs in Node itself, where it can read any file or variable.
-  if (customProtocolPath(subject.source.text, subject.changes.overrides) !== null) return null;
+  if (customProtocolPath(subject.source, subject.changes.overrides) !== null) return null;
   const { protocol } = subject.scenario;
   const inputs = inputsOf(protocol);
   const build = buildIdentity();

@@ -47,7 +47,7 @@ export class Submission {
   async load(file: string, labFiles: readonly string[]): Promise<readonly Trial[]> {
     const { source } = readSources([file])[0]!;
     if (source instanceof UsageError) throw source;
-    const path = customProtocolPath(source.text);
+    const path = customProtocolPath(source);
     const protocol = path === null ? null : resolve(dirname(file), path);
     // Bundle the submission before Node imports it, because Node does not report the position of a syntax error in an
     // imported file.

@@ -57,8 +57,8 @@ export function filesOf(given: string, wanted = /\.md$/i): readonly string[] {
  */
 export async function protocolOf(lesson: Lesson, file: string) {
   const texts = [...lesson.runs, ...lesson.steps.flatMap(({ exercise }) => exercise ?? [])].map(({ text }) => text);
-  const own = texts.filter((text) => customProtocolPath(text) !== null);
-  const paths = [...new Set(own.map((text) => customProtocolPath(text)!))];
+  const own = texts.filter((text) => customProtocolPath({ text }) !== null);
+  const paths = [...new Set(own.map((text) => customProtocolPath({ text })!))];
   if (paths.length > 1)
     throw new UsageError(`${file}: a lesson can use only one protocol file, not ${paths.join(' and ')}.`);
   if (paths.length === 0) return undefined;

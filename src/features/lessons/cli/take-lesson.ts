@@ -194,7 +194,7 @@ class Teacher {
   private tryAnswer(text: string): boolean {
     const { good, bad } = this.painter;
     try {
-      const { isSolved, feedback } = examine(text, this.custom);
+      const { isSolved, feedback } = examine({ text }, this.custom);
       this.list([isSolved ? good('✔ Solved') : bad('✖ Not yet'), ...this.wrapped(feedback)]);
       return isSolved;
     } catch (error) {

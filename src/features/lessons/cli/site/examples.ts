@@ -11,7 +11,7 @@ import { InvalidScenarioError } from '../../../../platform/load/select.js';
 import { asyncProgramsOf } from '../../../../programs/scenario/named-programs.js';
 import type { Example } from '../../../../report/page/shelf.js';
 import { customProtocolPath } from '../../../../scenario/load.js';
-import { ownText, topLevelField } from '../../../../scenario/text/extends.js';
+import { topLevelField } from '../../../../scenario/text/scenario-text.js';
 
 /**
  * Reads scenario files for the playground, together with their protocols. Skips YAML files that are not scenarios, and
@@ -24,12 +24,12 @@ export async function examplesOf(files: readonly string[], onWarning: (text: str
   const examples: Example[] = [];
   for (const { file, source } of readSources(files)) {
     if (source instanceof UsageError) throw source;
-    const { text } = source;
-    if (topLevelField(ownText(text), 'scenario') === null) continue;
+    const { text, files: referenced } = source;
+    if (topLevelField(text, 'scenario') === null) continue;
     const inPackage = forwardSlashes(relative(packageRoot(), resolve(locateScenario(file))));
     if (inPackage.startsWith('scenarios/')) {
       const name = inPackage.replace(/^scenarios\/|\.yaml$/g, '');
-      examples.push({ name, file: inPackage, about: String(parse(ownText(text)).about ?? ''), text });
+      examples.push({ name, file: inPackage, about: String(parse(text).about ?? ''), text, files: referenced });
       continue;
     }
     const { scenarios, problems } = await loadSource(source, changes);
@@ -37,13 +37,14 @@ export async function examplesOf(files: readonly string[], onWarning: (text: str
     try {
       const modules = await carriedProtocol(source, changes);
       // An async program may have no definition file.
-      const path = customProtocolPath(text) ?? (asyncProgramsOf(text, []) === null ? '' : 'main:');
+      const path = customProtocolPath(source) ?? (asyncProgramsOf(source) === null ? '' : 'main:');
       examples.push({
         name: unused(posix.join(basename(resolve(dirname(file))), basename(file).replace(/\.ya?ml$/i, '')), examples),
         // A public site should not show the lecturer's own folders.
         file: isAbsolute(file) ? basename(file) : forwardSlashes(file),
         about: scenarios[0]!.about ?? '',
         text,
+        files: referenced,
         ...(modules !== null && { protocol: { path, modules } }),
       });
     } catch (error) {

@@ -6,7 +6,7 @@ import { type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
 import type { Omission, UsualCheck } from '../usual-checks.js';
 
 /** A scenario as it was before an override. */
-export interface Layer {
+export interface Overridden {
   readonly tree: MapTree;
   readonly by: Extract<Omission, { cause: 'replaced' }>['by'];
 }
@@ -47,7 +47,7 @@ const READERS: Readonly<Record<keyof typeof EXPECT_FIELDS, Reader | 'no check'>>
  *
  * @param layers in the order in which they are overridden
  */
-export function replacedChecks(layers: readonly Layer[], final: MapTree): readonly UsualCheck[] {
+export function replacedChecks(layers: readonly Overridden[], final: MapTree): readonly UsualCheck[] {
   const kept = writtenIn(final);
   const isKept = ({ key, strictness }: Written) =>
     kept.some((each) => each.key === key && each.strictness >= strictness);
@@ -58,12 +58,6 @@ export function replacedChecks(layers: readonly Layer[], final: MapTree): readon
     const { name, kind, part, isImplied } = check;
     return { name, kind, ...(part && { part }), ...(isImplied && { isImplied }), omittedBy: { cause: 'replaced', by } };
   });
-}
-
-/** Whether a dotted path leads to checks. `replacedChecks` reports the loss of these. */
-export function isCheck(path: string): boolean {
-  const [section, field] = path.split('.');
-  return section === 'expect' && typeof READERS[field as keyof typeof READERS] === 'function';
 }
 
 function writtenIn(root: MapTree): readonly Written[] {

@@ -6,22 +6,27 @@ import { readText } from '../../environment/text-file.js';
 import type { ScenarioSource } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import type { Override } from '../../scenario/load.js';
-import { configFilesOf } from '../../scenario/text/config-files.js';
-import { basesOf, partsOf, topLevelField, withBase } from '../../scenario/text/extends.js';
-import { withConfigFiles } from './config-files.js';
+import { type BaseFile, topLevelField } from '../../scenario/text/scenario-text.js';
+import { readConfigFiles } from './config-files.js';
 
 const MAX_DEPTH = 20;
 
 /**
- * Reads the files that a scenario extends or names in `config`, and appends them to its text. A source that already includes those files is
- * returned unchanged.
+ * Reads the files that a scenario extends or names in `config`. A source that already includes its files is returned
+ * unchanged.
  *
  * @throws UsageError if a file is missing or the files form a cycle
  */
-export function withBases(source: ScenarioSource, overrides: readonly Override[] = []): ScenarioSource {
-  if (basesOf(source.text).length > 0) return source;
+export function withReferencedFiles(source: ScenarioSource, overrides: readonly Override[] = []): ScenarioSource {
+  if (source.files !== undefined) return source;
+  const bases = readBases(source);
+  const configs = readConfigFiles(source, bases, overrides);
+  return bases.length + configs.length === 0 ? source : { ...source, files: { bases, configs } };
+}
+
+function readBases(source: ScenarioSource): readonly BaseFile[] {
   const chain = [source.file];
-  const texts = [source.text];
+  const bases: BaseFile[] = [];
   for (let named = topLevelField(source.text, 'extends'); named !== null; ) {
     const from = chain.at(-1)!;
     const place = `${from}:${named.line}`;
@@ -32,13 +37,11 @@ export function withBases(source: ScenarioSource, overrides: readonly Override[]
       throw new UsageError(`${place}: 'extends' forms a cycle: ${chain.join(' → ')}.`, "Remove one 'extends'.");
     if (chain.length > MAX_DEPTH + 1)
       throw new UsageError(`${place}: 'extends' is nested more than ${MAX_DEPTH} deep.`);
-    texts.push(readBase(file, place));
-    named = topLevelField(texts.at(-1)!, 'extends');
+    const text = readBase(file, place);
+    bases.push({ path: forwardSlashes(relative(dirname(source.file), file)), text });
+    named = topLevelField(text, 'extends');
   }
-  const text = texts
-    .map((own, index) => withConfigFiles(chain[index]!, own, texts.slice(index + 1), overrides))
-    .reduce((all, base, index) => withBase(all, forwardSlashes(relative(dirname(source.file), chain[index]!)), base));
-  return text === source.text ? source : { file: source.file, text };
+  return bases;
 }
 
 /** A file next to the scenario takes precedence over a bundled scenario. */
@@ -67,13 +70,11 @@ function readBase(file: string, place: string): string {
 }
 
 /** The absolute paths of the files that a source extends. */
-export function baseFilesOf({ file, text }: ScenarioSource): readonly string[] {
-  return basesOf(text).map((path) => resolve(dirname(file), path));
+export function baseFilesOf({ file, files }: ScenarioSource): readonly string[] {
+  return (files?.bases ?? []).map(({ path }) => resolve(dirname(file), path));
 }
 
-/** The absolute paths of the configuration files that a source and its bases name. */
-export function configPathsOf({ file, text }: ScenarioSource): readonly string[] {
-  return partsOf(text).flatMap(({ path, text: own }) =>
-    configFilesOf(own).map((config) => resolve(dirname(file), dirname(path), config.path)),
-  );
+/** The absolute paths of the configuration files that a source, its bases and its flags name. */
+export function configPathsOf({ file, files }: ScenarioSource): readonly string[] {
+  return (files?.configs ?? []).map(({ path }) => resolve(dirname(file), path));
 }

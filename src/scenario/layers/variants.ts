@@ -1,21 +1,8 @@
 import type { Axis } from '../scenario.js';
-import { normalised, pathInFull } from '../text/normalise.js';
-import { setPath } from '../text/paths.js';
 import type { Problems } from '../text/problem.js';
 import { asList, asMap, unknownName } from '../text/section.js';
-import { type MapTree, type Span, type Tree, valueAt } from '../text/tree.js';
-
-/** An override that sets the field at a dotted path to a value. */
-export interface Setting {
-  readonly path: string;
-  readonly value: Tree;
-  readonly at: Span;
-}
-
-/** Applies variant, matrix and flag settings in that order. Later settings win. */
-export function withSettings(root: MapTree, settings: readonly Setting[], problems: Problems): MapTree {
-  return settings.reduce((tree, { path, value, at }) => normalised(setPath(tree, path, value, at, problems)), root);
-}
+import { type MapTree, type Span, sourceText, type Tree, valueAt } from '../text/tree.js';
+import type { Setting } from './merge.js';
 
 /** One of the scenarios that a file expands to. */
 export interface Variant {
@@ -38,13 +25,17 @@ const MOST_VARIANTS = 1000;
  */
 const MOST_VALUES = 500_000;
 
-/**
- * Returns the cross product of a file's variants and matrix rows. A file with neither yields one scenario.
- * @param fixed matrix paths that are not varied, because a flag sets them
- */
-export function readVariants(root: MapTree, fixed: readonly string[], problems: Problems): readonly Variant[] {
-  const variants = namedVariants(valueAt(root, 'variants'), problems);
-  const rows = matrixRows(valueAt(root, 'matrix'), fixed, problems);
+/** Lets the more specific sources of a scenario narrow its axes. An axis is a list with one `Variant` for each value. */
+export interface Narrowing {
+  variants(axis: readonly Variant[]): readonly Variant[];
+  /** Returns null for a row of the matrix that is no longer varied. */
+  row(axis: readonly Variant[]): readonly Variant[] | null;
+}
+
+/** Returns the cross product of a file's variants and matrix rows. A file with neither yields one scenario. */
+export function readVariants(root: MapTree, narrowing: Narrowing, problems: Problems): readonly Variant[] {
+  const variants = narrowing.variants(namedVariants(valueAt(root, 'variants'), problems));
+  const rows = matrixRows(valueAt(root, 'matrix'), narrowing, problems);
   const most = Math.min(MOST_VARIANTS, Math.floor(MOST_VALUES / root.size));
   if (variants.length * rows.length > most) {
     const span = (valueAt(root, 'matrix') ?? root).span;
@@ -83,7 +74,7 @@ function settingsOf(map: MapTree | null): readonly Setting[] {
 }
 
 /** Returns the cross product of the matrix values, with the last path varying fastest. */
-function matrixRows(tree: Tree | null, fixed: readonly string[], problems: Problems): readonly Variant[] {
+function matrixRows(tree: Tree | null, narrowing: Narrowing, problems: Problems): readonly Variant[] {
   const map = asMap(tree, 'matrix', problems);
   const paths = (map?.entries ?? []).map(({ key }) => key);
   let rows = ITSELF;
@@ -95,20 +86,11 @@ function matrixRows(tree: Tree | null, fixed: readonly string[], problems: Probl
       problems.error(keySpan, 'the matrix is too large', { expected: `at most ${MOST_VARIANTS} scenarios` });
       return ITSELF;
     }
-    if (fixed.some((path) => isSetBy(path, key))) continue;
     const name = shortName(key, paths);
-    rows = rows.flatMap((row) => values.map((one) => joined(row, step(name, { path: key, value: one, at: keySpan }))));
+    const axis = narrowing.row(values.map((one) => step(name, { path: key, value: one, at: keySpan })));
+    if (axis !== null) rows = rows.flatMap((row) => axis.map((one) => joined(row, one)));
   }
   return rows;
-}
-
-/**
- * Returns true if a flag that sets `path` also determines `other`, which is the case if the paths are equal or if
- * `other` is nested inside `path`.
- */
-function isSetBy(path: string, other: string): boolean {
-  const [flag, varied] = [pathInFull(path), pathInFull(other)];
-  return flag === varied || varied.startsWith(`${path}.`);
 }
 
 function refuseTwice(values: readonly Tree[], problems: Problems): void {
@@ -128,9 +110,7 @@ function step(name: string, setting: Setting): Variant {
 
 /** Returns the source text of a value on one line. */
 function inline(value: Tree): string {
-  if (value.kind === 'scalar') return value.text;
-  const { source, start, end } = value.span;
-  return source.text.slice(start, end).trim().replace(/\s+/g, ' ');
+  return value.kind === 'scalar' ? value.text : sourceText(value).replace(/\s+/g, ' ');
 }
 
 /** Returns the shortest suffix that distinguishes a path from the others, such as `nodes`, `loss` or `faults.0.at`. */

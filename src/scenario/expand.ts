@@ -1,0 +1,117 @@
+import { assemble, type Identity } from './assemble.js';
+import { type Find, readFind } from './find.js';
+import { settingsAsText } from './layers/flags.js';
+import { type Layers, type LayersInput, mergeLayers, variantsOf } from './layers/layers.js';
+import { checkProtocolFile, noteReplacedValues, refuseOverwritten, refuseTopLevelFields } from './layers/lint.js';
+import { type Setting, withSettings } from './layers/merge.js';
+import { type Overridden, replacedChecks } from './layers/replaced-checks.js';
+import type { Variant } from './layers/variants.js';
+import type { Scenario } from './scenario.js';
+import type { Reading } from './sections/cast.js';
+import { Problems } from './text/problem.js';
+import type { MapTree } from './text/tree.js';
+import type { Expanded } from './warnings/ignored-settings.js';
+import { withNotes } from './warnings/notes.js';
+
+export interface ExpandInput extends LayersInput {
+  /** True for the scenario of a stored run, which must open even if one of its settings had no effect. */
+  readonly isStored?: true;
+  /** @internal True if nobody can edit the text, so that notes on its settings would be of no use. */
+  readonly isUneditable?: true;
+}
+
+/** One variant of a file, with all its layers merged. */
+interface Merged {
+  readonly variant: Variant;
+  readonly tree: MapTree;
+  readonly identity: Identity;
+}
+
+/** Turns each selected variant into a scenario: merges its layers, assembles the result, and lints it. */
+export function expand(layers: Layers, input: ExpandInput, reading: Reading): readonly Scenario[] {
+  const { problems } = reading;
+  const { all, chosen } = variantsOf(layers, input, problems);
+  const family = {
+    count: all.length,
+    paths: [...new Set(all.flatMap(({ settings }) => settings.map(({ path }) => path)))],
+  };
+  // A flag may have a path that exists only in the variants.
+  const unvaried = mergeLayers(layers, [], new Problems());
+  const expanded = chosen.flatMap((variant, index): readonly Expanded[] => {
+    const tree = mergeLayers(layers, variant.settings, problems);
+    refuseTopLevelFields(variant.settings, problems);
+    if (!input.isStored) refuseOverwritten(layers.root, variant.settings, problems);
+    if (!checkProtocolFile(tree, unvaried, problems)) return [];
+    const merged = { variant, tree, identity: identityOf(layers, variant, input) };
+    const scenario = scenarioOf(merged, layers, index === 0, reading);
+    if (scenario === null) return [];
+    return [{ scenario: variant.label === null ? scenario : { ...scenario, variants: family }, tree }];
+  });
+  if (input.isUneditable || problems.errors.length > 0) return expanded.map(({ scenario }) => scenario);
+  return withNotes(expanded, problems);
+}
+
+function identityOf({ root, set }: Layers, { label, axes, settings }: Variant, { file, bug }: LayersInput): Identity {
+  const given = set.filter(({ path }) => path !== 'bug' || bug == null);
+  return {
+    file: file.replaceAll('\\', '/'),
+    variant: label,
+    axes,
+    overrides: settingsAsText(root, [...settings, ...given]),
+    flags: settingsAsText(withSettings(root, settings, new Problems()), given),
+  };
+}
+
+/** @param isFirst true for the one variant that gets the notes on the matrix */
+function scenarioOf(merged: Merged, layers: Layers, isFirst: boolean, reading: Reading): Scenario | null {
+  const { variant, tree, identity } = merged;
+  // Each variant keeps its own warnings for its reports.
+  const own = new Problems();
+  const scenario = assemble(tree, identity, { ...reading, problems: own });
+  if (isFirst && own.errors.length === 0) {
+    const paths = variant.axes.map(({ path }) => path);
+    noteReplacedValues(layers.root, paths, (setting) => problemsWith(setting, merged, reading), own);
+  }
+  reading.problems.include(own);
+  const find = findOf(merged, layers, scenario?.options ?? {}, reading);
+  if (scenario === null) return null;
+
+  const { warnings } = own;
+  const usual = [...(scenario.expect.usual ?? []), ...replacedChecks(overriddenIn(layers, variant), tree)];
+  return {
+    ...scenario,
+    expect: { ...scenario.expect, usual },
+    ...(find && { find }),
+    ...(warnings.length > 0 && { warnings }),
+  };
+}
+
+/** Reads `find`, and validates the scenario at both ends of the range. */
+function findOf(merged: Merged, { flags }: Layers, options: Scenario['options'], reading: Reading): Find | null {
+  const { problems } = reading;
+  const search = readFind(merged.tree, { flags, ofVariant: merged.variant.settings, options }, problems);
+  for (const end of search?.ends ?? []) {
+    if (problems.errors.length > 0) break;
+    // The ends of a range are meant to be extreme, so their warnings alone are not reported.
+    const atEnd = problemsWith(end, merged, reading);
+    if (atEnd.errors.length > 0) problems.include(atEnd);
+  }
+  return search?.find ?? null;
+}
+
+/** Validates a variant with one more setting. */
+function problemsWith(setting: Setting, { tree, identity }: Merged, reading: Reading): Problems {
+  const problems = new Problems();
+  assemble(withSettings(tree, [setting], problems), identity, { ...reading, problems });
+  return problems;
+}
+
+/** Returns the scenario as it was before each of its layers. */
+function overriddenIn({ inherited, root, flags }: Layers, { settings }: Variant): readonly Overridden[] {
+  const beforeFlag = (index: number) => withSettings(root, [...settings, ...flags.slice(0, index)], new Problems());
+  return [
+    ...inherited.map((tree): Overridden => ({ tree, by: 'file' })),
+    { tree: root, by: 'variant' },
+    ...flags.map((_, index): Overridden => ({ tree: beforeFlag(index), by: 'flag' })),
+  ];
+}
