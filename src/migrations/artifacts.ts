@@ -1,6 +1,7 @@
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 import { migrate } from './formats.js';
 import { namesOf, withNewName } from './names.js';
+import { withSeparateFiles } from './scenarios/embedded-files.js';
 import { fieldsOf, withDefault } from './scenarios/fields.js';
 import type { StoredScenario } from './scenarios/step.js';
 import { LAST_OF_1, migrateScenario } from './scenarios/steps.js';
@@ -9,7 +10,7 @@ import type { Stored } from './stored.js';
 /** The fields of a validated artifact that a migration reads. */
 interface ValidArtifact {
   readonly source: { readonly file: string; readonly text: string };
-  readonly changes: Pick<StoredScenario, 'overrides'>;
+  readonly changes: Pick<StoredScenario, 'overrides' | 'variant' | 'bug'>;
   readonly violation: { readonly property: string } | null;
   readonly schedule?: Stored & { readonly steps: readonly Stored[] };
 }
@@ -31,13 +32,16 @@ export async function migrateArtifact(
 
 function toVersion2(artifact: Stored & ValidArtifact, protocol: ProtocolDefinition | null): Stored {
   const { source, changes, violation } = artifact;
-  const stored = { text: source.text, overrides: changes.overrides };
+  const stored = withSeparateFiles({ text: source.text, ...changes });
   const pinned = withLockCommands(withGoRuntime(stored, artifact), artifact, protocol);
-  const { overrides, ...contents } = migrateScenario(pinned, { release: releaseOfDefaults(artifact), protocol });
+  const { text, files, overrides, variant } = migrateScenario(pinned, {
+    release: releaseOfDefaults(artifact),
+    protocol,
+  });
   return {
     ...artifact,
-    source: { ...source, ...contents },
-    changes: { ...changes, overrides },
+    source: { ...source, text, ...(files && { files }) },
+    changes: { ...changes, overrides, variant },
     violation: violation && { ...violation, property: withNewName(violation.property, namesOf(protocol)) },
   };
 }

@@ -1,5 +1,6 @@
+import type { ScenarioText } from '../scenario/text/scenario-text.js';
 import { fieldsOf, withDefault } from './scenarios/fields.js';
-import type { Origin, StoredScenario } from './scenarios/step.js';
+import type { Origin } from './scenarios/step.js';
 import { LAST_OF_1, migrateScenario } from './scenarios/steps.js';
 
 /** What `savedBy` says of a file that does not record its release. */
@@ -22,8 +23,8 @@ export function releaseOfRegression(file: string, text: string): string | null {
 }
 
 /** The overrides of a command line are written for this release, so only the file is migrated. */
-export function migrateRegression(text: string, origin: Origin): Omit<StoredScenario, 'overrides'> {
-  const recorded = withDefault({ text, overrides: [] }, 'savedBy', UNRECORDED);
-  const { overrides: _, ...contents } = migrateScenario(recorded, origin);
-  return contents;
+export function migrateRegression(source: ScenarioText, origin: Origin): ScenarioText {
+  const recorded = withDefault({ ...source, overrides: [] }, 'savedBy', UNRECORDED);
+  const { text, files } = migrateScenario(recorded, origin);
+  return { text, files };
 }

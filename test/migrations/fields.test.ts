@@ -1,23 +1,25 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { parse, parseAllDocuments, stringify } from 'yaml';
+import { parse, stringify } from 'yaml';
 import { edited, fieldsOf, withDefault } from '../../src/migrations/scenarios/fields.js';
 
 const stored = (text: string) => ({ text, overrides: [] });
+const withBase = (text: string, base: string) => ({
+  ...stored(text),
+  files: { bases: [{ path: 'base.yaml', text: base }], configs: [] },
+});
 const pinned = (text: string, path = 'run.start') => withDefault(stored(text), path, '0').text;
 
 describe('the fields of a stored scenario', () => {
   it('have the path that they set, wherever they are written', () => {
     const text = `run: &run { for: 1s }
 variants: { a: { run.for: 2s }, b: { run: { <<: *run } } }
-matrix: { run.for: [3s], run: [{ for: 4s }] }
---- # base
-run: { for: 5s }`;
+matrix: { run.for: [3s], run: [{ for: 4s }] }`;
     const overrides = [
       { path: 'run', value: '{ for: 6s }' },
       { path: 'variants.c.run.for', value: '7s' },
     ];
-    const found = fieldsOf({ text, overrides }).filter(
+    const found = fieldsOf({ ...withBase(text, 'run: { for: 5s }'), overrides }).filter(
       ({ path, data }) => path === 'run.for' && typeof data === 'string',
     );
     expect(found.map(({ data, place }) => `${data} ${place}`)).toEqual([
@@ -48,16 +50,19 @@ describe('a default', () => {
     expect(parse(pinned('clients: 5', 'clients.rate'))).toEqual({ clients: { count: 5, rate: 0 } });
   });
 
-  it.each(['run: { start: 1s }', 'a: 1\n--- # base\nrun: { start: 1s }'])('yields to the value in %j', (text) => {
-    expect(pinned(text)).toBe(text);
+  it.each([
+    stored('run: { start: 1s }'),
+    withBase('extends: base.yaml', 'run: { start: 1s }'),
+    withBase('extends: base.yaml', 'matrix: { run.start: [1s, 2s] }'),
+  ])('yields to the value in %j', (scenario) => {
+    expect(withDefault(scenario, 'run.start', '0')).toEqual(scenario);
   });
 
   it('goes into the own file, below a variant that sets the field', () => {
-    const documents = parseAllDocuments(pinned('variants: { a: { run.start: 1s } }\n--- # base\nrun: { for: 1s }'));
-    expect(documents.map((each) => each.toJS())).toEqual([
-      { variants: { a: { 'run.start': '1s' } }, run: { start: 0 } },
-      { run: { for: '1s' } },
-    ]);
+    const scenario = withBase('variants: { a: { run.start: 1s } }', 'run: { for: 1s }');
+    const { text, files } = withDefault(scenario, 'run.start', '0');
+    expect(parse(text)).toEqual({ variants: { a: { 'run.start': '1s' } }, run: { start: 0 } });
+    expect(files).toEqual(scenario.files);
   });
 });
 

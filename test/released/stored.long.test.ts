@@ -91,7 +91,8 @@ describe('reports', () => {
   it.each(filesLike(/report\.json$/))('%s is converted with every check and figure', (path) => {
     const { file, cli, json } = projectOf(path);
     expect(cli(`merge ${file} --reporter json=whole.json`).code).toBe(0);
-    expectWhole(json('whole.json').scenarios[0], json(file).scenarios);
+    const { scenarios } = json('whole.json');
+    for (const [index, stored] of json(file).scenarios.entries()) expectWhole(scenarios[index], [stored]);
   });
 
   it.each(filesLike(/\/baseline\.json$/))('%s can be compared', (path) => {

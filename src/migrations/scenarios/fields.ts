@@ -9,11 +9,15 @@ import {
   isSeq,
   type Node,
   type Pair,
-  parseAllDocuments,
   parseDocument,
   type YAMLMap,
 } from 'yaml';
+import { collectLayers, variantsOf } from '../../scenario/layers/layers.js';
+import { fieldsSetBy } from '../../scenario/layers/merge.js';
 import type { Override } from '../../scenario/load.js';
+import { Problems } from '../../scenario/text/problem.js';
+import { textsOf, withTexts } from '../../scenario/text/scenario-text.js';
+import { depthOf } from '../../scenario/text/tree.js';
 import type { StoredScenario } from './step.js';
 
 /** A value that a scenario writes: a whole file, a section, a field, or an item of a list. */
@@ -50,12 +54,13 @@ export function fieldsOf(scenario: StoredScenario): readonly Field[] {
 
 /** Offers each field to `change`, in the files and then in the overrides. Text that is not valid YAML stays as it is. */
 export function edited(scenario: StoredScenario, change: Change): StoredScenario {
-  const editor = new Editor(scenario.text, change);
-  for (const [index, document] of parseAllDocuments(scenario.text, { uniqueKeys: false }).entries())
-    editor.visitDocument(document, [], index === 0 ? 'file' : 'base', null);
+  const texts = textsOf(scenario).map((text, depth) => {
+    const editor = new Editor(text, change);
+    editor.visitDocument(parseDocument(text, { uniqueKeys: false }), [], depth === 0 ? 'file' : 'base', null);
+    return editor.result();
+  });
   return {
-    ...scenario,
-    text: editor.result(),
+    ...withTexts(scenario, texts),
     overrides: scenario.overrides.flatMap((each) => editedOverride(each, change)),
   };
 }
@@ -69,6 +74,7 @@ export function edited(scenario: StoredScenario, change: Change): StoredScenario
 export function withDefault(scenario: StoredScenario, path: string, value: string): StoredScenario {
   const inFiles = fieldsOf(scenario).filter(({ place }) => place === 'file' || place === 'base');
   if (inFiles.some((field) => field.path === path && field.data !== null)) return scenario;
+  if (isInheritedAxis(scenario, path)) return scenario;
   const [section = '', name] = path.split('.');
   const isOwn = (wanted: string) => inFiles.some((field) => field.place === 'file' && field.path === wanted);
   return edited(scenario, (field) => {
@@ -78,6 +84,18 @@ export function withDefault(scenario: StoredScenario, path: string, value: strin
       return field.path === section ? adding(field, { [name]: value }) : undefined;
     return field.path === '' ? { add: { [section]: name === undefined ? value : `{ ${name}: ${value} }` } } : undefined;
   });
+}
+
+/** Whether every inherited variant sets a field. A value in the scenario's own file would then win over them. */
+function isInheritedAxis({ text, files }: StoredScenario, path: string): boolean {
+  if (files === undefined) return false;
+  const input = { file: '', text, files };
+  const ignored = new Problems();
+  const layers = collectLayers(input, ignored);
+  if (layers === null) return false;
+  return variantsOf(layers, input, ignored).all.every(({ settings }) =>
+    settings.flatMap(fieldsSetBy).some((field) => field.path === path && depthOf(field.at.source) > 0),
+  );
 }
 
 /** Adds fields to a section, even if it is empty or written as a shorthand. */

@@ -1,10 +1,12 @@
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { Override } from '../../scenario/load.js';
+import type { ScenarioText } from '../../scenario/text/scenario-text.js';
 
-/** A scenario as a stored file has it. The text is followed by those of the files that it extends. */
-export interface StoredScenario {
-  readonly text: string;
+/** A scenario as a stored file has it, with the flags that selected and changed it. */
+export interface StoredScenario extends ScenarioText {
   readonly overrides: readonly Override[];
+  readonly variant?: string | null;
+  readonly bug?: string | null;
 }
 
 export interface Origin {

@@ -1,15 +1,19 @@
 import { isBefore } from '../stored.js';
+import { embeddedFiles } from './embedded-files.js';
 import { fixedPhases } from './fixed-phases.js';
 import { knownCauses } from './known-causes.js';
 import { needsControl } from './needs-control.js';
 import { presetOptions } from './preset-options.js';
 import { renamedChecks, renamedFields } from './renames.js';
+import { replacedSections } from './replaced-sections.js';
 import type { Origin, ScenarioStep, StoredScenario } from './step.js';
 
 export const LAST_OF_1 = '1.4.6';
 
 /** Each step sees the result of those before it. */
 const STEPS: readonly ScenarioStep[] = [
+  embeddedFiles,
+  replacedSections,
   renamedChecks,
   renamedFields,
   needsControl,

@@ -2,19 +2,20 @@
 import { CustomProtocolError } from '../../environment/custom-protocol-error.js';
 import type { Changes, ScenarioSource } from '../../jobs/subject.js';
 import { migrateRegression, releaseOfRegression } from '../../migrations/regressions.js';
+import { withSeparateFiles } from '../../migrations/scenarios/embedded-files.js';
 import { needsMigration, stagesOf } from '../../migrations/scenarios/steps.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { customProtocolPath, type Override } from '../../scenario/load.js';
 
 /** Loads the user's protocol file. Returns null if there is none, or if it has an error, which the loader will report. */
 export async function protocolOf(
-  { file, text }: ScenarioSource,
+  source: ScenarioSource,
   overrides: readonly Override[],
 ): Promise<ProtocolDefinition | null> {
-  const path = customProtocolPath(text, overrides);
+  const path = customProtocolPath(withSeparateFiles(source), overrides);
   if (path === null) return null;
   try {
-    return await (await import('../load/custom-protocol.js')).loadCustomProtocol(path, file);
+    return await (await import('../load/custom-protocol.js')).loadCustomProtocol(path, source.file);
   } catch (error) {
     if (error instanceof CustomProtocolError) return null;
     throw error;
@@ -25,7 +26,7 @@ export async function protocolOf(
 export async function withMigratedRegression(source: ScenarioSource): Promise<ScenarioSource> {
   const release = releaseOfRegression(source.file, source.text);
   if (release === null || !needsMigration(release)) return source;
-  return { ...source, ...migrateRegression(source.text, { release, protocol: await protocolOf(source, []) }) };
+  return { ...source, ...migrateRegression(source, { release, protocol: await protocolOf(source, []) }) };
 }
 
 /** A scenario's source, and the flags with which a sweep ran it. */
@@ -40,10 +41,9 @@ export async function stagesOfSwept(
   release: string,
 ): Promise<readonly SweptSource[]> {
   const protocol = needsMigration(release) ? await protocolOf(source, changes.overrides) : null;
-  return stagesOf({ ...source, overrides: changes.overrides }, { release, protocol }).map(
-    ({ overrides, ...contents }) => ({
-      source: { ...source, ...contents },
-      changes: { ...changes, overrides, isStored: true },
-    }),
-  );
+  const { overrides, variant, bug } = changes;
+  return stagesOf({ ...source, overrides, variant, bug }, { release, protocol }).map((stage) => ({
+    source: { file: source.file, text: stage.text, files: stage.files },
+    changes: { ...changes, overrides: stage.overrides, variant: stage.variant ?? null, isStored: true },
+  }));
 }

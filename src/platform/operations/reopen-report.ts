@@ -65,9 +65,11 @@ export async function reopenReport(
   }
   const scenarios = subjects.map(({ scenario }) => scenario);
   // The variants of one file must share one source object, because pages group variants by object identity.
-  const sources = new Map(subjects.map(({ source }) => [source.file, source]));
+  // A migration may have given each variant a text of its own.
+  const keyOf = ({ source }: Subject) => JSON.stringify(source);
+  const sources = new Map(subjects.map((subject) => [keyOf(subject), subject.source]));
   const selection: Selection = {
-    subjects: subjects.map((subject) => Object.assign(subject, { source: sources.get(subject.source.file)! })),
+    subjects: subjects.map((subject) => Object.assign(subject, { source: sources.get(keyOf(subject))! })),
     scenarios,
     sources: [...sources.values()],
     emptyPaths: stored.unmatched,
