@@ -1,5 +1,5 @@
 // Measures how quickly a hunt finds each planted bug:
-//   npm run hunt-bugs -- [protocol …] [--bug NAME …] [--all-properties] [--cap SECONDS] [--bail] [--generator N]
+//   npm run hunt-bugs -- [protocol …] [--bug NAME …] [--all-properties] [--cap SECONDS] [--bail]
 // Only end-to-end properties are checked, unless `--all-properties` is given. Each hunt lasts `--cap` CPU seconds
 // (default: 10), and gives the failing seeds per CPU second with a 95% interval. With `--bail`, it ends at the first
 // failure and gives only its time. `--none 600` instead fuzzes the correct protocols with all
@@ -18,7 +18,6 @@ const { values, positionals } = parseArgs({
     bug: { type: 'string', multiple: true, default: [] },
     name: { type: 'string', default: 'hunt' },
     bail: { type: 'boolean', default: false },
-    generator: { type: 'string' },
     'all-properties': { type: 'boolean', default: false },
     help: { type: 'boolean' },
   },
@@ -37,7 +36,6 @@ const source = `
   export { SEEDS_PER_SCENARIO } from './src/features/hunt/generate/result.js';
   export { ScenarioGenerator } from './src/features/hunt/generate/scenario-generator.js';
   export { isVacuous } from './src/features/hunt/generate/tally.js';
-  export { DEFAULT_GENERATOR } from './src/features/hunt/generators.js';
   export { allowEngineFlags, tuneEngine } from './src/environment/engine.js';
   export { withoutPause } from './src/runner/turns.js';
   export { defaultRegistry } from './src/programs/default-registry.js';
@@ -70,9 +68,8 @@ function* runs(library, protocol, bug, name, cap) {
   const { BaseScenario, ScenarioGenerator, SEEDS_PER_SCENARIO, probe, runGenerated, withoutPause } = library;
   const start = cpuSeconds();
   const fixed = { scenario: 'hunt', protocol: { use: protocol.name }, ...(bug === null ? {} : { bug }) };
-  const version = Number(values.generator ?? library.DEFAULT_GENERATOR);
-  const base = new BaseScenario(fixed, 'hunt.yaml', library.defaultRegistry(), version);
-  const profile = base.generator.probes ? withoutPause(probe(base)) : null;
+  const base = new BaseScenario(fixed, 'hunt.yaml', library.defaultRegistry());
+  const profile = withoutPause(probe(base));
   const generator = new ScenarioGenerator(base, { name, profile });
   for (let seed = 1; ; seed += 1) {
     const generated = generator.of(seed);

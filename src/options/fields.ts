@@ -18,8 +18,6 @@ export type Field = FieldOfKind & {
   readonly delaysRecovery?: true;
   /** @internal Marks a timeout that abandons an attempt if one round trip, or two in a row, take longer. */
   readonly limitsRoundTrip?: true | 'two';
-  /** @internal The release that added this option to a built-in protocol. See `protocols/kit/added-options.ts`. */
-  readonly since?: string;
   /**
    * A former name of the option. Scenarios can still set the option and nodes can still read it under this name, but
    * the name is not listed.

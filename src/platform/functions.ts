@@ -18,7 +18,7 @@ import * as validation from './operations/validate.js';
 const WORK = [...WORK_OPTIONS, 'painter'];
 const ONE_SEED = [...WORK, ...CHANGE_OPTIONS, 'seed', 'strict', 'timeBudget'];
 const SWEEP = [...SWEEP_OPTIONS, 'painter', 'onProgress'];
-const GENERATION = ['name', 'generator', 'crashPoints', 'isExhaustive', 'isSignalTimed', 'deniesStops'];
+const GENERATION = ['name', 'crashPoints', 'isExhaustive', 'isSignalTimed'];
 const HUNT = [...SWEEP, ...GENERATION, 'runId', 'corpus', 'resume', 'outputDir', 'writeArtifacts'];
 const QUESTION = ['maxDeviations', 'steps', 'reach', 'outcomes', 'walks', 'timeBudget', 'memory'];
 const EXPLORE = [...WORK, ...CHANGE_OPTIONS, ...QUESTION, 'outputDir', 'writeArtifact', 'onProgress'];

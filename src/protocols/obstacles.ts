@@ -1,6 +1,7 @@
 import { ABANDONED_DECISION, commitObstacles } from './commit/shared/obstacles.js';
 import { priorityObstacles } from './consensus/raft/priority.js';
 import { consensusObstacles } from './consensus/shared/obstacles.js';
+import { isBuiltInOption } from './kit/built-in.js';
 import type { BlockedCluster, Obstacles } from './kit/obstacles.js';
 import { viewObstacles } from './replication/primary-backup/obstacles.js';
 
@@ -12,7 +13,7 @@ export function obstaclesOf({ protocol, appointers }: BlockedCluster): readonly 
   const families: Obstacles[] = [];
   if (protocol.transactions !== undefined) families.push(commitObstacles);
   if (protocol.elections !== undefined || protocol.ballots !== undefined) families.push(consensusObstacles);
-  if (protocol.options.witness?.since !== undefined) families.push(priorityObstacles);
+  if (isBuiltInOption(protocol.options.witness)) families.push(priorityObstacles);
   if (appointers !== null) families.push(viewObstacles);
   return families;
 }

@@ -9,8 +9,6 @@ import { plainPainter } from '../../src/report/painter.js';
 import { reportDocument } from '../../src/report/reporters/json-report.js';
 import { defaultReport } from '../../src/report/terminal/default-report.js';
 import type { ScenarioResult } from '../../src/runner/result.js';
-import { runSeed } from '../../src/runner/run.js';
-import { resultOfSeed } from '../../src/runner/sweep/sweep.js';
 import { loadScenarios } from '../../src/scenario/load.js';
 import { registryWith } from '../../src/scenario/registry-with.js';
 import { swept } from '../relations/systems.js';
@@ -119,23 +117,24 @@ describe('metrics', () => {
     expect((await run(scenario, { seeds: 6, jobs: 1 })).text).toMatch(/range\s+such\s+as[^◌]*in\s+faults\[1\]/);
   });
 
-  it.each(['catch-up-time', 'in-doubt-time', 'quorum-to-decision-time'])("give way to a protocol's own %s", (name) => {
-    const own = defineMetrics({ [name]: { unit: 'count', about: 'Seven.' } }, () => ({
-      samples: () => ({ [name]: [7] }),
-    }));
-    const protocol = { ...swept(raft, 0).scenario.protocol, name: 'own', metrics: [own] };
-    const text = JSON.stringify({
-      ...raft,
-      scenario: 'own',
-      protocol: { use: './own.js' },
-      faults: [{ at: '1s', crash: 'follower', for: '1s' }],
-      expect: { metrics: { [name]: { atMost: 7 } } },
-    });
-    const { scenarios, problems } = loadScenarios({ file: '', text, registry: registryWith([], protocol) });
-    expect(problems).toEqual([]);
-    const result = resultOfSeed(scenarios[0]!, runSeed(scenarios[0]!, 1).result);
-    expect(result.metrics[name]).toMatchObject({ unit: 'count', count: 1, max: 7 });
-  });
+  it.each(['catch-up-time', 'in-doubt-time', 'quorum-to-decision-time'])(
+    'refuse a metric of a protocol that is named %s',
+    (name) => {
+      const own = defineMetrics({ [name]: { unit: 'count', about: 'Seven.' } }, () => ({
+        samples: () => ({ [name]: [7] }),
+      }));
+      const protocol = { ...swept(raft, 0).scenario.protocol, name: 'own', metrics: [own] };
+      const text = JSON.stringify({
+        ...raft,
+        scenario: 'own',
+        protocol: { use: './own.js' },
+        faults: [{ at: '1s', crash: 'follower', for: '1s' }],
+        expect: { metrics: { [name]: { atMost: 7 } } },
+      });
+      const { problems } = loadScenarios({ file: '', text, registry: registryWith([], protocol) });
+      expect(problems).toMatchObject([{ message: expect.stringContaining(`a metric named '${name}' already exists`) }]);
+    },
+  );
 
   it('meet a bound that they equal', () => {
     const metrics = { 'lost-writes': { atMost: 0 }, availability: { atLeast: '100%' } };

@@ -5,7 +5,6 @@ import { survives } from '../../src/features/hunt/generate/one-off-scenario.js';
 import { probe } from '../../src/features/hunt/generate/probe.js';
 import { SEEDS_PER_SCENARIO } from '../../src/features/hunt/generate/result.js';
 import { ScenarioGenerator } from '../../src/features/hunt/generate/scenario-generator.js';
-import { DEFAULT_GENERATOR } from '../../src/features/hunt/generators.js';
 import { withoutNamedNemesis } from '../../src/features/hunt/node/configurations.js';
 import { parseChanges } from '../../src/platform/load/changes.js';
 import { selectScenarios } from '../../src/platform/load/select.js';
@@ -129,7 +128,7 @@ function checkHunt(session: Session, file: NewcomerFile, hunt: Outcome): void {
 /** A passing seed never loads the long version of its scenario, so a hunt alone would not notice an invalid one. */
 async function checkGenerated({ name, text }: NewcomerFile): Promise<void> {
   const { subjects } = await selectScenarios([{ file: `${name}.yaml`, text }], parseChanges({}), {});
-  const base = BaseScenario.of(withoutNamedNemesis(subjects.at(-1)!), DEFAULT_GENERATOR);
+  const base = BaseScenario.of(withoutNamedNemesis(subjects.at(-1)!));
   const generator = new ScenarioGenerator(base, { name, profile: withoutPause(probe(base)) });
   for (let index = 0; index < GENERATED_SCENARIOS; index += 1) {
     const { document, kind } = generator.of(1 + index * SEEDS_PER_SCENARIO);

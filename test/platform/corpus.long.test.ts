@@ -13,7 +13,7 @@ afterAll(() => pool.close());
 /** Reruns a corpus beside a hunt that finds nothing. */
 async function rerun(corpus: string) {
   const lines: string[] = [];
-  const report = await hunt('paxos', { seeds: 1, generator: 1, corpus, pool, onWarning: (line) => lines.push(line) });
+  const report = await hunt('paxos', { seeds: 1, corpus, pool, onWarning: (line) => lines.push(line) });
   return { ...report, log: lines.join('\n') };
 }
 

@@ -160,7 +160,7 @@ describe('a corpus', () => {
     const file = join(directory, 'throws.yaml');
     writeFileSync(join(directory, 'main.js'), "export default () => { throw new Error('broken'); };");
     writeFileSync(file, 'scenario: throws\nprotocol: { main: ./main.js }\nnodes: 1\n');
-    const options = { seeds: 1, generator: 1, corpus: join(directory, 'corpus'), pool };
+    const options = { seeds: 1, corpus: join(directory, 'corpus'), pool };
     const isKnown = async (bug: string) =>
       (await hunt(file, { ...options, set: { 'protocol.env.BUG': bug } })).findings[0]!.isKnown;
     expect([await isKnown('a'), await isKnown('b'), await isKnown('a')]).toEqual([false, false, true]);

@@ -3,14 +3,12 @@ import { BaseScenario } from '../../src/features/hunt/generate/base-scenario.js'
 import { DEFAULT_PROFILE } from '../../src/features/hunt/generate/profile.js';
 import { SEEDS_PER_SCENARIO } from '../../src/features/hunt/generate/result.js';
 import { ScenarioGenerator } from '../../src/features/hunt/generate/scenario-generator.js';
-import { DEFAULT_GENERATOR } from '../../src/features/hunt/generators.js';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { protocols } from '../../src/protocols/registry.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { sized } from '../size.js';
 
-const baseOf = (fields: object) =>
-  new BaseScenario({ scenario: 'a', ...fields }, 'a.yaml', defaultRegistry(), DEFAULT_GENERATOR);
+const baseOf = (fields: object) => new BaseScenario({ scenario: 'a', ...fields }, 'a.yaml', defaultRegistry());
 
 it("every generated scenario keeps the network's bandwidth", () => {
   const base = baseOf({ protocol: { use: 'raft' }, network: { bandwidth: '10MB/s' } });

@@ -5,7 +5,6 @@ import { probe } from '../../src/features/hunt/generate/probe.js';
 import { DEFAULT_PROFILE } from '../../src/features/hunt/generate/profile.js';
 import { SEEDS_PER_SCENARIO } from '../../src/features/hunt/generate/result.js';
 import { ScenarioGenerator } from '../../src/features/hunt/generate/scenario-generator.js';
-import { DEFAULT_GENERATOR } from '../../src/features/hunt/generators.js';
 import { SeedBudget } from '../../src/features/hunt/node/seed-budget.js';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { withoutPause } from '../../src/runner/turns.js';
@@ -18,7 +17,7 @@ const BEAT_US = 60_000;
  * Probes servers whose only timer is a heartbeat, which their definition omits. They respond once they have
  * heard from every peer. If a peer stays silent, they respond only to the requests that `blocks` does not select.
  */
-function profileOf(blocks: (request: Request, silentUs: number, client: NodeId) => boolean, version: number) {
+function profileOf(blocks: (request: Request, silentUs: number, client: NodeId) => boolean) {
   class Server extends Node<Beat | Reply> {
     readonly heardUs = new Map<NodeId, number>();
     /** The latest request of each client. */
@@ -56,57 +55,48 @@ function profileOf(blocks: (request: Request, silentUs: number, client: NodeId) 
     workloads: ['register'],
   });
   const fixed = { scenario: 'probed', protocol: 'blocking' };
-  return withoutPause(probe(new BaseScenario(fixed, 'probed.yaml', registryWith([protocol]), version)));
+  return withoutPause(probe(new BaseScenario(fixed, 'probed.yaml', registryWith([protocol]))));
 }
 
 describe('the probe of a hunt', () => {
   const blocksReads = ({ operation }: Request) => operation.f === 'read';
 
   it('does not take a crash for tolerated while one type of operation stays blocked', () => {
-    expect(profileOf(blocksReads, 5).progressDespite).toEqual(['minority-down']);
-    expect(profileOf(blocksReads, DEFAULT_GENERATOR)).toMatchObject({ progressDespite: [], isAssumed: true });
+    expect(profileOf(blocksReads)).toMatchObject({ progressDespite: [], isAssumed: true });
   });
 
   it('does not take a crash for tolerated while one client cannot write', () => {
     const FIRST_CLIENT = 3;
     const blocks = ({ operation }: Request, _: number, client: NodeId) =>
       client === FIRST_CLIENT && operation.f === 'write';
-    expect(profileOf(blocks, DEFAULT_GENERATOR).progressDespite).toEqual([]);
-    expect(profileOf(() => false, DEFAULT_GENERATOR).progressDespite).toEqual(['minority-down']);
+    expect(profileOf(blocks).progressDespite).toEqual([]);
+    expect(profileOf(() => false).progressDespite).toEqual(['minority-down']);
   });
 
   it("does not take the clients' patience for a timeout of the servers", () => {
     // A client that gives up an operation starts a new session.
     const blocksFirstSessions = ({ session }: Request) => session < 3;
-    expect(profileOf(blocksFirstSessions, 5).timeoutUs).toBeGreaterThan(2_000_000);
-    expect(profileOf(blocksFirstSessions, DEFAULT_GENERATOR)).toMatchObject({
+    expect(profileOf(blocksFirstSessions)).toMatchObject({
       timeoutUs: 125_000,
       progressDespite: ['minority-down'],
     });
   });
 
   it('measures a timeout that servers count in the ticks of a shorter timer', () => {
-    const { timeoutUs } = profileOf((_, silentUs) => silentUs < 30 * BEAT_US, DEFAULT_GENERATOR);
+    const { timeoutUs } = profileOf((_, silentUs) => silentUs < 30 * BEAT_US);
     expect(timeoutUs / BEAT_US).toBeCloseTo(30, -1);
   });
 
   it('omits the messages that no trigger can name', () => {
-    expect([5, DEFAULT_GENERATOR].map((version) => profileOf(() => false, version).messages.frequent)).toEqual([
-      ['Beat'],
-      [],
-    ]);
+    expect(profileOf(() => false).messages.frequent).toEqual([]);
   });
 });
 
-it('gives one scenario in eleven a far replica from generator 6 on, and keeps the others', () => {
-  const [before, after] = [5, 6].map((version) => {
-    const base = new BaseScenario({ scenario: 'hunt', protocol: 'raft' }, 'hunt.yaml', defaultRegistry(), version);
-    const generator = new ScenarioGenerator(base, { name: '1', profile: DEFAULT_PROFILE });
-    return Array.from({ length: 22 }, (_, index) => generator.of(1 + index * SEEDS_PER_SCENARIO));
-  });
-  const changed = after!.filter(
-    ({ document }, index) => JSON.stringify(document) !== JSON.stringify(before![index]!.document),
-  );
+it('gives one scenario in eleven a far replica', () => {
+  const base = new BaseScenario({ scenario: 'hunt', protocol: 'raft' }, 'hunt.yaml', defaultRegistry());
+  const generator = new ScenarioGenerator(base, { name: '1', profile: DEFAULT_PROFILE });
+  const all = Array.from({ length: 22 }, (_, index) => generator.of(1 + index * SEEDS_PER_SCENARIO));
+  const changed = all.filter(({ kind }) => kind.startsWith('unequal'));
   expect(changed.map(({ kind }) => kind)).toEqual(['unequal-failover', 'unequal-churn']);
   expect(changed).toMatchObject(changed.map(() => ({ document: { network: { links: [{}, {}] } } })));
   expect(changed.flatMap(({ scenario }) => scenario.faults.map(({ verb }) => verb))).toContain('disk');
@@ -117,7 +107,7 @@ it.each([
   ['minority-down', undefined],
 ] as const)('lets servers be silent only behind a lasting cut that the probe found tolerable: %s', (kind, servers) => {
   const { progressDespite: _declared, ...raft } = defaultRegistry().protocols.find(({ name }) => name === 'raft')!;
-  const base = new BaseScenario({ scenario: 'hunt', protocol: 'raft' }, 'hunt.yaml', registryWith([raft]), 6);
+  const base = new BaseScenario({ scenario: 'hunt', protocol: 'raft' }, 'hunt.yaml', registryWith([raft]));
   const generator = new ScenarioGenerator(base, {
     name: '1',
     profile: { ...DEFAULT_PROFILE, progressDespite: [kind] },

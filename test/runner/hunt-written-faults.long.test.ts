@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
@@ -8,15 +7,14 @@ import { DEFAULT_PROFILE } from '../../src/features/hunt/generate/profile.js';
 import { SEEDS_PER_SCENARIO } from '../../src/features/hunt/generate/result.js';
 import { type GeneratedScenario, ScenarioGenerator } from '../../src/features/hunt/generate/scenario-generator.js';
 import { changesMembers } from '../../src/features/hunt/generate/written-faults.js';
-import { DEFAULT_GENERATOR } from '../../src/features/hunt/generators.js';
 import { omittedFaultFacts } from '../../src/features/hunt/node/omitted-faults.js';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import type { Document } from '../../src/scenario/index.js';
 import { hasDeadline } from '../../src/scenario/sections/eventually.js';
 
-function baseOf(protocol: string, fields: string, version = DEFAULT_GENERATOR): BaseScenario {
+function baseOf(protocol: string, fields: string): BaseScenario {
   const document = { scenario: 'a', protocol: { use: protocol }, ...parse(`{ ${fields} }`) };
-  return new BaseScenario(document, 'a.yaml', defaultRegistry(), version);
+  return new BaseScenario(document, 'a.yaml', defaultRegistry());
 }
 
 function generate(base: BaseScenario, count = 30): readonly GeneratedScenario[] {
@@ -118,27 +116,16 @@ it('adds no faulty node to a written one if the protocol limits their number, an
   expect(omittedFaultFacts(base, new Set())).toMatchObject([{ message: expect.stringContaining('no node faulty') }]);
 });
 
-it.each(['raft', 'paxos', 'two-phase-commit', 'primary-backup', 'heartbeat', 'pbft'])(
-  'generator 7 gives %s the scenarios of generator 6 if no fault is written',
-  (protocol) => {
-    const documentsOf = (version: number) =>
-      generate(baseOf(protocol, '', version), 12).map(({ document }) => document);
-    expect(documentsOf(7)).toEqual(documentsOf(6));
-  },
-);
-
-// The digests are those of 1.0.0.
-it.each([
-  ['raft', '{ at: 2s, crash: { any: 2 }, for: forever }', '0080e1672a19079c'],
-  ['two-phase-commit', '{ at: 2s, crash: coordinator, for: 3s }', '4c9a4af40d68aebe'],
-])('generator 6 keeps its scenarios of %s with %s', (protocol, fault, digest) => {
-  const documents = generate(baseOf(protocol, `faults: [${fault}]`, 6), 12).map(({ document }) => document);
-  expect(createHash('sha256').update(JSON.stringify(documents)).digest('hex').slice(0, 16)).toBe(digest);
-});
-
-it('an older generator runs the written scenario if none of its own fits, and says so', () => {
-  const base = baseOf('paxos', 'faults: [{ at: 1s, crash: n1, for: 1s }]', 1);
-  const { kind, scenario, dropped } = new ScenarioGenerator(base, { name: '1', profile: null }).of(1);
+it('runs the written scenario if no generated one fits, and says so', () => {
+  const base = baseOf('paxos', 'faults: [{ at: 1s, crash: n1, for: 1s }]');
+  // This base refuses every fault beside the written one.
+  const load = base.load.bind(base);
+  base.load = (document) => {
+    const loaded = load(document);
+    const hasOwnFaults = (document.faults as unknown[] | undefined)?.length !== 1 || document.nemesis !== undefined;
+    return hasOwnFaults ? { ...loaded, scenarios: [] } : loaded;
+  };
+  const { kind, scenario, dropped } = new ScenarioGenerator(base, { name: '1', profile: DEFAULT_PROFILE }).of(1);
   expect(kind).toBe('as-written');
   expect(scenario.faults).toHaveLength(1);
   expect(omittedFaultFacts(base, new Set(dropped))).toMatchObject([{ message: expect.stringContaining('as written') }]);

@@ -1,5 +1,3 @@
-import { createHash } from 'node:crypto';
-import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import type { PropertyContext } from '../../src/checkers/property.js';
 import { BaseScenario } from '../../src/features/hunt/generate/base-scenario.js';
@@ -20,8 +18,7 @@ import { hasDeadline } from '../../src/scenario/sections/eventually.js';
 import { sized } from '../size.js';
 
 const registry = defaultRegistry();
-const baseOf = (fixed: Document, version = 2) =>
-  new BaseScenario({ scenario: 'test', ...fixed }, 'test.yaml', registry, version);
+const baseOf = (fixed: Document) => new BaseScenario({ scenario: 'test', ...fixed }, 'test.yaml', registry);
 const RAFT = { protocol: { use: 'raft' } };
 
 const profiles = new Map<string, Profile>();
@@ -32,10 +29,10 @@ function profileOf(fixed: Document): Profile {
   return profiles.get(key)!;
 }
 
-function generatorOf(fixed: Document, name = 'test', version = 2): ScenarioGenerator {
-  return new ScenarioGenerator(baseOf(fixed, version), {
+function generatorOf(fixed: Document, name = 'test'): ScenarioGenerator {
+  return new ScenarioGenerator(baseOf(fixed), {
     name,
-    profile: version === 1 ? null : profileOf(fixed),
+    profile: profileOf(fixed),
   });
 }
 
@@ -359,35 +356,13 @@ it('gives the linearizability search of a hunt the same budget as that of a run'
   );
 });
 
-describe('generator 1', () => {
-  it('generates the scenarios of version 0.3.0', () => {
-    const documents = protocols.flatMap(({ name }) => {
-      const generator = generatorOf({ protocol: { use: name } }, '1', 1);
-      return firstSeeds(10).map((seed) => generator.of(seed).document);
-    });
-    // An expectation without a deadline does not change a run, and neither does the timing of the extra time.
-    const timed = (key: string, value: { within?: string }[]) => {
-      if (['implied', 'calmLatency', 'calmSync'].includes(key)) return undefined;
-      return key === 'eventually' ? value.filter(({ within }) => within !== 'forever') : value;
-    };
-    expect(createHash('sha256').update(JSON.stringify(documents, timed)).digest('hex').slice(0, 16)).toBe(
-      '6c762fa9d894fce5',
-    );
-  });
-
-  it('supplies every fourth scenario of generator 2', () => {
-    const [one, two] = [generatorOf(RAFT, '1', 1), generatorOf(RAFT, '1')];
-    const seeds = [5, 21, 37, 53];
-    expect(seeds.map((seed) => two.of(seed).kind)).toEqual(seeds.map(() => 'one-off'));
-    // After a rejected scenario, generator 2 varies fewer options.
-    const runOf = ({ document: { expect: _expect, ...rest } }: GeneratedScenario) => rest;
-    expect(seeds.some((seed) => isDeepStrictEqual(runOf(two.of(seed)), runOf(one.of(seed))))).toBe(true);
-  });
-
-  it('sets no deadline for the progress of clients that stop at settle', () => {
-    const generator = generatorOf({ protocol: { use: 'zab' } }, 'test', 1);
-    const stopping = firstSeeds(60)
-      .map((seed) => generator.of(seed).scenario)
+describe('one-off scenarios', () => {
+  it('set no deadline for the progress of clients that stop at settle', () => {
+    const generator = generatorOf({ protocol: { use: 'zab' } });
+    const stopping = firstSeeds(400)
+      .map((seed) => generator.of(seed))
+      .filter(({ kind }) => kind === 'one-off')
+      .map(({ scenario }) => scenario)
       .filter(({ clients }) => clients.untilUs != null);
     expect(stopping).not.toEqual([]);
     for (const scenario of stopping)
@@ -395,20 +370,18 @@ describe('generator 1', () => {
   });
 });
 
-describe('generator 3', () => {
+describe('the scenarios that vary the workload', () => {
   const isInserted = (_: unknown, index: number) => index % 6 === 5;
 
-  it('inserts four kinds of scenario between those of generator 2', () => {
-    const [two, three] = [generatorOf(RAFT), generatorOf(RAFT, 'test', 3)];
-    const generated = firstSeeds(24).map((seed) => three.of(seed));
+  it('take every sixth turn', () => {
+    const generator = generatorOf(RAFT);
+    const generated = firstSeeds(24).map((seed) => generator.of(seed));
     const kinds = generated.filter(isInserted).map(({ kind }) => kind);
     expect(kinds).toEqual(['read-only-phases', 'contended-key', 'late-replies', 'idle-periods']);
-    const others = generated.filter((each, index) => !isInserted(each, index)).map(({ document }) => document);
-    expect(others).toEqual(firstSeeds(20).map((seed) => two.of(seed).document));
   });
 
-  it.each(['raft', 'multi-paxos', 'two-phase-commit', 'primary-backup'])('passes %s in those scenarios', (use) => {
-    const generator = generatorOf({ protocol: { use } }, 'test', 3);
+  it.each(['raft', 'multi-paxos', 'two-phase-commit', 'primary-backup'])('pass with %s', (use) => {
+    const generator = generatorOf({ protocol: { use } });
     expect(
       firstSeeds(24)
         .filter(isInserted)
@@ -421,6 +394,6 @@ it.each([
   ['starts late', { at: '20s', crash: 'n1', for: '1s' }],
   ['lasts long', { at: '1s', isolate: 'n1', for: '8s' }],
 ])('makes room in one-off scenarios for a written fault that %s', (_, fault) => {
-  const generator = generatorOf({ ...RAFT, faults: [fault] }, 'test', 1);
+  const generator = generatorOf({ ...RAFT, faults: [fault] });
   for (const seed of firstSeeds(3)) expect(generator.of(seed).document.faults).toContainEqual(fault);
 });

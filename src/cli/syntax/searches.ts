@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
 import type { Answer } from '../../cli-kit/exit-code.js';
 import { addScenarioOptions, examples, options } from '../../cli-kit/help.js';
-import { DEFAULT_GENERATOR, GENERATORS } from '../../features/hunt/generators.js';
 
 export function addExplore(program: Command, answer: Answer): void {
   program
@@ -64,13 +63,6 @@ export function addHunt(program: Command, answer: Answer): void {
     .option(...options.deferVerdict)
     .option(...options.runId)
     .option('--name <text>', 'string from which the seeds are derived, such as a commit ID', '1')
-    .option(
-      '--generator <version>',
-      `scenario generator: ${Object.entries(GENERATORS)
-        .map(([version, { about }]) => `${version} ${about}`)
-        .join(', ')}`,
-      String(DEFAULT_GENERATOR),
-    )
     .option(...options.outputDir)
     .option('--corpus <directory>', 'store findings in this directory, and resume from the previous hunt')
     .option('--bail', 'stop at the first failing seed')

@@ -22,7 +22,6 @@ export const disconnectOption = {
 export const heartbeatDiskOption = {
   heartbeatsWaitForDisk: {
     kind: 'flag',
-    since: '0.9.0',
     default: true,
     about:
       'hold back heartbeats, like other messages, until earlier writes are durable; if it is off, a leader with a hung disk is not replaced',
@@ -51,7 +50,6 @@ export const NO_PRIORITY = 0;
 /** The parts of the option `priority` that all protocols share. */
 export const priorityOption = {
   kind: 'count',
-  since: '0.9.0',
   default: DEFAULT_PRIORITY,
   atLeast: NO_PRIORITY,
   about: 'how much a node is preferred as the leader, where 0 means never; set it for single nodes under `options`',

@@ -26,29 +26,20 @@ async function subjectIn(directory: string, fields: object = { clients, nodes: 3
   return subjects[0]!;
 }
 
-describe('generator 5', () => {
-  async function scenariosOf(iterations: number, version: number) {
-    const subject = await subjectIn(project({ 'main.ts': server(iterations), 'settings.txt': '' }));
-    const base = BaseScenario.of(subject, version);
+describe('the cost of a program', () => {
+  async function mostOperations(iterations: number) {
+    const base = BaseScenario.of(await subjectIn(project({ 'main.ts': server(iterations), 'settings.txt': '' })));
     const generator = new ScenarioGenerator(base, { name: '1', profile: withoutPause(probe(base)) });
-    return Array.from({ length: 24 }, (_, index) => generator.of(index + 1));
+    const all = Array.from({ length: 24 }, (_, index) => generator.of(index + 1).scenario);
+    return Math.max(...all.map(({ clients, run }) => clients.count * clients.ratePerSecond! * run.forUs));
   }
 
-  it('keeps the scenarios of a cheap program', async () => {
-    const documentsOf = async (version: number) => (await scenariosOf(10, version)).map(({ document }) => document);
-    expect(await documentsOf(5)).toEqual(await documentsOf(4));
-  });
-
-  it('gives a costly program fewer operations', async () => {
-    const mostOperations = async (version: number) => {
-      const all = (await scenariosOf(200_000, version)).map(({ scenario }) => scenario);
-      return Math.max(...all.map(({ clients, run }) => clients.count * clients.ratePerSecond! * run.forUs));
-    };
-    expect(await mostOperations(5)).toBeLessThan((await mostOperations(4)) / 2);
+  it('gives a costly program fewer operations than a cheap one', async () => {
+    expect(await mostOperations(200_000)).toBeLessThan((await mostOperations(10)) / 2);
   });
 
   it('has valid scenarios of each kind that only costly programs get', async () => {
-    const base = BaseScenario.of(await subjectIn(project({ 'main.ts': server(1) })), 5);
+    const base = BaseScenario.of(await subjectIn(project({ 'main.ts': server(1) })));
     const programs = { writers: [], files: [], links: [], eventsPerSecond: 500, observed: ['role'] };
     const profile = { ...DEFAULT_PROFILE, hasLeader: true, programs, cost: { operationWork: 3000 } };
     const generator = new ScenarioGenerator(base, { name: '1', profile });
@@ -64,10 +55,10 @@ it('reuses the probe of a costly program until its code or a file that it read h
     const subject = await subjectIn(directory);
     const costly = function* () {
       probes += 1;
-      yield* probe(BaseScenario.of(subject, 5));
+      yield* probe(BaseScenario.of(subject));
       return { ...DEFAULT_PROFILE, cost: { operationWork: 1 } };
     };
-    withoutPause((await probeCacheOf(subject))!({ version: 5 }, costly));
+    withoutPause((await probeCacheOf(subject))!(costly));
     return probes;
   };
   expect([await probesSoFar(), await probesSoFar()]).toEqual([1, 1]);

@@ -27,7 +27,7 @@ const store = (onError: string) =>
 async function huntOf(files: Files, fields: object, changes: object = {}) {
   const { subjects, problems } = await load(project(files), { run: undefined, ...fields });
   expect(problems).toEqual([]);
-  const base = BaseScenario.of(subjects[0]!, 3);
+  const base = BaseScenario.of(subjects[0]!);
   const profile = { ...withoutPause(probe(base)), ...changes };
   const generator = new ScenarioGenerator(base, { name: 'test', profile });
   const generated = Array.from({ length: 24 }, (_, index) => generator.of(1 + index * SEEDS_PER_SCENARIO));

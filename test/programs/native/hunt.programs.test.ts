@@ -65,7 +65,7 @@ describe.runIf(isSupported)('a hunt of servers that report observations', () => 
       hasLeader: true,
       programs: { writers: [], files: [], links: [], eventsPerSecond: 1, observed },
     };
-    const generator = new ScenarioGenerator(BaseScenario.of(subjects[0]!, 4), { name: 'test', profile });
+    const generator = new ScenarioGenerator(BaseScenario.of(subjects[0]!), { name: 'test', profile });
     const kinds = [1, 3, 5, 7, 9, 11].map((seed) => generator.of(seed).kind);
     expect(kinds).toEqual([
       'deposed-writer',
@@ -96,9 +96,9 @@ describe.runIf(isSupported)('a hunt of a server', () => {
       const subject = await subjectIn(directory);
       const counted = () => {
         probes += 1;
-        return probe(BaseScenario.of(subject, 3));
+        return probe(BaseScenario.of(subject));
       };
-      return withoutPause((await probeCacheOf(subject))!({ version: 3 }, counted)).programs!.files;
+      return withoutPause((await probeCacheOf(subject))!(counted)).programs!.files;
     };
     expect([await filesSeen(), await filesSeen(), probes]).toEqual([['/tmp/old'], ['/tmp/old'], 1]);
     writeFileSync(join(directory, 'library.sh'), writing('newer'));
@@ -118,9 +118,9 @@ describe.runIf(isSupported)('a hunt of a server', () => {
       const subject = await subjectIn(directory, { protocol: mixed, nodes: undefined });
       const counted = () => {
         probes += 1;
-        return probe(BaseScenario.of(subject, 3));
+        return probe(BaseScenario.of(subject));
       };
-      return withoutPause((await probeCacheOf(subject))!({ version: 3 }, counted)).programs!.files.join();
+      return withoutPause((await probeCacheOf(subject))!(counted)).programs!.files.join();
     };
     await filesSeen();
     expect([await filesSeen(), probes]).toEqual([expect.stringContaining('old.log'), 1]);
@@ -129,7 +129,7 @@ describe.runIf(isSupported)('a hunt of a server', () => {
   });
 
   it('limits the length and the crashes of a seed, although every start triggers a crash', async () => {
-    const base = BaseScenario.of(await subjectIn(project({ 'library.sh': writing('log') })), 3);
+    const base = BaseScenario.of(await subjectIn(project({ 'library.sh': writing('log') })));
     const profile = withoutPause(probe(base));
     const programs = { ...profile.programs!, eventsPerSecond: 1e6 };
     const generator = new ScenarioGenerator(base, {

@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { findLiveness } from '../../../src/checkers/liveness/registry.js';
 import { BaseScenario } from '../../../src/features/hunt/generate/base-scenario.js';
+import { DEFAULT_PROFILE } from '../../../src/features/hunt/generate/profile.js';
 import { SEEDS_PER_SCENARIO } from '../../../src/features/hunt/generate/result.js';
 import { ScenarioGenerator } from '../../../src/features/hunt/generate/scenario-generator.js';
 import { defaultRegistry } from '../../../src/programs/default-registry.js';
@@ -95,7 +96,7 @@ it.each(['leader', 'progress'])(
     const lossy = { ...document, ...listing(entry(check, 'forever')), network: { loss: '50%' } };
     const generator = new ScenarioGenerator(new BaseScenario(lossy, 'cell.yaml', registry), {
       name: '1',
-      profile: null,
+      profile: DEFAULT_PROFILE,
     });
     let found = 0;
     for (let index = 0; index < sized(3, 30); index += 1) {

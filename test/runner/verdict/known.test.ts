@@ -3,7 +3,6 @@ import { isKnown } from '../../../src/runner/checks/findings.js';
 import { scenarioOf } from '../scenario-of.js';
 
 const loss = { property: 'nothing-lost', window: 'a kill at the removal of /log in compact (a.py:25)' };
-const exit = { property: 'exception', cause: 'exited with code 1: bad header at start (store)' };
 
 const knowing = (text: string) => scenarioOf(`nodes: 3\nrun: { for: 1s }\nexpect: { known: ['${text}'] }`).expect;
 

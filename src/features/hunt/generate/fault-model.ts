@@ -4,7 +4,6 @@ import { hostOf } from '../../../plugin/host-of.js';
 import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { Document } from '../../../scenario/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { WarningCode } from '../../../scenario/text/problem.js';
 import type { Draws } from '../../../sim/random/draws.js';
 import type { BaseScenario } from './base-scenario.js';
 import { toleratesUnknownOutcomes } from './client-patterns.js';
@@ -13,15 +12,9 @@ import { toleratesUnknownOutcomes } from './client-patterns.js';
 const OTHER_PROMISES = 0.3;
 
 /** Returns null if the scenario has an error or a new warning, which means that it is outside the fault model. */
-export function validated(
-  base: BaseScenario,
-  document: Document,
-  harmless: readonly WarningCode[] = [],
-): Scenario | null {
+export function validated(base: BaseScenario, document: Document): Scenario | null {
   const { scenarios, warnings } = base.load(document);
-  const isAccepted = warnings.every(
-    ({ message, code }) => base.warnings.has(message) || (code !== undefined && harmless.includes(code)),
-  );
+  const isAccepted = warnings.every(({ message }) => base.warnings.has(message));
   return isAccepted ? (scenarios[0] ?? null) : null;
 }
 

@@ -8,7 +8,7 @@ import type { Timing } from './timing.js';
 
 /** The syncs of one restart take at most this many timeouts, so that the server recovers before the run ends. */
 const RESTART_TIMEOUTS = 10;
-/** The same limit in generator 3, whose runs of servers are shorter. */
+/** The same limit for programs with a profile, whose runs are shorter. */
 const BUDGETED_RESTART_TIMEOUTS = 3;
 
 /** Limits the time of a sync, in timeouts. PostgreSQL, for example, syncs a thousand files after a crash. */

@@ -42,24 +42,20 @@ const CLIENTS = { count: 3, rate: '20/s', timeout: '200ms', ask: 'any' } as cons
 /** The clients of costly nodes. At a lower rate, the pause between two operations would look like an outage. */
 const LIGHT_CLIENTS = { ...CLIENTS, rate: '3/s' } as const;
 
-export interface ProbeSettings {
-  readonly version: number;
-}
-
 /** Returns the result of an earlier probe that must have been the same, or else runs the probe. */
-export type ProbeCache = (settings: ProbeSettings, probe: () => Interruptible<Profile>) => Interruptible<Profile>;
+export type ProbeCache = (probe: () => Interruptible<Profile>) => Interruptible<Profile>;
 
-export function probeJob(cache: ProbeCache | null): Job<ProbeSettings, never, Profile> {
-  return (subject, settings) => {
-    const run = () => probe(BaseScenario.of(subject, settings.version));
-    return cache === null ? run() : cache(settings, run);
+export function probeJob(cache: ProbeCache | null): Job<null, never, Profile> {
+  return (subject) => {
+    const run = () => probe(BaseScenario.of(subject));
+    return cache === null ? run() : cache(run);
   };
 }
 
 /** Observes one run in which servers crash and links are cut, one at a time. The result is deterministic. */
 export function* probe(base: BaseScenario): Interruptible<Profile> {
-  // Executables keep the scenarios of generator 4, whose budget already limits them.
-  const measuresCost = base.generator.fitsCost && !hostOf(base.scenario.protocol).runsExecutables;
+  // The scenarios of executables already have a budget.
+  const measuresCost = !hostOf(base.scenario.protocol).runsExecutables;
   const usual = yield* observe(base, CLIENTS, measuresCost);
   if (usual.cost === undefined) return usual;
   const light = yield* observe(base, LIGHT_CLIENTS, false);
@@ -85,18 +81,18 @@ function* observe(base: BaseScenario, load: Document, stopsIfCostly: boolean): I
   if (scenario === undefined) return DEFAULT_PROFILE;
   const { isDeclared, hasTests, usesDrivers, runsExecutables } = hostOf(protocol);
   const { run } = base.scenario;
-  const watch = base.generator.fitsPrograms && !isDeclared ? new ProgramWatch({ nodes: scenario.nodes, run }) : null;
+  const watch = !isDeclared ? new ProgramWatch({ nodes: scenario.nodes, run }) : null;
   const observed = new Probe(scenario, watch, watch !== null && hasTests ? run.forUs + run.settleUs : null);
   // The clients of an executable give up operations in every failover, and waiting for each of them is too costly.
-  if (base.generator.confirmsRecovery && !runsExecutables)
+  if (!runsExecutables)
     observed.operations = new OpenOperations(outageRuleOf(scenario), protocol.progressDespite === undefined);
   if (stopsIfCostly) observed.costWatch = new CostWatch();
-  if (base.generator.usesObservations) observed.observable = protocol.observes?.filter((kind) => kind !== 'mark') ?? [];
+  observed.observable = protocol.observes?.filter((kind) => kind !== 'mark') ?? [];
   try {
     const profile = yield* observed.profile();
     const cost = observed.costWatch?.cost;
     if (cost !== undefined) return { ...DEFAULT_PROFILE, cost };
-    if (base.generator.needsDeclaredNames && isDeclared) return withDeclaredNames(profile, protocol);
+    if (isDeclared) return withDeclaredNames(profile, protocol);
     const { eventsPerSecond, reported, usesReports } = observed;
     const hasSteps = reported.size > 0 && (usesDrivers || usesReports);
     if (watch === null || (!hasTests && !hasSteps && watch.seen.writers.length === 0)) return profile;

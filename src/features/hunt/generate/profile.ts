@@ -33,9 +33,9 @@ export interface Profile {
   readonly allServe: boolean;
   /** The faults during which clients continued to get responses. */
   readonly progressDespite: readonly PersistentFault[];
-  /** Set from generator 3 on if the nodes are programs with sockets or files. */
+  /** Set if the nodes are programs with sockets or files. */
   readonly programs?: ProgramProfile;
-  /** Set from generator 5 on if the nodes are costly: the work of the cluster for each client operation. */
+  /** Set if the nodes are costly: the work of the cluster for each client operation. */
   readonly cost?: { readonly operationWork: number };
 }
 

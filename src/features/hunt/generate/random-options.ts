@@ -1,8 +1,10 @@
 import type { Field } from '../../../options/fields.js';
 import { hostOf } from '../../../plugin/host-of.js';
 import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
+import type { Document } from '../../../scenario/index.js';
 import type { Draws } from '../../../sim/random/draws.js';
 import { asDuration } from '../../../text/written-durations.js';
+import type { BaseScenario } from './base-scenario.js';
 
 /** The probability that an individual option is changed, independently of the other options. */
 const OWN = 0.4;
@@ -39,6 +41,16 @@ export function randomOptions(
     return value === undefined ? [] : [[name, value] as const];
   });
   return Object.fromEntries(chosen);
+}
+
+/** Omits options that apply only with a different value of another option. */
+export function effective(options: Document, { scenario }: BaseScenario): Document {
+  const all = { ...scenario.options, ...options };
+  const applies = (name: string) =>
+    Object.entries(scenario.protocol.options[name]!.onlyWith ?? {}).every(([other, values]) =>
+      values.includes(all[other] as string),
+    );
+  return Object.fromEntries(Object.entries(options).filter(([name]) => applies(name)));
 }
 
 type Time = Extract<Field, { kind: 'duration' | 'durations' }>;

@@ -6,15 +6,9 @@ import { hasCostlySeeds } from './programs/cost.js';
 /** Several seeds share one generated scenario, because loading a scenario takes a third as long as a short run. */
 export const SEEDS_PER_SCENARIO = 4;
 
-/**
- * If seeds are costly, loading a scenario is negligible. Every generator but the first then generates one scenario per
- * seed.
- */
-export function seedsPerScenario(
-  protocol: ProtocolDefinition,
-  { profile }: { readonly profile: Profile | null },
-): number {
-  return profile !== null && hasCostlySeeds(protocol, profile) ? 1 : SEEDS_PER_SCENARIO;
+/** If seeds are costly, loading a scenario is negligible, so each seed gets its own. */
+export function seedsPerScenario(protocol: ProtocolDefinition, { profile }: { readonly profile: Profile }): number {
+  return hasCostlySeeds(protocol, profile) ? 1 : SEEDS_PER_SCENARIO;
 }
 
 /** One way in which a protocol fails, with a scenario that reproduces it. */

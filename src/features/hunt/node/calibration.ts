@@ -17,12 +17,12 @@ const SYMPTOMS = {
 /** A smaller cluster has no majority after a crash. */
 const LEAST_FOR_FAILOVER = 3;
 
-export function timeoutOf(profile: Profile | null): Pick<HuntEvidence, 'timeout'> {
-  return profile === null ? {} : { timeout: { ms: profile.timeoutUs / 1000, isAssumed: profile.isAssumed === true } };
+export function timeoutOf(profile: Profile): Pick<HuntEvidence, 'timeout'> {
+  return { timeout: { ms: profile.timeoutUs / 1000, isAssumed: profile.isAssumed === true } };
 }
 
-export function calibrationFacts(subject: Subject, profile: Profile | null): readonly Fact[] {
-  if (profile?.missing === undefined) return [];
+export function calibrationFacts(subject: Subject, profile: Profile): readonly Fact[] {
+  if (profile.missing === undefined) return [];
   const consequence = profile.isAssumed
     ? `The hunt therefore assumed a timeout of ${duration(profile.timeoutUs)}, and its faults may be too short to have an effect`
     : 'The system had recovered from an earlier crash, so this may be a bug that no seed has exposed';

@@ -22,7 +22,6 @@ import { verbsFor } from '../crash-points/scenarios.js';
 import type { Setup, Survey } from '../crash-points/survey-job.js';
 import type { HuntResult } from '../generate/result.js';
 import { HuntTally } from '../generate/tally.js';
-import { DEFAULT_GENERATOR } from '../generators.js';
 import {
   failureCountsOf,
   type HuntOutcome,
@@ -31,7 +30,7 @@ import {
   timeUntil,
   withReplay,
 } from './hunt-subject.js';
-import { generatorVersionOf, type HuntOptions, maxFailuresOf } from './options.js';
+import { type HuntOptions, maxFailuresOf } from './options.js';
 import { type PointFailure, pointFindingsOf, savePointRun } from './point-findings.js';
 
 /**
@@ -96,8 +95,6 @@ function warnOfUnusedFlags(options: HuntOptions): void {
   const { name = '1', onWarning } = options;
   if (name !== '1')
     onWarning?.('warning: --name has no effect with --crash-points. To vary the search, use --set run.seed=2');
-  if (generatorVersionOf(options) !== DEFAULT_GENERATOR)
-    onWarning?.('warning: --generator has no effect with --crash-points, which generates no random scenarios');
 }
 
 /** A store may exit after most disk errors, so the report gives only the cause of each exit, without its log. */

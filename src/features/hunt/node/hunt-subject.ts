@@ -28,12 +28,11 @@ import { type HuntResult, SEEDS_PER_SCENARIO, seedsPerScenario } from '../genera
 import type { GeneratorSettings } from '../generate/scenario-generator.js';
 import { ENDLESS } from '../generate/shards.js';
 import { type Failure, HuntTally } from '../generate/tally.js';
-import { GENERATORS } from '../generators.js';
 import { calibrationFacts, timeoutOf } from './calibration.js';
 import { type FindingsPlan, findingsOf, type SavingPlan, saveArtifact, worthShrinking } from './findings.js';
 import { readPosition, START, savePosition } from './hunt-state.js';
 import { omittedFaultFacts } from './omitted-faults.js';
-import { generatorFlagsOf, generatorVersionOf, type HuntLimits, type HuntOptions, positionKeyOf } from './options.js';
+import { generatorFlagsOf, type HuntLimits, type HuntOptions, positionKeyOf } from './options.js';
 import { SeedBudget } from './seed-budget.js';
 import { droppedExpectations } from './shared-expectations.js';
 import { stopFindingsOf, stopsField } from './stops.js';
@@ -102,7 +101,7 @@ export async function huntSubject(
   // The next hunt must meet a finding again if the corpus lacks it.
   const isSaved = areSaved && (resumed === null || (await attempt(savePosition(resumed, key, position), options)));
   // A failure ends the search early, and shows that the faults had an effect.
-  const omitted = omittedFaultFacts(BaseScenario.of(subject, settings.version), tally.droppedKinds);
+  const omitted = omittedFaultFacts(BaseScenario.of(subject), tally.droppedKinds);
   const gaps = seeds.failed > 0 ? [] : [...calibrationFacts(subject, settings.profile), ...checks.facts, ...omitted];
   const ofPreset = presetNotes({ scenario: subject.scenario, evidence: { marks: new Set(marks) } });
   // A hunt of several scenarios reports this itself, and a failure is reason enough to end early.
@@ -160,15 +159,13 @@ async function search(
     if (isFull() || (tally.failures.length > 0 && searching.reason !== null)) stop.expire();
   };
   void searching.when.then(stopIfDue);
-  const version = generatorVersionOf(options);
   try {
     // If the protocol crashes or hangs during the probe, continue with the default profile. The seeds will then fail in
     // the same way and report the cause.
-    const probed = GENERATORS[version]!.probes ? await probe(subject, version, pool, stop.signal) : null;
+    const probed = await probe(subject, pool, stop.signal);
     const settings: GeneratorSettings = {
       name,
-      version,
-      profile: probed && (probed.kind === 'done' ? probed.result : DEFAULT_PROFILE),
+      profile: probed.kind === 'done' ? probed.result : DEFAULT_PROFILE,
     };
     tally.profile = settings.profile;
     const warning = uncheckedWarning(subject.scenario, settings.profile);
@@ -210,7 +207,7 @@ async function search(
     });
     // If the hunt was stopped while the probe hung, report the hang here, because no seed has run.
     const lostInProbe =
-      probed?.kind === 'lost' && stop.reason !== null && tally.seeds.run + outcome.lost.length === 0
+      probed.kind === 'lost' && stop.reason !== null && tally.seeds.run + outcome.lost.length === 0
         ? [{ scenario: subject.scenario, seeds: [first], reason: `${probed.reason} (in the probe before this seed)` }]
         : [];
     const lost = [...outcome.lost, ...lostInProbe].flatMap(({ seeds: each, reason }) =>
@@ -242,9 +239,9 @@ function generatedSeeds({ scenario }: Subject, settings: GeneratorSettings): See
 }
 
 /** The probe checks no property, so the code that it executes must not count as covered. */
-function probe(subject: Subject, version: number, pool: WorkerPool, signal: AbortSignal) {
+function probe(subject: Subject, pool: WorkerPool, signal: AbortSignal) {
   return withPool(pool.measuresCoverage ? undefined : pool, { size: 1 }, (each) =>
-    each.run('probe', subject, { version }, { signal }),
+    each.run('probe', subject, null, { signal }),
   );
 }
 

@@ -16,13 +16,12 @@ import { plainPainter } from '../../../report/painter.js';
 import { quoted } from '../../../report/reproduce.js';
 import { isProtocolFile } from '../../../scenario/registry.js';
 import type { HuntResult } from '../generate/result.js';
-import { GENERATORS } from '../generators.js';
 import { huntText } from '../report.js';
 import { withoutNamedNemesis } from './configurations.js';
 import { huntCrashPoints } from './crash-points.js';
 import { afterRegressions, huntSelection } from './hunt-selection.js';
 import { huntSubject } from './hunt-subject.js';
-import { generatorFlagsOf, generatorVersionOf, type HuntOptions, limitsOf } from './options.js';
+import { generatorFlagsOf, type HuntOptions, limitsOf } from './options.js';
 
 export type { HuntOptions, HuntProgress } from './options.js';
 
@@ -53,7 +52,6 @@ export async function hunt(
   options: HuntOptions = {},
 ): Promise<HuntReport> {
   const shard = shardOf(options.shard);
-  const { replacesNamedNemesis } = GENERATORS[generatorVersionOf(options)]!;
   const limits = limitsOf(options);
   const changes = parseChanges(options);
   const given = [target].flat().map(pathOrSource);
@@ -77,7 +75,7 @@ export async function hunt(
     const { result, ...ending } = await afterRegressions(labels, { ...options, pool }, (plan) => {
       if (only === null) return huntSelection(selection, plan, options);
       if (options.crashPoints) return huntCrashPoints(only, plan, options);
-      return huntSubject(replacesNamedNemesis ? withoutNamedNemesis(only) : only, labels[0]!, limits, plan, options);
+      return huntSubject(withoutNamedNemesis(only), labels[0]!, limits, plan, options);
     });
     return {
       ...result,

@@ -1,6 +1,5 @@
 import { atLeastOne } from '../../../jobs/seeds/seeds.js';
 import type { Changes } from '../../../jobs/subject.js';
-import { UsageError } from '../../../options/usage-error.js';
 import type { OutputOptions } from '../../../platform/formats/artifact.js';
 import { parseChanges } from '../../../platform/load/changes.js';
 import type { FilterOptions } from '../../../platform/load/filter.js';
@@ -8,7 +7,6 @@ import { budgetMsOf, type CommonOptions, type TimeBudget } from '../../../platfo
 import { shardOf } from '../../../platform/sweeps/shard.js';
 import { quoted } from '../../../report/reproduce.js';
 import { huntSeeds } from '../generate/shards.js';
-import { DEFAULT_GENERATOR, GENERATORS } from '../generators.js';
 
 /** Options of `hunt`. */
 export interface HuntOptions extends CommonOptions, OutputOptions, FilterOptions {
@@ -22,8 +20,6 @@ export interface HuntOptions extends CommonOptions, OutputOptions, FilterOptions
   readonly runId?: string | undefined;
   /** The string that seeds the scenario generator. A different name produces different scenarios. Default: `'1'`. */
   readonly name?: string | undefined;
-  /** The version of the scenario generator, as for `--generator`. Default: the latest. */
-  readonly generator?: number | string | undefined;
   /**
    * Injects faults at each file operation of one scenario, instead of generating scenarios. There is then no default
    * time limit, and `seeds` limits the number of runs.
@@ -41,8 +37,6 @@ export interface HuntOptions extends CommonOptions, OutputOptions, FilterOptions
   readonly writeArtifacts?: boolean | undefined;
   /** Makes every warning a failure. */
   readonly denyWarnings?: boolean | undefined;
-  /** @internal An earlier name of `denyWarnings`. */
-  readonly deniesStops?: boolean | undefined;
   /** @internal True if `signal` also fires when a time budget ends. The default seeds then need not spend a budget of work. */
   readonly isSignalTimed?: boolean | undefined;
   /** Stops at the first failing seed. */
@@ -76,14 +70,6 @@ export interface HuntProgress {
   readonly leftMs: number | null;
 }
 
-export function generatorVersionOf({ generator = DEFAULT_GENERATOR }: HuntOptions): number {
-  const versions = Object.keys(GENERATORS);
-  if (versions.includes(String(generator))) return Number(generator);
-  throw new UsageError(
-    `--generator takes ${versions.slice(0, -1).join(', ')} or ${versions.at(-1)}, not '${generator}'.`,
-  );
-}
-
 export type HuntLimits = ReturnType<typeof limitsOf> & {
   /** If set, the hunt goes on after `count` seeds, until its seeds have done this much work. Costly seeds never do. */
   readonly work?: number | undefined;
@@ -111,12 +97,7 @@ export function maxFailuresOf({ bail, maxFailures = 20 }: HuntOptions): number {
 
 /** The flags that determine the generated scenarios, apart from `--name`. */
 export function generatorFlagsOf(options: HuntOptions): readonly string[] {
-  const version = generatorVersionOf(options);
-  return [
-    ...(options.crashPoints ? ['--crash-points'] : []),
-    ...(version === DEFAULT_GENERATOR ? [] : [`--generator ${version}`]),
-    ...flagsOf(parseChanges(options)),
-  ];
+  return [...(options.crashPoints ? ['--crash-points'] : []), ...flagsOf(parseChanges(options))];
 }
 
 /** The key under which a corpus stores the position of a hunt. */
@@ -124,9 +105,7 @@ export function positionKeyOf(scenario: string, options: HuntOptions): string {
   const shard = shardOf(options.shard);
   // The first shard shares its key with an unsharded hunt, because both run the same seeds.
   const part = shard === null || shard.index === 1 ? [] : ['--shard', shard.index];
-  // The later generators share a key, so that a stored position stays valid when the default changes.
-  const generator = generatorVersionOf(options) === 1 ? ['--generator 1'] : [];
-  return [scenario, options.name ?? '1', ...generator, ...flagsOf(parseChanges(options)), ...part].join(' ');
+  return [scenario, options.name ?? '1', ...flagsOf(parseChanges(options)), ...part].join(' ');
 }
 
 function flagsOf({ variant, bug, overrides }: Changes): readonly string[] {

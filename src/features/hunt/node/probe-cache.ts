@@ -42,8 +42,8 @@ export async function probeCacheOf(subject: Subject): Promise<ProbeCache | null>
   const build = buildIdentity();
   if (inputs === null || build === null) return null;
   const identity = [build, inputs.identity, resolve(subject.source.file), await identityOf(subject)];
-  return function* (settings, probe) {
-    const key = JSON.stringify([identity, settings]);
+  return function* (probe) {
+    const key = JSON.stringify(identity);
     const stored = readCached(key, 'probes');
     const kept: Entry | null = stored && JSON.parse(stored.toString());
     if (kept !== null && inputs.isUnchanged(kept.observations)) return kept.profile;

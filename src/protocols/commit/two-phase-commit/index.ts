@@ -58,7 +58,6 @@ export const twoPhaseCommit = defineBuiltInProtocol<
   options: twoPhaseOptions,
   warnings: warningsFor,
   ineffectiveOptions,
-  notFuzzed: ['decision-abandoned'],
   receives: {
     Execute: true,
     Executed: true,

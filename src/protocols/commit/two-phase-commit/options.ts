@@ -37,7 +37,6 @@ export const twoPhaseOptions = {
   },
   decisionRetries: {
     kind: 'count',
-    since: '0.9.0',
     default: null,
     atLeast: 0,
     about:

@@ -1,4 +1,3 @@
-import { addedOption } from '../../kit/added-options.js';
 import type { TransactionId } from '../shared/messages.js';
 import type { TwoPhaseOptions } from './options.js';
 
@@ -17,7 +16,7 @@ export class RetryLimit {
 
   /** Returns null if the coordinator retries without a limit. */
   static of(options: TwoPhaseOptions): RetryLimit | null {
-    const limit = addedOption(options, 'decisionRetries');
+    const limit = options.decisionRetries;
     return limit == null ? null : new RetryLimit(limit);
   }
 

@@ -52,7 +52,6 @@ export const multiPaxos = defineBuiltInProtocol<MultiPaxosMessage | Request, 'Le
   receives,
   timers: { Leader: true, Heartbeat: true },
   needsTime: serviceNeedsTime,
-  notInGenerator1: ['failoverOnDisconnect', 'serviceTime'],
   idleMessages: ({ heartbeat }, nodes) => (2 * (nodes - 1) * 1_000_000) / (heartbeat as number),
   isHeartbeat: ({ type }: Message) => type === 'Heartbeat' || type === 'HeartbeatReply',
   marks: {

@@ -4,7 +4,6 @@ import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../sim/mess
 import { type Host, Node } from '../../../sim/node.js';
 import { withinBounds } from '../../../sim/random/distributions.js';
 import type { Status } from '../../../sim/world.js';
-import { addedOption } from '../../kit/added-options.js';
 import { largestReachedAmong, majorityOf } from '../../kit/quorum.js';
 import { ReplicatedMachine } from '../../kit/replicated-machine.js';
 import type {
@@ -241,7 +240,7 @@ export class BasicRaft
     this.progress = eachOf(this.nodes, () => newProgress(this.log.length + 1, this.now()));
     this.onHeartbeatTimeout();
     this.termStart = this.log.length + 1;
-    if (addedOption(this.options, 'textbook')) return;
+    if (this.options.textbook) return;
     this.appendCommand(null);
     for (const recipient of this.recipients) this.sendAppendEntries(recipient);
   }
@@ -485,7 +484,7 @@ export class BasicRaft
   decrementNextIndex(follower: NodeId, { index, prevLogIndex }: AppendEntriesReply): boolean {
     const progress = this.progress[follower]!;
     // Figure 2 retries from the rejected index, so a second rejection of the same probe changes nothing.
-    const retryFrom = addedOption(this.options, 'textbook') ? prevLogIndex : Math.min(index, progress.nextIndex - 1);
+    const retryFrom = this.options.textbook ? prevLogIndex : Math.min(index, progress.nextIndex - 1);
     const next = Math.max(progress.matchIndex + 1, retryFrom);
     if (next >= progress.nextIndex) return false;
     progress.nextIndex = next;

@@ -1,5 +1,4 @@
 import type { Microseconds, NodeId } from '../../../sim/message.js';
-import { addedOption } from '../../kit/added-options.js';
 import { Feature } from './feature.js';
 import type { RequestVote } from './messages.js';
 
@@ -27,7 +26,7 @@ export class CheckQuorum extends Feature {
 
   private startCheck(): void {
     this.checkedAt = this.host.now();
-    this.host.setTimer('Quorum', addedOption(this.options, 'quorumTimeout') ?? this.raft.electionTimeout.max);
+    this.host.setTimer('Quorum', this.options.quorumTimeout ?? this.raft.electionTimeout.max);
   }
 
   onQuorumTimeout(): void {

@@ -6,7 +6,6 @@ import { stateMachineSafety } from '../../../checkers/state-machine-safety.js';
 import type { Request } from '../../../models/client.js';
 import type { Reconfigure } from '../../../sim/membership.js';
 import type { Message } from '../../../sim/message.js';
-import { addedOption } from '../../kit/added-options.js';
 import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import { crashRecovery } from '../../kit/crash-recovery.js';
 import type { Surroundings } from '../../kit/definition.js';
@@ -44,9 +43,8 @@ function warningsFor(options: Readonly<Record<string, unknown>>, { nodes }: Surr
 
 function whyTimeIsNeeded(options: Readonly<Record<string, unknown>>): ReturnType<typeof serviceNeedsTime> {
   if (options.reads === 'lease') return 'leases rely on bounded clock drift';
-  if (addedOption(options, 'snapshotInstall')) return "'snapshotInstall' relies on a clock";
-  if (addedOption(options, 'heartbeatsWaitForDisk') === false)
-    return "'heartbeatsWaitForDisk: false' relies on a clock";
+  if (options.snapshotInstall) return "'snapshotInstall' relies on a clock";
+  if (options.heartbeatsWaitForDisk === false) return "'heartbeatsWaitForDisk: false' relies on a clock";
   return serviceNeedsTime(options);
 }
 
@@ -77,8 +75,8 @@ export const raft = defineBuiltInProtocol<RaftMessage | Reconfigure | Request, R
   // By default, model checking covers two competing elections. The remaining timers are explored only on request.
   exploredTimers: { Heartbeat: 1, Quorum: 0, Transfer: 0, CatchUp: 0 },
   needsTime: whyTimeIsNeeded,
-  notFuzzed: ['transferOnStop', 'snapshot-outdated'],
-  notInGenerator1: ['leaderCheck', 'failoverOnDisconnect', 'serviceTime'],
+  // A hunt gives all nodes the same options, and a cluster of witnesses has no leader.
+  notFuzzed: ['witness'],
   idleMessages: ({ heartbeat }, nodes) => (2 * (nodes - 1) * 1_000_000) / (heartbeat as number),
   isHeartbeat: (message: Message, type = message.type) =>
     type === 'AppendEntries' && (message as AppendEntries).entries.length === 0,

@@ -1,5 +1,4 @@
 import type { Microseconds, NodeId } from '../../../sim/message.js';
-import { addedOption } from '../../kit/added-options.js';
 import { Feature } from './feature.js';
 import type { InstallSnapshotReply, Snapshot } from './messages.js';
 import type { RaftOptions } from './options.js';
@@ -14,11 +13,7 @@ export interface Outgoing {
 }
 
 export function hasLargeSnapshots(options: RaftOptions): boolean {
-  return (
-    addedOption(options, 'snapshotSize') != null ||
-    addedOption(options, 'snapshotInstall') != null ||
-    addedOption(options, 'trailingEntries') != null
-  );
+  return options.snapshotSize != null || options.snapshotInstall != null || options.trailingEntries != null;
 }
 
 /** Above this number of chunks, round trips usually take longer than the bandwidth accounts for. */
@@ -29,7 +24,7 @@ export function largeSnapshotWarnings(options: RaftOptions): readonly string[] {
   if (options.snapshotEvery === null) {
     return ["'snapshotSize', 'snapshotInstall' and 'trailingEntries' have no effect without 'snapshotEvery'"];
   }
-  const chunks = Math.ceil((addedOption(options, 'snapshotSize') ?? 0) / options.snapshotChunk);
+  const chunks = Math.ceil((options.snapshotSize ?? 0) / options.snapshotChunk);
   if (chunks <= MANY_CHUNKS) return [];
   return [`a snapshot of 'snapshotSize' has ${chunks} chunks, and each takes a round trip. Raise 'snapshotChunk'`];
 }
@@ -43,12 +38,12 @@ export class LargeSnapshots extends Feature {
 
   /** Returns the index of the first entry to retain after a snapshot, or null if the followers' needs decide it. */
   firstRetained(lastIndex: number): number | null {
-    const trailing = addedOption(this.options, 'trailingEntries');
+    const trailing = this.options.trailingEntries;
     return trailing == null ? null : Math.max(this.raft.log.firstIndex, lastIndex + 1 - trailing);
   }
 
   get limitsLog(): boolean {
-    return addedOption(this.options, 'trailingEntries') != null;
+    return this.options.trailingEntries != null;
   }
 
   /** A transfer that has begun keeps its snapshot, even if the leader has taken a newer one. */
@@ -60,7 +55,7 @@ export class LargeSnapshots extends Feature {
   /** Returns the number of bytes to transfer for a serialised state of this length. */
   sizeFor(follower: NodeId, length: number): number {
     if (this.raft.progress[follower]!.isWitness) return length;
-    return Math.max(length, addedOption(this.options, 'snapshotSize') ?? 0);
+    return Math.max(length, this.options.snapshotSize ?? 0);
   }
 
   /**
@@ -95,7 +90,7 @@ export class LargeSnapshots extends Feature {
 
   /** Returns the time at which a snapshot that is complete now will have been installed. */
   installedAt(): Microseconds {
-    const durationUs = addedOption(this.options, 'witness') ? 0 : (addedOption(this.options, 'snapshotInstall') ?? 0);
+    const durationUs = this.options.witness ? 0 : (this.options.snapshotInstall ?? 0);
     return this.host.now() + Math.round(durationUs * (this.host.slowness?.() ?? 1));
   }
 }

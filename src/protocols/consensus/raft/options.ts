@@ -8,7 +8,6 @@ const textbook = {
   about:
     'follow Figure 2 exactly: a new leader appends no no-op, nextIndex steps back by one for each rejected probe, and ' +
     '`preVote` and `checkQuorum` are off unless they are set',
-  since: '0.8.0',
   implies: { preVote: false, checkQuorum: false },
 } as const;
 
@@ -43,7 +42,6 @@ export const raftOptions = {
   },
   quorumTimeout: {
     kind: 'duration',
-    since: '0.8.0',
     default: null,
     positive: true,
     about:
@@ -91,19 +89,16 @@ export const raftOptions = {
   },
   snapshotSize: {
     kind: 'size',
-    since: '0.9.0',
     default: null,
     about: 'size of a snapshot on the network; by default, it is the length of the simulated state',
   },
   snapshotInstall: {
     kind: 'duration',
-    since: '0.9.0',
     default: null,
     about: 'time that a follower needs to install a snapshot after it has received the last chunk',
   },
   trailingEntries: {
     kind: 'count',
-    since: '0.9.0',
     default: null,
     atLeast: 0,
     about:
@@ -146,7 +141,6 @@ export const raftOptions = {
   priority: priorityOption,
   witness: {
     kind: 'flag',
-    since: '0.9.0',
     default: false,
     about: 'make a server vote and acknowledge entries, but never lead; set it for single nodes under `options`',
   },

@@ -1,4 +1,3 @@
-import { addedOption } from '../../kit/added-options.js';
 import { electionNarrator, replicationNarrator } from '../../kit/narrators.js';
 import type {
   EntryLabel,
@@ -38,7 +37,7 @@ function labelOfEntry({ term, command, members, learners }: Entry, { options }: 
     return entryOfEpoch(term, `members ${members.join(', ')}${learners ? `; learners ${learners.join(', ')}` : ''}`);
   }
   // Figure 2 has no no-ops, so such an entry comes from a given state, which names only its term.
-  if (command === null && addedOption(options, 'textbook')) return { text: String(term), colour: term };
+  if (command === null && options.textbook) return { text: String(term), colour: term };
   return entryOfEpoch(term, describeCommand(command));
 }
 

@@ -1,6 +1,5 @@
 import type { Reply } from '../../../models/client.js';
 import type { Microseconds, NodeId } from '../../../sim/message.js';
-import { addedOption } from '../../kit/added-options.js';
 import type { BlockedCluster, Obstacles } from '../../kit/obstacles.js';
 import { DEFAULT_PRIORITY, NO_PRIORITY } from '../../kit/process-options.js';
 import { Feature } from './feature.js';
@@ -16,7 +15,7 @@ const LEAST_DECAY = 10;
 const TIMEOUTS_BEFORE_HANDOVER = 5;
 
 export function priorityOf(options: RaftOptions): number {
-  return addedOption(options, 'witness') ? NO_PRIORITY : (addedOption(options, 'priority') ?? DEFAULT_PRIORITY);
+  return options.witness ? NO_PRIORITY : (options.priority ?? DEFAULT_PRIORITY);
 }
 
 /** Returns the number of election timeouts that a server lets pass before it stands, or 0 if it never stands. */
@@ -117,7 +116,7 @@ export class LowPriority extends Feature {
   /** Adds this server's priority to its replies, from which the leader learns it. */
   withPriority(message: RaftMessage | Reply): RaftMessage | Reply {
     if (message.type !== 'AppendEntriesReply') return message;
-    return { ...message, priority: this.own, ...(addedOption(this.options, 'witness') && { isWitness: true }) };
+    return { ...message, priority: this.own, ...(this.options.witness && { isWitness: true }) };
   }
 }
 

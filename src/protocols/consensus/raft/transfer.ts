@@ -1,5 +1,4 @@
 import type { NodeId } from '../../../sim/message.js';
-import { addedOption } from '../../kit/added-options.js';
 import { Feature } from './feature.js';
 import type { TimeoutNow } from './messages.js';
 import { mayLead } from './priority.js';
@@ -28,7 +27,7 @@ export class Transfer extends Feature {
     if (this.isUnderWay || !raft.others.includes(to) || !raft.checkQuorum.isInTouch(to)) return;
     if (!mayLead(raft.progress[to]!)) return;
     this.successor = to;
-    this.host.setTimer('Transfer', addedOption(this.options, 'quorumTimeout') ?? raft.electionTimeout.max);
+    this.host.setTimer('Transfer', this.options.quorumTimeout ?? raft.electionTimeout.max);
     this.continueWith(to);
   }
 

@@ -87,7 +87,6 @@ export const zab = defineBuiltInProtocol<ZabMessage | Request, ZabTimer>({
   },
   timers: { Shout: true, Finalize: true, Retry: true, Patience: true, Tick: true },
   needsTime: serviceNeedsTime,
-  notInGenerator1: ['serviceTime'],
   idleMessages: ({ tickTime }, nodes) => (2 * (nodes - 1) * 1_000_000) / (tickTime as number),
   isHeartbeat: (message: Message, type = message.type) =>
     (type === 'Ping' || type === 'Pong') && (message as Ping | Pong).confirm === 0,

@@ -1,7 +1,6 @@
 import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
 import { Node } from '../../../sim/node.js';
 import type { Status } from '../../../sim/world.js';
-import { addedOption } from '../../kit/added-options.js';
 import { Suspicions } from '../shared/suspicions.js';
 import type { Heartbeat, HeartbeatMessage, Ping, PingAck } from './messages.js';
 import type { HeartbeatOptions } from './options.js';
@@ -26,9 +25,7 @@ export class HeartbeatDetector
   protected due = 0;
   private readonly pingGaps = new PingGaps();
   private readonly timeouts =
-    addedOption(this.options, 'timeout') == null
-      ? null
-      : new RestartingTimeouts(this.host, this.suspicions, this.timeout());
+    this.options.timeout == null ? null : new RestartingTimeouts(this.host, this.suspicions, this.timeout());
 
   /**
    * Monitoring begins with the first heartbeat that is due after startup, because earlier ones may have been missed.
@@ -83,7 +80,7 @@ export class HeartbeatDetector
   }
 
   protected timeout(): Microseconds {
-    return addedOption(this.options, 'timeout')!;
+    return this.options.timeout!;
   }
 
   protected shift(): Microseconds {

@@ -1,6 +1,5 @@
 import { eventualStrongAccuracy } from '../../../checkers/liveness/eventual-strong-accuracy.js';
 import { strongCompleteness } from '../../../checkers/liveness/strong-completeness.js';
-import { addedOption } from '../../kit/added-options.js';
 import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import type { Surroundings } from '../../kit/definition.js';
 import { detectorPicture } from '../shared/picture.js';
@@ -14,7 +13,7 @@ import { heartbeatExplainers } from './reasons.js';
 
 /** The timeout of the plain detector, or null for NFD-S. */
 function timeoutOf(options: Readonly<Record<string, unknown>>): number | null {
-  return addedOption(options as HeartbeatOptions, 'timeout');
+  return (options as HeartbeatOptions).timeout;
 }
 
 /**

@@ -25,7 +25,6 @@ export const heartbeatOptions = {
   },
   timeout: {
     kind: 'duration',
-    since: '0.8.0',
     default: null,
     positive: true,
     about:

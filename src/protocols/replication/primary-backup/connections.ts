@@ -1,6 +1,5 @@
 import type { Microseconds, NodeId } from '../../../sim/message.js';
 import type { Host } from '../../../sim/node.js';
-import { addedOption } from '../../kit/added-options.js';
 import type { PrimaryBackupOptions } from './options.js';
 
 /** The oldest request to a replica that has no response yet. */
@@ -22,7 +21,7 @@ export class Connections {
   constructor(host: Host) {
     this.host = host;
     this.options = host.options as PrimaryBackupOptions;
-    this.timeoutUs = this.options.dropDisconnected ? (addedOption(this.options, 'disconnectAfter') ?? null) : null;
+    this.timeoutUs = this.options.dropDisconnected ? (this.options.disconnectAfter ?? null) : null;
   }
 
   /** A new connection does not inherit the silence of an earlier one. */

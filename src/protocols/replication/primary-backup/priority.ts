@@ -1,12 +1,11 @@
 import type { NodeId } from '../../../sim/message.js';
-import { addedOption } from '../../kit/added-options.js';
 import { DEFAULT_PRIORITY, NO_PRIORITY } from '../../kit/process-options.js';
 import type { Ping } from './messages.js';
 import type { PrimaryBackupOptions } from './options.js';
 
 /** Returns the part of a ping that reports a priority other than the default. */
 export function reportedPriority(options: PrimaryBackupOptions): Pick<Ping, 'priority'> | null {
-  const priority = addedOption(options, 'priority') ?? DEFAULT_PRIORITY;
+  const priority = options.priority ?? DEFAULT_PRIORITY;
   return priority === DEFAULT_PRIORITY ? null : { priority };
 }
 

@@ -17,7 +17,7 @@ export interface ProgramProfile {
   readonly links: readonly (readonly [from: string, to: string])[];
   /** The events in a virtual second of a healthy cluster under load, or 0 if they were not counted. */
   readonly eventsPerSecond: number;
-  /** The kinds of observation that servers reported, if the generator uses them. */
+  /** The kinds of observation that servers reported. */
   readonly observed?: readonly string[];
 }
 

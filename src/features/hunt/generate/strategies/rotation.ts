@@ -56,12 +56,12 @@ const FOR_ONE_SERVER = [
   [strategies.unsyncedWrites, strategies.restarts, strategies.unsyncedWrites, strategies.reordering],
 ].flat();
 
-/** The kinds of scenario that generator 3 inserts between those of the rotation. */
+/** The kinds of scenario that are inserted between those of the rotation. */
 const INSERTED = [strategies.readOnlyPhases, strategies.contendedKey, strategies.lateReplies, strategies.idlePeriods];
 /** The last of this many scenarios is an inserted one. */
 const INSERTION_PERIOD = 6;
 
-/** Maps the index of a scenario in generator 3 to an inserted kind of scenario, or to a turn of the rotation. */
+/** Maps the index of a scenario to an inserted kind of scenario, or to a turn of the rotation. */
 export function withInsertions(index: number, protocol: ProtocolDefinition): strategies.Strategy | number {
   const supported = INSERTED.filter(({ disturbsNetwork }) => !disturbsNetwork || survives(protocol, 'network'));
   return inserted(index, INSERTION_PERIOD, supported);
@@ -71,7 +71,7 @@ const UNEQUAL = [strategies.unequalFailover, strategies.unequalChurn];
 /** The period shares no factor with the other periods, so every kind of scenario still gets its turns. */
 const UNEQUAL_PERIOD = 11;
 
-/** Returns the kind of scenario that replaces a turn from generator 6 on, or null if the turn stays as it was. */
+/** Returns the kind of scenario that replaces a turn, or null if the turn is not replaced. */
 export function withUnequalReplicas(index: number): strategies.Strategy | null {
   const isReplaced = (index + 1) % UNEQUAL_PERIOD === 0;
   return isReplaced ? UNEQUAL[Math.floor(index / UNEQUAL_PERIOD) % UNEQUAL.length]! : null;
@@ -97,7 +97,7 @@ export function isTurnOfFiles(
   { writes, programs }: Profile,
   isAlone: boolean,
 ) {
-  // In generator 3, `turnForPrograms` decides.
+  // For these programs, `turnForPrograms` decides.
   if (programs !== undefined) return false;
   const hasFiles = hostOf(protocol).files !== 'never';
   return hasFiles && [...writes.frequent, ...writes.rare].includes('files') && index % (isAlone ? 3 : 7) === 2;

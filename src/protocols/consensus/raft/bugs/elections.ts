@@ -1,5 +1,4 @@
 import type { NodeId } from '../../../../sim/message.js';
-import { addedOption } from '../../../kit/added-options.js';
 import type { BugDefinition } from '../../../kit/definition.js';
 import { Raft } from '../raft.js';
 
@@ -29,7 +28,7 @@ class GrantsAnyLog extends Raft {
 /** A witness grants its vote without comparing logs, as though it stored no positions either. */
 class WitnessGrantsAnyLog extends Raft {
   override isUpToDate(lastLogIndex: number, lastLogTerm: number): boolean {
-    return addedOption(this.options, 'witness') || super.isUpToDate(lastLogIndex, lastLogTerm);
+    return this.options.witness || super.isUpToDate(lastLogIndex, lastLogTerm);
   }
 }
 

@@ -1,5 +1,4 @@
 import type { Reply } from '../../../../models/client.js';
-import { addedOption } from '../../../kit/added-options.js';
 import {
   breach,
   type ExplainerContext,
@@ -66,7 +65,7 @@ export class ReplicaReasons {
         return notable('gap', rejectionOf(trigger!), disk ? gapOf(trigger!, disk) : null);
       case 'mark too-few-in-sync': {
         const inSync = this.view!.backups.length + 1;
-        const mayReject = options.mode !== 'asynchronous' && addedOption(options, 'waitForInSync') !== true;
+        const mayReject = options.mode !== 'asynchronous' && options.waitForInSync !== true;
         const isViewTooSmall = mayReject && inSync < Number(options.minInSync);
         const because = isViewTooSmall
           ? `minInSync is ${options.minInSync}, and its view has only ${inSync}`
