@@ -1,6 +1,7 @@
 import type { LivenessProperty } from '../../src/checkers/liveness/property.js';
 import { livenessOf } from '../../src/checkers/liveness/registry.js';
 import { worldMarks } from '../../src/faults/world-marks.js';
+import { LATENCY } from '../../src/metrics/availability/operation-latency.js';
 import { type Metric, metricsIn } from '../../src/metrics/metric.js';
 import { PERCENTILE_PATTERN } from '../../src/metrics/statistics/statistics.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
@@ -118,7 +119,8 @@ function metricsSchema(metrics: readonly Metric[]): JsonSchema {
 /** Restricts `expect.metrics` to the known metric names. The restriction applies only to built-in protocols. */
 export function knownMetricsSchema(registry: Registry): JsonSchema {
   const names = metricsKnownTo(registry).map(({ name }) => name);
-  const pattern = `^(${names.join('|')})(\\.${STATISTIC_PATTERN})?$`;
+  // The parts of the latency are named after a scenario's operations and regions.
+  const pattern = `^(${names.join('|')}|${LATENCY}\\.[\\w-]+)(\\.${STATISTIC_PATTERN})?$`;
   return { properties: { metrics: { propertyNames: { pattern } } } };
 }
 

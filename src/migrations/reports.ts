@@ -21,8 +21,20 @@ function upgradeRun(run: Stored): Stored {
     kind: check.property === 'tests' ? 'test-unfinished' : 'undecided',
     ...check,
   });
-  const withIdle = withEach(run, 'idle', withSubject);
+  const withIdle = withEach(withLatencyCount(withoutStartUpCaveat(run)), 'idle', withSubject);
   return withCurrentKinds(withEach(withIdle, 'inconclusive', (check) => withKind(withSubject(check))));
+}
+
+/** In 1.x, each successful operation had a latency, and no other did. */
+function withLatencyCount(run: Stored): Stored {
+  const { latency, operations } = run;
+  return isStored(latency) && isStored(operations) ? { ...run, latency: { count: operations.ok, ...latency } } : run;
+}
+
+/** This caveat only served a note that the latency included the start-up. */
+function withoutStartUpCaveat(run: Stored): Stored {
+  const { caveats } = run;
+  return Array.isArray(caveats) ? { ...run, caveats: caveats.filter((caveat) => caveat?.kind !== 'start-up') } : run;
 }
 
 /** Up to 0.7.0, a check had only a name, whose form shows its subject. */

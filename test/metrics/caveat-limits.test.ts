@@ -36,7 +36,6 @@ it.each<[kind: CaveatKind, constant: string, below: string, above: string]>([
     `${writes('...FFFFFFF')}, ${OFTEN_FAILING}`,
   ],
   ['rare-requests', 'NOTABLE_GAP', '995-1300, 1500-1510', '995-1300, 1600-1610'],
-  ['start-up', 'START_UP_FACTOR', '0-20 c2', '0-21 c2'],
 ])('a run has the caveat %s only from %s', (kind, _constant, below, above) => {
   const hasCaveat = (operations: string) => {
     const run = runOfHistory({ operations, faults: [{ degrades: true }] });

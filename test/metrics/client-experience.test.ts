@@ -4,6 +4,7 @@ import type { MeasuredEpisode } from '../../src/metrics/measured-episode.js';
 import type { Sample } from '../../src/metrics/metric.js';
 import { runSeed } from '../../src/runner/run.js';
 import type { ClientOperation } from '../../src/workloads/history-recorder.js';
+import { isAnswered } from '../../src/workloads/history-recorder.js';
 import { id } from '../checkers/fake-world.js';
 import { scenariosOf } from '../runner/scenario-of.js';
 import { samplesOf } from './availability/measured.js';
@@ -70,7 +71,7 @@ describe('hand-made histories of 30 s', () => {
     expect(impacts([fault(5000, 15_000)], trickle(40))).toEqual([[1960, 1920, false]]);
     // One answer in three is a high error rate, which `availability` measures.
     expect(impacts([fault(5000, 15_000)], trickle(3))).toEqual([[110, 70, true]]);
-    expect(serviceOf(trickle(3), 30_000_000).availability()).toBeCloseTo(7 / 9, 2);
+    expect(measuredRun(serviceOf(trickle(3), 30_000_000)).window.fractionOf(isAnswered)).toBeCloseTo(7 / 9, 2);
   });
 
   it('count a wait that spans an abandoned operation and the next one', () => {

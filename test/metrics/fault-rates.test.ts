@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { countBetween, faultRateSamples } from '../../src/metrics/availability/fault-rates.js';
-import { latencyBetween } from '../../src/metrics/availability/operation-latency.js';
 import type { MeasuredRun } from '../../src/metrics/metric.js';
 import { defaultReport, plainPainter } from '../../src/report/index.js';
 import { runSeed } from '../../src/runner/run.js';
@@ -26,29 +25,6 @@ describe('a rate during faults', () => {
         { fault: 3, value: 1 / 10 },
       ],
       'x.without-faults': [{ fault: null, value: 1 / 10 }],
-    });
-  });
-});
-
-describe('the latency during faults', () => {
-  it('counts an operation that outlasts a fault towards the fault, and not towards the baseline', () => {
-    const spans = [
-      [0, 2, 'ok'],
-      [12, 15, 'fail'],
-      [8, 25, 'ok'],
-      [19, 40, 'ok'],
-      [40, 44, 'ok'],
-    ] as const;
-    const answered = spans.map(([invokedUs, endedUs, outcome]) => ({ invokedUs, endedUs, outcome }));
-    const service = { answered, answers: spans.map(([, endedUs]) => endedUs) } as unknown as MeasuredRun['service'];
-    const run = {
-      episodes: [episode({ id: 0, startUs: 10, endUs: 20 })],
-      settleStartUs: 100,
-      service: {},
-    } as unknown as MeasuredRun;
-    expect(faultRateSamples('x', run, latencyBetween(service))).toEqual({
-      'x.during-fault': [{ fault: 0, value: (17 + 21) / 2 }],
-      'x.without-faults': [{ fault: null, value: 2 }],
     });
   });
 });

@@ -1,5 +1,6 @@
 import { Outages } from '../../src/metrics/availability/outages.js';
 import { Service } from '../../src/metrics/availability/service.js';
+import { MeasuredWindow } from '../../src/metrics/availability/window.js';
 import type { MeasuredEpisode } from '../../src/metrics/measured-episode.js';
 import type { MeasuredRun } from '../../src/metrics/metric.js';
 import { disturbancesOf } from '../../src/metrics/timeline/disturbances.js';
@@ -106,6 +107,11 @@ export function measuredRun(
     incidents: incidentsOf(faults, [], service, disturbances),
     outages: new Outages({ service, disturbances, vacancies: [] }),
     service,
+    window: new MeasuredWindow(
+      service,
+      { fromUs: disturbances.measuredFromUs, untilUs: fields.settleStartUs ?? service.endUs },
+      attemptUs,
+    ),
     episodes,
     endUs: service.endUs,
     settleStartUs: service.endUs,

@@ -3,21 +3,6 @@ import { answeredAt, operation, serviceOf } from './runs.js';
 
 const END = 10_000;
 
-describe('availability', () => {
-  it('counts rejections as responses and excludes operations in flight at the end', () => {
-    const service = serviceOf(
-      [operation('ok'), operation('fail'), operation('info'), operation('ok'), operation(null)],
-      END,
-    );
-    expect(service.availability()).toBe(0.75);
-  });
-
-  it('is null if no operation finished', () => {
-    expect(serviceOf([operation(null)], END).availability()).toBeNull();
-    expect(serviceOf([], END).hasOperations).toBe(false);
-  });
-});
-
 describe('the first response after a fault', () => {
   const service = serviceOf(
     [

@@ -40,7 +40,7 @@ export const table: Readonly<Record<string, Permissions>> = {
   faults: { directories: ['options', 'sim'], types: [], packages: [] },
   workloads: { directories: ['options', 'sim', 'models'], types: [], packages: [] },
   checkers: { directories: ['options', 'models', 'workloads'], types: ['sim'], packages: [] },
-  metrics: { directories: ['options', 'models', 'plugin', 'workloads'], types: ['sim'], packages: [] },
+  metrics: { directories: ['options', 'models', 'plugin', 'workloads'], types: ['sim'], packages: ['vlq'] },
   protocols: {
     directories: ['options', 'sim', 'models', 'plugin', 'checkers'],
     types: ['metrics', 'workloads'],

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
 import { createPainter } from '../../cli-kit/painter.js';
 import { columnsOf, print } from '../../cli-kit/terminal.js';
+import { isLatency, LATENCY } from '../../metrics/availability/operation-latency.js';
 import { expressedElsewhere, isInexact, synonymOf } from '../../options/synonyms.js';
 import { UsageError } from '../../options/usage-error.js';
 import { loadProtocol } from '../../platform/load/load-protocol.js';
@@ -88,8 +89,11 @@ type Index = Readonly<Record<'entries' | 'fields' | 'others', readonly Named[]>>
 
 function entriesNamed(name: string, { entries, fields, others }: Index): readonly Named[] {
   const terms = glossaryTerms(name);
+  const metric = withoutStatistic(name);
+  // The parts by operation and by region depend on a scenario, so the entry of the whole describes them.
+  const isPart = isLatency(metric) && !entries.some((entry) => entry.name === metric);
   const named = entries.filter((entry) =>
-    entry.kind === singular.words ? terms.includes(entry.name) : [name, withoutStatistic(name)].includes(entry.name),
+    entry.kind === singular.words ? terms.includes(entry.name) : [name, isPart ? LATENCY : metric].includes(entry.name),
   );
   // A field can be looked up by the last part of its path, unless another item (other than a glossary term) has that
   // name.

@@ -1,6 +1,6 @@
 import { metricNamed } from '../../metrics/metric.js';
-import { metricsOf } from '../../metrics/registry.js';
 import type { ExpectationResult, ScenarioResult } from '../../runner/result.js';
+import { metricsOfScenario } from '../../runner/scenario-metrics.js';
 import { limit } from '../../text/quantities.js';
 
 const STATISTICS: Readonly<Record<string, string>> = { min: 'lowest', mean: 'mean', p50: 'median', max: 'highest' };
@@ -50,7 +50,7 @@ export function unmetInWords({ kind, name, detail, verdict }: ExpectationResult,
   const bound = expect.metrics.find((each) => kind === 'metric' && each.name === name);
   if (bound === undefined) return `${name}: ${detail}`;
   const { metric, stat, atLeast, atMost } = bound;
-  const { unit } = metricNamed(metric, metricsOf(protocol));
+  const { unit } = metricNamed(metric, metricsOfScenario(scenario));
   const limits = [
     atLeast !== null && `at least ${limit(atLeast, unit)}`,
     atMost !== null && `at most ${limit(atMost, unit)}`,

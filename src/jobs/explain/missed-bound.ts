@@ -1,6 +1,5 @@
 import { processOf } from '../../faults/traits.js';
 import { type Metric, metricNamed } from '../../metrics/metric.js';
-import { metricsOf } from '../../metrics/registry.js';
 import { notationOf } from '../../report/counterexample/notation.js';
 import {
   diagnose,
@@ -12,6 +11,7 @@ import {
 } from '../../report/index.js';
 import type { RunResult, RunViolation, Sample, ScenarioResult, TraceRow } from '../../runner/result.js';
 import { runSeed } from '../../runner/run.js';
+import { metricsOfScenario } from '../../runner/scenario-metrics.js';
 import { isOutside } from '../../runner/sweep/bound-watch.js';
 import type { MetricExpectation, Scenario } from '../../scenario/scenario.js';
 
@@ -58,7 +58,7 @@ function explanationOf(
   const again = runSeed(scenario, seed, { strict, record: true });
   const trace = again.record?.trace ?? [];
   if (meaning === null) return explainMark(trace, name, seed, scenario);
-  const metric = metricNamed(meaning, metricsOf(scenario.protocol));
+  const metric = metricNamed(meaning, metricsOfScenario(scenario));
   return (
     explainSample(trace, again.result, metric, boundsOf(scenario, name), scenario) ??
     explainOutage(trace, again.result, metric, scenario) ??

@@ -48,17 +48,25 @@ export function faultRateMetrics<Name extends string>(
  */
 export function faultRateSamples<Name extends string>(
   name: Name,
-  { episodes, settleStartUs, service }: MeasuredRun,
+  run: MeasuredRun,
   between: RateBetween,
   startUs: Microseconds = 0,
 ): Record<Parts<Name>, readonly Sample[]> {
-  const periods = episodes.map(({ id, startUs, endUs }) => {
-    return { id, fromUs: Math.min(startUs, settleStartUs), untilUs: Math.min(endUs ?? settleStartUs, settleStartUs) };
-  });
-  const during = periods.flatMap(({ id, fromUs, untilUs }) => sampleOf(between(fromUs, untilUs, true), id));
-  const calm = firstUsableOf(calmPeriodsOf(periods, { fromUs: startUs, untilUs: settleStartUs }), service);
+  const during = periodsOf(run).flatMap(({ id, fromUs, untilUs }) => sampleOf(between(fromUs, untilUs, true), id));
+  const calm = calmPeriodOf(run, startUs);
   const without = calm === undefined ? [] : sampleOf(between(calm.fromUs, calm.untilUs, false), null);
   return { [`${name}.during-fault`]: during, [`${name}.without-faults`]: without } as Record<Parts<Name>, Sample[]>;
+}
+
+function periodsOf({ episodes, settleStartUs }: MeasuredRun): readonly (Period & { readonly id: number })[] {
+  return episodes.map(({ id, startUs, endUs }) => {
+    return { id, fromUs: Math.min(startUs, settleStartUs), untilUs: Math.min(endUs ?? settleStartUs, settleStartUs) };
+  });
+}
+
+/** The time that stands for a run without faults, from `startUs` on. A run that has no faults needs none. */
+export function calmPeriodOf(run: MeasuredRun, startUs: Microseconds): Period | undefined {
+  return firstUsableOf(calmPeriodsOf(periodsOf(run), { fromUs: startUs, untilUs: run.settleStartUs }), run.service);
 }
 
 /**

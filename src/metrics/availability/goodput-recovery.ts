@@ -1,4 +1,5 @@
 import type { Microseconds } from '../../sim/message.js';
+import type { ClientOperation } from '../../workloads/history-recorder.js';
 import { defineMetrics, type MeasuredRun, periodSample, type Samples } from '../metric.js';
 
 export const GOODPUT = 'goodput';
@@ -17,8 +18,9 @@ export const goodputRecovery = defineMetrics(
       unit: '1/s',
       per: 'cluster',
       about:
-        'The rate of successful operations in a run, counting only operations that completed within one client timeout.',
+        'The rate of successful operations between the start-up and the settle phase, counting only operations that completed within one client timeout.',
       moreIsBetter: true,
+      revision: 2,
       words: ['goodput', 'in-time', 'useful'],
       isDetail: true,
     },
@@ -33,17 +35,13 @@ export const goodputRecovery = defineMetrics(
   () => ({
     samples: (run) => {
       if (!run.service.hasOperations) return {};
-      const inTime = answersInTime(run);
-      return { [GOODPUT]: [(inTime.length * 1_000_000) / run.endUs], [RECOVERY_TIME]: recoveryOf(run, inTime) };
+      const isInTime = ({ outcome, invokedUs, endedUs }: ClientOperation) =>
+        outcome === 'ok' && endedUs! - invokedUs <= run.attemptUs;
+      const answers = run.service.answered.filter(isInTime).map(({ endedUs }) => endedUs!);
+      return { [GOODPUT]: [run.window.rateOf(isInTime)], [RECOVERY_TIME]: recoveryOf(run, answers) };
     },
   }),
 );
-
-function answersInTime({ service, attemptUs }: MeasuredRun): readonly Microseconds[] {
-  return service.answered
-    .filter(({ outcome, invokedUs, endedUs }) => outcome === 'ok' && endedUs! - invokedUs <= attemptUs)
-    .map(({ endedUs }) => endedUs!);
-}
 
 /**
  * There is no sample if too few operations precede the first fault to give a baseline, or too few follow the last

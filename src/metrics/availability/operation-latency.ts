@@ -1,75 +1,120 @@
-import { countBelow } from '../../collections/sorted.js';
-import { defineMetrics, type MetricDefinition, type Sample } from '../metric.js';
-import { faultRateMetrics, faultRateSamples, type RateBetween } from './fault-rates.js';
-import type { Service } from './service.js';
+// The latency has too many samples to store as objects, so results keep them in numeric arrays, and reports as counts.
+import type { Microseconds } from '../../sim/message.js';
+import { type ClientOperation, isAnswered } from '../../workloads/history-recorder.js';
+import { defineMetrics, type MeasuredRun, type MetricDefinition } from '../metric.js';
 
-/**
- * The latency metric has too many samples to store as objects, so results and reports keep its samples in numeric
- * arrays.
- */
 export const LATENCY = 'operation-latency';
+export const LATENCY_DURING_FAULT = `${LATENCY}.during-fault`;
+export const LATENCY_WITHOUT_FAULTS = `${LATENCY}.without-faults`;
 
-/** The parts of the latency whose samples are means over many operations. */
-export const MEAN_LATENCIES: readonly string[] = [`${LATENCY}.during-fault`, `${LATENCY}.without-faults`];
-
-const DEFINITION: MetricDefinition = {
+/** What the definitions of all parts of the latency share. */
+export const LATENCY_PART = {
   unit: 'ms',
-  mainFigure: { rank: 7, statistic: 'p50' },
-  about: 'Per successful operation: time from invocation to response, including retries.',
-  words: ['latency', 'latencies', 'response', 'duration'],
-};
+  isDetail: true,
+  isBreakdown: true,
+} as const satisfies Partial<MetricDefinition>;
 
 export const operationLatency = defineMetrics(
-  { [LATENCY]: DEFINITION, ...faultRateMetrics(LATENCY, DEFINITION) },
-  () => ({
-    samples(run) {
-      if (run.episodes.length === 0) return {};
-      const parts = faultRateSamples(LATENCY, run, latencyBetween(run.service), run.service.answers[0]);
-      // Times are stored as whole microseconds.
-      const rounded = (samples: readonly Sample[]) =>
-        samples.map((each) => ({ ...each, value: Math.round(each.value!) }));
-      return Object.fromEntries(Object.entries(parts).map(([name, samples]) => [name, rounded(samples)]));
+  {
+    [LATENCY]: {
+      unit: 'ms',
+      mainFigure: { rank: 7, statistic: 'p50' },
+      about:
+        'Per operation that is invoked between the start-up and the settle phase: time from invocation to success, including retries, or the time for which its client waited in vain. It has a part for each operation and each region of clients, such as operation-latency.write.',
+      revision: 2,
+      words: ['latency', 'latencies', 'response', 'duration'],
     },
-  }),
+    [LATENCY_DURING_FAULT]: {
+      ...LATENCY_PART,
+      about: 'The operation-latency of the operations that overlap a fault.',
+      revision: 2,
+      duringFault: { name: LATENCY, baseline: LATENCY_WITHOUT_FAULTS },
+    },
+    [LATENCY_WITHOUT_FAULTS]: {
+      ...LATENCY_PART,
+      about: 'The operation-latency of the operations that end before the first fault.',
+      revision: 4,
+    },
+  },
+  () => ({ samples: () => ({}) }),
 );
 
-/** An operation that overlaps a fault belongs to the fault, even if it ends only after the fault. */
-export function latencyBetween({ answered, answers }: Pick<Service, 'answered' | 'answers'>): RateBetween {
-  const longestUs = answered.reduce((most, { invokedUs, endedUs }) => Math.max(most, endedUs! - invokedUs), 0);
-  return (fromUs, untilUs, isFault) => {
-    if (fromUs === untilUs) return [0, 0];
-    const ended = answered.slice(countBelow(answers, fromUs), countBelow(answers, untilUs + (isFault ? longestUs : 0)));
-    const own = ended.filter(
-      ({ outcome, invokedUs }) => outcome === 'ok' && (isFault ? invokedUs < untilUs : invokedUs >= fromUs),
-    );
-    return [own.reduce((sum, { invokedUs, endedUs }) => sum + endedUs! - invokedUs, 0), own.length];
-  };
+/** Whether a metric is the latency or one of its parts. */
+export function isLatency(metric: string): boolean {
+  return metric === LATENCY || metric.startsWith(`${LATENCY}.`);
 }
 
-/** The latency of each successful operation, in microseconds. */
-export function latenciesOf({ answered }: Service): Float64Array {
-  const latencies = new Float64Array(answered.length);
-  let count = 0;
-  for (const { outcome, invokedUs, endedUs } of answered) {
-    if (outcome !== 'ok') continue;
-    latencies[count] = endedUs! - invokedUs;
-    count += 1;
-  }
-  return latencies.slice(0, count);
+export interface TimedOperation {
+  readonly operation: ClientOperation;
+  readonly latencyUs: Microseconds;
 }
 
-/** The minimum, maximum and mean; null if there are no latencies. */
-export function rangeOf(
-  latencies: Float64Array,
-): { readonly minUs: number; readonly maxUs: number; readonly meanUs: number } | null {
-  if (latencies.length === 0) return null;
-  let minUs = latencies[0]!;
-  let maxUs = minUs;
-  let sumUs = 0;
-  for (const latency of latencies) {
-    sumUs += latency;
-    if (latency < minUs) minUs = latency;
-    if (latency > maxUs) maxUs = latency;
+/**
+ * Returns the operations of the window that have a latency. One that is aborted or refused has none.
+ *
+ * A client that gives up sends its next operation into the same outage. Its own wait would understate that outage, so an
+ * unanswered operation counts until its client's series of unanswered operations ends, and for at least one timeout.
+ */
+export function timedOperationsOf({ service, window, endUs, attemptUs }: MeasuredRun): readonly TimedOperation[] {
+  const seriesEndsUs = endsOfSeries(service.operations, endUs);
+  const timed: TimedOperation[] = [];
+  for (const operation of window.judged) {
+    const { outcome, invokedUs, endedUs } = operation;
+    if (outcome === 'ok') timed.push({ operation, latencyUs: endedUs! - invokedUs });
+    else if (outcome !== 'fail')
+      timed.push({ operation, latencyUs: Math.max(attemptUs, seriesEndsUs.get(operation)! - invokedUs) });
   }
-  return { minUs, maxUs, meanUs: Math.round(sumUs / latencies.length) };
+  return timed;
+}
+
+/** For each unanswered operation, when it and the unanswered ones that its client sent directly after it had ended. */
+function endsOfSeries(
+  operations: readonly ClientOperation[],
+  endUs: Microseconds,
+): ReadonlyMap<ClientOperation, Microseconds> {
+  const ends = new Map<ClientOperation, Microseconds>();
+  const byClient = new Map<ClientOperation['client'], Microseconds>();
+  for (const operation of operations.toReversed()) {
+    const { client, endedUs } = operation;
+    if (isAnswered(operation)) {
+      byClient.delete(client);
+      continue;
+    }
+    const lastUs = Math.max(byClient.get(client) ?? 0, endedUs ?? endUs);
+    byClient.set(client, lastUs);
+    ends.set(operation, lastUs);
+  }
+  return ends;
+}
+
+/** What a stored run keeps of its latencies. */
+export interface LatencyRange {
+  readonly count: number;
+  readonly minUs: Microseconds;
+  readonly maxUs: Microseconds;
+  readonly meanUs?: Microseconds;
+}
+
+/** Returns null if there are no latencies. */
+export function rangeOf(...lists: readonly Float64Array[]): LatencyRange | null {
+  let [count, sumUs, minUs, maxUs] = [0, 0, Number.POSITIVE_INFINITY, 0];
+  for (const latencies of lists) {
+    count += latencies.length;
+    for (const latencyUs of latencies) {
+      sumUs += latencyUs;
+      minUs = Math.min(minUs, latencyUs);
+      maxUs = Math.max(maxUs, latencyUs);
+    }
+  }
+  return count === 0 ? null : { count, minUs, maxUs, meanUs: Math.round(sumUs / count) };
+}
+
+interface RangedRun {
+  readonly latencyRange: LatencyRange | null;
+  readonly partRanges?: Readonly<Record<string, LatencyRange>>;
+}
+
+/** The ranges of a run's latency and of its parts, by metric. */
+export function latencyRangesOf({ latencyRange, partRanges }: RangedRun): Readonly<Record<string, LatencyRange>> {
+  return latencyRange === null ? {} : { [LATENCY]: latencyRange, ...partRanges };
 }

@@ -90,17 +90,6 @@ export class Service {
     return lengthOf(longestOf(overlapping(this.stalls, fromUs, untilUs), fromUs, untilUs));
   }
 
-  /** The fraction of finished operations that got a response, including an abort. */
-  availability(): number | null {
-    const ended = this.operations.reduce((count, { outcome }) => count + Number(outcome !== null), 0);
-    return ended === 0 ? null : this.answers.length / ended;
-  }
-
-  /** Responses per second. */
-  throughput(): number {
-    return (this.answers.length * 1_000_000) / this.endUs;
-  }
-
   /** The number of answers in each of `count` equal slices of the run. */
   slices(count: number): number[] {
     const slices = new Array<number>(count).fill(0);

@@ -8,7 +8,6 @@ export const CAVEAT_KINDS = [
   'several-outages',
   'background',
   'rare-requests',
-  'start-up',
 ] as const;
 export type CaveatKind = (typeof CAVEAT_KINDS)[number];
 
@@ -24,7 +23,6 @@ export type CaveatKind = (typeof CAVEAT_KINDS)[number];
  * |`several-outages`|The sum of an incident's outages||The outages|
  * |`background`|A stall that began while no fault was active|||
  * |`rare-requests`|The time after a fault until the service was seen to work|The longest time without a request||
- * |`start-up`|The longest latency during the start-up|The longest latency after it|The operations that waited|
  */
 export interface Caveat {
   readonly kind: CaveatKind;

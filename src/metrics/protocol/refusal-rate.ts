@@ -1,4 +1,4 @@
-import { defineMetrics } from '../metric.js';
+import { defineMetrics, ifAny } from '../metric.js';
 
 const REFUSAL_RATE = 'refusal-rate';
 
@@ -8,7 +8,8 @@ export const refusalRate = defineMetrics(
       unit: 'share',
       per: 'transaction',
       about:
-        "The fraction of a run's finished transactions that the data model refused, such as overdrafts. They are answers, not aborts.",
+        'The fraction of the transactions between the start-up and the settle phase that the data model refused, such as overdrafts. They are answers, not aborts.',
+      revision: 2,
       words: ['refused', 'overdraft', 'overdrafts'],
       appliesTo: ({ transactions }) => transactions !== undefined,
       isBreakdown: true,
@@ -16,10 +17,8 @@ export const refusalRate = defineMetrics(
     },
   },
   () => ({
-    samples({ service: { operations, usefulAnswers } }) {
-      const finished = operations.filter(({ outcome }) => outcome !== null);
-      const refused = usefulAnswers.filter(({ outcome }) => outcome === 'fail');
-      return finished.length === 0 ? {} : { [REFUSAL_RATE]: [refused.length / finished.length] };
-    },
+    samples: ({ service: { rule }, window }) => ({
+      [REFUSAL_RATE]: ifAny(window.fractionOf((operation) => operation.outcome === 'fail' && rule.isAnswer(operation))),
+    }),
   }),
 );

@@ -1,5 +1,5 @@
 import type { Bound } from '../../text/quantities.js';
-import { LATENCY } from '../availability/operation-latency.js';
+import { isLatency } from '../availability/operation-latency.js';
 import { percentOf } from './statistics.js';
 
 /** Returns true if a metric is listed without bounds, so it is reported but not checked. */
@@ -18,7 +18,7 @@ export function estimatedPercentOf(stat: string | null): number | null {
  * run has only the range of its latencies, so it has no percentiles of them.
  */
 export function appliesToSamples({ metric, stat }: { readonly metric: string; readonly stat: string | null }): boolean {
-  return stat === null || metric === LATENCY;
+  return stat === null || isLatency(metric);
 }
 
 /**

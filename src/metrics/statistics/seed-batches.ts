@@ -2,7 +2,7 @@
 // one seed are not independent, so each seed contributes one value. Averaging seeds in batches keeps the memory constant.
 
 import { entryOf } from '../../collections/maps.js';
-import { LATENCY } from '../availability/operation-latency.js';
+import { type LatencyRange, latencyRangesOf } from '../availability/operation-latency.js';
 import type { Sample } from '../metric.js';
 import { mean } from './difference.js';
 
@@ -14,14 +14,16 @@ type Sums = Record<SeedStatistic | 'seeds', number>;
 interface MeasuredSeed {
   readonly seed: number;
   readonly metrics: Readonly<Record<string, readonly Sample[]>>;
-  readonly latencyRange: { readonly minUs: number; readonly maxUs: number; readonly meanUs?: number } | null;
+  readonly latencyRange: LatencyRange | null;
+  readonly partRanges?: Readonly<Record<string, LatencyRange>>;
   readonly virtualTimeUs: number;
 }
 
 export class SeedBatches {
   private readonly byMetric = new Map<string, Map<number, Sums>>();
 
-  add({ seed, metrics, latencyRange, virtualTimeUs }: MeasuredSeed): void {
+  add(run: MeasuredSeed): void {
+    const { seed, metrics, virtualTimeUs } = run;
     for (const [metric, samples] of Object.entries(metrics)) {
       if (samples.length === 0) continue;
       // A censored sample counts for as long as it was observed.
@@ -30,8 +32,8 @@ export class SeedBatches {
       const max = values.reduce((a, b) => Math.max(a, b));
       this.addSeed(metric, seed, { min, mean: mean(values), max });
     }
-    if (latencyRange?.meanUs !== undefined)
-      this.addSeed(LATENCY, seed, { min: latencyRange.minUs, mean: latencyRange.meanUs, max: latencyRange.maxUs });
+    for (const [metric, { minUs, meanUs, maxUs }] of Object.entries(latencyRangesOf(run)))
+      if (meanUs !== undefined) this.addSeed(metric, seed, { min: minUs, mean: meanUs, max: maxUs });
   }
 
   private addSeed(metric: string, seed: number, values: Readonly<Record<SeedStatistic, number>>): void {

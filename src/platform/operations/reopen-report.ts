@@ -1,6 +1,5 @@
 import { bundledPaths } from '../../environment/bundled-paths.js';
 import type { Changes, Subject } from '../../jobs/subject.js';
-import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import type { Metric } from '../../metrics/metric.js';
 import { namesOf } from '../../migrations/names.js';
 import { needsMigration } from '../../migrations/scenarios/steps.js';
@@ -133,7 +132,7 @@ export function withRelease(result: ScenarioResult, ranBy: string): ScenarioResu
 }
 
 /** Describes the metrics of stored runs, so that a report keeps those that their protocol no longer has. */
-export function metricsIn(parts: readonly StoredScenario[]): readonly Metric[] {
+export function storedMetricsOf(parts: readonly StoredScenario[]): readonly Metric[] {
   const all = parts.flatMap(({ metrics, moreIsBetter }) =>
     Object.entries(metrics).map(([name, { unit }]): Metric => {
       return { name, unit, about: 'A metric of the stored runs.', moreIsBetter: moreIsBetter.includes(name) };
@@ -144,9 +143,9 @@ export function metricsIn(parts: readonly StoredScenario[]): readonly Metric[] {
 
 /** The statistics are computed again, but the verdicts are those of the report. */
 export function resultOf({ scenario }: Subject, part: StoredScenario, denyWarnings: boolean): ScenarioResult {
-  const sweep = new Sweep(scenario, { seedsArePartial: false, storedMetrics: metricsIn([part]) });
+  const sweep = new Sweep(scenario, { seedsArePartial: false, storedMetrics: storedMetricsOf([part]) });
   for (const run of part.runs) sweep.add(run);
-  sweep.evidence.samples.ofRuns(LATENCY).addCounted(part.latencies);
+  sweep.evidence.samples.addStored(part.latencies);
   const result = sweep.finish(false, { planned: part.seeds.planned ?? part.runs.length, fewerWillDo: false });
   const { expectations, unchecked, metricRevisions, threshold } = part;
   const diagnostics = denyWarnings ? deniedWarnings(part.diagnostics) : part.diagnostics;

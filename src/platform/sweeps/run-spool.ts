@@ -52,7 +52,7 @@ export class RunSpool {
     const from = this.length;
     let to = from;
     return {
-      add: ({ latencies: _counted, ...run }) => {
+      add: ({ latencies: _counted, partLatencies: _alsoCounted, ...run }) => {
         this.append(`${JSON.stringify(run)}\n`);
         to = this.length;
       },

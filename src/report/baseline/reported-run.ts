@@ -6,6 +6,8 @@ import type { ReportedRun, SampleSummary } from '../results/reported-scenario.js
 
 type Nullish = number | null | undefined;
 
+type Mean = { readonly meanMs?: number | undefined };
+
 /** The fields of a run in the JSON report that a comparison reads. */
 export interface ComparedRun {
   readonly seed: number;
@@ -14,11 +16,17 @@ export interface ComparedRun {
   readonly violations: readonly { property: string; expected: boolean; known: boolean; cause?: string | undefined }[];
   readonly metrics: Readonly<Record<string, readonly { value?: Nullish; valueMs?: Nullish; fault?: Nullish }[]>>;
   readonly faults: readonly { id: number; verb: string; startMs: number; endMs: number | null }[];
-  readonly latency?: { readonly meanMs?: number | undefined } | null | undefined;
+  readonly latency?: (Mean & { readonly parts?: Readonly<Record<string, Mean>> | undefined }) | null | undefined;
 }
 
 export function reportedRun({ seed, hash, violations, metrics, latency, faults }: ComparedRun): ReportedRun {
   const samples = Object.entries(metrics).map(([name, all]) => [name, all.map((s) => s.valueMs ?? s.value ?? null)]);
+  const parts = Object.entries(latency?.parts ?? {}).map(([part, mean]) => [`${LATENCY}.${part}`, mean] as const);
+  // The operations of one seed are not independent, so a comparison reads their mean.
+  const means = [[LATENCY, latency] as const, ...parts].map(([name, range]) => [
+    name,
+    range?.meanMs === undefined ? [] : [range.meanMs],
+  ]);
   const byId = groupBy(faults, ({ id }) => id);
   return {
     seed,
@@ -27,7 +35,7 @@ export function reportedRun({ seed, hash, violations, metrics, latency, faults }
     findings: violations.filter(({ expected, known }) => known || !expected).map(findingOf),
     causes: violations.flatMap(({ cause, ...rest }) => (cause === undefined ? [] : { ...rest, cause })),
     known: violations.filter(({ known }) => known).map(findingOf),
-    samples: { ...Object.fromEntries(samples), [LATENCY]: latency?.meanMs === undefined ? [] : [latency.meanMs] },
+    samples: Object.fromEntries([...samples, ...means]),
     faultVerbs: faults.map(({ verb }) => verb),
     faultLengths: (metric, sample) => {
       const own = metrics[metric]?.[sample]?.fault;

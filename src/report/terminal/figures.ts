@@ -1,3 +1,6 @@
+import { groupBy } from '../../collections/maps.js';
+import { isLatencyPart } from '../../metrics/availability/latency-parts.js';
+import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import { START_UP_TIME } from '../../metrics/availability/start-up.js';
 import { SPLIT_BRAIN_TIME } from '../../metrics/leadership/split-brain.js';
 import { estimatedMeanOf, type Metric } from '../../metrics/metric.js';
@@ -40,7 +43,7 @@ export function serviceFiguresOf(result: ScenarioResult): readonly ServiceFigure
     ...slowStartUp(result),
     ...(hasGoodput ? [{ name: 'goodput', value: meanOf(result, 'goodput') }] : []),
     ...(metrics['lost-writes']?.max ? [lostWrites(metrics['lost-writes'])] : []),
-    ...(metrics['operation-latency']?.count ? [latency(result)] : []),
+    ...(metrics['operation-latency']?.count ? [latency(result), ...differingLatencies(result)] : []),
     ...(metrics['leader-changes']?.count ? [leaderChanges(metrics['leader-changes'])] : []),
   ];
 }
@@ -143,19 +146,26 @@ function messages(result: ScenarioResult): string {
   return `${text} (${meanOf(result, 'heartbeats-per-operation')} heartbeats)`;
 }
 
-function latency(result: ScenarioResult): ServiceFigure {
-  const { p50, p99, count } = result.metrics['operation-latency']!;
-  const format = (value: number | null) => metricFigure(result, 'operation-latency', value);
-  const median = { name: 'operation-latency', value: format(p50) };
-  if (!supports({ count }, 'p99')) return median;
-  return { ...median, remark: `p99 ${format(p99)}${isTailFromStartUp(result) ? ', in the start-up' : ''}` };
+function latency(result: ScenarioResult, name = LATENCY): ServiceFigure {
+  const { p50, p99, count } = result.metrics[name]!;
+  const median = { name, value: metricFigure(result, name, p50) };
+  return supports({ count }, 'p99') ? { ...median, remark: `p99 ${metricFigure(result, name, p99)}` } : median;
 }
 
-/** Whether the 99th percentile is the latency of an operation that waited for the start-up. */
-function isTailFromStartUp({ evidence, metrics }: ScenarioResult): boolean {
-  const { counted, longest } = evidence.caveats.of('start-up');
-  const { count, p99 } = metrics['operation-latency']!;
-  return longest !== null && counted > count / 100 && p99! * 1_000 <= longest.caveat.lengthUs;
+/** Parts of the latency differ if one median exceeds another by this factor. A median needs this many samples to count. */
+const DIFFERENT_PARTS = { factor: 1.25, samples: 20 };
+
+/** Returns the latency by operation and by region, each only if its parts differ. */
+function differingLatencies(result: ScenarioResult): readonly ServiceFigure[] {
+  const { metrics, evidence } = result;
+  const measured = evidence.metrics.filter(isLatencyPart).filter(({ name }) => metrics[name]?.count);
+  return [...groupBy(measured, ({ by }) => by).values()].flatMap((parts) => {
+    const medians = parts
+      .map(({ name }) => metrics[name]!)
+      .flatMap(({ count, p50 }) => (count >= DIFFERENT_PARTS.samples ? p50! : []));
+    const differ = Math.max(...medians) > DIFFERENT_PARTS.factor * Math.min(...medians);
+    return differ ? parts.map(({ name }) => latency(result, name)) : [];
+  });
 }
 
 const OF_LEADERS: readonly string[] = ['leaderless-time', 'split-brain-time'];

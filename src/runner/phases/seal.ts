@@ -1,10 +1,10 @@
 import { redundantAmong } from '../../faults/redundant.js';
-import { latenciesOf, rangeOf } from '../../metrics/availability/operation-latency.js';
 import { Service } from '../../metrics/availability/service.js';
 import type { MeasuredRun } from '../../metrics/metric.js';
 import type { LiveRun } from '../live-run.js';
 import type { ObservedRun } from '../observed-run.js';
 import { figuresOf } from '../recording/figures.js';
+import { latenciesOf } from '../recording/latencies.js';
 import { measuredRunOf } from '../recording/measured-run.js';
 import { outageRuleOf } from '../recording/outage-rule.js';
 import type { FaultEpisode, RunResult } from '../result.js';
@@ -29,9 +29,7 @@ export function sealedResultOf(run: LiveRun): SealedResult {
   const rule = outageRuleOf(scenario, observers.refusals);
   const service = new Service(operations, Math.max(1, simulation.now()), rule, observers.recorder?.timeline().faults);
   const measured = observers.recorder === null ? null : measuredRunOf(scenario, observers, service);
-  const latencies = latenciesOf(service);
-  // Only successful operations have a latency.
-  const ok = latencies.length;
+  const ok = service.answered.filter(({ outcome }) => outcome === 'ok').length;
   const fail = service.answered.length - ok;
   return {
     seed,
@@ -42,8 +40,7 @@ export function sealedResultOf(run: LiveRun): SealedResult {
     operations: { ok, fail, info: operations.length - ok - fail },
     faults: faultsOf(run),
     ...(measured === null ? { metrics: {} } : figuresOf(run, measured)),
-    latencies,
-    latencyRange: rangeOf(latencies),
+    ...latenciesOf(run, measured),
     answers: service.slices(SLICES),
     outages: measured === null ? [] : outagesOf(run, measured),
   };

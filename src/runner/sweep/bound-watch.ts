@@ -1,5 +1,5 @@
 import { entryOf } from '../../collections/maps.js';
-import { LATENCY } from '../../metrics/availability/operation-latency.js';
+import { latencyRangesOf } from '../../metrics/availability/operation-latency.js';
 import type { Metric, Sample } from '../../metrics/metric.js';
 import { appliesToSamples } from '../../metrics/statistics/bounds.js';
 import { SeedSizes } from '../../metrics/statistics/percentile-interval.js';
@@ -44,13 +44,14 @@ export class BoundWatch {
   }
 
   /** Returns whether the run is surely outside the bounds. See `appliesToSamples` for what is compared. */
-  add({ seed, faults, metrics, latencyRange, operations, explanation }: RunResult): boolean {
+  add(run: RunResult): boolean {
+    const { seed, faults, metrics, explanation } = run;
     let isOutside = false;
     for (const name of this.names) {
-      // A stored run has no list of latencies, but each successful operation has contributed one.
-      const size = name === LATENCY ? operations.ok : (metrics[name]?.length ?? 0);
-      entryOf(this.sizesBy, name, () => new SeedSizes()).add(size);
-      const ends = name === LATENCY && latencyRange !== null ? [latencyRange.minUs, latencyRange.maxUs] : [];
+      // A stored run has no list of latencies, so their extremes stand for them.
+      const range = latencyRangesOf(run)[name];
+      entryOf(this.sizesBy, name, () => new SeedSizes()).add(range?.count ?? metrics[name]?.length ?? 0);
+      const ends = range === undefined ? [] : [range.minUs, range.maxUs];
       const samples: readonly Sample[] = [...(metrics[name] ?? []), ...ends.map((value) => ({ value, fault: null }))];
       const surely = new SampleCounts();
       for (const sample of samples) {

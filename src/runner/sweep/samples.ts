@@ -3,12 +3,18 @@ import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
 import { type Metric, NO_FAULT } from '../../metrics/metric.js';
 import { SampleCounts, together } from '../../metrics/statistics/sample-counts.js';
-import type { Statistics } from '../../metrics/statistics/statistics.js';
+import type { CountedValues, Statistics } from '../../metrics/statistics/statistics.js';
 import type { RunResult } from '../run-result.js';
 
 interface Resumption {
   count: number;
   latestUs: number;
+}
+
+/** The counted latencies of all runs, in microseconds. */
+export interface StoredLatencies {
+  readonly whole: CountedValues;
+  readonly parts: readonly { readonly metric: string; readonly entry: string; readonly counted: CountedValues }[];
 }
 
 /** The samples of all runs, by metric and fault entry. */
@@ -18,6 +24,8 @@ export class Samples {
   private readonly observedParts = new Map<string, Map<string, SampleCounts>>();
   /** By fault entry, the unfinished recoveries after which the extra time saw an answer, and the latest such answer. */
   private readonly resumptions = new Map<string, Resumption>();
+  /** The entries of `byMetric` that hold latencies of single operations. */
+  private readonly latencyParts = new Map<SampleCounts, { readonly metric: string; readonly entry: string }>();
   /** For each metric alias, the metrics that it can resolve to. */
   private readonly cases: ReadonlyMap<string, readonly string[]>;
 
@@ -26,7 +34,7 @@ export class Samples {
     this.cases = new Map(metrics.flatMap(({ name, firstOf }) => (firstOf === undefined ? [] : [[name, firstOf]])));
   }
 
-  add({ faults, metrics, latencies, resumedUs }: RunResult): void {
+  add({ faults, metrics, latencies, partLatencies = [], resumedUs }: RunResult): void {
     const entries = new Map(faults.map(({ id, entry }) => [id, entry]));
     for (const [metric, samples] of Object.entries(metrics)) {
       // Skip aliases, because stored results also list their samples under the metric that the alias resolved to.
@@ -42,6 +50,29 @@ export class Samples {
       }
     }
     if (latencies.length > 0) this.ofRuns(LATENCY).addMany(latencies);
+    for (const { metric, entry, values } of partLatencies) {
+      const counts = this.latencyPart(metric, entry);
+      for (const value of values) counts.add(value);
+    }
+  }
+
+  /** @internal Adds the latencies of stored runs, which a report keeps apart from those runs. */
+  addStored({ whole, parts }: StoredLatencies): void {
+    this.ofRuns(LATENCY).addCounted(whole);
+    for (const { metric, entry, counted } of parts) this.latencyPart(metric, entry).addCounted(counted);
+  }
+
+  /** @internal */
+  get latencies(): StoredLatencies {
+    const parts = [...this.latencyParts].map(([counts, part]) => ({ ...part, counted: counts.counted() }));
+    return { whole: this.ofRuns(LATENCY).counted(), parts };
+  }
+
+  private latencyPart(metric: string, entry: string): SampleCounts {
+    const byEntry = entryOf(this.byMetric, metric, () => new Map<string, SampleCounts>());
+    const counts = entryOf(byEntry, entry, () => new SampleCounts());
+    this.latencyParts.set(counts, { metric, entry });
+    return counts;
   }
 
   private addResumption(entry: string, timeUs: number): void {

@@ -1,10 +1,9 @@
-// Reports bounds whose verdict would change with a better metric, or without the samples of other faults.
+// Reports bounds whose verdict would change without the samples of other faults.
 
 import { groupBy } from '../../collections/maps.js';
 import { describeFault } from '../../faults/describe-fault.js';
-import { LATENCY, MEAN_LATENCIES } from '../../metrics/availability/operation-latency.js';
 import { metricNamed } from '../../metrics/metric.js';
-import { boundsOn, isOnlyShown } from '../../metrics/statistics/bounds.js';
+import { boundsOn } from '../../metrics/statistics/bounds.js';
 import type { MetricExpectation } from '../../scenario/scenario.js';
 import { displayLabel } from '../../text/names.js';
 import { figure } from '../../text/quantities.js';
@@ -17,15 +16,7 @@ type Totals = Pick<ScenarioResult, 'scenario' | 'evidence'>;
 export function weakBoundsOf(totals: Totals): readonly Fact[] {
   return totals.scenario.expect.metrics
     .filter(({ metric }) => totals.evidence.samples.of(metric).count > 0)
-    .flatMap((bound) => [...percentileOfMeans(bound), ...diluted(bound, totals)]);
-}
-
-function percentileOfMeans(bound: MetricExpectation): readonly Fact[] {
-  const { name, metric, stat } = bound;
-  if (!MEAN_LATENCIES.includes(metric) || !stat?.startsWith('p') || isOnlyShown(bound)) return [];
-  const message = `${name} is a percentile of means, so single operations may be much slower`;
-  const remedy = `Set the bound on ${LATENCY}.${stat} for single operations, or on ${metric} for each mean`;
-  return [{ kind: 'bound-misleads', message, remedy, line: bound.position?.line }];
+    .flatMap((bound) => diluted(bound, totals));
 }
 
 /** A mean or a percentile pools the samples of all faults, so harmless faults can outnumber a harmful one. */

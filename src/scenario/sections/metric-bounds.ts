@@ -1,3 +1,5 @@
+import { latencyPartsOf } from '../../metrics/availability/latency-parts.js';
+import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import { type Metric, metricsIn } from '../../metrics/metric.js';
 import { metricsOf } from '../../metrics/registry.js';
 import { estimatedPercentOf, isOnlyShown } from '../../metrics/statistics/bounds.js';
@@ -32,7 +34,8 @@ export function readMetrics(
   run: Scenario['run'],
   reading: Reading,
 ): readonly MetricExpectation[] {
-  const known = [...reading.registry.metrics, ...metricsIn(cast?.protocol.metrics ?? [])];
+  const parts = latencyPartsOf(cast?.workload, cast?.regions);
+  const known = [...reading.registry.metrics, ...parts, ...metricsIn(cast?.protocol.metrics ?? [])];
   const map = asMap(tree, 'metrics', reading.problems, undefined, asReported(tree));
   return (map?.entries ?? []).flatMap((entry) => readMetric(entry, known, cast, run, reading) ?? []);
 }
@@ -150,6 +153,14 @@ function findMetric(
   const dot = /\.p\d+\.\d+$/.exec(key)?.index ?? key.lastIndexOf('.');
   const [name, last] = dot < 0 ? [key, null] : [key.slice(0, dot), key.slice(dot + 1)];
   const metric = named(name);
+  if (cast?.workload && name.startsWith(`${LATENCY}.`) && metric === undefined) {
+    const parts = metrics.map((each) => each.name).filter((each) => each.startsWith(`${LATENCY}.`));
+    problems.error(keySpan, `unknown metric '${shortened(key)}'`, {
+      choices: listed(parts),
+      fixes: renames(keySpan, name, parts),
+    });
+    return null;
+  }
   if (metric === undefined) {
     // Metrics that are specific to the protocol come first, because a long list is truncated.
     const own =

@@ -1,10 +1,9 @@
 // The expected values are calculated by hand from the rules of docs/reference/metrics.md.
 import { describe, expect, it } from 'vitest';
 import { availability } from '../../../src/metrics/availability/availability.js';
-import { settlePhaseOmissions } from '../../../src/metrics/availability/fault-phase.js';
+import { settlePhaseOmission } from '../../../src/metrics/availability/fault-phase.js';
 import { faultRateMetrics, faultRateSamples } from '../../../src/metrics/availability/fault-rates.js';
 import { goodputRecovery } from '../../../src/metrics/availability/goodput-recovery.js';
-import { latencyBetween, operationLatency, rangeOf } from '../../../src/metrics/availability/operation-latency.js';
 import type { MeasuredRun } from '../../../src/metrics/metric.js';
 import { operation } from '../runs.js';
 import { fault, runOf, samplesOf } from './measured.js';
@@ -14,16 +13,18 @@ const perSecond = (count: number, lengthUs: number) => expect.closeTo((count * 1
 
 describe('the rates of a run', () => {
   const run = () =>
-    runOf('0-49, 10-99, 49-120, 100-150, 160-200 fail, 210-450, 220-230 fail, 240-250 info, 990-', [fault(200, 400)]);
+    runOf('0-49, 10-99, 49-120, 100-150, 160-200 fail, 210-450, 220-230 fail, 240-250 info, 700-, 850-860', [
+      fault(200, 400),
+    ]);
 
-  it('count aborts as responses, and leave out the start-up and unfinished operations', () => {
+  it('count aborts as responses, and leave out the start-up and the settle phase', () => {
     expect(samplesOf(availability, run(), transactional)).toMatchObject({
-      availability: [7 / 8],
-      'abort-rate': [2 / 8],
+      availability: [5 / 7],
+      'abort-rate': [2 / 7],
       'abort-rate.during-fault': [{ value: 2 / 3 }],
       // The time before the fault has too few responses.
       'abort-rate.without-faults': [],
-      throughput: [7000],
+      throughput: [perSecond(5, 800 - 49)],
       'throughput.during-fault': [{ value: perSecond(2, 200) }],
       'throughput.without-faults': [],
     });
@@ -72,59 +73,25 @@ it.each([{}, { per: 'cluster', moreIsBetter: true }])(
   },
 );
 
-describe('latency', () => {
-  const run = () => runOf('0-10, 90-101, 100-120, 130-140 fail, 150-200, 199-400, 200-210', [fault(100, 200)]);
+describe('available-time before the settle phase', () => {
+  const measure = (run: MeasuredRun) => settlePhaseOmission.measure(run, {} as never, {} as never);
 
-  it.each([
-    [100, 200, true, [11 + 20 + 50 + 201, 4]],
-    [100, 200, false, [20, 1]],
-    [160, 160, true, [0, 0]],
-  ])('from %i to %i (in a fault: %s) has the sum and count %j', (fromUs, untilUs, isFault, expected) => {
-    expect(latencyBetween(run().service)(fromUs, untilUs, isFault)).toEqual(expected);
+  it('is measured if that phase ends a fault', () => {
+    const run = runOf('0-10 fail, 10-20 info, 20-70, 80-90, 100-151, 200-400, 790-800, 800-810, 850-', [fault(0, 800)]);
+    expect(measure(run)).toEqual([0.75]);
   });
 
-  it('is rounded to microseconds', () => {
-    expect(samplesOf(operationLatency, run())['operation-latency.during-fault']).toEqual([{ fault: 0, value: 71 }]);
-    expect(rangeOf(Float64Array.of(5, 2, 9, 3))).toEqual({ minUs: 2, maxUs: 9, meanUs: 5 });
-    expect(rangeOf(Float64Array.of())).toBeNull();
-  });
-});
-
-describe('before the settle phase', () => {
-  const measure = (metric: string, run: MeasuredRun) =>
-    settlePhaseOmissions.find(({ metrics }) => metrics.includes(metric))!.measure!(run, {} as never, {} as never);
-  const faults = [fault(0, 10), fault(0, 800)];
-
-  it.each([
-    ['operation-latency', [10, 10, 50, 51, 200]],
-    ['availability', [6 / 7]],
-    ['throughput', [perSecond(5, 800)]],
-    ['goodput', [perSecond(2, 800)]],
-    ['abort-rate', [1 / 6]],
-    ['available-time', [0.75]],
-  ])('%s is %j', (metric, expected) => {
-    const run = runOf('0-10 fail, 10-20 info, 20-70, 80-90, 100-151, 200-400, 790-800, 800-810, 850-', faults);
-    expect(measure(metric, run)).toEqual(expected);
-  });
-
-  it('nothing is measured unless that phase ends a fault and follows a response', () => {
-    expect(measure('throughput', runOf('0-10', [fault(0, 799)]))).toEqual([]);
-    expect(measure('throughput', runOf('0-10', [fault(0, 0)], { settleStartUs: 0 }))).toEqual([]);
-    expect(measure('availability', runOf('0-', faults))).toEqual([]);
-    expect(measure('abort-rate', runOf('0-', faults))).toEqual([0]);
-  });
-
-  it('200 quantiles stand for the latencies', () => {
-    const operations = Array.from({ length: 400 }, (_, endedUs) => operation('ok', { invokedUs: 0, endedUs }));
-    expect(measure('operation-latency', runOf(operations, faults))).toEqual(
-      Array.from({ length: 200 }, (_, n) => 2 * n + 1),
-    );
+  it('is not measured otherwise', () => {
+    expect(measure(runOf('0-10', [fault(0, 799)]))).toEqual([]);
+    expect(measure(runOf('0-10', [fault(0, 0)], { settleStartUs: 0 }))).toEqual([]);
   });
 });
 
 describe('goodput', () => {
   it('counts the successes within one timeout', () => {
-    expect(samplesOf(goodputRecovery, runOf('10-60, 100-151, 200-210 fail')).goodput).toEqual([1000]);
+    expect(samplesOf(goodputRecovery, runOf('0-10, 10-60, 100-151, 200-210 fail')).goodput).toEqual([
+      perSecond(1, 790),
+    ]);
   });
 
   // With one answer per microsecond, 225 answers must come within 300.

@@ -2,6 +2,7 @@ import type { MeasuredRun, MetricDefinition, MetricsDefinition } from '../../../
 import type { Listener } from '../../../sim/listening/listener.js';
 import type { Observations } from '../../../sim/listening/observation.js';
 import type { Message, NodeId } from '../../../sim/message.js';
+import type { ClientOperation } from '../../../workloads/history-recorder.js';
 import type { Begun, Decided, OfTransaction } from './observations.js';
 
 const reasons = {
@@ -30,7 +31,7 @@ class AbortReasons implements Listener {
   /** The latest transaction of each command. */
   private readonly transactions = new Map<string, string>();
   private readonly reasons = new Map<string, Reason>();
-  private readonly counts = new Map<Reason, number>();
+  private readonly failures = new Map<string, Reason>();
   private marked: Reason | undefined;
   private delivered: Message | null = null;
 
@@ -54,25 +55,29 @@ class AbortReasons implements Listener {
   }
 
   onFail(_client: NodeId, { process, sequence }: Observations['fail']): void {
-    const reason = this.reasons.get(this.transactions.get(`${process} ${sequence}`) ?? '') ?? 'other';
-    this.counts.set(reason, (this.counts.get(reason) ?? 0) + 1);
+    const operation = `${process} ${sequence}`;
+    this.failures.set(operation, this.reasons.get(this.transactions.get(operation) ?? '') ?? 'other');
   }
 
   private note(transaction: string, reason: Reason): void {
     if (!this.reasons.has(transaction)) this.reasons.set(transaction, reason);
   }
 
-  samples({ service }: MeasuredRun) {
-    const finished = service.operations.filter(({ outcome }) => outcome !== null).length;
-    const shareOf = (reason: string) => (finished === 0 ? [] : [(this.counts.get(reason as Reason) ?? 0) / finished]);
-    return Object.fromEntries(Object.keys(reasons).map((reason) => [`abort-rate.${reason}`, shareOf(reason)]));
+  samples({ window }: MeasuredRun) {
+    const reasonOf = ({ outcome, process, sequence }: ClientOperation) =>
+      outcome === 'fail' ? this.failures.get(`${process} ${sequence}`) : undefined;
+    const fractions = Object.keys(reasons).map((reason) => {
+      const fraction = window.fractionOf((operation) => reasonOf(operation) === reason);
+      return [`abort-rate.${reason}`, fraction === null ? [] : [fraction]];
+    });
+    return Object.fromEntries(fractions);
   }
 }
 
 function metricOf([reason, because]: readonly [string, string]): readonly [string, MetricDefinition] {
   const name = `abort-rate.${reason}`;
-  const about = `The fraction of a run's finished transactions that were aborted because ${because}.`;
-  return [name, { unit: 'share', about, revision: 2, isBreakdown: true, isDetail: (measured) => !measured[name]?.max }];
+  const about = `The fraction of the transactions in abort-rate that were aborted because ${because}.`;
+  return [name, { unit: 'share', about, revision: 3, isBreakdown: true, isDetail: (measured) => !measured[name]?.max }];
 }
 
 /** The parts of `abort-rate`, which add up to it. */

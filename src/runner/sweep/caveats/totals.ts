@@ -14,7 +14,6 @@ const QUALIFIED: Readonly<Record<CaveatKind, readonly string[]>> = {
   'several-outages': [RECOVERY_TIME],
   background: [RECOVERY_TIME, UNAVAILABILITY],
   'rare-requests': [RECOVERY_TIME],
-  'start-up': [],
 };
 
 export interface CaveatExample {
@@ -33,9 +32,6 @@ function soleEntryOf({ fault, fromUs, lengthUs }: Caveat, faults: RunResult['fau
 /** The caveats of one kind in a sweep. */
 export class CaveatTally {
   readonly lengths = new SampleCounts();
-  /** The sum of the caveats' counts. */
-  counted = 0;
-  longestPartUs = 0;
   longest: CaveatExample | null = null;
   longestEvident: CaveatExample | null = null;
   /** By metric, its samples if each were as long as its evident caveats. */
@@ -44,12 +40,10 @@ export class CaveatTally {
   add(own: readonly Caveat[], { seed, faults, metrics }: RunResult, kind: CaveatKind): void {
     const evidentUs = new Map<number | null, number>();
     for (const caveat of own) {
-      const { fault, lengthUs, partUs = 0, count = 0, isEvident } = caveat;
+      const { fault, lengthUs, isEvident } = caveat;
       const exceeds = (other: CaveatExample | null) => other === null || lengthUs > other.caveat.lengthUs;
       const example = () => ({ caveat, seed, entry: soleEntryOf(caveat, faults) });
       this.lengths.add(lengthUs);
-      this.counted += count;
-      this.longestPartUs = Math.max(this.longestPartUs, partUs);
       if (exceeds(this.longest)) this.longest = example();
       if (isEvident && exceeds(this.longestEvident)) this.longestEvident = example();
       if (isEvident) evidentUs.set(fault, Math.max(lengthUs, evidentUs.get(fault) ?? 0));
