@@ -53,7 +53,7 @@ describe('a transaction history that violates the requested level', () => {
     const { code, stdout } = check(skewed, '--model', 'list-append', '--reporter', 'json');
     expect(code).toBe(1);
     expect(JSON.parse(stdout)).toMatchObject({
-      schemaVersion: 1,
+      schemaVersion: 2,
       history: { format: 'edn', model: 'list-append', operations: { ok: 3 }, keys: 2, reads: 3, ignored: 1 },
       verdict: 'fail',
       level: 'strict-serializable',

@@ -121,7 +121,7 @@ describe('incomplete or mismatched shards', () => {
         [one, change('a.json', ({ tool }) => Object.assign(tool, { version: '0.0.1' })), three],
         'was written by splitbrain 0.0.1, and',
       ],
-      [[one, change('b.json', (report) => Object.assign(report, { schemaVersion: 2 })), three], 'schema version 2'],
+      [[one, change('b.json', (report) => Object.assign(report, { schemaVersion: 3 })), three], 'schema version 3'],
       [[one, change('c.json', ({ shard }) => Object.assign(shard, { seeds: '1..9' })), three], 'with --seeds 1..9'],
       [
         [one, change('d.json', ({ scenarios }) => Object.assign(scenarios[0], { runs: [{}] })), three],

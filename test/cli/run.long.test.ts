@@ -73,7 +73,7 @@ describe('run', () => {
     const text = readFileSync(join(directory, 'out.json'), 'utf8');
     expect(toOutput.stdout).toBe(text);
     expect(JSON.parse(text)).toMatchObject({
-      schemaVersion: 1,
+      schemaVersion: 2,
       scenarios: [{ name: 'small', file: 'small.yaml', verdict: 'pass', seeds: { run: 3, passed: 3 } }],
     });
     expect([toFile.code, toFile.stderr]).toEqual([0, '']);

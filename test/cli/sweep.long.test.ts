@@ -209,7 +209,7 @@ describe('a sweep over workers', () => {
       .trimEnd()
       .split('\n')
       .map((line) => JSON.parse(line));
-    expect(lines[0]).toMatchObject({ type: 'head', schemaVersion: 1 });
+    expect(lines[0]).toMatchObject({ type: 'head', schemaVersion: 2 });
     const seedsOfAll = { planned: 1_000_000, run: lines.length - 2 };
     expect(lines.at(-1)).toMatchObject({ type: 'scenario', verdict: 'inconclusive', seeds: seedsOfAll });
     // Seeds that another worker had not finished leave gaps.

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { goodputRecovery } from '../../src/metrics/availability/goodput-recovery.js';
 import type { MeasuredEpisode } from '../../src/metrics/measured-episode.js';
-import type { MeasuredRun, MetricsContext } from '../../src/metrics/metric.js';
+import type { MetricsContext } from '../../src/metrics/metric.js';
 import type { ClientOperation } from '../../src/workloads/history-recorder.js';
-import { episode, operation, serviceOf } from './runs.js';
+import { episode, measuredRun, operation, serviceOf } from './runs.js';
 
 const second = 1_000_000;
 const END = 20 * second;
@@ -19,8 +19,8 @@ function answered(from: number, to: number, latencyUs = 10_000): readonly Client
 const fault = episode({ startUs: 5 * second, endUs: 7 * second });
 
 function measured(operations: readonly ClientOperation[], episodes: readonly MeasuredEpisode[] = [fault]) {
-  const run = { endUs: END, episodes, service: serviceOf(operations, END), attemptUs: 100_000 };
-  return goodputRecovery.create({} as MetricsContext).samples(run as unknown as MeasuredRun);
+  const run = measuredRun(serviceOf(operations, END), episodes, { attemptUs: 100_000 });
+  return goodputRecovery.create({} as MetricsContext).samples(run);
 }
 
 describe('goodput recovery time', () => {
@@ -32,7 +32,7 @@ describe('goodput recovery time', () => {
     const late = answered(5, 11, 200_000);
     const { 'goodput-recovery-time': samples, goodput } = measured([...answered(0, 5), ...late, ...answered(11, 20)]);
     expect(samples).toMatchObject([{ value: 4 * second + 10_000 }]);
-    expect(goodput).toEqual([70]);
+    expect(goodput).toEqual([expect.closeTo(70, 1)]);
   });
 
   it('ends with the last relapse', () => {

@@ -36,7 +36,7 @@ function operationsOf(protocol: string, seed: number) {
   const endUs = result.virtualTimeUs;
   const operations = new Map<string, Operation>();
   for (const row of record!.trace.filter(({ timeUs }) => timeUs <= endUs)) {
-    const key = `${row.node} ${row.sequence}`;
+    const key = `${row.process} ${row.sequence}`;
     if (row.kind === 'invoke') {
       const fields = { client: row.node!, f: String(row.f), fromUs: row.timeUs };
       operations.set(key, { ...fields, untilUs: endUs, outcome: 'open', isUseful: false });

@@ -11,7 +11,7 @@ const current = revisionsOf(metricsOf({}));
 describe('definition revisions', () => {
   it('mark the metrics that a report without revisions measured differently', () => {
     expect(revisedBetween({}, current)).toContain('recovery-time');
-    expect(revisedBetween({}, current)).not.toContain('throughput');
+    expect(revisedBetween({}, current)).not.toContain('leader-changes');
     expect(revisedBetween(current, current)).toEqual([]);
   });
 

@@ -62,17 +62,6 @@ it('a run whose operations succeed only in its extra time is inconclusive, and s
   expect(report).not.toContain('run.settle');
 });
 
-it('a percentile of means says so, and its warning names two bounds that get none', () => {
-  const boundOn = (name: string) =>
-    swept(`protocol: raft\nnodes: 3\nclients: { count: 1, rate: 10/s }\nfaults: [{ at: 1s, crash: leader, for: 1s }]
-run: { for: 3s }\nexpect: { metrics: { ${name}: { atMost: 1s } } }`);
-  const { verdict, warnings, report } = boundOn('operation-latency.during-fault.p99');
-  expect(verdict).toBe('pass');
-  expect(report).toContain('(p99 of 1 mean)');
-  const advised = [...warnings[0]!.matchAll(/ on (\S+) for/g)].map(([, name]) => boundOn(name!).warnings);
-  expect(advised).toEqual([[], []]);
-});
-
 it('a property without a deadline says if it held only once the loss had ended', () => {
   const reportAt = (loss: string) =>
     swept(

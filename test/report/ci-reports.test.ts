@@ -250,7 +250,7 @@ describe('the JSON Lines report', () => {
     const lines = [ndjson.lines.head('1.2.3'), ndjson.lines.run(leaderCrash, runOf(7)), ndjson.lines.scenario(passed)];
     expect(lines.every((line) => line.endsWith('}\n') && !line.slice(0, -1).includes('\n'))).toBe(true);
     const [head, run, scenario] = lines.map((line) => JSON.parse(line));
-    expect(head).toEqual({ type: 'head', schemaVersion: 1, tool: { name: 'splitbrain', version: '1.2.3' } });
+    expect(head).toEqual({ type: 'head', schemaVersion: 2, tool: { name: 'splitbrain', version: '1.2.3' } });
     expect(run).toMatchObject({ type: 'run', scenario: 'raft-leader-crash', variant: null, seed: 7, verdict: 'pass' });
     expect(scenario).toMatchObject({ type: 'scenario', name: 'raft-leader-crash', seeds: { run: 200 } });
   });

@@ -33,7 +33,7 @@ describe('the JSON report', () => {
   it('has the documented shape', () => {
     const report = parse([passed, failed]);
     expect(Object.keys(report)).toEqual(['schemaVersion', 'tool', 'verdict', 'scenarios']);
-    expect(report.schemaVersion).toBe(1);
+    expect(report.schemaVersion).toBe(2);
     expect(report.tool).toEqual({ name: 'splitbrain', version: '1.2.3' });
     const [scenario, bug] = report.scenarios;
     expect(scenario).toMatchObject({

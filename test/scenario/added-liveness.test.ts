@@ -12,14 +12,7 @@ const mine = defineProtocol({
   monitors: { own: monitor },
 } as never);
 
-it.each([
-  [undefined, true],
-  ['1.4.0', true],
-  ['1.3.0', false],
-  ['1.0.0', false],
-  ['0.4.0', false],
-])('the runs of release %s include an added liveness property: %s', (release, isIncluded) => {
-  const input = { file: 'a.yaml', text: 'scenario: a\nprotocol: mine', registry: registryWith([mine]), release };
-  const { eventually } = loadScenarios(input).scenarios[0]!.expect;
-  expect(eventually.some(({ property }) => property === 'own')).toBe(isIncluded);
+it('a liveness property that a derived protocol adds is checked', () => {
+  const input = { file: 'a.yaml', text: 'scenario: a\nprotocol: mine', registry: registryWith([mine]) };
+  expect(loadScenarios(input).scenarios[0]!.expect.eventually.map(({ property }) => property)).toContain('own');
 });

@@ -34,14 +34,14 @@ describe('default phases', () => {
   });
 
   it.each([
-    { hasFittedDefaults: true, lengths: '' },
-    { hasFittedDefaults: undefined, lengths: 'run: { for: 10s, settle: 3s }' },
-  ])('are those of the release that wrote an artifact: %j', async ({ hasFittedDefaults, lengths }) => {
+    { schemaVersion: 2, lengths: '' },
+    { schemaVersion: 1, lengths: 'run: { for: 10s, settle: 3s }' },
+  ])('are those of the release that wrote an artifact: %j', async ({ schemaVersion, lengths }) => {
     const scenario = scenarioOf(`${LATE_CRASH}\n${lengths}`);
     const source = { file: 'test.yaml', text: `scenario: test\n${LATE_CRASH}` };
     const artifact = artifactOf(scenario, source, runSeed(scenario, 1).result, false);
     const file = join(temporaryDirectory(), 'failure.json');
-    writeFileSync(file, JSON.stringify(hasFittedDefaults ? artifact : { ...artifact, hasFittedDefaults }));
+    writeFileSync(file, JSON.stringify({ ...artifact, schemaVersion }));
     const { subject } = await chooseRun(file, {}, 'replay');
     expect(runSeed(subject.scenario, 1).result.hash).toBe(artifact.hash);
   });

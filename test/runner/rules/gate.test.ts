@@ -36,8 +36,10 @@ it('passes an unchanged report', async () => {
 it('is inconclusive if any check or metric of the baseline is removed or loses its evidence', async () => {
   const { expectations, metrics } = baseline.scenarios[0]!;
   const checks = expectations.filter(({ verdict }) => verdict === 'pass').map(({ name }) => ({ check: name }));
+  // A part of the latency is compared only if the scenario lists it.
+  const compared = Object.keys(metrics).filter((metric) => !metric.startsWith('operation-latency.'));
   const items = fc.subarray<{ check?: string; metric?: string }>(
-    [...checks, ...Object.keys(metrics).map((metric) => ({ metric }))],
+    [...checks, ...compared.map((metric) => ({ metric }))],
     { minLength: 1, maxLength: 2 },
   );
   const rule = fc.asyncProperty(items, fc.boolean(), async (removed, leavesEntry) => {
