@@ -45,11 +45,6 @@ export const DISTANT_EFFECTS = [
     tests: ['test/laws/durability.', 'test/laws/syncs.'],
   },
   {
-    of: ['src/features/hunt/', 'src/protocols/', 'src/faults/', 'src/workloads/', 'src/scenario/'],
-    may: 'change the scenarios of a hunt',
-    tests: ['test/released/generated-scenarios.'],
-  },
-  {
     of: ['src/protocols/', 'src/metrics/', 'src/report/'],
     may: 'change recorded output',
     tests: ['test/journeys/', 'test/cli/readme.', 'test/docs/docs.', 'test/docs/tutorial.', 'test/docs/your-own-'],

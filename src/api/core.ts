@@ -9,6 +9,7 @@ export type { Moment, PropertyContext, PropertyDefinition, Violation, ViolationT
 export { TransactionLog } from '../checkers/transactions/index.js';
 export type { Outages } from '../metrics/availability/outages.js';
 export type { Service } from '../metrics/availability/service.js';
+export type { MeasuredWindow } from '../metrics/availability/window.js';
 export type { MeasuredEpisode } from '../metrics/measured-episode.js';
 export type {
   BallotsDefinition,

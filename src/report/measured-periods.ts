@@ -1,5 +1,5 @@
 // Selects and words the periods that the metrics of a run have measured.
-import { CLIENT_OUTAGE, LONGEST_OUTAGE } from '../metrics/availability/outage-metrics.js';
+import { CLIENT_OUTAGE, LONGEST_OUTAGE, REDUNDANCY_TIME } from '../metrics/availability/outage-metrics.js';
 import { START_UP_TIME } from '../metrics/availability/start-up.js';
 import { type MeasuredPeriod, measuredLengthOf, type Sample } from '../metrics/metric.js';
 import { metricsOf } from '../metrics/registry.js';
@@ -18,9 +18,6 @@ export interface ShownPeriod extends MeasuredPeriod {
   readonly figure: string;
 }
 
-/** Its period consists of the fault and of `catch-up-time`, which are both shown. */
-const REDUNDANCY_TIME = 'redundancy-time';
-
 /** Every run has these periods, however healthy it is. They matter once they are as long as an outage. */
 const OF_EVERY_RUN: readonly string[] = [START_UP_TIME, LONGEST_OUTAGE, CLIENT_OUTAGE];
 
@@ -35,6 +32,7 @@ export function shownPeriodsOf(scenario: Scenario, { metrics }: RunResult, all =
   if (isWorkedExample(scenario)) return [];
   const { expect, protocol } = scenario;
   const periods = metricsOf(protocol).flatMap(({ name, afterFault }) => {
+    // The period of `redundancy-time` consists of the fault and of `catch-up-time`, which are both shown.
     const isInTable = afterFault !== undefined && name !== REDUNDANCY_TIME;
     const isWanted = all || isInTable || boundsOn(name, expect.metrics).length > 0;
     if (!isWanted && !OF_EVERY_RUN.includes(name)) return [];

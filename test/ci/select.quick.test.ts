@@ -60,8 +60,6 @@ describe('the selection of tests', () => {
     ['verdicts/table', 'laws/verdicts.long'],
     ['programs/os/fs/file-system', 'laws/durability.programs'],
     ['programs/os/fs/power-failure', 'laws/syncs.long'],
-    ['features/hunt/generate/strategies/rotation', 'released/generated-scenarios.long'],
-    ['protocols/detection/swim/options', 'released/generated-scenarios.long'],
     ['protocols/consensus/paxos/bugs', 'cli/readme.long'],
     ['protocols/consensus/raft/bugs/elections', 'relations/single-request.long'],
     ['metrics/protocol/detectors', 'relations/metric-laws.long'],

@@ -107,7 +107,7 @@ describe('the artifact of a failing seed', () => {
       ['null', 'is not a failure artifact'],
       [
         JSON.stringify({ ...kept, schemaVersion: 9 }),
-        'has schema version 9, but this splitbrain supports versions up to 1',
+        'has schema version 9, but this splitbrain supports versions up to 2',
       ],
       [JSON.stringify({ ...kept, seed: -1 }), 'seed is -1; expected >=0'],
       [JSON.stringify({ ...kept, hash: 'x' }), 'hash is "x"; expected 16 hexadecimal digits'],

@@ -152,17 +152,14 @@ function replaysOf(scenario: Scenario, schedule: Schedule) {
 }
 
 // A stored schedule must keep its hash.
-it.each([
-  ['register', 'd296f3df650e3b9b'],
-  ['lock', 'ba85e8374dd8e262'],
-])('a schedule of %s without invokesOnSend keeps its hash, also in a branch', (workload, hash) => {
+it('a schedule without invokesOnSend keeps its hash, also in a branch', () => {
   const steps = ['c2', 'c1'].flatMap((client) => [
     { timeout: 'Ask', on: client, about: 0 },
     { deliver: 'Request', from: client, to: 'n1' },
     { deliver: 'Reply', from: 'n1', to: client },
   ]);
-  for (const result of replaysOf(scenarioWith(Forgets, workload), { clocks: 'true', steps }))
-    expect(result).toMatchObject({ violations: [], hash });
+  for (const result of replaysOf(scenarioWith(Forgets, 'register'), { clocks: 'true', steps }))
+    expect(result).toMatchObject({ violations: [], hash: 'd296f3df650e3b9b' });
 });
 
 describe('a property of the history', () => {

@@ -74,10 +74,10 @@ describe.each(cases)('a scenario with $name (seed $seed)', ({ name, seed }) => {
       });
     const merged = JSON.parse(splitbrain(['merge', '1.json', '2.json', '--reporter', 'json'], { directory }).stdout);
     const { scenarios } = await library.run(join(directory, 'a.yaml'), { jobs: 1 });
-    // The JSON report does not say which notes the terminal omits.
+    // The JSON report lacks the fields by which the terminal selects notes.
     const stored = scenarios.map(({ verdict, diagnostics }) => ({
       verdict,
-      diagnostics: diagnostics.map(({ isDetail: _, ...each }) => each),
+      diagnostics: diagnostics.map(({ isDetail, isFromLoader, topic, ...each }) => each),
     }));
     expect(merged.scenarios).toMatchObject(stored);
   });

@@ -72,8 +72,8 @@ describe('the lesson checker', () => {
     [
       'what does happen',
       '#not "n2 steps down"',
-      '#not "c1 is done"',
-      /c1 is done {2}must not happen in this interval, but it happens/,
+      '#not "succeeds after"',
+      /succeeds after {2}must not happen in this interval, but it happens/,
     ],
     ['a time that nothing checks', 'Who will lead?', 'Who will lead after 30 ms?', /^5: '30 ms' is not checked/],
     [

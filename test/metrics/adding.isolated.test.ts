@@ -187,15 +187,7 @@ describe('a common metric', () => {
     expect(metricsOf({}).at(-1)).toMatchObject({ name: 'alarms', unit: 'count' });
   });
 
-  it.each(['alarms', 'bells'])("named %s yields to a protocol's metric of that name", (name) => {
-    const { result } = reportOn(own(name, [7000]), `${name}: { atLeast: 7ms }`);
-    expect(result.expectations).toMatchObject([{ name, verdict: 'pass' }]);
-    expect(result.metrics[name]).toMatchObject({ unit: 'ms', count: 2 });
-  });
-
-  it('has no samples if it is replaced, but the other metrics of its meter have', () => {
-    const { result } = reportOn(own('bells', []), '');
-    expect(result.metrics.bells).toBeUndefined();
-    expect(result.metrics.chimes).toMatchObject({ max: 2 });
+  it.each(['alarms', 'bells'])('named %s refuses a metric of that name in a protocol', (name) => {
+    expect(() => reportOn(own(name, [7000]))).toThrow(`a metric named '${name}' already exists`);
   });
 });

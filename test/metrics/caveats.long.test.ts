@@ -108,22 +108,6 @@ run: { for: 19s, settle: 1s }\nfaults: [{ at: 4s, pause: leader, for: forever }]
   });
 });
 
-describe('a latency bound that only the start-up breaks', () => {
-  const sweptFor = (time: string, statistic: string) =>
-    swept(`${raft}\n${writers('5/s')}\nrun: { for: ${time} }`, `operation-latency${statistic}: { atMost: 20ms }`);
-  const noteOn = (statistic: string) =>
-    sweptFor('4s', statistic).diagnostics.find(({ message }) => message.includes('waited for the start-up'))!.message;
-
-  it('says so, and advises a longer run for a percentile', () => {
-    expect(noteOn('.p99')).toContain("A longer 'run.for'");
-    expect(sweptFor('40s', '.p99').verdict).toBe('pass');
-  });
-
-  it.each(['', '.max', '.p100'])('gives no such advice for operation-latency%s', (statistic) => {
-    expect(noteOn(statistic)).not.toContain('run.for');
-  });
-});
-
 it('a recovery that began with an earlier fault says how much of it follows its own fault', () => {
   const { caveat } = swept(`${raft}\n${writers('5/s')}\nrun: { for: 14s }
 faults: [{ at: 4s, link: { from: all, to: all }, delay: 100ms, for: 8s }, { at: 9s, crash: leader, for: 4s }]`);

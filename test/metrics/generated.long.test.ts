@@ -28,12 +28,14 @@ const fault = fc
 
 function run(protocol: string | object, given: object, faults: readonly object[], seed: number, deadline = '1s') {
   const document = { scenario: 'generated', protocol, clients: given, run: { for: '5s', settle: '1s' }, faults };
-  const scenario = scenariosOf(JSON.stringify({ ...document, expect: { always: [], eventually: [], deadline } }))[0]!;
+  const expectations = { always: [], eventually: [], outageThreshold: deadline };
+  const scenario = scenariosOf(JSON.stringify({ ...document, expect: expectations }))[0]!;
   const { result, record } = runSeed(scenario, seed, { record: true });
   const setting = {
     clients: scenario.clients.count,
     deadline: scenario.expect.outageThresholdUs,
     timeout: scenario.clients.timeoutUs,
+    settle: scenario.run.forUs,
     end: result.virtualTimeUs,
     rejectable: scenario.protocol.name.endsWith('-commit') ? [] : ['cas', 'acquire', 'release', 'transfer'],
     reads: ['read', 'get'],

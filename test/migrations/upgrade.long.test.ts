@@ -56,7 +56,7 @@ describe('a regression whose seed passes', () => {
 
   it('fails in its original scenario if none of its own seeds does', () => {
     const { cli, edit } = project();
-    edit(REGRESSION, (text) => text.replace(/faults:[^]*/, ''));
+    edit(REGRESSION, (text) => text.replace(/faults:.*/s, ''));
     expect(cli(`run ${REGRESSION}`)).toEqual({ code: 1, output: expect.stringContaining(`replay ${ORIGINAL}`) });
   });
 

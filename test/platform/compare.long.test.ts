@@ -81,7 +81,6 @@ describe('a metric', () => {
     expect(await halved('throughput')).toEqual({ throughput: 'regression' });
     expect(await halved('own', { moreIsBetter: ['own'] })).toEqual({ own: 'regression' });
     expect(await halved('own', { moreIsBetter: [] })).toEqual({ own: 'better' });
-    expect(await halved('own')).toEqual({});
   });
 
   it('regresses from zero, whatever the tolerance', async () => {

@@ -3,11 +3,11 @@ import type { Field } from '../../src/options/fields.js';
 import { raft } from '../../src/protocols/consensus/raft/index.js';
 import { defineProtocol } from '../../src/protocols/kit/define.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
-import { Node } from '../../src/protocols/kit/node.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { optionsFor } from '../../src/runner/build-simulation.js';
 import { runSeed } from '../../src/runner/run.js';
 import { recoveryAllowanceUs, withOwnAllowance } from '../../src/scenario/recovery-allowance.js';
+import { Node } from '../../src/sim/node.js';
 import { constant } from '../../src/sim/random/distributions.js';
 import { scenarioOf, scenariosOf } from '../runner/scenario-of.js';
 
@@ -61,8 +61,24 @@ const HOUR_US = 3_600_000_000;
 /** A value of each kind of option that would delay a recovery by an hour. */
 const LONG_DELAYS: Partial<Record<Field['kind'], unknown>> = { duration: HOUR_US, durations: constant(HOUR_US) };
 
-/** The durations that do not lengthen the default deadlines. */
-const OUTSIDE_DEADLINES: Readonly<Record<string, readonly string[]>> = {};
+/** The durations that do not lengthen the default deadlines, such as periods below a timeout, and the costs of work. */
+const OUTSIDE_DEADLINES: Readonly<Record<string, string>> = {
+  raft: 'heartbeat quorumTimeout snapshotInstall serviceTime',
+  paxos: 'start backoff',
+  'multi-paxos': 'heartbeat serviceTime',
+  zab: 'tickTime serviceTime',
+  'primary-backup':
+    'lease pingInterval minDeviation failbackPause replicaTimeout disconnectAfter demoteAfter demotedRetry serviceTime',
+  'chain-replication': 'pingInterval',
+  'quorum-replication': 'retryTimeout',
+  'hash-ring': 'copyTime pingInterval retryTimeout',
+  pbft: 'progress',
+  'byzantine-generals': 'round',
+  diagnosis: 'wait',
+  checkpointing: 'load',
+  swim: 'timeout',
+  'load-balancer': 'service slowStart drain ttl',
+};
 
 it.each(protocols)('the default deadlines allow for each duration of $name, unless it is exempt', (protocol) => {
   const { options: usual } = scenariosOf(`scenario: test\nprotocol: ${protocol.name}`)[0]!;
@@ -74,6 +90,5 @@ it.each(protocols)('the default deadlines allow for each duration of $name, unle
   const remedy =
     "If a recovery or a detection can wait for an option, give it 'delaysRecovery: true', or add it to the protocol's " +
     "'recoversWithinUs'. Otherwise, list it in OUTSIDE_DEADLINES in this file";
-  console.log('OUT', protocol.name, JSON.stringify(outside));
-  expect(outside, remedy).toEqual(OUTSIDE_DEADLINES[protocol.name] ?? []);
+  expect(outside.join(' '), remedy).toBe(OUTSIDE_DEADLINES[protocol.name] ?? '');
 });

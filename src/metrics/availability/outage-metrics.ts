@@ -9,6 +9,7 @@ import type { Service } from './service.js';
 export const RECOVERY_TIME = 'recovery-time';
 /** The recovery time and its two parts. */
 export const RECOVERY_TIMES: readonly string[] = [RECOVERY_TIME, 'recovery-time.leader', 'recovery-time.other'];
+export const REDUNDANCY_TIME = 'redundancy-time';
 export const UNAVAILABILITY = 'unavailability';
 export const LONGEST_OUTAGE = 'longest-outage';
 export const CLIENT_OUTAGE = 'client-outage';
@@ -44,7 +45,7 @@ export const recovery = defineMetrics(
       isDetail: true,
       afterFault: { about: () => 'most clients waiting', isBetweenAnswers: true },
     },
-    'redundancy-time': {
+    [REDUNDANCY_TIME]: {
       unit: 'ms',
       about:
         'Per temporary disruptive fault: time from its start until every replica has durably stored what was committed by its end, except entries that no replica holds any more. Unlike catch-up-time, it includes the fault itself.',
@@ -73,7 +74,7 @@ export const recovery = defineMetrics(
           'recovery-time.leader': recoveries.filter((_, index) => incidents[index]!.losesLeader),
           'recovery-time.other': recoveries.filter((_, index) => !incidents[index]!.losesLeader),
           [UNAVAILABILITY]: incidents.map((incident) => unavailabilityOf(incident, service)),
-          'redundancy-time': redundancyTimesOf(run),
+          [REDUNDANCY_TIME]: redundancyTimesOf(run),
           'fault-tolerance': incidents.map((incident) => toleranceOf(incident, run)),
         };
       },

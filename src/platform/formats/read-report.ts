@@ -70,7 +70,8 @@ export function readHuntShard(file: string) {
  */
 export function readSweep(report: string | object, name: string, inUse = NO_NAMES): readonly ReportedScenario[] {
   if (typeof report === 'string') return scenariosIn(readReportOrBaseline(report, inUse), report);
-  return scenariosIn(migrateReport(report as Stored, name, inUse), name);
+  // A program that assembles a report from some scenarios need not give a version.
+  return scenariosIn(migrateReport({ schemaVersion: 1, ...report }, name, inUse), name);
 }
 
 /** @param file names the document in errors */

@@ -25,7 +25,7 @@ describe('the fault model of a program', () => {
     expect(messagesOf({ protocol: surviving('crash') })).toEqual([expect.stringContaining('is not a list')]);
   });
 
-  it('adds link faults to a named nemesis only if `survives` lists them, so that stored seeds keep their runs', () => {
+  it('adds link faults to a named nemesis only if `survives` lists them', () => {
     expect(nemesisOf({ nemesis: 'hostile' })).not.toContain('link');
     expect(nemesisOf({ nemesis: 'hostile', protocol: surviving(['link']) })).toEqual(['link']);
   });

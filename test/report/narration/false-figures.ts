@@ -40,6 +40,19 @@ function periodOf(length: string, start: string) {
   };
 }
 
+/** The start-up ends with the first answer or the first fault. */
+function startUpOf({ operations, rows }: Seen): number {
+  const answers = operations.filter(isAnswered).map(({ untilUs }) => untilUs);
+  return answers.length === 0 ? 0 : Math.min(...answers, ...rows('fault').map(({ timeUs }) => timeUs));
+}
+
+/** The operations that are invoked between the start-up and the settle phase, or all if there are none. */
+function measuredIn(seen: Seen): readonly Operation[] {
+  const startUs = startUpOf(seen);
+  const inside = seen.operations.filter(({ fromUs }) => startUs <= fromUs && fromUs < seen.facts.scenario.run.forUs);
+  return inside.length > 0 ? inside : seen.operations;
+}
+
 const isDegrading = ({ verb }: TraceRow) => ['link', 'disk', 'slow', 'flood', 'deploy'].includes(String(verb));
 
 /** Whether a time is the distance from the start of a fault to one of these rows. */
@@ -111,9 +124,9 @@ const claims: Readonly<Record<string, Claim>> = {
   ],
   availableTime: [
     /available-time (\S+) %/g,
-    ({ operations, endUs, rows }, percent) => {
-      const answers = operations.filter(isAnswered).map(({ untilUs }) => untilUs);
-      const startUs = answers.length === 0 ? 0 : Math.min(...answers, ...rows('fault').map(({ timeUs }) => timeUs));
+    (seen, percent) => {
+      const { operations, endUs, rows } = seen;
+      const startUs = startUpOf(seen);
       const missed = operations.filter((each) => !isServed(each));
       const downUs = (1 - Number(percent) / 100) * (endUs - startUs);
       // A late answer during which nobody else was served is certainly downtime, and time before the first miss is not.
@@ -132,22 +145,21 @@ const claims: Readonly<Record<string, Claim>> = {
   ],
   abortRate: [
     /^ {2}abort-rate per transaction +(?:1 +)?(\S+) %/gm,
-    ({ operations }, percent) =>
-      isShare(
-        percent,
-        operations.filter((each) => hasResponse(each) && !isAnswered(each)).length,
-        operations.filter(({ end }) => end).length,
-      ),
+    (seen, percent) => {
+      const operations = measuredIn(seen);
+      const aborted = operations.filter((each) => hasResponse(each) && !isAnswered(each));
+      return isShare(percent, aborted.length, operations.filter(({ end }) => end).length);
+    },
   ],
   latency: [
-    /latency (\S+ \S+) \(p99 (\S+ \S+)\)/g,
-    ({ operations }, median, p99) => {
-      const times = operations
-        .filter(({ end }) => end?.kind === 'ok')
-        .map(({ fromUs, untilUs }) => untilUs - fromUs)
-        .sort((a, b) => a - b);
-      const percentile = (fraction: number) => times[Math.ceil(fraction * times.length) - 1]!;
-      return isDuration(median, percentile(0.5)) && isDuration(p99, percentile(0.99));
+    /operation-latency ([\d.]+ [µm]?s)(?! during)/g,
+    (seen, median) => {
+      // An unanswered operation counts for longer than its own wait, so it only bounds the median from below.
+      const counted = measuredIn(seen).filter(({ end }) => end?.kind === 'ok' || end?.kind === 'info');
+      const times = counted.map(({ fromUs, untilUs }) => untilUs - fromUs).sort((a, b) => a - b);
+      const medianUs = times[Math.ceil(times.length / 2) - 1] ?? 0;
+      const isExact = measuredIn(seen).every(hasResponse);
+      return isDuration(median, medianUs) || (!isExact && microseconds(median) > medianUs);
     },
   ],
   leaderChanges: [
