@@ -13,6 +13,8 @@ export interface ElectionsDefinition {
   readonly candidate: string;
   /** The message type by which a leader announces itself, and the field that holds its term. */
   readonly announcement: { readonly type: string; readonly term: string };
+  /** The message type by which a leader asks a node to start an election. Such an election is not spurious. */
+  readonly handover?: string;
 }
 
 /** Describes a protocol's ballots, for the ballot metrics. */

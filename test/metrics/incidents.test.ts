@@ -16,6 +16,19 @@ describe('the recovery', () => {
     ['timeWithoutLeader', [200], { operations: '1900-1910', vacancy: [1000, 1200] }],
     ['laterOutages', [2000], { operations: '1005-1015, 2000-4000' }],
     ['restartsOfRollout', [300], { operations: '1005-1015, 3000-3300', faults: [{ isRollout: true }] }],
+    [
+      'restartsOfRollout, with a distant leader',
+      [70],
+      {
+        operations: '1005-1015, 3000-3070 c0, 3040-3110 c1, 3080-3150 c0, 3120-3190 c1',
+        faults: [{ isRollout: true }],
+      },
+    ],
+    [
+      'handoversOfRollout',
+      [25],
+      { operations: '1005-1015, 3000-3025, 4000-4010', vacancy: [3000, 3010], faults: [{ isRollout: true }] },
+    ],
     ['withDegradation', [500], { operations: '1005-1015, 2000-2200, 2300-2500', faults: [{ degrades: true }] }],
     ['ownPartsOf', [0], { operations: '800-1010, 1020-1030' }],
     ['stallsForLeader', [25], { operations: '1005-1025', vacancy: [1000, 1015] }],

@@ -11,7 +11,7 @@ export function Family({
   readonly family: FamilyPage;
   readonly scenarios: readonly ScenarioPage[];
 }) {
-  const { name, about, facts, members, axes, rows, notes } = family;
+  const { name, about, facts, members, axes, rows, notes, conclusion } = family;
   return (
     <section class="panel family">
       <h2>
@@ -58,6 +58,7 @@ export function Family({
           ))}
         </tbody>
       </WideTable>
+      {conclusion && <p>{conclusion}</p>}
       {notes.map((note) => (
         <p key={note} class="footnote">
           {note}

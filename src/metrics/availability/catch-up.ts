@@ -1,6 +1,7 @@
 import { entryOf } from '../../collections/maps.js';
 import { countBelow } from '../../collections/sorted.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
+import type { World } from '../../sim/world.js';
 import { AppliedIndexes } from '../../workloads/reported/applied-indexes.js';
 import type { MeasuredEpisode } from '../measured-episode.js';
 import { defineMetrics, type MeasuredRun, type Meter, periodSample, type Sample } from '../metric.js';
@@ -14,14 +15,15 @@ export const catchUp = defineMetrics(
       mainFigure: { rank: 4.5, statistic: 'p50' },
       unit: 'ms',
       about:
-        'Per temporary disruptive fault: time from its end until every replica has stored (a program: applied) what was committed by then, except entries that no remaining replica holds. It leaves out spares, to which the primary sends nothing. Time in which other faults keep the last replica from a majority does not count.',
-      revision: 4,
+        'Per temporary disruptive fault: time from its end until every replica has stored (a program: applied) what was committed by then, except entries that no remaining replica holds. A spare, to which the primary sends nothing, gives no sample. Time in which other faults keep the last replica from a majority does not count.',
+      revision: 5,
       words: ['catch', 'catchup', 'redundancy', 'replication'],
       appliesTo: (protocol) => protocol.replicatedLog !== null || protocol.observes !== undefined,
       afterFault: { about: () => 'after the fault ends' },
     },
   },
-  ({ world, protocol }) => (protocol.replicatedLog === null ? new ReportedCatchUp(world) : { samples: ofStoredLogs }),
+  ({ world, protocol }) =>
+    protocol.replicatedLog === null ? new ReportedCatchUp(world) : { samples: (run) => ofStoredLogs(run, world) },
 );
 
 /** A replica and the time at which it caught up, which is infinite if it never did. */
@@ -44,15 +46,31 @@ function samplerOf(run: MeasuredRun): (episode: MeasuredEpisode, last: Arrival |
   };
 }
 
-function ofStoredLogs(run: MeasuredRun) {
+function ofStoredLogs(run: MeasuredRun, world: World) {
   const { caughtUp, lastToCatchUp } = run;
   if (!caughtUp) return {};
   const sampleOf = samplerOf(run);
-  const samples = endedFaults(run).map((episode) => {
+  const faults = endedFaults(run).filter((episode) => hitsNeededReplica(episode, run, world));
+  const samples = faults.map((episode) => {
     const node = lastToCatchUp?.get(episode.id);
     return sampleOf(episode, node === undefined ? undefined : { node, timeUs: caughtUp.get(episode.id)! });
   });
   return { [CATCH_UP_TIME]: samples };
+}
+
+/**
+ * Whether a fault may have left a replica behind that needs the log. A primary that returns as a spare does not, and a
+ * sample of 0 would claim that it caught up at once.
+ */
+function hitsNeededReplica({ id, nodes, obstacle }: MeasuredEpisode, run: MeasuredRun, world: World): boolean {
+  const replicas = run.replicasAfter?.get(id);
+  if (replicas === undefined) return true;
+  const isNeeded = (node: NodeId) => replicas.needed.includes(node);
+  // A partition targets the nodes on all its sides, so only its links show whom it has cut off.
+  const cut = obstacle?.cut ?? [];
+  if (cut.length === 0) return nodes.length === 0 || nodes.some(isNeeded);
+  const isInUse = (node: NodeId) => world.servers.includes(node) && !replicas.spares.includes(node);
+  return cut.some((link) => link.some(isNeeded) && link.every(isInUse));
 }
 
 interface Reports {

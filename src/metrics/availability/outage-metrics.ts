@@ -21,7 +21,7 @@ export const recovery = defineMetrics(
       unit: 'ms',
       about:
         'Per fault: time until the service is up and stable, or 0 if it was not interrupted. Stable means that a write invoked after the fault has succeeded, and that no further fault follows within three times the usual latency. Other requests may still fail. Overlapping faults count as one. Of several interruptions, the longest counts. Under a `link`, `disk`, `slow` or `flood` fault, how long the service was degraded. In Paxos, per fault before the decision: time until a node learns it.',
-      revision: 6,
+      revision: 7,
       words: ['recovery', 'recover', 'mttr', 'rto'],
       mainFigure: { rank: 1, statistic: 'p50' },
       afterFault: {
@@ -33,10 +33,10 @@ export const recovery = defineMetrics(
     'recovery-time.leader': {
       unit: 'ms',
       about: 'Recovery time for faults in which the leader is lost.',
-      revision: 6,
+      revision: 7,
       isDetail: true,
     },
-    'recovery-time.other': { unit: 'ms', about: 'Recovery time for all other faults.', revision: 6, isDetail: true },
+    'recovery-time.other': { unit: 'ms', about: 'Recovery time for all other faults.', revision: 7, isDetail: true },
     [UNAVAILABILITY]: {
       unit: 'ms',
       about: 'Per fault: the longest time without service. It is a duration, and not the complement of `availability`.',

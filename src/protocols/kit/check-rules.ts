@@ -267,6 +267,7 @@ export const rules = {
     {
       candidate: text,
       announcement: objectOf({ type: text, term: text }, "{ type: 'Heartbeat', term: 'term' }"),
+      handover: optional(text),
     },
     "a description of its elections: { candidate: 'candidate', announcement: { type: 'Heartbeat', term: 'term' } }",
   ),

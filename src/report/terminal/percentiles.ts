@@ -3,7 +3,7 @@ import type { Statistics } from '../../runner/result.js';
 export type Column = 'p50' | 'p90' | 'p99' | 'max';
 
 /** With fewer samples, a percentile is only the maximum under another name. */
-const LEAST_SAMPLES: Readonly<Record<Column, number>> = { p50: 2, p90: 10, p99: 100, max: 1 };
+export const LEAST_SAMPLES: Readonly<Record<Column, number>> = { p50: 2, p90: 10, p99: 100, max: 1 };
 
 export function supports({ count }: Pick<Statistics, 'count'>, column: Column): boolean {
   return count >= LEAST_SAMPLES[column];

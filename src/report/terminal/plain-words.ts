@@ -8,11 +8,14 @@ import { BALLOTS_TO_DECIDE } from '../../metrics/protocol/ballots.js';
 import { MISTAKE_DURATION, MISTAKES } from '../../metrics/protocol/detectors.js';
 import { IN_DOUBT_TIME } from '../../metrics/protocol/in-doubt.js';
 import type { ScenarioResult } from '../../runner/result.js';
+import { EVENTS_FOR_CONFIDENCE } from '../../runner/sweep/thin-evidence.js';
 import { duration, span } from '../../text/quantities.js';
 import { metricFigure, statisticFigure } from '../metric-figures.js';
 import type { Painter } from '../painter.js';
 import { faultlessRequestsInWords } from './requests.js';
 import { headingWidth, plural, printable, section, withCommas, wrap } from './text.js';
+
+const DAY_US = 86_400_000_000;
 
 /** Whether the first failure is a stall that no implementation of the protocol could avoid. */
 export function exceedsTolerance({ evidence }: ScenarioResult): boolean {
@@ -142,9 +145,25 @@ export function pausedSuspectsInWords({ evidence, metrics, scenario }: ScenarioR
     : null;
 }
 
+/**
+ * Says how frequent false suspicions can be if the runs have shown none, with 95% confidence. No timeout expires at the
+ * start of a run, so that time shows nothing.
+ */
+export function missedMistakesInWords({ evidence, metrics, scenario }: ScenarioResult): string | null {
+  const rates = metrics[MISTAKES];
+  if (rates?.max !== 0) return null;
+  const warmUpUs = scenario.protocol.suspectsWithinUs?.(scenario.options) ?? 0;
+  const observedUs = rates.count * (evidence.longestUs - warmUpUs);
+  if (observedUs <= 0) return 'these runs are too short to rule out any rate of false suspicions';
+  const perDay = Math.ceil(Number(((EVENTS_FOR_CONFIDENCE * DAY_US) / observedUs).toPrecision(2)));
+  return `these runs could have missed up to ${plural(perDay, 'false suspicion')} a day in the cluster`;
+}
+
 export function suspicionsInWords(result: ScenarioResult): string | null {
   const { evidence, metrics, seeds, expectations, scenario } = result;
-  if (metrics[MISTAKES]?.max === 0) return `no node was wrongly suspected in the first ${duration(evidence.longestUs)}`;
+  const missed = missedMistakesInWords(result);
+  if (missed !== null)
+    return `no node was wrongly suspected in the first ${duration(evidence.longestUs)}, but ${missed}`;
   const { named, hasMore, seeds: count } = evidence.explanations.falseSuspicions;
   if (count === 0) return pausedSuspectsInWords(result);
   const pairs = [...named].sort().join(', ') + (hasMore ? ', and others' : '');

@@ -1,5 +1,6 @@
 import { THROUGHPUT_NAME } from '../../metrics/availability/availability.js';
 import { GOODPUT } from '../../metrics/availability/goodput-recovery.js';
+import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import { CLIENT_OUTAGE } from '../../metrics/availability/outage-metrics.js';
 import { DETECTION_TIME } from '../../metrics/leadership/detection.js';
 import type { Metric } from '../../metrics/metric.js';
@@ -8,6 +9,7 @@ import { MESSAGES_PER_OPERATION } from '../../metrics/protocol/cost.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import type { MetricExpectation } from '../../scenario/scenario.js';
 import { otherMetricsOf } from '../terminal/figures.js';
+import { LEAST_SAMPLES } from '../terminal/percentiles.js';
 
 /** A statistic of a metric that compares variants. */
 export interface Figure {
@@ -55,6 +57,8 @@ function statisticsOf(
   results: readonly ScenarioResult[],
 ): readonly Figure['statistic'][] {
   const { statistic } = mainFigure ?? UNRANKED;
+  if (name === LATENCY && results.some(({ metrics }) => (metrics[name]?.count ?? 0) >= LEAST_SAMPLES.p99))
+    return [statistic, 'p99'];
   const isWait = afterFault !== undefined || name === DECISION_TIME || name === QUORUM_TO_DECISION;
   const hidesHarm = results.some((result) => hasLongTail(result, name) && (isWait || result.metrics[name]!.p50 === 0));
   return statistic === 'p50' && hidesHarm ? [statistic, 'max'] : [statistic];

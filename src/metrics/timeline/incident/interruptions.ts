@@ -1,7 +1,7 @@
 // The recovery is an incident's longest interruption, which need not be the wait for the first answer. `../incidents.ts`
 // states what the histories in the comments have in common.
 
-import { lengthOf, longestOf, merged, type Period, partOf } from '../periods.js';
+import { lengthOf, longestOf, merged, overlapping, type Period, partOf } from '../periods.js';
 import type { LongestSpell } from '../spell.js';
 import type { Symptoms } from './symptoms.js';
 
@@ -14,6 +14,7 @@ const OTHER_INTERRUPTIONS: readonly Interruptions[] = [
   timeWithoutLeader,
   laterOutages,
   restartsOfRollout,
+  handoversOfRollout,
 ];
 
 /** Interruptions that overlap count as one. If several are equally long, the result is the earliest. */
@@ -44,9 +45,24 @@ function laterOutages({ outages }: Symptoms): readonly Period[] {
 /**
  * A `deploy` restarts a follower first, and reaches the leader at 3 s. A write then waits for 300 ms, which is long
  * after the first answer and too short for an outage. The recovery is those 300 ms, not 0.
+ *
+ * If the new leader is farther away, the writes of several clients then take 70 ms each, and overlap for seconds. They
+ * interrupt nothing, so only the longest single stall among them counts.
  */
-function restartsOfRollout({ step, abnormal }: Symptoms): readonly Period[] {
-  return abnormal.filter((stall) => stall.fromUs < step.rolloutEndUs);
+function restartsOfRollout({ step, abnormal, stalls }: Symptoms): readonly Period[] {
+  return abnormal
+    .filter(({ fromUs }) => fromUs < step.rolloutEndUs)
+    .map(({ fromUs, untilUs }) => longestOf(overlapping(stalls, fromUs, untilUs), fromUs, untilUs));
+}
+
+/**
+ * A `deploy` reaches the leader at 3 s, which hands over in 10 ms. A write waits for the successor for 25 ms, which is not
+ * abnormal. The recovery is still those 25 ms, not 10 ms.
+ */
+function handoversOfRollout({ step, stalls, recoverySoFar }: Symptoms): readonly Period[] {
+  return step.leaderless
+    .filter(({ fromUs }) => fromUs < step.rolloutEndUs)
+    .map(({ fromUs, untilUs }) => longestOf(overlapping(stalls, fromUs, untilUs), recoverySoFar.fromUs, step.untilUs));
 }
 
 /**

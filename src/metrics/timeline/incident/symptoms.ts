@@ -11,6 +11,8 @@ export interface Symptoms {
   /** The longest stall that is not abnormal. */
   readonly limitUs: Microseconds;
   readonly outageThresholdUs: Microseconds;
+  /** All stalls of the run. Unlike in `abnormal`, those that overlap are not joined. */
+  readonly stalls: readonly Period[];
   /** The abnormal stalls and the outages that reach into the step, as far as they belong to the incident. */
   readonly abnormal: readonly Period[];
   readonly outages: readonly Period[];
@@ -26,16 +28,17 @@ export function symptomsOf(step: Step, incident: OpenIncident): Symptoms {
   const precedesAnswer = (stall: Period) => stall.fromUs < step.probe.answer.untilUs;
   const abnormal = ownPartsOf(disturbances.abnormal, step, incident);
   const outages = ownPartsOf(disturbances.outages, step, incident);
-  const stalls = abnormal.some(precedesAnswer) ? abnormal : stallsForLeader(step, incident);
+  const delaying = abnormal.some(precedesAnswer) ? abnormal : stallsForLeader(step, incident);
   return {
     step,
     recoverySoFar: incident.recovery,
     limitUs: disturbances.limitUs,
     outageThresholdUs,
+    stalls: incident.service.stalls,
     abnormal,
     outages: outages.filter((outage) => !beginsLongAfterFaults(outage, step, outageThresholdUs)),
-    stalledFromUs: stalls[0]?.fromUs ?? null,
-    stalledUntilUs: stalls.findLast(precedesAnswer)?.untilUs ?? incident.stalledUntilUs,
+    stalledFromUs: delaying[0]?.fromUs ?? null,
+    stalledUntilUs: delaying.findLast(precedesAnswer)?.untilUs ?? incident.stalledUntilUs,
   };
 }
 

@@ -80,7 +80,7 @@ export const raft = defineBuiltInProtocol<RaftMessage | Reconfigure | Request, R
   idleMessages: ({ heartbeat }, nodes) => (2 * (nodes - 1) * 1_000_000) / (heartbeat as number),
   isHeartbeat: (message: Message, type = message.type) =>
     type === 'AppendEntries' && (message as AppendEntries).entries.length === 0,
-  elections: { candidate: 'candidate', announcement: { type: 'AppendEntries', term: 'term' } },
+  elections: { candidate: 'candidate', announcement: { type: 'AppendEntries', term: 'term' }, handover: 'TimeoutNow' },
   marks: {
     'split-vote': 'a candidate timed out without a majority',
     'leader-stepped-down': 'a leader stepped down',
