@@ -9,7 +9,8 @@ export function redundantAmong(episodes: readonly Episode[]): ReadonlySet<Episod
   for (const episode of episodes) {
     active = active.filter(({ endUs }) => endUs === null || endUs >= episode.startUs);
     if (isRedundant(episode, active)) redundant.add(episode);
-    active.push(episode);
+    // Only a fault that keeps a node down can cover another.
+    if (keepsDown(episode.entry)) active.push(episode);
   }
   return redundant;
 }

@@ -150,9 +150,15 @@ export function episodeInWords(
   return written === undefined ? faultNoun(verb) : faultInWords(written);
 }
 
+const entriesByPath = new WeakMap<Scenario, ReadonlyMap<string, DescribedEntry>>();
+
 /** Returns the fault entry at a path such as `faults[0]` or `nemesis[1]`. */
 export function entryAt(scenario: Scenario, path: string): DescribedEntry | undefined {
-  return [...scenario.faults, ...(scenario.nemesis?.entries ?? [])].find((entry) => entry.path === path);
+  if (!entriesByPath.has(scenario)) {
+    const entries = [...scenario.faults, ...(scenario.nemesis?.entries ?? [])];
+    entriesByPath.set(scenario, new Map(entries.map((entry) => [entry.path, entry])));
+  }
+  return entriesByPath.get(scenario)!.get(path);
 }
 
 /** Returns the verb for a `crash` row, which also records the end of a process whose machine stays up. */

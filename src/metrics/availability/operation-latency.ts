@@ -32,7 +32,8 @@ export const operationLatency = defineMetrics(
     },
     [LATENCY_WITHOUT_FAULTS]: {
       ...LATENCY_PART,
-      about: 'The operation-latency of the operations that are invoked in the time without faults, and overlap no fault.',
+      about:
+        'The operation-latency of the operations that are invoked in the time without faults, and overlap no fault.',
       revision: 4,
     },
   },
