@@ -10,9 +10,13 @@ const UNRECORDED = '1.x';
 const SAVED_NAME = /-shrunk$/;
 const SAVED_COMMENT = /^# (Shrunk from |Found by .*splitbrain |Seed \d+ of this scenario violated )/;
 
-/** Returns the release whose defaults a regression file has, or null if `shrink`, `--keep` or `hunt` did not write it. */
-export function releaseOfRegression(file: string, text: string): string | null {
-  const isSaved = file.endsWith('.original') || SAVED_COMMENT.test(text);
+/**
+ * Returns the release whose defaults a regression file has, or null if `shrink`, `--keep` or `hunt` did not write it.
+ *
+ * @param hasOriginal whether the file is an original scenario, or has one beside it
+ */
+export function releaseOfRegression(text: string, hasOriginal: boolean): string | null {
+  const isSaved = hasOriginal || SAVED_COMMENT.test(text);
   // Most files are not regressions, and need not be parsed.
   if (!isSaved && !text.includes('-shrunk') && !text.includes('savedBy')) return null;
   const written = fieldsOf({ text, overrides: [] }).filter(({ place }) => place === 'file');

@@ -122,5 +122,5 @@ it.each([
   ['a.yaml', 'scenario: a\nextends: a-shrunk.yaml', null],
   ['a.yaml', '# Found by a customer.\nscenario: a-original', null],
 ])('the file %s with %j is a regression of %s', (file, text, release) => {
-  expect(releaseOfRegression(file, text)).toBe(release);
+  expect(releaseOfRegression(text, file.endsWith('.original'))).toBe(release);
 });

@@ -54,6 +54,13 @@ describe('a regression whose seed passes', () => {
     expect(cli(`run ${REGRESSION}`)).toEqual({ code: 1, output: expect.stringContaining('Its seed no longer fails') });
   });
 
+  it('is recognised by its original, whatever its name and comments', () => {
+    const { cli, edit } = project();
+    const tidied = (text: string) => text.replace(/^#.*\n/gm, '').replace(/^scenario: .*/m, 'scenario: mine');
+    edit(REGRESSION, (text) => tidied(disarmed(text)));
+    expect(cli(`run ${REGRESSION}`).code).toBe(1);
+  });
+
   it('fails in its original scenario if none of its own seeds does', () => {
     const { cli, edit } = project();
     edit(REGRESSION, (text) => text.replace(/faults:.*/s, ''));

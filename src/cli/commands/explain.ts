@@ -114,6 +114,11 @@ function hintFor(name: string, entries: readonly Named[]): string {
   const faults = entries.filter(({ kind }) => kind === singular.faults).map((entry) => entry.name);
   const fault = synonymOf(name, faults);
   if (fault !== null && !isInexact(name, fault)) return `Did you mean '${fault}'? It is a fault.`;
+  const checks = entries
+    .filter(({ kind }) => kind === singular.properties || kind === singular.metrics)
+    .map((entry) => entry.name);
+  const check = synonymOf(name, checks);
+  if (check !== null) return `Did you mean '${check}'?`;
   const isPlausible = (alike: string) =>
     alike.startsWith(name) || isMisspelling(name, alike) || editDistance(name, alike) === 1;
   const meant = nameMeant(name, entries, isPlausible);

@@ -1,8 +1,8 @@
 import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
+import { suggestName } from '../../options/synonyms.js';
 import { TOLERANCE } from '../../options/tolerance.js';
 import { UsageError } from '../../options/usage-error.js';
 import type { MetricComparison } from '../../report/results/comparison.js';
-import { nearest } from '../../text/nearest.js';
 import type { Unit } from '../../text/quantities.js';
 import { FAILING_SEEDS, INTERRUPTED, KNOWN_SEEDS, NOT_REACHED, SLOW_SEEDS } from './series.js';
 
@@ -36,7 +36,7 @@ export function parseTolerance(texts: readonly string[], metrics: readonly strin
     }
     const [, name, percent] = match;
     if (name !== undefined && !known.includes(name)) {
-      const meant = nearest(name, metrics);
+      const meant = suggestName(name, metrics);
       const hint = meant === null ? 'See splitbrain list metrics.' : `Did you mean '${meant}'?`;
       throw new UsageError(`--tolerance: unknown metric '${name}'.`, hint);
     }

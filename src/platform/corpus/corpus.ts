@@ -11,8 +11,9 @@ import { hostOf } from '../../plugin/host-of.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import type { Document } from '../../scenario/text/document.js';
 import { commandVerdict } from '../../verdicts/verdicts.js';
+import { originalPathOf } from '../formats/regression-file.js';
 import { withMigratedRegression } from '../formats/stored-scenario.js';
-import { type Original, originalPathOf, originalText } from './original.js';
+import { type Original, originalText } from './original.js';
 import { type Rerun, type RerunPlan, rerun } from './rerun.js';
 import { hasSameSettings, isSameKind, signatureOf } from './signature.js';
 

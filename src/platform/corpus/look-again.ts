@@ -32,6 +32,6 @@ export async function lookAgain(saved: Subject, plan: RerunPlan): Promise<Second
     return { failure: null, note: diagnosticOf({ kind: 'undecided', message, remedy }) };
   }
   const message = `${origin}, so other seeds were tried too: ${attemptText(attempt)}`;
-  const remedy = `If the bug is fixed, write 'savedBy: ${version}' to run only the saved seed`;
+  const remedy = `If the bug is fixed, write 'savedBy: ${version}' to run only the saved seed, with this release's names and defaults`;
   return { failure: null, note: diagnosticOf({ kind: 'remark', message, remedy }) };
 }

@@ -27,11 +27,6 @@ export interface Original {
   readonly shrunk: SmallestScenario;
 }
 
-/** The name does not end in `.yaml`, so that a sweep of the directory does not select the file. */
-export function originalPathOf(file: string): string {
-  return file.replace(/(\.ya?ml)?$/i, '.original');
-}
-
 /** Whether the bug would probably have failed one of this many seeds, at the rate that the original's text records. */
 export function wouldHaveFailed(text: string, seeds: number): boolean {
   const [, failed = 0, runs = 1] = new RegExp(`${RATE_LABEL} (\\d+) of (\\d+)`).exec(text) ?? [];

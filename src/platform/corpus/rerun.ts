@@ -15,13 +15,14 @@ import { countSeeds } from '../../scenario/sections/seeds.js';
 import { isRegression } from '../../scenario/shrunk-name.js';
 import { inBothForms } from '../../text/commands.js';
 import { commandVerdict, hasCounterexample } from '../../verdicts/verdicts.js';
+import { originalPathOf } from '../formats/regression-file.js';
 import { parseChanges } from '../load/changes.js';
 import { selectScenarios } from '../load/select.js';
 import type { WorkerPool } from '../pool/pool.js';
 import type { Stop } from '../pool/stop.js';
 import { explainFailures } from '../sweeps/explain-failures.js';
 import { runScenarios, type SubjectSeeds } from '../sweeps/run-scenarios.js';
-import { MOST_WORK, originalPathOf, wouldHaveFailed } from './original.js';
+import { MOST_WORK, wouldHaveFailed } from './original.js';
 import { outdatedResult } from './outdated.js';
 import { stretched } from './stretched.js';
 

@@ -5,3 +5,11 @@ import { version } from '../../version.js';
 export function writeRegression({ scenario, ...fields }: Document, comment: readonly string[]): string {
   return writeDocument({ scenario, savedBy: version, ...fields }, comment);
 }
+
+/**
+ * Returns where the original scenario of a regression is kept, or the same path for an original. The name does not end
+ * in `.yaml`, so that a sweep of the directory does not select the file.
+ */
+export function originalPathOf(file: string): string {
+  return file.replace(/(\.ya?ml|\.original)?$/i, '.original');
+}

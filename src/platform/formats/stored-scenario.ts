@@ -1,4 +1,5 @@
 // The scenarios in stored files are migrated here, so that the loader knows only today's language and defaults.
+import { existsSync } from 'node:fs';
 import { CustomProtocolError } from '../../environment/custom-protocol-error.js';
 import type { Changes, ScenarioSource } from '../../jobs/subject.js';
 import { migrateRegression, releaseOfRegression } from '../../migrations/regressions.js';
@@ -6,6 +7,7 @@ import { withSeparateFiles } from '../../migrations/scenarios/embedded-files.js'
 import { needsMigration, stagesOf } from '../../migrations/scenarios/steps.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { customProtocolPath, type Override } from '../../scenario/load.js';
+import { originalPathOf } from './regression-file.js';
 
 /** Loads the user's protocol file. Returns null if there is none, or if it has an error, which the loader will report. */
 export async function protocolOf(
@@ -24,7 +26,7 @@ export async function protocolOf(
 
 /** Migrates a file that `shrink`, `--keep` or `hunt` wrote. Any other scenario is returned as it is. */
 export async function withMigratedRegression(source: ScenarioSource): Promise<ScenarioSource> {
-  const release = releaseOfRegression(source.file, source.text);
+  const release = releaseOfRegression(source.text, existsSync(originalPathOf(source.file)));
   if (release === null || !needsMigration(release)) return source;
   return { ...source, ...migrateRegression(source, { release, protocol: await protocolOf(source, []) }) };
 }

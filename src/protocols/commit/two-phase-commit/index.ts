@@ -68,6 +68,8 @@ export const twoPhaseCommit = defineBuiltInProtocol<
     DecisionRequest: true,
     Request: true,
   },
+  // A coordinator that abandons a decision leaves its participants in doubt by design.
+  notFuzzed: ['decisionRetries', 'decision-abandoned'],
   marks: {
     ...commitMarks,
     'both-in-doubt': 'an in-doubt participant received a request for the outcome from another in-doubt participant',

@@ -75,8 +75,12 @@ export const raft = defineBuiltInProtocol<RaftMessage | Reconfigure | Request, R
   // By default, model checking covers two competing elections. The remaining timers are explored only on request.
   exploredTimers: { Heartbeat: 1, Quorum: 0, Transfer: 0, CatchUp: 0 },
   needsTime: whyTimeIsNeeded,
-  // A hunt gives all nodes the same options, and a cluster of witnesses has no leader.
-  notFuzzed: ['witness'],
+  notFuzzed: [
+    // A hunt gives all nodes the same options, and a cluster of witnesses has no leader.
+    'witness',
+    // A limited log may by design keep a follower from ever catching up.
+    ...['trailingEntries', 'snapshot-outdated'],
+  ],
   idleMessages: ({ heartbeat }, nodes) => (2 * (nodes - 1) * 1_000_000) / (heartbeat as number),
   isHeartbeat: (message: Message, type = message.type) =>
     type === 'AppendEntries' && (message as AppendEntries).entries.length === 0,
