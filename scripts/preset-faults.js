@@ -14,11 +14,11 @@ export const PRESET_SEEDS = 10;
 const WORDS = {
   preset: {
     etcd: { '…': 'batch: 32' },
-    patroni: { '…': 'batch: 32', leader: 'primary', follower: 'backup', store: 'view1' },
+    patroni: { '…': 'batch: 32', all: 'all-members', leader: 'primary', follower: 'backup', store: 'view1' },
   },
   system: {
     etcd: { '…': 'snapshot-count: 5000' },
-    patroni: { '…': 'postgresql.parameters.work_mem: 8MB', store: 'etcd1' },
+    patroni: { '…': 'postgresql.parameters.work_mem: 8MB', all: 'all-members', store: 'etcd1' },
   },
 };
 

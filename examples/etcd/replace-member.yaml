@@ -8,7 +8,7 @@ faults:
     run: |
       etcdctl member remove $(etcdctl member list | grep etcd3 | cut -d, -f1)
       etcdctl member add etcd3 --peer-urls=http://etcd3:2380
-  - { at: 12s, deploy: etcd3, set: { initial-cluster-state: existing }, for: forever }
+  - { at: 12s, deploy: etcd3, set: { initial-cluster-state: existing } }
   # Only a working new member can now form a majority with etcd2.
   - { at: 18s, kill: etcd1, for: forever }
 run: { for: 22s, settle: 5s, seeds: 1..3 }

@@ -6,7 +6,7 @@ nodes: 3
 clients: { count: 3, rate: 40/s }
 run: { for: 5s, settle: 2s, seeds: 1..20 }
 faults:
-  - { at: 1s, deploy: all, graceful: true, every: 1s, down: 300ms, for: forever }
+  - { at: 1s, deploy: all, graceful: true, every: 1s, down: 300ms }
 expect:
   sometimes: [release-installed]
   metrics: { lost-writes: { atMost: 0 } }

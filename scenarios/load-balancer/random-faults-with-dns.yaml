@@ -10,7 +10,7 @@ nemesis:
   - { crash: balancer, every: 2s, for: 100ms..1s }
   - { slow: any, by: 10x, every: 1s, for: 500ms }
   - { pause: any, every: 2s, for: 100..500ms }
-  - { link: { from: all-servers, to: all-servers }, loss: 5%, every: 2s, for: 300ms }
+  - { link: { from: all, to: all }, loss: 5%, every: 2s, for: 300ms }
   - { reconfigure: { remove: server1 }, every: 2s }
   - { reconfigure: { add: server1 }, every: 2s }
 expect:

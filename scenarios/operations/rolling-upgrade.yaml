@@ -6,7 +6,7 @@ nodes: 5
 clients: { count: 4, rate: 40/s }
 run: { for: 10s, settle: 2s, seeds: 1..30 }
 faults:
-  - { at: 2s, deploy: all, set: { heartbeat: 25ms }, every: 1500ms, down: 400ms, for: forever }
+  - { at: 2s, deploy: all, set: { heartbeat: 25ms }, every: 1500ms, down: 400ms }
 expect:
   eventually: [{ progress: true, within: 1s, after: settle }, { converged: true, within: 1s, after: settle }]
   sometimes: [release-installed, retry-answered]

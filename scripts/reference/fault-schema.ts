@@ -32,7 +32,7 @@ const SPECIALS: SpecialSchemas = {
   process: { type: 'string' },
   addresses: { type: 'object', additionalProperties: { type: 'string' } },
   'message-fields': { type: 'object' },
-  'for-or-forever': { anyOf: [spreadSchema(DURATION), { const: 'forever' }] },
+  'for-or-forever': { anyOf: [spreadSchema(DURATION), { enum: ['settle', 'forever'] }] },
   between: { type: 'array', items: { anyOf: [quantitySchema(DURATION), { const: 'end' }] }, minItems: 2, maxItems: 2 },
 };
 

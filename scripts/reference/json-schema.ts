@@ -108,6 +108,7 @@ function plainSchemas({ protocols, workloads }: Registry): SpecialSchemas {
       ],
     },
     seeds: { anyOf: [...seedRange.anyOf, { type: 'array', items: seedRange, minItems: 1 }] },
+    role: { type: 'string' },
     roles: { type: ['array', 'string'], items: { type: 'string' } },
     'number-or-any': { anyOf: [FIRINGS, { const: 'any' }] },
     changes: { type: 'array', items: { type: 'object', minProperties: 1, maxProperties: 1 } },

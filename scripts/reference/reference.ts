@@ -171,6 +171,7 @@ const SPECIAL_EXAMPLES: Readonly<Record<Exclude<SpecialName, ProgramValue>, stri
   addresses: '`{ n2: n4 }`',
   servers: '`sticky`, `any`, `nearest`, `[n1, n2]`, or `{ any: [n1, n2] }`',
   seeds: '`1..200`',
+  role: 'a role',
   roles: 'a role, or a list of roles',
   'number-or-any': '`2`, or `any`',
   changes: '`[{ remove: n3 }, { add: n4 }]`',
@@ -198,7 +199,7 @@ const SPECIAL_EXAMPLES: Readonly<Record<Exclude<SpecialName, ProgramValue>, stri
   target: 'a target',
   trigger: '`{ send: RequestVote }`',
   'message-fields': 'a map such as `{ outcome: commit }`',
-  'for-or-forever': 'duration, distribution or `forever`',
+  'for-or-forever': 'duration, distribution, `settle` or `forever`',
   between: '`[1s, 9s]`',
 };
 

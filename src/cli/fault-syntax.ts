@@ -22,8 +22,11 @@ const SELECTORS: Table = {
     about: 'one random running node; { any: 2 } selects two, and { any: 2, of: follower } two of a role or region',
   },
   all: {
-    about: 'every replica or participant, or in a partition the remaining ones; { all: follower } selects a whole role',
+    about:
+      'every replica or participant, in a partition the remaining ones, and in link and block also a coordinator or view service; ' +
+      '{ all: follower } selects a whole role',
   },
+  'all-members': { about: 'every replica or participant, even in link and block' },
   'all-servers': { about: 'every server, including a coordinator or view service' },
   minority: { about: 'the largest number of random nodes that is less than half' },
   majority: { about: 'the smallest number of random nodes that is more than half' },

@@ -178,6 +178,10 @@ export interface FaultDefinition<Kind extends SubjectKind = SubjectKind, M exten
   readonly needsTime?: true;
   /** For a fault that is rolled out one node at a time, returns the delay between consecutive nodes. */
   rolloutStep?(modifiers: Given<M>): Microseconds;
+  /** Returns true if an entry without `for` is a deliberate change, which neither the settle phase nor `heal` undoes. */
+  stays?(modifiers: Given<M>): boolean;
+  /** Returns true if a rollout only restarts its nodes, so that it has no effect after the last one is back. */
+  onlyRestarts?(modifiers: Given<M>): boolean;
   /**
    * Returns the verb of a fault that is at least as severe, so that any protocol that tolerates it also tolerates this
    * fault. Returns null if every protocol tolerates this fault.

@@ -101,6 +101,8 @@ export interface FaultEntry<Kind extends SubjectKind = SubjectKind, Modifiers = 
     | { readonly kind: 'drawn' };
   /** The duration, or null if the fault lasts until the settle phase begins. Instantaneous faults have no duration. */
   readonly lasts: Distribution | 'forever' | null;
+  /** Set for a deliberate change, such as a `deploy` without `for`. It lasts for ever, and `heal` does not end it. */
+  readonly stays?: true;
 }
 
 /** The configuration of the nemesis, which injects random faults. */
@@ -139,6 +141,7 @@ export interface NemesisEntry {
     | { readonly kind: 'when'; readonly trigger: Trigger; readonly chance: number };
   /** The duration, or null if the fault lasts until the settle phase begins. Instantaneous faults have no duration. */
   readonly lasts: FaultEntry['lasts'];
+  readonly stays?: true;
   readonly between: { readonly firstUs: Microseconds; readonly lastUs: Microseconds };
   /** If true, the fault is skipped whenever it would leave the cluster without a running, connected majority. */
   readonly keepMajority: boolean;

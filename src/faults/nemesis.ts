@@ -67,9 +67,9 @@ export function drawNetwork(plan: NemesisPlan | null, seed: string): FaultEntry 
 }
 
 /** Converts a nemesis entry to a scripted fault entry, so that the same code can inject random and scripted faults. */
-export function asFaultEntry({ path, verb, subject, modifiers, lasts }: NemesisEntry): FaultEntry {
+export function asFaultEntry({ path, verb, subject, modifiers, lasts, stays }: NemesisEntry): FaultEntry {
   // The timing is unused here, because the firing time has already been chosen or the trigger is already registered.
-  return { path, verb, subject, modifiers, lasts, timing: { kind: 'drawn' } };
+  return { path, verb, subject, modifiers, lasts, ...(stays && { stays }), timing: { kind: 'drawn' } };
 }
 
 /**

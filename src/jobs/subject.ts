@@ -24,6 +24,9 @@ export interface Changes {
   readonly searchPath?: string | undefined;
 }
 
+/** The changes of a scenario that a command has generated. */
+export const GENERATED: Changes = { overrides: [], bug: null, variant: null, isUneditable: true };
+
 /**
  * Plain data from which a worker can load the same scenario. The loaded scenario contains functions, so it cannot be
  * sent to a worker.

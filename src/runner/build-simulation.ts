@@ -4,6 +4,7 @@ import { clientNames } from '../scenario/client-names.js';
 import type { LinkRule, Scenario } from '../scenario/scenario.js';
 import { rolesPlayed, type ServerPlan } from '../scenario/sections/cast.js';
 import { classOf, contactedServers } from '../scenario/server-classes.js';
+import { startRoleOf } from '../scenario/start-role.js';
 import type { Lie } from '../sim/byzantine.js';
 import type { Listener } from '../sim/listening/listener.js';
 import { IDLE } from '../sim/membership.js';
@@ -91,7 +92,7 @@ function serverPlan(scenario: Scenario, server: ServerPlan, index: number, copie
   const { protocol, options } = scenario;
   const own = classOf(scenario, role);
   if (own === undefined) throw new Error(`${protocol.name} has no class for the role ${role}`);
-  const start = joins ? IDLE : (role ?? protocol.heldRoles[0] ?? 'node');
+  const start = joins ? IDLE : (role ?? startRoleOf(scenario));
   const plays = [...rolesPlayed(scenario, server, index), ...regionsOf(scenario, name)];
   const lies = (protocol.lies ?? {}) as Readonly<Record<string, Lie>>;
   const capacity = (protocol.capacity?.({ ...options, ...scenario.nodeOptions?.[name] }) ?? {}) as Capacity;

@@ -1,5 +1,6 @@
 import { assemble, type Identity } from './assemble.js';
 import { type Find, readFind } from './find.js';
+import { refuseFaultsCutShort } from './fitting-faults.js';
 import { settingsAsText } from './layers/flags.js';
 import { type Layers, type LayersInput, mergeLayers, variantsOf } from './layers/layers.js';
 import { checkProtocolFile, noteReplacedValues, refuseOverwritten, refuseTopLevelFields } from './layers/lint.js';
@@ -16,7 +17,7 @@ import { withNotes } from './warnings/notes.js';
 export interface ExpandInput extends LayersInput {
   /** True for the scenario of a stored run, which must open even if one of its settings had no effect. */
   readonly isStored?: true;
-  /** @internal True if nobody can edit the text, so that notes on its settings would be of no use. */
+  /** @internal True if nobody can edit the text, because a command has generated or stored it. Its settings then get no advice. */
   readonly isUneditable?: true;
 }
 
@@ -45,6 +46,9 @@ export function expand(layers: Layers, input: ExpandInput, reading: Reading): re
     const merged = { variant, tree, identity: identityOf(layers, variant, input) };
     const scenario = scenarioOf(merged, layers, index === 0, reading);
     if (scenario === null) return [];
+    // An invalid fault has placeholders for its times.
+    const isRefusable = !input.isStored && !input.isUneditable && problems.errors.length === 0;
+    if (isRefusable) refuseFaultsCutShort(scenario, tree, problems);
     return [{ scenario: variant.label === null ? scenario : { ...scenario, variants: family }, tree }];
   });
   if (input.isUneditable || problems.errors.length > 0) return expanded.map(({ scenario }) => scenario);

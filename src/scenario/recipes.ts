@@ -36,7 +36,7 @@ export function faultRecipes(protocol: ProtocolDefinition): readonly Recipe[] {
   return [
     [`Crash ${who} for good`, `{ ${faultTiming(protocol, '2..3s')}, crash: ${target}, for: forever }`],
     ['Crash two nodes, then restart them', `{ ${start}, crash: { any: 2 }, for: 3s }`],
-    ['Restart each node in turn', `{ ${start}, deploy: all, graceful: true, every: 1s, down: 200ms, for: forever }`],
+    ['Restart each node in turn', `{ ${start}, deploy: all, graceful: true, every: 1s, down: 200ms }`],
     ['Freeze a process, as in a GC pause', `{ ${start}, pause: ${target}, for: 3s }`],
     [
       'Repeat a fault at an exact interval',
@@ -46,11 +46,8 @@ export function faultRecipes(protocol: ProtocolDefinition): readonly Recipe[] {
     ['Slow down a disk', `{ ${start}, disk: ${target}, slow: 50ms, for: 3s }`],
     ['Split the network', `{ ${start}, partition: [[${target}, any], [${all}]], for: 3s }`],
     ['Cut off a region (needs regions)', `{ ${start}, isolate: { regionOf: ${target} }, for: 3s }`],
-    ['Cut links in one direction', `{ ${start}, block: { from: ${all}, to: ${target} }, for: 3s }`],
-    [
-      'Make links slow and lossy',
-      `{ ${start}, link: { from: ${target}, to: ${all} }, delay: 200ms, loss: 5%, for: 3s }`,
-    ],
+    ['Cut links in one direction', `{ ${start}, block: { from: all, to: ${target} }, for: 3s }`],
+    ['Make links slow and lossy', `{ ${start}, link: { from: ${target}, to: all }, delay: 200ms, loss: 5%, for: 3s }`],
     ['Make a clock jump', `{ ${start}, clock: ${target}, jump: -500ms }`],
     ...(message === undefined ? [] : triggered),
   ];

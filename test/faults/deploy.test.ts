@@ -72,9 +72,20 @@ describe('a deployment', () => {
       ...['1300 crash n1', '1300 restart n1', '1500 crash n2', '1500 restart n2'],
     ]);
     expect(
-      restarts('faults: [{ at: 3s, deploy: all, every: 0 }]').filter((row) => row.startsWith('4000')),
+      restarts('faults: [{ at: 3s, deploy: all, every: 0, for: settle }]').filter((row) => row.startsWith('4000')),
     ).toHaveLength(6);
-    expect(restarts('faults: [{ at: 3s, deploy: all, every: 0, for: forever }]')).toHaveLength(6);
+  });
+
+  it.each([
+    ['stays without a length', 'faults: [{ at: 3s, deploy: n1 }]', []],
+    ['stays after a heal', 'faults: [{ at: 3s, deploy: n1 }, { at: 3500ms, heal: all }]', []],
+    ['stays if a nemesis starts it', 'nemesis: [{ deploy: n1, times: 1, between: [3s, 3s] }]', []],
+    ['with a length is healed', 'faults: [{ at: 3s, deploy: n1, for: forever }, { at: 3500ms, heal: all }]', [3500]],
+    ['with a wrong name ends with the fault phase', 'faults: [{ at: 3s, deploy: n1, name: n2 }]', [4000]],
+    ['with a wrong address does too', 'faults: [{ at: 3s, deploy: n1, addresses: { n2: n3 } }]', [4000]],
+  ])('%s', (_, lines, rollbacks) => {
+    const expected = [3000, ...rollbacks].map((time) => `${time} restart n1`);
+    expect(restarts(lines).filter((row) => row.includes('restart'))).toEqual(expected);
   });
 
   it('changes the options and the code until it is rolled back', () => {

@@ -53,7 +53,8 @@ function load(fields: Fields): (seed: number) => Recording {
   const scenario = { ...DEFAULTS, ...fields };
   const text = JSON.stringify(scenario);
   const registry = REGISTRIES.get(scenario.protocol.use) ?? BUILT_IN;
-  const { scenarios, problems } = loadScenarios({ file: 'laws.yaml', text, registry });
+  // The laws also hold for a fault that the settle phase cuts short, which only a generated scenario may have.
+  const { scenarios, problems } = loadScenarios({ file: 'laws.yaml', text, registry, isUneditable: true });
   if (problems.length > 0) throw new Error(`${problems[0]!.message}, in ${text}`);
   return (seed) => {
     const { result, record } = runSeed(scenarios[0]!, seed, { record: true });

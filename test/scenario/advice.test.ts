@@ -162,14 +162,9 @@ describe('a timeout that is as long as the liveness bound', () => {
   });
 });
 
-it('a fault at or just before the end of the fault phase gets a warning', () => {
-  const at = (time: string) => said('raft', `run: { for: 3s }\nfaults: [{ at: ${time}, crash: any, for: 1s }]\n`);
+it('a fault at the end of the fault phase gets a warning', () => {
+  const at = (time: string) => said('raft', `run: { for: 3s }\nfaults: [{ at: ${time}, crash: any }]\n`);
   expect(at('3s')).toEqual({ errors: [], warnings: [expect.stringMatching(/starts at the end of the fault phase/)] });
-  expect(at('2999999us')).toEqual({
-    errors: [],
-    warnings: [expect.stringMatching(/the settle phase ends this fault/)],
-  });
-  expect(at('2s')).toEqual({ errors: [], warnings: [] });
   expect(at('2s..3s')).toEqual({ errors: [], warnings: [] });
 });
 

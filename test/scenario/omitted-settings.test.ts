@@ -61,32 +61,3 @@ describe('the note on the phase of the timers', () => {
     expect(notesOf(...lines)).toEqual([]);
   });
 });
-
-describe('the note on a rollback', () => {
-  const notesWith = (faults: string, settle = '6s') =>
-    notesOf('protocol: raft', 'nodes: 3', `run: { for: 16s, settle: ${settle} }`, `faults: [${faults}]`);
-
-  it.each([
-    ['a deployment without a length', '{ at: 4s, deploy: all, every: 4s, down: 2s }', 'faults[0]'],
-    ['a deployment that outlasts the fault phase', '{ at: 4s, deploy: all, for: 20s }', 'faults[0]'],
-    ['deployments to single nodes', '{ at: 4s, deploy: n1 }, { at: 8s, deploy: n2 }', 'faults[0], faults[1]'],
-  ])('names %s', (_, faults, paths) => {
-    expect(notesWith(faults)).toMatchObject([
-      {
-        isNote: true,
-        message: `the settle phase rolls back ${paths}, and restarts all affected nodes at once`,
-        suggestion: expect.stringContaining('for: forever'),
-      },
-    ]);
-  });
-
-  it.each([
-    ['one node', '{ at: 4s, deploy: n1 }', '6s'],
-    ['a deployment that stays', '{ at: 4s, deploy: all, for: forever }', '6s'],
-    ['a deployment that rolls back earlier', '{ at: 4s, deploy: all, for: 5s }', '6s'],
-    ['a deployment that is healed', '{ at: 4s, deploy: all }, { at: 10s, heal: all }', '6s'],
-    ['a run without a settle phase', '{ at: 4s, deploy: all }', '0'],
-  ])('is absent for %s', (_, faults, settle) => {
-    expect(notesWith(faults, settle)).toEqual([]);
-  });
-});

@@ -83,11 +83,12 @@ const CASES: readonly (readonly [scenario: string, wrong: string, advice: string
   ],
   ['faults: [{ at: 10s, crash: n1 }]VALUE', '\nrun: { for: 10s }', "Set 'run: { for: 20s }'", '\nrun: { for: 20s }'],
   [
-    'faults: [{ crash: n1, for: 5s, at: VALUE',
-    '9s }]\nrun: { for: 10s }',
-    'or start the fault earlier',
-    '9s }]\nrun: { for: 15s }',
-    '2s }]',
+    'faults: [{ crash: n1, at: 9s, for: VALUE',
+    '5s }]\nrun: { for: 10s }',
+    "Raise 'run.for' to 14s or more, or shorten the fault",
+    '5s }]\nrun: { for: 14s }',
+    '1s }]\nrun: { for: 10s }',
+    'settle }]\nrun: { for: 10s }',
   ],
   [
     'expect: { eventually: [{ progress: true, within: 1sVALUE }] }\nfaults: [{ at: 1s, crash: n1, for: 1s }]',

@@ -27,7 +27,7 @@ describe('the recipes for a new scenario', () => {
         const fields = {
           ...parse(text),
           ...(/between|regionOf/.test(line) && regions),
-          run: { for: '3100ms', settle: '2s' },
+          run: { for: '5s', settle: '100ms' },
           ...parse(line),
         };
         if (fields.clients !== undefined) fields.clients = { count: 1, rate: '5/s' };

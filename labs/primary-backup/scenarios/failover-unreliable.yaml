@@ -4,7 +4,7 @@ extends: ../replication-base.yaml
 clients: { count: 3, rate: 15/s, workload: counter }
 run: { for: 5s, settle: 2s, seeds: 1..10 }
 faults:
-  - { at: 0s, link: { from: all, to: all }, loss: 10%, duplicate: 20%, jitter: 20ms, for: 3s }
+  - { at: 0s, link: { from: all-members, to: all-members }, loss: 10%, duplicate: 20%, jitter: 20ms, for: 3s }
   - { at: 4500ms, crash: primary, for: forever }
 expect:
   eventually: [{ progress: true, within: 2s, after: settle }]

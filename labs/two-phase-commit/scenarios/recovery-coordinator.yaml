@@ -3,7 +3,7 @@ about: The coordinator crashes at any step, also while it waits for its disk.
 extends: ../base.yaml
 run: { seeds: 1..10 }
 faults:
-  - { at: 0s, link: { from: all-servers, to: all-servers }, loss: 10%, duplicate: 30%, jitter: 10ms }
+  - { at: 0s, link: { from: all, to: all }, loss: 10%, duplicate: 30%, jitter: 10ms }
   - { at: 0s, disk: coordinator1, sync: 10ms }
 variants:
   restarts:

@@ -6,7 +6,7 @@ run: { for: 1s, seeds: 1..8 }
 faults:
   - { at: 0s, link: { from: coordinator1, to: all }, loss: 30%, jitter: 20ms }
   # The participants cannot help each other before the coordinator has failed.
-  - { at: 0s, block: { from: all, to: all } }
+  - { at: 0s, block: { from: all-members, to: all-members } }
   - { at: 300..600ms, crash: coordinator1, for: forever }
 variants:
   coordinator-stays-down:

@@ -5,10 +5,10 @@ protocol: { busyFor: 600ms }
 run: { for: 3s, seeds: 1..10 }
 faults:
   - { at: 0s, link: { from: coordinator1, to: all }, loss: 30%, jitter: 20ms }
-  - { at: 0s, block: { from: all, to: all }, for: 1500ms }
+  - { at: 0s, block: { from: all-members, to: all-members }, for: 1500ms }
   - { at: 300..600ms, crash: coordinator1, for: forever }
   - { at: 700ms..1s, crash: all, for: 100ms }
-  - { at: 0s, link: { from: all, to: all }, loss: 50%, duplicate: 30%, jitter: 50ms }
+  - { at: 0s, link: { from: all-members, to: all-members }, loss: 50%, duplicate: 30%, jitter: 50ms }
 expect:
   eventually: [{ termination: true, within: 5s, after: settle }]
 variants:

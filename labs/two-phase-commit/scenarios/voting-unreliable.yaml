@@ -2,7 +2,7 @@ scenario: voting-unreliable
 about: Messages are lost, duplicated and reordered.
 extends: ../base.yaml
 run: { seeds: 1..6 }
-faults: [{ at: 0s, link: { from: all-servers, to: all-servers }, loss: 15%, duplicate: 30%, jitter: 20ms }]
+faults: [{ at: 0s, link: { from: all, to: all }, loss: 15%, duplicate: 30%, jitter: 20ms }]
 variants:
   three-participants: {}
   five-participants: { nodes: 5, faults.0.loss: 5% }

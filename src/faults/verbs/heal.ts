@@ -4,7 +4,7 @@ export const heal = defineFault({
   verb: 'heal',
   explored: 'always',
   noun: 'healing of all faults',
-  about: 'Ends all active faults, except `nemesis.network`.',
+  about: 'Ends all active faults, except `nemesis.network` and a `deploy` that stays.',
   example: '{ at: 6s, heal: all }',
   subject: 'all',
   modifiers: {},

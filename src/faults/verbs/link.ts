@@ -39,7 +39,7 @@ export const link = defineFault({
   usually:
     '{ link: { from: { any: 1 }, to: { any: 1 } }, delay: 5..50ms, loss: 10%, every: 3s, for: 200ms..2s, max: 2 }',
   atWorst: () => [
-    '{ link: { from: all, to: all }, delay: 0..100ms, loss: 10%, duplicate: 10%, every: 2s, for: 300ms..1500ms, max: 1 }',
+    '{ link: { from: all-members, to: all-members }, delay: 0..100ms, loss: 10%, duplicate: 10%, every: 2s, for: 300ms..1500ms, max: 1 }',
   ],
   section: 'network',
   losesEverything: ({ loss, corrupt }) => loss === 1 || corrupt === 1,

@@ -60,7 +60,7 @@ function entryAt({ faults, nemesis }: Document, { entry }: FaultEpisode, { proto
 }
 
 function pinnedEntry(entry: Fields, episode: FaultEpisode, cut: readonly Pair[], settleUs: number): Fields {
-  const { verb, startUs, endUs, match } = episode;
+  const { verb, startUs, match } = episode;
   const often = episode.entry.startsWith('nemesis') ? Object.keys(NEMESIS_FIELDS) : [];
   const timing = new Set([...Object.keys(TIMING_FIELDS), ...often, verb]);
   const modifiers = Object.fromEntries(Object.entries(entry).filter(([key]) => !timing.has(key)));
@@ -69,10 +69,15 @@ function pinnedEntry(entry: Fields, episode: FaultEpisode, cut: readonly Pair[],
   const moment =
     match === undefined ? { at: asDuration(startUs) } : { when: { ...(entry.when as Fields), nth: match } };
   const start = { ...moment, [verb]: subject };
-  if (endUs === null) return { ...start, for: 'forever', ...modifiers };
-  // No duration is written for an instantaneous fault, or for a fault that lasts until the settle phase begins.
-  const lasts = endUs > startUs && endUs < settleUs;
-  return { ...start, ...(lasts ? { for: asDuration(endUs - startUs) } : {}), ...modifiers };
+  return { ...start, ...lengthOf(entry, episode, settleUs), ...modifiers };
+}
+
+/** Returns the field `for`, unless the fault is instantaneous or has its default length. */
+function lengthOf(entry: Fields, { verb, startUs, endUs }: FaultEpisode, settleUs: number): Fields {
+  const wouldStay = faultNamed(verb)?.stays?.(entry) === true;
+  if (endUs === null) return wouldStay && entry.for === undefined ? {} : { for: 'forever' };
+  if (endUs >= settleUs) return wouldStay ? { for: 'settle' } : {};
+  return endUs > startUs || wouldStay ? { for: asDuration(endUs - startUs) } : {};
 }
 
 /** Replaces a random or role-based target with the nodes that were hit. Other values stay as written. */

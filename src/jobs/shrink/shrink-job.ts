@@ -65,7 +65,8 @@ export const describeShrunkJob: Job<DescribeInput, never, readonly string[]> = f
   { shrunk, strict, drawnBy },
 ) {
   const document = shrunkDocument(scenario.name, shrunk);
-  const [again] = loadScenarios({ file: scenario.file, text: JSON.stringify(document), registry }).scenarios;
+  const text = JSON.stringify(document);
+  const [again] = loadScenarios({ file: scenario.file, text, registry, isUneditable: true }).scenarios;
   if (again === undefined) throw new Error('the shrunk scenario ran, but loading it a second time failed');
   const { record, result } = yield* runSeedInterruptibly(again, shrunk.after.seed, { strict, record: true });
   const trace = record?.trace ?? [];

@@ -19,17 +19,35 @@ export const replacedSections: ScenarioStep = {
     const problems = new Problems();
     const former = resultsOf(formerlyMerged({ file: '', ...stored }, problems));
     if (problems.errors.length > 0 || isSame(former, resultsToday(stored))) return stored;
-    const spelledOut: StoredScenario = {
-      ...stored,
-      text: writeDocument(documentWith(former), []),
-      files: { bases: [], configs: stored.files?.configs ?? [] },
-      variant: former.length === 1 ? former[0]![0] : null,
-    };
-    // The text already includes the flags. Reports show them, so they stay unless they would change it again.
-    const withoutFlags = { ...spelledOut, overrides: [] };
-    return isSame(resultsToday(spelledOut), resultsToday(withoutFlags)) ? spelledOut : withoutFlags;
+    return spelledOut(stored, former);
   },
 };
+
+/** The label of a matrix cell quotes its value. Before a step edits such a value, the variants are spelled out. */
+export function keepingLabels({ changedIn, apply }: ScenarioStep): ScenarioStep {
+  const labelsOf = (results: Results | null) => results?.map(([label]) => label);
+  return {
+    changedIn,
+    apply(stored, origin) {
+      const edited = apply(stored, origin);
+      const before = isSame(edited, stored) ? null : resultsToday(stored);
+      if (before === null || isSame(labelsOf(before), labelsOf(resultsToday(edited)))) return edited;
+      return apply(spelledOut(stored, before), origin);
+    },
+  };
+}
+
+function spelledOut(stored: StoredScenario, results: Results): StoredScenario {
+  const withFlags: StoredScenario = {
+    ...stored,
+    text: writeDocument(documentWith(results), []),
+    files: { bases: [], configs: stored.files?.configs ?? [] },
+    variant: results.length === 1 ? results[0]![0] : null,
+  };
+  // The text already includes the flags. Reports show them, so they stay unless they would change it again.
+  const withoutFlags = { ...withFlags, overrides: [] };
+  return isSame(resultsToday(withFlags), resultsToday(withoutFlags)) ? withFlags : withoutFlags;
+}
 
 /** Returns null if the scenario cannot be merged. */
 function resultsToday(stored: StoredScenario): Results | null {

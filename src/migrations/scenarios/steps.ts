@@ -1,11 +1,15 @@
 import { isBefore } from '../stored.js';
+import { fixedTimeout, unplacedNearby } from './distant-clients.js';
 import { embeddedFiles } from './embedded-files.js';
+import { firstRole } from './first-role.js';
 import { fixedPhases } from './fixed-phases.js';
 import { knownCauses } from './known-causes.js';
+import { linksOfMembers } from './links-of-members.js';
 import { needsControl } from './needs-control.js';
 import { presetOptions } from './preset-options.js';
 import { renamedChecks, renamedFields } from './renames.js';
-import { replacedSections } from './replaced-sections.js';
+import { keepingLabels, replacedSections } from './replaced-sections.js';
+import { rolledBackDeploys } from './rolled-back-deploys.js';
 import type { Origin, ScenarioStep, StoredScenario } from './step.js';
 
 export const LAST_OF_1 = '1.4.6';
@@ -20,6 +24,11 @@ const STEPS: readonly ScenarioStep[] = [
   knownCauses,
   fixedPhases,
   ...presetOptions,
+  keepingLabels(rolledBackDeploys),
+  keepingLabels(linksOfMembers),
+  unplacedNearby,
+  fixedTimeout,
+  firstRole,
 ];
 
 /** Returns the scenario as it was stored, and after each step that its release needs. */

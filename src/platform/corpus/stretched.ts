@@ -2,11 +2,10 @@
 // notices them, and every seed passes although the bug remains.
 
 import { durationOf } from '../../jobs/shrink/times.js';
-import { type Subject, subjectOf } from '../../jobs/subject.js';
+import { GENERATED, type Subject, subjectOf } from '../../jobs/subject.js';
 import { isRecord } from '../../models/json.js';
 import { type Document, loadScenarios } from '../../scenario/index.js';
 import { asDuration } from '../../text/written-durations.js';
-import { parseChanges } from '../load/changes.js';
 
 /** The fields that say when a fault strikes and how long it lasts, as opposed to how severe it is. */
 const TIMES = ['at', 'for', 'every', 'between', 'cooldown'];
@@ -17,9 +16,9 @@ export function stretched({ document, source, registry, isUserCode }: Subject, f
   const longer: Document = { ...document, ...withTimes({ run, faults, nemesis }, factor) };
   const { file } = source;
   const text = JSON.stringify(longer);
-  const [scenario] = loadScenarios({ file, text, registry }).scenarios;
+  const [scenario] = loadScenarios({ file, text, registry, ...GENERATED }).scenarios;
   if (scenario === undefined) return null;
-  return subjectOf(scenario, { source: { file, text }, changes: parseChanges({}), index: 0 }, isUserCode);
+  return subjectOf(scenario, { source: { file, text }, changes: GENERATED, index: 0 }, isUserCode);
 }
 
 function withTimes(fields: Document, factor: number): Document {

@@ -12,7 +12,8 @@ export function latenciesOf({ scenario, simulation, episodes }: ObservedRun, run
   const timed = run === null ? [] : timedOperationsOf(run);
   const latencies = Float64Array.from(timed.map(({ latencyUs }) => latencyUs));
   if (run === null || timed.length === 0) return { latencies, latencyRange: null };
-  const { clients, regions = {} } = scenario;
+  const { clients, network } = scenario;
+  const regions = network.sites ?? scenario.regions ?? {};
   const homes = new Map(Object.entries(regions).flatMap(([region, names]) => names.map((name) => [name, region])));
   const entries = new Map(episodes.map(({ id, entry }) => [id, entry.path]));
   const partLatencies = dividedLatencies(timed, run, {

@@ -40,6 +40,7 @@ export type SpecialName =
   | 'addresses'
   | 'process'
   | 'seeds'
+  | 'role'
   | 'roles'
   | 'firings'
   | 'states'

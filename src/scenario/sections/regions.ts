@@ -57,6 +57,21 @@ function readInhabitant(tree: Tree, inhabitants: Inhabitants | null, { problems 
   return [];
 }
 
+/** Adds the clients that no region names to the regions in turn, and such servers to the first region. */
+export function withEverybody(regions: Regions, { names }: Inhabitants, clients: readonly string[]): Regions {
+  const placed = Object.values(regions).flat();
+  const unplaced = names.filter((name) => !placed.includes(name));
+  const turns = unplaced.filter((name) => clients.includes(name));
+  const count = Object.keys(regions).length;
+  const homeOf = (name: string) => Math.max(0, turns.indexOf(name)) % count;
+  return Object.fromEntries(
+    Object.entries(regions).map(([region, members], index) => [
+      region,
+      [...members, ...unplaced.filter((name) => homeOf(name) === index)],
+    ]),
+  );
+}
+
 const LATENCY = { kind: 'durations', about: '', default: null } as const;
 
 /**

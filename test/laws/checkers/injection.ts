@@ -22,13 +22,16 @@ export const injectionLaws: readonly TraceLaw[] = [
   },
   {
     name: 'ends-on-time',
-    statement: 'A fault ends after its duration, at a `heal` or when the settle phase begins, whichever comes first.',
+    statement:
+      'A fault ends after its duration, at a `heal` or when the settle phase begins, whichever comes first. A `deploy` without `for` stays.',
     covers: ['faults.for', 'heal'],
     check({ faults, settleUs }, claim) {
       for (const fault of faults) {
         const { entry, timeUs, endUs } = fault;
         const heal = faults.find(({ verb, place }) => verb === 'heal' && place > fault.place);
-        const limitUs = Math.min(heal?.timeUs ?? Infinity, entry.for === 'forever' ? Infinity : settleUs);
+        const stays = fault.verb === 'deploy' && entry.for === undefined;
+        const settlesUs = entry.for === 'forever' ? Infinity : settleUs;
+        const limitUs = stays ? Infinity : Math.min(heal?.timeUs ?? Infinity, settlesUs);
         const { least, most } = durationOf(entry);
         const isOnTime = Math.min(timeUs + least, limitUs) <= endUs && endUs <= Math.min(timeUs + most, limitUs);
         claim(isOnTime, fault, () => `${fault.event.entry} ended at ${endUs}`);

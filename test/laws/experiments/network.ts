@@ -15,6 +15,8 @@ const EVERY_LINK = { at: '0s', link: { from: 'all', to: 'all' } };
 const FATES = ['loss', 'corrupt', 'duplicate'];
 
 const REGIONS = { east: ['n1', 'n2', 'c1'], west: ['n3'], asia: ['n4'] };
+/** The latencies of those that no region names. */
+const ASSIGNED = { n5: 'east', c2: 'east' };
 const BETWEEN: Record<string, Record<string, string>> = { east: { west: '7ms' }, asia: { east: '8ms', west: '9ms' } };
 
 interface Rule extends Fields {
@@ -106,14 +108,15 @@ export const networkLaws: readonly Experiment[] = [
   {
     name: 'first-rule-applies',
     statement: 'A link has the latency of its first matching rule, or else of `between`, or else the default.',
-    covers: ['network.links', 'network.links.from', 'network.links.to', 'network.between'],
+    covers: ['network.links', 'network.links.from', 'network.links.to', 'network.between', 'network.unplaced'],
     test() {
       const clients = { count: 2, rate: '200/s', arrivals: 'open', ask: 'any' };
       const cluster = { nodes: 5, protocol: meshWith({ beat: '50ms' }), clients, regions: REGIONS };
-      for (const pair of combinations(RULES, RULES)) {
+      for (const [turn, pair] of combinations(RULES, RULES).entries()) {
+        const [unplaced, sites] = turn % 2 === 0 ? ['assigned', ASSIGNED] : ['nearby', {}];
         const links = [...new Set(pair)];
-        const run = simulate({ ...cluster, network: { latency: '1ms', between: BETWEEN, links } });
-        const wrong = outcomesOf(run).filter((outcome) => outcome.delays[0] !== latencyOf(outcome, links));
+        const run = simulate({ ...cluster, network: { latency: '1ms', between: BETWEEN, unplaced, links } });
+        const wrong = outcomesOf(run).filter((outcome) => outcome.delays[0] !== latencyOf(outcome, links, sites));
         expect(wrong, labelOf(links)).toEqual([]);
       }
     },
@@ -175,9 +178,10 @@ function expectFates(fields: Fields, chanceOf: (fate: string) => number): void {
   expectFraction(copied.length, intact.length, chanceOf('duplicate'), labelOf('duplicate', fields));
 }
 
-function latencyOf({ from, to }: LinkEnds, rules: readonly Rule[]): number {
+function latencyOf({ from, to }: LinkEnds, rules: readonly Rule[], sites: Record<string, string>): number {
   const rule = rules.find((each) => matches(from, each.from) && matches(to, each.to));
-  const between = BETWEEN[regionOf(from)]?.[regionOf(to)] ?? BETWEEN[regionOf(to)]?.[regionOf(from)];
+  const [one, other] = [sites[from] ?? regionOf(from), sites[to] ?? regionOf(to)];
+  const between = BETWEEN[one]?.[other] ?? BETWEEN[other]?.[one];
   return amount(rule?.latency ?? between ?? '1ms');
 }
 

@@ -60,10 +60,10 @@ export const targetLaws: readonly Experiment[] = [
   },
   {
     name: 'selector-omits-helpers',
-    statement: 'Only `all-servers` selects a coordinator or a view service.',
+    statement: 'As the target of a fault on nodes, only `all-servers` selects a coordinator or a view service.',
     test() {
       const helpers = Object.entries({ 'two-phase-commit': 'coordinator1', 'primary-backup': 'view1' });
-      const targets = ['any', { any: 2 }, 'all', 'minority', 'majority', 'all-servers'];
+      const targets = ['any', { any: 2 }, 'all', 'all-members', 'minority', 'majority', 'all-servers'];
       for (const [[protocol, helper], target] of combinations(helpers, targets)) {
         for (const chosen of choicesOf(target, { protocol, nodes: 3 }, 12)) {
           expect(chosen.includes(helper), labelOf(protocol, target)).toBe(target === 'all-servers');

@@ -1,10 +1,9 @@
 // Decides what stays fixed when scenarios that were written for `run` are hunted.
 
 import { dirname, resolve } from 'node:path';
-import { type Subject, subjectOf } from '../../../jobs/subject.js';
+import { GENERATED, type Subject, subjectOf } from '../../../jobs/subject.js';
 import { equalJson } from '../../../models/json.js';
 import type { Json } from '../../../models/model.js';
-import { parseChanges } from '../../../platform/load/changes.js';
 import type { Selection } from '../../../platform/load/select.js';
 import { hostOf } from '../../../plugin/host-of.js';
 import { labelOf } from '../../../report/label.js';
@@ -125,9 +124,9 @@ function unusedName(text: string, taken: readonly string[]): string {
 /** Returns the subject unchanged if the document is invalid, as when a link names a node that only a fault adds. */
 function withDocument(subject: Subject, document: Document): Subject {
   const source = { file: subject.source.file, text: JSON.stringify(document) };
-  const [scenario] = loadScenarios({ ...source, registry: subject.registry }).scenarios;
+  const [scenario] = loadScenarios({ ...source, registry: subject.registry, ...GENERATED }).scenarios;
   if (scenario === undefined) return subject;
-  const origin = { source, changes: parseChanges({}), index: 0 };
+  const origin = { source, changes: GENERATED, index: 0 };
   return { ...subjectOf(scenario, origin, subject.isUserCode), isDerived: true };
 }
 

@@ -1,6 +1,6 @@
 import { OutputError } from '../../../environment/write-all.js';
 import { forbiddenMarkOf } from '../../../jobs/shrink/forbidden-marks.js';
-import { type Subject, subjectOf } from '../../../jobs/subject.js';
+import { GENERATED, type Subject, subjectOf } from '../../../jobs/subject.js';
 import { UsageError } from '../../../options/usage-error.js';
 import type { Corpus } from '../../../platform/corpus/corpus.js';
 import type { Original } from '../../../platform/corpus/original.js';
@@ -8,7 +8,6 @@ import { describeRerun, type RerunPlan, rerun } from '../../../platform/corpus/r
 import { type Signature, signatureOf } from '../../../platform/corpus/signature.js';
 import { artifactOf, artifactPath, writeArtifact } from '../../../platform/formats/artifact.js';
 import { writeRegression } from '../../../platform/formats/regression-file.js';
-import { parseChanges } from '../../../platform/load/changes.js';
 import type { OnWarning } from '../../../platform/operations/options.js';
 import { movedTo, shrinkRun } from '../../../platform/operations/shrink.js';
 import type { WorkerPool } from '../../../platform/pool/pool.js';
@@ -201,7 +200,7 @@ function generatedFor(
 
 export function derivedSubject(scenario: Scenario, document: Document, plan: SavingPlan): Subject {
   const source = { file: plan.subject.source.file, text: JSON.stringify(document) };
-  return subjectOf(scenario, { source, changes: parseChanges({}), index: 0 }, plan.subject.isUserCode);
+  return subjectOf(scenario, { source, changes: GENERATED, index: 0 }, plan.subject.isUserCode);
 }
 
 /** Saves a run with its generated scenario. Returns the artifact's path, or null if nothing was written. */

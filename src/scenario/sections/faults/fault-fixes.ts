@@ -35,15 +35,10 @@ export function slowByDuration(map: MapTree, cast: Cast | null): readonly Fix[] 
   return [{ edits: slow.keySpan.start < by.keySpan.start ? edits.reverse() : edits, words, isGuess: true }];
 }
 
-/** The selector for every server. */
-export function everybodyIn(cast: Cast | null): string {
-  return cast?.protocol.countedRole === undefined ? 'all' : 'all-servers';
-}
-
 /** The links from a target to every other server, unless the target already names both ends. */
 export function linkFrom(target: string, cast: Cast | null): string {
   if (/^\{ (from|to):/.test(target)) return `link: ${target}`;
-  return `link: { from: ${endOfLink(target, cast)}, to: ${everybodyIn(cast)} }`;
+  return `link: { from: ${endOfLink(target, cast)}, to: all }`;
 }
 
 /** At the end of a link, a role that several nodes share gets a warning unless the selector says that it means one. */

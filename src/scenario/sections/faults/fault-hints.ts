@@ -5,7 +5,7 @@ import { type Fix, removing, renaming, rewriting } from '../../fixes/fix.js';
 import type { Problems } from '../../text/problem.js';
 import { type MapEntry, type MapTree, type Span, textOf } from '../../text/tree.js';
 import type { Cast } from '../cast.js';
-import { asRepeated, everybodyIn, intoOtherList, linkFrom } from './fault-fixes.js';
+import { asRepeated, intoOtherList, linkFrom } from './fault-fixes.js';
 
 // Hints for fault entries that use Jepsen, Chaos Mesh or Toxiproxy syntax and cannot be fixed by renaming one word.
 
@@ -54,7 +54,7 @@ export function exampleFor(
       ...(others.some((other) => other !== entry && other.key === modifier) ? [] : [`${modifier}: ${amount}`]),
     ];
     // A network fault without a target applies to the whole network.
-    const usual = verb === 'link' ? everybodyIn(cast) : someNode;
+    const usual = verb === 'link' ? 'all' : someNode;
     const node = named === undefined ? usual : onOneLine(named.value);
     const readings = given === null ? [] : [fields(node, given), fields(given, example)];
     const isComplete = verb === 'link' && others.length === 1 && /^\d.*[a-z%]$/i.test(given ?? '');

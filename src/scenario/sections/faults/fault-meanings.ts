@@ -9,7 +9,7 @@ import { type Fix, removing, rewriting } from '../../fixes/fix.js';
 import type { Problems } from '../../text/problem.js';
 import { type MapEntry, type MapTree, textOf, valueAt } from '../../text/tree.js';
 import type { Cast } from '../cast.js';
-import { endOfLink, everybodyIn, linkFrom } from './fault-fixes.js';
+import { endOfLink, linkFrom } from './fault-fixes.js';
 
 // Recognises an invalid fault entry by what its words mean, wherever they stand. For example, `wipeDisk: n1`,
 // `crash: n1, wipe: true` and `crash: n1, disk: lost` all ask for `restore`.
@@ -61,7 +61,7 @@ const oneWayCut: Meaning = {
     if (!isOneWay || !isCut || has(words, '\\d+\\w*')) return [];
     if (value.kind === 'map' && valueAt(value, 'from') !== null) return [[`block: ${onOneLine(value)}`]];
     const isPair = value.kind === 'list' && value.items.length === 2 && !has(words, isolate.verb);
-    const [own, rest] = isPair ? value.items.map(onOneLine) : [endOfLink(onOneLine(value), cast), everybodyIn(cast)];
+    const [own, rest] = isPair ? value.items.map(onOneLine) : [endOfLink(onOneLine(value), cast), 'all'];
     return [
       ...(isOutbound ? [] : [[`block: { from: ${rest}, to: ${own} }`]]),
       ...(isInbound ? [] : [[`block: { from: ${own}, to: ${rest} }`]]),

@@ -5,7 +5,6 @@ import { wordsOf } from '../../../options/synonyms.js';
 import { onOneLine } from '../../fixes/apply.js';
 import { unknownName } from '../../text/section.js';
 import { described, type ListTree, type Tree, textOf, valueAt } from '../../text/tree.js';
-import { everybodyIn } from './fault-fixes.js';
 import { readTarget, type TargetContext, wholeRoleFor } from './target.js';
 
 type ShapeName = keyof typeof groupShapes;
@@ -60,7 +59,7 @@ function oneWayAdvice(tree: Tree, { cast }: TargetContext): string | null {
     const target = value === null ? example : onOneLine(value);
     return (cast && wholeRoleFor(target, cast)) ?? target;
   };
-  const link = `{ from: ${end('from', everybodyIn(cast))}, to: ${end('to', cast?.servers[0]?.name ?? 'n1')} }`;
+  const link = `{ from: ${end('from', 'all')}, to: ${end('to', cast?.servers[0]?.name ?? 'n1')} }`;
   return `To cut one direction, write '${block.verb}: ${link}'.`;
 }
 

@@ -22,7 +22,7 @@ import {
   valueAt,
 } from '../../text/tree.js';
 import { parseYaml } from '../../text/yaml.js';
-import { type EntryContext, readLasts, readVerb, type VerbPart } from './fault-entry.js';
+import { type EntryContext, readDuration, readVerb, type VerbPart } from './fault-entry.js';
 import { NEMESIS_FIELDS, NEMESIS_NETWORK_FIELDS } from './fault-table.js';
 import { mixes, mixNamed } from './mixes.js';
 import { readTrigger } from './trigger.js';
@@ -123,7 +123,7 @@ function readEntry(map: MapTree, index: number, context: EntryContext): { entry:
     subject: verb.subject,
     modifiers: verb.modifiers,
     often,
-    lasts: readLasts(map, verb, context),
+    ...readDuration(map, verb, context),
     between: readBetween(given.between ?? null, context),
     keepMajority: given.keep === 'majority',
     most: given.max ?? null,

@@ -51,7 +51,7 @@ function plannedFault(entry: Tree, nodeCount: number): PlannedFault {
   const startUs = Math.max(0, ...starts.map(timeOf)) + repeatingUs;
   const lengthUs = timeOf(field('for'));
   const endUs = startUs + lengthUs;
-  const isScheduled = at !== null && field('for') !== null;
+  const isScheduled = at !== null && field('for') !== null && textOf(field('for')) !== 'settle';
   const repeatsUntilSettle = field('repeatEvery') !== null && times === null;
   const lastChangeUs = isScheduled && !repeatsUntilSettle ? endUs : Number.POSITIVE_INFINITY;
   // A repeated fault must fire at least twice, and a deployment must reach its last node unless `for` ends it.

@@ -46,6 +46,7 @@ export interface TargetContext {
 const SELECTORS: Readonly<Record<string, Target>> = {
   any: { kind: 'any', count: 1, of: null },
   all: { kind: 'all', of: null },
+  'all-members': { kind: 'all', of: null },
   'all-servers': { kind: 'all', of: null, isEveryServer: true },
   minority: { kind: 'minority' },
   majority: { kind: 'majority' },
@@ -92,7 +93,9 @@ function readWord(tree: ScalarTree, context: TargetContext): Target {
         "'any' selects one random node here, although in 'when' and 'network.links' it matches every node";
       problems.warning(tree.span, message, { suggestion: "Write '{ any: 1 }' for one node, or 'all' for every node." });
     }
-    return narrowed(SELECTORS[word]!, cast);
+    const target = narrowed(SELECTORS[word]!, cast);
+    // A node with a bad network also has bad links to a coordinator or a view service.
+    return word === 'all' && context.isEnd && 'among' in target ? SELECTORS['all-servers']! : target;
   }
   warnOfReplacedRole(tree, context);
   if (rolesOf(cast).includes(word))

@@ -46,7 +46,7 @@ const isolatedLeaders: Pattern = ({ draws, time, leader, from, until }) => {
 
 /** Followers store entries that the leader cannot commit, and that it or its successor sends again. */
 const deafLeaders: Pattern = ({ time, leader }) => [
-  { block: { from: 'all', to: leader }, every: time.random(0.5, 2), for: time.range(0.3, 1.5), max: 1 },
+  { block: { from: 'all-members', to: leader }, every: time.random(0.5, 2), for: time.range(0.3, 1.5), max: 1 },
 ];
 
 /** A log that was repaired wrongly on disk looks right until its server reads it again. */
@@ -59,7 +59,7 @@ const RESTART_AT = 0.8;
 
 /** Slow round trips keep entries in flight, so most batches end in uncommitted entries. */
 const slowCommits: Pattern = ({ time, from }) => [
-  { at: time.exactly(from), link: { from: 'all', to: 'all' }, delay: time.random(0.04, 0.1) },
+  { at: time.exactly(from), link: { from: 'all-members', to: 'all-members' }, delay: time.random(0.04, 0.1) },
 ];
 
 /** The responses of one replica after another arrive too late, so the leader resends entries that they have stored. */

@@ -1,0 +1,46 @@
+import { defaultTimeoutUs } from '../../scenario/client-timeout.js';
+import { readLeaf } from '../../scenario/fields/leaf.js';
+import { LINK_FIELDS } from '../../scenario/fields/table.js';
+import { Problems } from '../../scenario/text/problem.js';
+import { sourceOf } from '../../scenario/text/tree.js';
+import { parseYaml } from '../../scenario/text/yaml.js';
+import type { Distribution } from '../../sim/random/distribution.js';
+import { type Field, fieldsOf, withDefault } from './fields.js';
+import type { ScenarioStep } from './step.js';
+
+/** Up to 1.4.6, a node or client that no region named had the default latency to every region. */
+export const unplacedNearby: ScenarioStep = {
+  changedIn: '2.0.0',
+  apply(scenario) {
+    const hasDistances = fieldsOf(scenario).some(({ path }) => path.startsWith('network.between'));
+    return hasDistances ? withDefault(scenario, 'network.unplaced', 'nearby') : scenario;
+  },
+};
+
+const LATENCY = /^network\.(latency|between)/;
+
+/** Up to 1.4.6, the default `clients.timeout` was 100 ms on every network. */
+export const fixedTimeout: ScenarioStep = {
+  changedIn: '2.0.0',
+  apply(scenario) {
+    const fields = fieldsOf(scenario);
+    const latencies = fields.filter(({ path }) => LATENCY.test(path)).flatMap(distributionsIn);
+    const grows = defaultTimeoutUs(latencies) > defaultTimeoutUs([]) && takesDefault(fields);
+    return grows ? withDefault(scenario, 'clients.timeout', '100ms') : scenario;
+  },
+};
+
+function distributionsIn({ data }: Field): readonly Distribution[] {
+  const ignored = new Problems();
+  const tree = parseYaml(sourceOf('', JSON.stringify(data), null), ignored);
+  const latency = tree && (readLeaf(tree, LINK_FIELDS.latency, ignored) as Distribution | undefined);
+  return latency ? [latency] : [];
+}
+
+/** A system has its own timeout. Servers and async programs have no clients unless the scenario has that section. */
+function takesDefault(fields: readonly Field[]): boolean {
+  const has = (pattern: RegExp) => fields.some(({ path }) => pattern.test(path));
+  if (has(/^protocol\.(.*\.)?system$/) || has(/^clients\.from$/)) return false;
+  const hasServers = fields.some(({ path, data }) => path === 'protocol.speaks' && data === 'sockets');
+  return has(/^clients/) || !(hasServers || has(/^protocol\.main$/));
+}

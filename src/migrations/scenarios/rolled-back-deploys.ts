@@ -1,0 +1,17 @@
+import { deploy } from '../../faults/verbs/deploy.js';
+import { isStored } from '../stored.js';
+import { edited } from './fields.js';
+import type { ScenarioStep } from './step.js';
+
+const ENTRY = /^(faults|nemesis|nemesis\.faults)\.\d+$/;
+
+/** Up to 1.4.6, the settle phase or a `heal` rolled back a `deploy` without `for`. */
+export const rolledBackDeploys: ScenarioStep = {
+  changedIn: '2.0.0',
+  apply(scenario) {
+    return edited(scenario, ({ path, data }) => {
+      const isOpen = ENTRY.test(path) && isStored(data) && deploy.verb in data && !('for' in data);
+      return isOpen ? { add: { for: 'settle' } } : undefined;
+    });
+  },
+};
