@@ -1,10 +1,10 @@
 import { defaultTimeoutUs } from '../../scenario/client-timeout.js';
 import { readLeaf } from '../../scenario/fields/leaf.js';
 import { LINK_FIELDS } from '../../scenario/fields/table.js';
+import type { Scenario } from '../../scenario/scenario.js';
 import { Problems } from '../../scenario/text/problem.js';
 import { sourceOf } from '../../scenario/text/tree.js';
 import { parseYaml } from '../../scenario/text/yaml.js';
-import type { Distribution } from '../../sim/random/distribution.js';
 import { type Field, fieldsOf, withDefault } from './fields.js';
 import type { ScenarioStep } from './step.js';
 
@@ -16,6 +16,8 @@ export const unplacedNearby: ScenarioStep = {
     return hasDistances ? withDefault(scenario, 'network.unplaced', 'nearby') : scenario;
   },
 };
+
+type Latency = Scenario['network']['latency'];
 
 const LATENCY = /^network\.(latency|between)/;
 
@@ -30,10 +32,10 @@ export const fixedTimeout: ScenarioStep = {
   },
 };
 
-function distributionsIn({ data }: Field): readonly Distribution[] {
+function distributionsIn({ data }: Field): readonly Latency[] {
   const ignored = new Problems();
   const tree = parseYaml(sourceOf('', JSON.stringify(data), null), ignored);
-  const latency = tree && (readLeaf(tree, LINK_FIELDS.latency, ignored) as Distribution | undefined);
+  const latency = tree && (readLeaf(tree, LINK_FIELDS.latency, ignored) as Latency | undefined);
   return latency ? [latency] : [];
 }
 

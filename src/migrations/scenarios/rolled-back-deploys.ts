@@ -1,4 +1,3 @@
-import { deploy } from '../../faults/verbs/deploy.js';
 import { isStored } from '../stored.js';
 import { edited } from './fields.js';
 import type { ScenarioStep } from './step.js';
@@ -10,7 +9,7 @@ export const rolledBackDeploys: ScenarioStep = {
   changedIn: '2.0.0',
   apply(scenario) {
     return edited(scenario, ({ path, data }) => {
-      const isOpen = ENTRY.test(path) && isStored(data) && deploy.verb in data && !('for' in data);
+      const isOpen = ENTRY.test(path) && isStored(data) && 'deploy' in data && !('for' in data);
       return isOpen ? { add: { for: 'settle' } } : undefined;
     });
   },
