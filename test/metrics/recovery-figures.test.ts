@@ -78,6 +78,12 @@ faults: [{ at: 1s, deploy: all, graceful: true, every: 1s, down: 200ms, for: for
     expect(metrics['spurious-elections']!.max).toBe(0);
   });
 
+  it('has a catch-up-time that starts when its last node is back, however rarely the clients ask', () => {
+    const { metrics } = swept(`protocol: raft\nnodes: 3\nclients: { count: 1, rate: 2/s, mix: { write: 1 } }
+run: { for: 12s, settle: 1s }\nfaults: [{ at: 1s, deploy: all, every: 3s, down: 2s }]`);
+    expect(metrics['catch-up-time']!.min).toBeGreaterThan(0);
+  });
+
   it('differs from a follower that deposes a healthy leader', () => {
     const { metrics } = swept(`protocol: { use: raft, preVote: false, checkQuorum: false }\nnodes: 3\n${CLIENTS}
 run: { for: 3s, settle: 1s }\nfaults: [{ at: 1s, isolate: follower, for: 1s }]`);

@@ -36,13 +36,20 @@ export function endedFaults({ episodes }: MeasuredRun): readonly MeasuredEpisode
   return episodes.filter(({ disrupts, endUs }) => disrupts && endUs !== null);
 }
 
+/** A rolling restart lasts until the next response, but its last node begins to catch up as soon as it is back. */
+function catchUpStartOf({ id, endUs }: MeasuredEpisode, { timeline }: MeasuredRun): Microseconds {
+  return timeline.faults[id]?.completedUs ?? endUs!;
+}
+
 function samplerOf(run: MeasuredRun): (episode: MeasuredEpisode, last: Arrival | undefined) => Sample {
   const clocks = new Map<string, QuorumClock>();
   const clockOf = (nodes: readonly NodeId[]) => entryOf(clocks, nodes.join(), () => quorumClockOf(nodes, run.timeline));
-  return ({ id, endUs, nodes }, last) => {
+  return (episode, last) => {
+    const { id, nodes } = episode;
+    const fromUs = catchUpStartOf(episode, run);
     if (last === undefined || last.timeUs > run.endUs)
-      return periodSample(clockOf(nodes)(endUs!, Math.max(endUs!, run.endUs)), id, false);
-    return periodSample(clockOf([last.node])(endUs!, Math.max(endUs!, last.timeUs)), id);
+      return periodSample(clockOf(nodes)(fromUs, Math.max(fromUs, run.endUs)), id, false);
+    return periodSample(clockOf([last.node])(fromUs, Math.max(fromUs, last.timeUs)), id);
   };
 }
 
@@ -109,7 +116,7 @@ class ReportedCatchUp extends AppliedIndexes implements Meter {
     const sampleOf = samplerOf(run);
     const samples = endedFaults(run).flatMap((episode) => {
       const arrivals = [...this.reports.keys()]
-        .flatMap((group) => this.arrivalsAfter(episode.endUs!, group))
+        .flatMap((group) => this.arrivalsAfter(catchUpStartOf(episode, run), group))
         .filter((each) => !this.isLost(each, run));
       if (arrivals.length === 0) return [];
       const last = arrivals.reduce((latest, each) => (each.timeUs > latest.timeUs ? each : latest));
