@@ -4,7 +4,7 @@ about: A one-second slowdown causes a lasting outage. Clients keep retrying, and
 protocol: { use: load-balancer, policy: least-loaded, workers: 2, queue: 40, service: 10..30ms }
 nodes: 3
 clients: { count: 10, arrivals: open, rate: 21/s, timeout: 200ms }
-run: { for: 6s, settle: 2s, seeds: 1..10 }
+run: { for: 6s, settle: 3s, seeds: 1..10 }
 faults:
   - { at: 2s, slow: { all: server }, by: 5x, for: 1s }
 expect:

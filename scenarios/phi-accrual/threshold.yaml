@@ -5,7 +5,7 @@ about: With a mean of 1000 ms, a deviation of 100 ms and a threshold of 8, a nod
 protocol: { use: phi-accrual, period: 1s, threshold: 8, minDeviation: 100ms, acceptablePause: 0 }
 nodes: 2
 network: { latency: 1ms }
-run: { for: 35s, settle: 5s, seeds: 1..2 }
+run: { for: 35s, settle: 5s, start: 0, seeds: 1..2 }
 faults:
   - { at: 30001ms, crash: n1, for: forever }
 expect:

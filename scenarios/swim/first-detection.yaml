@@ -7,7 +7,7 @@ about: With random probing, the first detection takes 1/(1-(1-1/(n-1))^(n-1)) pe
 protocol: { use: swim, period: 1s, timeout: 300ms, probing: random, suspicion: 0, rejoin: false, gossip: 8 }
 nodes: 8
 network: { latency: 1..5ms }
-run: { for: 30s, settle: 5s, seeds: 1..400 }
+run: { for: 30s, settle: 5s, start: 0, seeds: 1..400 }
 faults:
   - { at: 10s, crash: any, for: forever }
 expect:

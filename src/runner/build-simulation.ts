@@ -1,16 +1,12 @@
 import { hostOf } from '../plugin/host-of.js';
-import { hasUserClasses } from '../protocols/kit/built-in.js';
 import { clientNames } from '../scenario/client-names.js';
+import { timerPhasesOf } from '../scenario/periods/periods.js';
 import type { LinkRule, Scenario } from '../scenario/scenario.js';
-import { rolesPlayed, type ServerPlan } from '../scenario/sections/cast.js';
-import { classOf, contactedServers } from '../scenario/server-classes.js';
-import { startRoleOf } from '../scenario/start-role.js';
-import type { Lie } from '../sim/byzantine.js';
+import { contactedServers } from '../scenario/server-classes.js';
+import { regionsOf, serverPlans, servicePlans } from '../scenario/server-plans.js';
 import type { Listener } from '../sim/listening/listener.js';
-import { IDLE } from '../sim/membership.js';
 import type { NodeId } from '../sim/message.js';
 import type { LinkOptions } from '../sim/network/link.js';
-import type { Capacity } from '../sim/process/work.js';
 import { exponential } from '../sim/random/distributions.js';
 import { Simulation } from '../sim/simulation.js';
 import type { NodePlan, SimulationPlan } from '../sim/simulation-plan.js';
@@ -38,9 +34,11 @@ export function simulationOf(
     readonly direct?: SimulationPlan['direct'];
   },
 ): Simulation {
-  const copies = hasUserClasses(scenario.protocol);
-  const servers = scenario.nodes.map((node, index) => serverPlan(scenario, node, index, copies));
-  const services = servicePlans(scenario, copies);
+  const servers = serverPlans(scenario).map((server, index) => {
+    const startPlan = pluginOf(scenario.protocol).startPlanOf?.(scenario, scenario.nodes[index]!);
+    return startPlan === undefined ? server : { ...server, ...startPlan };
+  });
+  const services = servicePlans(scenario);
   const names = [...servers.map(({ name }) => name), ...clientNames(scenario), ...services.map(({ name }) => name)];
   const link = linkOptions(scenario, names, names.length - services.length);
   const clients = clientPlans(scenario, contactedServers(scenario), link, plan.contacts);
@@ -54,6 +52,7 @@ export function simulationOf(
     disk: scenario.disk,
     clocks: scenario.clocks,
     start: scenario.run.start,
+    phases: timerPhasesOf(scenario),
     listeners: plan.listeners,
     onFault: plan.onFault,
     onStart: plan.onStart,
@@ -62,64 +61,6 @@ export function simulationOf(
     hashPayloads: plan.hashPayloads,
     ...(plan.direct === undefined ? {} : { direct: plan.direct }),
   });
-}
-
-const knownOptions = new WeakMap<Scenario, Readonly<Record<string, unknown>>>();
-
-/**
- * Returns the servers' options as one object that all runs of a scenario share. The object is built property by
- * property, because V8 may give each spread copy a different hidden class, which slows every option lookup.
- */
-function serverOptions(scenario: Scenario): Readonly<Record<string, unknown>> {
-  const known = knownOptions.get(scenario);
-  if (known !== undefined) return known;
-  const options: Record<string, unknown> = {};
-  for (const [name, value] of Object.entries(scenario.options)) options[name] = value;
-  // A protocol without clients may have its own option with this name.
-  options['model'] ??= scenario.clients.workload?.model ?? null;
-  if (scenario.clients.maelstrom !== undefined) options['hasMaelstromClients'] = true;
-  knownOptions.set(scenario, options);
-  return options;
-}
-
-export function optionsFor(scenario: Scenario, { name, role }: ServerPlan): Readonly<Record<string, unknown>> {
-  const [ofRole, own] = [scenario.roleOptions?.[role ?? ''], scenario.nodeOptions?.[name]];
-  return (ofRole ?? own) === undefined ? serverOptions(scenario) : { ...serverOptions(scenario), ...ofRole, ...own };
-}
-
-function serverPlan(scenario: Scenario, server: ServerPlan, index: number, copies: boolean): NodePlan {
-  const { name, role, joins = false } = server;
-  const { protocol, options } = scenario;
-  const own = classOf(scenario, role);
-  if (own === undefined) throw new Error(`${protocol.name} has no class for the role ${role}`);
-  const start = joins ? IDLE : (role ?? startRoleOf(scenario));
-  const plays = [...rolesPlayed(scenario, server, index), ...regionsOf(scenario, name)];
-  const lies = (protocol.lies ?? {}) as Readonly<Record<string, Lie>>;
-  const capacity = (protocol.capacity?.({ ...options, ...scenario.nodeOptions?.[name] }) ?? {}) as Capacity;
-  return {
-    ...{ name, role: start, plays, node: own, options: optionsFor(scenario, server), capacity, lies, joins, copies },
-    isClient: scenario.clients.from?.includes(name) ?? false,
-    ...pluginOf(protocol).startPlanOf?.(scenario, server),
-  };
-}
-
-function servicePlans({ protocol: { services = {} } }: Scenario, copies: boolean): readonly NodePlan[] {
-  return Object.entries(services).map(([name, node]) => ({
-    name,
-    role: name,
-    plays: [name],
-    node,
-    options: {},
-    copies,
-  }));
-}
-
-/**
- * Returns the regions of a node or client. For the purpose of selecting fault targets, a region is treated like a fixed
- * role.
- */
-function regionsOf({ regions = {} }: Scenario, name: string): readonly string[] {
-  return Object.keys(regions).filter((region) => regions[region]!.includes(name));
 }
 
 /** Returns the servers that a client may contact, sorted by distance for `ask: nearest`. */

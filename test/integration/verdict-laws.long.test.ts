@@ -108,7 +108,7 @@ it('a bound on throughput warns if aborts meet it', async () => {
   expect(JSON.stringify(scenarios[0]!.diagnostics)).toContain('only because it counts aborts');
 });
 
-it('a violation in a shifted rerun is reported with a command that reproduces it', () => {
+it('a violation in a shifted rerun fails the run, with a command that reproduces it', () => {
   const directory = directoryWith({
     'late.mjs': `import { defineProtocol, Node } from 'splitbrain';
       class Late extends Node {
@@ -129,7 +129,7 @@ faults: [{ at: 100..102ms, crash: n1, for: 10ms }]\nexpect: { always: [], metric
   mkdirSync(join(directory, 'node_modules'));
   symlinkSync(root, join(directory, 'node_modules', 'splitbrain'), 'junction');
   const { code, stdout, stderr } = splitbrain(['run', 'a.yaml'], { directory });
-  expect([code, stdout], stderr).toEqual([0, expect.stringContaining('warning')]);
+  expect([code, stdout], stderr).toEqual([1, expect.stringContaining('if the faults start')]);
   const [, command] = /npx splitbrain (replay .*)/.exec(stdout)!;
   expect(splitbrain(command!.split(' '), { directory })).toMatchObject({
     code: 1,

@@ -1,6 +1,6 @@
 // Some checks repeat a seed. They are too slow for every seed, so they cover the first positions of a sweep.
 import { hostOf } from '../../plugin/host-of.js';
-import { SHIFTS, shiftsOfOneSeed } from '../../runner/reruns/shift.js';
+import { coversPhases, SHIFTS, shiftsOfOneSeed } from '../../runner/reruns/shift.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import { eachSeed, type SeedSelection } from './seeds.js';
@@ -49,10 +49,14 @@ function rerunsAt(position: number, sweep: PlannedSweep): readonly Rerun[] {
   const reruns: Rerun[] = [];
   if (sweep.checkDeterminism) reruns.push({ kind: 'determinism', isRequired: true });
   else if (position === 0) reruns.push(...defaultDeterminismCheck(sweep));
-  const shifts = sweep.seeds.isOneSeed ? shiftsOfOneSeed(sweep.scenario) : SHIFTS.slice(position, position + 1);
-  for (const fraction of shifts) reruns.push({ kind: 'shift', fraction });
+  for (const fraction of shiftsAt(position, sweep)) reruns.push({ kind: 'shift', fraction });
   if (sweep.strict && position < ISOLATED_SEEDS) reruns.push({ kind: 'isolation' });
   return reruns;
+}
+
+function shiftsAt(position: number, { scenario, seeds }: PlannedSweep): readonly number[] {
+  if (coversPhases(scenario.protocol)) return [];
+  return seeds.isOneSeed ? shiftsOfOneSeed(scenario) : SHIFTS.slice(position, position + 1);
 }
 
 function defaultDeterminismCheck({ scenario, seeds, isUserCode }: PlannedSweep): readonly Rerun[] {

@@ -1,5 +1,6 @@
 import { isBefore } from '../stored.js';
 import { fixedTimeout, unplacedNearby } from './distant-clients.js';
+import { commonStart } from './common-start.js';
 import { embeddedFiles } from './embedded-files.js';
 import { firstRole } from './first-role.js';
 import { fixedPhases } from './fixed-phases.js';
@@ -29,6 +30,7 @@ const STEPS: readonly ScenarioStep[] = [
   unplacedNearby,
   fixedTimeout,
   firstRole,
+  commonStart,
 ];
 
 /** Returns the scenario as it was stored, and after each step that its release needs. */

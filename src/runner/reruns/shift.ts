@@ -1,5 +1,5 @@
-// A fault at a fixed time meets a periodic timer in the same phase in every seed, so a sweep may measure only the best
-// case. To find out, a few seeds are run again with their faults moved to a later time.
+// A cycle that begins with the first messages or the first election has a similar phase in every seed. A fault at a fixed
+// time then meets only that phase. To find out, a few seeds are run again with their faults moved to a later time.
 
 import type { FaultEntry } from '../../faults/fault.js';
 import { streamOf } from '../../faults/injector.js';
@@ -8,6 +8,7 @@ import { metricsOf, REACTION_TIMES } from '../../metrics/registry.js';
 import { isOnlyShown } from '../../metrics/statistics/bounds.js';
 import { SampleCounts } from '../../metrics/statistics/sample-counts.js';
 import { hostOf } from '../../plugin/host-of.js';
+import { hasBuiltInNodes } from '../../protocols/kit/built-in.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { Distribution } from '../../sim/random/distribution.js';
@@ -27,22 +28,26 @@ import { type SeedFact, withFacts } from '../verdict/seed-facts.js';
  */
 export const SHIFTS = [0.031, 0.41, 0.13, 0.79, 0.23, 0.59] as const;
 
+/** Whether the seeds cover all phases of the protocol's timers, so that it needs no reruns. */
+export function coversPhases(protocol: Scenario['protocol']): boolean {
+  return hasBuiltInNodes(protocol) && !protocol.ticksFromElection;
+}
+
 /** Elections have random timeouts, which hide the phase. Programs declare no timeouts, and are too slow to rerun unasked. */
-function hasFixedTimeouts(protocol: Scenario['protocol']): boolean {
+function mayDependOnPhase({ preset, protocol }: Scenario): boolean {
+  if (preset !== undefined || protocol.isDetector) return true;
   return protocol.leaderRole !== null && protocol.elections === undefined && hostOf(protocol).isDeclared;
 }
 
 /** The metrics that the reruns measure. The default report shows the reaction times, so these need no bound. */
-export function shiftedMetrics({ expect, preset, protocol }: Scenario): readonly string[] {
-  const listed = expect.metrics.map(({ metric }) => metric);
-  const dependsOnPhase = preset !== undefined || protocol.isDetector || hasFixedTimeouts(protocol);
-  return [...new Set([...listed, ...(dependsOnPhase ? REACTION_TIMES : [])])];
+export function shiftedMetrics(scenario: Scenario): readonly string[] {
+  const listed = scenario.expect.metrics.map(({ metric }) => metric);
+  return [...new Set([...listed, ...(mayDependOnPhase(scenario) ? REACTION_TIMES : [])])];
 }
 
 /** A seed that runs alone has to try every shift itself, which is worth the time only if a bound may depend on the phase. */
-export function shiftsOfOneSeed({ expect, preset, protocol }: Scenario): readonly number[] {
-  const dependsOnPhase = preset !== undefined || protocol.isDetector || hasFixedTimeouts(protocol);
-  return dependsOnPhase && !expect.metrics.every(isOnlyShown) ? SHIFTS : [];
+export function shiftsOfOneSeed(scenario: Scenario): readonly number[] {
+  return mayDependOnPhase(scenario) && !scenario.expect.metrics.every(isOnlyShown) ? SHIFTS : [];
 }
 
 /** Whether a rerun of this seed has already broken a property or a bound, so that a further one must not replace it. */

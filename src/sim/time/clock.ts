@@ -32,6 +32,11 @@ export class NodeClock {
     return this.rate === 1 ? localDelay : Math.ceil(localDelay / this.rate);
   }
 
+  /** Moves local time and the wall clock. Only the start of a run may do so, because local time never jumps. */
+  shift(byUs: Microseconds): void {
+    this.anchorLocal += byUs;
+  }
+
   /** Makes local time 0 at a given virtual time, without changing the wall clock. */
   zeroAt(time: Microseconds): void {
     this.offset += this.localAt(time);

@@ -123,8 +123,22 @@ export class TimerService {
   /** Recomputes the deadlines of a node's timers after its clock rate changes. */
   reschedule(machine: Machine): void {
     const local = machine.clock.localAt(this.core.time);
-    for (const timer of [...machine.timers, ...(machine.timersAbout?.values() ?? [])]) {
-      if (timer.active) this.set(machine, timer.name, Math.max(0, timer.localDeadline - local), timer.about);
+    for (const { name, localDeadline, about } of machine.activeTimers)
+      this.set(machine, name, Math.max(0, localDeadline - local), about);
+  }
+
+  /**
+   * Recomputes the deadlines of the timers that a node set before time 0. A periodic timer skips the expiries that it has
+   * missed, so that it keeps its phase. Any other timer that is overdue expires now.
+   */
+  catchUp(machine: Machine, periods?: ReadonlyMap<string, Microseconds>): void {
+    const local = machine.clock.localAt(this.core.time);
+    const inOrder = machine.activeTimers.sort((a, b) => a.localDeadline - b.localDeadline || a.sequence - b.sequence);
+    for (const { name, localDeadline, about } of inOrder) {
+      const delayUs = localDeadline - local;
+      const periodUs = periods?.get(name);
+      const skippedUs = delayUs < 0 && periodUs !== undefined ? Math.ceil(-delayUs / periodUs) * periodUs : 0;
+      this.set(machine, name, Math.max(0, delayUs + skippedUs), about);
     }
   }
 }

@@ -6,9 +6,9 @@ import {
   type Ruling,
   type ServerView,
 } from '../../../protocols/kit/examples.js';
-import { optionsFor } from '../../../runner/build-simulation.js';
 import type { ExplorePlan, Scenario } from '../../../scenario/scenario.js';
 import { requestsIn } from '../../../scenario/sections/examples/steps.js';
+import { optionsFor } from '../../../scenario/server-plans.js';
 import type { BudgetLevel } from '../search/budget-levels.js';
 import { Unexplorable } from '../unexplorable.js';
 

@@ -1,6 +1,7 @@
 import { withCommand } from '../../../runner/steps/play-command.js';
 import type { Takeover } from '../../../runner/steps/schedule.js';
 import { DISK_FIELDS, LINK_FIELDS } from '../../../scenario/fields/table.js';
+import { hasTimerPhases } from '../../../scenario/periods/periods.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { type Document, writeDocument } from '../../../scenario/text/document.js';
 import { CommandError } from '../../../scenario/text/step-syntax.js';
@@ -47,7 +48,8 @@ function usualDefaults({ network, disk, clients }: Document, scenario: Scenario)
 /** Takes the scenario's steps that precede the takeover and waits for the rest, and checks that the state is the same. */
 function commandsUpToTakeover(session: HandsOnSession, takeover: Takeover): readonly string[] | null {
   const { scenario } = session;
-  if (scenario.run.start.max > 0) return null;
+  // In a scenario with steps, all nodes start at time 0.
+  if (scenario.run.start.max > 0 || hasTimerPhases(scenario)) return null;
   if (takeover.events === 0 && takeover.atUs === 0) return [];
   const trial = new HandsOnSession({ ...scenario, faults: [], nemesis: null }, { ...takeover, events: 0, atUs: 0 });
   const { player } = trial;

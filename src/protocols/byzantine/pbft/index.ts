@@ -59,6 +59,7 @@ export const pbft = defineBuiltInProtocol<PbftMessage | Request, 'Patience' | 'P
     Request: true,
   },
   timers: { Patience: true, Progress: true },
+  period: ({ progress }) => progress as number,
   idleMessages: ({ progress: every }, nodes) => (nodes * (nodes - 1) * 1_000_000) / (every as number),
   isHeartbeat: ({ type }: Message) => type === 'Progress',
   marks: {

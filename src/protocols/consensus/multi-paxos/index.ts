@@ -47,6 +47,7 @@ export const multiPaxos = defineBuiltInProtocol<MultiPaxosMessage | Request, 'Le
   nodes: 5,
   heldRoles: ['follower', 'candidate', 'leader'],
   leaderRole: 'leader',
+  ticksFromElection: true,
   options: multiPaxosOptions,
   notFuzzed: Object.keys(quorumOptions),
   receives,

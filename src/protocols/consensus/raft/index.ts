@@ -57,6 +57,7 @@ export const raft = defineBuiltInProtocol<RaftMessage | Reconfigure | Request, R
   nodes: 5,
   heldRoles: ['follower', 'candidate', 'leader', 'idle'],
   leaderRole: 'leader',
+  ticksFromElection: true,
   options: raftOptions,
   receives: {
     RequestVote: true,

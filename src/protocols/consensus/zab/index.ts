@@ -86,6 +86,7 @@ export const zab = defineBuiltInProtocol<ZabMessage | Request, ZabTimer>({
     Request: true,
   },
   timers: { Shout: true, Finalize: true, Retry: true, Patience: true, Tick: true },
+  period: ({ tickTime }) => tickTime as number,
   needsTime: serviceNeedsTime,
   idleMessages: ({ tickTime }, nodes) => (2 * (nodes - 1) * 1_000_000) / (tickTime as number),
   isHeartbeat: (message: Message, type = message.type) =>

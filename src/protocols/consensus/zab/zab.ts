@@ -89,6 +89,7 @@ export class Zab extends Election implements Handlers<ZabMessage | Request>, Tim
   /** Reads that are waiting for a quorum to confirm this leader, keyed by read number. */
   protected readonly syncs = new Map<number, WaitingRead & { readonly from: NodeId }>();
   protected latestSync = 0;
+  private readonly startedUs = this.now();
 
   override onStart(): void {
     applyServiceTime(this.host, ['Request', 'Forward']);
@@ -336,7 +337,14 @@ export class Zab extends Election implements Handlers<ZabMessage | Request>, Tim
     this.becomes('leader', { epoch: this.epoch });
     this.deliverUpTo(this.ackedByQuorum());
     this.sendCommit();
-    this.setTimer('Tick', this.options.tickTime);
+    this.setTimer('Tick', this.untilFirstTick());
+  }
+
+  /** The first election takes almost the same time in every seed, so its winner takes the phase of its ticks from its start. */
+  private untilFirstTick(): Microseconds {
+    const { tickTime } = this.options;
+    const hasPhase = this.startedUs < 0 && this.epoch === 1;
+    return hasPhase ? tickTime - ((this.now() - this.startedUs) % tickTime) : tickTime;
   }
 
   protected isSynchronised(): boolean {

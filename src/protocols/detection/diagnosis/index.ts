@@ -7,7 +7,7 @@ import { diagnosisBugs } from './bugs.js';
 import { diagnosisLies } from './lies.js';
 import type { DiagnosisMessage } from './messages.js';
 import { rounds } from './metrics.js';
-import { type DiagnosisOptions, diagnosisOptions } from './options.js';
+import { type DiagnosisOptions, diagnosisOptions, roundLength } from './options.js';
 import { diagnosisPicture } from './picture.js';
 import { complete, correct } from './properties.js';
 import { minorityOf } from './syndrome.js';
@@ -38,6 +38,8 @@ export const diagnosis = defineBuiltInProtocol<DiagnosisMessage, 'Round' | 'Find
   warnings: warningsFor,
   receives: { Test: true, Answer: true, Findings: true },
   timers: { Round: true, Findings: true, Verdict: true, Answer: true },
+  period: (options) => roundLength(options as DiagnosisOptions),
+  followsClock: true,
   isDetector: true,
   isHeartbeat: () => true,
   idleMessages: ({ round }, nodes) => (2 * nodes * (nodes - 1) * 1_000_000) / (round as number),

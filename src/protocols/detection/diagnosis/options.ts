@@ -1,4 +1,5 @@
 import type { Fields, ValuesOf } from '../../../options/fields.js';
+import type { Microseconds } from '../../../sim/message.js';
 
 export const diagnosisOptions = {
   model: {
@@ -33,3 +34,8 @@ export const diagnosisOptions = {
 } as const satisfies Fields;
 
 export type DiagnosisOptions = ValuesOf<typeof diagnosisOptions>;
+
+/** A round must be long enough for both the test outputs and the Findings messages to arrive. */
+export function roundLength({ round, wait }: DiagnosisOptions): Microseconds {
+  return Math.max(round, 2 * wait);
+}

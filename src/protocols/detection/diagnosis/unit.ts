@@ -4,7 +4,7 @@ import { Node } from '../../../sim/node.js';
 import type { Status } from '../../../sim/world.js';
 import { Suspicions } from '../shared/suspicions.js';
 import type { Answer, DiagnosisMessage, Findings, Found, Passed, Result, Test, Verdict } from './messages.js';
-import type { DiagnosisOptions } from './options.js';
+import { type DiagnosisOptions, roundLength } from './options.js';
 import { faultyBy, minorityOf } from './syndrome.js';
 
 /** One of n units that test each other. Any unit may be faulty and report arbitrary results. */
@@ -34,9 +34,8 @@ export class Unit
     this.waitForRound();
   }
 
-  /** A round must be long enough for both the test outputs and the Findings messages to arrive. */
   protected get length(): Microseconds {
-    return Math.max(this.options.round, 2 * this.options.wait);
+    return roundLength(this.options);
   }
 
   protected waitForRound(): void {

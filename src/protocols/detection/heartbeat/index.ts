@@ -53,6 +53,8 @@ export const heartbeat = defineBuiltInProtocol<HeartbeatMessage, 'Beat' | 'Fresh
   options: heartbeatOptions,
   receives: { Heartbeat: true, Ping: true, PingAck: true },
   timers: { Beat: true, Freshness: true },
+  period: ({ period }) => period as number,
+  followsClock: true,
   warnings: warningsFor,
   ineffectiveOptions,
   isDetector: true,

@@ -26,6 +26,7 @@ export const phiAccrual = defineBuiltInProtocol<Heartbeat, 'Beat' | 'Suspicion'>
   options: phiAccrualOptions,
   receives: { Heartbeat: true },
   timers: { Beat: true, Suspicion: true },
+  period: ({ period }) => period as number,
   isDetector: true,
   isHeartbeat: () => true,
   idleMessages: ({ period }, nodes) => (nodes * (nodes - 1) * 1_000_000) / (period as number),

@@ -1,13 +1,16 @@
 import type { Microseconds } from '../../../sim/message.js';
 import { exponential, normalQuantile } from '../../../sim/random/exact-math.js';
 
+/** Precedes every send time, including those of a node that starts before time 0. */
+const NONE_SENT = Number.MIN_SAFE_INTEGER;
+
 /** A ring buffer of the latest heartbeat intervals from one sender, stored as plain data. Times are in microseconds. */
 export interface ArrivalWindow {
   /** The arrival time of the last heartbeat, or the start time if none has arrived. */
   lastUs: Microseconds;
-  /** The send time of the newest heartbeat on the sender's clock, or −1 if none has arrived. */
+  /** The send time of the newest heartbeat on the sender's clock, or `NONE_SENT` if none has arrived. */
   newestUs: Microseconds;
-  /** True once a heartbeat has arrived. The wait for the first heartbeat is not counted as an interval. */
+  /** True if the next heartbeat ends an interval. The wait for the first heartbeat is not counted as one. */
   heard: boolean;
   /**
    * The intervals, stored as offsets from `expectedUs`. The offsets are small, so their sums have no rounding error.
@@ -23,7 +26,16 @@ export interface ArrivalWindow {
 
 /** Creates a window. As in Akka, it is seeded with two samples on either side of the expected interval. */
 export function openWindow(nowUs: Microseconds, expectedUs: Microseconds, size: number): ArrivalWindow {
-  const window = { lastUs: nowUs, newestUs: -1, heard: false, deviations: [], next: 0, sum: 0, squares: 0, expectedUs };
+  const window = {
+    lastUs: nowUs,
+    newestUs: NONE_SENT,
+    heard: false,
+    deviations: [],
+    next: 0,
+    sum: 0,
+    squares: 0,
+    expectedUs,
+  };
   const guess = Math.floor(expectedUs / 4);
   addInterval(window, expectedUs - guess, size);
   addInterval(window, expectedUs + guess, size);

@@ -30,7 +30,9 @@ export class Arrivals {
     this.options = options;
     this.suspicions = new Suspicions(host);
     this.awakeUs = host.now();
-    this.windows = new Map(others.map((node) => [node, openWindow(host.now(), options.period, options.window)]));
+    // No heartbeat can arrive before time 0, so that time does not count as silence.
+    const sinceUs = Math.max(0, host.now());
+    this.windows = new Map(others.map((node) => [node, openWindow(sinceUs, options.period, options.window)]));
   }
 
   /**
@@ -58,7 +60,8 @@ export class Arrivals {
     const now = this.host.now();
     if (this.isSample(from, window)) addInterval(window, now - window.lastUs, this.options.window);
     window.lastUs = now;
-    window.heard = true;
+    // A heartbeat from before time 0 left late, so the interval after it is too short to be a sample.
+    window.heard = sentUs >= 0;
     return true;
   }
 

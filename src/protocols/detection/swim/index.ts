@@ -20,6 +20,7 @@ export const swim = defineBuiltInProtocol<SwimMessage, 'Period' | 'Direct' | 'Su
   options: swimOptions,
   receives: { Ping: true, PingAck: true, PingRequest: true },
   timers: { Period: true, Direct: true, Suspicion: true },
+  period: ({ period }) => period as number,
   isDetector: true,
   isHeartbeat: () => true,
   idleMessages: ({ period }, nodes) => (2 * nodes * 1_000_000) / (period as number),

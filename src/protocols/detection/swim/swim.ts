@@ -46,7 +46,9 @@ export class Swim extends SwimMembership implements Handlers<SwimMessage>, Timeo
   override onStart(): void {
     this.firstSequence = drawIndex(() => this.random(), 2 ** 31);
     this.sequence = this.firstSequence;
-    this.onPeriodTimeout();
+    // A probe from before time 0 would leave late, and have too little time for its reply.
+    if (this.now() < 0) this.setTimer('Period', this.options.period);
+    else this.onPeriodTimeout();
   }
 
   onPeriodTimeout(): void {

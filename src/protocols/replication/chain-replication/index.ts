@@ -61,7 +61,7 @@ export const chainReplication = defineBuiltInProtocol<ChainMessage | Request, 'R
     Request: true,
   },
   timers: { Report: true, Check: true },
-  polling: ({ pingInterval, deadAfter }) => ({ intervalUs: pingInterval as number, timeoutUs: deadAfter as number }),
+  period: ({ pingInterval }) => pingInterval as number,
   idleMessages: ({ pingInterval }, nodes) => (3 * nodes * 1_000_000) / (pingInterval as number),
   isHeartbeat: (message: Message, type = message.type) =>
     HEARTBEATS.includes(type) || (type === 'Update' && (message as Update).entries.length === 0),

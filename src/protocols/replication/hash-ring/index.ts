@@ -74,7 +74,7 @@ export const hashRing = defineBuiltInProtocol<
     Reconfigure: true,
   },
   timers: { Report: true, Retry: true, Copied: true, Check: true },
-  polling: ({ pingInterval, deadAfter }) => ({ intervalUs: pingInterval as number, timeoutUs: deadAfter as number }),
+  period: ({ pingInterval }) => pingInterval as number,
   idleMessages: ({ pingInterval }, nodes) => (nodes * 1_000_000) / (pingInterval as number),
   isHeartbeat: ({ type }) => type === 'Ping',
   marks: {

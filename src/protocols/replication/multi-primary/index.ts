@@ -57,6 +57,7 @@ export const multiPrimary = defineBuiltInProtocol<MultiPrimaryMessage | Request,
   options: multiPrimaryOptions,
   receives: { Push: true, Digest: true, News: true, Request: true },
   timers: { Gossip: true },
+  period: ({ gossip }) => (gossip as Distribution).min,
   marks: {
     conflict: 'a node merged two concurrent versions of an object',
     'caught-up-by-gossip': 'a node received missed updates through gossip',

@@ -81,6 +81,7 @@ export const checkpointing = defineBuiltInProtocol<
     Request: true,
   },
   timers: { Checkpoint: true, Save: true, Load: true, Retry: true },
+  period: (options) => (options as CheckpointingOptions).interval.min,
   marks: {
     'payment-under-way': 'a checkpoint recorded a payment that was in flight',
     'unfinished-checkpoint-dropped':

@@ -3,7 +3,7 @@ import type { Reconfigure } from '../../../sim/membership.js';
 import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
 import { type Host, Node } from '../../../sim/node.js';
 import type { Status } from '../../../sim/world.js';
-import { type Candidate, choose, setShares } from './choose.js';
+import { type Candidate, choose, setShares, skipTurns } from './choose.js';
 import { HealthChecks } from './health-checks.js';
 import type { Check, Done, Health, Standing, Work } from './messages.js';
 import type { LoadBalancerOptions } from './options.js';
@@ -52,6 +52,7 @@ export class Balancer
   }
 
   override onStart(): void {
+    if (this.now() < 0) skipTurns(this.rotation, () => this.random());
     this.onCheckTimeout();
   }
 

@@ -49,6 +49,11 @@ export function choose<C extends Candidate>(
   }
 }
 
+/** Begins the round robin at a random backend. Otherwise, clients with a fixed rate would reach each one at the same times in every seed. */
+export function skipTurns(candidates: readonly Candidate[], random: RandomStream): void {
+  for (let turns = drawIndex(random, candidates.length); turns > 0; turns -= 1) roundRobin(candidates);
+}
+
 /**
  * Implements smooth weighted round robin, as in nginx. Choosing the backend with the highest current weight spreads
  * each backend's requests evenly over time.

@@ -24,6 +24,7 @@ export class Dns
   protected readonly checks: HealthChecks;
   protected readonly caches = new Map<NodeId, Cached>();
   private turn = 0;
+  private readonly hasStartedEarly = this.now() < 0;
 
   constructor(host: Host) {
     super(host);
@@ -37,10 +38,18 @@ export class Dns
   onRequest(client: NodeId, { session, sequence }: Request): void {
     let cached = this.caches.get(client);
     if (cached === undefined || this.isOld(cached)) {
-      cached = { balancer: this.next(), untilUs: this.now() + this.options.ttl };
+      const ageUs = cached === undefined && this.hasStartedEarly ? this.drawAge(client) : 0;
+      cached = { balancer: this.next(), untilUs: this.now() - ageUs + this.options.ttl };
       this.caches.set(client, cached);
     }
     this.send(client, { type: 'Reply', session, sequence, result: { outcome: 'redirect', hint: cached.balancer } });
+  }
+
+  /** All clients begin at time 0. Their first records have random ages, or they would expire together in every seed. */
+  private drawAge(client: NodeId): Microseconds {
+    const ageUs = Math.floor(this.options.ttl * this.random());
+    this.observe({ kind: 'dns:cached', client, ageUs });
+    return ageUs;
   }
 
   protected isOld({ untilUs }: Cached): boolean {

@@ -3,6 +3,9 @@ import type { Host } from '../../../sim/node.js';
 import { Suspicions } from '../../detection/shared/suspicions.js';
 import type { LoadBalancerOptions } from './options.js';
 
+/** The checks that a node sends before time 0 leave late and have less time for a response, so their results do not count. */
+export const UNCOUNTED_ROUND = 0;
+
 interface Checked {
   /** The last round of health checks to which the node responded. */
   answered: number;
@@ -18,12 +21,13 @@ export class HealthChecks {
   readonly unhealthy: Suspicions;
   private readonly options: Pick<LoadBalancerOptions, 'rise' | 'fall'>;
   private readonly checked: ReadonlyMap<NodeId, Checked>;
-  private round = 0;
+  private round: number;
 
   constructor(host: Host, nodes: readonly NodeId[], options: Pick<LoadBalancerOptions, 'rise' | 'fall'>) {
     this.unhealthy = new Suspicions(host);
     this.options = options;
-    this.checked = new Map(nodes.map((node) => [node, { answered: 0, row: 0 }]));
+    this.round = host.now() < 0 ? UNCOUNTED_ROUND - 1 : UNCOUNTED_ROUND;
+    this.checked = new Map(nodes.map((node) => [node, { answered: UNCOUNTED_ROUND, row: 0 }]));
   }
 
   /** Counts every missing response as a failure and returns the number of the next round. */

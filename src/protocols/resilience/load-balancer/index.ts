@@ -60,6 +60,7 @@ export const loadBalancer = defineBuiltInProtocol<
   links: 'connections',
   receives: { Request: true, Work: true, Done: true, Check: true, Health: true, Reconfigure: true },
   timers: { Check: true, Served: true, Checked: true, Drained: true },
+  period: ({ interval }) => interval as number,
   idleMessages: ({ interval }, nodes) => (2 * nodes * 1_000_000) / (interval as LoadBalancerOptions['interval']),
   isHeartbeat: ({ type }) => type === 'Check' || type === 'Health',
   marks: {
@@ -71,7 +72,7 @@ export const loadBalancer = defineBuiltInProtocol<
     drained: 'a draining server finished its requests and left the cluster',
   },
   disk: ['standing'],
-  nodeFields: ['rotation', 'servers', 'unhealthy', 'balancer', 'node'],
+  nodeFields: ['rotation', 'servers', 'unhealthy', 'balancer', 'node', 'client'],
   properties: [
     servedOnce,
     responseForwarding,

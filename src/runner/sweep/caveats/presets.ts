@@ -3,7 +3,7 @@ import { type FaultKind, uncomparedIn } from '../../../protocols/presets/compari
 import { findPreset } from '../../../protocols/presets/index.js';
 import type { Concern, Preset } from '../../../protocols/presets/preset.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { optionsFor } from '../../build-simulation.js';
+import { optionsFor } from '../../../scenario/server-plans.js';
 import type { Fact } from '../../verdict/facts.js';
 import { entriesOf } from './situations.js';
 

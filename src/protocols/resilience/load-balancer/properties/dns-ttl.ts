@@ -1,7 +1,7 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
 import { entryOf } from '../../../../collections/maps.js';
 import type { Reply } from '../../../../models/client.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
+import type { Hears, Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { Message, Microseconds, NodeId } from '../../../../sim/message.js';
 import type { LoadBalancerOptions } from '../options.js';
@@ -11,12 +11,18 @@ interface CachedAddress {
   readonly sinceUs: Microseconds;
 }
 
-class DnsTtl implements Listener {
+interface AgedRecord {
+  readonly ageUs: Microseconds;
+}
+
+class DnsTtl implements Listener, Hears<'dns:cached', AgedRecord> {
   private readonly context: PropertyContext;
   private readonly ttl: Microseconds;
   /** The address that each DNS node has cached for each client. */
   private readonly cached = new Map<NodeId, Map<NodeId, CachedAddress>>();
   private readonly unhealthy = new Map<NodeId, Set<NodeId>>();
+  /** The age of the record that is about to be sent. */
+  private ageUs: Microseconds = 0;
 
   constructor(context: PropertyContext) {
     this.context = context;
@@ -41,12 +47,17 @@ class DnsTtl implements Listener {
     if (ill.has(balancer) && isAnyHealthy) {
       this.report(from, client, `the address of ${world.nameOf(balancer)}, which is failing its health checks`);
     }
-    all.set(client, { balancer, sinceUs: world.now() });
+    all.set(client, { balancer, sinceUs: world.now() - this.ageUs });
+    this.ageUs = 0;
   }
 
   private report(dns: NodeId, client: NodeId, what: string): void {
     const { world } = this.context;
     this.context.violate([dns, client], `${world.nameOf(dns)} gave ${world.nameOf(client)} ${what}.`);
+  }
+
+  onDnsCached(_: NodeId, { ageUs }: AgedRecord): void {
+    this.ageUs = ageUs;
   }
 
   onSuspect(node: NodeId, { suspect }: Observations['suspect']): void {

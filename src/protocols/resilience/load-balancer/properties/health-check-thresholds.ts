@@ -4,6 +4,7 @@ import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { Message, NodeId } from '../../../../sim/message.js';
 import { plural } from '../../../../text/quantities.js';
+import { UNCOUNTED_ROUND } from '../health-checks.js';
 import type { Check, Health } from '../messages.js';
 import type { LoadBalancerOptions } from '../options.js';
 
@@ -42,7 +43,7 @@ class HealthCheckThresholds implements Listener {
     const checked = this.between(from, to);
     if (!checked.isAnswered) this.count(checked, false);
     checked.round = (message as Check).round;
-    checked.isAnswered = false;
+    checked.isAnswered = checked.round === UNCOUNTED_ROUND;
     if (checked.shouldBeHealthy !== checked.isHealthy) this.report(from, to, checked);
   }
 

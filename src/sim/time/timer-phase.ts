@@ -1,0 +1,32 @@
+// The nodes of a real cluster do not start together, so their periodic timers are not in step with each other or with a
+// fault. A seed therefore draws a phase for each server.
+
+import type { Microseconds } from '../message.js';
+import type { Distribution } from '../random/distribution.js';
+import { randomStream } from '../random/random.js';
+import type { NodeClock } from './clock.js';
+
+/** How the periodic timers of a server get their phase. */
+export interface TimerPhase {
+  /**
+   * What the timers count from. With `start`, the server starts before time 0. With `clock`, the timers expire at
+   * multiples of their period on a clock, so that clock is moved.
+   */
+  readonly origin: 'start' | 'clock';
+  /** How long before time 0 the origin lies. */
+  readonly lead: Distribution;
+  /** The period of each timer that can be due before time 0, by name. */
+  readonly periods?: ReadonlyMap<string, Microseconds>;
+}
+
+export function drawLead({ lead }: TimerPhase, seed: string, server: string): Microseconds {
+  return lead.quantile(randomStream(seed, `phase ${server}`)());
+}
+
+/** Moves a server's clock. All wall clocks go back by the same time, so they stay synchronised and their first period is still ahead. */
+export function shiftClock(clock: NodeClock, phase: TimerPhase, seed: string, server: string): void {
+  const sharedUs = phase.lead.quantile(randomStream(seed, 'phase')()) - phase.lead.max;
+  const ownUs = drawLead(phase, seed, server);
+  clock.shift(sharedUs + ownUs);
+  clock.offset -= ownUs;
+}
