@@ -79,6 +79,7 @@ describe('the laws', () => {
       'settings/library.long.test.ts',
       'simulate.ts',
       'syncs/crashes.ts',
+      'timer-phases.long.test.ts',
       'verdicts/judge.ts',
     ]);
   });

@@ -195,7 +195,7 @@ faults: ${faults}`)('lost-writes')[0];
 protocol: { use: load-balancer, check: deep, interval: 1s, fall: 3, rise: 5, panic: 0%, service: 50..150ms, workers: 4, queue: 20 }
 nodes: { balancer: 1, server: 3 }
 clients: { count: 4, arrivals: open, rate: 10/s, timeout: 15s, retry: { attempts: 1 } }
-run: { for: 50s, settle: 2s }
+run: { for: 50s, settle: 2s, start: 0 }
 faults: [{ at: 15s, slow: { all: server }, by: 20x, for: 30s }]`);
     expect(samples('ejection-time')).toEqual([4_000_000, 4_000_000, 4_000_000]);
     expect(samples('readmission-time').map((us) => us! > 2_000_000)).toEqual([true, true, true]);

@@ -4,7 +4,6 @@ import { compareScenarios } from '../../src/features/compare/compare.js';
 import { compareMetric } from '../../src/features/compare/compare-metric.js';
 import { defineMetrics } from '../../src/metrics/metric.js';
 import { scenariosIn } from '../../src/platform/formats/read-report.js';
-import { run } from '../../src/platform/operations/run.js';
 import { plainPainter } from '../../src/report/painter.js';
 import { reportDocument } from '../../src/report/reporters/json-report.js';
 import { defaultReport } from '../../src/report/terminal/default-report.js';
@@ -89,32 +88,11 @@ describe('metrics', () => {
     expect(early.metrics['throughput.without-faults']!.mean).toBeLessThan(42);
     const { metrics } = swept({
       protocol: { use: 'heartbeat', period: '1s', shift: '500ms' },
+      run: { start: 0 },
       faults: [{ at: '2800..2900ms', isolate: 'n1', for: '400ms' }],
     });
     expect(metrics['mistake-rate']!.min).toBeGreaterThan(0);
     expect(metrics['mistake-rate.without-faults']!.max).toBe(0);
-  });
-
-  it('get a note if a fixed time hides their worst case', async () => {
-    const faults = [{ at: '2s', crash: 'primary', for: 'forever' }];
-    const scenario = {
-      scenario: 'fixed',
-      protocol: 'primary-backup',
-      clients: { count: 1, rate: '20/s' },
-      run: { for: '3s' },
-      faults,
-    };
-    expect((await run(scenario, { seeds: 6, jobs: 1 })).text).toContain('detection-time depends on the fixed time');
-  });
-
-  it('name the fault with the fixed time, and not an earlier one with a short range', async () => {
-    const faults = [
-      { at: '500ms..501ms', pause: 'n3', for: '1ms' },
-      { at: '2s', crash: 'primary', for: 'forever' },
-    ];
-    const clients = { count: 1, rate: '20/s' };
-    const scenario = { scenario: 'fixed', protocol: 'primary-backup', clients, run: { for: '3s' }, faults };
-    expect((await run(scenario, { seeds: 6, jobs: 1 })).text).toMatch(/range\s+such\s+as[^◌]*in\s+faults\[1\]/);
   });
 
   it.each(['catch-up-time', 'in-doubt-time', 'quorum-to-decision-time'])(

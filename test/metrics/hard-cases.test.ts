@@ -90,7 +90,8 @@ describe('a failure detector', () => {
       { at: '1s', block: { from: 'n1', to: 'n2' } },
       { at: '2s', crash: 'n1' },
     ];
-    expect(swept({ protocol: 'heartbeat', nodes: 3, run, faults }, 1).metrics['detection-time']!.min).toBe(100);
+    const { metrics } = swept({ protocol: 'heartbeat', nodes: 3, run: { ...run, start: 0 }, faults }, 1);
+    expect(metrics['detection-time']!.min).toBe(100);
   });
 
   it('is not blamed for a fault that splitbrain cut short', () => {

@@ -14,7 +14,7 @@ describe.each([
     const text = `scenario: hung-disk
 protocol: { preset: ${preset}, ${options} }
 clients: { count: 1, rate: 1/s, mix: { write: 1 } }
-run: { for: 100s }
+run: { for: 100s, start: 0 }
 faults: [${fault.replace('LEADER', leader)}]`;
     const { scenarios } = loadScenarios({
       file: 'test.yaml',

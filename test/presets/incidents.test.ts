@@ -20,9 +20,10 @@ function run(text: string, { seed = 1, release }: { seed?: number; release?: str
 
 // https://github.com/patroni/patroni/issues/2167
 describe('a Patroni primary that has demoted itself', () => {
+  // With a common start, the outage begins just before a loop.
   const storeDown = (settings: string, times: string) => `protocol: { preset: patroni, ${settings} }
 clients: { count: 1, rate: 2/s, mix: { write: 1 } }
-run: { for: 80s, settle: 0 }
+run: { for: 80s, settle: 0, start: 0 }
 faults: [{ isolate: view1, ${times} }]`;
   const brief = storeDown('', 'at: 39900ms, for: 10300ms');
 

@@ -9,7 +9,7 @@ function textOf(settings: string, faults: string): string {
   return `protocol: { preset: patroni, ${settings} }
 nodes: 2
 clients: { count: 1, rate: 1/s, mix: { write: 1 } }
-run: { for: 110s, settle: 30s }
+run: { for: 110s, settle: 30s, start: 0 }
 expect: { eventually: [] }
 faults: [${faults}]`;
 }

@@ -13,7 +13,7 @@ describe.each(['on', 'quorum'])('the preset patroni with synchronous_mode %s', (
 protocol: { preset: patroni, synchronous_mode: '${mode}' }
 nodes: 2
 clients: { count: 1, rate: 1/s, mix: { write: 1 } }
-run: { for: 240s }
+run: { for: 240s, start: 0 }
 faults: [${faults}]`;
     const { scenarios } = loadScenarios({
       file: 'test.yaml',

@@ -7,7 +7,7 @@ import { defaultReport } from '../../src/report/terminal/default-report.js';
 import type { RunResult, ScenarioResult } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
 import { Sweep } from '../../src/runner/sweep/sweep.js';
-import { withFacts } from '../../src/runner/verdict/seed-facts.js';
+import { codeWarning, withFacts } from '../../src/runner/verdict/seed-facts.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { scenariosOf } from '../runner/scenario-of.js';
 
@@ -105,18 +105,18 @@ describe('asynchronous primary-backup that loses writes', () => {
   });
 
   it('prints warnings before notes', () => {
-    const result = sweepOf(lenient, [shifted('single-primary')]);
+    const result = sweepOf(lenient, [withFacts(run!, [codeWarning('a warning')])]);
     const note = { code: 'scenario', severity: 'note', message: 'a note', line: null } as const;
     const report = reportOf({ ...result, diagnostics: [note, ...result.diagnostics] });
     expect(report).toMatch(/^[^◌]*(◌ warning.*\n)+(◌ (?!warning).*\n)+[^◌]*$/);
   });
 
-  it('warns about later faults only if no seed violates the same property', () => {
+  it('reports later faults only if no seed violates the same property', () => {
     const strict = scenarioWith('expect: { always: [all, acknowledged-survives] }');
     const failed = runsOf(strict, [2]);
-    const isWarned = (property: string) =>
+    const isReported = (property: string) =>
       sweepOf(strict, [shifted(property), ...failed]).diagnostics.some(({ kind }) => kind === 'violated-when-shifted');
-    expect([isWarned('acknowledged-survives'), isWarned('single-primary')]).toEqual([false, true]);
+    expect([isReported('acknowledged-survives'), isReported('single-primary')]).toEqual([false, true]);
   });
 
   it.each([

@@ -60,7 +60,7 @@ describe('the determinism check', () => {
     expect(findDivergence(RAFT, 1)).toBeNull();
   });
 
-  const scenario = (node: typeof Beating) => scenarioOf('run: { for: 2s, settle: 1s }\n', beatingWith(node));
+  const scenario = (node: typeof Beating) => scenarioOf('run: { for: 2s, settle: 1s, start: 0 }\n', beatingWith(node));
 
   it('names the event at which a protocol used its own randomness', () => {
     class Dice extends Beating {

@@ -35,7 +35,7 @@ describe('default phases', () => {
 
   it.each([
     { schemaVersion: 2, lengths: '' },
-    { schemaVersion: 1, lengths: 'run: { for: 10s, settle: 3s }' },
+    { schemaVersion: 1, lengths: 'run: { for: 10s, settle: 3s, start: 0 }' },
   ])('are those of the release that wrote an artifact: %j', async ({ schemaVersion, lengths }) => {
     const scenario = scenarioOf(`${LATE_CRASH}\n${lengths}`);
     const source = { file: 'test.yaml', text: `scenario: test\n${LATE_CRASH}` };

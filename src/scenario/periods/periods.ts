@@ -23,7 +23,7 @@ export function timerPhasesOf(scenario: Scenario): readonly (TimerPhase | null)[
   if (protocol.followsClock) {
     // The servers share the origin of their wall clocks, so they need the same range.
     const periodUs = longestPeriodOf(scenario);
-    return scenario.nodes.map(() => (periodUs > 0 ? { origin: 'clock', lead: uniform(1, periodUs) } : null));
+    return scenario.nodes.map(() => (periodUs > 0 ? { origin: 'epoch', lead: uniform(1, periodUs) } : null));
   }
   return timersOf(scenario).map(({ longestLeadUs, periods }) =>
     longestLeadUs > 0 ? { origin: 'start', lead: uniform(1, longestLeadUs), periods } : null,

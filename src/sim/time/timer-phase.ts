@@ -9,10 +9,10 @@ import type { NodeClock } from './clock.js';
 /** How the periodic timers of a server get their phase. */
 export interface TimerPhase {
   /**
-   * What the timers count from. With `start`, the server starts before time 0. With `clock`, the timers expire at
+   * What the timers count from. With `start`, the server starts before time 0. With `epoch`, the timers expire at
    * multiples of their period on a clock, so that clock is moved.
    */
-  readonly origin: 'start' | 'clock';
+  readonly origin: 'start' | 'epoch';
   /** How long before time 0 the origin lies. */
   readonly lead: Distribution;
   /** The period of each timer that can be due before time 0, by name. */

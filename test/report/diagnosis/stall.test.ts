@@ -213,7 +213,7 @@ describe('a receiver that never gets past a gap', () => {
     const scenario = `scenario: test
 protocol: { use: ./test.js }
 network: { latency: 2ms, loss: ${loss} }
-run: { for: 1s, settle: 2s }
+run: { for: 1s, settle: 2s, start: 0 }
 faults: [${faults}]
 expect: { eventually: [{ takes: true, within: 1020ms, after: settle }] }`;
     return explain(scenario, protocol);

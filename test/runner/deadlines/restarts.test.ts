@@ -84,7 +84,7 @@ describe('a rollout', () => {
     }
 
     function messagesOf(node: typeof HeartbeatDetector, entry: string, ...others: readonly string[]) {
-      const lines = ['nodes: 3', 'run: { for: 10s }', faults(ROLLOUT, ...others), eventually(entry)];
+      const lines = ['nodes: 3', 'run: { for: 10s, start: 0 }', faults(ROLLOUT, ...others), eventually(entry)];
       const protocol = { ...heartbeat, name: 'own', node } as ProtocolDefinition;
       const scenario = scenarioOf(lines.join('\n'), protocol);
       return runSeed(scenario, 1).result.violations.map(({ message }) => message);

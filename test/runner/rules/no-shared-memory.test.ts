@@ -157,7 +157,7 @@ it('gives a property a status that the node cannot change afterwards', () => {
     onTimeout: (node: NodeId) => void kept.push(world.statusOf(node)),
   });
   const protocol = beatingWith(Growing, [{ name: 'keeps', about: 'A test.', source: 'test', create }]);
-  runSeed(scenarioOf('run: { for: 250ms, settle: 0s }', protocol), 1);
+  runSeed(scenarioOf('run: { for: 250ms, settle: 0s, start: 0 }', protocol), 1);
   expect([kept[0], kept.at(-1)]).toMatchObject([{ seen: [] }, { seen: [1, 1] }]);
 });
 

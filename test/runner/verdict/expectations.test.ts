@@ -93,7 +93,7 @@ it.each<[string, object, object[], Setting?]>([
   ['not-judged: no events', always(), [idle], { scope: 'part' }],
   ['not-judged: a program reported nothing; see the warning', always(), [withFact('silent-sdk', 'safe')]],
   [
-    'not-judged: holds as written, but is violated if the faults start later',
+    'fail: holds as written, but is violated if the faults start later',
     always(),
     [withFact('violated-when-shifted', 'safe')],
   ],

@@ -8,7 +8,7 @@ nodes: 3
 clients: { workload: register, mix: { read: 1, write: 1, cas: 20 }, count: 3, rate: 40/s, keys: 4, timeout: 79257us }
 network: { latency: { lognormal: { median: 5ms, p99: 300ms } }, loss: 14.7%, duplicate: 7.9% }
 disk: { sync: 1..10ms }
-run: { for: 2100ms, settle: 100ms }
+run: { for: 2100ms, settle: 100ms, start: 0 }
 nemesis: [{ when: { send: NewLeader }, chance: 50%, message: { delay: 100..500ms } }]
 expect: { eventually: [] }`);
   const { result, trace } = recorded(scenario!, 5);

@@ -13,7 +13,7 @@ function suspicionTimes(seed: number, ...lines: readonly string[]): readonly num
 describe('the plain heartbeat detector', () => {
   it.each([10, 700])('suspects one timeout after the last heartbeat, which took %i ms', (delayMs) => {
     const crash = 'faults: [{ at: 4800ms, crash: n1, for: forever }]';
-    const times = suspicionTimes(1, plain('3s'), `network: { latency: ${delayMs}ms }`, crash);
+    const times = suspicionTimes(1, plain('3s'), `network: { latency: ${delayMs}ms }`, 'run: { start: 0 }', crash);
     expect(times).toEqual([(4000 + delayMs + 3000) * 1000]);
   });
 
