@@ -52,7 +52,7 @@ export function simulationOf(
     disk: scenario.disk,
     clocks: scenario.clocks,
     start: scenario.run.start,
-    phases: timerPhasesOf(scenario),
+    phases: timerPhasesOf(scenario, pluginOf(scenario.protocol).probe),
     listeners: plan.listeners,
     onFault: plan.onFault,
     onStart: plan.onStart,

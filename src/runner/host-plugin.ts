@@ -10,6 +10,7 @@ import { hostOf } from '../plugin/host-of.js';
 import type { WireDecoder } from '../plugin/wire-decoder.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 import type { HostLoader } from '../scenario/host-loader.js';
+import type { Probe } from '../scenario/periods/probe.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { ServerPlan } from '../scenario/sections/cast.js';
 import type { Listener } from '../sim/listening/listener.js';
@@ -29,6 +30,8 @@ export interface HostPlugin extends HostLoader {
 
   /** When a server starts, if it may have to wait for others. */
   startPlanOf?(scenario: Scenario, server: ServerPlan): Pick<NodePlan, 'startsFirst' | 'service'>;
+  /** Finds the periodic timers of the programs, so that each seed can draw their phases. */
+  readonly probe?: Probe;
   /** Called once for each run, while its simulation is being built. */
   createRun?(context: RunContext): HostedRun;
   /** Called for each trace that is recorded. */

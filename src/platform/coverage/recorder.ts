@@ -11,6 +11,7 @@ import { packageRoot } from '../../environment/package-root.js';
 import type { Bundle } from '../../programs/async/node/bundle.js';
 import { bundleCoverage } from '../../programs/async/node/bundle-coverage.js';
 import { PROGRAM_SCRIPT } from '../../programs/async/port.js';
+import { probing } from '../../scenario/periods/probe.js';
 import type { Counted } from './counts.js';
 
 /** A bundle's source map gives the runtime's own modules no name, and the converter needs one. */
@@ -31,8 +32,17 @@ export async function recordCoverage(): Promise<() => Promise<readonly Counted[]
   const bundles = new Map<string, { readonly bundle: Bundle; readonly directory: string }>();
   bundleCoverage.onBundle = (bundle, directory) =>
     bundles.set(bundle.code, { bundle, directory: realpathSync(directory) });
+  // V8 takes and resets its counts at once, although the promise is settled later.
+  const take = () => session.post('Profiler.takePreciseCoverage');
+  const taken: ReturnType<typeof take>[] = [];
+  probing.run = (probe) => {
+    taken.push(take());
+    const found = probe();
+    void take();
+    return found;
+  };
   return async () => {
-    const { result } = await session.post('Profiler.takePreciseCoverage');
+    const result = (await Promise.all([...taken, take()])).flatMap((each) => each.result);
     // The offsets refer to the code that V8 compiled, which a loader may have changed.
     await session.post('Debugger.enable');
     const counts: (readonly Counted[])[] = [];

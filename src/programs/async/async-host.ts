@@ -11,6 +11,7 @@ import type { Sync } from '../os/fs/storage.js';
 import { EPOCH_US, GuestMachine } from '../os/machine.js';
 import { carriesOutput } from '../os/net/segment.js';
 import { isSegment } from '../os/net/stack.js';
+import { EarlyStart } from '../shared/early-start.js';
 import { NotSimulatedError } from '../shared/errors.js';
 import { MachineNode } from '../shared/machine-node.js';
 import { withNodeName } from '../shared/node-name.js';
@@ -37,6 +38,7 @@ export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unkn
   #blockingSync: Sync | null = null;
   /** A program cannot really block, so its clocks jump to the end of a blocking sync, and wait there. */
   #blockedUntilUs = 0;
+  readonly #earlyStart = new EarlyStart(this.host.programPhase?.() ?? null);
 
   #machine: GuestMachine | null = null;
   readonly #beside: GuestMachine | undefined;
@@ -95,6 +97,7 @@ export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unkn
 
   private dispatch(event: ProcessEvent): void {
     this.#files?.storage.beginEvent();
+    this.#earlyStart.before(event[0], event[1]);
     const failure = this.#guest!.run(event);
     if (failure === null) return;
     if (failure.kind === 'unsupported') throw new NotSimulatedError(failure.text);
@@ -159,15 +162,15 @@ export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unkn
         this.#blockedUntilUs = Math.max(this.#blockedUntilUs, sync.endsAtUs ?? 0);
       },
       nodesOf: (role) => host.nodesOf(role),
-      now: () => host.now() + leadUs(),
-      wallClock: () => host.wallClock() + leadUs(),
+      now: () => host.now() + leadUs() - this.#earlyStart.behindUs,
+      wallClock: () => host.wallClock() + leadUs() - this.#earlyStart.behindUs,
       random: () => host.random(),
       send: (to, message) => send(to, copyToKernel(message) as Envelope),
       call: (to, type, $call, body) =>
         send(to, body === undefined ? { type, $call } : { type, $call, body: copyToKernel(body) }),
       respond: (to, type, $replyTo, body) =>
         send(to, body === undefined ? { type, $replyTo } : { type, $replyTo, body: copyToKernel(body) }),
-      setTimer: (name, id, delayUs) => host.setTimer(name, delayUs + leadUs(), id),
+      setTimer: (name, id, delayUs) => host.setTimer(name, this.#earlyStart.delayOf(id, delayUs) + leadUs(), id),
       cancelTimer: (name, id) => host.cancelTimer(name, id),
       write(write) {
         store.append(copyToKernel(write) as KeyWrite);

@@ -1,5 +1,9 @@
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { HostPlugin } from '../../runner/host-plugin.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { serverPlans } from '../../scenario/server-plans.js';
+import type { NodePlan } from '../../sim/simulation-plan.js';
+import { IdlePrograms } from '../checks/idle-programs.js';
 import { AsyncRun } from '../checks/program-run.js';
 import { startPlanOf } from '../checks/start-up.js';
 import { readAsyncPrograms } from '../scenario/async-programs.js';
@@ -17,9 +21,19 @@ export const asyncPlugin: HostPlugin = {
   readProtocol: readAsyncPrograms,
   readTests,
   startPlanOf,
+  probe: {
+    origin: 'program',
+    createRun: (scenario, phases) => new IdlePrograms(scenario, idlePlans(scenario), phases),
+  },
   createRun: (context) => new AsyncRun(context),
   labelOf,
 };
+
+/** In an idle run, the programs start in their usual order, but nothing precedes time 0. */
+function idlePlans(scenario: Scenario): readonly NodePlan[] {
+  const inOrder: Scenario = { ...scenario, run: { ...scenario.run, includesStartUp: true } };
+  return serverPlans(scenario).map((plan, index) => ({ ...plan, ...startPlanOf(inOrder, scenario.nodes[index]!) }));
+}
 
 /** If the nodes run several programs and the protocol is named after one of them, the label is their number. */
 function labelOf({ name, asyncPrograms }: ProtocolDefinition): string {

@@ -1,134 +1,102 @@
-import { entryOf } from '../../collections/maps.js';
-import { TIMEOUT } from '../../sim/events/event.js';
+import type { Observation } from '../../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { LinkOptions } from '../../sim/network/link.js';
 import { constant } from '../../sim/random/distributions.js';
 import { Simulation } from '../../sim/simulation.js';
+import type { NodePlan } from '../../sim/simulation-plan.js';
 import type { TimerPhase } from '../../sim/time/timer-phase.js';
-import type { Timer } from '../../sim/time/timers.js';
 import type { Scenario } from '../scenario.js';
-import { serverPlans, servicePlans } from '../server-plans.js';
+import { servicePlans } from '../server-plans.js';
 
-/** What one timer of one server did. */
-export interface TimerHistory {
+export interface PeriodicTimer {
   readonly node: NodeId;
   readonly name: string;
+  readonly periodUs: Microseconds;
   readonly isSetAtStart: boolean;
-  /** The times between its expiries. */
-  readonly intervals: Microseconds[];
-  /** Its latest expiry, or null if it has not expired. */
-  expiredUs: Microseconds | null;
 }
 
-/** The run ends when a timer has this many intervals. */
-const MOST_INTERVALS = 6;
-/** Ends a run whose nodes exchange messages without waiting for a timer. */
+/** What the servers did in an idle run. */
+export interface IdleOutcome {
+  readonly periodic: readonly PeriodicTimer[];
+  /** The latest time of each kind of thing that the nodes did, such as a mark or a suspicion. */
+  readonly actions: ReadonlyMap<string, Microseconds>;
+  readonly endUs: Microseconds;
+}
+
+/** An idle run lasts this many times as long as the slowest timer that is set at the start. */
+export const IDLE_PERIODS = 7;
+/** Ends a run whose nodes have a much faster timer, or exchange messages without waiting for a timer. */
 const MOST_EVENTS_PER_LINK = 50;
 
+export const IDLE_LATENCY_US = 1000;
 const ZERO = constant(0);
 /** The periods must not depend on the scenario's network, which the shrinker simplifies. */
-const LINK: LinkOptions = { latency: constant(1000), loss: 0, duplicate: 0, corrupt: 0, fifo: true };
+const LINK: LinkOptions = { latency: constant(IDLE_LATENCY_US), loss: 0, duplicate: 0, corrupt: 0, fifo: true };
 
 /** A few periods of a scenario's servers, without clients or faults. */
-export class IdleRun {
-  /** The kinds of thing that the nodes did: their marks, observations and expired timers. */
-  readonly actions = new Set<string>();
-  /** The names of the timers that were set by a handler other than their own or `onStart`. */
-  readonly restartedTimers = new Set<string>();
-  private readonly histories = new Map<string, TimerHistory>();
-  private readonly simulation: Simulation;
+export abstract class IdleRun {
+  protected readonly simulation: Simulation;
+  private actions = new Map<string, Microseconds>();
+  protected readonly mostEvents: number;
 
-  constructor(scenario: Scenario, phases: readonly (TimerPhase | null)[]) {
+  constructor(scenario: Scenario, servers: readonly NodePlan[], phases: readonly (TimerPhase | null)[]) {
+    const services = servicePlans(scenario);
+    this.mostEvents = MOST_EVENTS_PER_LINK * (servers.length + services.length) ** 2;
     this.simulation = new Simulation({
       seed: '0',
-      servers: serverPlans(scenario),
+      servers,
       clients: [],
-      services: servicePlans(scenario),
+      services,
       link: () => LINK,
       disk: { sync: ZERO },
       clocks: { offset: ZERO, drift: ZERO },
       phases,
-      listeners: () => [{ onObservation: (_, observation) => void this.actions.add(actionOf(observation)) }],
+      listeners: () => [{ onObservation: (_, observation) => this.noteAction(actionOf(observation)) }],
     });
   }
 
-  get timers(): readonly TimerHistory[] {
-    return [...this.histories.values()];
-  }
+  protected abstract runEvents(): void;
+  protected abstract periodicTimers(): readonly PeriodicTimer[];
 
-  observe(): void {
+  observe(): IdleOutcome {
     const { simulation } = this;
-    try {
+    this.attempt(() => {
       simulation.start();
-      for (const [node, timer] of this.pendingTimers()) this.historyOf(node, timer, true);
       this.runEvents();
-      for (const [node, timer] of this.pendingTimers()) this.examinePending(node, timer);
-      simulation.stop();
+    });
+    const periodic = this.periodicTimers();
+    const actions = new Map(this.actions);
+    this.attempt(() => simulation.stop());
+    return { periodic, actions, endUs: simulation.now() };
+  }
+
+  /** Calls a timer's handler ahead of its time. What it does is a part of a healthy run only if the timer is periodic. */
+  protected keepActionsIf(isPeriodic: () => boolean): void {
+    const before = new Map(this.actions);
+    if (!isPeriodic()) this.actions = before;
+  }
+
+  protected noteAction(action: string): void {
+    this.actions.set(action, this.simulation.now());
+  }
+
+  /** Runs the user's code. A seed that meets the same exception reports it, with a trace. */
+  protected attempt(action: () => void): void {
+    try {
+      action();
     } catch {
-      // A seed that meets the same exception reports it, with a trace.
-      this.actions.add('exception');
+      this.noteAction('exception');
     }
-  }
-
-  private runEvents(): void {
-    const { simulation } = this;
-    const nodes = simulation.servers.length + simulation.services.length;
-    for (let left = MOST_EVENTS_PER_LINK * nodes * nodes; left > 0; left -= 1) {
-      const event = simulation.next(Number.MAX_SAFE_INTEGER);
-      if (event === undefined) return;
-      if (event.kind === TIMEOUT) {
-        const history = this.noteExpiry(event.node as NodeId, event.timer!);
-        if (history.intervals.length === MOST_INTERVALS) return;
-      }
-      simulation.deliver(event);
-    }
-  }
-
-  private noteExpiry(node: NodeId, timer: Timer): TimerHistory {
-    const history = this.historyOf(node, timer, false);
-    const nowUs = this.simulation.now();
-    this.actions.add(`timer ${timer.name}`);
-    if (isRestarted(timer, history)) this.restartedTimers.add(timer.name);
-    if (history.expiredUs !== null) history.intervals.push(nowUs - history.expiredUs);
-    history.expiredUs = nowUs;
-    return history;
-  }
-
-  /** Waiting for a slow timer would take many periods of the fast ones. Its handler is called now, to see if it sets the timer again. */
-  private examinePending(node: NodeId, timer: Timer): void {
-    const history = this.historyOf(node, timer, false);
-    if (isRestarted(timer, history)) this.restartedTimers.add(timer.name);
-    else if (history.expiredUs !== null) history.intervals.push(timer.deadline - history.expiredUs);
-    else if (history.isSetAtStart && timer.active) {
-      const { sequence } = timer;
-      const known = new Set(this.actions);
-      this.simulation.call(node, timer.method, timer.about);
-      if (timer.active && timer.sequence !== sequence) {
-        history.intervals.push(timer.deadline - timer.setUs);
-        this.actions.add(`timer ${timer.name}`);
-      } else {
-        // What a one-off timer does is not part of a healthy run.
-        for (const action of this.actions) if (!known.has(action)) this.actions.delete(action);
-      }
-    }
-  }
-
-  private pendingTimers(): readonly (readonly [NodeId, Timer])[] {
-    return this.simulation.servers.flatMap((node) =>
-      this.simulation.core.machines[node]!.activeTimers.map((timer) => [node, timer] as const),
-    );
-  }
-
-  private historyOf(node: NodeId, { name, about }: Timer, isSetAtStart: boolean): TimerHistory {
-    const create = (): TimerHistory => ({ node, name, isSetAtStart, intervals: [], expiredUs: null });
-    return entryOf(this.histories, JSON.stringify([node, name, about]), create);
   }
 }
 
-function isRestarted({ setUs }: Timer, { expiredUs }: TimerHistory): boolean {
-  return setUs !== (expiredUs ?? 0);
-}
-
-function actionOf(observation: { readonly kind: string; readonly name?: unknown; readonly role?: unknown }): string {
-  return `${observation.kind} ${String(observation.name ?? observation.role)}`;
+/** A program's output counts too. Its numbers are left out, because they are often times. */
+function actionOf(observation: Observation): string {
+  const {
+    kind,
+    name,
+    role,
+    text = '',
+  } = observation as { kind: string; name?: unknown; role?: unknown; text?: unknown };
+  return `${kind} ${String(name ?? role)} ${String(text).replace(/-?[\d.]+/g, '')}`;
 }

@@ -1,23 +1,30 @@
 // The periods of the timers that tick from a server's start, and the phases that a seed draws for them.
 
-import { entryOf } from '../../collections/maps.js';
-import { hostOf } from '../../plugin/host-of.js';
 import { hasUserClasses } from '../../protocols/kit/built-in.js';
-import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { Microseconds } from '../../sim/message.js';
 import { uniform } from '../../sim/random/distributions.js';
 import type { TimerPhase } from '../../sim/time/timer-phase.js';
 import type { Scenario } from '../scenario.js';
-import { optionsFor } from '../server-plans.js';
-import { probeTimers, type ServerTimers } from './probe.js';
+import { optionsFor, serverPlans } from '../server-plans.js';
+import { IdleNodes } from './idle-nodes.js';
+import { type Probe, probedTimers, type ServerTimers } from './probe.js';
 
-/** Returns the longest period of a timer that ticks from a server's start, or 0 if there is no such timer. */
+const NAMED_TIMERS: Probe = {
+  origin: 'start',
+  createRun: (scenario, phases) => new IdleNodes(scenario, serverPlans(scenario), phases),
+};
+
+/** Returns the longest period of a timer that ticks from the start of a node class, or 0 if there is no such timer. */
 export function longestPeriodOf(scenario: Scenario): Microseconds {
   return Math.max(0, ...timersOf(scenario).map(({ longestUs }) => longestUs));
 }
 
-/** Returns the phase of each server, which is null if the server's run does not depend on one. */
-export function timerPhasesOf(scenario: Scenario): readonly (TimerPhase | null)[] {
+/**
+ * Returns the phase of each server, which is null if the server's run does not depend on one.
+ *
+ * @param programs finds the periods if the nodes run programs
+ */
+export function timerPhasesOf(scenario: Scenario, programs?: Probe): readonly (TimerPhase | null)[] {
   const { run, given, steps, protocol } = scenario;
   if (!run.hasDefaultStart || given !== undefined || steps !== undefined) return [];
   if (protocol.followsClock) {
@@ -25,9 +32,7 @@ export function timerPhasesOf(scenario: Scenario): readonly (TimerPhase | null)[
     const periodUs = longestPeriodOf(scenario);
     return scenario.nodes.map(() => (periodUs > 0 ? { origin: 'epoch', lead: uniform(1, periodUs) } : null));
   }
-  return timersOf(scenario).map(({ longestLeadUs, periods }) =>
-    longestLeadUs > 0 ? { origin: 'start', lead: uniform(1, longestLeadUs), periods } : null,
-  );
+  return (programs === undefined ? timersOf(scenario) : probedTimers(scenario, programs)).map(({ phase }) => phase);
 }
 
 export function hasTimerPhases(scenario: Scenario): boolean {
@@ -44,20 +49,10 @@ function timersOf(scenario: Scenario): readonly ServerTimers[] {
 function findTimers(scenario: Scenario): readonly ServerTimers[] {
   const { protocol, nodes } = scenario;
   const { period } = protocol;
-  if (period === undefined) return hostOf(protocol).isDeclared && hasUserClasses(protocol) ? probedOnce(scenario) : [];
+  if (period === undefined) return hasUserClasses(protocol) ? probedTimers(scenario, NAMED_TIMERS) : [];
   return nodes.map((server) => {
     // A derived protocol may have replaced the option that holds the period.
-    const periodUs = period(optionsFor(scenario, server)) || 0;
-    return { longestUs: periodUs, longestLeadUs: periodUs, periods: new Map() };
+    const longestUs = period(optionsFor(scenario, server)) || 0;
+    return { longestUs, phase: longestUs > 0 ? { origin: 'start', lead: uniform(1, longestUs) } : null };
   });
-}
-
-const ofProtocol = new WeakMap<ProtocolDefinition, Map<string, readonly ServerTimers[]>>();
-
-/** Reruns, hunts and the shrinker make many scenarios that differ only in what the probe ignores. */
-function probedOnce(scenario: Scenario): readonly ServerTimers[] {
-  const { protocol, bug, nodes, regions, clients, options, roleOptions, nodeOptions } = scenario;
-  if (!ofProtocol.has(protocol)) ofProtocol.set(protocol, new Map());
-  const inputs = [bug?.name, nodes, regions, clients.workload?.name, options, roleOptions, nodeOptions];
-  return entryOf(ofProtocol.get(protocol)!, JSON.stringify(inputs), () => probeTimers(scenario));
 }

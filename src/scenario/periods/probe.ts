@@ -1,61 +1,115 @@
-// A user's node class does not declare its periods, so short runs without clients or faults find them.
+// The user's code does not declare its periods, so short runs without clients or faults find them.
 
+import { entryOf } from '../../collections/maps.js';
+import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { Microseconds } from '../../sim/message.js';
-import { constant } from '../../sim/random/distributions.js';
+import { constant, uniform } from '../../sim/random/distributions.js';
+import type { TimerPhase } from '../../sim/time/timer-phase.js';
 import type { Scenario } from '../scenario.js';
-import { IdleRun, type TimerHistory } from './idle-run.js';
+import type { IdleOutcome, IdleRun } from './idle-run.js';
 
-/** The timers that tick from a server's start. Times are 0 if there is no such timer. */
+/** The timers that tick from a server's start. */
 export interface ServerTimers {
+  /** The longest of their periods, or 0 if there is no such timer. */
   readonly longestUs: Microseconds;
-  /** How long before time 0 the server may start. */
-  readonly longestLeadUs: Microseconds;
-  /** The period of each timer, by name. */
-  readonly periods: ReadonlyMap<string, Microseconds>;
+  readonly phase: TimerPhase | null;
 }
 
-/** This many equal intervals show a period, regardless of which handler sets the timer. */
-const EQUAL_INTERVALS = 3;
-/** A timer with jitter counts as periodic if its intervals differ by at most this factor. A backoff grows faster. */
-const JITTER_FACTOR = 2;
+type Phases = readonly (TimerPhase | null)[];
 
-export function probeTimers(scenario: Scenario): readonly ServerTimers[] {
-  const run = new IdleRun(scenario, []);
-  run.observe();
-  const periodic = run.timers.flatMap((timer) => {
-    const periodUs = periodOf(timer, run.restartedTimers);
-    return periodUs > 0 ? [{ ...timer, periodUs }] : [];
-  });
-  const servers = scenario.nodes.map((_, server) => {
-    const own = periodic.filter(({ node, isSetAtStart }) => node === server && isSetAtStart);
-    const periods = new Map(own.map(({ name, periodUs }) => [name, periodUs]));
-    return { periods, longestUs: Math.max(0, ...periods.values()) };
-  });
-  const leadsUpTo = (limitUs: Microseconds) => servers.map(({ longestUs }) => Math.min(longestUs, limitUs));
-  const longestUs = Math.max(...servers.map((server) => server.longestUs));
-  const limits = [...new Set(periodic.map(({ periodUs }) => periodUs))]
-    .filter((periodUs) => periodUs <= longestUs)
-    .sort((a, b) => b - a);
-  const limitUs = limits.find((each) => each === limits.at(-1) || isHarmless(leadsUpTo(each), scenario, run)) ?? 0;
-  return servers.map((server) => ({ ...server, longestLeadUs: Math.min(server.longestUs, limitUs) }));
+/** How one kind of node is probed. */
+export interface Probe {
+  readonly origin: TimerPhase['origin'];
+  createRun(scenario: Scenario, phases: Phases): IdleRun;
 }
 
-/** @param restarted the names of the timers that other handlers have set, as they do with an election timeout */
-function periodOf({ name, intervals }: TimerHistory, restarted: ReadonlySet<string>): Microseconds {
-  const latest = intervals.slice(-EQUAL_INTERVALS);
-  if (latest.length === 0) return 0;
-  const [shortestUs, longestUs] = [Math.min(...latest), Math.max(...latest)];
-  if (latest.length === EQUAL_INTERVALS && shortestUs === longestUs) return shortestUs;
-  return !restarted.has(name) && longestUs <= JITTER_FACTOR * shortestUs ? shortestUs : 0;
+/** A worker that measures code coverage replaces `run`, because a probe is not one of the scenario's runs. */
+export const probing = { run: <Result>(probe: () => Result): Result => probe() };
+
+/** The first heartbeats of all servers have arrived after this many periods. */
+const PERIODS_TO_START = 2;
+
+/** A whole period puts the timers in step again, and this fraction of it does not. */
+const OUT_OF_STEP = 0.41;
+
+const ofProtocol = new WeakMap<ProtocolDefinition, Map<string, readonly ServerTimers[]>>();
+
+/** The result is cached, because reruns, hunts and the shrinker make many scenarios that differ only in what a probe ignores. */
+export function probedTimers(scenario: Scenario, probe: Probe): readonly ServerTimers[] {
+  const { protocol, bug, nodes, regions, clients, options, roleOptions, nodeOptions } = scenario;
+  const { run, startsFirst, startsAfter } = scenario;
+  if (!ofProtocol.has(protocol)) ofProtocol.set(protocol, new Map());
+  const servers = [bug?.name, nodes, regions, clients.workload?.name, clients.from, options, roleOptions, nodeOptions];
+  const key = JSON.stringify([servers, run.tests, startsFirst, startsAfter]);
+  return entryOf(ofProtocol.get(protocol)!, key, () => probing.run(() => new TimerSearch(scenario, probe).timers()));
 }
 
-/**
- * A server hears nothing before time 0. If it started a whole period of a slow timer earlier, such as one for snapshots,
- * that silence could exceed its timeout for heartbeats. It would then do something that it otherwise does not.
- */
-function isHarmless(leads: readonly Microseconds[], scenario: Scenario, usual: IdleRun): boolean {
-  const phases = leads.map((leadUs) => (leadUs > 0 ? ({ origin: 'start', lead: constant(leadUs) } as const) : null));
-  const early = new IdleRun(scenario, phases);
-  early.observe();
-  return [...early.actions].every((action) => usual.actions.has(action));
+/** Finds the periods, and how long before time 0 the servers can start without harm. */
+class TimerSearch {
+  private readonly scenario: Scenario;
+  private readonly probe: Probe;
+  /** The run in which all servers start at time 0. */
+  private readonly usual: IdleOutcome;
+  /** For each server, the period of each timer that ticks from its start. */
+  private readonly periods: readonly ReadonlyMap<string, Microseconds>[];
+
+  constructor(scenario: Scenario, probe: Probe) {
+    this.scenario = scenario;
+    this.probe = probe;
+    this.usual = probe.createRun(scenario, []).observe();
+    this.periods = scenario.nodes.map((_, server) => {
+      const own = this.usual.periodic.filter(({ node, isSetAtStart }) => node === server && isSetAtStart);
+      return new Map(own.map(({ name, periodUs }) => [name, periodUs]));
+    });
+  }
+
+  timers(): readonly ServerTimers[] {
+    const phases = this.choosePhases();
+    return this.periods.map((own, server) => ({ longestUs: longestOf(own), phase: phases[server] ?? null }));
+  }
+
+  /**
+   * A server hears nothing before time 0. If it started a whole period of a slow timer earlier, such as one for snapshots,
+   * that silence could exceed its timeout for heartbeats. The longest harmless period is therefore the limit.
+   */
+  private choosePhases(): Phases {
+    const longestUs = Math.max(0, ...this.periods.map(longestOf));
+    const limits = [...new Set(this.usual.periodic.map(({ periodUs }) => periodUs))]
+      .filter((periodUs) => periodUs <= longestUs)
+      .sort((a, b) => b - a);
+    for (const limitUs of limits) {
+      const own = this.phasesUpTo(limitUs, false);
+      const [even = [], odd = []] = [0, 1].map((parity) => own.map((each, id) => (id % 2 === parity ? each : null)));
+      const added = [...this.addedBy(even), ...this.addedBy(odd)];
+      if (added.length === 0) return own;
+      // A tight timeout may expire before the first heartbeat of a server that starts later. If nothing else depends on
+      // the timers being in step, the servers start together.
+      const startUpUs = Math.min(PERIODS_TO_START * limitUs, this.usual.endUs / 2);
+      const isAtStartOnly = Math.max(...added, ...this.addedBy(even, OUT_OF_STEP)) <= startUpUs;
+      const shared = this.phasesUpTo(limitUs, true);
+      if (isAtStartOnly && this.addedBy(shared).length === 0) return shared;
+    }
+    // What remains is behaviour that the servers show whenever their timers are not in step.
+    return limits.length === 0 ? [] : this.phasesUpTo(limits.at(-1)!, false);
+  }
+
+  private phasesUpTo(limitUs: Microseconds, isShared: boolean): Phases {
+    return this.periods.map((periods) => {
+      if (periods.size === 0) return null;
+      const lead = uniform(1, isShared ? limitUs : Math.min(longestOf(periods), limitUs));
+      return { origin: this.probe.origin, lead, periods, isShared };
+    });
+  }
+
+  /** Starts the servers early, by a fraction of their longest lead. Returns the latest time of each action that the usual run lacks. */
+  private addedBy(phases: Phases, fraction = 1): readonly Microseconds[] {
+    if (phases.every((phase) => phase === null)) return [];
+    const early = phases.map((phase) => phase && { ...phase, lead: constant(Math.round(fraction * phase.lead.max)) });
+    const { actions } = this.probe.createRun(this.scenario, early).observe();
+    return [...actions].flatMap(([action, timeUs]) => (this.usual.actions.has(action) ? [] : timeUs));
+  }
+}
+
+function longestOf(periods: ReadonlyMap<string, Microseconds>): Microseconds {
+  return Math.max(0, ...periods.values());
 }

@@ -10,22 +10,29 @@ import type { NodeClock } from './clock.js';
 export interface TimerPhase {
   /**
    * What the timers count from. With `start`, the server starts before time 0. With `epoch`, the timers expire at
-   * multiples of their period on a clock, so that clock is moved.
+   * multiples of their period on a clock, so that clock is moved. With `program`, the node's host starts its program early.
    */
-  readonly origin: 'start' | 'epoch';
+  readonly origin: 'start' | 'epoch' | 'program';
   /** How long before time 0 the origin lies. */
   readonly lead: Distribution;
   /** The period of each timer that can be due before time 0, by name. */
   readonly periods?: ReadonlyMap<string, Microseconds>;
+  /** Set if all servers draw the same lead, so that their timers stay in step with each other. */
+  readonly isShared?: boolean;
 }
 
-export function drawLead({ lead }: TimerPhase, seed: string, server: string): Microseconds {
-  return lead.quantile(randomStream(seed, `phase ${server}`)());
+/** The phase of a server in one seed. */
+export interface DrawnPhase extends Pick<TimerPhase, 'periods'> {
+  readonly leadUs: Microseconds;
+}
+
+export function drawLead({ lead, isShared }: TimerPhase, seed: string, server: string): Microseconds {
+  return lead.quantile(randomStream(seed, isShared ? 'phase' : `phase ${server}`)());
 }
 
 /** Moves a server's clock. All wall clocks go back by the same time, so they stay synchronised and their first period is still ahead. */
 export function shiftClock(clock: NodeClock, phase: TimerPhase, seed: string, server: string): void {
-  const sharedUs = phase.lead.quantile(randomStream(seed, 'phase')()) - phase.lead.max;
+  const sharedUs = drawLead({ ...phase, isShared: true }, seed, server) - phase.lead.max;
   const ownUs = drawLead(phase, seed, server);
   clock.shift(sharedUs + ownUs);
   clock.offset -= ownUs;
