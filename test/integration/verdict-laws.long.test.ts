@@ -130,6 +130,8 @@ faults: [{ at: 100..102ms, crash: n1, for: 10ms }]\nexpect: { always: [], metric
   symlinkSync(root, join(directory, 'node_modules', 'splitbrain'), 'junction');
   const { code, stdout, stderr } = splitbrain(['run', 'a.yaml'], { directory });
   expect([code, stdout], stderr).toEqual([1, expect.stringContaining('if the faults start')]);
+  expect(stdout).toContain('6 of 6 seeds passed, but a rerun with later faults failed');
+  expect(stdout).not.toContain('warning');
   const [, command] = /npx splitbrain (replay .*)/.exec(stdout)!;
   expect(splitbrain(command!.split(' '), { directory })).toMatchObject({
     code: 1,

@@ -26,7 +26,8 @@ export function longestPeriodOf(scenario: Scenario): Microseconds {
  */
 export function timerPhasesOf(scenario: Scenario, programs?: Probe): readonly (TimerPhase | null)[] {
   const { run, given, steps, protocol } = scenario;
-  if (!run.hasDefaultStart || given !== undefined || steps !== undefined) return [];
+  const isWorkedExample = given !== undefined || steps !== undefined;
+  if (!run.hasDefaultStart || (isWorkedExample && !run.timerPhases)) return [];
   if (protocol.followsClock) {
     // The servers share the origin of their wall clocks, so they need the same range.
     const periodUs = longestPeriodOf(scenario);

@@ -29,7 +29,7 @@ export function scenarioWithSteps(session: HandsOnSession, document: Document): 
   const saved = {
     ...rest,
     ...(scenario.steps === undefined && usualDefaults(document, scenario)),
-    run: { for: `${seconds}s`, seed: takeover.seed },
+    run: { for: `${seconds}s`, seed: takeover.seed, ...(hasTimerPhases(scenario) && { timerPhases: true }) },
     steps: [...lead, ...session.commands].reduce(withCommand, []),
     ...(always !== undefined && { expect: { always } }),
   };
@@ -49,7 +49,7 @@ function usualDefaults({ network, disk, clients }: Document, scenario: Scenario)
 function commandsUpToTakeover(session: HandsOnSession, takeover: Takeover): readonly string[] | null {
   const { scenario } = session;
   // In a scenario with steps, all nodes start at time 0.
-  if (scenario.run.start.max > 0 || hasTimerPhases(scenario)) return null;
+  if (scenario.run.start.max > 0) return null;
   if (takeover.events === 0 && takeover.atUs === 0) return [];
   const trial = new HandsOnSession({ ...scenario, faults: [], nemesis: null }, { ...takeover, events: 0, atUs: 0 });
   const { player } = trial;
