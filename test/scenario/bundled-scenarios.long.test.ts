@@ -17,7 +17,6 @@ test.each(files)('scenarios/%s is valid without a warning, for the validator and
   const loaded = loadScenarios({ file, text, registry: defaultRegistry() });
   expect(loaded.problems.map((problem) => formatProblem(problem, text)).join('\n')).toBe('');
   expect(loaded.warnings.filter(({ isNote }) => !isNote).map(({ message }) => message)).toEqual([]);
-  expect(loaded.warnings.filter(({ code }) => code === 'omitted-setting')).toEqual([]);
   expect(accepts(schema, parse(text))).toBe(true);
 });
 

@@ -1,6 +1,6 @@
 import { isBefore } from '../stored.js';
-import { fixedTimeout, unplacedNearby } from './distant-clients.js';
 import { commonStart } from './common-start.js';
+import { fixedTimeout, unplacedNearby } from './distant-clients.js';
 import { embeddedFiles } from './embedded-files.js';
 import { firstRole } from './first-role.js';
 import { fixedPhases } from './fixed-phases.js';

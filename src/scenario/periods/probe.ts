@@ -40,7 +40,7 @@ export function probedTimers(scenario: Scenario, probe: Probe): readonly ServerT
   const { run, startsFirst, startsAfter } = scenario;
   if (!ofProtocol.has(protocol)) ofProtocol.set(protocol, new Map());
   const servers = [bug?.name, nodes, regions, clients.workload?.name, clients.from, options, roleOptions, nodeOptions];
-  const key = JSON.stringify([servers, run.tests, startsFirst, startsAfter]);
+  const key = JSON.stringify([servers, run.startRole, run.tests, startsFirst, startsAfter]);
   return entryOf(ofProtocol.get(protocol)!, key, () => probing.run(() => new TimerSearch(scenario, probe).timers()));
 }
 
