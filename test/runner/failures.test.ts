@@ -6,7 +6,7 @@ import type { NodeId } from '../../src/sim/message.js';
 import { Beating, beatingWith } from './faulty-protocol.js';
 import { scenarioOf } from './scenario-of.js';
 
-const SHORT = 'run: { for: 2s, settle: 1s }\n';
+const SHORT = 'run: { for: 2s, settle: 1s, start: 0 }\n';
 
 function resultOf(node: typeof Beating, properties: readonly PropertyDefinition[] = []) {
   return runSeed(scenarioOf(SHORT, beatingWith(node, properties)), 1).result;

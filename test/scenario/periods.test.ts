@@ -42,6 +42,24 @@ class WithSnapshots extends Poller {
   }
 }
 
+/** Waits briefly for a first heartbeat, as a node does that calls an election at its start. */
+class Impatient extends Poller {
+  override onStart(): void {
+    super.onStart();
+    this.broadcast({ type: 'Beat' });
+    this.setTimer('Answer', PERIOD_US / 10);
+  }
+
+  override onBeat(from: NodeId): void {
+    super.onBeat(from);
+    this.cancelTimer('Answer');
+  }
+
+  onAnswerTimeout(): void {
+    this.mark('suspected');
+  }
+}
+
 /** Assumes that a heartbeat has just been sent whenever one arrives. */
 class NeedsLockstep extends Poller {
   private tickedUs: number | null = null;
@@ -65,7 +83,7 @@ function load(node: typeof Poller, timeout: string, rest = '', run = '') {
     nodes: 2,
     options: { timeout: { kind: 'duration', about: 'the longest silence', default: timeout } },
     receives: { Beat: true },
-    timers: { Tick: true, Slow: true },
+    timers: { Tick: true, Slow: true, Answer: true },
     marks: { suspected: 'a node was silent for too long' },
   } as never);
   return scenarioOf(`network: { latency: 2..6ms }\nrun: { for: 5s, settle: 0, ${run} }\n${rest}`, protocol);
@@ -87,6 +105,7 @@ describe("a user's detector that polls", () => {
   it.each([
     ['a long timeout', Poller, '1s'],
     ['a timeout of less than two periods', Poller, '250ms'],
+    ['a short timeout for its first message', Impatient, '1s'],
     ['a slow timer beside its heartbeats', WithSnapshots, '1s'],
   ])('suspects nobody at the start, with %s', (_, node, timeout) => {
     expect(seedsThatSuspect(node, timeout)).toBe(0);

@@ -15,7 +15,7 @@ export interface TimerPhase {
   readonly origin: 'start' | 'epoch' | 'program';
   /** How long before time 0 the origin lies. */
   readonly lead: Distribution;
-  /** The period of each timer that can be due before time 0, by name. */
+  /** The period of each periodic timer, by name. Without this list, all timers count from the origin. */
   readonly periods?: ReadonlyMap<string, Microseconds>;
   /** Set if all servers draw the same lead, so that their timers stay in step with each other. */
   readonly isShared?: boolean;

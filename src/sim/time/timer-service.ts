@@ -4,6 +4,7 @@ import { SimulationEvent, TIMEOUT } from '../events/event.js';
 import type { Microseconds } from '../message.js';
 import { type Executor, handlerOf } from '../process/executor.js';
 import type { Machine } from '../process/machine.js';
+import type { DrawnPhase } from './timer-phase.js';
 import { Timer, timerKey } from './timers.js';
 
 /** Sets and fires timers according to each node's local clock. */
@@ -129,16 +130,17 @@ export class TimerService {
 
   /**
    * Recomputes the deadlines of the timers that a node set before time 0. A periodic timer skips the expiries that it has
-   * missed, so that it keeps its phase. Any other timer that is overdue expires now.
+   * missed, so that it keeps its phase. Any other timer counts from now, because it may wait for the answer to a message.
    */
-  catchUp(machine: Machine, periods?: ReadonlyMap<string, Microseconds>): void {
+  catchUp(machine: Machine, { leadUs, periods }: DrawnPhase): void {
     const local = machine.clock.localAt(this.core.time);
     const inOrder = machine.activeTimers.sort((a, b) => a.localDeadline - b.localDeadline || a.sequence - b.sequence);
     for (const { name, localDeadline, about } of inOrder) {
       const delayUs = localDeadline - local;
       const periodUs = periods?.get(name);
-      const skippedUs = delayUs < 0 && periodUs !== undefined ? Math.ceil(-delayUs / periodUs) * periodUs : 0;
-      this.set(machine, name, Math.max(0, delayUs + skippedUs), about);
+      if (periods === undefined) this.set(machine, name, Math.max(0, delayUs), about);
+      else if (periodUs === undefined) this.set(machine, name, delayUs + leadUs, about);
+      else this.set(machine, name, delayUs + Math.max(0, Math.ceil(-delayUs / periodUs)) * periodUs, about);
     }
   }
 }
