@@ -14,7 +14,7 @@ faults:
   - { at: 4s, crash: leader, for: 500ms }
 nemesis:
   - { when: { write: acceptedEpoch }, chance: 10%, crash: sender, for: 20..200ms, keep: majority }
-  - { when: { write: currentEpoch }, chance: 10%, crash: sender, torn: true, for: 20..200ms, keep: majority }
+  - { when: { write: currentEpoch }, chance: 40%, crash: sender, torn: true, for: 20..200ms, keep: majority }
 expect:
   eventually:
     - { progress: true, within: 2s, after: settle }

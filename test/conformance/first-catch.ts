@@ -19,7 +19,7 @@ interface Catch extends Required<Start> {
   readonly violation: RunViolation;
 }
 
-/** Returns the first seed that exposes the bug, in its own scenario or else in any bundled one. */
+/** Returns the first seed in which the bug violates `caughtBy` first, in its own scenario or else in any bundled one. */
 export function firstCatch(protocol: string, bug: BugDefinition, start: Start = { seed: 1 }): Catch | null {
   const chosen = start.scenario ?? bug.shownBy;
   const names = chosen === undefined ? bundledNamesOf(protocol) : [chosen];
@@ -29,7 +29,8 @@ export function firstCatch(protocol: string, bug: BugDefinition, start: Start = 
   for (let seed = start.seed; seed <= SEEDS; seed += 1) {
     for (const { name, scenario, variant } of candidates) {
       const caught = catchIn(scenario, seed, bug);
-      if (caught !== undefined) return { scenario: name, seed, variant, violation: caught };
+      // A bug can violate several properties, and the seed decides which comes first.
+      if (caught?.property === bug.caughtBy) return { scenario: name, seed, variant, violation: caught };
     }
   }
   return null;

@@ -12,7 +12,7 @@ const knownCatches: Readonly<Record<string, Start>> = {
   'multi-paxos first-reported-value': { scenario: 'highest-ballot-wins', seed: 3 },
   'multi-paxos ballot-without-node': { scenario: 'rival-candidates', seed: 1 },
   'multi-paxos keeps-phase-two-rights': { scenario: 'isolated-leader', seed: 1 },
-  'zab epoch-before-history': { seed: 6 },
+  'zab epoch-before-history': { seed: 4 },
   'two-phase-commit decision-sent-before-forced': { scenario: 'coordinator-crash-after-first-commit', seed: 1 },
   'two-phase-commit aborts-alone-after-yes': { scenario: 'cooperative-termination', seed: 1 },
   'two-phase-commit commits-alone-after-yes': { scenario: 'coordinator-crash-before-prepare', seed: 1 },

@@ -28,6 +28,8 @@ interface Subject {
   /** The node that crashes. Default: the leader, or else the first server of the counted role. */
   readonly victim?: string;
   readonly nodes?: Fields;
+  /** Set to run without clients, whose requests would act as heartbeats. */
+  readonly isIdle?: boolean;
 }
 
 /** Every protocol and preset, and the options that select another kind of cycle. */
@@ -59,6 +61,7 @@ function reactionsOf(subject: Subject, time: 'fixed' | 'ranged', run: Fields = {
   const victim = subject.victim ?? leaderRole ?? plain.nodes.find(({ role }) => role === countedRole)!.name;
   const scenario = load(subject, {
     ...(plain.clients.workload !== null && { clients: { count: 1, rate: `${(4_000_000 / timeoutUs).toFixed(3)}/s` } }),
+    ...(subject.isIdle && { clients: 0 }),
     run: { for: written(atUs + cycleUs + TIMEOUTS_TO_REACT * timeoutUs), settle: 0, ...run },
     expect: { always: [] },
     faults: [{ at, crash: victim }],
@@ -144,6 +147,7 @@ it.each(protocols.filter((protocol) => !coversPhases(protocol)).map(({ name }) =
   '%s keeps its reruns, because its first election can decide the phase',
   (use) => {
     const timeout = use === 'raft' ? 'electionTimeout' : 'leaderTimeout';
-    expect(differing({ protocol: { use, [timeout]: '300..350ms', heartbeat: '200ms' } })).toContain('detection-time');
+    const protocol = { use, [timeout]: '300..350ms', heartbeat: '250ms' };
+    expect(differing({ protocol, isIdle: true })).toContain('detection-time');
   },
 );

@@ -30,6 +30,10 @@ class Poller extends Node<{ type: 'Beat' }, { timeout: number }> {
     if (this.id === MONITOR && this.now() - this.heardUs > this.options.timeout) this.mark('suspected');
   }
 
+  onAnswerTimeout(): void {
+    this.mark('suspected');
+  }
+
   onSlowTimeout(): void {
     this.setTimer('Slow', SNAPSHOT_US);
   }
@@ -53,10 +57,6 @@ class Impatient extends Poller {
   override onBeat(from: NodeId): void {
     super.onBeat(from);
     this.cancelTimer('Answer');
-  }
-
-  onAnswerTimeout(): void {
-    this.mark('suspected');
   }
 }
 
