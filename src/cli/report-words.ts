@@ -14,7 +14,6 @@ const RESULTS: Readonly<Record<Severity, string>> = {
 
 const SCOPES: Readonly<Record<Scope, string>> = {
   whole: 'If all seeds run',
-  'only-seed': 'If the scenario has only one seed',
   'selected-seed': 'With --seed',
   part: 'In a shard',
   regression: 'In a saved regression',

@@ -15,18 +15,21 @@ function stopsForGood({ definition: { verb, altersDisks }, modifiers, isPermanen
 /**
  * Warns about faults outside the protocol's fault model. A scenario with such faults must explicitly list the
  * properties to check, because the protocol's default guarantees do not apply.
+ *
+ * @returns true if the protocol is designed to tolerate every fault
  */
 export function checkModel(
   verbs: readonly VerbPart[],
   expectTree: Tree | null,
   cast: Cast | null,
   reading: Reading,
-): void {
-  if (cast === null) return;
+): boolean {
+  if (cast === null) return true;
   const expect = asMap(expectTree, 'expect', reading.problems);
   const listsProperties =
     expect !== null && (valueAt(expect, 'always') !== null || valueAt(expect, 'violated') !== null);
   const mayHeal = verbs.some(({ definition }) => definition.endsOthers);
+  let isInModel = true;
   for (const verb of verbs) {
     const { definition, modifiers, verbEntry } = verb;
     const { key, keySpan } = verbEntry;
@@ -36,6 +39,7 @@ export function checkModel(
     if (worse === null || isRefused(definition, modifiers, cast)) continue;
     const sufficient = [key, worse, ...(stopsForGood(verb) && !mayHeal ? SILENCING_VERBS : [])];
     if (sufficient.some((each) => survives(cast, each))) continue;
+    isInModel = false;
     const message = `outside the fault model: ${cast.protocol.name} is not designed to tolerate '${key}'`;
     if (listsProperties) reading.problems.warning(keySpan, message, { isNote: true });
     else {
@@ -53,6 +57,7 @@ export function checkModel(
       });
     }
   }
+  return isInModel;
 }
 
 /**

@@ -66,7 +66,6 @@ export function observationBlocks(): Blocks {
 type PartialScope = Exclude<Scope, 'whole'>;
 
 const SCOPES: Readonly<Record<PartialScope, readonly [name: string, meaning: string]>> = {
-  'only-seed': ['one seed', 'The scenario has only one seed.'],
   'selected-seed': ['`--seed`', 'You select one seed, also in `replay` and `view`.'],
   part: ['shard', 'You run one part of `--shard`, or the command is interrupted.'],
   regression: ['regression', 'splitbrain has shrunk the scenario. It has one seed, and its name ends in `-shrunk`.'],

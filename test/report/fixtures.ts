@@ -245,7 +245,7 @@ export function resultOf(runs: readonly RunResult[], changes: Partial<ScenarioRe
     ...changes,
   };
   const circumstances = {
-    scope: runs.length === 1 ? ('only-seed' as const) : ('whole' as const),
+    scope: 'whole' as const,
     swept: [],
     fewerWillDo: result.verdict === 'pass',
     denyWarnings: false,

@@ -6,8 +6,6 @@ import { asDuration } from '../../text/written-durations.js';
 import type { ObservedRun } from '../observed-run.js';
 import type { SeedFact } from '../verdict/seed-facts.js';
 
-type Warning = SeedFact & { readonly kind: 'bound-misleads' };
-
 /** `after: anytime` needs one response in each window, so a wait of almost two windows can pass. */
 export function waitsAcrossWindows({ scenario, observers }: ObservedRun): readonly SeedFact[] {
   if (observers.checker.standing.length > 0) return [];
@@ -20,12 +18,12 @@ function longWait(
   { expect }: Scenario,
   { after, withinUs }: EventuallyExpectation,
   waitUs: number,
-): readonly Warning[] {
+): readonly SeedFact[] {
   if (after.kind !== 'anytime' || waitUs <= withinUs || expect.mayStop !== undefined) return [];
   if (expect.metrics.some(({ metric }) => metric === CLIENT_OUTAGE)) return [];
   const [wait, within] = [span(waitUs, [{ atMost: withinUs / 1_000 }]), asDuration(withinUs)];
   const message =
     `a client waited ${wait}, but 'after: anytime' needs only one response in each window of ${within}. ` +
     `To limit every wait, add '${CLIENT_OUTAGE}: { atMost: ${within} }' to 'expect.metrics'`;
-  return [{ kind: 'bound-misleads', property: progress.name, message }];
+  return [{ kind: 'long-wait', property: progress.name, message }];
 }

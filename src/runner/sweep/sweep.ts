@@ -83,7 +83,7 @@ export class Sweep {
     const metrics = statisticsByMetric(evidence);
     // If no seed ran, there is nothing to report about faults and expectations.
     const neverFired = runs === 0 ? [] : silentEntries(scenario, evidence.fired);
-    const scope = scopeOf(scenario, { runs, isPartial: seedsArePartial, limitedBy: plan?.limitedBy });
+    const scope = scopeOf(scenario, { isPartial: seedsArePartial, limitedBy: plan?.limitedBy });
     const expectations = runs === 0 ? [] : checkExpectations({ scenario, evidence, metrics, scope });
     const planned = plan?.planned ?? runs;
     const { tests } = evidence.examined;

@@ -16,8 +16,9 @@ export interface SeedFact extends Omit<RunFact, 'kind'> {
 
 type Published = Pick<RunResult, 'inconclusive' | 'idle' | 'facts' | 'warnings'>;
 
+/** A fact that is only a note in a part of a sweep concerns the scenario, and not its seed. */
 export function isUndecided({ kind }: Pick<SeedFact, 'kind'>): boolean {
-  return severityOf(kind) === 'inconclusive';
+  return severityOf(kind, 'part') === 'inconclusive';
 }
 
 /** Whether a property was seen to stop. A node that it merely leaves out has the subject `role`. */

@@ -118,7 +118,7 @@ it.each([
   [true, 'time-budget', 'out-of-time', false, 'inconclusive'],
   [false, undefined, 'whole', false, 'fail'],
 ] as const)('a mark that is not seen (partial: %s, limited by %s)', (isPartial, limitedBy, ...expected) => {
-  const scope = scopeOf(scenarioOf(''), { runs: 2, isPartial, limitedBy });
+  const scope = scopeOf(scenarioOf(''), { isPartial, limitedBy });
   expect([scope, isPart(scope), unmetVerdict('not-seen', scope)]).toEqual(expected);
 });
 

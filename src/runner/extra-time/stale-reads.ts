@@ -1,0 +1,55 @@
+// The default clients keep to the server that last answered them, so they may never read from a follower.
+import { linearizable } from '../../checkers/linearizable.js';
+import type { NodeId } from '../../sim/message.js';
+import type { ClientCommand } from '../../workloads/client.js';
+import { finalReadOf } from '../../workloads/workload.js';
+import type { Interruptible } from '../turns.js';
+import type { Answer } from './answer.js';
+import type { ExtraTime } from './extra-time.js';
+
+/** A follower may by chance have heard of a write before the read arrives. */
+const ROUNDS = 3;
+/** How often the wait for a read checks whether that has ended, in one timeout of the clients. */
+const CHECKS_PER_TIMEOUT = 10;
+
+/** Writes through the usual server, and at once reads from each server. `conduct` then checks the longer history. */
+export function* readFromEveryServer(run: ExtraTime): Interruptible<readonly Answer[]> {
+  const { remaining } = run.observers;
+  const [client] = remaining.clients;
+  const pair = client !== undefined && run.canRetry ? writeAndReadOf(run) : null;
+  const servers = [...run.contacts.servers].filter((each) => remaining.isUp(each) && remaining.members.includes(each));
+  if (pair === null || servers.length < 2) return [];
+  for (let round = 0; round < ROUNDS; round += 1) {
+    for (const server of servers) {
+      if (!(yield* perform(run, client!, pair.write, { ...pair.read, server }))) return [];
+    }
+  }
+  return [];
+}
+
+/** Returns null if the scenario does not ask for fresh reads, or says itself which servers the clients ask. */
+function writeAndReadOf({ scenario, observers, outageRule }: ExtraTime) {
+  const { workload, mix, hasDefaultAsk } = scenario.clients;
+  // A weaker guarantee may rightly hold only for a client that keeps its server.
+  const isLinearizable = scenario.expect.always.some(({ property }) => property === linearizable.name);
+  const read = workload === null ? undefined : finalReadOf(workload);
+  if (!hasDefaultAsk || !isLinearizable || read === undefined || !mix[read]) return null;
+  const latest = observers.history.findLast((each) => each.outcome === 'ok' && outageRule.isWrite(each));
+  if (latest === undefined) return null;
+  const { key } = latest;
+  // Unlike a `cas`, a write always changes the value.
+  return { write: { f: mix.write ? 'write' : latest.f, key, server: undefined }, read: { f: read, key } };
+}
+
+/** Returns false if the two operations have not ended in a recovery period. */
+function* perform(run: ExtraTime, client: NodeId, write: ClientCommand, read: ClientCommand): Interruptible<boolean> {
+  let hasEnded = false;
+  const onEnd = () => {
+    hasEnded = true;
+  };
+  run.tell(client, 'onRetry', { ...write, next: { ...read, onEnd } });
+  const untilUs = run.simulation.now() + run.limits.recoveryPeriodUs;
+  const stepUs = Math.ceil(run.scenario.clients.timeoutUs / CHECKS_PER_TIMEOUT);
+  while (!hasEnded && run.canContinue && run.simulation.now() < untilUs) yield* run.continueFor(stepUs);
+  return hasEnded;
+}
