@@ -1,5 +1,6 @@
 // Upgrades reports, shards and baselines of format version 1. A malformed field is left to the validation that follows.
 import type { FactSubject } from '../verdicts/fact-details.js';
+import type { FactKind } from '../verdicts/table.js';
 import { migrate } from './formats.js';
 import { type NamesInUse, withNewName } from './names.js';
 import { isStored, type Stored } from './stored.js';
@@ -22,7 +23,8 @@ function upgradeRun(run: Stored): Stored {
     ...check,
   });
   const withIdle = withEach(withLatencyCount(withoutStartUpCaveat(run)), 'idle', withSubject);
-  return withCurrentKinds(withEach(withIdle, 'inconclusive', (check) => withKind(withSubject(check))));
+  const withFacts = withEach(withIdle, 'facts', withMergedKind);
+  return withCurrentKinds(withEach(withFacts, 'inconclusive', (check) => withKind(withSubject(check))));
 }
 
 /** In 1.x, each successful operation had a latency, and no other did. */
@@ -51,10 +53,25 @@ function subjectOf({ property: name }: Stored, { examined }: Stored): FactSubjec
 /** Up to 0.7.0, each way in which a service can stop was a kind of fact. Those are now symptoms of fewer kinds. */
 const SUCCESSORS: ReadonlyMap<unknown, Stored> = new Map([
   ['test-hangs', { kind: 'stopped-working' }],
-  ['never-worked', { kind: 'always-rejected', symptom: 'no-result' }],
+  ['never-worked', { kind: 'undeclared-stop', symptom: 'no-result' }],
   ['not-retried', { kind: 'undeclared-stop', symptom: 'unconfirmed' }],
   ['silent-server', { kind: 'undeclared-stop', symptom: 'silent-server' }],
 ]);
+
+/** The kinds of warning and note that 2.0.0 has merged into others. */
+const MERGED_KINDS: ReadonlyMap<unknown, FactKind> = new Map([
+  ['always-rejected', 'undeclared-stop'],
+  ['clients-gave-up', 'beside-failure'],
+  ['early-fault', 'figure-misleads'],
+  ['gap-elsewhere', 'beside-failure'],
+  ['interrupted-deadline', 'waived-deadline'],
+  ['postponed-deadline', 'waived-deadline'],
+  ['slow-convergence', 'needed-more-time'],
+]);
+
+function withMergedKind(fact: Stored): Stored {
+  return { ...fact, kind: MERGED_KINDS.get(fact.kind) ?? fact.kind };
+}
 
 /** From 0.8.0 to 1.4.6, such a fact was listed twice, first under its present kind. */
 function withCurrentKinds(run: Stored): Stored {

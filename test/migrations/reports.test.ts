@@ -33,7 +33,7 @@ describe('a stored report', () => {
   });
 
   it.each([
-    ['never-worked', 'always-rejected'],
+    ['never-worked', 'undeclared-stop'],
     ['not-retried', 'undeclared-stop'],
     ['silent-server', 'undeclared-stop'],
   ] as const)('has one warning for %s', (former, kind) => {

@@ -190,7 +190,7 @@ describe('generated scenarios', () => {
       withoutPause(runGenerated(generated, 1, { strict: false })).result;
     expect(resultOf({ kind: 'late', ...draft }).verdict).toBe('fail');
     const extended = resultOf({ kind: 'late', ...draft, awaitsRepairs: true });
-    expect(extended).toMatchObject({ verdict: 'pass', facts: [{ kind: 'slow-convergence', property: 'converged' }] });
+    expect(extended).toMatchObject({ verdict: 'pass', facts: [{ kind: 'needed-more-time', property: 'converged' }] });
   });
 
   it("make a client's clock jump only if servers see that clock", () => {

@@ -84,7 +84,7 @@ it.each([
   [UNREACHABLE_BACKUPS, 'at: 3s, crash: primary', false],
 ])('a run says whether its fault struck before the cluster had formed: %j, %s', (text, fault, isEarly) => {
   for (const { facts = [] } of runsOf(`${text}\nfaults: [{ ${fault}, for: 2s }]`, 3))
-    expect(facts.some(({ kind }) => kind === 'early-fault')).toBe(isEarly);
+    expect(facts.some(({ kind }) => kind === 'figure-misleads')).toBe(isEarly);
 });
 
 it('a view that its primary cannot acknowledge is no start-up', () => {
@@ -95,5 +95,5 @@ network: { latency: 2..15ms, loss: 5% }
 clients: { count: 4 }
 run: { for: 1200ms, settle: 0s }
 faults: [{ at: 1s, crash: primary }]`;
-  for (const { facts = [] } of runsOf(text, 2)) expect(facts.map(({ kind }) => kind)).not.toContain('early-fault');
+  for (const { facts = [] } of runsOf(text, 2)) expect(facts.map(({ kind }) => kind)).not.toContain('figure-misleads');
 });

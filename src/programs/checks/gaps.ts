@@ -69,7 +69,7 @@ export class GapWatch implements Listener {
       .filter((id) => gapIn(simulation, [id]) !== null)
       .map((id) => simulation.nameOf(id));
     const remark = `${names.join(', ')} used something that is not simulated, but had no contact with the node that failed`;
-    return { kind: 'gap-elsewhere', property: NOT_SIMULATED, message: remark };
+    return { kind: 'beside-failure', property: NOT_SIMULATED, message: remark };
   }
 
   /** The direction of a message does not matter, because a gap can also keep a node from responding. */

@@ -14,7 +14,7 @@ import { type Why, whyOmitted, withoutLoad } from './reasons.js';
 type Totals = Pick<ScenarioResult, 'scenario' | 'expectations' | 'evidence'>;
 
 /** The check has run, and another diagnostic gives the outcome. */
-const FINDINGS = ['always-rejected', 'undeclared-stop', 'silent-sdk'] as const;
+const FINDINGS = ['undeclared-stop', 'silent-sdk'] as const;
 /** These causes concern the system under test, so they also help to understand a failed seed. */
 const OF_SYSTEM: readonly UncheckedProperty['cause'][] = ['options', 'lost-role'];
 const NOTHING_TO_EXAMINE = 'the runs had nothing to examine';

@@ -43,6 +43,6 @@ export class FormationWatch implements Listener, FaultWatcher {
     const message =
       `${path} (${verb}) struck before the cluster had formed, so its metrics include start-up. ` +
       'To measure a running cluster, start the fault later';
-    return [{ kind: 'early-fault', property: path, message }];
+    return [{ kind: 'figure-misleads', property: path, message }];
   }
 }

@@ -31,7 +31,7 @@ export function gaveUpFacts(run: ObservedRun, violations: readonly RunViolation[
     `${property} failed only for clients that gave up and did not ask again: ${clients} had no request in flight from ` +
     `${instant(timesUs[0]!)} until the deadline at ${instant(atUs)}. ` +
     `To see whether the servers had recovered, ${howToKeepAsking(scenario, atUs)}`;
-  return [{ kind: 'clients-gave-up', property, message }];
+  return [{ kind: 'beside-failure', property, message }];
 }
 
 /** Returns the time at which the last of the late clients gave up, or null if one of them still waited or kept asking. */

@@ -56,7 +56,8 @@ export function idleFaults(scenario: Scenario, firings: Firings): readonly Fact[
     .map((entry): Fact => {
       const why = whyIneffective(entry);
       const message = `${entry.path} (${describeFault(entry)}) had no effect in ${where}: ${why}`;
-      return { kind: isControl(scenario, entry, swept) ? 'control-variant' : 'idle-fault', message, remedy: REMEDY };
+      if (isControl(scenario, entry, swept)) return { kind: 'remark', code: 'no-effect', message, isDetail: true };
+      return { kind: 'idle-fault', message, remedy: REMEDY };
     });
   // A failure ends its run early, and needs no further seeds.
   const random = idleNemesis(scenario, fired, seeds.run, where).filter(

@@ -29,7 +29,7 @@ export class StopTotals {
   facts(scenario: Scenario, examined: ExaminedTotals): readonly Fact[] {
     const unmatched = declaredNames(scenario)
       .flatMap(({ property }) => examined.whyIdle(property, 'excuse') ?? [])
-      .map((message): Fact => ({ kind: 'idle-excuse', message, remedy: 'Correct the name, or remove it' }));
+      .map((message): Fact => ({ kind: 'idle-own-check', message, remedy: 'Correct the name, or remove it' }));
     if (unmatched.length === 0 && this.hasAlwaysRecovered && excusesRetries(scenario)) {
       const message = "'expect.mayStop' is set, but every operation worked again in the seeds that ran";
       return [

@@ -29,7 +29,7 @@ describe('a miss only by clients that gave up', () => {
       ],
       [3],
     );
-    expect(ofKind('clients-gave-up')).toHaveLength(1);
+    expect(ofKind('beside-failure')).toHaveLength(1);
   });
 
   it.each([
@@ -39,7 +39,7 @@ describe('a miss only by clients that gave up', () => {
     const [clients, outage] = ['count: 5, rate: 0.5/s', '{ at: 1s, crash: all, for: 500ms }'];
     const { verdict, ofKind } = raft(`${clients}, retry: { ${retry} }`, outage, 1, AFTER_CRASH);
     expect(verdict).toBe('fail');
-    expect(ofKind('clients-gave-up')[0]!.message).toContain(advice);
+    expect(ofKind('beside-failure')[0]!.message).toContain(advice);
     expect(raft(clients, outage, 1, AFTER_CRASH).verdict).toBe('pass');
   });
 });
@@ -67,5 +67,5 @@ it.each([
 ])('a miss does not blame the clients if %s', (_, clients, fault, rest) => {
   const { verdict, ofKind } = raft(clients, fault, 1, ...rest);
   expect(verdict).toBe('fail');
-  expect(ofKind('clients-gave-up')).toEqual([]);
+  expect(ofKind('beside-failure')).toEqual([]);
 });

@@ -18,7 +18,7 @@ describe('a deadline that another fault interrupts', () => {
   it('is named with both faults if it is missed', () => {
     const { verdict, ofKind } = raft([OUTAGE, PAUSE, HARMLESS_CRASH]);
     expect(verdict).toBe('pass');
-    expect(ofKind('interrupted-deadline')).toMatchObject([
+    expect(ofKind('waived-deadline')).toMatchObject([
       {
         severity: 'note',
         message: expect.stringMatching(/did not hold 1 s after the crash .* pause of n3 at 1\.200 s/),
@@ -30,7 +30,7 @@ describe('a deadline that another fault interrupts', () => {
     const { verdict, ofKind, runs } = raft([SHORT_OUTAGE, PAUSE]);
     expect(verdict).toBe('pass');
     expect(runs[0]!.interrupted).toEqual([{ met: 1, waived: 0 }]);
-    expect(ofKind('interrupted-deadline')).toEqual([]);
+    expect(ofKind('waived-deadline')).toEqual([]);
   });
 
   it('is inconclusive if it is missed and is the only one, and both remedies give a verdict', () => {
@@ -48,7 +48,7 @@ describe('a deadline that another fault interrupts', () => {
       eventually('{ all-decided: true, within: 1s, after: crash }'),
     ]);
     expect(verdict).toBe('pass');
-    expect(ofKind('interrupted-deadline')).toHaveLength(1);
+    expect(ofKind('waived-deadline')).toHaveLength(1);
   });
 });
 

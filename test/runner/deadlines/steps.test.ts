@@ -29,5 +29,5 @@ it('a fault in a later step is not said to have preceded the deadline', () => {
   const { verdict, check, ofKind } = raft(CRASHES, RECOVERY, 'cut n1 n2');
   expect(verdict).toBe('inconclusive');
   expect(check.detail).toContain('End the steps before the deadline');
-  expect(ofKind('interrupted-deadline')).toEqual([]);
+  expect(ofKind('waived-deadline')).toEqual([]);
 });

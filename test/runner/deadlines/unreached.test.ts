@@ -41,13 +41,13 @@ describe('a deadline that a late request moves past the end of the run', () => {
   it('gets a note if the client has had no response, and fails with a longer settle phase', () => {
     const { verdict, ofKind } = raft('2..6s', '3s');
     expect(verdict).toBe('pass');
-    expect(ofKind('postponed-deadline')).toMatchObject([{ severity: 'note' }]);
+    expect(ofKind('waived-deadline')).toMatchObject([{ severity: 'note' }]);
     expect(raft('2..6s', '4s').verdict).toBe('fail');
   });
 
   it('gets no note if the system recovers in time', () => {
     const { verdict, ofKind } = raft('150..300ms', '3s');
     expect(verdict).toBe('pass');
-    expect(ofKind('postponed-deadline')).toEqual([]);
+    expect(ofKind('waived-deadline')).toEqual([]);
   });
 });

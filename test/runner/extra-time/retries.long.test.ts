@@ -51,7 +51,7 @@ describe('operations that stop for good', () => {
     const { found, text } = run(({ hasRestarted, key }) => (hasRestarted && key === 'x1' ? 'reject' : 'serve'), {
       wanted: 'always: []',
     });
-    expect(found).toEqual(['always-rejected']);
+    expect(found).toEqual(['undeclared-stop']);
     expect(text).toContain('on x1 are all rejected');
   });
 
@@ -69,13 +69,13 @@ describe('operations that stop for good', () => {
   it.each(['read', 'write'])("fail a listed progress if the server rejects every '%s'", (rejected) => {
     const rejects: Behaviour = ({ hasRestarted, f }) => (hasRestarted && f === rejected ? 'reject' : 'serve');
     expect(run(rejects, { wanted: 'always: [], eventually: [progress]' }).found).toEqual(['progress']);
-    expect(run(rejects, { wanted: 'always: []' }).found).toEqual(['always-rejected']);
+    expect(run(rejects, { wanted: 'always: []' }).found).toEqual(['undeclared-stop']);
   });
 
   it('have both of their released names in a JSON report if they have never worked', () => {
     const { sweep, text } = run(({ key }) => (key === 'x1' ? 'ignore' : 'serve'));
     const [seed] = JSON.parse(jsonReport([sweep], { version: '1' })).scenarios[0].runs;
-    expect(seed.facts).toMatchObject([{ kind: 'always-rejected', symptom: 'no-result' }]);
+    expect(seed.facts).toMatchObject([{ kind: 'undeclared-stop', symptom: 'no-result' }]);
     expect(text).toContain('get no result. They never worked');
   });
 

@@ -15,7 +15,7 @@ it('a gap qualifies a failure only if messages connect the two nodes, and the fa
   const watch = new GapWatch();
   const fact = () => watch.factAbout({ nodes: [test], message: '1 is not 2' }, simulation);
   watch.onSend(test, api);
-  expect(fact()!.kind).toBe('gap-elsewhere');
+  expect(fact()!.kind).toBe('beside-failure');
   watch.onSend(database, api);
   expect(fact()).toMatchObject({ kind: 'gap-near-failure', message: expect.stringMatching(/io_uring.*1 is not 2/s) });
 });

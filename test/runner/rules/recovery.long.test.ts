@@ -56,7 +56,7 @@ describe.each(Object.keys(protocols) as (keyof typeof protocols)[])('%s', (name)
       // The other servers hide a failed one from the clients, or abort the transactions that need it.
       const isMasked = kind === 'node' || kind === 'everything';
       const mayWarn = isMasked || scenario !== plain;
-      expect(mayWarn ? ['liveness', 'undeclared-stop', 'always-rejected'] : ['liveness']).toContain(found[0]);
+      expect(mayWarn ? ['liveness', 'undeclared-stop'] : ['liveness']).toContain(found[0]);
     }
   });
 });

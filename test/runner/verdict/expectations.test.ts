@@ -160,7 +160,7 @@ describe('a liveness property', () => {
     ['not-judged: known to fail', {}, { eventually: [[null]], ...violating('progress', true) }],
     [ENDED_EARLY, {}, endedEarly],
     ['inconclusive: not decided in 1 seed', {}, undecided('progress')],
-    ['not-judged: not everything works again', {}, withFact('always-rejected')],
+    ['not-judged: not everything works again', {}, withFact('undeclared-stop')],
     ['not-judged: the clients waited only for', {}, withFact('may-stop'), declared],
     [`${IDLE} no time window`, {}, withFact('may-stop')],
     [`${IDLE} no time window`, {}, {}, declared],

@@ -25,5 +25,5 @@ export function briefFaults({
   const message =
     `${faults.join(', ')} ended undetected after at most ${span(Math.max(...misses.values()))}, which is shorter ` +
     `than the bound on ${name}. An undetected fault exceeds that bound, however short it is`;
-  return [{ kind: 'brief-fault', message, remedy: REMEDY, line: position?.line }];
+  return [{ kind: 'beside-failure', message, remedy: REMEDY, line: position?.line }];
 }
