@@ -12,11 +12,12 @@ expect: { metrics: { ${metrics} } }`;
   const bound = 'recovery-time: { atMost: 5s }';
 
   it.each(['', ', { at: 4s, clock: participant2, drift: 0.1% }'])(
-    'gets a warning if most requests fail after it%s',
+    'is inconclusive if most requests fail after it%s',
     (fault) => {
-      expect(swept(halfWorking(bound, fault)).warnings).toEqual([
-        expect.stringMatching(/From 5 s .* still failed.* bound on goodput/),
-      ]);
+      const { verdict, diagnostics } = swept(halfWorking(bound, fault));
+      expect(verdict).toBe('inconclusive');
+      const doubt = diagnostics.find(({ kind }) => kind === 'bound-in-doubt');
+      expect(doubt?.message).toMatch(/From 5 s .* still failed.* bound on goodput/);
     },
   );
 

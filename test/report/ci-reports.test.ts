@@ -66,7 +66,7 @@ describe('the JUnit report', () => {
     expect(count(/<failure /g)).toBe(Number(failures));
     expect(count(/<error /g)).toBe(Number(errors));
     expect(count(/<skipped /g)).toBe(Number(skipped));
-    expect([failures, errors, skipped]).toEqual(['2', '1', 2]);
+    expect([failures, errors, skipped]).toEqual(['2', '2', 1]);
   });
 
   it('includes the command that reproduces a failure', () => {

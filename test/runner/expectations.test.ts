@@ -147,8 +147,11 @@ describe('faults that never fire', () => {
     expect(sweep('{ always: [] }', SEEDS, { rest, partial: true }).verdict).toBe('pass');
   });
 
-  it('are only noted for a single seed', () => {
-    expect(sweep('{ always: [] }', [7], { rest })).toMatchObject({ verdict: 'pass', neverFired: ['faults[0]'] });
+  it('make even a single seed inconclusive', () => {
+    expect(sweep('{ always: [] }', [7], { rest })).toMatchObject({
+      verdict: 'inconclusive',
+      neverFired: ['faults[0]'],
+    });
   });
 });
 

@@ -52,16 +52,23 @@ describe('a liveness property that is expected to be violated', () => {
   const lost = 'faults: [{ at: 1s, crash: majority, for: forever }]\n';
 
   it('passes if it is violated, and is not also required to hold', () => {
-    expect(verdictOf(`${lost}expect: { violated: [progress] }\n`)).toEqual({
-      verdict: 'pass',
-      expectations: ['violated progress pass'],
-    });
-    const own = `${lost}expect: { violated: [progress], eventually: [{ progress: true, within: 1s, after: settle }] }\n`;
-    expect(verdictOf(own)).toEqual({ verdict: 'pass', expectations: ['violated progress pass'] });
+    const own = ', eventually: [{ progress: true, within: 1s, after: settle }]';
+    for (const listed of ['', own]) {
+      expect(verdictOf(`${lost}expect: { violated: [progress], always: []${listed} }\n`)).toEqual({
+        verdict: 'pass',
+        expectations: ['violated progress pass'],
+      });
+    }
+  });
+
+  it('keeps the safety checks', () => {
+    expect(verdictOf(`${lost}expect: { violated: [progress] }\n`).expectations).toContain(
+      'always election-safety pass',
+    );
   });
 
   it('fails if it holds', () => {
-    expect(verdictOf('expect: { violated: [progress] }\n').expectations).toEqual(['violated progress fail']);
+    expect(verdictOf('expect: { violated: [progress] }\n').expectations).toContain('violated progress fail');
   });
 });
 

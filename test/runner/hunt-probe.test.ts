@@ -95,9 +95,10 @@ describe('the probe of a hunt', () => {
 it('gives one scenario in eleven a far replica', () => {
   const base = new BaseScenario({ scenario: 'hunt', protocol: 'raft' }, 'hunt.yaml', defaultRegistry());
   const generator = new ScenarioGenerator(base, { name: '1', profile: DEFAULT_PROFILE });
-  const all = Array.from({ length: 22 }, (_, index) => generator.of(1 + index * SEEDS_PER_SCENARIO));
+  const all = Array.from({ length: 44 }, (_, index) => generator.of(1 + index * SEEDS_PER_SCENARIO));
   const changed = all.filter(({ kind }) => kind.startsWith('unequal'));
-  expect(changed.map(({ kind }) => kind)).toEqual(['unequal-failover', 'unequal-churn']);
+  expect(changed).toHaveLength(4);
+  expect(new Set(changed.map(({ kind }) => kind))).toEqual(new Set(['unequal-failover', 'unequal-churn']));
   expect(changed).toMatchObject(changed.map(() => ({ document: { network: { links: [{}, {}] } } })));
   expect(changed.flatMap(({ scenario }) => scenario.faults.map(({ verb }) => verb))).toContain('disk');
 });

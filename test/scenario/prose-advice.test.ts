@@ -91,14 +91,6 @@ const CASES: readonly (readonly [scenario: string, wrong: string, advice: string
     'settle }]\nrun: { for: 10s }',
   ],
   [
-    'expect: { eventually: [{ progress: true, within: 1sVALUE }] }\nfaults: [{ at: 1s, crash: n1, for: 1s }]',
-    '',
-    "Add 'after: settle'",
-    ', after: settle',
-    ', after: start',
-    ', after: crash',
-  ],
-  [
     'expect: { eventually: [{ progress: true, after: settle, within: VALUE',
     '60s }] }\nrun: { settle: 3s }',
     "raise 'run.settle'",

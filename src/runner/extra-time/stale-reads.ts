@@ -19,6 +19,8 @@ export function* readFromEveryServer(run: ExtraTime): Interruptible<readonly Ans
   const pair = client !== undefined && run.canRetry ? writeAndReadOf(run) : null;
   const servers = [...run.contacts.servers].filter((each) => remaining.isUp(each) && remaining.members.includes(each));
   if (pair === null || servers.length < 2) return [];
+  // An operation at the last instant of the run would appear in its history.
+  yield* run.continueFor(1);
   for (let round = 0; round < ROUNDS; round += 1) {
     for (const server of servers) {
       if (!(yield* perform(run, client!, pair.write, { ...pair.read, server }))) return [];

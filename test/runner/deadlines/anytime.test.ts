@@ -10,10 +10,10 @@ const outageOf = (length: string, metrics = '{}') =>
     `expect: { eventually: [{ progress: true, within: 1s, after: anytime }], metrics: ${metrics} }`,
   ]);
 
-it('a wait that passes only because it spans two windows gets a warning, whose advice makes it fail', () => {
-  const { verdict, warnings } = outageOf('1600ms');
-  expect(verdict).toBe('pass');
-  const [, bound] = /add '(.+?)' to 'expect.metrics'/.exec(warnings[0]!)!;
+it('a wait that passes only because it spans two windows is inconclusive, and the advice makes it fail', () => {
+  const { verdict, ofKind } = outageOf('1600ms');
+  expect(verdict).toBe('inconclusive');
+  const [, bound] = /add '(.+?)' to 'expect.metrics'/.exec(ofKind('long-wait')[0]!.message)!;
   expect(outageOf('1600ms', `{ ${bound} }`).verdict).toBe('fail');
 });
 

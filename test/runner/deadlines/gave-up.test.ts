@@ -7,6 +7,8 @@ const raft = (clients: string, fault: string, seed: number, ...rest: readonly st
     [seed],
   );
 
+const blamesClients = ({ message }: { message: string }) => message.includes('gave up');
+
 const AFTER_CRASH = eventually('{ progress: true, within: 1s, after: crash }');
 
 describe('a miss only by clients that gave up', () => {
@@ -29,7 +31,7 @@ describe('a miss only by clients that gave up', () => {
       ],
       [3],
     );
-    expect(ofKind('beside-failure')).toHaveLength(1);
+    expect(ofKind('beside-failure').filter(blamesClients)).toHaveLength(1);
   });
 
   it.each([
@@ -67,5 +69,5 @@ it.each([
 ])('a miss does not blame the clients if %s', (_, clients, fault, rest) => {
   const { verdict, ofKind } = raft(clients, fault, 1, ...rest);
   expect(verdict).toBe('fail');
-  expect(ofKind('beside-failure')).toEqual([]);
+  expect(ofKind('beside-failure').filter(blamesClients)).toEqual([]);
 });

@@ -15,8 +15,25 @@ const raft = (entries: readonly string[], after = 'crash') =>
   ]);
 
 describe('a deadline that another fault interrupts', () => {
-  it('is named with both faults if it is missed', () => {
-    const { verdict, ofKind } = raft([OUTAGE, PAUSE, HARMLESS_CRASH]);
+  it.each([
+    ['a brief pause', PAUSE],
+    ['a delay that stays', '{ at: 1200ms, link: { from: n3, to: c1 }, delay: 1ms, for: forever }'],
+  ])('starts again after %s, and is inconclusive if it is missed again', (_, other) => {
+    expect(raft([OUTAGE, other, HARMLESS_CRASH]).verdict).toBe('inconclusive');
+    expect(raft([SHORT_OUTAGE, other, HARMLESS_CRASH]).verdict).toBe('pass');
+  });
+
+  it('is the same in either order if both faults start together', () => {
+    const pause = PAUSE.replace('1200ms', '1s');
+    const verdicts = (crash: string) => [raft([crash, pause]).verdict, raft([pause, crash]).verdict];
+    expect([verdicts(OUTAGE), verdicts(SHORT_OUTAGE)]).toEqual([
+      ['fail', 'fail'],
+      ['pass', 'pass'],
+    ]);
+  });
+
+  it('is named with both faults if it is met only after the other fault', () => {
+    const { verdict, ofKind } = raft([OUTAGE, PAUSE.replace('10ms', '1400ms'), HARMLESS_CRASH]);
     expect(verdict).toBe('pass');
     expect(ofKind('waived-deadline')).toMatchObject([
       {
@@ -33,10 +50,10 @@ describe('a deadline that another fault interrupts', () => {
     expect(ofKind('waived-deadline')).toEqual([]);
   });
 
-  it('is inconclusive if it is missed and is the only one, and both remedies give a verdict', () => {
+  it('is inconclusive if it is missed and is the only one, but has a verdict if the faults are further apart', () => {
     const { verdict, check } = raft([OUTAGE, PAUSE]);
     expect(verdict).toBe('inconclusive');
-    expect(check.detail).toMatch(/Leave more time between the faults.*'after: settle'/);
+    expect(check.detail).toMatch(/leave more time between them/);
     expect(raft([OUTAGE, PAUSE.replace('1200ms', '2200ms')]).verdict).toBe('fail');
     expect(raft([OUTAGE, PAUSE], 'settle').verdict).toBe('pass');
   });
@@ -71,4 +88,19 @@ it("an interrupted deadline at the end of a fault has the same result with 'heal
   const waived = [{ met: 0, waived: 1 }];
   expect(countsWith('{ at: 10ms, crash: n1, for: 500ms }')).toEqual(waived);
   expect(countsWith('{ at: 10ms, crash: n1 }', '{ at: 510ms, heal: all }')).toEqual(waived);
+});
+
+describe("'within' without 'after'", () => {
+  const verdictOf = (outage: string, after = '') =>
+    checked([...RAFT, 'run: { for: 5s }', faults(outage), eventually(`{ progress: true, within: 1s${after} }`)])
+      .verdict;
+
+  it('passes if the limit also holds after each fault', () => {
+    expect(verdictOf(SHORT_OUTAGE)).toBe('pass');
+  });
+
+  it('is inconclusive if it holds only after the settle phase, and either remedy gives a verdict', () => {
+    expect(verdictOf(OUTAGE)).toBe('inconclusive');
+    expect([verdictOf(OUTAGE, ', after: crash'), verdictOf(OUTAGE, ', after: settle')]).toEqual(['fail', 'pass']);
+  });
 });

@@ -13,13 +13,13 @@ const raft = (...steps: readonly string[]) =>
     eventually('{ leader: one, within: 20ms, after: crash }'),
   ]);
 
-it('a deadline within the steps gets a warning', () => {
+it('a deadline within the steps is inconclusive', () => {
   const { verdict, ofKind } = raft(CRASHES, RECOVERY);
-  expect(verdict).toBe('pass');
-  expect(ofKind('deadline-in-steps')).toMatchObject([{ severity: 'warning' }]);
+  expect(verdict).toBe('inconclusive');
+  expect(ofKind('deadline-in-steps')).toMatchObject([{ severity: 'inconclusive' }]);
 });
 
-it('a deadline after the steps is checked on time, as that warning advises', () => {
+it('a deadline after the steps is checked on time, as the report advises', () => {
   const { verdict, ofKind } = raft(CRASHES);
   expect(verdict).toBe('fail');
   expect(ofKind('deadline-in-steps')).toEqual([]);

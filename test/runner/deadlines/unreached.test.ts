@@ -10,11 +10,11 @@ describe('a deadline after the end of the run', () => {
       eventually('{ leader: one, within: 1s, after: crash }'),
     ]);
 
-  it('gets a warning if it has not been met, and fails with a longer settle phase', () => {
+  it('is inconclusive if it has not been met, and fails with a longer settle phase', () => {
     const { verdict, ofKind } = raft('[n1, n2]', '600ms');
-    expect(verdict).toBe('pass');
+    expect(verdict).toBe('inconclusive');
     expect(ofKind('unreached-deadline')).toMatchObject([
-      { severity: 'warning', message: expect.stringMatching(/deadline at 3\.900 s.*increase 'run.settle'/) },
+      { severity: 'inconclusive', message: expect.stringMatching(/deadline at 3\.900 s.*increase 'run.settle'/) },
     ]);
     expect(raft('[n1, n2]', '1s').verdict).toBe('fail');
   });

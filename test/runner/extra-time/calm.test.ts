@@ -147,7 +147,6 @@ describe('the default deadline of progress on a lossy network', () => {
 it('a list in eventually does not turn off the progress that the protocol guarantees', () => {
   const hangs = damagedStore(({ hasRestarted }) => (hasRestarted ? 'ignore' : 'serve'));
   const rest = 'clients: { count: 2, rate: 10/s }\nrun: { for: 2s }\nfaults: [{ at: 1s, restart: n1 }]';
-  const { found, text } = outcomeOf(scenarioOf(`${rest}\nexpect: { eventually: [some-decided] }`, hangs));
-  expect(found).toEqual(['undeclared-stop']);
-  expect(text).toContain("add this to 'expect.eventually': { progress: true, within: forever }");
+  const { found } = outcomeOf(scenarioOf(`${rest}\nexpect: { eventually: [some-decided] }`, hangs));
+  expect(found).toEqual(['progress']);
 });

@@ -124,7 +124,8 @@ describe('a detector that declares no timeout', () => {
     'expect: { eventually: [{ strong-completeness: true, within: 100s, after: crash }] }';
 
   it('gets the rest of its deadline before it must stay right', () => {
-    expect(sweepOf(scenario('90s'), silent)).toMatchObject({ verdict: 'pass', violated: [] });
+    // The second deadline lies after the end of the run.
+    expect(sweepOf(scenario('90s'), silent)).toMatchObject({ verdict: 'inconclusive', violated: [] });
   });
 
   it.each(['', 'expect: { eventually: [{ eventual-strong-accuracy: true, within: forever }] }'])(

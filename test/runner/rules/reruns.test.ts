@@ -47,15 +47,12 @@ it.each([2, 5, 12])('%i shards make the same reruns as the whole sweep', (of) =>
   expect(shards.flat()).toEqual(rerunsOf('12'));
 });
 
-it.each([
-  [false, 'pass'],
-  [true, 'fail'],
-])('the default check reports nondeterminism in the result (warnings denied: %s)', (denyWarnings, verdict) => {
+it('the default check makes the result of nondeterministic code inconclusive', () => {
   const first = withoutPause(runOne(scenario, 1, { strict: false }));
-  const sweep = new Sweep(scenario, { seedsArePartial: false, denyWarnings });
+  const sweep = new Sweep(scenario, { seedsArePartial: false });
   sweep.add(withoutPause(withReruns(first, scenario, rerunsOf('12')[0]!)).result);
   expect(sweep.finish()).toMatchObject({
-    verdict,
+    verdict: 'inconclusive',
     diagnostics: [{ message: expect.stringContaining('not deterministic') }],
   });
 });

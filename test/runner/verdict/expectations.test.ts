@@ -91,7 +91,7 @@ it.each<[string, object, object[], Setting?]>([
   ],
   ['not-judged: no events', always({ position: null }), [idle]],
   ['not-judged: no events', always(), [idle], { scope: 'part' }],
-  ['not-judged: a program reported nothing; see the warning', always(), [withFact('silent-sdk', 'safe')]],
+  ['inconclusive: a program reported nothing', always(), [withFact('silent-sdk', 'safe')]],
   [
     'fail: holds as written, but is violated if the faults start later',
     always(),
