@@ -1,5 +1,6 @@
 import { loaderOf } from '../scenario/host-loader.js';
 import type { Override } from '../scenario/load.js';
+import type { ProbedPeriods } from '../scenario/periods/run-length.js';
 import type { Registry } from '../scenario/registry.js';
 import { registryWith } from '../scenario/registry-with.js';
 import type { Scenario } from '../scenario/scenario.js';
@@ -20,12 +21,14 @@ export interface Changes {
   readonly isStored?: true;
   /** @internal See `LoadInput.isUneditable`. */
   readonly isUneditable?: true;
+  /** @internal See `LoadInput.probedPeriods`. */
+  readonly probedPeriods?: ProbedPeriods;
   /** The PATH of native programs, if it is that of a recorded run instead of this machine's. */
   readonly searchPath?: string | undefined;
 }
 
 /** The changes of a scenario that a command has generated. */
-export const GENERATED: Changes = { overrides: [], bug: null, variant: null, isUneditable: true };
+export const GENERATED: Changes = { overrides: [], bug: null, variant: null, isUneditable: true, probedPeriods: {} };
 
 /**
  * Plain data from which a worker can load the same scenario. The loaded scenario contains functions, so it cannot be

@@ -7,6 +7,7 @@ import { checkProtocolFile, noteReplacedValues, refuseOverwritten, refuseTopLeve
 import { type Setting, withSettings } from './layers/merge.js';
 import { type Overridden, replacedChecks } from './layers/replaced-checks.js';
 import type { Variant } from './layers/variants.js';
+import { lengthForPeriods, type ProbedPeriods } from './periods/run-length.js';
 import type { Scenario } from './scenario.js';
 import type { Reading } from './sections/cast.js';
 import { Problems } from './text/problem.js';
@@ -19,6 +20,8 @@ export interface ExpandInput extends LayersInput {
   readonly isStored?: true;
   /** @internal True if nobody can edit the text, because a command has generated or stored it. Its settings then get no advice. */
   readonly isUneditable?: true;
+  /** @internal Without it, the loader may run a user's nodes in the calling thread to find their periods. */
+  readonly probedPeriods?: ProbedPeriods;
 }
 
 /** One variant of a file, with all its layers merged. */
@@ -44,7 +47,7 @@ export function expand(layers: Layers, input: ExpandInput, reading: Reading): re
     if (!input.isStored) refuseOverwritten(layers.root, variant.settings, problems);
     if (!checkProtocolFile(tree, unvaried, problems)) return [];
     const merged = { variant, tree, identity: identityOf(layers, variant, input) };
-    const scenario = scenarioOf(merged, layers, index === 0, reading);
+    const scenario = scenarioOf(merged, layers, { isFirst: index === 0, probed: input.probedPeriods }, reading);
     if (scenario === null) return [];
     // An invalid fault has placeholders for its times.
     const isRefusable = !input.isStored && !input.isUneditable && problems.errors.length === 0;
@@ -66,12 +69,37 @@ function identityOf({ root, set }: Layers, { label, axes, settings }: Variant, {
   };
 }
 
-/** @param isFirst true for the one variant that gets the notes on the matrix */
-function scenarioOf(merged: Merged, layers: Layers, isFirst: boolean, reading: Reading): Scenario | null {
-  const { variant, tree, identity } = merged;
-  // Each variant keeps its own warnings for its reports.
-  const own = new Problems();
-  const scenario = assemble(tree, identity, { ...reading, problems: own });
+interface Assembled {
+  readonly scenario: Scenario | null;
+  /** Each variant keeps its own warnings for its reports. */
+  readonly own: Problems;
+}
+
+/** Only a whole scenario has periods, so one with a slow timer is assembled again with a longer run. */
+function assembleForPeriods(
+  { tree, identity }: Merged,
+  probed: ProbedPeriods | undefined,
+  reading: Reading,
+): Assembled {
+  const lasting = (leastForUs: number): Assembled => {
+    const own = new Problems();
+    return { scenario: assemble(tree, identity, { ...reading, problems: own, leastForUs }), own };
+  };
+  const usual = lasting(0);
+  const lengthUs =
+    usual.scenario === null || usual.own.errors.length > 0 ? null : lengthForPeriods(usual.scenario, probed);
+  return lengthUs === null ? usual : lasting(lengthUs);
+}
+
+interface Context {
+  /** True for the one variant that gets the notes on the matrix. */
+  readonly isFirst: boolean;
+  readonly probed: ProbedPeriods | undefined;
+}
+
+function scenarioOf(merged: Merged, layers: Layers, { isFirst, probed }: Context, reading: Reading): Scenario | null {
+  const { variant, tree } = merged;
+  const { scenario, own } = assembleForPeriods(merged, probed, reading);
   if (isFirst && own.errors.length === 0) {
     const paths = variant.axes.map(({ path }) => path);
     noteReplacedValues(layers.root, paths, (setting) => problemsWith(setting, merged, reading), own);

@@ -20,6 +20,8 @@ export interface Demands {
   readonly faults: readonly PlannedFault[];
   /** The longest `within` that the scenario sets and that counts from the start of the settle phase. */
   readonly longestWithinUs: Microseconds;
+  /** The time in which the slowest periodic timer fires several times. */
+  readonly leastForUs: Microseconds;
   /** The time that the protocol may need to recover with its timeouts. */
   readonly allowanceUs: Microseconds;
 }
@@ -27,7 +29,7 @@ export interface Demands {
 export function phasesOf(written: Partial<Phases>, demands: Demands): Phases {
   const { choice, faults, allowanceUs } = demands;
   const atLeast = (forUs: Microseconds, settleUs: Microseconds): Phases => ({
-    forUs: written.forUs ?? faultPhaseUs(Math.max(usualUs('for'), forUs), demands),
+    forUs: written.forUs ?? faultPhaseUs(Math.max(usualUs('for'), demands.leastForUs, forUs), demands),
     settleUs: written.settleUs ?? Math.max(usualUs('settle'), settleUs, demands.longestWithinUs),
   });
   if (choice?.systems !== undefined) {
@@ -80,7 +82,7 @@ function needsLongerSettle(choice: ProtocolChoice, faults: readonly PlannedFault
   });
 }
 
-function usualUs(phase: 'for' | 'settle'): Microseconds {
+export function usualUs(phase: 'for' | 'settle'): Microseconds {
   return defaultOf(RUN_FIELDS[phase]) as number;
 }
 

@@ -9,7 +9,7 @@ export const rolledBackDeploys: ScenarioStep = {
   changedIn: '2.0.0',
   apply(scenario) {
     return edited(scenario, ({ path, data }) => {
-      const isOpen = ENTRY.test(path) && isStored(data) && 'deploy' in data && !('for' in data);
+      const isOpen = ENTRY.test(path) && isStored(data) && data.deploy !== undefined && data.for === undefined;
       return isOpen ? { add: { for: 'settle' } } : undefined;
     });
   },

@@ -4,6 +4,7 @@ import { fixedTimeout, unplacedNearby } from './distant-clients.js';
 import { embeddedFiles } from './embedded-files.js';
 import { firstRole } from './first-role.js';
 import { fixedPhases } from './fixed-phases.js';
+import { ignoredPeriods } from './ignored-periods.js';
 import { knownCauses } from './known-causes.js';
 import { linksOfMembers } from './links-of-members.js';
 import { needsControl } from './needs-control.js';
@@ -30,6 +31,7 @@ const STEPS: readonly ScenarioStep[] = [
   unplacedNearby,
   fixedTimeout,
   firstRole,
+  ignoredPeriods,
   commonStart,
 ];
 

@@ -68,7 +68,8 @@ export async function loadSource(
   const read = async (protocols: readonly ProtocolDefinition[], needsPlugins: boolean) => {
     const plain = registryWith(protocols, custom ?? undefined, customFile, programs);
     const registry = needsPlugins ? (await import('../../programs/plugins/index.js')).withPlugins(plain) : plain;
-    return loadScenarios({ ...source, registry, ...changes });
+    // Nothing would protect this thread from a handler that hangs. See `loadWithPeriods`.
+    return loadScenarios({ ...source, registry, probedPeriods: {}, ...changes });
   };
   const named = await protocolsNamedIn([...textsOf(source), ...changes.overrides.map(({ value }) => value)]);
   const first = await read(named, programs !== undefined || (custom !== null && definesPrograms(custom)));

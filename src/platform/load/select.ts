@@ -12,7 +12,8 @@ import { plural } from '../../text/quantities.js';
 import { withMigratedRegression } from '../formats/stored-scenario.js';
 import type { CommonOptions } from '../operations/options.js';
 import { applyFilter, type Filter } from './filter.js';
-import { isUserCode, loadSource, namesExecutables, readSources } from './load.js';
+import { isUserCode, namesExecutables, readSources } from './load.js';
+import { loadWithPeriods } from './load-with-periods.js';
 
 /** A scenario given as YAML text. Protocol files and programs are found relative to `file`, which need not exist. */
 export interface InlineScenario {
@@ -61,7 +62,7 @@ export class InvalidScenarioError extends UsageError {
   }
 }
 
-export interface SelectOptions extends Pick<CommonOptions, 'painter' | 'onWarning' | 'pool'> {
+export interface SelectOptions extends Pick<CommonOptions, 'painter' | 'onWarning' | 'pool' | 'signal'> {
   /** Files to leave out. */
   readonly skip?: ((file: string) => boolean) | undefined;
 }
@@ -74,7 +75,7 @@ export interface SelectOptions extends Pick<CommonOptions, 'painter' | 'onWarnin
 export async function selectScenarios(
   inputs: ScenarioInput | readonly ScenarioInput[],
   changes: Changes,
-  { painter, onWarning, pool, skip }: SelectOptions = {},
+  { painter, onWarning, pool, signal, skip }: SelectOptions = {},
 ): Promise<Selection> {
   const all = [inputs].flat().map(pathOrSource);
   const paths = all.filter((input) => typeof input === 'string');
@@ -94,7 +95,7 @@ export async function selectScenarios(
   const subjects: Subject[] = [];
   const fixable: string[] = [];
   for (const source of sources) {
-    const loaded = await loadSource(source, changes, painter);
+    const loaded = await loadWithPeriods(source, changes, { painter, pool, signal });
     for (const text of loaded.warnings) onWarning?.(`${text}\n`, true, true);
     problems.push(...loaded.problems);
     if (files.some((file) => file === source.file) && loaded.details.some(({ edits }) => edits !== undefined))

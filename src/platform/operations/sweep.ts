@@ -144,7 +144,7 @@ export async function withSweep<Result>(
       else if (shard !== null && position % shard.of !== shard.index - 1) sweeps.push({ subject, seeds: NO_SEEDS });
       else {
         const runTrial = trialRunner({ ...common, stop: searchStop }, options);
-        sweeps.push(await findThreshold({ subject, seeds: selectSeeds(own, choice) }, runTrial));
+        sweeps.push(await findThreshold({ subject, seeds: selectSeeds(own, choice) }, runTrial, { pool }));
       }
     }
     const leftMs = budgetMs && Math.max(0, budgetMs - (performance.now() - searchStartMs));

@@ -24,6 +24,7 @@ export const jobs = {
     const { probeCacheOf } = await import('../../features/hunt/node/probe-cache.js');
     return probeJob(await probeCacheOf(subject));
   },
+  'longest-period': async () => (await import('../../jobs/longest-period.js')).longestPeriodJob,
   record: async () => (await import('../../jobs/record.js')).recordJob,
   inspect: async () => {
     const { inspectJob } = await import('../../jobs/programs/inspect.js');

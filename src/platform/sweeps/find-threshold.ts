@@ -11,7 +11,7 @@ import { shownTrial, type Trial, thresholdOf, trialOf } from '../../runner/thres
 import { settingText } from '../../scenario/fields/search-range.js';
 import type { Scenario, SeedRange } from '../../scenario/scenario.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
-import { loadSource } from '../load/load.js';
+import { loadWithPeriods, type PeriodOptions } from '../load/load-with-periods.js';
 import { InvalidScenarioError } from '../load/select.js';
 import type { SubjectSeeds } from './run-scenarios.js';
 
@@ -40,7 +40,11 @@ export function refuseWithFind(scenarios: readonly Scenario[], flags: Readonly<R
  * Searches until a value also passes with new seeds, or none is left. Seeds that refute an answer join those of the
  * search, so that each further answer is less likely to be refuted.
  */
-export async function findThreshold(written: SubjectSeeds, run: RunTrial): Promise<Searched> {
+export async function findThreshold(
+  written: SubjectSeeds,
+  run: RunTrial,
+  options: PeriodOptions = {},
+): Promise<Searched> {
   const { scenario } = written.subject;
   const { find } = scenario;
   if (find === undefined) return written;
@@ -52,7 +56,7 @@ export async function findThreshold(written: SubjectSeeds, run: RunTrial): Promi
     return { subject, seeds, threshold, ...(known?.scenario === subject.scenario && { known }) };
   };
   const attempt = async (value: number, seeds: SeedSelection) => {
-    const sweep = { subject: await subjectWith(written.subject, settingText(value, find.range)), seeds };
+    const sweep = { subject: await subjectWith(written.subject, settingText(value, find.range), options), seeds };
     const result = await run(sweep, `${labelOf(scenario)}: ${find.path} = ${settingText(value, find.range)}`);
     if (result === null) return null;
     const trial = { ...trialOf(find, value, result), ...sweep };
@@ -100,9 +104,17 @@ function unusedSeeds({ ranges }: SeedSelection, count: number): SeedRange {
 }
 
 /** Sets the value as `--set` would, so that artifacts and replay commands include it. */
-export async function subjectWith({ source, changes, scenario }: Subject, value: string): Promise<Subject> {
+export async function subjectWith(
+  { source, changes, scenario }: Subject,
+  value: string,
+  options: PeriodOptions = {},
+): Promise<Subject> {
   const overrides = [...changes.overrides, { path: scenario.find!.path, value }];
-  const { subjects, problems } = await loadSource(source, { ...changes, overrides, variant: scenario.variant });
+  const { subjects, problems } = await loadWithPeriods(
+    source,
+    { ...changes, overrides, variant: scenario.variant },
+    options,
+  );
   if (problems.length > 0) throw new InvalidScenarioError(problems);
   return subjects[0]!;
 }

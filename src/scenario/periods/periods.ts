@@ -40,6 +40,11 @@ export function hasTimerPhases(scenario: Scenario): boolean {
   return timerPhasesOf(scenario).some((phase) => phase !== null);
 }
 
+/** Whether `longestPeriodOf` runs the scenario's nodes. */
+export function isProbed({ protocol }: Scenario): boolean {
+  return protocol.period === undefined && hasUserClasses(protocol);
+}
+
 const ofScenario = new WeakMap<Scenario, readonly ServerTimers[]>();
 
 function timersOf(scenario: Scenario): readonly ServerTimers[] {
@@ -50,7 +55,7 @@ function timersOf(scenario: Scenario): readonly ServerTimers[] {
 function findTimers(scenario: Scenario): readonly ServerTimers[] {
   const { protocol, nodes } = scenario;
   const { period } = protocol;
-  if (period === undefined) return hasUserClasses(protocol) ? probedTimers(scenario, NAMED_TIMERS) : [];
+  if (period === undefined) return isProbed(scenario) ? probedTimers(scenario, NAMED_TIMERS) : [];
   return nodes.map((server) => {
     // A derived protocol may have replaced the option that holds the period.
     const longestUs = period(optionsFor(scenario, server)) || 0;

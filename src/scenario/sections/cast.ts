@@ -10,6 +10,8 @@ import type { Span } from '../text/tree.js';
 export interface Reading {
   readonly registry: Registry;
   readonly problems: Problems;
+  /** The least default length of the fault phase, which an earlier reading has derived from the periodic timers. */
+  readonly leastForUs?: number;
 }
 
 /** The fields of a scenario that its section `protocol` determines. */
