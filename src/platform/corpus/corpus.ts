@@ -94,16 +94,17 @@ export class Corpus {
   }
 
   /**
-   * Saves a scenario that does not fail, unless a file of that name has the same text.
+   * Saves a scenario without running it, unless a file of that name has the same text.
    *
    * @throws OutputError if the file cannot be written
    */
-  addPassing(name: string, text: string): string {
-    const stem = safeStem(name);
-    const related = this.files().filter((each) => each.startsWith(`${stem}.`));
-    return (
-      related.map((each) => this.pathOf(each)).find((file) => readText(file) === text) ?? this.addNumbered(stem, text)
-    );
+  addOnce(name: string, text: string): string {
+    return this.fileWith(name, text) ?? this.addNumbered(safeStem(name), text);
+  }
+
+  fileWith(name: string, text: string): string | undefined {
+    const related = this.files().filter((each) => each.startsWith(`${safeStem(name)}.`));
+    return related.map((each) => this.pathOf(each)).find((file) => readText(file) === text);
   }
 
   private addNumbered(stem: string, text: string): string {

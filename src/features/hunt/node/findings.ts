@@ -40,8 +40,11 @@ export interface SavingPlan {
   readonly untilMs?: number;
 }
 
-export interface FindingsPlan extends SavingPlan {
+export interface GeneratingPlan extends SavingPlan {
   readonly settings: GeneratorSettings;
+}
+
+export interface FindingsPlan extends GeneratingPlan {
   readonly untilMs: number;
 }
 
@@ -146,8 +149,8 @@ export async function shrunkDraft(
 ): Promise<Omit<Draft, 'artifact'>> {
   const { seed, run } = failure;
   const { strict, signal } = plan;
-  const { subject, document } = generatedFor(seed, plan, stop !== undefined && run?.isScreening);
-  const { scenario } = subject;
+  const isScreening = stop !== undefined && run?.isScreening;
+  const { subject } = generatedFor(seed, plan, isScreening);
   const options = {
     stop,
     timeBudget: Number.isFinite(budgetMs) ? budgetMs : undefined,
@@ -164,16 +167,7 @@ export async function shrunkDraft(
           (result) => result.shrunk,
           (error) => warn(error, plan),
         );
-  const whole = {
-    scenario: scenario.name,
-    ...document,
-    run: { ...(document.run as Document), seeds: `${seed}..${seed}` },
-  };
-  const comment = [
-    `Found by ${plan.command}, seed ${seed}. Not shrunk.`,
-    ...`${failure.property}: ${failure.message}`.split('\n'),
-  ];
-  const text = shrunk?.text ?? writeRegression(output === undefined ? whole : movedTo(output, whole, subject), comment);
+  const text = shrunk?.text ?? unshrunkText(failure, output, plan, isScreening);
   const message = shrunk?.after.violation.message ?? failure.message;
   const cutOffAfter = !canShrink || shrunk?.end === 'minimal' ? null : (shrunk?.runs ?? 0);
   return {
@@ -187,9 +181,30 @@ export async function shrunkDraft(
   };
 }
 
+/**
+ * Returns the whole generated scenario of a failure, as a regression file.
+ *
+ * @param output a path in the directory in which the scenario will be saved
+ */
+export function unshrunkText(
+  { seed, property, message }: Failure,
+  output: string | undefined,
+  plan: GeneratingPlan,
+  isScreening = false,
+): string {
+  const { subject, document } = generatedFor(seed, plan, isScreening);
+  const whole = {
+    scenario: subject.scenario.name,
+    ...document,
+    run: { ...(document.run as Document), seeds: `${seed}..${seed}` },
+  };
+  const comment = [`Found by ${plan.command}, seed ${seed}. Not shrunk.`, ...`${property}: ${message}`.split('\n')];
+  return writeRegression(output === undefined ? whole : movedTo(output, whole, subject), comment);
+}
+
 function generatedFor(
   seed: number,
-  plan: FindingsPlan,
+  plan: GeneratingPlan,
   isScreening = false,
 ): { readonly subject: Subject; readonly document: Document } {
   const generated = generatorOf(plan.subject, plan.settings).of(seed);

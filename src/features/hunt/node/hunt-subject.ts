@@ -29,6 +29,7 @@ import type { GeneratorSettings } from '../generate/scenario-generator.js';
 import { ENDLESS } from '../generate/shards.js';
 import { type Failure, HuntTally } from '../generate/tally.js';
 import { calibrationFacts, timeoutOf } from './calibration.js';
+import { EarlyFindings } from './early-findings.js';
 import { type FindingsPlan, findingsOf, type SavingPlan, saveArtifact, worthShrinking } from './findings.js';
 import { readPosition, START, savePosition } from './hunt-state.js';
 import { omittedFaultFacts } from './omitted-faults.js';
@@ -73,7 +74,7 @@ export async function huntSubject(
   const key = positionKeyOf(subject.derivedFrom ?? subject.scenario.name, options);
   const resumed = resume ? corpus : null;
   const before = resumed === null ? START : readPosition(resumed, key);
-  const { tally, checks, lost, reported, stopped, endMs, settings, planned } = await search(
+  const { tally, checks, lost, early, reported, stopped, endMs, settings, planned } = await search(
     subject,
     before.next,
     limits,
@@ -93,6 +94,7 @@ export async function huntSubject(
   if (progress.failed > 0) options.onProgress?.({ phase: 'shrink', ...progress, leftMs: timeUntil(untilMs) });
   const saving: FindingsPlan = { ...savingPlanOf(subject, plan, options), settings, untilMs };
   const { findings, areSaved } = await findingsOf(chosen, saving);
+  if (areSaved) early.discard();
   const stops = await stopFindingsOf(tally.stops.values(), saving);
   const undecided = tally.firstUndecided && (await saveArtifact(tally.firstUndecided, saving));
   const tried = seeds.run + lost.length;
@@ -109,6 +111,8 @@ export async function huntSubject(
   const message = `the time budget ran out, so ${withCommas(planned - tried)} of ${plural(planned, 'seed')} did not run`;
   if (isCutShort && tried < planned)
     gaps.push({ kind: 'budget-spent', message, remedy: 'Raise or omit --time-budget' });
+  if (stopped === 'interrupt' && !plan.sources && tried < planned)
+    gaps.push({ kind: 'seeds-not-run', ...interruptionAfter(seeds.run) });
   const remarks = [...gaps, ...ofPreset, ...droppedExpectations(plan.sources ?? [], tally.marks)].map((fact) =>
     diagnosticOf(fact),
   );
@@ -133,18 +137,24 @@ export async function huntSubject(
   return { result, stopped, isSaved, planned };
 }
 
+export function interruptionAfter(seeds: number): { readonly message: string; readonly remedy: string } {
+  return { message: `the hunt was interrupted after ${plural(seeds, 'seed')}`, remedy: 'Let it finish' };
+}
+
 /** Runs generated scenarios until a limit is reached. */
 async function search(
   subject: Subject,
   next: number,
   limits: HuntLimits,
-  { pool, strict }: RerunPlan,
+  plan: HuntPlan,
   options: HuntOptions,
 ) {
+  const { pool, strict } = plan;
   const { name = '1', signal, onProgress, onWarning } = options;
   const { maxFailures, budgetMs } = limits;
   const tally = new HuntTally(subject.scenario, subject.document);
   const checks = new ExercisedChecks(subject.scenario);
+  const early = new EarlyFindings();
   const untilMs = performance.now() + budgetMs;
   const reserveMs = Math.max(budgetMs * SHRINKING.fraction, Math.min(budgetMs / 2, SHRINKING.leastMs));
   const isTimed = Number.isFinite(budgetMs);
@@ -194,6 +204,7 @@ async function search(
         checks.add(run);
         budget?.charge(run);
         const failure = tally.failures.find(({ seed }) => seed === run.seed);
+        if (failure !== undefined) early.save(failure, { ...savingPlanOf(subject, plan, options), settings });
         onProgress?.({
           phase: 'search',
           scenario,
@@ -219,7 +230,8 @@ async function search(
       ({ code }) => code === 'lost-seeds' || code === 'nondeterminism',
     );
     if (outcome.divergence !== null) onWarning?.(outcome.divergence);
-    return { tally, checks, lost, reported, settings, planned, endMs: untilMs, stopped: isFull() ? null : stop.reason };
+    const stopped = isFull() ? null : stop.reason;
+    return { tally, checks, lost, early, reported, settings, planned, endMs: untilMs, stopped };
   } finally {
     stop.release();
     searching.release();

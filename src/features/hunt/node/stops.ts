@@ -32,7 +32,7 @@ async function findingOfStop(stop: FirstStop, budgetMs: number, plan: FindingsPl
   const needs = signature.hasEndlessFault ? `${signature.needs} · a fault that never ends` : signature.needs;
   const finding = { kind, severity, property, message, seed, needs, text, isShrunk };
   try {
-    return { ...finding, file: directory?.addPassing(`${name}-${property}-stops`, text) ?? null };
+    return { ...finding, file: directory?.addOnce(`${name}-${property}-stops`, text) ?? null };
   } catch (error) {
     return { ...finding, file: warn(error, plan) };
   }
