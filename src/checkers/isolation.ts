@@ -1,6 +1,9 @@
+import { isUpdate, type Model } from '../models/model.js';
 import type { Listener } from '../sim/listening/listener.js';
+import type { History } from '../workloads/history.js';
 import { reportMalformedResponse } from './malformed-response.js';
 import type { PropertyContext, PropertyDefinition } from './property.js';
+import { reportContradiction } from './second-responses.js';
 import {
   type Anomaly,
   checkLevel,
@@ -25,7 +28,7 @@ class Isolation implements Listener {
   onEnd(): void {
     const { model, world } = this.context;
     const kind = transactionModels.find((name) => name === model?.name);
-    if (kind === undefined) {
+    if (model === null || kind === undefined) {
       this.context.leavesOut?.('isolation was not checked, because the workload has no transactions');
       return;
     }
@@ -42,9 +45,13 @@ class Isolation implements Listener {
     }
     const result = checkTransactions(log);
     const { verdict, detail } = checkLevel(result, this.level);
-    if (verdict === 'inconclusive')
-      this.context.needsTime!(detail.replace(/\.$/, ''), 'Give the clients more time without faults', true);
-    if (verdict !== 'fail') return;
+    if (verdict !== 'fail') {
+      const gap = verdict === 'inconclusive' ? detail.replace(/\.$/, '') : uncommittedWrites(events, model);
+      if (gap !== null) this.context.needsTime!(gap, 'Give the clients more time without faults', true);
+      // A weaker level lets two replicas answer a retried transaction from different states.
+      if (this.level === 'strict-serializable') reportContradiction(this.context, model, (_f, steps) => steps);
+      return;
+    }
     const worst = result.anomalies.find((anomaly) => refutes(anomaly, this.level));
     const ends = worst!.transactions.map(({ process, calledUs, endedUs }) => {
       return { node: world.clients[process % world.clients.length]!, atUs: endedUs ?? calledUs };
@@ -52,6 +59,17 @@ class Isolation implements Listener {
     const clients = [...new Set(ends.map(({ node }) => node))];
     this.context.violate(clients, `${inWords(worst!)} (${detail}).`, world.now(), () => ends);
   }
+}
+
+/** A store that aborts every transaction that writes satisfies every isolation level. */
+function uncommittedWrites(events: History, model: Model): string | null {
+  let invoked = 0;
+  for (let index = 0; index < events.length; index += 1) {
+    const event = events.at(index)!;
+    if (event.type === 'ok' && isUpdate(model, event)) return null;
+    if (event.type === 'invoke' && isUpdate(model, event)) invoked += 1;
+  }
+  return invoked === 0 ? null : 'no transaction that writes committed';
 }
 
 /** Formats an anomaly, such as `G-single: T1 read x as [1], …; T1 is process 0's append x 1 · r y [], T2 …`. */

@@ -8,6 +8,7 @@ import type { LateResponse, Listener } from '../sim/listening/listener.js';
 import type { Observations } from '../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../sim/message.js';
 import { instant } from '../text/quantities.js';
+import { CommittedOffsets } from './committed-offsets.js';
 import { type Moment, type PropertyContext, type PropertyDefinition, RESPONSES } from './property.js';
 
 type Entry = readonly [offset: number, message: Json];
@@ -17,6 +18,14 @@ interface Poll extends Moment {
   readonly from: Offsets;
   readonly logs: { readonly [key: string]: readonly Entry[] };
 }
+
+interface Listing extends Moment {
+  readonly beganUs: Microseconds;
+  readonly keys: readonly string[];
+  readonly offsets: { readonly [key: string]: Json };
+}
+
+const LIST = 'list_committed_offsets';
 
 /** The offset of a message that a poll skipped. */
 interface Missed {
@@ -45,23 +54,24 @@ class NothingSkipped implements Listener {
   >();
   private readonly logs = new Map<string, Map<number, Known>>();
   private readonly polls: Poll[] = [];
-  /** The highest offset that any client has tried to commit, by key. */
-  private readonly committed = new Map<string, number>();
+  private readonly committed = new CommittedOffsets();
+  /** The latest listing of committed offsets that each client received. */
+  private readonly listings = new Map<NodeId, Listing>();
+  private readonly hasFinalReads: boolean;
   private lastSendUs: Microseconds = -1;
   private hasFailed = false;
   private hasLongOffsets = false;
 
-  constructor(context: PropertyContext) {
+  constructor(context: PropertyContext, hasFinalReads: boolean) {
     this.context = context;
+    this.hasFinalReads = hasFinalReads;
   }
 
   onInvoke(_client: NodeId, { process, f, value }: Observations['invoke']): void {
     const beganUs = this.context.world.now();
     this.open.set(process, { f, value: value as Json, beganUs });
     if (f === 'send') this.lastSendUs = beganUs;
-    if (f !== 'commit_offsets') return;
-    for (const [key, offset] of Object.entries(value as Offsets))
-      this.committed.set(key, Math.max(offset, this.committed.get(key) ?? -1));
+    if (f === 'commit_offsets') this.committed.begin(process, value as Offsets, beganUs);
   }
 
   onOk(node: NodeId, { process, value }: Observations['ok']): void {
@@ -74,7 +84,11 @@ class NothingSkipped implements Listener {
     if (this.hasLongOffsets) return;
     if (asked?.f === 'send') this.sent(asked.value as readonly [string, Json], answer, moment);
     else if (asked?.f === 'poll') this.polled(asked.value as Offsets, asked.beganUs, answer, moment);
-    else if (asked?.f === 'list_committed_offsets') this.listed(answer, moment);
+    else if (asked?.f === 'commit_offsets') this.committed.acknowledge(process, moment);
+    else if (asked?.f === LIST) {
+      const offsets = isRecord(answer) ? answer : {};
+      this.listed({ ...moment, beganUs: asked.beganUs, keys: asked.value as readonly string[], offsets });
+    }
   }
 
   onLate(client: NodeId, response: LateResponse): void {
@@ -117,12 +131,13 @@ class NothingSkipped implements Listener {
    * Checks the committed offsets that a server listed. A consumer resumes at the listed offset, so the offset may be at
    * most one higher than the highest offset that any client has tried to commit.
    */
-  private listed(offsets: Json, moment: Moment): void {
-    for (const [key, offset] of Object.entries(isRecord(offsets) ? offsets : {})) {
-      const most = this.committed.get(key) ?? -1;
+  private listed(listing: Listing): void {
+    if (listing.beganUs > (this.listings.get(listing.node)?.beganUs ?? -1)) this.listings.set(listing.node, listing);
+    for (const [key, offset] of Object.entries(listing.offsets)) {
+      const most = this.committed.highestOf(key);
       if (Number.isSafeInteger(offset) && (offset as number) <= most + 1) continue;
       const truth = most < 0 ? 'no client has committed an offset' : `no client has committed more than ${most}`;
-      this.report([moment], `read that ${key} is committed up to ${say(offset)}, but ${truth}`);
+      this.report([listing], `read that ${key} is committed up to ${say(offset)}, but ${truth}`);
     }
   }
 
@@ -141,8 +156,31 @@ class NothingSkipped implements Listener {
     if (this.hasLongOffsets || this.hasFailed) return;
     const [missed] = this.missed();
     if (missed !== undefined) this.reportMissed(missed);
+    else if (!this.hasFinalReads) return;
     else if (this.logs.size > 0 && !this.polls.some(({ beganUs }) => beganUs > this.lastSendUs))
       this.context.needsTime!('no client polled after the last send', "Increase 'run.settle'");
+    else if (this.context.finalReads?.includes(LIST)) this.checkFinalListings();
+  }
+
+  /** An earlier listing may be stale, as a poll may be. */
+  private checkFinalListings(): void {
+    const { world, settleAtUs = 0, needsTime } = this.context;
+    const { changedUs, hasAcknowledged } = this.committed;
+    const final = [...this.listings.values()].filter(({ beganUs }) => beganUs > Math.max(changedUs, settleAtUs));
+    if (final.length === 0 && hasAcknowledged)
+      needsTime!('no client listed the offsets after the last commit', "Increase 'run.settle'");
+    for (const listing of final) {
+      for (const key of listing.keys) {
+        const listed = listing.offsets[key];
+        const lost = this.committed.lostIn(key, listed);
+        if (lost === null) continue;
+        const { offset, acknowledged } = lost;
+        const what = listed === undefined ? 'has no committed offset' : `is committed up to ${say(listed)}`;
+        const who = `${world.nameOf(acknowledged.node)} received an ack for committing ${offset} at ${instant(acknowledged.atUs)}`;
+        this.report([acknowledged, listing], `read at the end that ${key} ${what}, although ${who}`);
+        return;
+      }
+    }
   }
 
   private *missed(): Generator<Missed> {
@@ -159,6 +197,7 @@ class NothingSkipped implements Listener {
         }
       }
     }
+    if (!this.hasFinalReads) return;
     for (const poll of last.values()) yield* this.missedInTheEnd(poll, offsets);
   }
 
@@ -210,8 +249,14 @@ function say(value: Json): string {
 export const nothingSkipped: PropertyDefinition = {
   name: 'nothing-skipped',
   about:
-    'Each offset of a log holds one message, and a consumer that resumes each poll after the last offset it received gets every message in order.',
+    'Each offset of a log holds one message, and a consumer that resumes each poll after the last offset it received gets every message in order. No acknowledged commit of an offset is lost.',
   source: 'Maelstrom, doc/workloads.md, "Kafka"',
   subject: RESPONSES,
-  create: (context) => new NothingSkipped(context),
+  create: (context) => new NothingSkipped(context, true),
+};
+
+/** The part of `nothing-skipped` that needs no final reads, and so holds at every moment. */
+export const nothingSkippedSoFar: PropertyDefinition = {
+  ...nothingSkipped,
+  create: (context) => new NothingSkipped(context, false),
 };

@@ -27,6 +27,7 @@ export function bankOf(initial: Balances, { allowOverdraft = false } = {}): Mode
       transfer: { about: 'takes { from, to, amount }; fails if funds are insufficient', readOnly: false },
     },
     perKey: false,
+    mayAbort: true,
     apply: (state, operation) => apply(state, operation, allowOverdraft),
     problemWith({ f, value }) {
       return f !== 'transfer' || isTransfer(value)

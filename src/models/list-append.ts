@@ -27,7 +27,9 @@ export const listAppend: Model<Lists> = builtIn({
     },
   },
   perKey: false,
+  mayAbort: true,
   apply,
+  writes: hasWriteStep,
   problemWith({ value }) {
     return isArray((value ?? null) as Json) && (value as readonly Json[]).every(isStep)
       ? null
@@ -62,6 +64,10 @@ export function answered(steps: readonly ListStep[], before: Lists): readonly Li
     appended[key].push(value);
     return [f, key, value];
   });
+}
+
+export function hasWriteStep({ value }: Pick<Operation, 'value'>): boolean {
+  return Array.isArray(value) && value.some((step) => step?.[0] !== 'r');
 }
 
 function isStep(step: Json): boolean {

@@ -69,7 +69,11 @@ export interface Model<State extends Json = Json> {
   readonly perKey: boolean;
   /** True if the value of every operation identifies the calling client. The default is false. */
   readonly valuesNameClients?: boolean;
+  /** @internal True if a server may abort any update, so that a failure says nothing about the state. */
+  readonly mayAbort?: boolean;
   apply(state: State, operation: Operation): Effect<State>;
+  /** @internal Whether an operation that is not `readOnly` writes, if that depends on its argument. */
+  writes?(operation: Pick<Operation, 'f' | 'value'>): boolean;
   /**
    * This field is set if some of the object's operations only add data. The checker then uses later reads to rule out
    * impossible operation orders early.
@@ -90,4 +94,9 @@ export interface Model<State extends Json = Json> {
    * results are ignored.
    */
   observed?(f: string, value: Json): Json | undefined;
+}
+
+/** @internal Whether an operation may change the state. */
+export function isUpdate(model: Model, operation: Pick<Operation, 'f' | 'value'>): boolean {
+  return model.operations[operation.f]?.readOnly !== true && (model.writes?.(operation) ?? true);
 }

@@ -1,5 +1,6 @@
 import type { Operation } from './client.js';
 import { isArray } from './json.js';
+import { hasWriteStep } from './list-append.js';
 import type { Effect, Json, Model } from './model.js';
 import { builtIn } from './origin.js';
 
@@ -21,7 +22,9 @@ export const rwRegister: Model<Registers> = builtIn({
     },
   },
   perKey: false,
+  mayAbort: true,
   apply,
+  writes: hasWriteStep,
 });
 
 function apply(state: Registers, { value }: Operation): Effect<Registers> {

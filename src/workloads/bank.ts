@@ -10,10 +10,11 @@ const accounts = Object.keys(bank.initial as Balances);
 /** The bank workload. It picks account pairs and amounts (1 to 40) uniformly at random. */
 export const bankWorkload: WorkloadDefinition = {
   name: 'bank',
-  about: 'Transfers between accounts, and reads of all balances. The total must stay constant.',
+  about:
+    'Transfers between accounts, and reads of all balances. The total must stay constant, and a transfer that fails must have no effect.',
   model: bank as unknown as Model,
   mix: { transfer: 4, read: 1 },
-  properties: ['conservation'],
+  properties: ['conservation', 'linearizable'],
   draw(f, key, { chance }) {
     if (f === 'read') return { f, key, value: null };
     const others = accounts.length - 1;

@@ -13,6 +13,7 @@ export const kafkaWorkload: WorkloadDefinition = {
   keySettings: ['count'],
   properties: ['nothing-skipped'],
   endsWith: 'poll',
+  alsoEndsWith: 'list_committed_offsets',
   draw(f, key, { unique, known, keys, chance }: DrawSource) {
     const names = Array.from({ length: keys }, (_, index) => `x${index + 1}`);
     const next = (known ?? {}) as Offsets;

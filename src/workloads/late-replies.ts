@@ -60,6 +60,12 @@ export class AbandonedOperations {
   }
 }
 
+/** Reports a reply that the client has no use for, if the reply has a definite outcome. */
+export function reportSecondResponse({ session: process, sequence, result }: Reply, host: Host): void {
+  if (result?.outcome === 'ok') host.reportSecondResponse?.({ process, sequence, outcome: 'ok', value: result.value });
+  if (result?.outcome === 'fail') host.reportSecondResponse?.({ process, sequence, outcome: 'fail', value: null });
+}
+
 function keyOf({ session, sequence }: RequestId): number {
   return session * SEQUENCES + sequence;
 }

@@ -50,6 +50,7 @@ const TRACKED: PropertyDescriptorMap = {
 /** The parts of a run that properties check. */
 export interface Watched extends Pick<PropertyContext, 'world' | 'model' | 'leaderRole' | 'options' | 'settleAtUs'> {
   readonly entryServers?: readonly NodeId[] | undefined;
+  readonly finalReads?: readonly string[] | undefined;
   readonly searchBudget?: number | undefined;
   /** True if the requests come from `steps`, so that a longer run would add no evidence. */
   readonly hasFixedRequests?: boolean;
@@ -108,6 +109,7 @@ export function contextOf(running: RunningProperty, base: Watched, reports: Repo
     options,
     searchBudget,
     entryServers,
+    finalReads: base.finalReads,
     settleAtUs: base.settleAtUs,
     shared: (key, create) => {
       const listener = reports.shared(key, create);

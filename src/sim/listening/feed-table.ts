@@ -8,6 +8,7 @@ import {
   type LateResponse,
   type Listener,
   listenerMethod,
+  type SecondResponse,
 } from './listener.js';
 import { ListenerIndex } from './listener-index.js';
 import { isObservationKind, type Observation } from './observation.js';
@@ -80,6 +81,7 @@ export class FeedTable implements Feeds {
     onDurable: 0,
     onStderr: 0,
     onLate: 0,
+    onSecondResponse: 0,
   };
   private readonly kinds = new NameTable((name) => new ObservationKind(name, this.cast));
 
@@ -184,6 +186,12 @@ export class FeedTable implements Feeds {
     this.counts.onLate += 1;
     const listeners: readonly Listener[] = this.cast.implementers('onLate');
     for (const listener of listeners) listener.onLate!(client, response);
+  }
+
+  onSecondResponse(client: NodeId, response: SecondResponse): void {
+    this.counts.onSecondResponse += 1;
+    const listeners: readonly Listener[] = this.cast.implementers('onSecondResponse');
+    for (const listener of listeners) listener.onSecondResponse!(client, response);
   }
 
   onObservation(node: NodeId, observation: Observation): void {

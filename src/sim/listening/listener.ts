@@ -44,6 +44,11 @@ export interface LateResponse {
   readonly value: unknown;
 }
 
+/** @internal A further response to a request for which the client already has an outcome. */
+export interface SecondResponse extends LateResponse {
+  readonly outcome: 'ok' | 'fail';
+}
+
 /**
  * The callbacks for events that the engine reports in addition to observations. These callbacks are on hot paths, so
  * arguments are passed individually rather than in an object.
@@ -94,6 +99,8 @@ export interface Feeds {
   onStderr?(node: NodeId, text: string, original?: string): void;
   /** Called for a late response. It is not an observation, so it is not part of the trace hash and triggers no fault. */
   onLate?(client: NodeId, response: LateResponse): void;
+  /** @internal Like a late response, a second one is not an observation. */
+  onSecondResponse?(client: NodeId, response: SecondResponse): void;
   /** Called for every observation, regardless of its kind. */
   onObservation(node: NodeId, observation: Observation): void;
   /** Called when the run ends. */
@@ -144,6 +151,7 @@ const FEEDS: Readonly<Record<keyof Feeds, true>> = {
   onDurable: true,
   onStderr: true,
   onLate: true,
+  onSecondResponse: true,
   onObservation: true,
   onEnd: true,
 };

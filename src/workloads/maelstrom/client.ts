@@ -3,7 +3,7 @@ import type { Handlers, Microseconds, NodeId, Timeouts } from '../../sim/message
 import { Node } from '../../sim/node.js';
 import type { Status } from '../../sim/world.js';
 import { type ClientOptions, resultOf } from '../client.js';
-import { AbandonedOperations, TimeoutWatch } from '../late-replies.js';
+import { AbandonedOperations, reportSecondResponse, TimeoutWatch } from '../late-replies.js';
 import type { ClientsPlan } from '../workload.js';
 import type { Caller, OperationGenerator } from './generator.js';
 import { generators } from './generators.js';
@@ -142,8 +142,14 @@ export class MaelstromClient
 
   private reportLate(from: NodeId, reply: Reply): void {
     const late = this.abandoned.resolve(from, reply);
-    if (late === null) return;
-    this.host.reportLate?.(late.outcome === 'ok' ? { ...late, value: this.normalized(late.value) } : late);
+    if (late !== null)
+      this.host.reportLate?.(late.outcome === 'ok' ? { ...late, value: this.normalized(late.value) } : late);
+    else if (this.process < LAST_NEW_SESSION) reportSecondResponse(this.withNormalizedValue(reply), this.host);
+  }
+
+  private withNormalizedValue(reply: Reply): Reply {
+    const { result } = reply;
+    return result?.outcome === 'ok' ? { ...reply, result: { ...result, value: this.normalized(result.value) } } : reply;
   }
 
   private normalized(value: unknown): unknown {

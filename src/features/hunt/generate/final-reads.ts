@@ -22,9 +22,12 @@ export function mustConvergeOnReads(scenario: Scenario, base: BaseScenario): boo
   return checks(scenario, linearizable) || checks(scenario, conservation) || convergesWithSessions;
 }
 
-/** Whether only final reads can reveal a lost update. With linearizability, any read can. */
+/** Whether only final reads can reveal a lost update. With linearizability, any read can, unless conflicts abort it. */
 export function needsFinalReads(scenario: Scenario, base: BaseScenario): boolean {
-  return mustConvergeOnReads(scenario, base) && !checks(scenario, linearizable);
+  return (
+    mustConvergeOnReads(scenario, base) &&
+    (scenario.protocol.transactions !== undefined || !checks(scenario, linearizable))
+  );
 }
 
 /**

@@ -142,13 +142,7 @@ export function interruptionAfter(seeds: number): { readonly message: string; re
 }
 
 /** Runs generated scenarios until a limit is reached. */
-async function search(
-  subject: Subject,
-  next: number,
-  limits: HuntLimits,
-  plan: HuntPlan,
-  options: HuntOptions,
-) {
+async function search(subject: Subject, next: number, limits: HuntLimits, plan: HuntPlan, options: HuntOptions) {
   const { pool, strict } = plan;
   const { name = '1', signal, onProgress, onWarning } = options;
   const { maxFailures, budgetMs } = limits;
