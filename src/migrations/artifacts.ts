@@ -1,4 +1,5 @@
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
+import { workloads } from '../workloads/registry.js';
 import { migrate } from './formats.js';
 import { namesOf, withNewName } from './names.js';
 import { withSeparateFiles } from './scenarios/embedded-files.js';
@@ -33,7 +34,11 @@ export async function migrateArtifact(
 function toVersion2(artifact: Stored & ValidArtifact, protocol: ProtocolDefinition | null): Stored {
   const { source, changes, violation } = artifact;
   const stored = withSeparateFiles({ text: source.text, ...changes });
-  const pinned = withLockCommands(withGoRuntime(stored, artifact), artifact, protocol);
+  const pinned = withSingleCommand(
+    withLockCommands(withGoRuntime(stored, artifact), artifact, protocol),
+    artifact,
+    protocol,
+  );
   const { text, files, overrides, variant } = migrateScenario(pinned, {
     release: releaseOfDefaults(artifact),
     protocol,
@@ -70,7 +75,27 @@ function withLockCommands(
   protocol: ProtocolDefinition | null,
 ): StoredScenario {
   if (schedule === undefined || schedule.invokesOnSend || schedule.takeover) return scenario;
-  const written = fieldsOf(scenario).findLast(({ path }) => path === 'clients.workload');
-  if ((written?.data ?? protocol?.workloads[0]) !== 'lock') return scenario;
+  if (workloadOf(scenario, protocol) !== 'lock') return scenario;
   return withDefault(scenario, 'explore.commands', '[[{ acquire: c1, key: x1 }], [{ release: c2, key: x1 }]]');
+}
+
+/** Up to 1.4.6, a search sent only one command by default if the workload had only one operation. */
+function withSingleCommand(
+  scenario: StoredScenario,
+  { schedule }: ValidArtifact,
+  protocol: ProtocolDefinition | null,
+): StoredScenario {
+  if (schedule === undefined || schedule.takeover) return scenario;
+  const name = workloadOf(scenario, protocol);
+  const workload = [...(protocol?.ownWorkloads ?? []), ...workloads].find((each) => each.name === name);
+  const [only, ...others] = Object.keys(workload?.mix ?? {});
+  if (workload === undefined || only === undefined || others.length > 0) return scenario;
+  const source = { unique: 1, known: null, client: 'c1', keys: 1, chance: 0 };
+  const { f, key, value } = workload.draw(only, workload.model.perKey ? 'x1' : '', source);
+  const command = { [f]: value ?? null, ...(key !== '' && { key }) };
+  return withDefault(scenario, 'explore.commands', JSON.stringify([[command]]));
+}
+
+function workloadOf(scenario: StoredScenario, protocol: ProtocolDefinition | null): unknown {
+  return fieldsOf(scenario).findLast(({ path }) => path === 'clients.workload')?.data ?? protocol?.workloads[0];
 }

@@ -40,10 +40,10 @@ export function constant<T extends object>(value: T, name: string): T {
 }
 
 /**
- * The object types whose contents are visible through reflection. Other types, such as weak maps, dates and generators,
+ * The object types whose contents are visible through reflection. Other types, such as weak maps and generators,
  * keep their state in internal slots.
  */
-const TRANSPARENT = /^\[object (Object|Map|Set|\w*Array)\]$/;
+const TRANSPARENT = /^\[object (Object|Map|Set|Date|\w*Array)\]$/;
 
 /**
  * Serializes, copies and restores the object graphs of nodes, disks and properties. Objects that are the same in every
@@ -202,7 +202,10 @@ export class ObjectStates {
       for (const item of value) copy.add(this.copy(item, copies));
       return this.withFields(copy, value, copies);
     }
-    const copy = Object.create(Object.getPrototypeOf(value)) as Fields;
+    const copy =
+      value instanceof Date
+        ? ofSameClass(new Date(value.getTime()), value)
+        : (Object.create(Object.getPrototypeOf(value)) as Fields);
     copies.set(value, copy);
     return this.withFields(copy, value, copies);
   }
@@ -290,8 +293,8 @@ export class ObjectStates {
       return;
     }
     this.path.push(value);
-    // Freezing a Map or Set does not freeze its entries.
-    if (Object.isFrozen(value) && !(value instanceof Map || value instanceof Set)) {
+    // Freezing a Map or Set does not freeze its entries, and a frozen Date can still be set.
+    if (Object.isFrozen(value) && !(value instanceof Map || value instanceof Set || value instanceof Date)) {
       this.writeFrozen(value);
     } else {
       this.isMutable = true;
@@ -341,6 +344,7 @@ export class ObjectStates {
   private writeInstance(value: object): void {
     this.inspect(value);
     this.text += `${value.constructor.name}(`;
+    if (value instanceof Date) this.write(value.getTime());
     if (value instanceof Map || value instanceof Set) this.writeItems(value);
     else if (value instanceof Column) for (let index = 0; index < value.length; index += 1) this.write(value.at(index));
     else this.writeFields(value as Fields);
@@ -374,7 +378,7 @@ export class ObjectStates {
   }
 }
 
-/** Preserves subclasses of Map and Set, such as `Tally`. */
+/** Preserves subclasses of Map, Set and Date, such as `Tally`. */
 function ofSameClass<Collection extends object>(copy: Collection, original: Collection): Collection {
   return original.constructor === copy.constructor
     ? copy

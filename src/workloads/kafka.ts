@@ -10,6 +10,7 @@ export const kafkaWorkload: WorkloadDefinition = {
     'Clients send messages to a few logs. Each client polls a log from its last position or from a committed offset.',
   model: streams as unknown as Model,
   mix: { send: 4, poll: 4, commit_offsets: 1, list_committed_offsets: 1 },
+  inTurn: ['send', 'send', 'poll', { f: 'commit_offsets', value: { x1: 1 } }, 'list_committed_offsets'],
   keySettings: ['count'],
   properties: ['nothing-skipped'],
   endsWith: 'poll',

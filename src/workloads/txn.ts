@@ -26,6 +26,13 @@ function stepsFrom(
   return steps;
 }
 
+/** Each transaction reads what the one before it wrote. If two overlap, their reads show a lost update. */
+function exploredWith(write: string): Pick<WorkloadDefinition, 'explored' | 'inTurn'> {
+  const read = ['r', 'x1', null];
+  const update = (value: number) => ({ f: 'txn', value: [read, [write, 'x1', value]] });
+  return { explored: [[update(1)], [update(2)]], inTurn: [update(1), update(2), { f: 'txn', value: [read] }] };
+}
+
 /** Every appended value is unique, so a read shows which appends it saw, and in which order. */
 export const txnWorkload: WorkloadDefinition = {
   name: 'txn',
@@ -33,6 +40,7 @@ export const txnWorkload: WorkloadDefinition = {
     'Clients run transactions of up to four append and read operations on a few lists. The oldest list is regularly replaced with a new one to keep the lists short.',
   model: listAppend as unknown as Model,
   mix: { txn: 1 },
+  ...exploredWith('append'),
   keySettings: ['count'],
   properties: ['strict-serializable'],
   optionalProperties: [
@@ -56,6 +64,7 @@ export const txnRwRegisterWorkload: WorkloadDefinition = {
   about:
     'Clients run transactions of up to four write and read operations on a few registers. The oldest register is regularly replaced with a new one.',
   model: rwRegister as unknown as Model,
+  ...exploredWith('w'),
   draw: (f, key, source) => ({ f, key, value: stepsFrom(source, 'w') }),
 };
 

@@ -1,3 +1,4 @@
+import type { Operation } from '../../models/client.js';
 import type { ServerView } from '../../protocols/kit/examples.js';
 import type { Verdict } from '../../runner/result.js';
 import type { Schedule } from '../../runner/steps/schedule.js';
@@ -30,6 +31,8 @@ export interface Coverage {
   readonly covered: number;
   /** The largest subset of runs that was searched to a greater depth than `covered`, or null if there is none. */
   readonly part: PartCovered | null;
+  /** The commands that a single client completed in turn before the main search, and the coverage of those runs. */
+  readonly inTurn?: Omit<PartCovered, 'runs'> & { readonly commands: readonly Operation[] };
   /** The timers that were set but never fired, because their budget was zero. */
   readonly idleTimers: readonly string[];
   /** The features that the scenario or the code depends on but that the search did not check, each with a reason. */

@@ -1,3 +1,4 @@
+import { asStored } from '../../models/json.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { jsonText } from '../../text/display.js';
 import { gateVerdict } from './gate.js';
@@ -23,7 +24,7 @@ export const json: Reporter = {
   isStored: true,
   report: (results, context) => jsonReportChunks(results, context),
   histories: (reports) => `${jsonText(historiesDocument(reports), 2)}\n`,
-  command: (report, { version }) => `${jsonText(commandDocument(report, version), 2)}\n`,
+  command: (report, { version }) => `${jsonText(asStored(commandDocument(report, version)), 2)}\n`,
 };
 
 /**

@@ -1,4 +1,5 @@
 import { rethrowIfInternal } from '../../../internal-errors/assert.js';
+import { keepingContents } from '../../../models/json.js';
 import { EPOCH, isLocalTime, LONG_TIME, ObjectStates } from '../../../models/object-states.js';
 import { simulationOf } from '../../../runner/build-simulation.js';
 import { stackWithinRun } from '../../../runner/stack.js';
@@ -275,7 +276,7 @@ export class HandlerRunner implements TransitionSystem {
     return this.outcomes.of(this.handlerOf(action), () => {
       const result = this.run(local, action, this.alone);
       const next = result.failure === null ? this.nodes.save(this.core.machines[action.node]!) : local;
-      const key = `${next.id}/${result.sends.join()}/${result.failure ?? ''}/${JSON.stringify(result.observations)}`;
+      const key = `${next.id}/${result.sends.join()}/${result.failure ?? ''}/${JSON.stringify(result.observations, keepingContents)}`;
       return { key, delays: clock.takeDelays(), draws: this.outcomes.draws.taken, result, next };
     });
   }
