@@ -204,7 +204,7 @@ export class ObjectStates {
     }
     const copy =
       value instanceof Date
-        ? ofSameClass(new Date(value.getTime()), value)
+        ? ofSameClass(new Date(this.moved.get(value.getTime()) ?? value.getTime()), value)
         : (Object.create(Object.getPrototypeOf(value)) as Fields);
     copies.set(value, copy);
     return this.withFields(copy, value, copies);

@@ -8,7 +8,7 @@ import { HandsOnSession } from '../../src/features/explore/interactive/hands-on.
 import { playSchedule } from '../../src/features/explore/replay/play.js';
 import { exploredReport } from '../../src/features/explore/report.js';
 import type { Operation, Reply, Request } from '../../src/models/client.js';
-import type { Json, Model } from '../../src/models/model.js';
+import type { Effect, Json, Model } from '../../src/models/model.js';
 import { plainPainter } from '../../src/report/index.js';
 import type { Schedule } from '../../src/runner/steps/schedule.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
@@ -61,6 +61,14 @@ class IgnoresReads extends Server {
     if (request.operation.f !== 'read') super.onRequest(client, request);
   }
 }
+
+/** A server that changes the effect of some operations. */
+const changing = (change: (operation: Operation, state: Json) => Partial<Effect<Json>>) =>
+  class extends Server {
+    override apply(operation: Operation) {
+      return { ...super.apply(operation), ...change(operation, this.state) };
+    }
+  };
 
 function scenarioWith(
   node: typeof Server,
@@ -137,7 +145,6 @@ describe.each([
     const budgets = 'commands: [[{ send: [x1, 1] }], [{ send: [x1, 2] }]]';
     const scenario = scenarioWith(Forgets, 'kafka', { budgets });
     const { schedule, played } = explore(scenario, question).found!;
-    expect(schedule.invokesOnSend).toBeUndefined();
     for (const result of replaysOf(scenario, schedule))
       expect(result).toMatchObject({ verdict: 'fail', hash: played.result.hash });
   });
@@ -186,15 +193,23 @@ describe('a property of the history', () => {
     expect(explore(scenario).coverage.unchecked).toEqual(['own: there is no read']);
   });
 
-  it('does not pass a store that forgets every transaction', () => {
-    expect(explore(scenarioWith(Forgets, 'txn')).verdict).toBe('inconclusive');
+  it('fails a store that forgets every transaction, and passes a correct one', () => {
+    expect(violatedIn(scenarioWith(Forgets, 'txn'))).toBe('strict-serializable');
+    expect(explore(scenarioWith(Server, 'txn')).verdict).toBe('pass');
   });
 
-  it.each([
-    ['txn', 'strict-serializable: no transaction committed in some runs'],
-    ['kafka', 'nothing-skipped: no client polled after the last send in some runs'],
-  ])('of %s does not advise giving a search more time', (workload, gap) => {
-    expect(explore(scenarioWith(Server, workload)).coverage.unchecked).toEqual([gap]);
+  it('is left undecided by transactions that never read, without advice to give a search more time', () => {
+    const budgets = 'commands: [[{ txn: [[append, x1, 1]] }]]';
+    expect(explore(scenarioWith(Server, 'txn', { budgets })).coverage.unchecked).toEqual([
+      'strict-serializable: nothing was read, so nothing can be refuted in some runs',
+    ]);
+  });
+
+  it('gives no pass if only a read of a bank succeeds', () => {
+    const aborts = changing(({ f }) => (f === 'transfer' ? { ok: false } : {}));
+    expect(explore(scenarioWith(aborts, 'bank')).coverage.unchecked).toEqual([
+      'the client history: no update succeeded in any run',
+    ]);
   });
 
   it.each([
@@ -326,6 +341,39 @@ describe('the default commands of lock', () => {
   });
 });
 
+describe('the client that sends every operation in turn', () => {
+  const searched = (scenario: Scenario) => exploreWithWalks(scenario, 0);
+  const blindCas = changing(({ f, value }) => (f === 'cas' ? { ok: true, state: (value as Json[])[1]! } : {}));
+
+  it.each([
+    ['keeps the first write', changing(({ f }, state) => (f === 'write' && state !== null ? { state } : {}))],
+    ['swaps without comparing', blindCas],
+    ['stores the value of a failed cas', changing(({ f, value }) => (f === 'cas' ? { state: (value as Json[])[1]! } : {}))],
+    ['forgets a successful cas', changing(({ f }, state) => (f === 'cas' ? { state } : {}))],
+  ])('exposes a register that %s, in a schedule that replays', (_, node) => {
+    const scenario = scenarioWith(node, 'register');
+    const { schedule, played } = searched(scenario).found!;
+    for (const result of replaysOf(scenario, schedule))
+      expect(result).toMatchObject({ violations: [{ property: 'linearizable' }], hash: played.result.hash });
+  });
+
+  it('passes a correct register, and is named in the report', () => {
+    const scenario = scenarioWith(Server, 'register');
+    const result = { ...searched(scenario), question: byDeviations, scenario, endedBy: null, artifact: null };
+    const report = exploredReport(result, plainPainter, 200);
+    expect(result.verdict).toBe('pass');
+    expect(report).toContain('8 commands of one client (write, read, cas) · all runs');
+    expect(report).not.toContain('the operation');
+  });
+
+  it.each([
+    ['the mix omits', { rest: 'clients: { mix: { read: 1, write: 1 } }' }],
+    ["the user's commands omit", { budgets: 'commands: [[{ write: 1 }], [{ read: x1 }]]' }],
+  ])('sends no operation that %s', (_, settings) => {
+    expect(searched(scenarioWith(blindCas, 'register', settings)).verdict).toBe('pass');
+  });
+});
+
 describe('the report of a search', () => {
   function reportOf(workload: string, budgets = ''): string {
     const scenario = scenarioWith(Server, workload, { budgets });
@@ -335,12 +383,5 @@ describe('the report of a search', () => {
   it('lists its commands, and the operations that they omit', () => {
     expect(reportOf('register')).toMatch(/commands +c1: read x1 · c2: write x1 = 2\n.*\nnever .* the operation cas/);
     expect(reportOf('counter')).not.toContain('the operation');
-  });
-
-  it('notes a single command, unless the user chose it', () => {
-    const note = 'A single command cannot conflict with another.';
-    expect(reportOf('echo')).toContain(note);
-    expect(reportOf('counter')).not.toContain(note);
-    expect(reportOf('counter', 'commands: [[{ read: null }]]')).not.toContain(note);
   });
 });

@@ -161,27 +161,23 @@ it('refuses a protocol whose state outlives its nodes', () => {
   );
 });
 
-it('refuses a Date in a message, and accepts the number that it advises', () => {
+it('explores a Date or a BigInt in a message as it does a number', () => {
   const sending = (encode: (time: number) => unknown) => {
     class Announcer extends Node<{ type: 'Announce'; at: unknown }> {
-      last = 0;
+      last = encode(0);
       override onStart() {
         if (this.id === 0) for (const at of [1, 2]) this.send(1 as NodeId, { type: 'Announce', at: encode(at) });
       }
       onAnnounce(_from: NodeId, { at }: { at: unknown }) {
-        this.last = Math.max(this.last, Number(at));
+        this.last = encode(10 * Number(this.last) + Number(at));
       }
     }
     const source = { name: 'date', about: 'Sends times.', nodes: 2, timers: {} };
     return smallScenario(defineProtocol({ ...source, node: Announcer as never, receives: { Announce: true } }));
   };
-  expect(() => explore(sending((time) => new Date(time)))).toThrow(
-    expect.objectContaining({
-      message: expect.stringContaining('could not be replayed. A replay'),
-      advice: expect.stringContaining('a Date, send a number'),
-    }),
-  );
-  expect(() => explore(sending((time) => time))).not.toThrow();
+  const { states } = explore(sending(Number)).coverage;
+  for (const encode of [(time: number) => new Date(time), BigInt])
+    expect(explore(sending(encode)).coverage).toMatchObject({ states, isComplete: true, fallback: null, assumptions: [] });
 });
 
 it('does not mistake the digests of PBFT for times', () => {

@@ -1,5 +1,5 @@
 // The law: with the default checks, clients and commands, a grossly wrong server fails. Where they cannot detect its
-// mistake, it is inconclusive, or passes with a sentence that names the gap. Its correct twin never fails.
+// mistake, it is inconclusive. Its correct twin never fails.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,7 +11,6 @@ import { sampled, sized } from '../size.js';
 import { isDetectable, isExempt } from './mistakes/exemptions.js';
 
 const MISTAKES = ['forgets-writes', 'two-primaries', 'backup-reads', 'repeats-retries'];
-const GAPS = /conservation checks only the total|A single command cannot conflict with another/;
 const STORE = new URL('mistakes/store.mjs', import.meta.url);
 /** Copies arrive late or never, and forwarded requests arrive twice. */
 const BAD_LINKS = {
@@ -23,7 +22,7 @@ const BAD_LINKS = {
   for: '3s',
 };
 const BRIEF = { seeds: 1, maxDeviations: 0 };
-const THOROUGH = { seeds: 100, maxDeviations: 1 };
+const THOROUGH = { seeds: 100, maxDeviations: 3 };
 
 const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());
@@ -62,10 +61,6 @@ function scenarioOf(mistake: string, workload: string) {
   return { scenario: 'store', protocol };
 }
 
-function isPlainPass({ verdict, text }: { verdict: string; text: string }): boolean {
-  return verdict === 'pass' && !GAPS.test(text.replace(/\s+/g, ' '));
-}
-
 describe.each(workloads)('with the workload $name,', (workload) => {
   describe.each(Object.entries(COMMANDS))('%s', (command, perform) => {
     const due = (mistakes: readonly string[]) =>
@@ -73,7 +68,7 @@ describe.each(workloads)('with the workload $name,', (workload) => {
 
     it.each(due(['none']))('does not fail the correct server', async (mistake) => {
       const { verdict, text } = await perform(scenarioOf(mistake, workload.name), sized(BRIEF, THOROUGH));
-      expect(verdict, text).toMatch(command === 'explore' ? /pass|inconclusive/ : 'pass');
+      expect(verdict, text).toBe(isDetectable({ workload, command, mistake }) ? 'pass' : 'inconclusive');
     });
 
     // The small size tries every second mistake, and the next workload or command tries the others.
@@ -89,9 +84,9 @@ describe.each(workloads)('with the workload $name,', (workload) => {
       expect(verdict, text).toBe('fail');
     });
 
-    it.each(tried.filter((each) => !isDetected(each)))('gives no plain pass to the mistake %s', async (mistake) => {
+    it.each(tried.filter((each) => !isDetected(each)))('gives no pass to the mistake %s', async (mistake) => {
       const result = await perform(scenarioOf(mistake, workload.name), sized(BRIEF, THOROUGH));
-      expect(isPlainPass(result), result.text).toBe(false);
+      expect(result.verdict, result.text).not.toBe('pass');
     });
   });
 });

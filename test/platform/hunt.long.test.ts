@@ -61,6 +61,30 @@ describe('hunt', () => {
     expect(verdictsOf(report)).toEqual(everywhere('inconclusive'));
   });
 
+  it.each([
+    ['a protocol', 'paxos'],
+    ['several scenarios', [{ file: 'a.yaml', text: 'scenario: a\nprotocol: paxos' }]],
+  ])('is inconclusive if a timed hunt of %s is interrupted', async (_, target) => {
+    const controller = new AbortController();
+    const onProgress = () => controller.abort();
+    const report = await hunt(target, { pool, timeBudget: '1h', signal: controller.signal, onProgress });
+    expect(report.seeds.run).toBeGreaterThan(0);
+    expect(verdictsOf(report)).toEqual(everywhere('inconclusive'));
+  });
+
+  it('has saved a failure when it announces it, and then replaces that file with the shrunk finding', async () => {
+    const corpus = temporaryDirectory();
+    const scenarios = () => readdirSync(corpus).filter((name) => name.endsWith('.yaml'));
+    const announced: string[] = [];
+    const onProgress = ({ found }: { found?: object }) => {
+      if (found) announced.push(...scenarios().map((name) => readFileSync(join(corpus, name), 'utf8')));
+    };
+    await hunt('paxos', { bug: 'accept-unchecked', seeds: 40, bail: true, corpus, pool, onProgress });
+    expect(scenarios()).toEqual(['paxos-hunt-promise-kept.yaml']);
+    expect(announced).toHaveLength(1);
+    expect(await run({ file: 'early.yaml', text: announced[0]! }, { pool })).toMatchObject({ verdict: 'fail' });
+  });
+
   it('is inconclusive if it is interrupted after its least seeds, but before it has spent its budget', async () => {
     const directory = temporaryDirectory();
     for (const name of ['a', 'b'])

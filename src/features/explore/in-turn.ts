@@ -1,25 +1,39 @@
 // The first level of a search, in which one client sends every operation of the workload in turn.
 
 import type { Operation } from '../../models/client.js';
+import type { Interruptible } from '../../runner/turns.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { commandsInTurn } from '../../workloads/explored-commands.js';
 import { Exploration } from './exploration.js';
 import type { Coverage } from './result.js';
 import type { Question } from './search/search-goal.js';
+import { Unexplorable } from './unexplorable.js';
 
-/** Returns the search of that level, or null if the user has chosen the commands or searches for a goal. */
-export function explorationInTurn(scenario: Scenario, { goal, by, most }: Question): Exploration | null {
-  const { explore, clients, steps } = scenario;
-  const isChosen = explore === undefined || explore.written?.includes('commands') || steps !== undefined;
-  if (isChosen || goal !== null || clients.workload === null) return null;
-  const commands: readonly Operation[] = commandsInTurn(clients.workload, clients.mix);
+/** A search that has ended the exploration, or else the coverage that the main search adds to its own. */
+export type InTurn = { readonly decisive: Exploration } | Pick<Coverage, 'inTurn'>;
+
+export function* searchInTurn(scenario: Scenario, { goal, by, most }: Question): Interruptible<InTurn> {
+  const commands = goal === null ? commandsOf(scenario) : [];
+  if (commands.length === 0) return {};
   // These runs are long, so a bound on steps would end them before their reads.
   const question: Question = { by: 'deviations', most: by === 'steps' ? 0 : most, goal };
-  return commands.length === 0 ? null : new Exploration(scenario, question, undefined, commands);
+  const exploration = new Exploration(scenario, question, undefined, commands);
+  try {
+    yield* exploration.run();
+  } catch (error) {
+    // The main search may still find a bug before it meets the same obstacle.
+    if (error instanceof Unexplorable) return {};
+    throw error;
+  }
+  const { found, unconfirmed, coverage } = exploration.result();
+  if (found !== null || unconfirmed !== null) return { decisive: exploration };
+  // The budgets for timers may keep a protocol from answering the later commands.
+  const answered = exploration.answered('ok', 'fail');
+  return { inTurn: { commands: answered, covered: coverage.covered, isComplete: coverage.isComplete } };
 }
 
-/** The budgets for timers may keep a protocol from answering the later commands. */
-export function coverageInTurn(exploration: Exploration): NonNullable<Coverage['inTurn']> {
-  const { covered, isComplete } = exploration.coverage;
-  return { commands: exploration.answered('ok', 'fail'), covered, isComplete };
+/** There are none if the user has chosen the requests. */
+function commandsOf({ explore, clients: { workload, mix }, steps }: Scenario): readonly Operation[] {
+  const isChosen = explore === undefined || explore.written?.includes('commands') || steps !== undefined;
+  return isChosen || workload === null ? [] : commandsInTurn(workload, mix);
 }

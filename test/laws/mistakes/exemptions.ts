@@ -23,13 +23,7 @@ const EXEMPTIONS: Record<string, (cell: Cell) => boolean> = {
   'A repeated update leaves a set unchanged, and only skips an ID.': ({ workload, mistake }) =>
     mistake === 'repeats-retries' && ['broadcast', 'g-set', 'unique-ids'].includes(workload.name),
 
-  'The only default update overwrites the value, so no read can show its repetition.': ({
-    workload,
-    command,
-    mistake,
-  }) => command === 'explore' && mistake === 'repeats-retries' && ['register', 'kv', 'lin-kv'].includes(workload.name),
-
-  'A known plain pass: nothing-skipped accepts the same message at two offsets.': ({ workload, mistake }) =>
+  'A log promises delivery at least once, so a retried message may get two offsets.': ({ workload, mistake }) =>
     mistake === 'repeats-retries' && workload.name === 'kafka',
 };
 
@@ -39,13 +33,8 @@ export function isExempt(cell: Cell): boolean {
 
 /** The cells in which the default checks and commands cannot detect a mistake, by reason. */
 const BLIND_SPOTS: Record<string, (cell: Cell) => boolean> = {
-  'Conservation checks only the total of the balances.': ({ workload }) => workload.name === 'bank',
-
   'A search has no final reads or polls.': ({ workload, command }) =>
     command === 'explore' && (isEventual(workload) || workload.name === 'kafka'),
-
-  'The search sends a single command, which cannot conflict with another.': ({ workload, command }) =>
-    command === 'explore' && Object.keys(workload.mix).length === 1,
 };
 
 export function isDetectable(cell: Cell): boolean {

@@ -4,16 +4,13 @@ import { isUndecided } from '../../../runner/verdict/seed-facts.js';
 export interface Undecided {
   readonly property: string;
   readonly why: string;
+  /** True if too few operations succeeded. */
+  readonly isVacuous?: boolean | undefined;
 }
 
-/**
- * Returns the checks that a run has left undecided. A search has no time, so it omits the advice to run for longer. Every
- * search has runs in which nothing has succeeded yet, so only the search as a whole can lack successes.
- */
+/** Returns the checks that a run has left undecided. A search has no time, so it omits the advice to run for longer. */
 export function undecidedIn({ facts }: Pick<CheckLog, 'facts'>): readonly Undecided[] {
-  return facts
-    .filter((fact) => isUndecided(fact) && !fact.isVacuous)
-    .map(({ property, message, finding }) => {
-      return { property, why: finding === undefined ? message : `${finding} in some runs` };
-    });
+  return facts.filter(isUndecided).map(({ property, message, finding, isVacuous }) => {
+    return { property, why: finding === undefined ? message : `${finding} in some runs`, isVacuous };
+  });
 }

@@ -402,7 +402,7 @@ export class HandlerRunner implements TransitionSystem {
 
 /** The path to the first matching value in plain data, or null. */
 function fieldWith(value: unknown, is: (value: unknown) => boolean): string | null {
-  if (is(value)) return '';
+  if (is(value instanceof Date ? value.getTime() : value)) return '';
   if (typeof value !== 'object' || value === null) return null;
   for (const [key, item] of Object.entries(value)) {
     const field = fieldWith(item, is);
