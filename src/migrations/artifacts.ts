@@ -1,5 +1,4 @@
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
-import { workloads } from '../workloads/registry.js';
 import { migrate } from './formats.js';
 import { namesOf, withNewName } from './names.js';
 import { withSeparateFiles } from './scenarios/embedded-files.js';
@@ -79,6 +78,15 @@ function withLockCommands(
   return withDefault(scenario, 'explore.commands', '[[{ acquire: c1, key: x1 }], [{ release: c2, key: x1 }]]');
 }
 
+const READING = { txn: [['r', 'x1', null]] };
+const SINGLE_COMMANDS: Readonly<Record<string, object>> = {
+  txn: READING,
+  'txn-list-append': READING,
+  'txn-rw-register': READING,
+  'unique-ids': { generate: null },
+  echo: { echo: 'hello 1' },
+};
+
 /** Up to 1.4.6, a search sent only one command by default if the workload had only one operation. */
 function withSingleCommand(
   scenario: StoredScenario,
@@ -86,14 +94,18 @@ function withSingleCommand(
   protocol: ProtocolDefinition | null,
 ): StoredScenario {
   if (schedule === undefined || schedule.takeover) return scenario;
-  const name = workloadOf(scenario, protocol);
-  const workload = [...(protocol?.ownWorkloads ?? []), ...workloads].find((each) => each.name === name);
-  const [only, ...others] = Object.keys(workload?.mix ?? {});
-  if (workload === undefined || only === undefined || others.length > 0) return scenario;
+  const name = String(workloadOf(scenario, protocol));
+  const own = protocol?.ownWorkloads?.find((each) => each.name === name);
+  const command = own === undefined ? SINGLE_COMMANDS[name] : singleCommandOf(own);
+  return command === undefined ? scenario : withDefault(scenario, 'explore.commands', JSON.stringify([[command]]));
+}
+
+function singleCommandOf(workload: NonNullable<ProtocolDefinition['ownWorkloads']>[number]): object | undefined {
+  const [only, ...others] = Object.keys(workload.mix);
+  if (only === undefined || others.length > 0) return undefined;
   const source = { unique: 1, known: null, client: 'c1', keys: 1, chance: 0 };
   const { f, key, value } = workload.draw(only, workload.model.perKey ? 'x1' : '', source);
-  const command = { [f]: value ?? null, ...(key !== '' && { key }) };
-  return withDefault(scenario, 'explore.commands', JSON.stringify([[command]]));
+  return { [f]: value ?? null, ...(key !== '' && { key }) };
 }
 
 function workloadOf(scenario: StoredScenario, protocol: ProtocolDefinition | null): unknown {

@@ -202,10 +202,9 @@ export class ObjectStates {
       for (const item of value) copy.add(this.copy(item, copies));
       return this.withFields(copy, value, copies);
     }
-    const copy =
-      value instanceof Date
-        ? ofSameClass(new Date(this.moved.get(value.getTime()) ?? value.getTime()), value)
-        : (Object.create(Object.getPrototypeOf(value)) as Fields);
+    const isDate = value instanceof Date;
+    const copy = isDate ? ofSameClass(structuredClone(value), value) : Object.create(Object.getPrototypeOf(value));
+    if (isDate) copy.setTime(this.copy(value.getTime(), copies));
     copies.set(value, copy);
     return this.withFields(copy, value, copies);
   }

@@ -206,7 +206,7 @@ describe('a property of the history', () => {
   });
 
   it('gives no pass if only a read of a bank succeeds', () => {
-    const aborts = changing(({ f }) => (f === 'transfer' ? { ok: false } : {}));
+    const aborts = changing(({ f }, state) => (f === 'transfer' ? { ok: false, state } : {}));
     expect(explore(scenarioWith(aborts, 'bank')).coverage.unchecked).toEqual([
       'the client history: no update succeeded in any run',
     ]);
@@ -348,7 +348,10 @@ describe('the client that sends every operation in turn', () => {
   it.each([
     ['keeps the first write', changing(({ f }, state) => (f === 'write' && state !== null ? { state } : {}))],
     ['swaps without comparing', blindCas],
-    ['stores the value of a failed cas', changing(({ f, value }) => (f === 'cas' ? { state: (value as Json[])[1]! } : {}))],
+    [
+      'stores the value of a failed cas',
+      changing(({ f, value }) => (f === 'cas' ? { state: (value as Json[])[1]! } : {})),
+    ],
     ['forgets a successful cas', changing(({ f }, state) => (f === 'cas' ? { state } : {}))],
   ])('exposes a register that %s, in a schedule that replays', (_, node) => {
     const scenario = scenarioWith(node, 'register');

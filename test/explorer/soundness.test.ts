@@ -177,7 +177,12 @@ it('explores a Date or a BigInt in a message as it does a number', () => {
   };
   const { states } = explore(sending(Number)).coverage;
   for (const encode of [(time: number) => new Date(time), BigInt])
-    expect(explore(sending(encode)).coverage).toMatchObject({ states, isComplete: true, fallback: null, assumptions: [] });
+    expect(explore(sending(encode)).coverage).toMatchObject({
+      states,
+      isComplete: true,
+      fallback: null,
+      assumptions: [],
+    });
 });
 
 it('does not mistake the digests of PBFT for times', () => {

@@ -6,8 +6,8 @@ import { builtIn, derived, sweepOf } from '../runner/rules/one-seed.js';
 const FAIL = { outcome: 'fail' };
 const ok = (value: unknown = null) => ({ outcome: 'ok', value });
 
-const settings = (clients: string) =>
-  `protocol: ./own.js\nclients: { ${clients} }\nrun: { for: 2s, settle: 1s, seed: 1 }`;
+const settings = (clients: string, rest = '') =>
+  `protocol: ./own.js\nclients: { ${clients} }\nrun: { for: 2s, settle: 1s, seed: 1 }\n${rest}`;
 
 /** Applies the workload's model. */
 class Server extends Node<Untyped, Untyped> {
@@ -29,10 +29,10 @@ class Server extends Node<Untyped, Untyped> {
   }
 }
 
-function sweep(workload: string, node: typeof Server, clients = '') {
+function sweep(workload: string, node: typeof Server, clients = '', rest = '') {
   const definition = { name: 'own', about: 'One server.', nodes: 1, receives: { Request: true }, timers: {} };
   const own = defineProtocol({ ...definition, node, workloads: [workload] } as Untyped);
-  return sweepOf(settings(`workload: ${workload}, ${clients}`), own);
+  return sweepOf(settings(`workload: ${workload}, ${clients}`, rest), own);
 }
 
 /** A server that replaces the execution of some operations. */
@@ -71,7 +71,7 @@ describe('bank', () => {
   it('passes two-phase commit despite more unknown outcomes than a search could order', () => {
     const { verdict, details } = sweepOf(`protocol: two-phase-commit
 clients: { workload: bank, count: 5, retry: { attempts: 1 } }
-faults: [{ at: 0, link: { from: coordinator1, to: clients }, loss: 30%, for: 6s }]
+network: { loss: 10% }
 run: { for: 6s }
 expect: { always: [linearizable], eventually: [] }`);
     expect(verdict, details).toBe('pass');
@@ -123,6 +123,27 @@ describe('txn', () => {
   });
 });
 
+it.each([
+  ['txn', ({ value }: Untyped) => value.some(([step]: Untyped) => step !== 'r')],
+  ['bank', ({ f }: Untyped) => f === 'transfer'],
+])('%s fails a server that aborts every update after a pause, unless it recovers', (workload, isUpdate) => {
+  const abortingFor = (durationUs: number) =>
+    class extends Server {
+      untilUs = 0;
+      override onResume(): void {
+        this.untilUs = this.now() + durationUs;
+      }
+      override execute(operation: Untyped): object {
+        return this.now() < this.untilUs && isUpdate(operation) ? FAIL : super.execute(operation);
+      }
+    };
+  const paused = 'count: 1, rate: 10/s }
+faults: [{ at: 1s, pause: n1, for: 10ms }]
+network: {';
+  expect(sweep(workload, abortingFor(Infinity), ...paused).violated).toEqual(['progress']);
+  expect(sweep(workload, abortingFor(500_000), ...paused).verdict).toBe('pass');
+});
+
 describe('a second response', () => {
   /** A server that follows each response with another one, or with none if `second` returns undefined. */
   const repeating = (second: (first: Untyped, operation: Untyped) => object | undefined) =>
@@ -135,7 +156,7 @@ describe('a second response', () => {
       }
     };
   /** Keeps the responses in order, so that the history itself is correct. */
-  const inOrder = 'rate: 10/s }\nnetwork: { fifo: true';
+  const inOrder = ['rate: 10/s', 'network: { fifo: true }'] as const;
   const writes = ({ value }: Untyped) => value.some(([step]: Untyped) => step !== 'r');
   const withOtherReads = ({ value }: Untyped) =>
     ok(value.map(([step, key, read]: Untyped) => [step, key, step === 'r' ? [...read, 0] : read]));
@@ -150,7 +171,7 @@ describe('a second response', () => {
     ],
     ['other reads of an update', 'txn', repeating((first, txn) => (writes(txn) ? withOtherReads(first) : undefined))],
   ])('fails with %s', (_, workload, server) => {
-    expect(sweep(workload, server, inOrder).failure).toContain('two contradicting responses');
+    expect(sweep(workload, server, ...inOrder).failure).toContain('two contradicting responses');
   });
 
   it.each([
@@ -163,7 +184,7 @@ describe('a second response', () => {
       repeating((first, txn) => (writes(txn) ? undefined : withOtherReads(first))),
     ],
   ])('passes with %s', (_, workload, server) => {
-    expect(sweep(workload, server, inOrder).verdict).toBe('pass');
+    expect(sweep(workload, server, ...inOrder).verdict).toBe('pass');
   });
 
   it('may refuse a request after its client has sent the next one', () => {

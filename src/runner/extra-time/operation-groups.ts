@@ -9,6 +9,8 @@ import type { ExtraTime } from './extra-time.js';
 /** The operations that have one of some types, and that match the other fields that are set. */
 export interface OperationFilter {
   readonly types: readonly string[];
+  /** Set if only updates count. Whether a transaction is one depends on its steps. */
+  readonly isOfUpdates?: boolean;
   readonly key?: string;
   readonly client?: NodeId;
   /** The name that a program gives one of its processes in the events file. */
@@ -39,9 +41,10 @@ export function extentOf({ key, client, excuse }: OperationGroup): Extent {
 }
 
 export function includes(run: ExtraTime, group: OperationFilter, operation: ClientOperation): boolean {
-  const { types, key, client, thread } = group;
+  const { types, isOfUpdates, key, client, thread } = group;
   return (
     types.includes(operation.f) &&
+    (!isOfUpdates || run.outageRule.isWrite(operation)) &&
     (key === undefined || key === operation.key) &&
     (client === undefined || client === operation.client) &&
     (thread === undefined || thread === threadOf(run, operation))
@@ -103,7 +106,9 @@ function groupsOf(run: ExtraTime, isOnlyReads: boolean): readonly OperationGroup
   const { isWrite } = run.outageRule;
   const isChecked = (operation: ClientOperation) => !(isOnlyReads && isWrite(operation));
   const recent = observers.history.latestOperations.filter(isChecked);
-  const updates = recent.filter(isWrite);
+  // The latest transactions may all be reads.
+  const lastUpdate = isOnlyReads || recent.some(isWrite) ? undefined : observers.history.findLast(isWrite);
+  const updates = lastUpdate === undefined ? recent.filter(isWrite) : [lastUpdate];
   const types = typesOf(recent);
   const byType = latestOfEach(recent, ({ f }) => f).map((latest): OperationGroup => {
     const { f } = latest;
@@ -127,7 +132,9 @@ function groupsOf(run: ExtraTime, isOnlyReads: boolean): readonly OperationGroup
   );
   const served = observers.remaining.clients;
   // That check shows whether the data model allows each rejection, as when a lock is still held.
-  const checksRejections = observers.checker.properties.some(({ name }) => name === linearizable.name);
+  const checksRejections =
+    !scenario.clients.workload?.model.mayAbort &&
+    observers.checker.properties.some(({ name }) => name === linearizable.name);
   return [
     ...asOneGroup('operations', 'all', isOnlyReads ? [] : recent, 'response'),
     ...asOneGroup('updates', 'updates', updates, 'response'),
@@ -157,5 +164,12 @@ function asOneGroup(
 ): readonly OperationGroup[] {
   return recent
     .slice(0, 1)
-    .map((latest) => ({ name, types: typesOf(recent), needs, latest, excuse: { classes: [word] } }));
+    .map((latest) => ({
+      name,
+      types: typesOf(recent),
+      isOfUpdates: word === 'updates',
+      needs,
+      latest,
+      excuse: { classes: [word] },
+    }));
 }

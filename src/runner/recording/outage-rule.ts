@@ -1,10 +1,12 @@
 import type { OutageRule } from '../../metrics/availability/stalls.js';
+import { isUpdate } from '../../models/model.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Refusals } from './refusals.js';
 
 /** Takes the deadline from a scenario, and the meaning of a failed operation from its protocol and data model. */
 export function outageRuleOf(scenario: Scenario, refusals: Refusals | null = null): OutageRule {
-  const operations = scenario.clients.workload?.model.operations ?? {};
+  const model = scenario.clients.workload?.model;
+  const operations = model?.operations ?? {};
   const mayBeRejected = (f: string) => {
     const { readOnly, overwrites, saysNothing } = operations[f] ?? {};
     return scenario.protocol.transactions === undefined && !(readOnly || overwrites || saysNothing);
@@ -14,6 +16,6 @@ export function outageRuleOf(scenario: Scenario, refusals: Refusals | null = nul
     isAnswer: (operation) =>
       operation.outcome === 'ok' ||
       (operation.outcome === 'fail' && (mayBeRejected(operation.f) || refusals?.has(operation) === true)),
-    isWrite: ({ f }) => operations[f]?.readOnly !== true,
+    isWrite: (operation) => model === undefined || isUpdate(model, operation),
   };
 }
