@@ -80,8 +80,8 @@ it("explains how to select several nodes if a fault has a 'count'", () => {
 
 it.each([
   ['two-phase-commit', 'always: [agreement]', true],
-  ['two-phase-commit', 'always: [linearizability]', false],
-  ['two-phase-commit', 'linearizable: true', false],
+  ['two-phase-commit', 'always: [strict-serializability]', false],
+  ['two-phase-commit', 'strict-serializable: true', false],
   ['raft', 'always: [linearizability]', true],
   ['raft', 'linearizable: true', true],
 ])('a fix for %s with { %s } is written only if the property can be checked', (protocol, fields, isWritten) => {

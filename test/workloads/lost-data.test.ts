@@ -137,9 +137,7 @@ it.each([
         return this.now() < this.untilUs && isUpdate(operation) ? FAIL : super.execute(operation);
       }
     };
-  const paused = 'count: 1, rate: 10/s }
-faults: [{ at: 1s, pause: n1, for: 10ms }]
-network: {';
+  const paused = ['count: 1, rate: 10/s', 'faults: [{ at: 1s, pause: n1, for: 10ms }]'] as const;
   expect(sweep(workload, abortingFor(Infinity), ...paused).violated).toEqual(['progress']);
   expect(sweep(workload, abortingFor(500_000), ...paused).verdict).toBe('pass');
 });

@@ -162,14 +162,12 @@ function asOneGroup(
   recent: readonly ClientOperation[],
   needs: OperationGroup['needs'],
 ): readonly OperationGroup[] {
-  return recent
-    .slice(0, 1)
-    .map((latest) => ({
-      name,
-      types: typesOf(recent),
-      isOfUpdates: word === 'updates',
-      needs,
-      latest,
-      excuse: { classes: [word] },
-    }));
+  return recent.slice(0, 1).map((latest) => ({
+    name,
+    types: typesOf(recent),
+    isOfUpdates: word === 'updates',
+    needs,
+    latest,
+    excuse: { classes: [word] },
+  }));
 }

@@ -36,7 +36,8 @@ describe.each(models.map((model) => [model.name, model] as const))('an order of 
       const random = randomOf(seed);
       const options = { clients: 2 + (seed % 2), operations: 6, keys: 2, draw: draws[model.name]!, crash: 0.05 };
       const history = mutations[seed % mutations.length]!(generateHistory(model, options, random), random);
-      const isLinearizable = checkLinearizability(history, model, { refusals: 'observed' }).verdict === 'linearizable';
+      const refusals = model.mayAbort ? 'dropped' : 'observed';
+      const isLinearizable = checkLinearizability(history, model, { refusals }).verdict === 'linearizable';
       const orders = Array.from({ length: 6 }, (_, index) =>
         asColumn(someOrder(history, random, (f) => index % 2 === 1 && model.operations[f]!.readOnly)),
       );
