@@ -35,7 +35,7 @@ it.each([
   ['three-phase-commit', 'expect: { always: [agreement] }', 'ac1-agreement'],
   ['raft', 'expect: { always: [agreement] }', 'state-machine-safety'],
   ['2pc', '', 'two-phase-commit'],
-  ['two-phase-commit', 'expect: { always: [atomicity] }', 'ac1-agreement'],
+  ['two-phase-commit', 'expect: { always: [all-or-nothing] }', 'ac1-agreement'],
   ['paxos', 'expect: { eventually: [{ decided: true, within: 1s, after: settle }] }', 'all-decided'],
   ['{ use: heartbeat, interval: 100ms }', '', 'period'],
   ['heartbeat', 'expect: { metrics: { false-positives: {} } }', 'mistake-rate'],
