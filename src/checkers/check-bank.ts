@@ -3,7 +3,7 @@ import { erased } from '../models/registry.js';
 import type { History } from '../workloads/history.js';
 import { type ConditionVerdict, checkHistory, type HistoryCheckOptions } from './check-history.js';
 import { constantTotal } from './conditions/constant-total.js';
-import { possibleOpenings } from './histories/opening-balances.js';
+import { possibleOpenings } from './opening-balances.js';
 
 /**
  * Checks a bank history. If the initial balances are unknown, every candidate set of balances is tried. The

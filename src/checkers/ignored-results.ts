@@ -1,9 +1,11 @@
-import { equalJson } from '../models/json.js';
+import { isInformative } from '../histories/normalise/outcomes.js';
+import type { Operation } from '../models/client.js';
+import { valueTextOrEmpty } from '../models/exact-json.js';
 import type { Json, Model } from '../models/model.js';
 import { hasOwnObserved, isBuiltIn, modelWith } from '../models/origin.js';
-import type { History } from '../workloads/history.js';
-import { outcomeNamed } from './histories/outcomes.js';
+import type { History, HistoryEvent } from '../workloads/history.js';
 import { readingOf } from './linearizability/object-history.js';
+import { mutationIn } from './linearizability/user-models/guard.js';
 
 export interface IgnoredResult {
   /** The index of the operation's first response. */
@@ -11,10 +13,63 @@ export interface IgnoredResult {
   readonly message: string;
 }
 
-/** Whether a write's result is more than an acknowledgement or an echo of its argument. */
-export function isInformative(result: unknown, argument: unknown): boolean {
-  if (result == null || result === '' || result === argument) return false;
-  return outcomeNamed(result) !== 'ok' && !equalJson(result as Json, (argument ?? null) as Json);
+/**
+ * Returns a model that also compares the results of a user's updates, for each operation that has a result both in the
+ * model and in the history. A model with an `observed` of its own says itself what to compare.
+ */
+export function comparingResults(model: Model, history: History): Model {
+  if (isBuiltIn(model) || hasOwnObserved(model)) return model;
+  const compared = updatesWithResults(model, history);
+  if (compared.size === 0) return model;
+  const observed = (f: string, value: Json) =>
+    compared.has(f) ? value : readingOf(model, f, model.operations[f]?.readOnly === true, value);
+  return modelWith(model, { observed });
+}
+
+/** Applies the successful updates in the order of their responses, only to see which ones the model gives a result. */
+function updatesWithResults(model: Model, history: History): ReadonlySet<string> {
+  const updates = [...successfulUpdates(model, history)];
+  const isIgnored = ({ operation: { f, value }, result }: Update) =>
+    isInformative(result, value) && readingOf(model, f, false, result as Json) === undefined;
+  const recorded = new Set(updates.filter(isIgnored).map(({ operation }) => operation.f));
+  if (recorded.size === 0) return recorded;
+  const initial = valueTextOrEmpty(model.initial);
+  const states = new Map<string, Json>();
+  const computed = new Set<string>();
+  for (const { operation } of updates) {
+    const object = model.perKey ? operation.key : '';
+    const effect = attempted(model, states.has(object) ? states.get(object)! : model.initial, operation);
+    if (effect === null || effect.ok === false) continue;
+    states.set(object, effect.state);
+    if (recorded.has(operation.f) && isInformative(effect.value, operation.value)) computed.add(operation.f);
+  }
+  if (valueTextOrEmpty(model.initial) !== initial) throw mutationIn(model, 'its initial state');
+  return computed;
+}
+
+interface Update {
+  readonly operation: Operation;
+  readonly result: unknown;
+}
+
+function* successfulUpdates({ operations }: Model, history: History): Generator<Update> {
+  const calls = new Map<number, HistoryEvent>();
+  for (let index = 0; index < history.length; index++) {
+    const event = history.at(index)!;
+    if (event.type === 'invoke') calls.set(event.process, event);
+    const call = event.type === 'ok' ? calls.get(event.process) : undefined;
+    if (call === undefined || operations[call.f]?.readOnly !== false) continue;
+    yield { operation: { f: call.f, key: call.key, value: (call.value ?? null) as Json }, result: event.value };
+  }
+}
+
+/** Returns null for an exception, which the search reports with its place. */
+function attempted(model: Model, state: Json, operation: Operation): ReturnType<Model['apply']> | null {
+  try {
+    return model.apply(state, operation) ?? null;
+  } catch {
+    return null;
+  }
 }
 
 /** Finds the operations of a user's model that have results, none of which is ever compared. */

@@ -73,11 +73,11 @@ describe('a field that is not the value', () => {
   });
 
   it.each([
-    { value: null, result: 404 },
-    { value: null, object: 'Client@1' },
-  ])('is not the result of a read: %j', async (fields) => {
+    [{ value: null, result: 404 }, 'inconclusive'],
+    [{ value: null, object: 'Client@1' }, 'pass'],
+  ])('is not the result of a read: %j', async (fields, ofCorrect) => {
     const [read, write] = [call(0, 'read', fields), call(0, 'write', { value: 1 })];
-    expect([await verdictOf([...read, ...write]), await verdictOf([...write, ...read])]).toEqual(['pass', 'fail']);
+    expect([await verdictOf([...read, ...write]), await verdictOf([...write, ...read])]).toEqual([ofCorrect, 'fail']);
   });
 
   it('does not turn a response without a value into one', async () => {

@@ -12,8 +12,8 @@ interface Permissions {
 
 /** The directories that load, run and report a scenario. They import nothing from `programs`. */
 export const simulator = [
-  ...['text', 'verdicts', 'sim', 'options', 'models', 'plugin', 'faults', 'workloads', 'checkers', 'metrics'],
-  ...['protocols', 'scenario', 'runner', 'report'],
+  ...['text', 'verdicts', 'sim', 'options', 'models', 'plugin', 'faults', 'workloads', 'histories', 'checkers'],
+  ...['metrics', 'protocols', 'scenario', 'runner', 'report'],
 ];
 
 const below = (directory: string): readonly string[] => simulator.slice(0, simulator.indexOf(directory));
@@ -39,7 +39,8 @@ export const table: Readonly<Record<string, Permissions>> = {
   plugin: { directories: [], types: ['sim'], packages: [] },
   faults: { directories: ['options', 'sim'], types: [], packages: [] },
   workloads: { directories: ['options', 'sim', 'models'], types: [], packages: [] },
-  checkers: { directories: ['options', 'models', 'workloads'], types: ['sim'], packages: [] },
+  histories: { directories: ['models'], types: ['workloads'], packages: ['csv-parse'] },
+  checkers: { directories: ['options', 'models', 'workloads', 'histories'], types: ['sim'], packages: [] },
   metrics: { directories: ['options', 'models', 'plugin', 'workloads'], types: ['sim'], packages: ['vlq'] },
   protocols: {
     directories: ['options', 'sim', 'models', 'plugin', 'checkers'],
@@ -60,14 +61,14 @@ export const table: Readonly<Record<string, Permissions>> = {
   environment: {
     directories: ['options'],
     types: [],
-    packages: ['yaml', 'es-module-lexer', 'picomatch', 'esbuild', 'acorn', 'acorn-walk', 'get-tsconfig'],
+    packages: ['@exodus', 'yaml', 'es-module-lexer', 'picomatch', 'esbuild', 'acorn', 'acorn-walk', 'get-tsconfig'],
   },
   // programs.ts has the rules within this directory.
   programs: {
     directories: [...simulator, 'environment'],
     types: [],
     packages: [
-      ...['buffer', '@jridgewell', '@noble', 'events', 'pako', 'web-streams-polyfill'],
+      ...['@exodus', 'buffer', '@jridgewell', '@noble', 'events', 'pako', 'web-streams-polyfill'],
       ...['yaml', 'es-module-lexer', 'picomatch', 'esbuild', 'acorn', 'acorn-walk', 'get-tsconfig'],
     ],
   },

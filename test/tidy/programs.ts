@@ -14,6 +14,7 @@ function insideSimulation(...bases: readonly string[]): Layer {
       'sim',
       'models',
       'plugin',
+      'histories',
       'checkers',
       'protocols',
       'programs/os',

@@ -1,8 +1,8 @@
+import type { EventSink } from '../../histories/index.js';
 import { Column } from '../../models/column.js';
 import { isArray } from '../../models/json.js';
 import type { Json } from '../../models/model.js';
 import type { HistoryEvent } from '../../workloads/history.js';
-import type { EventSink } from '../histories/index.js';
 import { type InternalFault, internalFaultOf, type KnownStep } from './internal.js';
 import { INITIAL, ListOrders, UNKNOWN } from './list-orders.js';
 import {

@@ -1,4 +1,4 @@
-import type { EventTaker, HistoryReader, ParsedEvent } from '../../checkers/histories/index.js';
+import type { EventTaker, HistoryFile, ParsedEvent } from '../../histories/index.js';
 import type { Model } from '../../models/model.js';
 
 /** The file operations that are needed to check a history. */
@@ -6,8 +6,8 @@ export interface HistoryFiles {
   loadModel(path: string): Promise<Model>;
   readHistoryFile(
     file: string,
-    choose: (first: readonly ParsedEvent[], reader: HistoryReader) => EventTaker,
+    choose: (first: readonly ParsedEvent[], source: HistoryFile) => EventTaker,
     onBytes: (read: number, of: number | null) => void,
     stdin?: Uint8Array,
-  ): Promise<HistoryReader>;
+  ): Promise<HistoryFile>;
 }

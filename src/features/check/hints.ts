@@ -1,5 +1,5 @@
 import { type ConditionVerdict, checkHistory } from '../../checkers/check-history.js';
-import { type ColumnHistory, mayReturn } from '../../checkers/histories/index.js';
+import { type ColumnHistory, mayReturn } from '../../histories/index.js';
 import { canonicalText } from '../../models/json.js';
 import type { Json, Model } from '../../models/model.js';
 import { modelNamed } from '../../models/registry.js';

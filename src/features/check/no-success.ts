@@ -1,8 +1,8 @@
 // A history in which every update, or every read, has failed satisfies almost any condition.
 
 import { sequential } from '../../checkers/conditions/sequential.js';
-import type { HistoryWarning } from '../../checkers/histories/index.js';
 import { OK, type TransactionLog, WRITE } from '../../checkers/transactions/transaction-log.js';
+import type { HistoryWarning } from '../../histories/index.js';
 import type { Model } from '../../models/model.js';
 import type { History, HistoryEvent } from '../../workloads/history.js';
 
@@ -11,7 +11,7 @@ type Access = 'update' | 'read';
 /** The conditions that check a refusal under `--fail observed`. The others ignore it. */
 export const CHECKING_REFUSALS: readonly string[] = ['linearizable', sequential.name];
 
-/** Warns if updates were invoked and none succeeded, and likewise for reads. A checked refusal counts as a success. */
+/** Gives a doubt if updates were invoked and none succeeded, and likewise for reads. A checked refusal counts as a success. */
 export function unsuccessfulOperations(history: History, model: Model, checksRefusals: boolean): HistoryWarning[] {
   const invoked = new Set<Access>();
   const succeeded = new Set<Access>();
@@ -26,7 +26,7 @@ export function unsuccessfulOperations(history: History, model: Model, checksRef
   return [...invoked].filter((access) => !succeeded.has(access)).map(warningOf);
 }
 
-/** Warns if no transaction that writes has succeeded. Without a successful read, the check is already inconclusive. */
+/** Gives a doubt if no transaction that writes has succeeded. Without a successful read, the check is already inconclusive. */
 export function unsuccessfulTransactions(log: TransactionLog): HistoryWarning[] {
   let hasWrites = false;
   for (let step = 0; step < log.steps; step++) {
@@ -38,6 +38,6 @@ export function unsuccessfulTransactions(log: TransactionLog): HistoryWarning[] 
 }
 
 function warningOf(access: Access): HistoryWarning {
-  const fact = `Every ${access} failed or has an unknown outcome, so this pass says little about lost writes.`;
-  return { message: `${fact} Record a history in which some ${access}s succeed.`, line: null };
+  const fact = `Every ${access} failed or has an unknown outcome, so the check says little about lost writes.`;
+  return { message: `${fact} Record a history in which some ${access}s succeed.`, line: null, isDoubt: true };
 }

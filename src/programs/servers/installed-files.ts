@@ -1,3 +1,4 @@
+import { getBOMEncoding, legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
 import type { Host } from '../../sim/node.js';
 import { textOf } from '../os/data.js';
 import { baseImage, type DirectoryImage, fileImage, type Image, withImage } from '../os/fs/image.js';
@@ -23,10 +24,8 @@ export function installedBytes(
 
 /** Converts text with a byte order mark to plain UTF-8. Other files are unchanged, because they may be binary. */
 function withoutByteOrderMark(bytes: string): string {
-  if (bytes.startsWith('\xef\xbb\xbf')) return bytes.slice(3);
-  const encoding = { '\xff\xfe': 'utf-16le', '\xfe\xff': 'utf-16be' }[bytes.slice(0, 2)];
-  if (encoding === undefined) return bytes;
-  return bytesOf(new TextDecoder(encoding).decode(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0))));
+  const data = Uint8Array.from(bytes, (byte) => byte.charCodeAt(0));
+  return getBOMEncoding(data) === null ? bytes : bytesOf(legacyHookDecode(data));
 }
 
 /** Returns the lines of /etc/hosts that let the name of a role stand for its first node. */

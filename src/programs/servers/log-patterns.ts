@@ -1,4 +1,4 @@
-import type { Fields } from '../../checkers/histories/fields.js';
+import type { Fields } from '../../histories/fields.js';
 import { parseExact, stringifyExact } from '../../models/exact-json.js';
 import type { Host } from '../../sim/node.js';
 import { ProgramError } from '../shared/errors.js';

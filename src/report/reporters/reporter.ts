@@ -1,4 +1,4 @@
-import type { RunResult, ScenarioResult } from '../../runner/result.js';
+import type { RunResult, ScenarioResult, Verdict } from '../../runner/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { FailureDetail } from '../failure.js';
 import type { HistoryPicture } from '../page/history-picture.js';
@@ -73,7 +73,7 @@ export interface CheckReport {
     readonly painter: Painter;
     readonly columns: number;
     readonly isOneOfMany?: boolean;
-    readonly isDenied?: boolean;
+    readonly overruledBy?: Verdict | undefined;
   }): string;
   /** Returns the JSON report. */
   document(): JsonObject;

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { HistoryReader } from '../../../src/checkers/histories/reader.js';
 import { BaseScenario } from '../../../src/features/hunt/generate/base-scenario.js';
 import { DEFAULT_PROFILE } from '../../../src/features/hunt/generate/profile.js';
 import { ScenarioGenerator } from '../../../src/features/hunt/generate/scenario-generator.js';
+import { HistoryReader } from '../../../src/histories/reader.js';
 import { defaultRegistry } from '../../../src/programs/default-registry.js';
 import type { SCENARIO_FIELDS } from '../../../src/scenario/fields/table.js';
 import { loadScenarios } from '../../../src/scenario/index.js';

@@ -20,7 +20,7 @@ export function addCheck(program: Command, answer: Answer): void {
     )
     .option(
       '--nil <meaning>',
-      'meaning of nil as the result of a successful read: observed or unknown (default: observed in JSON and CSV, unknown in EDN)',
+      'meaning of nil as the result of a successful read: observed or unknown (default: observed)',
     )
     .option(
       '--fail <meaning>',

@@ -1,9 +1,9 @@
 import { createReadStream, statSync } from 'node:fs';
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
-import { type EventTaker, HistoryProblem, HistoryReader, type ParsedEvent } from '../../../checkers/histories/index.js';
 import { hasRoom, tuneEngine } from '../../../environment/engine.js';
 import { EncodingProblem, TextReader } from '../../../environment/text-file.js';
+import { type ChooseTaker, type HistoryFile, HistoryProblem, HistoryReader } from '../../../histories/index.js';
 import { migrate } from '../../../migrations/formats.js';
 import { UsageError } from '../../../options/usage-error.js';
 import { invocation } from '../../../text/commands.js';
@@ -20,11 +20,11 @@ import { historyError } from '../options.js';
  */
 export async function readHistoryFile(
   file: string,
-  choose: (first: readonly ParsedEvent[], reader: HistoryReader) => EventTaker,
+  choose: ChooseTaker,
   onBytes: (read: number, of: number | null) => void,
   stdin?: Uint8Array,
-): Promise<HistoryReader> {
-  const reader: HistoryReader = new HistoryReader((first) => choose(first, reader));
+): Promise<HistoryFile> {
+  const reader = new HistoryReader(choose);
   const text = new TextReader();
   const { stream, size } = stdin === undefined ? open(file) : { stream: Readable.from([stdin]), size: stdin.length };
   tuneEngine();
@@ -43,12 +43,12 @@ export async function readHistoryFile(
     reader.read(text.end());
     reader.end();
   } catch (error) {
-    if (error instanceof UsageError) throw reader.format === null ? error : withCauses(error, reader);
+    if (error instanceof UsageError) throw reader.file.format === null ? error : withCauses(error, reader.file);
     if (error instanceof EncodingProblem) throw error.in(file);
-    if (error instanceof HistoryProblem) throw withCauses(refusal(file, error), reader);
+    if (error instanceof HistoryProblem) throw withCauses(refusal(file, error), reader.file);
     throw new UsageError(`Cannot read ${file}: ${(error as Error).message}.`);
   }
-  return reader;
+  return reader.file;
 }
 
 function open(file: string): { readonly stream: NodeJS.ReadableStream; readonly size: number | null } {

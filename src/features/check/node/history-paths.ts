@@ -2,6 +2,8 @@ import { closeSync, existsSync, openSync, readSync } from 'node:fs';
 import { basename, dirname } from 'node:path/posix';
 import { expand, forwardSlashes, noSuchFile } from '../../../environment/files.js';
 import { isPattern } from '../../../environment/glob.js';
+import { decodeLeniently } from '../../../environment/text-file.js';
+import { resemblesCsvHistory } from '../../../histories/records/csv-header.js';
 import { UsageError } from '../../../options/usage-error.js';
 import { isCsvReport } from '../../../report/reporters/csv.js';
 import { invocation } from '../../../text/commands.js';
@@ -9,7 +11,7 @@ import { invocation } from '../../../text/commands.js';
 /** File extensions of histories, optionally gzipped. */
 const historyFile = /\.(edn|ndjson|jsonl|json|log|txt|jepsen|fressian|csv|tsv)(\.gz)?$/i;
 const tableFile = /\.(csv|tsv)(\.gz)?$/i;
-const REPORT_HEADER_BYTES = 1024;
+const HEADER_BYTES = 2 ** 16;
 
 /** The files in a Jepsen test directory that contain its history, in order of preference. */
 const ofOneTest = [
@@ -34,6 +36,15 @@ export function findHistories(paths: readonly string[]): readonly string[] {
 /** Whether a file is a table that no argument names. It may hold something other than a history, such as latencies. */
 export function isUnnamedTable(file: string, paths: readonly string[]): boolean {
   return tableFile.test(file) && !paths.map(forwardSlashes).includes(file);
+}
+
+export function hasHeaderOfHistory(table: string): boolean {
+  try {
+    return table.endsWith('.gz') || resemblesCsvHistory(decodeLeniently(startOf(table)));
+  } catch {
+    // A file that cannot be read may be a history.
+    return true;
+  }
 }
 
 function historiesBehind(path: string): readonly string[] {
@@ -64,7 +75,7 @@ function isOwnReport(table: string): boolean {
 }
 
 function startOf(file: string): Buffer {
-  const bytes = Buffer.alloc(REPORT_HEADER_BYTES);
+  const bytes = Buffer.alloc(HEADER_BYTES);
   const descriptor = openSync(file, 'r');
   try {
     return bytes.subarray(0, readSync(descriptor, bytes));

@@ -1,4 +1,4 @@
-import type { HistoryWarning } from '../../../checkers/histories/index.js';
+import type { HistoryWarning } from '../../../histories/index.js';
 import type { CheckReport } from '../../../report/reporters/reporter.js';
 import { hang, printable, wrap } from '../../../report/terminal/text.js';
 import { glyphOf } from '../../../report/terminal/verdict.js';
@@ -7,7 +7,7 @@ import { glyphOf } from '../../../report/terminal/verdict.js';
 export interface JudgedHistory {
   readonly report: CheckReport;
   readonly warnings: readonly HistoryWarning[];
-  /** See `HistoryReader.onlyClient`. */
+  /** See `HistoryFile.onlyClient`. */
   readonly onlyClient: string | null;
   /** Set if the check is inconclusive, and no operation succeeded. */
   readonly hasNothingToCheck?: boolean;
@@ -17,10 +17,12 @@ const ONE_CLIENT: HistoryWarning = {
   message:
     'This file has only one client, and each file is checked separately. If the files come from one test, join them.',
   line: null,
+  isDoubt: true,
 };
 
 /**
- * Adds the warnings to every form of the reports. With `denyWarnings`, a history that has a warning fails.
+ * Adds the warnings to every form of the reports. A doubt that could hide a violation makes a history inconclusive that
+ * would otherwise pass. With `denyWarnings`, a history that has a warning fails.
  *
  * @param skipped the files that are not histories. They have no report, so the last report names them.
  */
@@ -48,22 +50,30 @@ function skippedFile(file: string): HistoryWarning {
 }
 
 function warnedReport(report: CheckReport, warnings: readonly HistoryWarning[], isDenied: boolean): CheckReport {
-  const verdict = isDenied ? 'fail' : 'not-judged';
+  // A failure stands, whatever else the file may hide.
+  const hasPassed = report.verdicts.every(({ verdict }) => verdict === 'pass');
+  const decides = ({ isDoubt = false }: HistoryWarning) => isDoubt && hasPassed && !isDenied;
+  const overruledBy = isDenied ? 'fail' : warnings.some(decides) ? 'inconclusive' : undefined;
   return {
     ...report,
-    warnings: warnings.map(({ message, line }) => ({ name: 'warning', verdict, detail: message, line })),
+    warnings: warnings.map((warning) => {
+      const { message: detail, line } = warning;
+      if (decides(warning)) return { name: 'doubt', verdict: 'inconclusive', detail, line };
+      return { name: 'warning', verdict: isDenied ? 'fail' : 'not-judged', detail, line };
+    }),
     document: () => ({
       ...report.document(),
-      ...(isDenied && { verdict }),
-      warnings: warnings.map(({ message, line }) => ({ message, line })),
+      ...(overruledBy !== undefined && { verdict: overruledBy }),
+      warnings: warnings.map(({ message, line, isDoubt }) => ({ message, line, ...(isDoubt && { isDoubt }) })),
     }),
     text(layout) {
       const glyph = glyphOf(isDenied ? 'fail' : 'inconclusive', layout.painter);
-      const lines = warnings.flatMap(({ message, line }) => {
-        const place = line === null ? '' : `line ${line}: `;
-        return hang(`${glyph} `, wrap(`warning: ${place}${printable(message)}`, layout.columns - 2));
+      const lines = warnings.flatMap((warning) => {
+        const label = decides(warning) ? '' : 'warning: ';
+        const place = warning.line === null ? '' : `line ${warning.line}: `;
+        return hang(`${glyph} `, wrap(`${label}${place}${printable(warning.message)}`, layout.columns - 2));
       });
-      const text = report.text({ ...layout, isDenied });
+      const text = report.text({ ...layout, overruledBy });
       return lines.length === 0 ? text : `${text}\n${lines.join('\n')}\n`;
     },
   };

@@ -2,8 +2,9 @@
  * Reads the records of Antithesis's open SDKs. The format is that of `antithesis/_assertinfo.py` in the Python SDK 0.4.0,
  * and of `assert/assert.go` in the Go SDK 0.9.0.
  */
-import type { Fields } from '../../../checkers/histories/fields.js';
+
 import { builtIn, type PropertyContext, type PropertyDefinition } from '../../../checkers/property.js';
+import type { Fields } from '../../../histories/fields.js';
 import { stringifyExact } from '../../../models/exact-json.js';
 import { isRecord } from '../../../models/json.js';
 import type { Json } from '../../../models/model.js';

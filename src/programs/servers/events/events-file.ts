@@ -1,6 +1,6 @@
 /** The file to which a program appends JSON lines: its client operations, its observations, and the records of Antithesis's SDKs. */
 
-import type { Fields } from '../../../checkers/histories/fields.js';
+import type { Fields } from '../../../histories/fields.js';
 import { parseExact } from '../../../models/exact-json.js';
 import { isRecord } from '../../../models/json.js';
 import type { Json } from '../../../models/model.js';

@@ -1,6 +1,6 @@
-import type { Fields } from '../../../checkers/histories/fields.js';
-import { isPair, namesOf } from '../../../checkers/histories/operation-events.js';
-import { eventTypes, isNemesis } from '../../../checkers/histories/parsed-event.js';
+import type { Fields } from '../../../histories/fields.js';
+import { isPair, namesOf } from '../../../histories/model/operation-events.js';
+import { eventTypes, isNemesis } from '../../../histories/parsed-event.js';
 import { stringifyExact } from '../../../models/exact-json.js';
 import type { Json, Model } from '../../../models/model.js';
 import type { OperationReporter } from '../../../sim/process/reported-operations.js';

@@ -1,4 +1,4 @@
-import type { Fields } from '../../../checkers/histories/fields.js';
+import type { Fields } from '../../../histories/fields.js';
 import type { Observation } from '../../../sim/listening/observation.js';
 import type { Host } from '../../../sim/node.js';
 import { nearest } from '../../../text/nearest.js';

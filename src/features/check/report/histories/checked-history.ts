@@ -1,5 +1,5 @@
 import type { ConditionVerdict } from '../../../../checkers/check-history.js';
-import type { HistoryFormat, HistoryWarning } from '../../../../checkers/histories/index.js';
+import type { HistoryFormat, HistoryWarning } from '../../../../histories/index.js';
 import type { Excerpt } from './excerpt.js';
 
 /** A history file and the results of checking it. */
@@ -17,7 +17,7 @@ export interface CheckedHistory {
   /** Notes on how the history was interpreted, and suggestions. */
   readonly remarks: readonly string[];
   readonly warnings: readonly HistoryWarning[];
-  /** See `HistoryReader.onlyClient`. */
+  /** See `HistoryFile.onlyClient`. */
   readonly onlyClient: string | null;
 }
 

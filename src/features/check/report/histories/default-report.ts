@@ -4,6 +4,7 @@ import { valueText } from '../../../../models/exact-json.js';
 import type { Painter } from '../../../../report/painter.js';
 import { hang, left, plural, printable, stack, widest, withCommas, wrap } from '../../../../report/terminal/text.js';
 import { paintOf } from '../../../../report/terminal/verdict.js';
+import type { Verdict } from '../../../../runner/result.js';
 import { shortenedApart } from '../../../../text/shorten.js';
 import { historyVerdict } from '../../../../verdicts/verdicts.js';
 import type { CheckedHistory } from './checked-history.js';
@@ -15,8 +16,8 @@ export interface HistoryReportOptions {
   readonly columns: number;
   /** True if several histories are being checked. In that case, a history that passes is reported on a single line. */
   readonly isOneOfMany?: boolean;
-  /** True if the history fails because of its warnings. */
-  readonly isDenied?: boolean;
+  /** The verdict that the history has because of its warnings, if they decide it. */
+  readonly overruledBy?: Verdict | undefined;
 }
 
 /**
@@ -33,16 +34,16 @@ const TITLE = 28;
 /** Formats the human-readable report of `check`: the verdict followed by the explanation. */
 export function historyReport(
   checked: CheckedHistory,
-  { painter, columns, isOneOfMany, isDenied = false }: HistoryReportOptions,
+  { painter, columns, isOneOfMany, overruledBy }: HistoryReportOptions,
 ): string {
   const { judgements, remarks } = checked;
-  if (isOneOfMany && historyVerdict(checked) === 'pass') return `${headline(checked, painter, isDenied)}\n`;
+  if (isOneOfMany && historyVerdict(checked) === 'pass') return `${headline(checked, painter, overruledBy)}\n`;
   const width = widest(judgements.map(({ condition }) => condition));
   const blocks = judgements.flatMap((judgement) => {
     return [conditionLines(judgement, width, painter, columns), ...whyBlocks(judgement, checked, painter, columns)];
   });
   const notes = remarks.flatMap((remark) => hang('  ', wrap(printable(remark), columns - 4)));
-  return `${stack([[headline(checked, painter, isDenied)], ...together(blocks), notes])}\n`;
+  return `${stack([[headline(checked, painter, overruledBy)], ...together(blocks), notes])}\n`;
 }
 
 /** Joins the results of the consistency conditions into one block if each result takes only one line. */
@@ -52,9 +53,9 @@ function together(blocks: readonly (readonly string[])[]): readonly (readonly st
 
 const words = { pass: '✔ PASS', fail: '✖ FAIL', inconclusive: '◌ INCONCLUSIVE' } as const;
 
-function headline(checked: CheckedHistory, painter: Painter, isDenied: boolean): string {
+function headline(checked: CheckedHistory, painter: Painter, overruledBy: Verdict | undefined): string {
   const { file, model, counts } = checked;
-  const verdict = isDenied ? 'fail' : historyVerdict(checked);
+  const verdict = overruledBy ?? historyVerdict(checked);
   const operations = counts.ok + counts.fail + counts.info + counts.open;
   const unknown = counts.info + counts.open;
   const facts = [

@@ -1,5 +1,5 @@
-import type { HistoryFormat } from '../../../../checkers/histories/index.js';
 import type { LevelVerdict, TransactionModel, TransactionsResult } from '../../../../checkers/transactions/index.js';
+import type { HistoryFormat } from '../../../../histories/index.js';
 
 /** A transaction history file and the results of checking it. */
 export interface CheckedTransactions {

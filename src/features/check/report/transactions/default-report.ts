@@ -13,6 +13,7 @@ import {
   wrap,
 } from '../../../../report/terminal/text.js';
 import { paintOf } from '../../../../report/terminal/verdict.js';
+import type { Verdict } from '../../../../runner/result.js';
 import { placeOf } from '../histories/diagram.js';
 import type { CheckedTransactions } from './checked-transactions.js';
 import { cyclePicture } from './cycle-picture.js';
@@ -22,8 +23,8 @@ export interface TransactionsReportOptions {
   readonly columns: number;
   /** True if several histories are being checked. In that case, a history that passes is reported on a single line. */
   readonly isOneOfMany?: boolean;
-  /** True if the history fails because of its warnings. */
-  readonly isDenied?: boolean;
+  /** The verdict that the history has because of its warnings, if they decide it. */
+  readonly overruledBy?: Verdict | undefined;
   /** All isolation levels, from weakest to strongest. */
   readonly levels: readonly Level[];
   readonly aboutOf: (anomaly: Anomaly) => string;
@@ -37,10 +38,10 @@ const words = { pass: '✔ PASS', fail: '✖ FAIL', inconclusive: '◌ INCONCLUS
  */
 export function transactionsReport(checked: CheckedTransactions, options: TransactionsReportOptions): string {
   const { anomalies, shortest } = checked.result;
-  const { painter, columns, isOneOfMany, isDenied = false } = options;
-  if (isOneOfMany && checked.judgement.verdict === 'pass') return `${headline(checked, painter, isDenied)}\n`;
+  const { painter, columns, isOneOfMany, overruledBy } = options;
+  if (isOneOfMany && checked.judgement.verdict === 'pass') return `${headline(checked, painter, overruledBy)}\n`;
   const blocks = [
-    [headline(checked, painter, isDenied)],
+    [headline(checked, painter, overruledBy)],
     verdictLines(checked, options),
     ...anomalies.flatMap((anomaly) => anomalyBlocks(anomaly, options)),
   ];
@@ -52,10 +53,10 @@ export function transactionsReport(checked: CheckedTransactions, options: Transa
 function headline(
   { file, model, result, judgement, ignored }: CheckedTransactions,
   painter: Painter,
-  isDenied: boolean,
+  overruledBy: Verdict | undefined,
 ): string {
   const { ok, fail, info, open, processes, keys } = result.counts;
-  const verdict = isDenied ? 'fail' : judgement.verdict;
+  const verdict = overruledBy ?? judgement.verdict;
   const paint = paintOf(verdict, painter);
   const facts = [
     model,

@@ -1,0 +1,100 @@
+import { equalJson } from '../../models/json.js';
+import type { Json } from '../../models/model.js';
+import type { Outcome } from '../parsed-event.js';
+import { shown, type Warnings } from '../warnings.js';
+
+/** The accepted names for the outcome of a complete operation. A Boolean outcome is true if the operation succeeded. */
+const outcomes: ReadonlyMap<string, Outcome> = new Map([
+  ...['ok', 'true', 'success', 'succeeded', 'done', 'completed'].map((name) => [name, 'ok'] as const),
+  ...['fail', 'false', 'failed', 'failure', 'refused', 'rejected'].map((name) => [name, 'fail'] as const),
+  ...['info', 'unknown', 'timeout', 'error', 'crashed', 'pending'].map((name) => [name, 'info'] as const),
+]);
+
+/** What loggers write in an error field if there was no error. */
+const NO_ERROR = /^(|0|0\.0|-|\[\]|false|none|null|nil|<nil>|nan|ok)$/i;
+const TIMEOUT = /time[ds]?.?out|deadline/i;
+const HTTP_SUCCESS = /^20[014]$/;
+const OTHER_OUTCOME = /^(40[0489]|412|429|50[0234]|abort(ed)?|conflict|cancell?ed|denied|unavailable|err)$/i;
+const NOT_FOUND = /not.?found|no.?such|no.?key|not.exist/i;
+
+export function outcomeNamed(word: unknown): Outcome | undefined {
+  return typeof word === 'string' || typeof word === 'boolean' ? outcomes.get(String(word).toLowerCase()) : undefined;
+}
+
+/** Whether a result is a word such as `ok` or `not found`, which describes the response instead of giving a value. */
+export function isStatusText(result: unknown): boolean {
+  return typeof result === 'string' && (outcomeNamed(result) !== undefined || NOT_FOUND.test(result));
+}
+
+/** Whether a write's result is more than an acknowledgement or an echo of its argument. */
+export function isInformative(result: unknown, argument: unknown): boolean {
+  if (result == null || result === '' || result === argument) return false;
+  return outcomeNamed(result) !== 'ok' && !equalJson(result as Json, (argument ?? null) as Json);
+}
+
+/** Says what a value of an unknown field would mean as an outcome, or returns null if it does not look like one. */
+export function resemblesOutcome(value: Json): 'success' | 'other' | null {
+  if (typeof value === 'object') return null;
+  const text = String(value);
+  if (outcomeNamed(text) === 'ok' || HTTP_SUCCESS.test(text)) return 'success';
+  return isStatusText(text) || TIMEOUT.test(text) || OTHER_OUTCOME.test(text) ? 'other' : null;
+}
+
+export function isError(error: Json | undefined): boolean {
+  return error !== undefined && !NO_ERROR.test(String(error));
+}
+
+/** Without an error, false may mean "rejected" or, as in Go's `value, ok`, "not found". */
+export function isBareFalse(status: Json | undefined, error: Json | undefined): boolean {
+  return (status === false || (typeof status === 'string' && status.toLowerCase() === 'false')) && !isError(error);
+}
+
+/** Returns the outcome of an operation that has a response, or null if the record gives none. */
+export function outcomeOf(
+  status: Json | undefined,
+  error: Json | undefined,
+  line: number,
+  warnings: Warnings,
+): Outcome | null {
+  if ((status ?? '') === '') {
+    if (!isError(error)) return null;
+    if (NOT_FOUND.test(shown(error))) compareWithError('info', error, line, warnings);
+    else if (!TIMEOUT.test(shown(error)))
+      warnings.add(
+        'only-error',
+        line,
+        `The error ${shown(error)} was taken as an unknown outcome. Add a field 'outcome' with ok, fail or info.`,
+      );
+    return 'info';
+  }
+  const outcome = outcomeNamed(status);
+  if (outcome === undefined)
+    throw new Error(`expected the operation's outcome to be ok, fail or info, found ${shown(status)}`);
+  compareWithError(outcome, error, line, warnings);
+  return outcome;
+}
+
+/** Warns if the error of a record suggests another outcome than the one that the record states. */
+export function compareWithError(outcome: Outcome, error: Json | undefined, line: number, warnings: Warnings): void {
+  if (!isError(error)) return;
+  const text = shown(error);
+  if (NOT_FOUND.test(text)) {
+    if (outcome !== 'ok')
+      warnings.addDoubt(
+        'not-found',
+        line,
+        `The response ${text} was not checked. Record a read of a missing key as ok, with the value null.`,
+      );
+  } else if (outcome === 'ok')
+    warnings.addDoubt(
+      'ok-with-error',
+      line,
+      `The error ${text} was ignored, because the outcome is ok. If the operation did not succeed, write fail or info.`,
+    );
+  else if (outcome === 'fail' && TIMEOUT.test(text))
+    warnings.addForFailure(
+      'failed-timeout',
+      line,
+      `An operation that failed with ${text} was taken to have had no effect. If it may have had one, give it the outcome info.`,
+    );
+}
