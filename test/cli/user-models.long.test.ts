@@ -63,13 +63,12 @@ describe("the model of a user's workload", () => {
     });
   });
 
-  it('gets a warning if its results are ignored', () => {
-    expect(check('run', ofSet('state.size'), 3, '--deny-warnings')).toMatchObject({
+  it.each(['run', 'explore'])('has its results compared by %s, even without `observed`', (command) => {
+    expect(check(command, ofSet('state.size'), 3)).toMatchObject({
       code: 1,
-      text: expect.stringContaining("results of 'draw' were ignored"),
+      text: expect.stringContaining('linearizable'),
     });
-    expect(check('run', ofSet('state.size') + OBSERVED, 1, '--deny-warnings').code).toBe(0);
-    expect(check('explore', ofSet('state.size'), 1).text).toContain("results of 'draw' were ignored");
+    expect(check(command, ofSet('state.size'), 1).code).toBe(0);
   });
 
   it('does not pass if it modifies its state', () => {

@@ -24,7 +24,7 @@ export interface CsvHeader {
 export function csvOptions(delimiter: string): Options {
   return {
     delimiter,
-    record_delimiter: ['\r\n', '\n', '\r'],
+    record_delimiter: '\n',
     relax_column_count: true,
     relax_quotes: true,
     trim: true,
