@@ -5,15 +5,16 @@ import { asSeconds } from '../text/written-durations.js';
 import type { Scenario } from './scenario.js';
 import { latest } from './sections/faults/schedule.js';
 import type { Problems } from './text/problem.js';
-import { type MapTree, type Span, treeAt, valueAt } from './text/tree.js';
+import { isNone, type MapTree, type Span, treeAt, valueAt } from './text/tree.js';
 
 type Entry = FaultEntry | NemesisEntry;
 
 /** Reports each fault whose `for` the settle phase would cut short in every seed. */
 export function refuseFaultsCutShort(scenario: Scenario, tree: MapTree, problems: Problems): void {
   const { faults, nemesis, run } = scenario;
-  // A shrunk run ends at its violation, and a search gives a value that does not fit its own verdict.
-  if (scenario.savedBy !== undefined || scenario.find !== undefined) return;
+  // A shrunk run ends at its violation. A search sets its values with flags, and judges those that do not fit.
+  const find = valueAt(tree, 'find');
+  if (scenario.savedBy !== undefined || (find !== null && !isNone(find))) return;
   // The user has not chosen the durations of a named mix.
   const entries: readonly Entry[] = [...faults, ...(nemesis?.mix === undefined ? (nemesis?.entries ?? []) : [])];
   // With a `heal`, `for` is only an upper limit.

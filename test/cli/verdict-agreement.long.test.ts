@@ -17,7 +17,8 @@ function bundled(name: string, changes: object = {}): string {
   return stringify({ ...fields, run: { for: '3s', settle: '1s', seeds: SEEDS }, expect: {}, ...changes });
 }
 
-const raft = (changes?: object) => bundled('raft/leader-crash', changes);
+const raft = (changes?: object) =>
+  bundled('raft/leader-crash', { faults: [{ at: '2s', crash: 'leader', for: '1s' }], ...changes });
 const tooTight = { metrics: { 'first-leader-time.max': { atMost: '1ms' } } };
 const idleHeal = { faults: [{ at: '1s', heal: 'all' }] };
 const unusedSetting = { clients: { count: 1, arrivals: 'open', rate: '10/s', think: '10ms' } };

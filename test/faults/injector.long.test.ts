@@ -52,8 +52,8 @@ describe('a crash', () => {
     expect(rows.indexOf('restart')).toBeLessThan(rows.indexOf('settle'));
   });
 
-  it('ends at settle if its duration is longer', () => {
-    expect(ofKind(run(['{ at: 1s, crash: n3, for: 30s }']).trace, 'restart')).toEqual(['3000 n3 restart']);
+  it('ends at settle if this seed gives it a longer duration', () => {
+    expect(ofKind(run(['{ at: 1s, crash: n3, for: 2s..30s }']).trace, 'restart')).toEqual(['3000 n3 restart']);
   });
 
   it('can restart its target immediately', () => {

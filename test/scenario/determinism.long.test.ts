@@ -8,7 +8,13 @@ import { scenarioTexts } from './arbitrary.js';
 
 /** @throws Error listing the problems if the validator rejects what the tables allow */
 function parse(text: string): Scenario {
-  const { scenarios, problems } = loadScenarios({ file: 'made-up.yaml', text, registry: defaultRegistry() });
+  // A generated fault may outlast the fault phase.
+  const { scenarios, problems } = loadScenarios({
+    file: 'made-up.yaml',
+    text,
+    registry: defaultRegistry(),
+    isUneditable: true,
+  });
   if (problems.length > 0) throw new Error(problems.map((problem) => formatProblem(problem, text)).join('\n'));
   return scenarios[0]!;
 }

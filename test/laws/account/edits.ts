@@ -48,6 +48,7 @@ function specialValues({ protocol, nodes, expect }: Scenario): Values {
     regions: [{ east: [first] }],
     'region-latencies': ['50ms'],
     workload: protocol.workloads,
+    role: protocol.heldRoles.slice(0, 1),
     roles: [[]],
     servers: ['any', [second]],
     mix: ['read', 'write', 'transfer'].map((operation) => ({ [operation]: 1 })),

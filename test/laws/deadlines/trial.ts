@@ -8,7 +8,7 @@ const registry = defaultRegistry();
 
 function load(fields: object) {
   const text = JSON.stringify(fields);
-  const { scenarios, problems } = loadScenarios({ file: 'deadlines.yaml', text, registry });
+  const { scenarios, problems } = loadScenarios({ file: 'deadlines.yaml', text, registry, isUneditable: true });
   if (problems.length > 0) throw new Error(`${problems[0]!.message}, in ${text}`);
   return scenarios[0]!;
 }

@@ -187,7 +187,7 @@ it('warns if the client timeout is below the round trip', () => {
   const withLatency = (latency: string) =>
     runWith(
       echo,
-      `clients: { workload: echo }\nnetwork: { latency: ${latency} }\nrun: { for: 1s, settle: 1s }`,
+      `clients: { workload: echo, timeout: 100ms }\nnetwork: { latency: ${latency} }\nrun: { for: 1s, settle: 1s }`,
     ).facts?.find(({ kind }) => kind === 'short-timeout')?.message;
   expect(withLatency('100ms')).toContain("'clients.timeout'");
   expect(withLatency('10ms')).toBeUndefined();

@@ -10,7 +10,6 @@ import { hasDeadline } from '../../../scenario/sections/eventually.js';
 import type { Draws } from '../../../sim/random/draws.js';
 import type { BaseScenario } from './base-scenario.js';
 import { needsQuietClients } from './checks/selection.js';
-import { validated } from './fault-model.js';
 import { needsFinalReads, withFinalReads } from './final-reads.js';
 import type { Profile } from './profile.js';
 import { inUs } from './random-options.js';
@@ -49,7 +48,7 @@ export function withEnding(draws: Draws, draft: Draft, { liveness }: Strategy, b
       ? { ...document, clients: { ...(document.clients as Document), until: 'settle' } }
       : null;
   const changed = (isWanted ? withFinalReads(document, scenario, base) : null) ?? stopped();
-  const loaded = changed && validated(base, changed);
+  const loaded = changed && base.validated(changed);
   return changed && loaded ? { document: changed, scenario: loaded } : draft;
 }
 

@@ -2,7 +2,6 @@
 
 import { hostOf } from '../../../plugin/host-of.js';
 import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
-import type { Document } from '../../../scenario/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Draws } from '../../../sim/random/draws.js';
 import type { BaseScenario } from './base-scenario.js';
@@ -10,13 +9,6 @@ import { toleratesUnknownOutcomes } from './client-patterns.js';
 
 /** The probability of accepting a set of options that gives up some of the protocol's guarantees but adds others. */
 const OTHER_PROMISES = 0.3;
-
-/** Returns null if the scenario has an error or a new warning, which means that it is outside the fault model. */
-export function validated(base: BaseScenario, document: Document): Scenario | null {
-  const { scenarios, warnings } = base.load(document);
-  const isAccepted = warnings.every(({ message }) => base.warnings.has(message));
-  return isAccepted ? (scenarios[0] ?? null) : null;
-}
 
 /**
  * Options that weaken a protocol's guarantees leave few properties to check, so such options are useful only if they
