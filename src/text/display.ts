@@ -1,3 +1,5 @@
+import { eastAsianWidth } from 'get-east-asian-width';
+
 const escapeCharacter = String.fromCharCode(27);
 /** Matches lines of printable ASCII, which is the common case. */
 const ordinary = /^[\n -~]*$/;
@@ -67,22 +69,22 @@ function escapedIfSteering(character: string): string {
 /** Matches a flag or an emoji with its modifiers and joined parts, which is displayed as one two-column glyph. */
 const emoji =
   /\p{Regional_Indicator}{2}|(?:\p{Emoji_Presentation}|\p{Emoji}\ufe0f)\p{Emoji_Modifier}?(?:\u200d\p{Emoji}\ufe0f?\p{Emoji_Modifier}?)*/gu;
-/** Matches two-column characters: East Asian wide and full-width forms (Unicode, UAX #11). */
-const wide =
-  /[\u1100-\u115f\u2e80-\u303e\u3041-\ua4cf\ua960-\ua97c\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff01-\uff60\uffe0-\uffe6\u{16fe0}-\u{18dff}\u{1aff0}-\u{1b2ff}\u{1f200}-\u{1f2ff}\u{20000}-\u{3fffd}]/u;
 const withoutWidth = /\p{Mark}|\p{Default_Ignorable_Code_Point}|[\u1160-\u11ff]/u;
 
 export function withoutPaint(text: string): string {
   return text.includes(escapeCharacter) ? text.replace(paint, '') : text;
 }
 
-/** Returns the width of a string in terminal columns, ignoring color codes. */
+/**
+ * Returns the width of a string in terminal columns, ignoring color codes. `string-width` is not used, because its
+ * segmenter would add about 45 ms to every command.
+ */
 export function widthOf(text: string): number {
   const bare = withoutPaint(text);
   if (/^[ -~]*$/.test(bare)) return bare.length;
   let width = 0;
   for (const character of bare.replace(emoji, '共')) {
-    if (!withoutWidth.test(character)) width += wide.test(character) ? 2 : 1;
+    if (!withoutWidth.test(character)) width += isWide(character) ? 2 : 1;
   }
   return width;
 }
@@ -92,7 +94,7 @@ export function widthOf(text: string): number {
  * spaces.
  */
 export function isWide(character: string): boolean {
-  return wide.test(character);
+  return character !== '' && eastAsianWidth(character.codePointAt(0)!) === 2;
 }
 
 /** Formats a description as a sentence. */

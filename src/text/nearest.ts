@@ -1,24 +1,8 @@
-/**
- * Returns the restricted Damerau-Levenshtein (optimal string alignment) distance: the number of insertions, deletions,
- * substitutions and adjacent transpositions.
- */
+import damerauLevenshtein from 'damerau-levenshtein';
+
+/** Returns the number of insertions, deletions, substitutions and adjacent transpositions. It is exact up to two. */
 export function editDistance(a: string, b: string): number {
-  let beforeLast: number[] = [];
-  let last = Array.from({ length: b.length + 1 }, (_, column) => column);
-  for (let row = 1; row <= a.length; row++) {
-    const current = [row];
-    for (let column = 1; column <= b.length; column++) {
-      const replaced = last[column - 1]! + (a[row - 1] === b[column - 1] ? 0 : 1);
-      let best = Math.min(last[column]! + 1, current[column - 1]! + 1, replaced);
-      // The bounds come first, because V8 reads a negative index very slowly.
-      const swapped = row > 1 && column > 1 && a[row - 1] === b[column - 2] && a[row - 2] === b[column - 1];
-      if (swapped) best = Math.min(best, beforeLast[column - 2]! + 1);
-      current.push(best);
-    }
-    beforeLast = last;
-    last = current;
-  }
-  return last[b.length]!;
+  return damerauLevenshtein(a, b).steps;
 }
 
 /**

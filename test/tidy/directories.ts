@@ -31,7 +31,7 @@ const SHARED = ['collections', 'internal-errors', 'text'];
 export const table: Readonly<Record<string, Permissions>> = {
   collections: { directories: [], types: [], packages: [] },
   'internal-errors': { directories: [], types: [], packages: [] },
-  text: { directories: [], types: [], packages: [] },
+  text: { directories: [], types: [], packages: ['damerau-levenshtein', 'get-east-asian-width'] },
   verdicts: { directories: [], types: [], packages: [] },
   sim: { directories: [], types: [], packages: ['seedrandom'] },
   options: { directories: [], types: ['sim'], packages: [] },
