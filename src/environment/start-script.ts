@@ -1,7 +1,7 @@
 // Recognises a start script that is given as a configuration file. Only a shell could tell which settings it passes on.
 
 import { UsageError } from '../options/usage-error.js';
-import { keyOfVariable, parseConfig, unquoted, withoutComments } from './product-config.js';
+import { keyOfVariable, parseConfig, withoutComments } from './product-config.js';
 
 /** What the user of a configuration file does with its keys. */
 interface KeyUse {
@@ -12,7 +12,7 @@ interface KeyUse {
 
 const OTHER_FORMAT = /\.(hcl|ya?ml|json|cfg|properties)$/i;
 const SCRIPT_NAME = /\.(ba)?sh$/i;
-const SYSTEMD_SECTION = /^\s*\[(Unit|Service)\]\s*$/m;
+const SYSTEMD_SECTION = /^[ \t]*\[(Unit|Service)\]\s*$/m;
 const ASSIGNMENT = /(?:^|;)\s*(?:(?:export|readonly|local|declare|typeset)\s+(?:-\w+\s+)*)?([a-z_]\w*)=/i;
 /** An assignment that follows another on the same line, and so seems to be a part of its value. */
 const FURTHER_ASSIGNMENT = /[ \t](\w+)=/g;
@@ -60,7 +60,7 @@ export function checkStartScript(path: string, text: string, use: KeyUse): Start
 /** A malformed file has no values. */
 function valuesOf(path: string, text: string): ReadonlyMap<string, unknown> {
   try {
-    return parseConfig(path, text, unquoted);
+    return parseConfig(path, text, String);
   } catch (error) {
     if (error instanceof UsageError) return new Map();
     throw error;

@@ -28,7 +28,7 @@ function outcomesOf(cell: string): readonly boolean[] {
  * after a jump of its clock, the same leader takes its lock again.
  */
 function keepsTheLeader({ concerns }: Difference): boolean {
-  if (concerns === 'clients') return false;
+  if (typeof concerns === 'string') return false;
   return 'mark' in concerns || ('verb' in concerns && concerns.modifier === 'jump');
 }
 

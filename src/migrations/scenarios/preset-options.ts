@@ -1,5 +1,5 @@
-import { edited, fieldsOf } from './fields.js';
-import type { ScenarioStep } from './step.js';
+import { edited, fieldsOf, withDefault } from './fields.js';
+import type { ScenarioStep, StoredScenario } from './step.js';
 
 type Options = Readonly<Record<string, string>>;
 
@@ -13,7 +13,23 @@ export const presetOptions: readonly ScenarioStep[] = [
   }),
   keeping('1.1.0', { etcd: { handOver: 'true' }, consul: { handOver: 'true' } }),
   keeping('1.3.0', { patroni: { leaderLock: 'false' } }),
+  keeping('2.0.0', {
+    etcd: { leaderSync: 'first', earlyElection: 'false' },
+    consul: { quorumCheck: 'periodic', quorumTimeout: 'null' },
+    zookeeper: { electionBackoff: 'null', closeOnStepDown: 'false', leaderWaitsForDisk: 'true' },
+    patroni: { failsafe: 'false', disconnectAfter: '60s' },
+  }),
+  { changedIn: '2.0.0', apply: keepingThreeNodes },
 ];
+
+/** The members that a configuration listed did not set the size of the cluster. */
+function keepingThreeNodes(scenario: StoredScenario): StoredScenario {
+  const paths = fieldsOf(scenario).map(({ path }) => path);
+  const ofFiles = scenario.files?.configs.flatMap(({ values }) => Object.keys(values)) ?? [];
+  const keys = [...ofFiles, ...paths.map((path) => path.replace(/^protocol\.(config\.)?/, ''))];
+  const listsMembers = keys.some((key) => /^(initial-cluster|server\..*|bootstrap_expect)$/.test(key));
+  return listsMembers && paths.includes('protocol.preset') ? withDefault(scenario, 'nodes', '3') : scenario;
+}
 
 function keeping(changedIn: string, byPreset: Readonly<Record<string, Options>>): ScenarioStep {
   return {

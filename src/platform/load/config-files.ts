@@ -1,12 +1,13 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { flagsWithSeparateValue, parseConfig } from '../../environment/product-config.js';
+import { flagsWithSeparateValue, isPropertiesFile, parseConfig } from '../../environment/product-config.js';
+import { readProperties } from '../../environment/properties-file.js';
 import { checkStartScript } from '../../environment/start-script.js';
 import { readText } from '../../environment/text-file.js';
 import type { ScenarioSource } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import { findPreset, presets } from '../../protocols/presets/index.js';
-import { kindOfKey, type Preset, settingAt } from '../../protocols/presets/preset.js';
+import { kindOfKey, type Preset, settingAt, unmodelledAt, votersAt } from '../../protocols/presets/preset.js';
 import { type Override, readOverrides } from '../../scenario/layers/flags.js';
 import { unvariedTree } from '../../scenario/layers/layers.js';
 import { mapConfigs } from '../../scenario/text/config-files.js';
@@ -99,7 +100,7 @@ function presetsOf(tree: MapTree, override?: string): readonly Preset[] {
 function read(scenario: string, path: string, place: string, readers: readonly Preset[]): ConfigFile {
   const file = resolve(dirname(scenario), path.replaceAll('\\', '/'));
   try {
-    const text = readText(file);
+    const text = isPropertiesFile(path) ? readProperties(file, path) : readText(file);
     const script = checkStartScript(path, text, {
       knows: (key) => isKnown(key, readers),
       needs: (key) => readers.some((preset) => key === preset.redirect || settingAt(preset, key) !== null),
@@ -107,8 +108,7 @@ function read(scenario: string, path: string, place: string, readers: readonly P
     const values = parseConfig(path, text);
     requireUsable(path, values, readers);
     const warning = script ?? refusedFlag(path, text, readers);
-    const isUsed = (key: string) => presets.some((preset) => settingAt(preset, key) !== null);
-    const used = Object.fromEntries([...values].map(([key, value]) => [key, isUsed(key) ? value : null]));
+    const used = Object.fromEntries([...values].map(([key, value]) => [key, keptValue(key, value)]));
     return { path, values: used, ...(warning && { warning }) };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
@@ -117,6 +117,15 @@ function read(scenario: string, path: string, place: string, readers: readonly P
       existsSync(file) ? error.hint : 'The path is relative to the scenario file that contains it.',
     );
   }
+}
+
+type Value = ConfigFile['values'][string];
+
+/** Reports and artifacts copy these values. A list of members is reduced to their number, and an unused value to null. */
+function keptValue(key: string, value: Value): Value {
+  const voters = presets.map((preset) => votersAt(preset, key, value)).find((count) => count !== null);
+  if (voters !== undefined) return voters;
+  return presets.some((preset) => settingAt(preset, key) !== null || unmodelledAt(preset, key) !== null) ? value : null;
 }
 
 /** Go's parser of flags takes the word after a Boolean flag for an argument, not for the flag's value. */
@@ -144,6 +153,15 @@ function requireUsable(path: string, values: ReadonlyMap<string, unknown>, reade
     throw new UsageError(
       `${path} sets '${redirected.redirect}', so ${redirected.name} ignores its other settings.`,
       "Set 'config' to the file that it names.",
+    );
+  }
+  for (const key of keys.filter((each) => each.includes('"'))) {
+    const dotted = key.replaceAll('"', '');
+    const reader = readers.find((preset) => preset.onDottedKey !== undefined && settingAt(preset, dotted) !== null);
+    if (reader === undefined) continue;
+    throw new UsageError(
+      `${path} writes '${dotted}' with a dot in a key, which ${reader.name} ${reader.onDottedKey}.`,
+      'Write each part of the name as a block of its own.',
     );
   }
   if (keys.some((key) => isKnown(key, readers))) return;

@@ -1,4 +1,5 @@
 /** Edits the text of a product's configuration file, in one of the formats that a system can name. */
+import { Pair, parse, parseLines, stringify } from 'dot-properties';
 import type { ConfigDefinition, Data } from './definition.js';
 import { keySource } from './key-patterns.js';
 import { YamlText } from './yaml-text.js';
@@ -23,8 +24,8 @@ export function configText(format: ConfigDefinition['format'], text: string): Co
 interface Syntax {
   readonly flags: '' | 'i';
   readonly separator: string;
-  /** Whether a backslash at the end of a line continues the setting on the next line. */
-  readonly hasContinuations?: true;
+  /** Returns one line for each setting, if a setting can continue on the next line. */
+  linesOf?(text: string): readonly string[];
   read(value: string): string;
   write(key: string, value: string): string;
 }
@@ -41,9 +42,9 @@ const SYNTAXES: Readonly<Record<Exclude<ConfigDefinition['format'], 'yaml'>, Syn
   properties: {
     flags: '',
     separator: '\\s*[=:]\\s*|\\s+',
-    hasContinuations: true,
-    read: (value) => value,
-    write: (key, value) => `${key}=${value}`,
+    linesOf: propertyLines,
+    read: (value) => parse(`value=${value}`).value as string,
+    write: propertyLine,
   },
   /** `key = 'value' # comment`, as in postgresql.conf. */
   quoted: {
@@ -54,17 +55,17 @@ const SYNTAXES: Readonly<Record<Exclude<ConfigDefinition['format'], 'yaml'>, Syn
   },
 };
 
-/** Joins continued lines as java.util.Properties does. A comment does not continue, and neither does an escaped backslash. */
-function joined(lines: readonly string[]): readonly string[] {
-  const whole: string[] = [];
-  let start: string | null = null;
-  for (const line of [...lines, '']) {
-    if (start === null && /^\s*[#!]/.test(line)) continue;
-    const text: string = start === null ? line : start + line.trimStart();
-    start = /(?<!\\)(\\\\)*\\$/.test(line) ? text.slice(0, -1) : null;
-    if (start === null) whole.push(text);
-  }
-  return whole;
+/** A setting keeps its own spelling, unless it has an escape or a continuation. */
+function propertyLines(text: string): readonly string[] {
+  const pairs = parseLines(text, true).filter((line) => line instanceof Pair) as Required<Pair>[];
+  return pairs.map(({ key, value, range }) => {
+    const line = text.slice(range[0], range.at(-1));
+    return line.includes('\\') ? propertyLine(key, value) : line;
+  });
+}
+
+function propertyLine(key: string, value: string): string {
+  return stringify([[key, value]], { keySep: '=', lineWidth: null }).trimEnd();
 }
 
 /** If a key occurs several times, the last line wins. A key may have several words. */
@@ -74,8 +75,8 @@ class LineText implements ConfigText {
 
   constructor(syntax: Syntax, text: string) {
     this.syntax = syntax;
-    const lines = text.split(/\r?\n/);
-    this.lines = (syntax.hasContinuations ? joined(lines) : lines).filter((line) => !/^\s*(#|$)/.test(line));
+    const lines = syntax.linesOf?.(text) ?? text.split(/\r?\n/);
+    this.lines = lines.filter((line) => !/^\s*(#|$)/.test(line));
   }
 
   private matcher(pattern: string): RegExp {

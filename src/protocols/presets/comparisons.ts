@@ -8,8 +8,6 @@ export interface Comparison {
   readonly settings?: Values;
   /** The faults, each written as in a scenario. The target `store` is the service that appoints the leader. */
   readonly faults: readonly string[];
-  /** Set if it covers its faults only in a sweep that has met this situation. */
-  readonly situation?: string;
 }
 
 /** The parts of a fault that decide whether a comparison covers it. Its time and its values do not. */

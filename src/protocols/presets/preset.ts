@@ -13,35 +13,30 @@ interface Derived<Settings extends Fields> {
   value(options: Readonly<Record<string, unknown>>, settings: ValuesOf<Settings>): Written | null;
 }
 
-/** What faults did in a run. */
-export type Situation =
-  /** All servers were down at once, and then restarted. */
-  | 'all-restarted'
-  /** Most servers had a slow disk at once. */
-  | 'slow-disks'
-  /** The leader's disk stalled, or a leader was replaced because its disk was slow. */
-  | 'leader-disk-hung'
-  /** A Raft leader may have heard from no majority for half the shortest election timeout, and was not replaced. */
-  | 'lease-outlasted'
-  /** For `syncLimit`, a Zab leader heard nothing from followers that its own messages could reach. */
-  | 'followers-unheard'
-  /** Links were repaired after more than `syncLimit`, and no other Zab leader had been elected. */
-  | 'long-network-failure';
-
 /**
- * `clients` stands for every scenario with clients, and `verb` for every scenario with such a fault, which must set
- * the `modifier` if one is given. `server` stands for every scenario in which it holds for the options of some server,
- * and `mark` for every sweep that reaches it. `all` stands for those that meet each of its conditions.
- * `situation` stands for every sweep in which it occurs, in a run that also reaches `withMark` if that is given.
+ * `clients` stands for every scenario with clients, and `faults` for every scenario with a fault. `verb` stands for every
+ * scenario with such a fault, which must set the `modifier` if one is given. `server` stands for every scenario in which it
+ * holds for the options of some server, and `mark` for every sweep that reaches it. `all` stands for those that meet each of
+ * its conditions, and `any` for those that meet at least one.
  */
-export type Concern = Condition | { readonly situation: Situation; readonly withMark?: string };
-
-type Condition =
+export type Concern =
   | 'clients'
+  | 'faults'
   | { readonly verb: string; readonly modifier?: string }
   | { readonly mark: string }
   | { readonly server: (options: Readonly<Record<string, unknown>>) => boolean }
-  | { readonly all: readonly Condition[] };
+  | { readonly all: readonly Concern[] }
+  | { readonly any: readonly Concern[] };
+
+/** A setting that can decide a failover, and that the preset does not model. It makes the scenarios that it concerns inconclusive. */
+export interface Unmodelled {
+  readonly key: RegExp;
+  /** Matches the values with which the product behaves differently from the preset. */
+  readonly matters: (value: string) => boolean;
+  readonly concerns: Concern;
+  /** The option of the protocol with which a scenario can describe the setting itself. */
+  readonly option?: string;
+}
 
 /** A difference between the product and its model, which the report notes if it concerns the scenario. */
 export interface Difference {
@@ -71,10 +66,20 @@ export interface Preset<Settings extends Fields = Fields> {
   readonly irrelevant: RegExp;
   /** Matches the configuration keys that affect failover or availability but are not modelled. */
   readonly notModelled: RegExp;
-  /** Matches those of `notModelled` that list or count the members. A preset and its system both use `nodes` instead. */
+  /** Those of `notModelled` that can decide a failover. */
+  readonly unmodelled?: readonly Unmodelled[];
+  /** Matches those of `notModelled` that list or count the members. If they can be counted, they are the default of `nodes`. */
   readonly members?: RegExp;
+  /** Counts the voting members in the text of such a key. Returns null if the text does not list them. */
+  votersIn?(text: string, key: string): number | null;
   /** Matches the others of `notModelled` that the system does not apply either. */
   readonly notInSystem?: RegExp;
+  /** For each setting that may have a unit, the size of each unit. */
+  readonly units?: Readonly<Record<string, Readonly<Record<string, number>>>>;
+  /** What the product does with a key such as `a.b`, in a format that has blocks. */
+  readonly onDottedKey?: 'refuses' | 'ignores';
+  /** The settings that cannot differ between the nodes of a cluster. */
+  readonly clusterWide?: RegExp;
   /** The product's defaults for settings that a configuration file omits, if they differ from those in `settings`. */
   readonly fileDefaults?: Partial<ValuesOf<Settings>>;
   /** Returns the reason why the product ignores a setting under this key, in a file with these keys, or null. */
@@ -87,6 +92,11 @@ export interface Preset<Settings extends Fields = Fields> {
   adjusted?(settings: ValuesOf<Settings>): Partial<ValuesOf<Settings>>;
   /** The options of the protocol that stand for the settings, or are constant. */
   options(settings: ValuesOf<Settings>): Readonly<Record<string, Written>>;
+  /**
+   * The options that each setting stands for. A node or a deployment that gives a setting sets these, even if they keep
+   * the values of the section `protocol`, because it may undo an earlier deployment.
+   */
+  readonly sets: { readonly [Name in keyof Settings]: readonly string[] };
   /** The options that depend on other options. They are computed after the scenario has overridden those. */
   readonly derived?: Readonly<Record<string, Derived<Settings>>>;
   /** The experiments that compare the model with the product. The report notes whatever they do not cover. */
@@ -97,7 +107,7 @@ export interface Preset<Settings extends Fields = Fields> {
   whyInvalid?(settings: ValuesOf<Settings>): string | null;
 }
 
-/** The default cluster size of every preset. */
+/** The cluster size of a preset whose configuration lists no members. */
 export const PRESET_NODES = 3;
 
 export function definePreset<const Settings extends Fields>(preset: Preset<Settings>): Preset {
@@ -118,6 +128,22 @@ export function withoutSection({ section }: Preset, key: string): string {
 export function settingAt(preset: Preset, key: string): string | null {
   const name = withoutSection(preset, key);
   return Object.hasOwn(preset.settings, name) ? name : null;
+}
+
+export function unmodelledAt(preset: Preset, key: string): Unmodelled | null {
+  return preset.unmodelled?.find((each) => each.key.test(withoutSection(preset, key))) ?? null;
+}
+
+/** Returns the number of voting members that a key lists or counts, or null if it does neither. */
+export function votersAt(preset: Preset, key: string, value: unknown): number | null {
+  if (!preset.members?.test(key)) return null;
+  if (typeof value === 'number') return Number.isInteger(value) && value >= 0 ? value : null;
+  return typeof value === 'string' ? (preset.votersIn?.(value, key) ?? null) : null;
+}
+
+/** Whether a value is true in YAML 1.1 or in Go. */
+export function isOn(value: string): boolean {
+  return /^(yes|on|t(rue)?|1)$/i.test(value);
 }
 
 /** Classifies a dotted configuration key. */

@@ -5,7 +5,6 @@ import { accountOf } from '../account/account.js';
 import { checkExpectations } from '../checks/expectations.js';
 import type { Diagnostic, RunResult, ScenarioResult, Statistics } from '../result.js';
 import { scopeOf } from '../verdict/scope.js';
-import { situationsIn } from './caveats/situations.js';
 import type { Swept } from './control-variants.js';
 import { diagnosticsOf } from './diagnostics.js';
 import { Evidence } from './evidence.js';
@@ -63,7 +62,6 @@ export class Sweep {
 
   add(result: RunResult): void {
     this.evidence.add(result);
-    for (const situation of situationsIn(result, this.scenario)) this.evidence.situations.add(situation);
     this.store.add(result);
   }
 

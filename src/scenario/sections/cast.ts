@@ -4,7 +4,7 @@ import { namesFrom } from '../answers.js';
 import type { Registry } from '../registry.js';
 import type { Scenario } from '../scenario.js';
 import type { Problems } from '../text/problem.js';
-import type { Span } from '../text/tree.js';
+import type { MapTree, Span } from '../text/tree.js';
 
 /** The context that all section parsers share. */
 export interface Reading {
@@ -29,6 +29,13 @@ export type ProtocolChoice = Pick<
 > & {
   /** @internal */
   readonly presetInput?: NonNullable<Scenario['presetInput']>;
+  /** @internal The number of voting members that a preset's configuration lists. */
+  readonly listedNodes?: number;
+  /** @internal Translates the product's settings of a node or a deployment, given the options that are set beside them. */
+  readonly optionsOfSettings?: (
+    settings: MapTree,
+    beside: Readonly<Record<string, unknown>>,
+  ) => Readonly<Record<string, unknown>>;
   /** @internal Returns the options that a preset derives anew if a node or a deployment overrides these. */
   readonly derivedFrom?: (
     changes: Readonly<Record<string, unknown>>,
@@ -51,7 +58,9 @@ export interface ServerPlan {
 }
 
 /** The participants of a scenario, which faults and expectations can refer to. */
-export interface Cast extends Pick<ProtocolChoice, 'roleOptions'> {
+export interface Cast extends Pick<ProtocolChoice, 'roleOptions' | 'preset'> {
+  /** @internal */
+  readonly optionsOfSettings?: ProtocolChoice['optionsOfSettings'];
   /** @internal */
   readonly derivedFrom?: ProtocolChoice['derivedFrom'];
   readonly protocol: ProtocolDefinition;

@@ -20,11 +20,11 @@ interface Bounds {
 /** Reads the field `nodes`. Falls back to the protocol's default if the field is missing or invalid. */
 export function readNodes(
   tree: Tree | null,
-  { protocol, preset, options }: ProtocolChoice,
+  { protocol, preset, options, listedNodes = PRESET_NODES }: ProtocolChoice,
   problems: Problems,
 ): readonly ServerPlan[] {
   const first = hostOf(protocol).runsExecutables && options['firstNode'] === 'n0' ? 0 : 1;
-  const usual = usualNodes(protocol, preset === undefined ? protocol.nodes : PRESET_NODES, first);
+  const usual = usualNodes(protocol, preset === undefined ? protocol.nodes : Math.min(listedNodes, MOST_NODES), first);
   if (tree === null) return usual;
   if (tree.kind === 'map') {
     const counts = readCounts(tree, protocol, problems);

@@ -3,8 +3,9 @@ import type { Fields, ValuesOf } from '../../options/fields.js';
 import type { Preset } from '../../protocols/presets/preset.js';
 import { defaultOf, readLeaf, written } from '../fields/leaf.js';
 import { Problems } from '../text/problem.js';
-import type { Span } from '../text/tree.js';
+import type { MapTree, Span } from '../text/tree.js';
 import type { ProtocolChoice, Reading } from './cast.js';
+import { settingsOf } from './preset-settings.js';
 
 type Values = Readonly<Record<string, unknown>>;
 type Computed = ReturnType<Preset['options']>;
@@ -26,7 +27,7 @@ export function presetOptions(
   { preset, settings, fields, span }: Configured,
   overrides: Values,
   { problems }: Reading,
-): Pick<ProtocolChoice, 'options' | 'derivedFrom'> {
+): Pick<ProtocolChoice, 'options' | 'derivedFrom' | 'optionsOfSettings'> {
   const parsed = (computed: Computed, place: Span): Values => {
     const entries = Object.entries(computed);
     return Object.fromEntries(entries.map(([name, value]) => [name, checked(name, String(value), place)]));
@@ -47,8 +48,8 @@ export function presetOptions(
   const usual = Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, defaultOf(field)]));
   const translated = { ...usual, ...parsed(preset.options(settings), span) };
   const rules = Object.entries(preset.derived ?? {}).filter(([name]) => !Object.hasOwn(overrides, name));
-  const derive = (chosen: typeof rules, inputs: Values, place: Span): Values => {
-    const entries = chosen.map(([name, { value }]) => [name, value(inputs, settings) ?? value(translated, settings)]);
+  const derive = (chosen: typeof rules, inputs: Values, place: Span, given = settings): Values => {
+    const entries = chosen.map(([name, { value }]) => [name, value(inputs, given) ?? value(translated, given)]);
     return parsed(Object.fromEntries(entries), place);
   };
   const overridden = { ...translated, ...overrides };
@@ -57,7 +58,28 @@ export function presetOptions(
   const derivedFrom = (changes: Values, place: Span = span): Values => {
     const isChanged = (name: string) => Object.hasOwn(changes, name);
     const affected = rules.filter(([name, { from }]) => !isChanged(name) && from.some(isChanged));
-    return derive(affected, { ...options, ...changes }, place);
+    return derive(affected, { ...overridden, ...changes }, place);
   };
-  return { options, derivedFrom };
+  const optionsOfSettings = (map: MapTree, beside: Values): Values => {
+    const errors = problems.errors.length;
+    const changed = settingsOf(preset, map, problems, settings);
+    if (problems.errors.length > errors) return {};
+    const why = preset.whyInvalid?.(changed) ?? null;
+    if (why !== null) {
+      problems.error(map.span, why, { suggestion: `${preset.name} has the same rule.` });
+      return {};
+    }
+    const named = map.entries.flatMap(({ key }) => preset.sets[key]!);
+    const inputs = { ...usual, ...parsed(preset.options(changed), map.span) };
+    // An option that the scenario sets yields only to a setting that stands for it.
+    const isAffected = (name: string, value: unknown, before: Values) =>
+      named.includes(name) ||
+      (!Object.hasOwn(overrides, name) && JSON.stringify(value) !== JSON.stringify(before[name]));
+    const affected = (after: Values, before: Values) =>
+      Object.fromEntries(Object.entries(after).filter(([name, value]) => isAffected(name, value, before)));
+    const own = affected(inputs, translated);
+    const all = derive(Object.entries(preset.derived ?? {}), { ...overridden, ...own, ...beside }, map.span, changed);
+    return { ...own, ...affected(all, derived) };
+  };
+  return { options, derivedFrom, optionsOfSettings };
 }

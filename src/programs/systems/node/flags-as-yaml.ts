@@ -1,6 +1,6 @@
 /** Converts environment variables and command-line flags, which presets accept too, to a YAML configuration file. */
 
-import { parseConfig, unquoted } from '../../../environment/product-config.js';
+import { parseConfig } from '../../../environment/product-config.js';
 import { checkStartScript } from '../../../environment/start-script.js';
 import type { ConfigDefinition } from '../definition.js';
 import { matchesKey } from '../key-patterns.js';
@@ -20,7 +20,7 @@ export function flagsAsYaml(path: string, text: string, definition: Partial<Conf
     knows: (key) => new RegExp(recognisedBy, 'i').test(`"${key}":`),
     needs,
   });
-  const lines = [...parseConfig(path, text, unquoted)].map(([key, value]) => {
+  const lines = [...parseConfig(path, text, String)].map(([key, value]) => {
     const isIn = (patterns: readonly string[] = []) => patterns.some((pattern) => matchesKey(pattern, key));
     // An empty variable is unset. For a text, the empty string says the same.
     if (value === null && (needs(key) || isIn(flags.booleans) || isIn(flags.durations))) return '';

@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { readProperties } from '../../../environment/properties-file.js';
 import { readText } from '../../../environment/text-file.js';
 import { UsageError } from '../../../options/usage-error.js';
 import { isProtocolFile } from '../../../scenario/registry.js';
@@ -91,7 +92,8 @@ export class Systems implements SystemSupport {
     return refusalOr(() => {
       const file = resolve(this.directory, path.replaceAll('\\', '/'));
       if (!existsSync(file)) throw new UsageError(`there is no file ${path}`, 'The path is relative to the scenario.');
-      const text = readText(file).replaceAll('\r\n', '\n');
+      const content = definition.format === 'properties' ? readProperties(file, path) : readText(file);
+      const text = content.replaceAll('\r\n', '\n');
       if (text.length > MOST_CONFIG_CHARACTERS)
         throw new UsageError(`${path} is larger than 1 MB, the limit for a configuration file`);
       this.record(path, text);

@@ -1,4 +1,5 @@
 import type { Microseconds, NodeId } from '../../../sim/message.js';
+import { largestReachedBy } from '../../kit/quorum.js';
 import { Feature } from './feature.js';
 import type { RequestVote } from './messages.js';
 
@@ -26,18 +27,41 @@ export class CheckQuorum extends Feature {
 
   private startCheck(): void {
     this.checkedAt = this.host.now();
-    this.host.setTimer('Quorum', this.options.quorumTimeout ?? this.raft.electionTimeout.max);
+    this.host.setTimer('Quorum', this.timeoutUs);
+  }
+
+  private get timeoutUs(): Microseconds {
+    return this.options.quorumTimeout ?? this.raft.electionTimeout.max;
   }
 
   onQuorumTimeout(): void {
+    const lostUs = this.raft.$syncLoop?.takeLostTime() ?? 0;
+    if (lostUs > 0) this.host.setTimer('Quorum', lostUs);
+    else if (this.options.quorumCheck === 'lease') this.checkLease();
+    else this.checkAnswers();
+  }
+
+  /** As in hashicorp/raft's `checkLeaderLease`, the next check comes when the contact with a majority would be too old. */
+  private checkLease(): void {
+    const { raft } = this;
+    const now = this.host.now();
+    const heardAt = raft.members.map((member) => (member === raft.id ? now : raft.progress[member]!.heardAt));
+    const expiresUs = largestReachedBy(raft.quorum, heardAt, Number.NEGATIVE_INFINITY) + this.timeoutUs;
+    if (expiresUs > now) this.host.setTimer('Quorum', expiresUs - now);
+    else this.resign();
+  }
+
+  private checkAnswers(): void {
     const { raft } = this;
     const answered = raft.members.filter(
       (member) => member === raft.id || raft.progress[member]!.heardAt > this.checkedAt,
     );
-    if (answered.length >= raft.quorum) {
-      this.startCheck();
-      return;
-    }
+    if (answered.length >= raft.quorum) this.startCheck();
+    else this.resign();
+  }
+
+  private resign(): void {
+    const { raft } = this;
     this.host.mark('quorum-lost');
     raft.leader = null;
     raft.becomeFollower();

@@ -45,6 +45,8 @@ function whyTimeIsNeeded(options: Readonly<Record<string, unknown>>): ReturnType
   if (options.reads === 'lease') return 'leases rely on bounded clock drift';
   if (options.snapshotInstall) return "'snapshotInstall' relies on a clock";
   if (options.heartbeatsWaitForDisk === false) return "'heartbeatsWaitForDisk: false' relies on a clock";
+  if (options.leaderSync === 'parallel') return "'leaderSync: parallel' relies on a clock";
+  if (options.quorumCheck === 'lease') return "'quorumCheck: lease' relies on a clock";
   return serviceNeedsTime(options);
 }
 
@@ -79,6 +81,8 @@ export const raft = defineBuiltInProtocol<RaftMessage | Reconfigure | Request, R
   notFuzzed: [
     // A hunt gives all nodes the same options, and a cluster of witnesses has no leader.
     'witness',
+    // These imitate particular products, and the presets set them.
+    ...['quorumCheck', 'leaderSync', 'earlyElection'],
     // A limited log may by design keep a follower from ever catching up.
     ...['trailingEntries', 'snapshot-outdated'],
   ],

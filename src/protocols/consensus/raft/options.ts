@@ -47,6 +47,14 @@ export const raftOptions = {
     about:
       "interval between a leader's quorum checks, and the time limit of a leadership transfer; the default is the longest election timeout",
   },
+  quorumCheck: {
+    kind: 'choice',
+    of: ['periodic', 'lease'],
+    default: 'periodic',
+    about:
+      'when a leader steps down: either at a check that comes once per `quorumTimeout`, or (as in hashicorp/raft) as soon as it has not ' +
+      'heard from a majority for that long',
+  },
   reads: {
     kind: 'choice',
     of: ['log', 'read-index', 'lease'],
@@ -132,6 +140,20 @@ export const raftOptions = {
     about:
       'how a follower detects a silent leader: either each heartbeat restarts the election timer, or (as in hashicorp/raft) the follower checks for contact ' +
       'once per election timeout and refuses to vote until such a check fails',
+  },
+  leaderSync: {
+    kind: 'choice',
+    of: ['first', 'parallel'],
+    default: 'first',
+    about:
+      'when a leader syncs new entries: either before it sends them, or (as in etcd) while its followers do, in a loop that sends nothing ' +
+      'else and counts no time until the sync ends',
+  },
+  earlyElection: {
+    kind: 'flag',
+    default: false,
+    about:
+      "as in etcd, shorten a server's first election timeout by the shortest timeout less two heartbeats; this has no effect with leases",
   },
   transferOnStop: {
     kind: 'flag',

@@ -1,9 +1,12 @@
 import type { Reply } from '../../../models/client.js';
-import type { NodeId, Timeouts } from '../../../sim/message.js';
+import type { Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
 import { Node } from '../../../sim/node.js';
 import { majorityOf } from '../../kit/quorum.js';
 import type { Notification, Recency, SnapshotOfState, Transaction, Vote, ZabMessage, Zxid } from './messages.js';
 import type { ZabOptions } from './options.js';
+
+/** The first interval of `electionBackoff` if `finalizeWait` is shorter. */
+const LEAST_BACKOFF_US = 1000;
 
 export function compareZxids(a: Zxid, b: Zxid): number {
   return a.epoch - b.epoch || a.index - b.index;
@@ -34,6 +37,11 @@ export abstract class Election extends Node<ZabMessage | Reply, ZabOptions> impl
   /** The latest notification from each server that already has a leader. */
   protected readonly settled = new Map<NodeId, Notification>();
 
+  /** With `electionBackoff`, the time until this server repeats its vote. */
+  private backoffUs: Microseconds = 0;
+
+  private isReconnecting = false;
+
   protected abstract lead(): void;
   protected abstract follow(leader: NodeId): void;
 
@@ -53,6 +61,7 @@ export abstract class Election extends Node<ZabMessage | Reply, ZabOptions> impl
   /** Abandons the current leader, which may be this server, and starts a new election. */
   protected look(): void {
     this.cancelTimer('Finalize');
+    this.isReconnecting = this.options.closeOnStepDown && this.state === 'leading' && this.nodes.length > 1;
     this.state = 'looking';
     this.phase = 'discovery';
     this.leader = null;
@@ -60,6 +69,7 @@ export abstract class Election extends Node<ZabMessage | Reply, ZabOptions> impl
     this.settled.clear();
     this.becomes('looking', { epoch: this.currentEpoch.value });
     this.round += 1;
+    this.backoffUs = 0;
     this.voteFor(this.ownVote());
     this.countVotes();
   }
@@ -71,20 +81,37 @@ export abstract class Election extends Node<ZabMessage | Reply, ZabOptions> impl
   protected voteFor(vote: Vote): void {
     this.vote = vote;
     this.votes.set(this.id, vote);
-    this.onShoutTimeout();
+    this.shout();
   }
 
   onShoutTimeout(): void {
+    this.backoffUs *= 2;
+    this.shout();
+  }
+
+  private shout(): void {
+    const { electionBackoff, finalizeWait, tickTime } = this.options;
+    if (electionBackoff != null)
+      this.backoffUs = Math.min(electionBackoff, Math.max(this.backoffUs, finalizeWait, LEAST_BACKOFF_US));
     this.broadcast(this.notification());
-    this.setTimer('Shout', this.options.tickTime);
+    this.setTimer('Shout', electionBackoff == null ? tickTime : this.backoffUs);
   }
 
   protected notification(): Notification {
-    return { type: 'Notification', round: this.round, vote: this.vote, state: this.state };
+    const notification: Notification = { type: 'Notification', round: this.round, vote: this.vote, state: this.state };
+    return this.isReconnecting ? { ...notification, reconnects: true } : notification;
   }
 
   onNotification(from: NodeId, notification: Notification): void {
     const { round, vote, state } = notification;
+    if (this.isReconnecting) {
+      this.isReconnecting = false;
+      this.shout();
+    }
+    if (notification.reconnects) {
+      this.acceptReconnection(from, round);
+      return;
+    }
     if (this.state !== 'looking') {
       if (from === this.leader && vote.leader !== from && this.phase === 'discovery') this.look();
       else if (state === 'looking') this.send(from, this.notification());
@@ -100,6 +127,15 @@ export abstract class Election extends Node<ZabMessage | Reply, ZabOptions> impl
       this.settled.delete(from);
       this.countVote(from, round, vote);
     }
+  }
+
+  /**
+   * A former leader has closed its connections. A new connection needs both directions, so its vote counts only after it
+   * has received a reply. Otherwise, the others could elect a server that cannot hear them.
+   */
+  private acceptReconnection(from: NodeId, round: number): void {
+    if (from === this.leader && round > this.round) this.look();
+    else this.send(from, this.notification());
   }
 
   private countVote(from: NodeId, round: number, vote: Vote): void {

@@ -68,6 +68,8 @@ export const zab = defineBuiltInProtocol<ZabMessage | Request, ZabTimer>({
   heldRoles: ['looking', 'follower', 'prospect', 'leader'],
   leaderRole: 'leader',
   options: zabOptions,
+  // These imitate ZooKeeper, and its preset sets them.
+  notFuzzed: ['electionBackoff', 'closeOnStepDown', 'leaderWaitsForDisk'],
   receives: {
     Notification: true,
     FollowerInfo: true,

@@ -43,6 +43,8 @@ export interface Notification {
   readonly round: number;
   readonly vote: Vote;
   readonly state: 'looking' | 'following' | 'leading';
+  /** With `closeOnStepDown`, set by a former leader that has received no vote since it stepped down. */
+  readonly reconnects?: true;
 }
 
 // === Phase 1: discovery ====================================================================================================

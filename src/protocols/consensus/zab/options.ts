@@ -39,6 +39,26 @@ export const zabOptions = {
     about: 'how long a server waits for a better vote after a quorum has agreed with its current vote',
     delaysRecovery: true,
   },
+  electionBackoff: {
+    kind: 'duration',
+    default: null,
+    positive: true,
+    about:
+      'as in ZooKeeper, repeat a vote after `finalizeWait` and then at doubling intervals up to this limit, instead of once per `tickTime`',
+    delaysRecovery: true,
+  },
+  closeOnStepDown: {
+    kind: 'flag',
+    default: false,
+    about:
+      'as in ZooKeeper, make followers abandon a leader as soon as it steps down, and count its vote only if it can hear them',
+  },
+  leaderWaitsForDisk: {
+    kind: 'flag',
+    default: true,
+    about:
+      "hold back a leader's pings, commits and responses until its own writes are durable; if it is off, a leader with a hung disk keeps serving",
+  },
   batch: { kind: 'count', default: 64, atLeast: 1, about: 'maximum number of transactions in one Propose message' },
   snapshotEvery: {
     kind: 'count',

@@ -47,9 +47,13 @@ interface WaitingRead {
 
 /** Includes the applied index in each reply. The client passes that index to the next server that it contacts. */
 class AnsweringMachine extends ReplicatedMachine {
+  /** Set on a leader without `leaderWaitsForDisk`. It responds only with what a quorum has made durable. */
+  skipsDisk = false;
+
   override reply(client: NodeId, { session, sequence }: Request, result: Result): void {
     const answer: Reply = { type: 'Reply', session, sequence, result, seen: this.applied };
-    this.host.send(client, answer);
+    if (this.skipsDisk) this.host.sendUnforced(client, answer);
+    else this.host.send(client, answer);
   }
 }
 
@@ -115,6 +119,7 @@ export class Zab extends Election implements Handlers<ZabMessage | Request>, Tim
     this.waitingReads = [];
     for (const known of [this.early, this.accepted, this.promises, this.followers, this.syncs]) known.clear();
     this.machine.forgetClients();
+    this.machine.skipsDisk = false;
     super.look();
   }
 
@@ -335,6 +340,7 @@ export class Zab extends Election implements Handlers<ZabMessage | Request>, Tim
     this.phase = 'broadcast';
     this.cancelTimer('Patience');
     this.becomes('leader', { epoch: this.epoch });
+    this.machine.skipsDisk = this.options.leaderWaitsForDisk === false;
     this.deliverUpTo(this.ackedByQuorum());
     this.sendCommit();
     this.setTimer('Tick', this.untilFirstTick());
@@ -427,8 +433,14 @@ export class Zab extends Election implements Handlers<ZabMessage | Request>, Tim
 
   private sendCommit(): void {
     for (const follower of this.followers.keys()) {
-      this.send(follower, { type: 'Commit', epoch: this.epoch, index: this.committed });
+      this.announce(follower, { type: 'Commit', epoch: this.epoch, index: this.committed });
     }
+  }
+
+  /** These messages state only what a quorum has made durable, so they need not wait for the leader's disk. */
+  private announce(follower: NodeId, message: Commit | Ping | Synced): void {
+    if (this.machine.skipsDisk) this.sendUnforced(follower, message);
+    else this.send(follower, message);
   }
 
   /** The first Commit of an epoch shows that a quorum is synchronised, so this server can start serving clients. */
@@ -486,7 +498,7 @@ export class Zab extends Election implements Handlers<ZabMessage | Request>, Tim
   private ping(): void {
     const confirm = this.syncs.size === 0 ? 0 : this.latestSync;
     for (const follower of this.followers.keys()) {
-      this.send(follower, { type: 'Ping', epoch: this.epoch, committed: this.committed, confirm });
+      this.announce(follower, { type: 'Ping', epoch: this.epoch, committed: this.committed, confirm });
     }
   }
 
@@ -598,7 +610,7 @@ export class Zab extends Election implements Handlers<ZabMessage | Request>, Tim
       if (number > confirmed) return;
       this.syncs.delete(number);
       if (from === this.id) this.machine.answerRead(client, request);
-      else this.send(from, { type: 'Synced', index, client, request });
+      else this.announce(from, { type: 'Synced', index, client, request });
     }
   }
 

@@ -60,6 +60,8 @@ export interface View {
   readonly sentUs: Microseconds;
   /** Duration of the primary's read lease, measured from `sentUs`. 0 means no lease. */
   readonly lease: Microseconds;
+  /** With `failsafe`, the replicas that the view service does not suspect. */
+  readonly alive?: readonly NodeId[];
 }
 
 /** Sent by the primary to append entries after `previous`, which must already be in the backup's log. */
@@ -108,12 +110,17 @@ export interface Transfer {
 export interface PingRequest {
   readonly type: 'PingRequest';
   readonly target: NodeId;
+  /** Set if a primary sends the request directly, as a probe for `failsafe`. */
+  readonly view?: number;
+  readonly sentUs?: Microseconds;
 }
 
 /** The target's reply, which returns along the same path. */
 export interface PingAck {
   readonly type: 'PingAck';
   readonly target: NodeId;
+  /** The send time of the probe that this reply answers, with `failsafe`. */
+  readonly sentUs?: Microseconds;
 }
 
 /** The persistent state of the view service. */

@@ -1,18 +1,15 @@
 import type { FaultEntry, FaultSubject, NemesisEntry, Target } from '../../../faults/fault.js';
 import { type FaultKind, uncomparedIn } from '../../../protocols/presets/comparisons.js';
 import { findPreset } from '../../../protocols/presets/index.js';
-import type { Concern, Preset } from '../../../protocols/presets/preset.js';
+import { type Concern, type Preset, unmodelledAt, withoutSection } from '../../../protocols/presets/preset.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { optionsFor } from '../../../scenario/server-plans.js';
 import type { Fact } from '../../verdict/facts.js';
-import { entriesOf } from './situations.js';
 
 interface Totals {
   readonly scenario: Scenario;
   readonly evidence: {
     readonly marks: { has(mark: string): boolean };
-    /** A hunt does not collect these. */
-    readonly situations?: ReadonlySet<string>;
   };
 }
 
@@ -25,29 +22,50 @@ export function presetNotes(totals: Totals): readonly Fact[] {
   if (preset === null) return [];
   const known = (preset.differences ?? []).filter(({ concerns }) => applies(concerns, totals));
   const notes = [...known.map(({ note }) => note), ...uncomparedNote(preset, totals)];
-  return notes.map((message) => ({ kind: 'remark', message }));
+  return [...unmodelledFacts(preset, totals), ...notes.map((message): Fact => ({ kind: 'remark', message }))];
+}
+
+function unmodelledFacts(preset: Preset, totals: Totals): readonly Fact[] {
+  const { presetInput, nodeOptions = {} } = totals.scenario;
+  if (presetInput === undefined) return [];
+  const given = [...presetInput.overridden, ...Object.values(nodeOptions).flatMap(Object.keys)];
+  return presetInput.unmodelled.flatMap((key): readonly Fact[] => {
+    const { concerns, option } = unmodelledAt(preset, key)!;
+    if (!applies(concerns, totals) || given.some((name) => name === option)) return [];
+    const message = `preset ${preset.name} does not model '${key}', which can decide a failover in this scenario`;
+    return [{ kind: 'unmodelled-setting', message, remedy: remedyFor(preset, key, option) }];
+  });
+}
+
+function remedyFor(preset: Preset, key: string, option: string | undefined): string {
+  const ownWay = option === undefined ? 'remove the key' : `describe it with the option '${option}'`;
+  if (preset.system === undefined || preset.notInSystem?.test(withoutSection(preset, key)))
+    return `'system: ${preset.system ?? preset.name}' does not take it from this file either, so ${ownWay}.`;
+  return `Run the product itself with 'system: ${preset.system}' instead of 'preset', or ${ownWay}.`;
+}
+
+function entriesOf({ faults, nemesis }: Scenario): readonly (FaultEntry | NemesisEntry)[] {
+  return [...faults, ...(nemesis?.entries ?? [])];
 }
 
 function applies(concerns: Concern, totals: Totals): boolean {
   const { scenario, evidence } = totals;
   if (concerns === 'clients') return scenario.clients.count > 0;
+  if (concerns === 'faults') return entriesOf(scenario).length > 0;
+  if ('any' in concerns) return concerns.any.some((each) => applies(each, totals));
   if ('all' in concerns) return concerns.all.every((each) => applies(each, totals));
   if ('verb' in concerns) {
     const faults = entriesOf(scenario).filter(({ verb }) => verb === concerns.verb);
     return faults.some(({ modifiers }) => concerns.modifier === undefined || concerns.modifier in modifiers);
   }
-  if ('situation' in concerns) return evidence.situations?.has(concerns.situation) === true;
   if ('mark' in concerns) return evidence.marks.has(concerns.mark);
   return scenario.nodes.some((server) => concerns.server(optionsFor(scenario, server)));
 }
 
-function uncomparedNote(preset: Preset, { scenario, evidence }: Totals): readonly string[] {
+function uncomparedNote(preset: Preset, { scenario }: Totals): readonly string[] {
   if (scenario.presetInput === undefined) return [];
   const kinds = entriesOf(scenario).map((entry) => kindOf(entry, scenario));
-  const comparisons = preset.comparisons.filter(
-    ({ situation }) => situation === undefined || evidence.situations?.has(situation),
-  );
-  const { faults, settings } = uncomparedIn({ ...preset, comparisons }, scenario.presetInput.settings, kinds);
+  const { faults, settings } = uncomparedIn(preset, scenario.presetInput.settings, kinds);
   const ofNodes = Object.values(scenario.nodeOptions ?? {}).flatMap(Object.keys);
   // The options of a node include those that the preset has derived for it.
   const options = [...scenario.presetInput.overridden, ...ofNodes.filter((name) => !preset.derived?.[name])];

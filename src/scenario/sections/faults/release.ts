@@ -1,8 +1,9 @@
 import type { Modifier, NamedParts } from '../../../faults/definition.js';
 import { suggestName } from '../../../options/synonyms.js';
+import { findPreset } from '../../../protocols/presets/index.js';
 import { loaderOf } from '../../host-loader.js';
 import { asMap, readGiven, unknownName } from '../../text/section.js';
-import { described, type Tree, textOf } from '../../text/tree.js';
+import { described, type MapEntry, type Tree, textOf } from '../../text/tree.js';
 import type { Cast, Reading } from '../cast.js';
 import { readWords } from '../command-words.js';
 import { readBug } from '../protocol.js';
@@ -64,7 +65,26 @@ function readOptions(
   const map = asMap(tree, 'options', problems, `options of ${protocol.name}, as in { name: value }`);
   if (map === null) return null;
   const own = loaderOf(protocol).readOptions?.(map, cast, servers, reading);
-  return own ?? readGiven(map, protocol.options, protocol.name, problems);
+  if (own != null) return own;
+  const preset = findPreset(cast.preset ?? '');
+  if (preset === null || cast.optionsOfSettings === undefined)
+    return readGiven(map, protocol.options, protocol.name, problems);
+
+  // ZooKeeper's settings have the names of Zab's options, but are plain numbers.
+  const isSetting = ({ key, value }: MapEntry) =>
+    Object.hasOwn(preset.settings, key) &&
+    (!Object.hasOwn(protocol.options, key) || /^\d+$/.test(value.kind === 'scalar' ? value.text : ''));
+  const settings = map.entries.filter(isSetting);
+  const others = { ...map, entries: map.entries.filter((entry) => !isSetting(entry)) };
+  const options = readGiven(others, protocol.options, protocol.name, problems);
+  if (settings.length === 0) return options;
+  for (const { key, keySpan } of servers.length < cast.servers.length ? settings : []) {
+    if (!preset.clusterWide?.test(key)) continue;
+    problems.error(keySpan, `${preset.name} has one value of '${key}' for the whole cluster`, {
+      suggestion: "Set it under 'protocol', or change it with 'deploy: all'.",
+    });
+  }
+  return { ...cast.optionsOfSettings({ ...map, entries: settings }, options), ...options };
 }
 
 /**
