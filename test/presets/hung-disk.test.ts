@@ -45,7 +45,10 @@ faults: [${fault.replace('LEADER', leader)}]`;
   });
 
   it('repeats the run that 0.8.0 stored', () => {
-    const options = preset === 'patroni' ? `${WAITING.options}, demotedRetry: 10s, leaderLock: false` : WAITING.options;
+    const options =
+      preset === 'patroni'
+        ? `${WAITING.options}, demotedRetry: 10s, leaderLock: false`
+        : `${WAITING.options}, quorumCheck: periodic, quorumTimeout: null`;
     expect(run(STALL, { release: '0.8.0' }).hash).toBe(run(STALL, { options }).hash);
   });
 });

@@ -8,6 +8,8 @@ export interface Comparison {
   readonly settings?: Values;
   /** The faults, each written as in a scenario. The target `store` is the service that appoints the leader. */
   readonly faults: readonly string[];
+  /** Set if it does not cover a scenario that aims a fault at followers. */
+  readonly sparesFollowers?: true;
 }
 
 /** The parts of a fault that decide whether a comparison covers it. Its time and its values do not. */

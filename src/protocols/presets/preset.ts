@@ -17,7 +17,8 @@ interface Derived<Settings extends Fields> {
  * `clients` stands for every scenario with clients, and `faults` for every scenario with a fault. `verb` stands for every
  * scenario with such a fault, which must set the `modifier` if one is given. `server` stands for every scenario in which it
  * holds for the options of some server, and `mark` for every sweep that reaches it. `all` stands for those that meet each of
- * its conditions, and `any` for those that meet at least one.
+ * its conditions, and `any` for those that meet at least one. `mostSyncsExceedUs` stands for a fault that makes the
+ * syncs of a majority longer than that.
  */
 export type Concern =
   | 'clients'
@@ -25,6 +26,7 @@ export type Concern =
   | { readonly verb: string; readonly modifier?: string }
   | { readonly mark: string }
   | { readonly server: (options: Readonly<Record<string, unknown>>) => boolean }
+  | { readonly mostSyncsExceedUs: number }
   | { readonly all: readonly Concern[] }
   | { readonly any: readonly Concern[] };
 
@@ -42,6 +44,8 @@ export interface Unmodelled {
 export interface Difference {
   readonly concerns: Concern;
   readonly note: string;
+  /** Set if the preset's figures are known to be wrong. The result is then inconclusive. */
+  readonly remedy?: string;
 }
 
 /** Why a product would not start with a configuration file, and the remedy. */

@@ -1,4 +1,5 @@
 import type { FaultEntry, FaultSubject, NemesisEntry, Target } from '../../../faults/fault.js';
+import { majorityOf } from '../../../protocols/kit/quorum.js';
 import { type FaultKind, uncomparedIn } from '../../../protocols/presets/comparisons.js';
 import { findPreset } from '../../../protocols/presets/index.js';
 import { type Concern, type Preset, unmodelledAt, withoutSection } from '../../../protocols/presets/preset.js';
@@ -15,14 +16,19 @@ interface Totals {
 
 /** A nemesis can have many kinds of fault, and the note should stay short. */
 const MOST_NAMED = 5;
+const MEDIAN = 0.5;
 
 /** Notes where a preset is known to differ from its product, and where the two have never been compared. */
 export function presetNotes(totals: Totals): readonly Fact[] {
   const preset = findPreset(totals.scenario.preset ?? '');
   if (preset === null) return [];
   const known = (preset.differences ?? []).filter(({ concerns }) => applies(concerns, totals));
-  const notes = [...known.map(({ note }) => note), ...uncomparedNote(preset, totals)];
-  return [...unmodelledFacts(preset, totals), ...notes.map((message): Fact => ({ kind: 'remark', message }))];
+  const differences = known.map(
+    ({ note: message, remedy }): Fact =>
+      remedy === undefined ? { kind: 'remark', message } : { kind: 'preset-differs', message, remedy },
+  );
+  const uncompared = uncomparedNote(preset, totals).map((message): Fact => ({ kind: 'remark', message }));
+  return [...unmodelledFacts(preset, totals), ...differences, ...uncompared];
 }
 
 function unmodelledFacts(preset: Preset, totals: Totals): readonly Fact[] {
@@ -33,7 +39,7 @@ function unmodelledFacts(preset: Preset, totals: Totals): readonly Fact[] {
     const { concerns, option } = unmodelledAt(preset, key)!;
     if (!applies(concerns, totals) || given.some((name) => name === option)) return [];
     const message = `preset ${preset.name} does not model '${key}', which can decide a failover in this scenario`;
-    return [{ kind: 'unmodelled-setting', message, remedy: remedyFor(preset, key, option) }];
+    return [{ kind: 'preset-differs', message, remedy: remedyFor(preset, key, option) }];
   });
 }
 
@@ -58,14 +64,53 @@ function applies(concerns: Concern, totals: Totals): boolean {
     const faults = entriesOf(scenario).filter(({ verb }) => verb === concerns.verb);
     return faults.some(({ modifiers }) => concerns.modifier === undefined || concerns.modifier in modifiers);
   }
+  if ('mostSyncsExceedUs' in concerns)
+    return entriesOf(scenario).some((entry) => slowsMostDisks(entry, scenario, concerns.mostSyncsExceedUs));
   if ('mark' in concerns) return evidence.marks.has(concerns.mark);
   return scenario.nodes.some((server) => concerns.server(optionsFor(scenario, server)));
+}
+
+function slowsMostDisks(
+  { verb, modifiers, subject }: FaultEntry | NemesisEntry,
+  scenario: Scenario,
+  limitUs: number,
+): boolean {
+  const { slow, sync } = modifiers as { readonly slow?: number; readonly sync?: number };
+  if (verb !== 'disk' || subject.kind !== 'target' || (slow ?? sync) === undefined) return false;
+  const syncUs = (sync ?? scenario.disk.sync.quantile(MEDIAN)) * (slow ?? 1);
+  return syncUs > limitUs && countOf(subject.target, scenario) > scenario.nodes.length / 2;
+}
+
+/** The number of servers that a target hits while the cluster has one leader. */
+function countOf(target: Target, scenario: Scenario): number {
+  const { nodes, regions } = scenario;
+  switch (target.kind) {
+    case 'all':
+      return target.of === scenario.protocol.leaderRole ? 1 : nodes.length;
+    case 'majority':
+      return majorityOf(nodes.length);
+    case 'any':
+      return target.count;
+    case 'region':
+      return nodes.filter(({ name }) => regions[target.region]?.includes(name)).length;
+    case 'list':
+      return target.targets.reduce((sum, each) => sum + countOf(each, scenario), 0);
+    default:
+      return 1;
+  }
+}
+
+function isFollower(target: Target): boolean {
+  if (target.kind === 'list') return target.targets.some(isFollower);
+  return target.kind === 'role' ? target.role === 'follower' : 'of' in target && target.of === 'follower';
 }
 
 function uncomparedNote(preset: Preset, { scenario }: Totals): readonly string[] {
   if (scenario.presetInput === undefined) return [];
   const kinds = entriesOf(scenario).map((entry) => kindOf(entry, scenario));
-  const { faults, settings } = uncomparedIn(preset, scenario.presetInput.settings, kinds);
+  const hitsFollower = entriesOf(scenario).some(({ subject }) => targetsOf(subject).some(isFollower));
+  const comparisons = preset.comparisons.filter(({ sparesFollowers }) => !(sparesFollowers && hitsFollower));
+  const { faults, settings } = uncomparedIn({ ...preset, comparisons }, scenario.presetInput.settings, kinds);
   const ofNodes = Object.values(scenario.nodeOptions ?? {}).flatMap(Object.keys);
   // The options of a node include those that the preset has derived for it.
   const options = [...scenario.presetInput.overridden, ...ofNodes.filter((name) => !preset.derived?.[name])];
