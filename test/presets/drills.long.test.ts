@@ -23,6 +23,8 @@ expect: { eventually: [] }`;
 const hasElection = (runs: readonly RunResult[]) =>
   runs.filter(({ metrics }) => (metrics['election-time'] ?? []).length > 0).length > runs.length / 2;
 
+const changesLeader = ({ metrics }: RunResult) => metrics['leader-changes']![0]!.value! > 0;
+
 describe('a drill', () => {
   it.each([
     ['etcd', 'crash: all, for: 1s', 1.3, true],
@@ -44,8 +46,8 @@ describe('a drill', () => {
     ['etcd', 'disk: all, sync: 600ms, for: 8s', 'leaderSync: first'],
   ])('of %s with %s keeps the leader, unless the scenario sets %s', (preset, fault, option) => {
     const runs = runsOf(drill(preset, fault), 5);
-    expect(runs.filter(({ metrics }) => metrics['election-time']?.length)).toEqual([]);
-    expect(hasElection(runsOf(drill(`${preset}, ${option}`, fault), 5))).toBe(true);
+    expect(runs.some(changesLeader)).toBe(false);
+    expect(runsOf(drill(`${preset}, ${option}`, fault), 5).some(changesLeader)).toBe(true);
   });
 
   it('has no outage if the disk of the ZooKeeper leader hangs', () => {
@@ -106,7 +108,7 @@ it.each([
 network: { latency: 1..20ms, loss: 2% }
 clients: { count: 2, rate: ${Math.ceil(150 / seconds)}/s }
 run: { for: ${seconds}s }
-nemesis: [${nemesis.join(', ')}]`;
+nemesis: [${nemesis.join(', ').replaceAll('leader', ofStore.length > 0 ? 'primary' : 'leader')}]`;
   expect(violationsOf(runsOf(text, sized(8, 150)))).toEqual([]);
 });
 

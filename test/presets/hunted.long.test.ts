@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { directoryWith, splitbrain } from '../cli/binary.js';
 
 it.each([
-  ['disk: leader, stall: true', true],
+  ['disk: follower, stall: true', true],
   ['kill: leader', false],
 ])('a hunt with `%s` says that the preset may differ from its product: %s', (fault, isNoted) => {
   const scenario = `scenario: a\nprotocol: { preset: zookeeper }\nfaults: [{ at: 3s, ${fault}, for: 2s }]`;

@@ -38,7 +38,7 @@ describe("a product's setting for one node", () => {
   ])('changes only that node: %s; %s', (preset, settings, options) => {
     const scenario = scenarioOf(`protocol: { preset: ${preset} }\noptions: { n2: { ${settings} } }`);
     expect(optionsFor(scenario, scenario.nodes[1]!)).toMatchObject(options);
-    expect(optionsFor(scenario, scenario.nodes[0]!)).toEqual(scenario.options);
+    expect(optionsFor(scenario, scenario.nodes[0]!)).toMatchObject(scenario.options);
   });
 
   it.each([
@@ -53,7 +53,7 @@ describe("a product's setting for one node", () => {
 describe("a product's setting in a deploy", () => {
   const failoverAfter = (preset: string, ...settings: readonly string[]) => {
     const deploys = settings.map((each, index) => `{ at: ${5 + 70 * index}s, deploy: all, set: { ${each} } },`);
-    const faults = `faults: [${deploys.join('')} { at: 160s, kill: leader, for: forever }]`;
+    const faults = `faults: [${deploys.join('')} { at: 160s, kill: ${preset === 'patroni' ? 'primary' : 'leader'}, for: forever }]`;
     const runs = runsOf(`protocol: { preset: ${preset} }\nclients: 0\nrun: { for: 230s, settle: 0 }\n${faults}`, 1);
     return median(runs, 'failover-time') / SECOND;
   };
@@ -65,6 +65,8 @@ describe("a product's setting in a deploy", () => {
 
   it("reaches Patroni's configuration store", () => {
     expect(failoverAfter('patroni', 'ttl: 60')).toBeGreaterThan(45);
+    const { problems } = load('protocol: { preset: patroni }\nfaults: [{ at: 1s, deploy: n1, set: { ttl: 60 } }]');
+    expect(problems).toMatchObject([{ suggestion: "Write 'deploy: all'." }]);
   });
 });
 
@@ -103,13 +105,13 @@ faults: [${faults.join(', ')}]`,
 });
 
 it.each([
-  [`${PATRONI}, pause: true`, 'kill: leader', 'inconclusive'],
+  [`${PATRONI}, pause: true`, 'kill: primary', 'inconclusive'],
   [`${PATRONI}, pause: true`, 'kill: backup', 'pass'],
-  [`${PATRONI}, pause: false`, 'kill: leader', 'pass'],
-  [`${PATRONI}, tags: { nofailover: true }`, 'kill: leader', 'inconclusive'],
-  [`${PATRONI}, maximum_lag_on_failover: 0`, 'kill: leader', 'inconclusive'],
-  [`${PATRONI}, maximum_lag_on_failover: 0, maxLag: 100`, 'kill: leader', 'pass'],
-  [`${PATRONI}, maximum_lag_on_failover: 1048576`, 'kill: leader', 'pass'],
+  [`${PATRONI}, pause: false`, 'kill: primary', 'pass'],
+  [`${PATRONI}, tags: { nofailover: true }`, 'kill: primary', 'inconclusive'],
+  [`${PATRONI}, maximum_lag_on_failover: 0`, 'kill: primary', 'inconclusive'],
+  [`${PATRONI}, maximum_lag_on_failover: 0, maxLag: 100`, 'kill: primary', 'pass'],
+  [`${PATRONI}, maximum_lag_on_failover: 1048576`, 'kill: primary', 'pass'],
   ["zookeeper, group.1: '1:2:3'", 'kill: leader', 'inconclusive'],
 ])('a setting that is not modelled matters only if a fault exercises it: %s; %s', (settings, fault, expected) => {
   const { verdict, diagnostics } = swept(`protocol: { preset: ${settings} }

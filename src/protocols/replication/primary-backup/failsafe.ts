@@ -9,8 +9,8 @@ import type { PingAck, PingRequest } from './messages.js';
  */
 export class Failsafe {
   private readonly host: Host;
-  /** The replicas that the view service last reported as alive. */
-  private members: readonly NodeId[] = [];
+  /** The replicas that the view service last reported as alive, or null if it has reported none yet. */
+  private members: readonly NodeId[] | null = null;
   /** For each member, the send time of the latest probe that it has answered. */
   private readonly confirmedUs = new Map<NodeId, Microseconds>();
 
@@ -24,12 +24,13 @@ export class Failsafe {
 
   /** The latest time at which all members are known to have followed this primary. */
   get confirmedAt(): Microseconds {
+    if (this.members === null) return Number.NEGATIVE_INFINITY;
     const times = this.members.map((member) => this.confirmedUs.get(member) ?? Number.NEGATIVE_INFINITY);
     return Math.min(this.host.now(), ...times);
   }
 
   probe(view: number): void {
-    for (const target of this.members) {
+    for (const target of this.members ?? []) {
       const request: PingRequest = { type: 'PingRequest', target, view, sentUs: this.host.now() };
       this.host.sendUnforced(target, request);
     }
