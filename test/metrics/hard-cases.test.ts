@@ -31,7 +31,7 @@ describe('under a degrading fault', () => {
 
 describe('without faults', () => {
   it('a slow first election is start-up, not downtime', () => {
-    const { metrics } = swept({ protocol: { preset: 'etcd' }, clients: { rate: '10/s' }, run });
+    const { metrics } = swept({ protocol: { preset: 'etcd', earlyElection: false }, clients: { rate: '10/s' }, run });
     expect(metrics['available-time']!.min).toBe(1);
     expect(metrics['start-up-time']!.min).toBeGreaterThan(1000);
   });

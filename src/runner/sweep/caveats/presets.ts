@@ -1,4 +1,5 @@
 import type { FaultEntry, FaultSubject, NemesisEntry, Target } from '../../../faults/fault.js';
+import { faultOf } from '../../../faults/traits.js';
 import { majorityOf } from '../../../protocols/kit/quorum.js';
 import { type FaultKind, uncomparedIn } from '../../../protocols/presets/comparisons.js';
 import { findPreset } from '../../../protocols/presets/index.js';
@@ -71,12 +72,13 @@ function applies(concerns: Concern, totals: Totals): boolean {
 }
 
 function slowsMostDisks(
-  { verb, modifiers, subject }: FaultEntry | NemesisEntry,
+  entry: FaultEntry | NemesisEntry,
   scenario: Scenario,
   limitUs: number,
 ): boolean {
+  const { modifiers, subject } = entry;
   const { slow, sync } = modifiers as { readonly slow?: number; readonly sync?: number };
-  if (verb !== 'disk' || subject.kind !== 'target' || (slow ?? sync) === undefined) return false;
+  if (!faultOf(entry).altersDisks || subject.kind !== 'target' || (slow ?? sync) === undefined) return false;
   const syncUs = (sync ?? scenario.disk.sync.quantile(MEDIAN)) * (slow ?? 1);
   return syncUs > limitUs && countOf(subject.target, scenario) > scenario.nodes.length / 2;
 }
