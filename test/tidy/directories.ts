@@ -61,14 +61,24 @@ export const table: Readonly<Record<string, Permissions>> = {
   environment: {
     directories: ['options'],
     types: [],
-    packages: ['@exodus', 'yaml', 'es-module-lexer', 'picomatch', 'esbuild', 'acorn', 'acorn-walk', 'get-tsconfig'],
+    packages: [
+      '@exodus',
+      'yaml',
+      'dot-properties',
+      'es-module-lexer',
+      'picomatch',
+      'esbuild',
+      'acorn',
+      'acorn-walk',
+      'get-tsconfig',
+    ],
   },
   // programs.ts has the rules within this directory.
   programs: {
     directories: [...simulator, 'environment'],
     types: [],
     packages: [
-      ...['@exodus', 'buffer', '@jridgewell', '@noble', 'events', 'pako', 'web-streams-polyfill'],
+      ...['@exodus', 'buffer', '@jridgewell', '@noble', 'events', 'pako', 'web-streams-polyfill', 'dot-properties'],
       ...['yaml', 'es-module-lexer', 'picomatch', 'esbuild', 'acorn', 'acorn-walk', 'get-tsconfig'],
     ],
   },

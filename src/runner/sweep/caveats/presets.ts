@@ -71,11 +71,7 @@ function applies(concerns: Concern, totals: Totals): boolean {
   return scenario.nodes.some((server) => concerns.server(optionsFor(scenario, server)));
 }
 
-function slowsMostDisks(
-  entry: FaultEntry | NemesisEntry,
-  scenario: Scenario,
-  limitUs: number,
-): boolean {
+function slowsMostDisks(entry: FaultEntry | NemesisEntry, scenario: Scenario, limitUs: number): boolean {
   const { modifiers, subject } = entry;
   const { slow, sync } = modifiers as { readonly slow?: number; readonly sync?: number };
   if (!faultOf(entry).altersDisks || subject.kind !== 'target' || (slow ?? sync) === undefined) return false;
