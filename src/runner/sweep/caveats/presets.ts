@@ -81,7 +81,7 @@ function slowsMostDisks(entry: FaultEntry | NemesisEntry, scenario: Scenario, li
 
 /** The number of servers that a target hits while the cluster has one leader. */
 function countOf(target: Target, scenario: Scenario): number {
-  const { nodes, regions } = scenario;
+  const { nodes, regions = {} } = scenario;
   switch (target.kind) {
     case 'all':
       return target.of === scenario.protocol.leaderRole ? 1 : nodes.length;
