@@ -12,7 +12,7 @@ import type { Effect, Json, Model } from '../../src/models/model.js';
 import { plainPainter } from '../../src/report/index.js';
 import type { Schedule } from '../../src/runner/steps/schedule.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
-import { scenarioOf } from '../runner/scenario-of.js';
+import { scenarioOf, scenariosOf } from '../runner/scenario-of.js';
 import { sized } from '../size.js';
 import { byDeviations, bySteps, explore, exploreWithWalks } from './explore.js';
 
@@ -358,6 +358,11 @@ describe('the client that sends every operation in turn', () => {
     const { schedule, played } = searched(scenario).found!;
     for (const result of replaysOf(scenario, schedule))
       expect(result).toMatchObject({ violations: [{ property: 'linearizable' }], hash: played.result.hash });
+  });
+
+  it('gets its last response from a cluster that must first elect a leader', () => {
+    const [raft] = scenariosOf('scenario: test\nprotocol: raft\nnodes: 3');
+    expect(exploreWithWalks(raft!, 0, { ...bySteps, most: 1 }).coverage.inTurn?.commands).toHaveLength(8);
   });
 
   it('passes a correct register, and is named in the report', () => {

@@ -14,25 +14,38 @@ export interface BudgetLevel {
   readonly isByDeviations?: boolean;
 }
 
+const RARE = 'each timer fires at most once across all nodes';
+
 /**
  * Returns the budget levels, smallest first. A run that fits within a smaller budget also fits within the full budgets.
  * Smaller budgets allow fewer runs, so the search can try more deviations from the default schedule.
  */
 export function budgetLevels(plan: ExplorePlan): readonly BudgetLevel[] {
   const hasRequests = plan.commands.some((commands) => commands.length > 0);
-  const counts = [plan.otherTimers, ...Object.values(plan.timers)];
-  const once: ExplorePlan = {
+  const once = withTimersOnce(plan);
+  const silent = 'clients send no requests';
+  return [
+    ...(once !== null ? [{ plan: once, hasRequests: false, runs: hasRequests ? `${silent} and ${RARE}` : RARE }] : []),
+    ...(hasRequests ? [{ plan, hasRequests: false, runs: silent }] : []),
+    { plan, hasRequests, runs: null },
+  ];
+}
+
+/** The levels for one client with many commands. Timers multiply the runs, so the first level has few of them. */
+export function levelsInTurn(plan: ExplorePlan): readonly BudgetLevel[] {
+  const once = withTimersOnce(plan);
+  return [
+    ...(once === null ? [] : [{ plan: once, hasRequests: true, runs: RARE }]),
+    { plan, hasRequests: true, runs: null },
+  ];
+}
+
+/** Returns null if no timer may fire more than once anyway. */
+function withTimersOnce(plan: ExplorePlan): ExplorePlan | null {
+  if ([plan.otherTimers, ...Object.values(plan.timers)].every((count) => count <= 1)) return null;
+  return {
     ...plan,
     timers: Object.fromEntries(Object.entries(plan.timers).map(([name, count]) => [name, Math.min(count, 1)])),
     otherTimers: Math.min(plan.otherTimers, 1),
   };
-  const silent = 'clients send no requests';
-  const rare = 'each timer fires at most once across all nodes';
-  return [
-    ...(counts.some((count) => count > 1)
-      ? [{ plan: once, hasRequests: false, runs: hasRequests ? `${silent} and ${rare}` : rare }]
-      : []),
-    ...(hasRequests ? [{ plan, hasRequests: false, runs: silent }] : []),
-    { plan, hasRequests, runs: null },
-  ];
 }
