@@ -109,7 +109,9 @@ export async function exploreUnformatted(input: ScenarioInput, options: ExploreO
   const stop = new Stop(options.signal, budgetMsOf(options.timeBudget ?? '1m'));
   try {
     return await withPool(options.pool, { size: 1 }, async (pool) => {
-      const subject = onlySubject(await selectScenarios(input, changes, { ...options, pool }), 'explore');
+      // Loading may run the user's nodes. In the worker of the search, that would hide a change to a module variable.
+      const selection = await selectScenarios(input, changes, { ...options, pool: undefined });
+      const subject = onlySubject(selection, 'explore');
       const question = withGoalOf(subject, asked);
       refuseUnexplorable(subject, question);
       if (question.walks !== undefined && goalOf(subject.scenario) !== null)
