@@ -39,7 +39,7 @@ export default defineProtocol({
 });
 `,
     'unruly.yaml':
-      'scenario: unruly\nprotocol: { use: ./unruly.js }\nrun: { for: 10ms, settle: 10ms, seeds: 1..3 }\nexpect: { always: [] }\n',
+      'scenario: unruly\nprotocol: { use: ./unruly.js }\nrun: { for: 10ms, settle: 10ms, start: 0, seeds: 1..3 }\nexpect: { always: [] }\n',
   };
 }
 

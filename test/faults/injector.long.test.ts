@@ -7,7 +7,7 @@ import { roles } from './roles-protocol.js';
 /** Runs three virtual seconds of faults and one of settle, with 1 ms latency. */
 function run(faults: readonly string[], seed = 1): Recorded {
   const lines = faults.map((fault) => `  - ${fault}\n`).join('');
-  const text = `network: { latency: 1ms }\nrun: { for: 3s, settle: 1s }\nfaults:\n${lines}expect: { always: [] }\n`;
+  const text = `network: { latency: 1ms }\nrun: { for: 3s, settle: 1s, start: 0 }\nfaults:\n${lines}expect: { always: [] }\n`;
   return recorded(scenarioOf(text, roles), seed);
 }
 

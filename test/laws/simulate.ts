@@ -19,7 +19,7 @@ const DEFAULTS = {
   protocol: { use: MESH },
   clients: { count: 0 },
   network: { latency: '1ms' },
-  run: { for: '100ms', settle: '20ms' },
+  run: { for: '100ms', settle: '20ms', start: 0 },
   expect: { always: [], eventually: [] },
 };
 

@@ -8,7 +8,7 @@ function samples(metric: string, protocol: string, faults: readonly string[], se
     `protocol: ${protocol}`,
     `nodes: ${nodes}`,
     'clients: { count: 2, rate: 40/s }',
-    'run: { for: 7s, settle: 1s }',
+    'run: { for: 7s, settle: 1s, start: 0 }',
     'faults:',
     ...faults.map((fault) => `  - ${fault}`),
     'expect: { always: all }',

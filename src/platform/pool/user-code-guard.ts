@@ -1,4 +1,5 @@
 import { userCode } from '../../environment/load-settings.js';
+import { probing } from '../../scenario/periods/probe.js';
 
 /**
  * Limits what a user's protocol file can do to this process, starting when the first one is loaded. Only the binary and
@@ -18,14 +19,34 @@ export function containUserCode(onStrayError: (reason: string) => void): void {
     process.abort = () => {
       throw new TypeError('process.abort() is not supported in workers');
     };
-    process.on('uncaughtException', function onUncaught(error: unknown) {
+    containProbes();
+    let isReported = false;
+    process.on('uncaughtException', (error: unknown) => {
       // If an imported CommonJS module throws, Node rejects the import and also reports the error as unhandled.
       if (userCode.loadErrors.has(error)) return;
-      process.off('uncaughtException', onUncaught);
+      // Several nodes may have made the same mistake, and the first report ends the process.
+      if (isReported) return;
+      isReported = true;
       // The error does not identify its file, so name a file only if no other one was loaded.
       const owner = loaded.size === 1 ? path : 'a protocol file';
       onStrayError(strayErrorText(owner, error));
     });
+  };
+}
+
+/** A probe of the timers belongs to no seed, so an exit in it must not cost every seed its result. */
+function containProbes(): void {
+  const { run } = probing;
+  probing.run = (probe) => {
+    const { exit } = process;
+    process.exit = () => {
+      throw new Error('process.exit() was called in a probe');
+    };
+    try {
+      return run(probe);
+    } finally {
+      process.exit = exit;
+    }
   };
 }
 

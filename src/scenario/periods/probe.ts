@@ -23,7 +23,7 @@ export interface Probe {
   createRun(scenario: Scenario, phases: Phases): IdleRun;
 }
 
-/** A worker that measures code coverage replaces `run`, because a probe is not one of the scenario's runs. */
+/** A probe is not one of the scenario's runs. A worker wraps `run` to keep it out of the code coverage, and to survive an exit. */
 export const probing = { run: <Result>(probe: () => Result): Result => probe() };
 
 /** The first heartbeats of all servers have arrived after this many periods. */

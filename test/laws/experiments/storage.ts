@@ -5,7 +5,7 @@ import { distinct } from '../model/collections.js';
 import { sweep } from '../simulate.js';
 
 /** The probe writes at 10, 20 and 40 ms. Its second sync covers the last two writes, and ends at 42 ms. */
-const THREE_WRITES = { ...PLAIN, run: { for: '50ms', settle: '1ms' } };
+const THREE_WRITES = { ...PLAIN, run: { for: '50ms', settle: '1ms', start: 0 } };
 
 export const storageLaws: readonly Experiment[] = [
   {

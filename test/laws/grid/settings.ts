@@ -10,7 +10,8 @@ export const PLAIN: ProbeScenario = {
   clients: { count: 0 },
   network: { latency },
   disk: { sync: '2ms' },
-  run: { for: '150ms', settle: '50ms' },
+  // The model knows the clocks and ticks of nodes that start together.
+  run: { for: '150ms', settle: '50ms', start: 0 },
 };
 
 /** The scenarios to which the grid adds its faults. */

@@ -118,6 +118,6 @@ describe('the probe', () => {
       if (Date.now() % 1000 > 100) setTimeout(() => node.report({ observe: 'suspect', suspect: peer }), 3000);`;
     const isAssumed = async (run: object) =>
       (await hunted(body, { run, expect: { eventually: [] } })).evidence!.timeout!.isAssumed;
-    expect([await isAssumed({}), await isAssumed({ start: '200..300ms' })]).toEqual([true, false]);
+    expect([await isAssumed({ start: 0 }), await isAssumed({ start: '200..300ms' })]).toEqual([true, false]);
   });
 });

@@ -54,7 +54,7 @@ clients: { count: 2, mix: { read: 1, write: 1 } }
 faults:
   - { at: 1s, block: { from: primary, to: { all: backup } }, for: 300ms }
   - { at: 1200ms, crash: primary, for: 1s }
-run: { for: 3s, settle: 2s }
+run: { for: 3s, settle: 2s, start: 0 }
 expect: { always: [acknowledged-survives] }
 `;
   const rows = rowsOf(reportOfSeed(scenario, 1).text).filter((row) => /n3 \w+ primary/.test(row));

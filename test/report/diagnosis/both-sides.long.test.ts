@@ -78,7 +78,7 @@ const cases: readonly (readonly [what: string, story: Parameters<typeof storyOf>
   ],
   [
     'an answer to a client, and the primary that lacks it',
-    ['primary-backup/backup-rejoins', 'acknowledges-early', 'promote-only-current', 3],
+    ['primary-backup/backup-rejoins', 'acknowledges-early', 'promote-only-current', 3, 'run.start=0'],
     [/^c1 increment 1 succeeds/, /^n3 becomes primary of view 5/],
   ],
   [

@@ -185,7 +185,9 @@ describe('each reason agrees with the trace and with the state of its node', () 
     ],
     ['minReplicas is 2', failing('mode: asynchronous, minReplicas: 2', 'at: 500ms, kill: n2')],
   ])('in a run that says "%s"', (words, fields) => {
-    expect(explained(`{ scenario: a, nodes: 3, run: { for: 2s, settle: 100ms }, ${fields} }`)).toContain(words);
+    expect(explained(`{ scenario: a, nodes: 3, run: { for: 2s, settle: 100ms, start: 0 }, ${fields} }`)).toContain(
+      words,
+    );
   });
 
   it.each([
