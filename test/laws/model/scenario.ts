@@ -36,7 +36,7 @@ export interface ProbeScenario extends Fields {
   readonly disk: { readonly sync: string };
   readonly clocks?: Texts<'drift' | 'offset'>;
   readonly clients: Fields & { readonly count: number };
-  readonly run: { readonly for: string; readonly settle: string };
+  readonly run: { readonly for: string; readonly settle: string; readonly start?: 0 };
   readonly faults?: readonly Entry[];
   readonly nemesis?: readonly Entry[];
 }

@@ -86,7 +86,7 @@ nodes: ${/^(raft|paxos)/.test(protocol) ? 5 : 3}
 ${bug ? `bug: ${bug}` : ''}
 clients: ${hasClients ? '{ count: 3, rate: 15/s }' : 0}
 network: { latency: 1..20ms, loss: 12%, duplicate: 5% }
-run: { for: 3s, settle: 200ms }
+run: { for: 3s, settle: 200ms, start: 0 }
 faults:
   - { at: 600ms, isolate: ${target}, for: 700ms }
   - { at: 1400ms, link: { from: any, to: all }, delay: 100..500ms, for: 400ms }
