@@ -85,6 +85,11 @@ export abstract class Election extends Node<ZabMessage | Reply, ZabOptions> impl
   }
 
   onShoutTimeout(): void {
+    // ZooKeeper repeats nothing while it waits for a better vote, so the others need not start their wait again.
+    if (this.options.electionBackoff != null && this.supporters >= this.quorum) {
+      this.setTimer('Shout', this.backoffUs);
+      return;
+    }
     this.backoffUs *= 2;
     this.shout();
   }
@@ -161,9 +166,14 @@ export abstract class Election extends Node<ZabMessage | Reply, ZabOptions> impl
     return a.currentEpoch - b.currentEpoch || compareZxids(a.last, b.last);
   }
 
-  private countVotes(): void {
+  private get supporters(): number {
     let supporters = 0;
     for (const { leader } of this.votes.values()) if (leader === this.vote.leader) supporters += 1;
+    return supporters;
+  }
+
+  private countVotes(): void {
+    const { supporters } = this;
     if (supporters === this.nodes.length) this.onFinalizeTimeout();
     else if (supporters >= this.quorum) this.setTimer('Finalize', this.options.finalizeWait);
     else this.cancelTimer('Finalize');
