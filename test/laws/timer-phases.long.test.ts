@@ -116,7 +116,9 @@ describe.each(SUBJECTS)('$protocol', (subject) => {
     const lengthUs = Math.max(3 * longestPeriodOf(plain), 2 * longestTimeoutUs(plain), 100_000);
     const startUpOf = (run: Fields) => {
       const clients = plain.clients.workload === null ? {} : { clients: { count: 1, rate: '1/s' } };
-      const scenario = load(subject, { ...clients, run: { for: written(lengthUs), settle: 0, ...run } });
+      // A vote that overtakes a later one must be repeated, which delays one ZooKeeper start in a hundred, whatever its phases.
+      const network = subject.protocol.preset === 'zookeeper' ? { network: { fifo: true } } : {};
+      const scenario = load(subject, { ...clients, ...network, run: { for: written(lengthUs), settle: 0, ...run } });
       return SEEDS.map((seed) => startUp(scenario, seed));
     };
     const [phased, common] = [startUpOf({}), startUpOf({ start: 0 })];
