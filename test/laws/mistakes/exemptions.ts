@@ -15,7 +15,9 @@ const EXEMPTIONS: Record<string, (cell: Cell) => boolean> = {
     mistake !== 'none' && operationsOf(workload).every(({ readOnly }) => readOnly),
 
   'Without a read-only operation, the backup answers nothing.': ({ workload, mistake }) =>
-    mistake === 'backup-reads' && !operationsOf(workload).some(({ readOnly }) => readOnly),
+    mistake === 'backup-reads' &&
+    workload.model.writes === undefined &&
+    !operationsOf(workload).some(({ readOnly }) => readOnly),
 
   'The workload allows stale reads.': ({ workload, mistake }) =>
     mistake === 'backup-reads' && (isEventual(workload) || workload.name === 'kafka'),

@@ -53,8 +53,9 @@ class Correct extends Node {
     this.states = states;
   }
 
-  isRead({ f }) {
-    return this.options.model.operations[f].readOnly;
+  isRead(operation) {
+    const { model } = this.options;
+    return model.operations[operation.f].readOnly || model.writes?.(operation) === false;
   }
 }
 
