@@ -19,7 +19,8 @@ describe('splitbrain.yaml', () => {
   it('supplies paths and defaults, from any directory below it, and flags win', () => {
     const text =
       '\ufeffscenarios:\r\n  - tests\r\nreporters: { json: out/r.json }\r\noutputDir: out/failures\r\nseeds: [4, 7]\r\njobs:\r\n';
-    const directory = directoryWith({ ...scenarios, 'splitbrain.yaml': text });
+    const withoutSeeds = Object.entries(scenarios).map(([file, each]) => [file, each.replace(', seeds: 2', '')]);
+    const directory = directoryWith({ ...Object.fromEntries(withoutSeeds), 'splitbrain.yaml': text });
     const seeds = () =>
       JSON.parse(readFileSync(join(directory, 'out/r.json'), 'utf8')).scenarios[0].runs.map(
         ({ seed }: { seed: number }) => seed,

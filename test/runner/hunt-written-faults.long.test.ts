@@ -48,7 +48,7 @@ it.each([
 });
 
 it('checks progress after a permanent fault without a deadline, unless it changes the members', () => {
-  const generated = generate(baseOf('raft', 'faults: [{ at: 2s, crash: { any: 2 }, for: forever }]'));
+  const generated = generate(baseOf('raft', 'faults: [{ at: 2s, crash: { any: 2 }, for: forever }]'), 90);
   const scenarios = generated.map(({ scenario }) => scenario);
   expect(scenarios.some(({ faults }) => faults.some(changesMembers))).toBe(true);
   for (const { faults, expect: expected } of scenarios) {

@@ -66,24 +66,28 @@ it('fails a sweep until the finding is fixed, and stores no position', () => {
   expect(readdirSync(join(directory, 'corpus'))).toEqual(['store-linearizable.original', 'store-linearizable.yaml']);
 });
 
-/** A protocol without properties, whose only leader does not return from a restart. */
-const ABDICATING = `import { defineProtocol, Node } from 'splitbrain';
+/** A protocol without properties, in which the others lead once a node has restarted. Several leaders may be its design. */
+const USURPING = `import { defineProtocol, Node } from 'splitbrain';
 class Member extends Node {
   starts = this.disk.cell('starts', 0);
   onStart() {
     this.starts.value += 1;
-    this.becomes(this.id === 0 && this.starts.value === 1 ? 'leader' : 'follower', { epoch: 0 });
+    this.becomes(this.id === 0 ? 'leader' : 'follower', { epoch: 0 });
+    if (this.starts.value > 1) this.broadcast({ type: 'Back' });
+  }
+  onBack() {
+    this.becomes('leader', { epoch: 0 });
   }
 }
 export default defineProtocol({
-  name: 'store', about: 'Loses its leader.', node: Member, nodes: 3, receives: {}, timers: {}, disk: ['starts'],
+  name: 'store', about: 'Gains leaders.', node: Member, nodes: 3, receives: { Back: true }, timers: {}, disk: ['starts'],
   heldRoles: ['leader', 'follower'], leaderRole: 'leader',
 });
 `;
 
 it('fails with --deny-warnings if the hunt warns about a stop, also when the shards had that flag', () => {
   const { cli } = project({
-    'store.js': ABDICATING,
+    'store.js': USURPING,
     'tests/a.yaml': `${calmScenario('../store.js')}expect: { always: [] }\n`,
     'splitbrain.yaml': 'scenarios: [tests]\njobs: 1\nhunt: { seeds: 8 }\n',
   });
@@ -99,15 +103,15 @@ it('fails with --deny-warnings if the hunt warns about a stop, also when the sha
 });
 
 it('gives a stop that is only a warning a headline, a shrunk file and a command, also when shards are merged', () => {
-  const { cli, json, directory } = project({ 'store.js': ABDICATING });
+  const { cli, json, directory } = project({ 'store.js': USURPING });
   const { code, stdout } = cli(
     'hunt ./store.js --seeds 8 --jobs 1 --shard 1/1 --reporter default --reporter json=1.json',
   );
-  expect([code, stdout]).toEqual([0, expect.stringMatching(/^◌ PERMANENT OUTAGE FOUND/)]);
+  expect([code, stdout]).toEqual([0, expect.stringMatching(/^◌ NOT EVERYTHING WORKS AGAIN/)]);
   expect(stdout).toContain('leader in 8 seeds');
   expect(stdout).not.toContain('nothing is checked');
   const [, command] = /^Reproduce: npx splitbrain (.*)$/m.exec(stdout)!;
-  expect(cli(command!).stdout).toContain('no node is leader');
+  expect(cli(command!).stdout).toMatch(/are\s+leader\s+at\s+once/);
   const [stop] = (json('merge 1.json') as HuntResult).stops!;
   expect(stop).toMatchObject({ property: 'leader', severity: 'warning', isShrunk: true, needs: 'crash' });
   expect(cli(`shrink ${stop!.file} --max-runs 5 -o smaller.yaml`).code).toBe(0);
@@ -170,7 +174,7 @@ protocol: heartbeat
 run: { for: 1s, seeds: 1 }
 variants: { two: { nodes: 2 }, three: { nodes: 3 } }`,
   });
-  const { code, stdout } = cli('run --hunt --hunt-seeds 4 --reporter json=report.json');
+  const { code, stdout } = cli('run --hunt --hunt-seeds 12 --reporter json=report.json');
   const [table, account, limits, ...rest] = stdout.split('\n\n').map((block) => block.replace(/\s+/g, ' '));
   expect([code, rest]).toEqual([0, ['Held: 1 liveness property (eventual-strong-accuracy).', '✔ PASS 4 passed ']]);
   expect(table).toMatch(/^✔ PASS tests.a.yaml\[two\] .* hunt of tests.a.yaml\[three\] /);

@@ -38,7 +38,7 @@ describe('a store that promises no liveness', () => {
 
   it('fails if it rejects every write after a restart, but not if it does so without faults too', () => {
     const rejectsIf = (isBroken: (attempt: Parameters<Behaviour>[0]) => boolean) =>
-      outcome((attempt) => (attempt.f === 'write' && isBroken(attempt) ? 'reject' : 'serve'));
+      outcome((attempt) => (attempt.f === 'write' && isBroken(attempt) ? 'reject' : 'serve'), 'always: []');
     expect(rejectsIf(({ hasRestarted, seconds }) => hasRestarted && seconds > 1.5)).toBe('fail progress');
     expect(rejectsIf(({ seconds }) => seconds > 1.5)).toBe('pass');
   });

@@ -108,7 +108,7 @@ describe('a detector whose longest option is not its timeout', () => {
   });
 
   it('fails if it is never right for as long as the run lasted, although it is right at its deadline', () => {
-    const { violated, failure } = sweepOf(scenario('defect: accuses, cleanup: 2900ms'), detector());
+    const { violated, failure } = sweepOf(scenario('defect: accuses, cleanup: 2900ms', '3s, start: 0'), detector());
     expect(violated).toEqual([ACCURACY]);
     expect(failure).toContain('extra time');
   });
