@@ -1,7 +1,7 @@
 // The phases of a user's node class. test/laws/timer-phases has those of the built-in protocols.
 import { describe, expect, it } from 'vitest';
 import { defineProtocol } from '../../src/protocols/kit/define.js';
-import { longestPeriodOf } from '../../src/scenario/periods/periods.js';
+import { hasTimerPhases, longestPeriodOf } from '../../src/scenario/periods/periods.js';
 import type { NodeId } from '../../src/sim/message.js';
 import { Node } from '../../src/sim/node.js';
 import { recorded, scenarioOf } from '../runner/scenario-of.js';
@@ -57,6 +57,14 @@ class Impatient extends Poller {
   override onBeat(from: NodeId): void {
     super.onBeat(from);
     this.cancelTimer('Answer');
+  }
+}
+
+/** Takes 0 for "never", as code that has only seen real clocks may. */
+class NeedsPositiveClock extends Poller {
+  override onStart(): void {
+    super.onStart();
+    if (this.now() < 0 || this.wallClock() < 0) this.mark('suspected');
   }
 }
 
@@ -125,4 +133,10 @@ describe("a user's detector that polls", () => {
   it('has the period of its slowest timer', () => {
     expect([Poller, WithSnapshots].map((node) => longestPeriodOf(load(node, '1s')))).toEqual([PERIOD_US, SNAPSHOT_US]);
   });
+});
+
+it("gives a user's class its phases without a negative clock", () => {
+  const scenario = load(NeedsPositiveClock, '1s');
+  expect(hasTimerPhases(scenario)).toBe(true);
+  expect(SEEDS.flatMap((seed) => recorded(scenario, seed).result.marks)).not.toContain('suspected');
 });

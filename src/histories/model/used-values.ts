@@ -75,8 +75,8 @@ export class UsedValues {
     if (!this.isBuiltIn || !isInformative(value, argument) || !isBuiltIn(model)) return;
     if (!Object.hasOwn(model.operations, f) || model.observed?.(f, value as Json) !== undefined) return;
     const message = `The result ${shown(value)} was ignored, because '${f}' returns nothing in a ${model.name}. If the operation was rejected, give it the outcome fail.`;
-    // A number is usually a revision, but that of a `cas` may say whether it succeeded.
-    if (typeof value === 'number' && f !== 'cas') this.warnings.add('unused-result', line, message);
+    // The number that a plain write returns is a revision. That of a `cas` or an increment depends on the state.
+    if (typeof value === 'number' && model.operations[f]!.overwrites) this.warnings.add('unused-result', line, message);
     else this.warnings.addDoubt('unused-result', line, message);
   }
 }

@@ -3,6 +3,7 @@ import { type FieldName, type Fields, isDoubtfulAlias, type KnownFields, meaning
 import { MOST_FIELDS, tooWide } from '../limits.js';
 import { resemblesOutcome } from './outcomes.js';
 
+const NAME_OF_OUTCOME = /(^|[^a-z])(rc|code|state|status|result|committed|applied|acked|failed)$/i;
 /** A field with one of these meanings says what an operation did. */
 const DECISIVE: readonly (FieldName | null)[] = ['key', 'value', 'input', 'output'];
 
@@ -105,7 +106,10 @@ export class FileFields {
     const isSecond = (field: Field) =>
       DECISIVE.includes(field.meaning) && !field.isWeakAlias && !isSameEverywhere(field);
     const onlyAcknowledges = ({ outcomes, timesIgnored }: Field) => outcomes.success === timesIgnored;
-    const isDoubtful = (field: Field) => holdsOutcomes(field) || (isSecond(field) && !onlyAcknowledges(field));
+    const hasOutcomes = this.supplies('outcome', 'type');
+    const mayDecide = (field: Field) => isSecond(field) || (field.varies && NAME_OF_OUTCOME.test(field.name));
+    const isDoubtful = (field: Field) =>
+      (!hasOutcomes && holdsOutcomes(field)) || (mayDecide(field) && !onlyAcknowledges(field));
     const ignored = [...this.fields.values()].filter(({ timesIgnored }) => timesIgnored > 0);
     return {
       doubtful: ignored.filter(isDoubtful).map(({ name }) => name),

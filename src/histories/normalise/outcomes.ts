@@ -13,9 +13,11 @@ const outcomes: ReadonlyMap<string, Outcome> = new Map([
 /** What loggers write in an error field if there was no error. */
 const NO_ERROR = /^(|0|0\.0|-|\[\]|false|none|null|nil|<nil>|nan|ok)$/i;
 const TIMEOUT = /time[ds]?.?out|deadline/i;
-const HTTP_SUCCESS = /^20[014]$/;
-const OTHER_OUTCOME = /^(40[0489]|412|429|50[0234]|abort(ed)?|conflict|cancell?ed|denied|unavailable|err)$/i;
-const NOT_FOUND = /not.?found|no.?such|no.?key|not.exist/i;
+const OTHER_SUCCESS = /^(20[014]|y|yes)$/i;
+const OTHER_OUTCOME = /^(40[0489]|412|429|50[0234]|abort(ed)?|conflict|cancell?ed|denied|unavailable|err|n|no)$/i;
+const NOT_FOUND = /not.?found|no.?such|no.?key|not.exist|no rows|: nil\b/i;
+/** Errors that say nothing about the state of the object. */
+const OF_TRANSPORT = /connect|reset|refused|unavailable|unreachable|leader|broken pipe|\beof\b|cancel|closed/i;
 
 export function outcomeNamed(word: unknown): Outcome | undefined {
   return typeof word === 'string' || typeof word === 'boolean' ? outcomes.get(String(word).toLowerCase()) : undefined;
@@ -36,7 +38,9 @@ export function isInformative(result: unknown, argument: unknown): boolean {
 export function resemblesOutcome(value: Json): 'success' | 'other' | null {
   if (typeof value === 'object') return null;
   const text = String(value);
-  if (outcomeNamed(text) === 'ok' || HTTP_SUCCESS.test(text)) return 'success';
+  // This is usually the level of a log line.
+  if (text === 'INFO') return null;
+  if (outcomeNamed(text) === 'ok' || OTHER_SUCCESS.test(text)) return 'success';
   return isStatusText(text) || TIMEOUT.test(text) || OTHER_OUTCOME.test(text) ? 'other' : null;
 }
 
@@ -60,7 +64,7 @@ export function outcomeOf(
     if (!isError(error)) return null;
     if (NOT_FOUND.test(shown(error))) compareWithError('info', error, line, warnings);
     else if (!TIMEOUT.test(shown(error)))
-      warnings.add(
+      warnings[OF_TRANSPORT.test(shown(error)) ? 'add' : 'addDoubt'](
         'only-error',
         line,
         `The error ${shown(error)} was taken as an unknown outcome. Add a field 'outcome' with ok, fail or info.`,

@@ -129,7 +129,7 @@ export class TimerService {
   }
 
   /**
-   * Recomputes the deadlines of the timers that a node set before time 0. A periodic timer skips the expiries that it has
+   * Recomputes the deadlines of the timers that a node set at its early start. A periodic timer skips the expiries that it has
    * missed, so that it keeps its phase. Any other timer counts from now, because it may wait for the answer to a message.
    */
   catchUp(machine: Machine, { leadUs, periods }: DrawnPhase): void {
@@ -139,8 +139,10 @@ export class TimerService {
       const delayUs = localDeadline - local;
       const periodUs = periods?.get(name);
       if (periods === undefined) this.set(machine, name, Math.max(0, delayUs), about);
-      else if (periodUs === undefined) this.set(machine, name, delayUs + leadUs, about);
-      else this.set(machine, name, delayUs + Math.max(0, Math.ceil(-delayUs / periodUs)) * periodUs, about);
+      else if (periodUs !== undefined) {
+        const earlierUs = delayUs - leadUs;
+        this.set(machine, name, earlierUs + Math.max(0, Math.ceil(-earlierUs / periodUs)) * periodUs, about);
+      }
     }
   }
 }
