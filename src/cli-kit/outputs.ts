@@ -1,11 +1,13 @@
 import { closeSync, existsSync, openSync, realpathSync, rmSync, writeSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { isFile } from '../environment/files.js';
+import { withoutHome } from '../environment/home.js';
 import { declareOutputs } from '../environment/input-guard.js';
 import { fileSink, reasonOf, type Sink, writeChunks } from '../environment/sink.js';
 import { streamNamed } from '../environment/stream-names.js';
 import { OutputError } from '../environment/write-all.js';
 import { UsageError } from '../options/usage-error.js';
+import { type TextKind, withoutSecrets } from '../text/secrets.js';
 import { type StandardStream, warn, writeTo } from './terminal.js';
 
 /** Where an output goes: a file, or a standard stream if `file` is null. */
@@ -87,7 +89,21 @@ function streamSink(stream: StandardStream): Sink {
   };
 }
 
-export function sinkFor({ file, stream }: Destination): Sink {
+/** Returns a sink that masks secrets. A file or a document is passed on, so it also gets `~` for the home directory. */
+export function sinkFor(destination: Destination): Sink {
+  const sink = verbatimSink(destination);
+  let kind: TextKind | undefined;
+  return {
+    write(text) {
+      if (text !== '') kind ??= /^\s*[{[<]/.test(text) ? 'structured' : 'plain';
+      const masked = withoutSecrets(text, kind);
+      return sink.write(destination.file === null && kind === 'plain' ? masked : withoutHome(masked));
+    },
+    close: () => sink.close(),
+  };
+}
+
+function verbatimSink({ file, stream }: Destination): Sink {
   const descriptor = file === null ? DESCRIPTORS[stream] : streamNamed(file);
   // Node may still hold earlier text for a standard stream, which a direct write would overtake.
   if (descriptor === DESCRIPTORS.output) return streamSink(process.stdout);
@@ -95,8 +111,17 @@ export function sinkFor({ file, stream }: Destination): Sink {
 }
 
 /** Writes a finished output to a file, or to standard output if the name is `-`. */
-export async function writeOutput(file: string, chunks: Iterable<string>): Promise<void> {
-  const sink = sinkFor({ file: file === STANDARD_OUTPUT ? null : file, stream: 'output' });
+export function writeOutput(file: string, chunks: Iterable<string>): Promise<void> {
+  return writeWith(sinkFor, file, chunks);
+}
+
+/** Like `writeOutput`, for a file that is already masked, or whose paths another tool must be able to open. */
+export function writeVerbatim(file: string, chunks: Iterable<string>): Promise<void> {
+  return writeWith(verbatimSink, file, chunks);
+}
+
+async function writeWith(open: typeof sinkFor, file: string, chunks: Iterable<string>): Promise<void> {
+  const sink = open({ file: file === STANDARD_OUTPUT ? null : file, stream: 'output' });
   await writeChunks(sink, chunks);
   sink.close();
 }

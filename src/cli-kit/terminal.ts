@@ -3,6 +3,7 @@ import { OutputError, writeAll } from '../environment/write-all.js';
 import type { Reporter } from '../report/reporters/reporter.js';
 import { forStoring } from '../text/commands.js';
 import { harmless, visibleLines, withoutCommands, withoutPaint } from '../text/display.js';
+import { withoutSecrets } from '../text/secrets.js';
 import { exitCode } from './exit-code.js';
 
 /** The value of `--color` or `--no-color`, or undefined if neither was given. */
@@ -76,7 +77,7 @@ function isPlainFile({ fd, isTTY }: StandardStream): boolean {
 
 /** Prints a result to standard output, with a trailing newline. */
 export function print(text: string): void {
-  writeTo(process.stdout, forPeople(text.endsWith('\n') ? text : `${text}\n`));
+  writeTo(process.stdout, forPeople(withoutSecrets(text.endsWith('\n') ? text : `${text}\n`)));
 }
 
 /** Prints file contents to standard output. The contents are written verbatim unless the output is a terminal. */
@@ -98,7 +99,7 @@ export function statusLine(line: string | null): void {
 export function warn(text: string, isPainted = false): void {
   statusLine(null);
   const safe = isPainted ? forStandardError(text) : visibleLines(text);
-  process.stderr.write(forPeople(safe.endsWith('\n') ? safe : `${safe}\n`));
+  process.stderr.write(forPeople(withoutSecrets(safe.endsWith('\n') ? safe : `${safe}\n`)));
 }
 
 /** Neutralises terminal escape sequences and CI workflow commands, which files and messages could otherwise inject. */

@@ -1,6 +1,6 @@
 import { commonOptions, type GlobalFlags } from '../../cli-kit/common-options.js';
 import { type ExitCode, exitCodeOf } from '../../cli-kit/exit-code.js';
-import { attempt, checkWritable, STANDARD_OUTPUT, writeOutput } from '../../cli-kit/outputs.js';
+import { attempt, checkWritable, STANDARD_OUTPUT, writeVerbatim } from '../../cli-kit/outputs.js';
 import { elapsed, whileShown } from '../../cli-kit/progress.js';
 import { print, printFile, warn } from '../../cli-kit/terminal.js';
 import { type ShrinkOptions, shrink } from '../../platform/operations/shrink.js';
@@ -35,7 +35,7 @@ export async function shrinkCommand(file: string, flags: ShrinkOptions & GlobalF
     for (const line of shrunk.summary) warn(line);
     if (shrunk.end !== 'minimal') warn('To continue, save the scenario and shrink that file.');
     printFile(shrunk.text);
-  } else if (await attempt(() => writeOutput(output, [shrunk.text]))) {
+  } else if (await attempt(() => writeVerbatim(output, [shrunk.text]))) {
     const again = `${invocation.program} run ${quoted(output)}${strict ? ' --strict' : ''}`;
     const next =
       shrunk.end === 'minimal' ? [] : [`Continue: ${asInvoked(continueCommand(output, shrunk.runs, strict))}`];

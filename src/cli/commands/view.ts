@@ -16,6 +16,7 @@ import { isTraceFile, refuseChangingTrace } from '../../platform/formats/trace-f
 import { chooseRun, type OneRun, type SeedChoice } from '../../platform/load/failing-seed.js';
 import { pageOrder } from '../../platform/load/page-request.js';
 import { playerPage } from '../../platform/load/player.js';
+import { withoutComments } from '../../platform/secrets/omissions.js';
 import { isEditable, type Order, pageOf } from '../../report/page/opening.js';
 import type { SeedRun } from '../../runner/run.js';
 import type { Schedule } from '../../runner/steps/schedule.js';
@@ -89,7 +90,7 @@ function demonstrationOf({ bug, protocol }: Scenario, order: Order): Order | nul
   if (bug?.shownBy === undefined || order.protocol !== null || !existsSync(file)) return null;
   const text = readText(file);
   const [seeds] = loadScenarios({ file, text, registry: registryWith([protocol]) }).scenarios[0]?.run.seeds ?? [];
-  if (seeds === undefined || text === order.text) return null;
+  if (seeds === undefined || withoutComments(text) === order.text) return null;
   const name = `scenarios/${protocol.name}/${bug.shownBy}.yaml`;
   return {
     file: name,

@@ -1,5 +1,5 @@
 import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
-import { attempt, STANDARD_OUTPUT, writeOutput } from '../../cli-kit/outputs.js';
+import { attempt, STANDARD_OUTPUT, writeVerbatim } from '../../cli-kit/outputs.js';
 import { parseReporters } from '../../cli-kit/reporters.js';
 import { columnsOf, print, warn } from '../../cli-kit/terminal.js';
 import { makeDirectory } from '../../environment/sink.js';
@@ -27,7 +27,7 @@ export function withCoverage(flags: RunFlags, command: (pool: WorkerPool) => Pro
     const path = `${DIRECTORY}/lcov${shard === null ? '' : `-${shard.index}`}.info`;
     const isWritten = await attempt(async () => {
       makeDirectory(DIRECTORY);
-      await writeOutput(path, files.map(lcovRecord));
+      await writeVerbatim(path, files.map(lcovRecord));
       warn(`Wrote ${path}.`);
     });
     return isWritten ? code : exitCode.internal;

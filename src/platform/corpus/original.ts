@@ -47,11 +47,16 @@ export async function originalText(original: Original, file: string, plan: Rerun
     ...fields,
     run: { ...(fields.run as Document), seeds: `1..${seeds}` },
   };
-  return writeRegression(movedTo(file, document, subject), [
-    `Seed ${before.seed} of this scenario violated ${before.violation.property}.`,
-    runs === 0 ? 'The failure rate was not measured.' : `${RATE_LABEL} ${failed} of ${runs}.`,
-    'This scenario runs whenever the shrunk scenario beside it passes. Commit both files.',
-  ]);
+  return writeRegression(
+    movedTo(file, document, subject),
+    [
+      `Seed ${before.seed} of this scenario violated ${before.violation.property}.`,
+      runs === 0 ? 'The failure rate was not measured.' : `${RATE_LABEL} ${failed} of ${runs}.`,
+      'This scenario runs whenever the shrunk scenario beside it passes. Commit both files.',
+    ],
+    subject,
+    file,
+  );
 }
 
 function affordableSeeds(run: RunResult): number {

@@ -19,6 +19,8 @@ export interface Artifact {
   /** The directory in which the path of `source` starts, relative to the artifact's. Default: the parent directory. */
   readonly workingDirectory?: string | undefined;
   readonly changes: Changes;
+  /** The secrets that `source` and `changes` show as `${NAME}`. */
+  readonly masked?: readonly string[] | undefined;
   readonly scenario: string;
   readonly seed: number;
   readonly strict: boolean;

@@ -48,7 +48,7 @@ export class ArtifactKeeper {
       for (const run of runs) {
         const path = this.pathFor(scenario, run.seed);
         try {
-          await writeArtifact(path, artifactOf(scenario, source, run, this.strict));
+          await writeArtifact(path, artifactOf(scenario, source, run, this.strict), scenario);
           this.written.add(path);
         } catch (error) {
           if (!(error instanceof OutputError)) throw error;

@@ -20,6 +20,7 @@ const failure = {
   tool: v.object({ version: v.string() }),
   violation: v.nullable(v.object({ property: v.string() })),
   changes: changesSchema,
+  masked: v.optional(v.array(v.string())),
   binaries: v.optional(v.record(v.string(), v.string())),
   native: v.optional(
     v.object({ processor: v.string(), searchPath: v.string(), files: v.record(v.string(), v.string()) }),

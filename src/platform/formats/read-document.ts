@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { withHome } from '../../environment/home.js';
 import { readText } from '../../environment/text-file.js';
 import { UsageError } from '../../options/usage-error.js';
 
@@ -29,11 +30,15 @@ export const sourceSchema = v.object({
 export function readJson(file: string, ifEmpty = 'The file is empty.'): unknown {
   const text = readText(file);
   try {
-    return JSON.parse(text);
+    return JSON.parse(text, /"file": ?"~\//.test(text) ? withHomeInFiles : undefined);
   } catch (error) {
     const hint = text.trim() === '' ? ifEmpty : 'Was it truncated, or edited by hand?';
     throw new UsageError(`${file} is not JSON: ${(error as Error).message}.`, hint);
   }
+}
+
+function withHomeInFiles(key: string, value: unknown): unknown {
+  return key === 'file' && typeof value === 'string' ? withHome(value) : value;
 }
 
 /** @throws UsageError naming the first field of the document that does not fit the schema */

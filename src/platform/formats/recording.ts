@@ -1,4 +1,5 @@
 import { gzipSync } from 'node:zlib';
+import { withoutHome } from '../../environment/home.js';
 import { SHORTEN_RUN, tooLongForPage } from '../../jobs/record.js';
 import { UsageError } from '../../options/usage-error.js';
 import { hostOf } from '../../plugin/host-of.js';
@@ -12,6 +13,7 @@ import type { SeedRun } from '../../runner/run.js';
 import { resultOfSeed } from '../../runner/sweep/sweep.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { forStoring, invocation } from '../../text/commands.js';
+import { withoutSecrets } from '../../text/secrets.js';
 import { jsonLines } from './json-lines.js';
 import { readTrace, settingOfTrace } from './trace-file.js';
 
@@ -96,9 +98,10 @@ export function orderOfTrace(file: string): Order {
 
 function pack(run: RecordedRun, trace: readonly TraceRow[], remedy: string): string {
   if (trace.length > MOST_RECORDED_ROWS) throw tooLongForPage(remedy);
-  const chunks = [Buffer.from(jsonLines([run]))];
+  const bytesOf = (rows: readonly unknown[]) => Buffer.from(withoutHome(withoutSecrets(jsonLines(rows), 'structured')));
+  const chunks = [bytesOf([run])];
   for (let from = 0, bytes = 0; from < trace.length; from += ROWS_PER_CHUNK) {
-    chunks.push(Buffer.from(jsonLines(trace.slice(from, from + ROWS_PER_CHUNK))));
+    chunks.push(bytesOf(trace.slice(from, from + ROWS_PER_CHUNK)));
     bytes += chunks.at(-1)!.length;
     if (bytes > MOST_BYTES) throw tooLongForPage(remedy, `${MOST_BYTES / 2 ** 20} MB of events`);
   }

@@ -1,9 +1,16 @@
+import type { Subject } from '../../jobs/subject.js';
 import { type Document, writeDocument } from '../../scenario/text/document.js';
 import { version } from '../../version.js';
+import { storedRegression } from '../secrets/stored-sources.js';
 
 /** Formats a saved failure. It records this release, so that a later one can migrate it. */
-export function writeRegression({ scenario, ...fields }: Document, comment: readonly string[]): string {
-  return writeDocument({ scenario, savedBy: version, ...fields }, comment);
+export function writeRegression(
+  { scenario, ...fields }: Document,
+  comment: readonly string[],
+  subject: Subject,
+  output: string | undefined,
+): string {
+  return storedRegression(writeDocument({ scenario, savedBy: version, ...fields }, comment), subject, output);
 }
 
 /**

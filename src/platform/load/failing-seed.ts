@@ -4,12 +4,13 @@ import { parseSeed } from '../../jobs/seeds/seeds.js';
 import type { Changes, Subject } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import { hostOf } from '../../plugin/host-of.js';
-import { reusableSearchPath } from '../../programs/native/node/recorded-path.js';
+import { restoredRecord, reusableSearchPath } from '../../programs/native/node/recorded-path.js';
 import { changedBinaries, changedMachine } from '../../programs/wasm/node/binaries.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { invocation } from '../../text/commands.js';
 import type { Artifact } from '../formats/artifact.js';
 import type { CommonOptions } from '../operations/options.js';
+import { restored } from '../secrets/stored-sources.js';
 import { parseChanges } from './changes.js';
 import { onlySubject, pathOrSource, type ScenarioInput, selectScenarios } from './select.js';
 
@@ -70,18 +71,22 @@ async function runOfArtifact(file: string, options: SeedChoice, command: string)
       `To see its trace: ${invocation.program} replay ${file}`,
     );
   }
-  const { changes, seed, strict } = artifact;
-  const source = { ...artifact.source, file: scenarioPathOf(artifact, file) };
-  if (artifact.native !== undefined && !existsSync(dirname(source.file)))
+  const { changes, seed, strict, masked = [] } = artifact;
+  const found = { ...artifact.source, file: scenarioPathOf(artifact, file) };
+  if (artifact.native !== undefined && !existsSync(dirname(found.file)))
     throw new UsageError(
-      `The programs of ${file} belong in ${resolve(dirname(source.file))}, which does not exist.`,
-      `Run this command in the directory that has ${source.file}.`,
+      `The programs of ${file} belong in ${resolve(dirname(found.file))}, which does not exist.`,
+      `Run this command in the directory that has ${found.file}.`,
     );
+  const { sources, overrides } = restored({ sources: [found], overrides: changes.overrides }, masked, file);
+  const source = sources[0]!;
+  const native = artifact.native && restoredRecord(artifact.native);
   const stored: Changes = {
     ...changes,
+    overrides,
     isStored: true,
     isUneditable: true,
-    searchPath: reusableSearchPath(artifact.native),
+    searchPath: reusableSearchPath(native),
   };
   const subject = onlySubject(await selectScenarios(source, stored, options), command);
   const { protocol } = subject.scenario;
@@ -90,7 +95,7 @@ async function runOfArtifact(file: string, options: SeedChoice, command: string)
       `note: ${resolve(source.file)} does not exist, so its programs may be missing too. ` +
         `Run this command in the directory that has ${artifact.source.file}.`,
     );
-  for (const warning of [...changedBinaries(artifact.binaries, protocol), ...changedMachine(artifact.native, protocol)])
+  for (const warning of [...changedBinaries(artifact.binaries, protocol), ...changedMachine(native, protocol)])
     options.onWarning?.(warning);
   return { subject, seed, strict, artifact };
 }

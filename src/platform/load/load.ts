@@ -22,7 +22,10 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { formatProblem } from '../../scenario/text/frame.js';
 import type { Problem } from '../../scenario/text/problem.js';
 import { textsOf, topLevelField } from '../../scenario/text/scenario-text.js';
+import { addPublicNames } from '../../text/secrets.js';
 import { PROJECT_FILES } from '../project/names.js';
+import { hideSecretsOf } from '../secrets/find-secrets.js';
+import { restoredRegression } from '../secrets/stored-sources.js';
 import { programHomeOf } from './program-home.js';
 import { allProtocols, protocolsNamedIn } from './protocols.js';
 import { baseFilesOf, withReferencedFiles } from './referenced-files.js';
@@ -47,6 +50,7 @@ export async function loadSource(
   painter: Painter = plainPainter,
 ): Promise<Loaded> {
   const { file, text } = source;
+  hideSecretsOf(source, changes.overrides);
   const colour = { bold: painter.bold, dim: painter.dim, red: painter.bad, yellow: painter.warn };
   const format = (problem: Problem) => formatProblem(problem, text, { colour });
   const missing = problemWithDirectory(source, changes);
@@ -80,6 +84,7 @@ export async function loadSource(
   const unlinked = problems.length === 0 && programs ? await linkProblem(programs.servers, source, changes) : null;
   if (unlinked !== null)
     return { subjects: [], scenarios: [], problems: [format(unlinked)], warnings: [], details: [unlinked] };
+  addPublicNames(scenarios.flatMap(namesInReports));
   const isUsers = custom !== null || programs !== undefined;
   const subjects = scenarios.map((each, index) => subjectOf(each, { source, changes, index }, isUsers));
   return {
@@ -89,6 +94,16 @@ export async function loadSource(
     warnings: warnings.map(format),
     details: [...problems, ...warnings],
   };
+}
+
+function namesInReports({ name, file, variant, nodes, protocol }: Scenario): readonly string[] {
+  return [
+    name,
+    file,
+    variant ?? '',
+    ...nodes.map((node) => node.name),
+    ...protocol.properties.map((each) => each.name),
+  ];
 }
 
 function problemWithDirectory(source: ScenarioSource, changes: Changes): Problem | null {
@@ -151,7 +166,7 @@ export function readSources(
 
 function caught(read: () => ScenarioSource): ScenarioSource | UsageError {
   try {
-    return read();
+    return restoredRegression(read());
   } catch (error) {
     if (error instanceof UsageError) return error;
     throw error;

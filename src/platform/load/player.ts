@@ -8,7 +8,10 @@ import type { Source } from '../../report/page/sweep-page.js';
 import type { PlayerAssets } from '../../report/reporters/reporter.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { customProtocolPath } from '../../scenario/load.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { withoutSecrets } from '../../text/secrets.js';
 import { changesOf } from '../formats/artifact.js';
+import { withOmissions } from '../secrets/stored-sources.js';
 import type { RecordingPlan } from '../sweeps/record-for-report.js';
 import { type Changes, namesExecutables, type ScenarioSource } from './load.js';
 import type { Selection } from './select.js';
@@ -47,7 +50,15 @@ export async function playerFor(
   plan: Omit<RecordingPlan, 'subjects'>,
 ): Promise<PlayerAssets> {
   const { scenarios, sources, subjects } = selection;
-  const carried = await Promise.all(sources.map((source) => carriedSource(source, changes)));
+  const carried = await Promise.all(
+    sources.map((source) =>
+      carriedSource(
+        source,
+        changes,
+        subjects.filter((each) => each.source === source).map(({ scenario }) => scenario),
+      ),
+    ),
+  );
   const sourceOf = ({ scenario }: ScenarioResult): Source => {
     const subject = subjects[scenarios.indexOf(scenario)];
     // An outdated regression file has a result, but could not be loaded.
@@ -61,20 +72,36 @@ export async function playerFor(
       : await (await import('../sweeps/record-for-report.js')).recordForReport(unplayable, { ...plan, subjects });
   return {
     page: playerPage(),
-    originOf: (result) => ({
-      source: sourceOf(result),
-      choice: { ...changesOf(result.scenario), strict: plan.strict },
-    }),
+    originOf: (result) => {
+      const { overrides, ...choice } = changesOf(result.scenario);
+      const shown = withOmissions({ sources: [], overrides }, [result.scenario]).overrides;
+      return { source: sourceOf(result), choice: { overrides: shown, ...choice, strict: plan.strict } };
+    },
     recordingOf: (result, seed) =>
       recordings?.get(result)?.seed === seed ? recordings.get(result)!.recording : undefined,
   };
 }
 
-async function carriedSource(source: ScenarioSource, changes: Changes): Promise<Source> {
+/**
+ * Returns a scenario as a report or the page of `view` embeds it. Such a page is passed on, so it is not playable if
+ * it would need a secret or the code of a program, whose bundle has every file that the program imports.
+ *
+ * @param scenarios the variants of the source that the page shows
+ */
+export async function carriedSource(
+  source: ScenarioSource,
+  changes: Changes,
+  scenarios: readonly Scenario[],
+): Promise<Source> {
+  const shown = withOmissions({ sources: [source], overrides: changes.overrides }, scenarios);
+  const recorded = { ...shown.sources[0]!, protocol: null, isPlayable: false };
+  if (scenarios.some(({ protocol }) => protocol.asyncPrograms !== undefined)) return recorded;
   try {
-    return { ...source, protocol: await carriedProtocol(source, changes), isPlayable: true };
+    const protocol = await carriedProtocol(source, changes);
+    const needed = JSON.stringify([shown, protocol]);
+    return withoutSecrets(needed, 'structured') === needed ? { ...recorded, protocol, isPlayable: true } : recorded;
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    return { ...source, protocol: null, isPlayable: false };
+    return recorded;
   }
 }

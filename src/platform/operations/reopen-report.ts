@@ -18,6 +18,7 @@ import { type StoredScenario, sweepReport } from '../formats/report-schema.js';
 import { type SweptSource, stagesOfSwept, withMigratedRegression } from '../formats/stored-scenario.js';
 import { readSources } from '../load/load.js';
 import { InvalidScenarioError, type Selection, selectScenarios } from '../load/select.js';
+import { restoredFlags } from '../secrets/stored-sources.js';
 
 const HINT =
   'The report of an unsharded sweep does not include its scenario files. Run this command in the directory and at the commit where the sweep ran.';
@@ -99,7 +100,8 @@ async function subjectOf(
   report: string,
   version: string,
 ): Promise<{ readonly subject: Subject; readonly hashes: readonly string[] }> {
-  const changes = { variant, bug, overrides: Object.entries(flags).map(([path, value]) => ({ path, value })) };
+  const shown = Object.entries(flags).map(([path, value]) => ({ path, value }));
+  const changes = { variant, bug, overrides: restoredFlags(shown, file, report) };
   try {
     const stages = await stagesOfFile(file, changes, version);
     const { subjects } = await selectScenarios(stages.at(-1)!.source, stages.at(-1)!.changes);

@@ -4,6 +4,7 @@ import { plainPainter } from '../../report/painter.js';
 import { usual } from '../../report/reporters/default-text.js';
 import { skippedDocument } from '../../report/reporters/json-report.js';
 import type { RunResult, ScenarioResult, Verdict } from '../../runner/result.js';
+import { withoutSecrets } from '../../text/secrets.js';
 import { comparedVerdict, hasCounterexample } from '../../verdicts/verdicts.js';
 import { version } from '../../version.js';
 import type { ScenarioInput } from '../load/select.js';
@@ -102,7 +103,7 @@ export async function reportOf(
     verdict: comparedVerdict(results, undefined, unmatched),
     scenarios: results.map((result) => summaryOf(result, failureOf(result))),
     skipped: skipped.map(skippedDocument),
-    text: [...usual.report!(results, { ...context, skipped, unmatched })].join(''),
+    text: withoutSecrets([...usual.report!(results, { ...context, skipped, unmatched })].join('')),
   };
 }
 

@@ -96,7 +96,12 @@ export async function shrinkRun(
   const end = await pool.run('describe-shrunk', subject, { shrunk: best, strict, drawnBy });
   const comment = end.kind === 'done' ? end.result : shrunkComment(subject.scenario, best, [], { strict, drawnBy });
   const document = shrunkDocument(name, best);
-  const text = writeRegression(output === undefined ? document : movedTo(output, document, subject), comment);
+  const text = writeRegression(
+    output === undefined ? document : movedTo(output, document, subject),
+    comment,
+    subject,
+    output,
+  );
   const summary = [`${name}, seed ${seed}: ${best.after.violation.property}`, ...shrunkLines(best)];
   return { name, seed, strict, shrunk: { ...best, text, summary }, stopped, lost };
 }

@@ -1,4 +1,5 @@
 // The public types include the fields that this module adds to them.
+import { withoutSecrets } from '../../text/secrets.js';
 import '../../programs/scenario/support.js';
 
 import { projectCommand } from '../../environment/invocation.js';
@@ -76,7 +77,7 @@ export async function check(scenario: ScenarioInput, options: CheckOptions = {})
     return await withSweep(scenario, options, (sweep) => runAndCheck(sweep, options));
   } catch (error) {
     if (error instanceof NothingSelected) throw new ScenarioError(error.message, 4);
-    throw error instanceof UsageError ? new ScenarioError(error.text, 2) : error;
+    throw error instanceof UsageError ? new ScenarioError(withoutSecrets(error.text), 2) : error;
   } finally {
     userCode.delegations -= 1;
   }
@@ -112,7 +113,7 @@ async function runAndCheck(sweep: PreparedSweep, { signal, onWarning, outputDir,
   const failureOf = (result: ScenarioResult) => failures.get(result) ?? null;
   const report = defaultReport(results, { painter: plainPainter, columns: 80, quiet: true, failureOf, reproduce });
   const message = [report, divergence].filter((text) => text !== null).join('\n');
-  throw new ScenarioError(message, isUnreliable ? 70 : verdict === 'fail' ? 1 : 3);
+  throw new ScenarioError(withoutSecrets(message), isUnreliable ? 70 : verdict === 'fail' ? 1 : 3);
 }
 
 function refuseUnknown({ reproduce: _, ...options }: CheckOptions): void {

@@ -1,11 +1,12 @@
 import { isShownAfterPass } from '../../report/reporters/gate.js';
 import { diagnosticText } from '../../report/terminal/verdict.js';
 import type { Diagnostic } from '../../runner/result.js';
+import { withoutSecrets } from '../../text/secrets.js';
 
 /** A passing test prints what a passing gate does: its warnings, and the notes that say why something did not fail it. */
 export function printRemarks(name: string, diagnostics: readonly Diagnostic[]): void {
   for (const diagnostic of diagnostics.filter(isShownAfterPass)) {
     const label = diagnostic.severity === 'note' ? 'note: ' : '';
-    console.warn(`${name}: ${label}${diagnosticText(diagnostic)}`);
+    console.warn(withoutSecrets(`${name}: ${label}${diagnosticText(diagnostic)}`));
   }
 }

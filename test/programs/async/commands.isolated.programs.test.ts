@@ -115,7 +115,7 @@ it('writes an example that passes, and that fails without its await', () => {
   expect(run('--set', 'protocol.options.skipAwait=true', '--max-failures', '1').stdout).toMatch(/FAIL.*linearizable/s);
 });
 
-it.skipIf(missing !== null)('runs in a browser, with the same trace hash and source line', async () => {
+it.skipIf(missing !== null)('plays in a browser, with the same trace hash and source line', async () => {
   const directory = project(files);
   expect(splitbrain(['view', 'test.yaml', '--seed', '1', '-o', 'run.html'], { directory }).code).not.toBe(2);
   const { result } = await library.replay(join(directory, 'test.yaml'), { seed: 1 });

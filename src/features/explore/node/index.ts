@@ -223,7 +223,11 @@ async function keep(
   const what = suffix.replace(/[^A-Za-z0-9.]+/g, '-');
   const path = artifactPath(outputDirOf({ outputDir }), `${artifactNames([scenario]).get(scenario)!}-${what}`);
   try {
-    await writeArtifact(path, { ...artifactOf(scenario, source, played.result, true), kind: 'schedule', schedule });
+    await writeArtifact(
+      path,
+      { ...artifactOf(scenario, source, played.result, true), kind: 'schedule', schedule },
+      scenario,
+    );
     return path;
   } catch (error) {
     if (!(error instanceof OutputError)) throw error;

@@ -199,7 +199,7 @@ export function unshrunkText(
     run: { ...(document.run as Document), seeds: `${seed}..${seed}` },
   };
   const comment = [`Found by ${plan.command}, seed ${seed}. Not shrunk.`, ...`${property}: ${message}`.split('\n')];
-  return writeRegression(output === undefined ? whole : movedTo(output, whole, subject), comment);
+  return writeRegression(output === undefined ? whole : movedTo(output, whole, subject), comment, subject, output);
 }
 
 function generatedFor(
@@ -233,7 +233,7 @@ export async function saveRun(
   if (plan.outputDir === null) return null;
   const path = artifactPath(plan.outputDir, `${scenario.name}-${id}`);
   const artifact = { ...artifactOf(scenario, source, run, plan.strict), drawnBy: plan.command };
-  return writeArtifact(path, artifact).then(
+  return writeArtifact(path, artifact, scenario).then(
     () => path,
     (error) => warn(error, plan),
   );

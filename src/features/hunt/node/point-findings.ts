@@ -58,12 +58,15 @@ async function draftOf(failure: PointFailure, plan: SavingPlan): Promise<Draft> 
   const { message } = simplest.result.violations.find(({ expected }) => !expected) ?? failure;
   const { scenario: _name, ...fields } = simplest.document;
   const document = { scenario: shrunkName(name), ...fields };
-  const placed = corpus?.accepts(subject) ? movedTo(corpus.pathOf(`${name}.yaml`), document, subject) : document;
+  const output = corpus?.accepts(subject) ? corpus.pathOf(`${name}.yaml`) : undefined;
+  const placed = output === undefined ? document : movedTo(output, document, subject);
   const where = failure.window === undefined ? '' : `, after ${failure.window}`;
-  const text = writeRegression(placed, [
-    `Found by ${plan.command}${where}.`,
-    `${failure.property}: ${message.split('\n')[0]}`,
-  ]);
+  const text = writeRegression(
+    placed,
+    [`Found by ${plan.command}${where}.`, `${failure.property}: ${message.split('\n')[0]}`],
+    subject,
+    output,
+  );
   const artifact = await savePointRun(simplest, plan);
   const describe = artifact === null ? {} : { describe: () => describeArtifact(simplest, name, artifact, plan) };
   return {

@@ -1,0 +1,93 @@
+import { readFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { isFile } from '../../environment/files.js';
+import { packageRoot } from '../../environment/package-root.js';
+import type { ScenarioSource } from '../../jobs/subject.js';
+import { programDirectoryOf } from '../../programs/scenario/named-programs.js';
+import type { Override } from '../../scenario/load.js';
+import { textsOf } from '../../scenario/text/scenario-text.js';
+import { addPublicNames, addSecrets, type Secret, SHORTEST_SECRET } from '../../text/secrets.js';
+import { dotenvVariables } from './dotenv-files.js';
+import { type Layer, stringsIn } from './written-values.js';
+
+const VARIABLE = /(?:^|\.)env\.(\w+)$/;
+/** The fields that say what a scenario is, and which reports use to identify it. */
+const NAMING_FIELD = /^(scenario|extends|directory|tags\.\d+)$|(^|\.)protocol(\.(use|system|preset|main(\.[^.]+)?))?$/;
+const CODE_FIELD = /(^|\.)protocol\.(.+\.)?(use|main|run|system)(\.|$)/;
+const SENSITIVE_NAME = /pass|pwd|secret|token|key|credential/i;
+/** A number, or a list of numbers such as ports or IP addresses. */
+const NUMBERS = /^[-+]?[\d.,[\] ]+$/;
+/** A word, a host name, a path or a URL without credentials. */
+const ORDINARY = /^[a-z.:/_-]+\d{0,5}\/?$/;
+const PASSWORD_IN_URL = /:\/\/[^:/@]*:([^/@]+)@/;
+/** Spares most scenarios a second parse. It also matches the fields that name code, which may read a `.env` file. */
+const MAY_HAVE_SECRETS = /env|main|system|speaks|\.\/|\.[cm]?[jt]s\b|run["']?: *["'[a-z/]|protocol\.run|preset/;
+
+export function layersOf(source: ScenarioSource, overrides: readonly Override[]): readonly Layer[] {
+  return [...textsOf(source).map((value) => ({ path: '', value })), ...overrides];
+}
+
+/** Makes all further output of this process mask the secrets of a scenario. */
+export function hideSecretsOf(source: ScenarioSource, overrides: readonly Override[]): void {
+  const layers = layersOf(source, overrides);
+  if (!layers.some(({ path, value }) => MAY_HAVE_SECRETS.test(`${path} ${value}`))) return;
+  const strings = stringsIn(layers);
+  addPublicNames(namesOf(source, strings));
+  addSecrets(secretsOf(source, overrides));
+  // An error message quotes the line that has the mistake, and that line may also have a password for the product.
+  if (!strings.some(({ path }) => path.endsWith('protocol.preset'))) return;
+  const passwords = strings.map(({ path, value }) => ({ name: path.replace(/^.*\./, ''), value }));
+  addSecrets(passwords.filter(({ name, value }) => /password|secret|token/i.test(name) && canBeSecret(value)));
+}
+
+/** Returns the variables of a scenario, of its `.env` files and of its flags, in that order. */
+export function variablesOf(source: ScenarioSource, overrides: readonly Override[]): readonly Secret[] {
+  const [ofFiles, ofFlags] = [stringsIn(layersOf(source, [])), stringsIn(overrides)];
+  const variablesIn = (strings: readonly Layer[]) =>
+    strings.flatMap(({ path, value }) => {
+      const name = VARIABLE.exec(path)?.[1];
+      return name === undefined ? [] : [{ name, value }];
+    });
+  const home = resolve(dirname(source.file), programDirectoryOf(source, overrides));
+  const code = [...ofFiles, ...ofFlags].filter(({ path }) => CODE_FIELD.test(path));
+  const runsCode = [...ofFiles, ...ofFlags].some(
+    ({ path, value }) => (CODE_FIELD.test(path) && !path.endsWith('.use')) || /\.[cm]?[jt]s$/.test(value),
+  );
+  const ofPrograms = code.flatMap(({ value }) => value.match(/(?<!\S)[\w.][\w./-]*\//g) ?? []);
+  const directories = [home, ...ofPrograms.map((directory) => resolve(home, directory))];
+  return [...variablesIn(ofFiles), ...(runsCode ? dotenvVariables(directories) : []), ...variablesIn(ofFlags)];
+}
+
+/** Returns the variables that are masked. The password in a URL is also listed on its own, as `NAME:password`. */
+export function secretsOf(source: ScenarioSource, overrides: readonly Override[]): readonly Secret[] {
+  const strings = stringsIn(layersOf(source, overrides));
+  const names = namesOf(source, strings);
+  const elsewhere = strings.filter(({ path }) => !VARIABLE.test(path) && path !== 'about');
+  const isPublic = ({ name, value }: Secret) =>
+    names.some((each) => each.includes(value)) ||
+    (ORDINARY.test(value) && !SENSITIVE_NAME.test(name) && elsewhere.some((each) => each.value.includes(value)));
+  return variablesOf(source, overrides)
+    .flatMap(withPassword)
+    .filter((each) => canBeSecret(each.value) && !isPublic(each));
+}
+
+export function withPassword(variable: Secret): readonly Secret[] {
+  const password = PASSWORD_IN_URL.exec(variable.value)?.[1];
+  return password === undefined ? [variable] : [variable, { name: `${variable.name}:password`, value: password }];
+}
+
+/** The keys include the names of roles and variants. */
+function namesOf({ file }: ScenarioSource, strings: readonly Layer[]): readonly string[] {
+  const isName = (path: string) => NAMING_FIELD.test(path) || path.startsWith('matrix.');
+  return [file, ...strings.flatMap(({ path, value }) => (isName(path) ? [path, value] : [path]))];
+}
+
+let player: string | undefined;
+
+/** Every HTML report contains the player, so no text of the player is a secret, and masking it would break the page. */
+function canBeSecret(value: string): boolean {
+  if (value.length < SHORTEST_SECRET || NUMBERS.test(value)) return false;
+  const file = join(packageRoot(), 'dist/web/player.html');
+  player ??= isFile(file) ? readFileSync(file, 'latin1') : '';
+  return !player.includes(value);
+}

@@ -1,0 +1,99 @@
+// A stored scenario has `${LABEL}` for each secret, and lists these labels so that a reader can put the values back.
+// A label is the name of a variable. If the name has several values, as it may in variants, `NAME#2` is the second.
+import { homedir } from 'node:os';
+import type { ScenarioSource } from '../../jobs/subject.js';
+import { UsageError } from '../../options/usage-error.js';
+import type { Override } from '../../scenario/load.js';
+import { withTexts } from '../../scenario/text/scenario-text.js';
+import { textOf } from '../../scenario/text/tree.js';
+import { placeholderOf, type Secret } from '../../text/secrets.js';
+import { layersOf, withPassword } from './find-secrets.js';
+import { type Layer, withValues } from './written-values.js';
+
+/** Scenario files and the flags that apply to all of them. */
+export interface Scenarios {
+  readonly sources: readonly ScenarioSource[];
+  readonly overrides: readonly Override[];
+}
+
+/** The label of the home directory. */
+export const HOME = '~';
+const URL_ENCODED = ':url';
+const LABEL = /^(.+?)(?:#(\d+))?(:url)?$/;
+
+export function mapLayers({ sources, overrides }: Scenarios, map: (layer: Layer) => string): Scenarios {
+  return {
+    sources: sources.map((source) => withTexts(source, layersOf(source, []).map(map))),
+    overrides: overrides.map((override) => ({ ...override, value: map(override) })),
+  };
+}
+
+/** @param known the variables that a reader of the stored scenarios will find */
+export function withPlaceholders(
+  scenarios: Scenarios,
+  secrets: readonly Secret[],
+  known: readonly Secret[],
+): Scenarios & { readonly masked: readonly string[] } {
+  const texts = JSON.stringify(scenarios);
+  const labels = new Map<string, string>();
+  for (const { name, value } of secrets.toReversed()) {
+    const number = valuesOf(name, [...known, ...secrets]).indexOf(value) + 1;
+    // A command may itself contain `${NAME}`, which must stay as it is.
+    const label = number === 1 && !texts.includes(placeholderOf(name)) ? name : `${name}#${number}`;
+    labels.set(encodeURIComponent(value.replace(/\p{Surrogate}/gu, '')), label + URL_ENCODED).set(value, label);
+  }
+  const masked = new Set<string>();
+  const stored = replacing(scenarios, [...labels.keys()], (value) => {
+    masked.add(labels.get(value)!);
+    return placeholderOf(labels.get(value)!);
+  });
+  return { ...stored, masked: [...masked] };
+}
+
+/**
+ * Reverses `withPlaceholders`.
+ *
+ * @param file the stored file, for errors
+ * @throws UsageError if a value is neither known nor in the environment
+ */
+export function withoutPlaceholders(
+  scenarios: Scenarios,
+  masked: readonly string[],
+  known: readonly Secret[],
+  file: string,
+): Scenarios {
+  const values = new Map(masked.map((label) => [placeholderOf(label), valueOfLabel(label, known, file)]));
+  return replacing(scenarios, [...values.keys()], (placeholder) => values.get(placeholder)!);
+}
+
+/** @throws UsageError if the value is neither known nor in the environment */
+export function valueOfLabel(label: string, known: readonly Secret[], file: string): string {
+  const [, name = label, number = '1', isEncoded] = LABEL.exec(label) ?? [];
+  const variable = name.replace(/:.*/, '');
+  const inEnvironment = process.env[variable] === undefined ? [] : [{ name: variable, value: process.env[variable] }];
+  const value = name === HOME ? homedir() : (valuesOf(name, known)[+number - 1] ?? valuesOf(name, inEnvironment)[0]);
+  if (value !== undefined) return isEncoded ? encodeURIComponent(value) : value;
+  throw new UsageError(
+    `${file} omits the value of ${variable}, and neither the scenario file nor a .env file has that value.`,
+    `Set the environment variable ${variable} to the value that the run had.`,
+  );
+}
+
+function valuesOf(name: string, variables: readonly Secret[]): readonly string[] {
+  const named = variables.flatMap(withPassword).filter((each) => each.name === name);
+  return [...new Set(named.map(({ value }) => value))];
+}
+
+/** Replaces texts within the strings of scenarios, the longest first. */
+function replacing(scenarios: Scenarios, texts: readonly string[], replace: (text: string) => string): Scenarios {
+  if (texts.length === 0) return scenarios;
+  const escaped = texts.toSorted((a, b) => b.length - a.length).map((text) => text.replace(/[^\w\s]/g, '\\$&'));
+  const pattern = new RegExp(escaped.join('|'), 'g');
+  return mapLayers(scenarios, (layer) =>
+    withValues(layer, ({ tree }) => {
+      const text = textOf(tree);
+      const replaced = text?.replace(pattern, replace);
+      return replaced === text ? undefined : replaced;
+    }),
+  );
+}

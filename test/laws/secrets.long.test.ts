@@ -1,0 +1,116 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: placeholders have this form
+import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { describe, expect, it } from 'vitest';
+import { reporters } from '../../src/report/reporters/registry.js';
+import { coldSplitbrain, directoryWith } from '../cli/binary.js';
+
+/** Every planted secret starts with this word, so that a part of one is found too. */
+const PLANTED = /FAKE/;
+const FLAG = ['--set', 'protocol.env.OF_FLAG=FAKE-flag-1'];
+
+const PROGRAMS = {
+  '.env': `OF_DOTENV='FAKE_dot/env "2" <é>'\nLONG=FAKE${'x'.repeat(120)}\nNODE_ENV=production\n`,
+  'keys.json': '{ "key": "FAKE-import-3", "port": 3000 }',
+  'api.mjs': `import http from 'node:http';
+    import keys from './keys.json' with { type: 'json' };
+    http.createServer((_, reply) => reply.writeHead(500, { 'set-cookie': 'id=' + keys.key }).end()).listen(keys.port);`,
+  'client.mjs': `import { readFileSync } from 'node:fs';
+    const [, key, long] = /'(.*)'\\nLONG=(.*)/.exec(readFileSync('.env', 'utf8'));
+    const { OF_FILE, OF_FLAG, DATABASE_URL } = process.env;
+    console.log(key, OF_FILE, OF_FLAG, new URL(DATABASE_URL).password);
+    const headers = { authorization: 'Bearer FAKE-header-4' };
+    await fetch('http://api:3000/?key=' + encodeURIComponent(key), { method: 'POST', headers, body: long });
+    throw new Error(JSON.stringify({ key, OF_FILE, OF_FLAG }));`,
+  'app.yaml': `scenario: production-app # FAKE-comment-5
+protocol:
+  main: { api: ./api.mjs, client: ./client.mjs }
+  env: { OF_FILE: FAKE-file-6, DATABASE_URL: 'postgres://app:FAKE-url-7@db/shop', PEERS: '["client1"]' }
+run: { for: 1s, seeds: 1..2 }
+`,
+};
+
+const PRESET = `scenario: pasted
+# FAKE-comment-8
+protocol:
+  preset: patroni
+  postgresql: { authentication: { superuser: { password: FAKE-pasted-9 } } }
+faults: [{ at: 2s, kill: primary, for: settle }]
+run: { for: 5s, settle: 1s, seeds: 1 }
+expect: { eventually: [{ progress: true, within: 1s, after: kill }] }
+`;
+
+/** A text, and what its base64 parts decode and unpack to. */
+function readingsOf(text: string): readonly string[] {
+  const decoded = (text.match(/[A-Za-z0-9+/]{60,}/g) ?? []).map((part) => Buffer.from(part, 'base64'));
+  const unpacked = decoded.map((bytes) => (bytes[0] === 0x1f && bytes[1] === 0x8b ? gunzipSync(bytes) : bytes));
+  return [text.replace(/[A-Za-z0-9+/]{200,}/g, ''), ...unpacked.map(String)];
+}
+
+function projectWith(files: Readonly<Record<string, string>>) {
+  const directory = directoryWith({ ...files, 'out/.keep': '' });
+  const printed: string[] = [];
+  const read = (file: string) => readFileSync(join(directory, file), 'utf8');
+  const run = (args: readonly string[], environment: Record<string, string> = {}) => {
+    const { code, stdout, stderr } = coldSplitbrain(args, { directory, environment });
+    printed.push(stdout, stderr);
+    return { code, text: stdout + stderr };
+  };
+  const leaks = () => {
+    const written = readdirSync(directory, { recursive: true, encoding: 'utf8' }).filter(
+      (file) => !(file in files) && statSync(join(directory, file)).isFile(),
+    );
+    const outputs = [...written.map((file) => [file, read(file)] as const), ['terminal', printed.join('')] as const];
+    return outputs.flatMap(([name, text]) =>
+      readingsOf(text).flatMap((reading) => {
+        const at = reading.search(PLANTED);
+        return at < 0 ? [] : [`${name}: ${reading.slice(Math.max(0, at - 60), at + 40)}`];
+      }),
+    );
+  };
+  return { directory, read, run, leaks };
+}
+
+const everyReporter = (prefix: string) =>
+  reporters.flatMap(({ name, extension }) => ['--reporter', `${name}=out/${prefix}-${name}.${extension}`]);
+
+describe('no output contains a secret', () => {
+  it('of a program, whose stored failures still fail', () => {
+    const { read, run, leaks } = projectWith(PROGRAMS);
+    const artifact = 'splitbrain-failures/production-app-1.json';
+    const withFlag = { OF_FLAG: 'FAKE-flag-1' };
+    const sweep = ['run', 'app.yaml', ...FLAG, '--jobs', '1'];
+    expect(run([...sweep, ...everyReporter('run')]).code).toBe(1);
+    expect(run([...sweep, '--shard', '1/1', '--reporter', 'json=out/shard.json']).code).toBe(1);
+    for (const report of ['out/shard.json', 'out/run-json.json'])
+      expect(run(['merge', report, '--reporter', 'html=out/merged.html'], withFlag).code).toBe(1);
+    expect(run(['replay', artifact])).toMatchObject({ code: 2, text: expect.stringContaining('variable OF_FLAG') });
+    expect(run(['replay', artifact, '--verbose'], withFlag).text).toContain('This run matches the artifact: hash');
+    expect(run(['replay', artifact, '--trace', 'out/trace.ndjson'], withFlag).code).toBe(1);
+    expect(run(['replay', 'out/trace.ndjson']).text).toMatch(/POST \/\?key=\$\{OF_DOTENV\}.* → 500/);
+    expect(run(['view', artifact], withFlag).code).toBe(0);
+    expect(run(['shrink', artifact, '-o', 'shrunk.yaml'], withFlag).code).toBe(0);
+    expect(run(['run', 'shrunk.yaml', '--jobs', '1'], withFlag).text).toContain('"OF_FILE":"${OF_FILE}"');
+    expect(run(['hunt', 'app.yaml', '--seeds', '1', '--jobs', '1', '--reporter', 'json=out/hunt.json']).code).toBe(1);
+    // The baseline knows the failure, although its cause is masked there.
+    expect(run([...sweep, '--baseline', 'out/run-baseline.json']).text).toMatch(/also\s+failed\s+in\s+the\s+baseline/);
+    expect(leaks()).toEqual([]);
+    // Ordinary values that are also a part of the report's names or of its JSON.
+    expect(JSON.parse(read('out/run-baseline.json')).scenarios[0].name).toBe('production-app');
+    expect(JSON.parse(read('out/run-json.json')).scenarios[0].runs[0].violations[0].nodes).toEqual(['client1']);
+  }, 600_000);
+
+  it('of a preset, whose artifact needs no other file', () => {
+    const { directory, run, leaks } = projectWith({ 'pasted.yaml': PRESET });
+    const artifact = 'splitbrain-failures/pasted-1.json';
+    expect(run(['run', 'pasted.yaml', '--shard', '1/1', '--reporter', 'json', '--reporter', 'html=r.html']).code).toBe(
+      1,
+    );
+    rmSync(join(directory, 'pasted.yaml'));
+    expect(run(['replay', artifact]).text).toContain('This run matches the artifact');
+    expect(run(['view', artifact]).code).toBe(0);
+    expect(run(['shrink', artifact]).code).toBe(0);
+    expect(leaks()).toEqual([]);
+  }, 600_000);
+});

@@ -1,0 +1,116 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: placeholders have this form
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { homedir, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { parse } from 'yaml';
+import { withHome, withoutHome } from '../../src/environment/home.js';
+import { secretsOf } from '../../src/platform/secrets/find-secrets.js';
+import { withoutComments } from '../../src/platform/secrets/omissions.js';
+import { restored, stored } from '../../src/platform/secrets/stored-sources.js';
+import { restoredRecord, storedRecord } from '../../src/programs/native/node/recorded-path.js';
+import { addSecrets, withoutSecrets } from '../../src/text/secrets.js';
+
+function sourceWith(text: string, dotenv = '') {
+  const directory = mkdtempSync(join(tmpdir(), 'splitbrain-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  writeFileSync(join(directory, '.env'), dotenv);
+  writeFileSync(join(directory, 'a.yaml'), text);
+  return { file: join(directory, 'a.yaml'), text };
+}
+
+function stubEnv(name: string, value: string): void {
+  vi.stubEnv(name, value);
+  onTestFinished(() => void vi.unstubAllEnvs());
+}
+
+describe('a secret', () => {
+  it('is no number, short value, name, or ordinary word that the scenario uses elsewhere', () => {
+    const source = sourceWith(
+      'scenario: production-load\nprotocol: { run: ./server --host localhost --password swordfish, speaks: sockets }',
+      'NODE_ENV=production\nHOST=localhost\nPORTS=8001,8002\nSHORT=abc\nDB_PASSWORD=swordfish\nREGION=eu-west-1',
+    );
+    expect(
+      secretsOf(source, [])
+        .map(({ name }) => name)
+        .sort(),
+    ).toEqual(['DB_PASSWORD', 'REGION']);
+  });
+
+  it('is masked in part if a report has shortened it', () => {
+    addSecrets([{ name: 'KEY', value: 'abcdefgh-ijklmnop-qrstuvwx' }]);
+    expect(withoutSecrets('sent abcdefgh-ij…op-qrstuvwx and abc…')).toBe('sent ${KEY}…${KEY} and abc…');
+  });
+
+  it('keeps its length in the bytes of a segment', () => {
+    addSecrets([{ name: 'A', value: 'hunter2-x' }]);
+    const row = JSON.stringify({ $bytes: 'PUT / HTTP/1.1\r\nCookie: a=b\r\n\r\nhunter2-x' });
+    expect(JSON.parse(withoutSecrets(row, 'structured')).$bytes).toBe('PUT / HTTP/1.1\r\nCookie: ***\r\n\r\n${A}*****');
+  });
+
+  it('is omitted from the headers of a message', () => {
+    for (const headers of [
+      { accept: 'a', cookie: 'c' },
+      [
+        ['accept', 'a'],
+        ['cookie', 'c'],
+      ],
+    ]) {
+      const row = JSON.stringify({ headers, nodes: ['cookie', 'c'] });
+      expect(withoutSecrets(row, 'structured')).toBe(row.replace('"c"', '"(omitted)"'));
+    }
+  });
+});
+
+describe('a stored scenario', () => {
+  const text = `scenario: a
+protocol:
+  run: ./server \${TOKEN} FAKE%2Ffirst
+  env:
+    TOKEN: FAKE/first
+    PEM: |
+      FAKE-line-1
+      FAKE-line-2
+    QUOTED: 'FAKE''s "value"'
+variants:
+  other: { protocol.env.TOKEN: FAKE-second }
+`;
+
+  it('has no secret, keeps its lines, and is restored from its file', () => {
+    const masked = stored({ sources: [sourceWith(text)], overrides: [] }, []);
+    expect(masked.sources[0]!.text).not.toContain('FAKE');
+    expect(masked.sources[0]!.text.split('\n').indexOf('variants:')).toBe(text.split('\n').indexOf('variants:'));
+    expect(parse(restored(masked, masked.masked, 'a.json').sources[0]!.text)).toEqual(parse(text));
+  });
+
+  it("takes a flag's value from the environment, not from the field that the flag replaced", () => {
+    const overrides = [{ path: 'protocol.env.TOKEN', value: 'FAKE-third' }];
+    const masked = stored({ sources: [sourceWith(text)], overrides }, []);
+    expect(() => restored(masked, masked.masked, 'a.json')).toThrow('a.json omits the value of TOKEN');
+    stubEnv('TOKEN', 'FAKE-third');
+    expect(restored(masked, masked.masked, 'a.json').overrides).toEqual(overrides);
+  });
+
+  it('omits comments, but no # in a value', () => {
+    expect(withoutComments("# a\nb: 'c # d' # e\nf: |\n  # g\n")).toBe("\nb: 'c # d'\nf: |\n  # g\n");
+  });
+});
+
+describe.skipIf(process.platform === 'win32')('a stored path', () => {
+  it('has ~ for the home directory, but not for a part of another path or of a URL', () => {
+    stubEnv('HOME', '/root');
+    expect(withoutHome('at /root/a.js, /srv/root/a, /rooted/a, GET /root/a')).toBe(
+      'at ~/a.js, /srv/root/a, /rooted/a, GET /root/a',
+    );
+    expect(withHome('~/a.js')).toBe(`${homedir()}/a.js`);
+  });
+
+  it('shows only the part of PATH that the run used, and is whole again on the same machine', () => {
+    const searchPath = '/home/ann/private/bin:/home/ann/tools/bin:/usr/bin';
+    stubEnv('HOME', '/home/ann');
+    stubEnv('PATH', searchPath);
+    const record = { processor: '', searchPath, files: { '/home/ann/tools/lib/a.so': '0' } };
+    expect(storedRecord(record).searchPath).toMatch(/^\/-[\da-f-]{19}:~\/tools\/bin:\/usr\/bin$/);
+    expect(restoredRecord(storedRecord(record))).toEqual(record);
+  });
+});
