@@ -30,7 +30,7 @@ export const sourceSchema = v.object({
 export function readJson(file: string, ifEmpty = 'The file is empty.'): unknown {
   const text = readText(file);
   try {
-    return JSON.parse(text, /"file": ?"~\//.test(text) ? withHomeInFiles : undefined);
+    return JSON.parse(text, text.includes('"~/') ? withHomeInFiles : undefined);
   } catch (error) {
     const hint = text.trim() === '' ? ifEmpty : 'Was it truncated, or edited by hand?';
     throw new UsageError(`${file} is not JSON: ${(error as Error).message}.`, hint);
@@ -38,6 +38,7 @@ export function readJson(file: string, ifEmpty = 'The file is empty.'): unknown 
 }
 
 function withHomeInFiles(key: string, value: unknown): unknown {
+  if (key === 'paths' && v.is(v.array(v.string()), value)) return value.map(withHome);
   return key === 'file' && typeof value === 'string' ? withHome(value) : value;
 }
 

@@ -10,7 +10,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { pathFrom, textsOf, withTexts } from '../../scenario/text/scenario-text.js';
 import { type Secret, withoutSecrets } from '../../text/secrets.js';
 import { withReferencedFiles } from '../load/referenced-files.js';
-import { secretsOf, variablesOf } from './find-secrets.js';
+import { layersOf, secretsOf, variablesOf } from './find-secrets.js';
 import { withoutComments, withoutIgnoredValues } from './omissions.js';
 import {
   HOME,
@@ -43,7 +43,9 @@ export function stored(written: Scenarios, scenarios: readonly Scenario[]): Retu
   const home = privateHome();
   const secrets = written.sources.flatMap((source) => secretsOf(source, overrides));
   const known = secrets.length === 0 ? [] : written.sources.flatMap(knownVariables);
-  const hidden = home === null ? secrets : [...secrets, { name: HOME, value: home }];
+  const texts = written.sources.flatMap((source) => layersOf(source, overrides)).map(({ value }) => value);
+  const namesHome = home !== null && texts.some((text) => withoutHome(text) !== text);
+  const hidden = namesHome ? [...secrets, { name: HOME, value: home }] : secrets;
   const masked = withPlaceholders(withOmissions(written, scenarios), hidden, known);
   return { ...masked, sources: masked.sources.map((source) => ({ ...source, file: withoutHome(source.file) })) };
 }
