@@ -89,6 +89,14 @@ describe('no output contains a secret', () => {
     expect(run(['replay', artifact, '--verbose'], withFlag).text).toContain('This run matches the artifact: hash');
     expect(run(['replay', artifact, '--trace', 'out/trace.ndjson'], withFlag).code).toBe(1);
     expect(run(['replay', 'out/trace.ndjson']).text).toMatch(/POST \/\?key=\$\{OF_DOTENV\}.* → 500/);
+    for (const format of ['shiviz', 'perfetto', 'svg', 'mermaid'])
+      expect(run(['replay', 'out/trace.ndjson', '--trace', `out/${format}`, '--trace-format', format]).code).not.toBe(
+        2,
+      );
+    expect(run(['view', 'out/trace.ndjson', '-o', 'out/trace.html']).code).toBe(0);
+    expect(run(['validate', 'app.yaml', ...FLAG]).code).toBe(0);
+    expect(run(['compare', 'out/run-baseline.json', 'out/run-json.json']).code).not.toBe(2);
+    run(['explore', 'app.yaml', ...FLAG, '--time-budget', '1s']);
     expect(run(['view', artifact], withFlag).code).toBe(0);
     expect(run(['shrink', artifact, '-o', 'shrunk.yaml'], withFlag).code).toBe(0);
     expect(run(['run', 'shrunk.yaml', '--jobs', '1'], withFlag).text).toContain('"OF_FILE":"${OF_FILE}"');
@@ -99,6 +107,18 @@ describe('no output contains a secret', () => {
     // Ordinary values that are also a part of the report's names or of its JSON.
     expect(JSON.parse(read('out/run-baseline.json')).scenarios[0].name).toBe('production-app');
     expect(JSON.parse(read('out/run-json.json')).scenarios[0].runs[0].violations[0].nodes).toEqual(['client1']);
+  }, 600_000);
+
+  it('of a scenario or a flag that is not valid', () => {
+    const { run, leaks } = projectWith({
+      ...PROGRAMS,
+      'syntax.yaml': 'scenario: a\nprotocol: { main: ./api.mjs, env: { KEY: FAKE-syntax-1 }}}\n',
+      'field.yaml': 'scenario: a\nprotocol: { main: ./api.mjs, unknown: 1, env: { KEY: FAKE-field-2 } }\n',
+    });
+    for (const file of ['syntax.yaml', 'field.yaml']) expect(run(['validate', file]).text).toContain('KEY: ${KEY}');
+    for (const value of ['{FAKE-flag-3', 'FAKE: flag-4'])
+      expect(run(['run', 'app.yaml', '--set', `protocol.env.KEY=${value}`]).text).toContain('env.KEY=${KEY}');
+    expect(leaks()).toEqual([]);
   }, 600_000);
 
   it('of a preset, whose artifact needs no other file', () => {

@@ -8,7 +8,7 @@ import type { Override } from '../../scenario/load.js';
 import { textsOf } from '../../scenario/text/scenario-text.js';
 import { addPublicNames, addSecrets, type Secret, SHORTEST_SECRET } from '../../text/secrets.js';
 import { dotenvVariables } from './dotenv-files.js';
-import { type Layer, stringsIn } from './written-values.js';
+import { type Layer, stringsIn, valuesIn } from './written-values.js';
 
 const VARIABLE = /(?:^|\.)env\.(\w+)$/;
 /** The fields that say what a scenario is, and which reports use to identify it. */
@@ -20,6 +20,8 @@ const NUMBERS = /^[-+]?[\d.,[\] ]+$/;
 /** A word, a host name, a path or a URL without credentials. */
 const ORDINARY = /^[a-z.:/_-]+\d{0,5}\/?$/;
 const PASSWORD_IN_URL = /:\/\/[^:/@]*:([^/@]+)@/;
+/** What looks like a variable or a password in a text that cannot be parsed. */
+const ASSIGNMENT = /\b([A-Z][A-Z\d_]*|[\w-]*(?:password|secret|token))["']?[:=]\s*["']?([^\s"',}]+)/g;
 /** Spares most scenarios a second parse. It also matches the fields that name code, which may read a `.env` file. */
 const MAY_HAVE_SECRETS = /env|main|system|speaks|\.\/|\.[cm]?[jt]s\b|run["']?: *["'[a-z/]|protocol\.run|preset/;
 
@@ -34,10 +36,20 @@ export function hideSecretsOf(source: ScenarioSource, overrides: readonly Overri
   const strings = stringsIn(layers);
   addPublicNames(namesOf(source, strings));
   addSecrets(secretsOf(source, overrides));
-  // An error message quotes the line that has the mistake, and that line may also have a password for the product.
+  addSecrets(layers.flatMap(variablesInMistake).filter(({ value }) => canBeSecret(value)));
+  // The line that an error message quotes may also have a password for the product.
   if (!strings.some(({ path }) => path.endsWith('protocol.preset'))) return;
   const passwords = strings.map(({ path, value }) => ({ name: path.replace(/^.*\./, ''), value }));
   addSecrets(passwords.filter(({ name, value }) => /password|secret|token/i.test(name) && canBeSecret(value)));
+}
+
+/** An error message quotes a flag or a line that is not valid, so its variables are found without the parser. */
+function variablesInMistake(layer: Layer): readonly Secret[] {
+  const name = VARIABLE.exec(layer.path)?.[1];
+  const [first] = valuesIn(layer);
+  if (name !== undefined) return first?.path === layer.path ? [] : [{ name, value: layer.value }];
+  if (first !== undefined) return [];
+  return [...layer.value.matchAll(ASSIGNMENT)].map((match) => ({ name: match[1]!, value: match[2]! }));
 }
 
 /** Returns the variables of a scenario, of its `.env` files and of its flags, in that order. */

@@ -1,5 +1,4 @@
 // The public types include the fields that this module adds to them.
-import { withoutSecrets } from '../../text/secrets.js';
 import '../../programs/scenario/support.js';
 
 import { projectCommand } from '../../environment/invocation.js';
@@ -13,6 +12,7 @@ import { defaultReport } from '../../report/terminal/default-report.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { MemoryStore } from '../../runner/sweep/sweep.js';
 import { invocation, PROGRAM } from '../../text/commands.js';
+import { withoutSecrets } from '../../text/secrets.js';
 import { commandVerdict, hasCounterexample } from '../../verdicts/verdicts.js';
 import { version } from '../../version.js';
 import type { OutputOptions } from '../formats/artifact.js';
