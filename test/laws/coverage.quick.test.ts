@@ -73,6 +73,7 @@ describe('the laws', () => {
       'mistakes/exemptions.ts',
       'probes/mesh.ts',
       'probes/probe.ts',
+      'secrets.long.test.ts',
       'settings/flags.isolated.test.ts',
       'settings/initial.long.test.ts',
       'settings/keys.long.test.ts',
