@@ -1,4 +1,3 @@
-import type { Mark } from '../src/features/lessons/examine.js';
 import { type Actor, type RecordedPicture, valueAt } from '../src/picture/tracks.js';
 import type { ClusterPicture, MessageLabel } from '../src/protocols/kit/picture.js';
 import type { TimelineRow, Tone } from '../src/report/counterexample/timeline.js';
@@ -9,6 +8,7 @@ import type { MissedBound } from '../src/report/page/outcome.js';
 import type { Problem } from '../src/scenario/text/problem.js';
 import type { Steered } from './branch/steered.js';
 import type { Answered } from './simulation/answer.js';
+import type { SweepOutcome } from './simulation/sweep.js';
 
 export { countUpTo } from '../src/collections/sorted.js';
 export * from '../src/picture/tracks.js';
@@ -203,7 +203,7 @@ export type Answer =
   | { readonly kind: 'figures'; readonly figures: readonly Figure[] }
   | { readonly kind: 'steered'; readonly steered: Steered }
   | { readonly kind: 'answered'; readonly answered: Answered }
-  | { readonly kind: 'mark'; readonly mark: Mark }
+  | { readonly kind: 'swept'; readonly outcome: SweepOutcome }
   | { readonly kind: 'problems'; readonly problems: readonly string[]; readonly isOfBranch?: boolean }
   | { readonly kind: 'details'; readonly row: number; readonly lines: readonly TimelineRow[] };
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { examine } from '../../src/features/lessons/examine.js';
+import { sweep } from '../../src/features/lessons/sweep.js';
 import { scenariosOf } from '../../src/features/lessons/witness.js';
 import type { Verdict } from '../../src/runner/result.js';
 import { record } from '../../web/simulation/record.js';
@@ -165,7 +165,7 @@ describe.each(Object.entries(cases))('the verdict on %s', (title, each) => {
 
   // The pages neither deny warnings nor load protocol files from disk.
   it.skipIf(denyWarnings || isUnreliable)('is the same in the playground and the player', () => {
-    expect(examine({ text }).verdict).toBe(verdict);
+    expect(worstOf(sweep({ file: 'a.yaml', text }).map((result) => result.verdict))).toBe(verdict);
     const audience = { onProgress: () => {}, onGlimpse: () => {} };
     const animations = scenariosOf(text).flatMap((scenario) =>
       SEEDS.map((seed) => record(scenario, { seed, strict: false }, audience).animation),

@@ -74,3 +74,10 @@ export async function visit(file: string, fragment = '', { details = true } = {}
   await ready();
   return { page, troubles, ready };
 }
+
+/** Opens a tab that shares its storage with a page, and is closed with it. */
+export async function secondTab(page: Page, address: string): Promise<Page> {
+  const [tab] = await Promise.all([page.waitForEvent('popup'), page.evaluate(`void open(${JSON.stringify(address)})`)]);
+  await tab.locator('main[aria-busy=false]').waitFor({ timeout: 60_000 });
+  return tab;
+}

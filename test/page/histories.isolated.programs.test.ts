@@ -1,49 +1,73 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { splitbrain, temporaryDirectory } from '../cli/binary.js';
+import { accessibilityProblems, canvasText } from './audit.js';
 import { missing, visit } from './browser.js';
 
 const call = (process: number, f: string, value: string, answer = value) =>
   `{:process ${process}, :type :invoke, :f :${f}, :value ${value}}\n{:process ${process}, :type :ok, :f :${f}, :value ${answer}}\n`;
 
-describe.skipIf(missing !== null)('a checked history', () => {
-  it('is drawn with its conflict, and shows the details of each operation', async () => {
-    const directory = temporaryDirectory();
-    writeFileSync(
-      join(directory, 'h.edn'),
-      call(0, 'write', '1') + call(1, 'write', '2000000000002') + call(2, 'read', 'nil', '1'),
-    );
-    expect(splitbrain(['check', 'h.edn', '--reporter', 'html=h.html'], { directory }).code).toBe(1);
-    const { page, troubles } = await visit(join(directory, 'h.html'));
+/** The manual's example, in which process 3 gets no response before process 2 begins. */
+const STALE = `${call(0, 'write', '1')}${call(1, 'write', '2')}{:process 3, :type :invoke, :f :cas, :value [7 8]}
+${call(2, 'read', 'nil', '1')}`;
+
+function diagramOf(history: string) {
+  const directory = temporaryDirectory();
+  writeFileSync(join(directory, 'h.edn'), history);
+  splitbrain(['check', 'h.edn', '--model', 'cas-register', '--reporter', 'html=h.html'], { directory });
+  return visit(join(directory, 'h.html'));
+}
+
+/** Returns the place of each text on the canvas, and the name of the process in whose row it lies. */
+async function labelsOn(page: Page) {
+  const [{ drawn, width } = { drawn: [], width: 0 }] = await canvasText(page);
+  const names = drawn.filter(({ text }) => text.startsWith('process '));
+  return drawn
+    .filter((each) => !names.includes(each))
+    .map(({ text, left, right, top, bottom }) => {
+      const y = (top + bottom) / 2;
+      const who = names.find((name) => name.top <= y && y <= name.bottom)?.text;
+      return { text, who, left, y, isOnScreen: left >= 0 && right <= width };
+    });
+}
+
+describe.skipIf(missing !== null)('the diagram of a history', () => {
+  it("labels every operation of the conflict in its own process's row, also on a phone", async () => {
+    const { page, troubles } = await diagramOf(STALE);
     expect(await page.locator('h1').textContent()).toContain('h.edn fails');
-    const picture = page.getByRole('img', { name: '3 operations' });
-    const told = new Set<string>();
-    for (const [row, y] of [14, 38, 62].entries()) {
-      for (let x = 80; x < 1000; x += 60) {
-        await picture.hover({ position: { x, y } });
-        told.add(`${row} ${await page.locator('.pointed').textContent()}`);
-      }
+    for (const width of [1280, 360]) {
+      await page.setViewportSize({ width, height: 800 });
+      expect((await labelsOn(page)).slice(0, 3)).toMatchObject([
+        { who: 'process 0', text: 'write 1', isOnScreen: true },
+        { who: 'process 1', text: 'write 2', isOnScreen: true },
+        { who: 'process 2', text: 'read → 1', isOnScreen: true },
+      ]);
     }
-    expect([...told]).toEqual(
-      expect.arrayContaining([
-        '0 process 0 · write 1 · lines 1, 2',
-        '1 process 1 · write 2000000000002 · lines 3, 4',
-        '2 process 2 · read → 1 · lines 5, 6',
-      ]),
-    );
-    // A label that is too long for its bar is drawn after it.
-    await page.evaluate(`
-      var drawn = [];
-      const { fillText } = CanvasRenderingContext2D.prototype;
-      CanvasRenderingContext2D.prototype.fillText = function (text, ...place) {
-        drawn.push(text);
-        fillText.call(this, text, ...place);
-      };`);
-    await picture.hover({ position: { x: 100, y: 14 } });
-    await expect
-      .poll(() => page.evaluate('drawn'))
-      .toEqual(expect.arrayContaining(['write 1', 'write 2000000000002', 'read → 1']));
-    expect(troubles).toEqual([]);
+    expect(await page.getByLabel('Legend').textContent()).toMatch(/fails the check.*conflict.*no response/);
+    expect(await page.getByRole('button', { name: 'Show conflict' }).count()).toBe(1);
+    expect([...troubles, ...(await accessibilityProblems(page))]).toEqual([]);
+  });
+
+  it('describes the bar under the pointer among 60 processes', async () => {
+    const writes = Array.from({ length: 60 }, (_, process) => call(process, 'write', String(process)));
+    const { page } = await diagramOf(writes.join('') + call(60, 'read', 'nil', '1'));
+    const labels = await labelsOn(page);
+    expect(labels.slice(0, 3).map(({ text }) => text)).toEqual(['write 1', 'write 59', 'read → 1']);
+    for (const process of [2, 30, 50]) {
+      const { left, y, who } = labels.find(({ text }) => text === `write ${process}`)!;
+      // These bars are too short for their labels, which follow them.
+      await page.locator('canvas').hover({ position: { x: left - 8, y } });
+      expect(await page.textContent('.pointed')).toBe(
+        `${who} · write ${process} · lines ${2 * process + 1}, ${2 * process + 2}`,
+      );
+    }
+  });
+
+  it('offers no conflict if the history holds', async () => {
+    const { page } = await diagramOf(call(0, 'write', '1') + call(1, 'read', 'nil', '1'));
+    expect(await page.getByRole('button', { name: 'Show conflict' }).count()).toBe(0);
+    expect(await page.getByLabel('Legend').textContent()).toBe('succeeded');
   });
 });

@@ -1,9 +1,11 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { sampled } from '../size.js';
-import { missing, visit } from './browser.js';
+import { missing, secondTab, visit } from './browser.js';
 
 describe.skipIf(missing !== null)('a lesson in a page', () => {
   it('hides the future until the student has answered, and grades an exercise', async () => {
@@ -112,6 +114,146 @@ describe.skipIf(missing !== null)('an answer', () => {
     await page.locator('.options .wrong').waitFor();
     expect(await page.textContent('.options .right')).toContain('n2');
     expect(troubles).toEqual([]);
+  });
+});
+
+const QUIZ = `# Quiz
+
+Two questions and an exercise.
+
+## First
+
+\`\`\`yaml
+scenario: quiz
+protocol: raft
+nodes: 3
+run: { for: 1s, settle: 500ms, seed: 1 }
+\`\`\`
+
+Which fruit?
+
+- [x] Apple
+- [ ] Pear
+
+An apple.
+
+## Second
+
+Which tree?
+
+- [x] Oak
+- [ ] Elm
+
+An oak.
+
+## Exercise
+
+\`\`\`yaml
+scenario: quiz
+protocol: raft
+nodes: 3
+run:
+  seeds: 2
+  for: 100ms # ?
+  settle: 0
+expect: { eventually: [], metrics: { first-leader-time: { atMost: 1s } } }
+\`\`\`
+
+<!-- ? 1s -->
+
+Done.
+`;
+
+/** Writes a page with one lesson. */
+function pageWith(lesson: string): string {
+  const directory = temporaryDirectory();
+  writeFileSync(join(directory, 'quiz.md'), lesson);
+  expect(splitbrain(['learn', 'quiz.md', '--html', '-o', 'quiz.html'], { directory }).stderr).toBe('');
+  return join(directory, 'quiz.html');
+}
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+
+describe.skipIf(missing !== null)("a student's work", () => {
+  it('belongs to its question, survives a second tab, and can be deleted', async () => {
+    const { page, troubles, ready } = await visit(pageWith(QUIZ), '#quiz/1');
+    const other = await secondTab(page, page.url().replace('/1', '/2'));
+    await button(page, 'Pear').click();
+    await button(other, 'Oak').click();
+    await page.reload();
+    await ready();
+    expect(await page.textContent('.options .wrong')).toContain('Pear');
+    await expect.poll(() => page.locator('.bar.done').count()).toBe(1);
+
+    // All local files share their storage, as the courses on one host do.
+    await other.goto(`${pathToFileURL(pageWith(QUIZ.replace('- [x] Apple\n- [ ] Pear', '- [ ] Pear\n- [x] Apple')))}`);
+    await other.locator('.bar.done').waitFor();
+    expect(await other.locator('.options :is(.right, .wrong, .chosen)').count()).toBe(0);
+
+    page.once('dialog', (dialog) => dialog.accept());
+    await button(page, 'Start the lesson again').click();
+    await page.reload();
+    await ready();
+    expect(await page.locator('.bar.done, .options :is(.right, .wrong)').count()).toBe(0);
+    expect(troubles).toEqual([]);
+  });
+
+  it('has a verdict only for the value in the box, and a long attempt can be stopped', async () => {
+    const { page, troubles, ready } = await visit(pageWith(QUIZ), '#quiz/3');
+    const box = page.locator('.exercise input');
+    await box.fill('1s');
+    await box.press('Enter');
+    await page.locator('.mark.pass').waitFor({ timeout: 60_000 });
+    await box.fill('soon');
+    await page.locator('.mark.pass').waitFor({ state: 'detached' });
+    await box.press('Enter');
+    expect(await page.textContent('.mark.fail')).not.toMatch(/\.(md|yaml)/);
+
+    await box.fill('20h');
+    await box.press('Enter');
+    await button(page, 'Stop').click();
+    expect(await button(page, 'Try it').isEnabled()).toBe(true);
+    await page.reload();
+    await ready();
+    expect(await box.inputValue()).toBe('20h');
+    expect(troubles).toEqual([]);
+  });
+
+  it('on a puzzle survives a reload, is told to have failed, and can be started again', async () => {
+    const file = join(temporaryDirectory(), 'lesson.html');
+    splitbrain(['learn', 'break-it', '--html', '-o', file]);
+    const { page, troubles } = await visit(file, '#break-it/2');
+    await page.setViewportSize({ width: 390, height: 844 });
+    const setback = page.getByText('Not solved');
+    await button(page, 'Next event').click();
+    await page.getByText('Your steps').waitFor();
+    expect(await setback.count()).toBe(0);
+    await button(page, 'Deliver all').click();
+    await setback.waitFor();
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
+    await page.reload();
+    await setback.waitFor();
+    await button(page, 'Start again').click();
+    await page.getByRole('button', { name: 'Deliver Request' }).waitFor();
+    expect(await setback.count()).toBe(0);
+    expect(troubles).toEqual([]);
+  });
+});
+
+describe.skipIf(missing !== null)('a link to a lesson', () => {
+  it('says what it names that does not exist', async () => {
+    const { page, troubles } = await visit(pageWith(QUIZ), '#quiz/1.5');
+    await page.getByText("no step '1.5'").waitFor();
+    for (const [fragment, words] of [
+      ['#100%', "no lesson '100%'"],
+      ['#quiz/9', "no step '9'"],
+    ] as const) {
+      await page.evaluate(`location.hash = '${fragment}'`);
+      await page.getByText(words).waitFor();
+    }
+    await page.evaluate(`location.hash = '#quiz/2'`);
+    await page.getByRole('heading', { name: 'Second' }).waitFor();
+    expect([await page.getByRole('alert').count(), troubles]).toEqual([0, []]);
   });
 });
 

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { examine } from '../../src/features/lessons/examine.js';
 import { recordingOf } from '../../src/platform/formats/recording.js';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { runSeed } from '../../src/runner/run.js';
@@ -8,6 +7,7 @@ import { orderOf } from '../../web/player/order.js';
 import { record } from '../../web/simulation/record.js';
 import { unpackRecording } from '../../web/simulation/recorded.js';
 import { steer } from '../../web/simulation/steer.js';
+import { outcomeOfSweep } from '../../web/simulation/sweep.js';
 
 const textOf = (rest: string) => `{ scenario: a, nodes: 3, run: { for: 500ms, settle: 500ms, seed: 1 }, ${rest} }`;
 
@@ -39,6 +39,6 @@ describe('the verdict that a page shows', () => {
     });
     expect([animation.verdict, run.verdict, byHand.animation.verdict]).toEqual([verdict, verdict, verdict]);
     expect(/nothing is checked/.test(`${animation.reasons[0]}`)).toBe(verdict !== 'pass');
-    expect(examine({ text }).isVacuous).toBe(verdict !== 'pass');
+    expect(outcomeOfSweep(orderOf(text, 1))).toMatchObject({ verdict });
   });
 });

@@ -57,6 +57,7 @@ describe('the site', () => {
       value: { writeText: (link) => document.body.setAttribute('link', link) },
     })`);
     await page.getByRole('button', { name: 'Share' }).click();
+    await page.getByRole('button', { name: 'Copied' }).waitFor();
     const link = (await page.getAttribute('body', 'link'))!;
 
     const other = await visit(join(site, 'playground.html'), link.slice(link.indexOf('#')));
@@ -78,13 +79,14 @@ describe('the site', () => {
       }
 
       await page.locator('.cm-content').fill('scenario: unsaved\nprotocol: paxos\n');
+      await page.waitForURL(/#text=/);
       await page.reload();
       await ready();
       expect(await page.textContent('h1')).toBe('unsaved');
       const examples = page.getByLabel('Example scenarios');
       await examples.selectOption('paxos/happy-path');
       await page.getByRole('heading', { name: 'paxos-happy-path' }).waitFor();
-      await examples.selectOption({ label: 'your draft' });
+      await examples.selectOption({ index: 1 });
       await page.getByRole('heading', { name: 'unsaved' }).waitFor();
 
       await page.getByRole('link', { name: 'Lessons' }).press('Enter');

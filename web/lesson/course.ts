@@ -7,16 +7,13 @@ import { orderOf, seedIn } from '../player/order.js';
 import { arrive, forgetDestination, hasDestination, playTo, prefersStillness } from '../player/playback.js';
 import { runFor, stop } from '../player/simulator.js';
 import * as state from '../player/state.js';
+import { type Answers, answersTo, forgetLesson, storeAnswer, storeAttempt, storedAttempt } from './answers.js';
 
 /** The current lesson and step. */
 export const lesson = signal<Lesson | null>(null);
 export const at = signal(0);
 
-/**
- * The student's answer to each step, either a chosen option or the solution of an exercise or a puzzle. Answers are stored only in
- * this browser.
- */
-export type Answers = Readonly<Record<number, number | string>>;
+/** The answers to this lesson, as they were stored when the step opened. */
 export const answers = signal<Answers>({});
 /** The steps whose answer has been revealed. */
 export const revealed = signal<ReadonlySet<number>>(new Set());
@@ -25,23 +22,26 @@ export const step = (): Step => lesson.value!.steps[at.value]!;
 
 export const ownProtocol = () => lesson.value!.protocol ?? null;
 
-const shelf = (name: string) => `splitbrain lesson ${name}`;
-
-export function answersTo(name: string): Answers {
-  try {
-    const kept: unknown = JSON.parse(localStorage.getItem(shelf(name)) ?? '{}');
-    return typeof kept === 'object' && kept !== null ? (kept as Answers) : {};
-  } catch {
-    // Some browsers disable local storage for `file:` pages.
-    return {};
-  }
-}
-
 function keep(answer: number | string): void {
   answers.value = { ...answers.value, [at.value]: answer };
-  try {
-    localStorage.setItem(shelf(lesson.value!.name), JSON.stringify(answers.value));
-  } catch {}
+  storeAnswer(lesson.value!, step(), answer);
+}
+
+/** Returns what the student last entered in the current exercise or puzzle, or null. */
+export const attempt = (): string | null => storedAttempt(lesson.value!, step());
+
+export function keepAttempt(text: string): void {
+  storeAttempt(lesson.value!, step(), text);
+}
+
+/** Takes over the answers that another tab has given or removed. */
+function readAnswers(): void {
+  const known = answers.value;
+  const stored = answersTo(lesson.value!);
+  const kept = [...revealed.value].filter((index) => index in stored || !(index in known));
+  const added = Object.keys(stored).filter((index) => !(index in known));
+  answers.value = stored;
+  revealed.value = new Set([...kept, ...added.map(Number)]);
 }
 
 /** Records the solution of an exercise or a puzzle, and reveals the explanation. */
@@ -50,39 +50,56 @@ export function solve(solution: string): void {
   revealed.value = new Set([...revealed.value, at.value]);
 }
 
+/** Counts how often a lesson has begun, so that its forms lose their state when it begins again. */
+export const beginnings = signal(0);
+
 export function begin(chosen: Lesson, index: number): void {
-  const kept = answersTo(chosen.name);
   batch(() => {
     lesson.value = chosen;
-    answers.value = kept;
-    revealed.value = new Set(Object.keys(kept).map(Number));
+    beginnings.value += 1;
+    answers.value = {};
+    revealed.value = new Set();
+    whole = null;
+    show(index);
   });
-  show(Math.min(Math.max(0, index), chosen.steps.length - 1));
+}
+
+export function restartLesson(): void {
+  forgetLesson(lesson.value!);
+  begin(lesson.value!, 0);
+}
+
+export function restartPuzzle(): void {
+  keepAttempt('');
+  show(at.value);
 }
 
 export function leave(): void {
-  forgetBranch();
+  abandonRun();
   batch(() => {
     lesson.value = null;
     state.animation.value = null;
-    state.playing.value = false;
     whole = null;
   });
+}
+
+/** Also cancels a running simulation, so that its run is not displayed after another step has opened. */
+function abandonRun(): void {
+  forgetBranch();
+  forgetDestination();
+  if (state.progress.value !== null) stop();
+  state.playing.value = false;
 }
 
 /** The complete run. Until the student has answered, the page hides the verdict and all events after the question. */
 let whole: { readonly animation: Animation; readonly text: string } | null = null;
 
 export function show(index: number): void {
-  forgetBranch();
-  forgetDestination();
-  // Cancel any running simulation, so that the previous step's run is not displayed after this step has opened.
-  if (state.progress.value !== null) stop();
+  abandonRun();
   batch(() => {
     at.value = index;
-    state.mark.value = null;
     state.problems.value = [];
-    state.playing.value = false;
+    readAnswers();
   });
   const { run, exercise, puzzle } = step();
   const kept = answers.value[index];
@@ -95,7 +112,7 @@ export function show(index: number): void {
   if (run === null) return;
   const { text, moments } = lesson.value!.runs[run]!;
   if (puzzle !== null) {
-    const commands = typeof kept === 'string' && kept !== '' ? kept.split('\n') : [];
+    const commands = (attempt() ?? '').split('\n').filter(Boolean);
     whole = null;
     beginPuzzle({
       order: { ...orderOf(text, seedIn(text), [], ownProtocol()), overrides: overridesOf(puzzle) },
@@ -224,10 +241,9 @@ function playAnswer(): void {
   });
 }
 
-/** Shows one seed of an exercise, starting just before its first fault or violation. The exercise's result stays. */
-export function showSeed(text: string, seed = seedIn(text)): void {
-  const mark = state.mark.value;
-  runFor(orderOf(text, seed, [], ownProtocol()), (animation) => {
+/** Shows one seed of an exercise, starting just before its first fault or violation. */
+export function showSeed(text: string, seed = seedIn(text), variant: string | null = null): void {
+  runFor({ ...orderOf(text, seed, [], ownProtocol()), variant }, (animation) => {
     whole = { animation, text: `${seed} ${text}` };
     reveal(Number.POSITIVE_INFINITY);
     state.lessonTimesUs.value = null;
@@ -236,5 +252,4 @@ export function showSeed(text: string, seed = seedIn(text)): void {
     state.goTo(state.beginUs.value);
     state.playing.value = !prefersStillness();
   });
-  state.mark.value = mark;
 }

@@ -1,25 +1,10 @@
-import { useSignal } from '@preact/signals';
-import { Fragment } from 'preact';
+import { Fragment, type RenderableProps } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { type Exercise, type Option, solved } from '../../src/features/lessons/lesson.js';
+import type { Option } from '../../src/features/lessons/lesson.js';
 import { arrive } from '../player/playback.js';
-import { examine } from '../player/simulator.js';
-import * as state from '../player/state.js';
 import { Preformatted } from '../preformatted.js';
-import {
-  answer,
-  answers,
-  at,
-  back,
-  forward,
-  lesson,
-  ownProtocol,
-  revealed,
-  show,
-  showSeed,
-  solve,
-  step,
-} from './course.js';
+import { answer, answers, at, back, forward, lesson, restartLesson, revealed, show, step } from './course.js';
+import { ExerciseTask } from './exercise.js';
 import { Prose, wordsOf } from './prose.js';
 import { PuzzleTask } from './puzzle.js';
 
@@ -34,7 +19,7 @@ function onRemote(event: KeyboardEvent): void {
 }
 
 /** Shows the text of a lesson, one step at a time. */
-export function LessonText({ onLeave }: { readonly onLeave: (() => void) | null }) {
+export function LessonText({ onLeave, children }: RenderableProps<{ readonly onLeave: (() => void) | null }>) {
   const { title, introduction, steps, runs } = lesson.value!;
   const { title: name, before, after, question, exercise, puzzle, run } = step();
   const heading = useRef<HTMLHeadingElement>(null);
@@ -78,6 +63,7 @@ export function LessonText({ onLeave }: { readonly onLeave: (() => void) | null 
           />
         ))}
       </nav>
+      {children}
       <h1 class={index === 0 ? '' : 'small'}>{title}</h1>
       {index === 0 && <Prose blocks={introduction} />}
       <h2 ref={heading} tabIndex={-1}>
@@ -91,7 +77,7 @@ export function LessonText({ onLeave }: { readonly onLeave: (() => void) | null 
       )}
       <Prose blocks={before} />
       {question !== null && <Question key={index} options={question} />}
-      {exercise !== null && <Task key={index} exercise={exercise} />}
+      {exercise !== null && <ExerciseTask key={index} exercise={exercise} />}
       {puzzle !== null && <PuzzleTask key={index} puzzle={puzzle} />}
       <div ref={explanation} class="explanation" aria-live="polite">
         {isOpen && <Prose blocks={after} />}
@@ -111,6 +97,15 @@ export function LessonText({ onLeave }: { readonly onLeave: (() => void) | null 
           <summary>The scenario</summary>
           <Preformatted>{runs[run]!.text}</Preformatted>
         </details>
+      )}
+      {revealed.value.size > 0 && (
+        <button
+          type="button"
+          class="restart"
+          onClick={() => confirm('Delete your answers to this lesson?') && restartLesson()}
+        >
+          Start the lesson again
+        </button>
       )}
     </article>
   );
@@ -150,73 +145,4 @@ function Question({ options }: { readonly options: readonly Option[] }) {
       )}
     </section>
   );
-}
-
-function Task({ exercise }: { readonly exercise: Exercise }) {
-  const kept = answers.value[at.value];
-  const value = useSignal(typeof kept === 'string' ? kept : exercise.value);
-  const tried = useSignal<string | null>(null);
-  const mark = state.mark.value;
-  // Show progress only while an attempt is being checked. The run next to the exercise uses the same progress signal,
-  // and must not block a new attempt.
-  const share = tried.value === null || mark !== null ? null : state.progress.value;
-  const problems = state.problems.value;
-  const text = solved(exercise, value.value);
-  useEffect(() => {
-    if (mark?.isSolved !== true || tried.value === null) return;
-    solve(tried.value);
-    showSeed(solved(exercise, tried.value));
-  }, [mark]);
-  return (
-    <form
-      class="exercise"
-      onSubmit={(event) => {
-        event.preventDefault();
-        tried.value = value.value;
-        examine({ text }, ownProtocol());
-      }}
-    >
-      <label>
-        <code>{exercise.head.trim()}</code>
-        <input
-          value={value.value}
-          spellcheck={false}
-          autocapitalize="off"
-          onInput={(event) => {
-            value.value = event.currentTarget.value;
-          }}
-        />
-      </label>
-      <button type="submit" class="go" disabled={share !== null}>
-        {share === null ? 'Try it' : `Running … ${Math.round(share * 100)} %`}
-      </button>
-      <div role="status">
-        {problems.length > 0 && <p class="mark fail">✖ {brief(problems[0]!)}</p>}
-        {mark?.isSolved === true && <p class="mark pass">✔ Solved. {mark.feedback}</p>}
-        {mark?.isSolved === false && (
-          <p class="mark fail">
-            ✖ Not yet: {mark.feedback}
-            {mark.seed !== null && (
-              <button type="button" onClick={() => showSeed(solved(exercise, tried.value!), mark.seed!)}>
-                Show seed {mark.seed}
-              </button>
-            )}
-          </p>
-        )}
-      </div>
-      <Preformatted>
-        {text.split('\n').map((line, index) => (
-          <div key={index} class={index === exercise.open ? 'open' : ''}>
-            {line}
-          </div>
-        ))}
-      </Preformatted>
-    </form>
-  );
-}
-
-/** Shortens a failure reason or parse error to its first line. The player shows the details. */
-function brief(reason: string): string {
-  const [first = ''] = reason.replace(/^(Error: )?lesson\.\w+:\S+\s+/, '').split('\n');
-  return first.length > 160 ? `${first.slice(0, first.lastIndexOf(' ', 155))} …` : first;
 }

@@ -1,19 +1,54 @@
+import { signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { abstractOf, type Lesson } from '../../src/features/lessons/lesson.js';
 import { isBusy } from '../branch/branch.js';
 import { animation } from '../player/state.js';
-import { answersTo, at, begin, leave, lesson, step } from './course.js';
+import { answersTo } from './answers.js';
+import { at, begin, beginnings, leave, lesson, step } from './course.js';
 import { LessonText } from './lesson.js';
 import { PuzzleRun } from './puzzle.js';
 import { Run } from './run.js';
 
+/** What was wrong with the address, and the address of what is shown instead. */
+const linkProblem = signal<{ readonly text: string; readonly shown: string } | null>(null);
+
 /** The URL fragment names the lesson and step (`#who-leads/2`), so that links, reloads and the back button work. */
+function addressOfScreen(): string {
+  return lesson.value === null ? '#' : `#${encodeURIComponent(lesson.value.name)}/${at.value + 1}`;
+}
+
+function decoded(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}
+
 function fromAddress(lessons: readonly Lesson[]): void {
-  const [name, number] = decodeURIComponent(location.hash.slice(1)).split('/');
-  const chosen = lessons.find((each) => each.name === name) ?? (lessons.length === 1 ? lessons[0]! : null);
-  const index = Number(number ?? 1) - 1 || 0;
+  const [name = '', number = ''] = location.hash.slice(1).split('/').map(decoded);
+  const named = lessons.find((each) => each.name === name);
+  const chosen = named ?? (lessons.length === 1 ? lessons[0]! : null);
+  const found = named?.steps.findIndex((_, index) => String(index + 1) === number) ?? -1;
+  const index = Math.max(0, found);
   if (chosen === null) leave();
   else if (lesson.value !== chosen || at.value !== index) begin(chosen, index);
+  let text: string | null = null;
+  if (named === undefined && name !== '') text = `This page has no lesson '${name}'.`;
+  else if (named !== undefined && found < 0 && number !== '')
+    text = `This lesson has no step '${number}', so step 1 is shown.`;
+  linkProblem.value = text === null ? null : { text, shown: addressOfScreen() };
+  history.replaceState(null, '', addressOfScreen());
+}
+
+function LinkProblem() {
+  const problem = linkProblem.value;
+  if (problem?.shown !== addressOfScreen()) return null;
+  return (
+    <p class="mark inconclusive" role="alert">
+      {problem.text}
+    </p>
+  );
 }
 
 interface Course {
@@ -32,16 +67,19 @@ export function Lessons({ lessons, title }: Course) {
   const index = at.value;
   useEffect(() => {
     document.title = taken?.title ?? title ?? 'Lessons';
-    if (taken !== null) history.replaceState(null, '', `#${taken.name}/${index + 1}`);
+    if (taken !== null) history.replaceState(null, '', addressOfScreen());
   }, [taken, index, title]);
   if (taken === null) return <List lessons={lessons} title={title} />;
+  const { puzzle } = step();
   const onLeave = () => {
     location.hash = '';
   };
   return (
     <main class="lesson" aria-busy={animation.value === null || isBusy.value}>
-      <LessonText onLeave={lessons.length > 1 ? onLeave : null} />
-      {step().puzzle === null ? <Run /> : <PuzzleRun key={index} />}
+      <LessonText key={beginnings.value} onLeave={lessons.length > 1 ? onLeave : null}>
+        <LinkProblem />
+      </LessonText>
+      {puzzle === null ? <Run /> : <PuzzleRun key={index} puzzle={puzzle} />}
     </main>
   );
 }
@@ -51,13 +89,14 @@ function List({ lessons, title: course = 'How distributed systems fail' }: Cours
     <main class="lessons" aria-busy="false">
       <h1>{course}</h1>
       <p>Each lesson pauses a run just before a decisive event. Predict what happens next, then watch the result.</p>
+      <LinkProblem />
       <ol>
         {lessons.map((each) => {
           const { name, title, steps } = each;
-          const done = Object.keys(answersTo(name)).length;
+          const done = Object.keys(answersTo(each)).length;
           return (
             <li key={name}>
-              <a href={`#${name}`}>
+              <a href={`#${encodeURIComponent(name)}`}>
                 <strong>{title}</strong>
                 <span>{abstractOf(each)}</span>
                 <small>

@@ -1,30 +1,38 @@
 import { useEffect } from 'preact/hooks';
 import type { Puzzle } from '../../src/features/lessons/lesson.js';
+import { plural } from '../../src/report/terminal/text.js';
 import { SteeringPanel } from '../branch/panel.js';
 import { SaveSchedule } from '../branch/save.js';
 import { Stage } from '../branch/stage.js';
+import type { Steered } from '../branch/steered.js';
 import { Caption } from '../player/caption.js';
 import { Stepping, Undo } from '../player/controls.js';
 import { hasPanels, Panels } from '../player/panels.js';
 import { branch, problems } from '../player/state.js';
 import { TimeBar } from '../player/time-bar.js';
-import { solve } from './course.js';
+import { keepAttempt, restartPuzzle, solve } from './course.js';
+
+function solves({ animation, isReached }: Steered, { verb, target }: Puzzle['goal']): boolean {
+  return verb === 'reach' ? isReached : animation.violations.some(({ property }) => property === target);
+}
 
 /** The goal, the hint and the result of a puzzle. The student works on the stage next to it. */
 export function PuzzleTask({ puzzle: { goal, hint } }: { readonly puzzle: Puzzle }) {
   const { verb, target } = goal;
   const steered = branch.value?.steered;
-  const isViolated = steered?.animation.violations.some(({ property }) => property === target);
-  const isSolved = (verb === 'reach' ? steered?.isReached : isViolated) === true;
+  const isSolved = steered !== undefined && solves(steered, goal);
   const done = verb === 'reach' ? 'reached' : 'violated';
   const commands = steered?.played ?? [];
   useEffect(() => {
     if (isSolved) solve(commands.join('\n'));
   }, [isSolved]);
+  useEffect(() => {
+    if (steered !== undefined) keepAttempt(commands.join('\n'));
+  }, [steered]);
   return (
     <div class="puzzle">
       <p class={isSolved ? 'mark pass' : 'mark'} role="status">
-        {isSolved ? `✔ Solved in ${commands.length} steps: you ${done} ` : `Your goal is to ${verb} `}
+        {isSolved ? `✔ Solved in ${plural(commands.length, 'step')}: you ${done} ` : `Your goal is to ${verb} `}
         <code>{target}</code>.
       </p>
       {!isSolved && (
@@ -37,8 +45,34 @@ export function PuzzleTask({ puzzle: { goal, hint } }: { readonly puzzle: Puzzle
   );
 }
 
+/**
+ * Describes a state that a student could take for the end of the puzzle. A timer, a crash or a new request may still
+ * lead to the goal.
+ */
+function setbackIn({ animation, position, played }: Steered, { verb, target }: Puzzle['goal']): string | null {
+  const [other] = animation.violations;
+  if (other !== undefined) return `you violated ${other.property}, which is not the goal.`;
+  if (played.at(-1) !== 'flush' || position.inFlight > 0) return null;
+  return `no message is left, and ${target} ${verb === 'reach' ? 'was not reached' : 'still holds'}.`;
+}
+
+/** Stands next to the buttons that steer, because a phone does not show the lesson's text at the same time. */
+function Attempt({ steered, goal }: { readonly steered: Steered; readonly goal: Puzzle['goal'] }) {
+  const setback = solves(steered, goal) ? null : setbackIn(steered, goal);
+  return (
+    <div class="attempt">
+      <button type="button" disabled={steered.played.length === 0} onClick={restartPuzzle}>
+        Start again
+      </button>
+      <p class="fail" role="status">
+        {setback !== null && `✖ Not solved: ${setback} Start again, or go on from here.`}
+      </p>
+    </div>
+  );
+}
+
 /** The stage of a puzzle, on which nothing happens unless the student chooses it. */
-export function PuzzleRun() {
+export function PuzzleRun({ puzzle: { goal } }: { readonly puzzle: Puzzle }) {
   if (branch.value === null) return <section class="run empty">{problems.value.join('\n') || 'Simulating …'}</section>;
   return (
     <section class={hasPanels() ? 'run by-hand logs' : 'run by-hand'} aria-label="The run">
@@ -47,6 +81,7 @@ export function PuzzleRun() {
       {hasPanels() && <Panels />}
       <div class="side">
         <SteeringPanel />
+        <Attempt steered={branch.value.steered} goal={goal} />
       </div>
       <div class="controls" role="toolbar" aria-label="Player">
         <Stepping />

@@ -1,8 +1,7 @@
-import { useSignal } from '@preact/signals';
 import { advance, canUndo, isPuzzle, retreat, undo } from '../branch/branch.js';
 import { Icon } from './icon.js';
-import { linkTo } from './link.js';
 import { toggle } from './playback.js';
+import { Share } from './share.js';
 import * as state from './state.js';
 import { TimeBar } from './time-bar.js';
 
@@ -55,28 +54,6 @@ export function Undo() {
   return (
     <button type="button" class="undo" title="Take back your last action (u)" aria-disabled={!canUndo()} onClick={undo}>
       Undo
-    </button>
-  );
-}
-
-/** Also puts the link in the address bar, because browsers may deny access to the clipboard. */
-function Share() {
-  const copied = useSignal<state.Moment | null>(null);
-  const copy = async () => {
-    playing.value = false;
-    const moment = state.moment.value;
-    const link = linkTo(state.order.value!, moment, state.branch.value);
-    history.replaceState(null, '', link);
-    try {
-      await navigator.clipboard.writeText(link);
-      copied.value = moment;
-    } catch {
-      // The address bar has the link.
-    }
-  };
-  return (
-    <button type="button" title="Copy a link to this moment" onClick={copy}>
-      {copied.value !== null && copied.value === state.moment.value ? 'Copied' : 'Share'}
     </button>
   );
 }

@@ -3,7 +3,7 @@ import { DURATION, parseQuantity } from '../../src/scenario/fields/quantity.js';
 import type { Branch } from '../branch/steered.js';
 import type { LinkedPoint } from './decisions.js';
 import { EDITED_FILE, editedOrder } from './order.js';
-import { type Moment, source, welcome } from './state.js';
+import { type Moment, welcome } from './state.js';
 
 /**
  * The parameters in the URL fragment, which can select a time, a seed and overrides. `#at=2.1s` shows the page's own
@@ -57,14 +57,14 @@ const asSeconds = (timeUs: number) => `${(Math.floor(timeUs) / 1e6).toFixed(6).r
  * Returns a URL for this page that shows a run, or a branch of it, at a given moment. The URL includes every setting
  * that the user can change.
  */
-export function linkTo(order: Order, moment: Moment, branch: Branch | null): string {
-  const { timeUs, row, chapter } = moment;
+export function linkTo(order: Order, moment: Moment | null, branch: Branch | null): string {
+  const { timeUs = 0, row = 0, chapter } = moment ?? {};
   const { key, seed, bug, variant, overrides, file, text } = order;
   const fragment = new URLSearchParams({
-    ...source.value,
     ...(key !== undefined && { run: key }),
     ...(file === EDITED_FILE && { logs: text }),
-    ...(moment !== welcome.value && { at: asSeconds(branch?.steered.takeover.atUs ?? timeUs), row: String(row) }),
+    ...(moment !== null &&
+      moment !== welcome.value && { at: asSeconds(branch?.steered.takeover.atUs ?? timeUs), row: String(row) }),
     ...(chapter !== undefined && { told: String(chapter.row) }),
     seed: String(seed),
   });

@@ -1,5 +1,4 @@
 import { batch, computed, signal } from '@preact/signals';
-import type { Mark } from '../../src/features/lessons/examine.js';
 import type { Figure } from '../../src/report/figures/figures.js';
 import type { Order } from '../../src/report/page/opening.js';
 import {
@@ -22,8 +21,6 @@ export interface Moment {
   readonly chapter?: Chapter | undefined;
 }
 
-/** The result of the last attempt at an exercise. */
-export const mark = signal<Mark | null>(null);
 /** The times of the events that a lesson describes, or null to use the run's own chapters. */
 export const lessonTimesUs = signal<readonly number[] | null>(null);
 /** The actor that each of those events is about, by time. */
@@ -43,8 +40,6 @@ export const before = signal<Animation | null>(null);
 export const order = signal<Order | null>(null);
 /** The run that best demonstrates the planted bug, if the page includes one. */
 export const demonstration = signal<Order | null>(null);
-/** The URL parameters that identify the scenario on a page that has several. */
-export const source = signal<Readonly<Record<string, string>>>({});
 /** True if the page is a report from which runs can be opened. */
 export const hasReport = signal(false);
 export const problems = signal<readonly string[]>([]);

@@ -12,11 +12,15 @@ import type { Problem } from '../../src/scenario/text/problem.js';
 import { aboutField, choicesAt, placeIn, type Schema } from './schema.js';
 
 interface Props {
-  readonly text: { value: string };
+  readonly text: { readonly value: string };
   readonly schema: Schema;
   readonly findProblems: (text: string) => Promise<readonly Problem[]>;
+  readonly onEdit: (text: string) => void;
   readonly onRun: () => void;
 }
+
+/** Marks the change with which the editor opens another text, which is no edit. */
+const OPENING = 'open';
 
 const look = EditorView.theme({
   '&': { height: '100%', fontSize: '13px', color: 'var(--ink)', backgroundColor: 'var(--raised)' },
@@ -56,7 +60,7 @@ function markOf(doc: Text, { line, column, length, message, expected, suggestion
 }
 
 /** A scenario editor with inline errors, completion and hover documentation. */
-export function Editor({ text, schema, findProblems, onRun }: Props) {
+export function Editor({ text, schema, findProblems, onEdit, onRun }: Props) {
   const host = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // In a shadow root, CodeMirror uses constructed style sheets, so the content security policy need not allow its
@@ -103,8 +107,8 @@ export function Editor({ text, schema, findProblems, onRun }: Props) {
             (await findProblems(state.doc.toString())).map((problem) => markOf(state.doc, problem)),
           ),
           EditorView.contentAttributes.of({ 'aria-label': 'The scenario, in YAML', tabindex: '0' }),
-          EditorView.updateListener.of(({ docChanged, state }) => {
-            if (docChanged) text.value = state.doc.toString();
+          EditorView.updateListener.of(({ docChanged, state, transactions }) => {
+            if (docChanged && !transactions.some((each) => each.isUserEvent(OPENING))) onEdit(state.doc.toString());
           }),
         ],
       }),
@@ -112,7 +116,7 @@ export function Editor({ text, schema, findProblems, onRun }: Props) {
     const stop = effect(() => {
       const wanted = text.value;
       if (wanted !== view.state.doc.toString())
-        view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: wanted } });
+        view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: wanted }, userEvent: OPENING });
     });
     // Keep the player's shortcuts from firing while the user types.
     const own = (event: Event) => event.stopPropagation();

@@ -1,7 +1,8 @@
 import { render } from 'preact';
 import { begin } from '../player/begin.js';
 import { unzipped } from '../player/unzipped.js';
-import { Playground, type Shelf } from './playground.js';
+import type { Shelf } from './desk.js';
+import { Playground } from './playground.js';
 
 begin();
 unzipped('opening')

@@ -9,7 +9,7 @@ export async function pack(text: string): Promise<string> {
 /** The size limit of a scenario, which also guards against decompression bombs in links. */
 const MOST_BYTES = 1_000_000;
 
-/** @throws Error if the input is not valid packed text or is too long */
+/** @throws RangeError if the text is too long, and another error if the input is not valid packed text */
 export async function unpack(packed: string): Promise<string> {
   const letters = atob(packed.replaceAll('-', '+').replaceAll('_', '/'));
   const bytes = Uint8Array.from(letters, (letter) => letter.charCodeAt(0));
@@ -22,7 +22,7 @@ export async function unpack(packed: string): Promise<string> {
     read += value.length;
     if (read > MOST_BYTES) {
       await reader.cancel();
-      throw new Error('The scenario in this link is too long.');
+      throw new RangeError('The scenario in this link is too long.');
     }
     text += decoder.decode(value, { stream: true });
   }

@@ -32,8 +32,8 @@ export interface CollectorPlan {
   readonly maxFailures: number;
   /** If true, a scenario with warnings fails. */
   readonly denyWarnings?: boolean;
-  /** Creates the store for a scenario's runs. */
-  readonly createStore: (scenario: Scenario) => RunStore;
+  /** Creates the store for a scenario's runs. By default, they stay in memory. */
+  readonly createStore?: (scenario: Scenario) => RunStore;
   /** Called with each run in seed order, regardless of the order in which the runs finished. */
   readonly onRun?: (scenario: Scenario, run: RunResult) => void;
   /**
@@ -99,10 +99,10 @@ export class Collector {
     if (this.current?.job === job) return this.current.sweep;
     const { scenario, seeds } = this.jobs[job]!;
     this.finish(scenario);
-    const store = this.plan.createStore(scenario);
+    const store = this.plan.createStore?.(scenario);
     const sweep = new Sweep(scenario, {
       seedsArePartial: seeds.partial,
-      store,
+      ...(store && { store }),
       denyWarnings: this.plan.denyWarnings ?? false,
     });
     this.current = { job, sweep };

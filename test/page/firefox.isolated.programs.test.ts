@@ -1,0 +1,42 @@
+import { existsSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { firefox } from 'playwright-core';
+import { expect, it, onTestFinished } from 'vitest';
+import { splitbrain, temporaryDirectory } from '../cli/binary.js';
+
+const executablePath = (process.env.PATH ?? '')
+  .split(delimiter)
+  .map((directory) => join(directory, 'firefox-esr'))
+  .find((file) => existsSync(file));
+
+it.skipIf(executablePath === undefined && process.env.CI === undefined)(
+  "Firefox plays the command line's run from a file, and keeps a draft and an answer",
+  async () => {
+    const directory = temporaryDirectory();
+    splitbrain(['learn', '--site', '.', 'who-leads', 'scenarios/paxos/happy-path.yaml'], { directory });
+    const { stdout } = splitbrain(['replay', 'paxos/happy-path', '--seed', '3']);
+    // This channel drives an unmodified Firefox, through WebDriver BiDi.
+    const browser = await firefox.launch({ channel: 'moz-firefox', executablePath: executablePath! });
+    onTestFinished(() => browser.close());
+    // Firefox ESR cannot emulate media features.
+    const page = await browser.newPage({ colorScheme: null, contrast: null, forcedColors: null, reducedMotion: null });
+    const errors: string[] = [];
+    page.on('pageerror', ({ message }) => errors.push(message));
+    const site = pathToFileURL(directory);
+
+    await page.goto(`${site}/playground.html#scenario=paxos/happy-path&seed=3&details`);
+    expect(stdout).toContain(await page.locator('.hash code').textContent());
+    await page.locator('.cm-content').fill('scenario: mine\nprotocol: paxos\nrun: { for: 1s, seeds: 2 }');
+    await page.getByRole('button', { name: 'Run all seeds' }).click();
+    await page.getByRole('heading', { name: 'PASS 2 of 2 seeds' }).waitFor();
+    await page.reload();
+    await page.locator('option', { hasText: 'draft mine' }).waitFor({ state: 'attached' });
+
+    await page.goto(`${site}/lessons.html`);
+    await page.getByRole('button', { name: 'n4', exact: true }).click();
+    await page.reload();
+    await page.locator('.options .wrong').waitFor();
+    expect(errors).toEqual([]);
+  },
+);

@@ -1,0 +1,175 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { splitbrain, temporaryDirectory } from '../cli/binary.js';
+import { accessibilityProblems } from './audit.js';
+import { missing, secondTab, visit } from './browser.js';
+
+const site = mkdtempSync(join(tmpdir(), 'splitbrain-playground-'));
+beforeAll(() => {
+  const contents = ['who-leads', 'scenarios/raft/split-brain.yaml', 'scenarios/paxos/happy-path.yaml'];
+  expect(splitbrain(['learn', '--site', site, ...contents])).toMatchObject({ code: 0, stderr: '' });
+});
+afterAll(() => rmSync(site, { recursive: true, force: true }));
+
+const playground = (fragment = '#scenario=paxos/happy-path') => visit(join(site, 'playground.html'), fragment);
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+const write = (page: Page, text: string) => page.locator('.cm-content').fill(text);
+const editorText = async (page: Page) => (await page.locator('.cm-line').allTextContents()).join('\n');
+
+const scenario = (name: string, rest = 'run: { for: 2s, settle: 1s, seeds: 3 }') =>
+  `scenario: ${name}\nprotocol: raft\nnodes: 3\nclients: 1\nfaults: [{ at: 500ms, crash: leader, for: 1s }]\n${rest}\n`;
+
+async function reportOfAllSeeds(page: Page): Promise<string> {
+  await button(page, 'Run all seeds').click();
+  return (await page.locator('.swept pre').textContent({ timeout: 60_000 }))!;
+}
+
+describe.skipIf(missing !== null)('a sweep in the playground', () => {
+  it("has the player's bug and changes, counts as the command line does, and leads to its seeds", async () => {
+    const { page, troubles, ready } = await playground(
+      '#scenario=raft/split-brain&seed=3&bug=local-reads&set=run.seeds%3D6',
+    );
+    const { stdout } = splitbrain(['run', 'raft/split-brain', '--bug', 'local-reads', '--set', 'run.seeds=6'], {
+      directory: temporaryDirectory(),
+    });
+    const [verdict] = /✖ FAIL .*/.exec(stdout)!;
+    expect(await reportOfAllSeeds(page)).toContain(verdict);
+    expect(await page.textContent('.desk .fail')).toContain(verdict);
+    expect(await accessibilityProblems(page)).toEqual([]);
+
+    await button(page, 'Show seed 2').click();
+    await ready();
+    expect(await page.textContent('.command')).toMatch(/--seed 2 .*local-reads/);
+    await button(page, 'bug local-reads ×').click();
+    await page.locator('.desk .fail').waitFor({ state: 'detached' });
+    expect(await reportOfAllSeeds(page)).toContain('✔ PASS  6 of 6 seeds');
+    expect(troubles).toEqual([]);
+  });
+
+  it("prints the command line's figures, and no verdict outlasts an edit", async () => {
+    const directory = temporaryDirectory();
+    writeFileSync(join(directory, 'scenario.yaml'), scenario('mine'));
+    const { page } = await playground();
+    await write(page, scenario('mine'));
+    const report = await reportOfAllSeeds(page);
+    expect(report).toContain('failover-time');
+    expect(report).toBe(splitbrain(['run', 'scenario.yaml'], { directory }).stdout.trimEnd());
+
+    await button(page, '‹ run').click();
+    await page.locator('.verdict.pass').waitFor();
+    await write(page, `${scenario('mine')}bug: local-reads\n`);
+    await page.getByText('before your edit').waitFor();
+    expect(await page.locator('.pass:visible').count()).toBe(0);
+  });
+
+  it('can be stopped, as can a run, and what stays on the screen can be saved', async () => {
+    const { page, troubles, ready } = await playground('#scenario=raft/split-brain&at=1s&set=run.seeds%3D500');
+    const saved = async () => {
+      const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save SVG').click()]);
+      return readFileSync(await download.path(), 'utf8');
+    };
+    const picture = await saved();
+    await button(page, 'Run all seeds').click();
+    await button(page, /^Stop at/).click();
+    expect(await saved()).toBe(picture);
+
+    await write(page, scenario('long', 'run: { for: 30m }'));
+    await button(page, 'Run').click();
+    await page.getByRole('heading', { name: 'long' }).waitFor();
+    await button(page, 'Stop').click();
+    await ready();
+    expect(await saved()).toContain('<svg');
+    expect(troubles).toEqual([]);
+  });
+
+  it('shows an error with its place, within the window', async () => {
+    const { page } = await playground();
+    await write(page, scenario('wrong').replace('crash', 'explode'));
+    const report = await reportOfAllSeeds(page);
+    expect(report).toMatch(/^scenario\.yaml:5:\d+ +unknown fault/);
+    expect(report).not.toMatch(/blob:|lesson\.md/);
+    await button(page, 'Run').click();
+    for (const width of [1280, 390]) {
+      await page.setViewportSize({ width, height: 800 });
+      const box = (await page.locator('.problems').boundingBox())!;
+      expect([box.x >= 0, box.x + box.width <= width]).toEqual([true, true]);
+    }
+    await button(page, 'Close').click();
+  });
+});
+
+describe.skipIf(missing !== null)("the playground's address", () => {
+  it('is shared with the edited text, and with a notice that it names a file', async () => {
+    const { page } = await playground();
+    await page.evaluate(`Object.defineProperty(navigator, 'clipboard', {
+      value: { writeText: (link) => document.body.setAttribute('link', link) },
+    })`);
+    await write(page, scenario('edited'));
+    await button(page, 'Share').click();
+    await button(page, 'Copied').waitFor();
+    expect(await page.textContent('.share')).toContain('a file on this computer');
+    const link = (await page.getAttribute('body', 'link'))!;
+    await write(page, scenario('later'));
+    await button(page, 'Share').waitFor();
+    expect(await editorText(await secondTab(page, link))).toBe(scenario('edited'));
+  });
+
+  it('follows the seed and the text through a reload and Back', async () => {
+    const { page, troubles, ready } = await playground();
+    await write(page, scenario('mine'));
+    await button(page, 'Run').click();
+    await page.getByRole('heading', { name: 'mine' }).waitFor();
+    await button(page, 'Next seed').click();
+    await page.waitForURL(/#text=.*seed=2/);
+    await ready();
+    const hash = await page.textContent('.hash code');
+    await page.getByLabel('Example scenarios').selectOption('raft/split-brain');
+    await page.getByRole('heading', { name: 'raft-split-brain' }).waitFor();
+    for (const move of [() => page.goBack(), () => page.reload()]) {
+      await move();
+      await page.getByRole('heading', { name: 'mine' }).waitFor();
+      await ready();
+      expect([await editorText(page), await page.textContent('.hash code')]).toEqual([scenario('mine'), hash]);
+    }
+    expect(troubles).toEqual([]);
+  });
+
+  it('says if it names no example, or is damaged', async () => {
+    const { page, troubles } = await playground('#scenario=raft/nothing&bug=local-reads');
+    expect(await page.getByRole('alert').textContent()).toContain("no example 'raft/nothing'");
+    await page.evaluate(`location.hash = '#text=100%'`);
+    await page.getByText('damaged or cut short').waitFor();
+    expect(troubles).toEqual([]);
+  });
+});
+
+describe.skipIf(missing !== null)('a draft', () => {
+  it('survives an edit of an example, a paste over it, and a second tab', async () => {
+    const { page } = await playground();
+    const other = await secondTab(page, page.url());
+    const picker = page.getByLabel('Example scenarios');
+    const type = async (text: string) => {
+      await page.locator('.cm-content').press('Control+End');
+      await page.keyboard.type(text);
+    };
+    await write(page, scenario('first'));
+    await type('# note');
+    await write(other, scenario('second'));
+    await picker.selectOption('raft/split-brain');
+    await page.getByRole('heading', { name: 'raft-split-brain' }).waitFor();
+    await type('#');
+    await write(page, 'scenario: pasted');
+
+    const drafts = page.locator('[label="your drafts"] option');
+    const names = async () => (await drafts.allTextContents()).map((label) => /draft ([\w-]+)/.exec(label)![1]);
+    await expect.poll(names).toEqual(['pasted', 'raft-split-brain', 'second', 'first']);
+    await picker.selectOption((await drafts.last().getAttribute('value'))!);
+    await expect.poll(() => editorText(page)).toBe(`${scenario('first')}# note`);
+    page.once('dialog', (dialog) => dialog.accept());
+    await button(page, 'Delete draft').click();
+    await expect.poll(names).toEqual(['pasted', 'raft-split-brain', 'second']);
+  });
+});

@@ -1,0 +1,107 @@
+import type { PicturedOperation } from '../../src/report/page/history-picture.js';
+
+export const ROW = 24;
+/** The width of the column of names. */
+export const GUTTER = 92;
+const PADDING = 4;
+
+/** With more processes than this, only those that have an operation in view get a row. */
+const MOST_FIXED_ROWS = 40;
+/** Further rows make all rows thinner, because browsers limit the size of a canvas. */
+const MOST_ROWS = 120;
+
+/** The length, in events, of the bar of an operation without a response. A dotted line continues it. */
+const UNANSWERED = 2;
+/** The number of events before and after the operations in focus. */
+const MARGIN = 0.5;
+const FEWEST_EVENTS = 4;
+
+export interface Bar {
+  readonly operation: PicturedOperation;
+  /** Positions in the sequence of displayed events. */
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The visible events. They do not depend on the width of the screen. */
+export interface Span {
+  readonly from: number;
+  readonly events: number;
+}
+
+export interface Row {
+  readonly who: string;
+  /** The bars in view, from left to right. */
+  readonly bars: readonly Bar[];
+}
+
+export const isInConflict = ({ operation }: Bar): boolean => operation.part !== null;
+
+export function barsOf(operations: readonly PicturedOperation[]): readonly Bar[] {
+  const moments = new Set(operations.flatMap(({ start, end }) => (end === null ? [start] : [start, end])));
+  const places = new Map([...moments].sort((a, b) => a - b).map((event, place) => [event, place]));
+  return operations.map((operation) => {
+    const from = places.get(operation.start)!;
+    return { operation, from, to: operation.end === null ? from + UNANSWERED : places.get(operation.end)! };
+  });
+}
+
+export function spanOf(bars: readonly Bar[]): Span {
+  const from = (bars[0]?.from ?? 0) - MARGIN;
+  const to = bars.reduce((last, bar) => Math.max(last, bar.to), 0) + MARGIN;
+  return { from, events: Math.max(FEWEST_EVENTS, to - from) };
+}
+
+/** Moves and scales a span, and keeps it within the whole history. `anchor` is the fraction of it that stays in place. */
+export function zoomed({ from, events }: Span, factor: number, anchor: number, whole: Span): Span {
+  const scaled = Math.min(whole.events, Math.max(FEWEST_EVENTS, events / factor));
+  const start = from + (events - scaled) * anchor;
+  return { from: Math.max(whole.from, Math.min(whole.from + whole.events - scaled, start)), events: scaled };
+}
+
+/** Gives each process its own row. If there are many, those in the conflict come first, so that they are on the screen. */
+export function rowsOf(bars: readonly Bar[], span: Span): readonly Row[] {
+  const rows = new Map<number, { readonly process: number; readonly who: string; readonly bars: Bar[] }>();
+  for (const bar of bars) {
+    const { process, who } = bar.operation;
+    if (!rows.has(process)) rows.set(process, { process, who, bars: [] });
+    if (bar.from <= span.from + span.events && bar.to >= span.from) rows.get(process)!.bars.push(bar);
+  }
+  const all = [...rows.values()].sort((a, b) => a.process - b.process);
+  if (all.length <= MOST_FIXED_ROWS) return all;
+  const hasConflict = (row: Row) => Number(row.bars.some(isInConflict));
+  return all.filter((row) => row.bars.length > 0).sort((a, b) => hasConflict(b) - hasConflict(a));
+}
+
+/** Converts between the diagram and its pixels, for drawing and for pointing alike. */
+export class Scale {
+  readonly row: number;
+  private readonly span: Span;
+  private readonly perEvent: number;
+
+  constructor(rows: number, span: Span, width: number) {
+    this.row = ROW * Math.min(1, MOST_ROWS / rows);
+    this.span = span;
+    this.perEvent = (width - GUTTER) / span.events;
+  }
+
+  static heightOf(rows: number): number {
+    return Math.min(MOST_ROWS, Math.max(1, rows)) * ROW + 2 * PADDING;
+  }
+
+  x(place: number): number {
+    return GUTTER + (place - this.span.from) * this.perEvent;
+  }
+
+  top(row: number): number {
+    return PADDING + row * this.row;
+  }
+
+  barAt(rows: readonly Row[], x: number, y: number): Bar | undefined {
+    if (x < GUTTER) return undefined;
+    // The last match is drawn on top.
+    return rows[Math.floor((y - PADDING) / this.row)]?.bars.findLast(({ from, to }) => {
+      return this.x(from) <= x && x <= this.x(to);
+    });
+  }
+}

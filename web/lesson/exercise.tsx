@@ -1,0 +1,74 @@
+import { useSignal } from '@preact/signals';
+import { useEffect } from 'preact/hooks';
+import { type Exercise, solved } from '../../src/features/lessons/lesson.js';
+import { orderOf } from '../player/order.js';
+import { useSweep } from '../player/use-sweep.js';
+import { Preformatted } from '../preformatted.js';
+import type { SweepOutcome } from '../simulation/sweep.js';
+import { attempt, keepAttempt, ownProtocol, showSeed, solve } from './course.js';
+
+/** The line that the student edits, and the result for its current value. */
+export function ExerciseTask({ exercise }: { readonly exercise: Exercise }) {
+  const value = useSignal(attempt() ?? exercise.value);
+  const text = solved(exercise, value.value);
+  const { progress, outcome, start, stop } = useSweep(orderOf(text, 1, [], ownProtocol()));
+  useEffect(() => {
+    if (outcome === null || !('mark' in outcome) || !outcome.mark.isSolved) return;
+    solve(value.value);
+    showSeed(text);
+  }, [outcome]);
+  return (
+    <form
+      class="exercise"
+      onSubmit={(event) => {
+        event.preventDefault();
+        start();
+      }}
+    >
+      <label>
+        <code>{exercise.head.trim()}</code>
+        <input
+          value={value.value}
+          spellcheck={false}
+          autocapitalize="off"
+          onInput={(event) => {
+            value.value = event.currentTarget.value;
+            keepAttempt(value.value);
+          }}
+        />
+      </label>
+      <button type="submit" class="go" disabled={progress !== null}>
+        {progress === null ? 'Try it' : `Running … ${Math.round(progress * 100)} %`}
+      </button>
+      {progress !== null && (
+        <button type="button" onClick={stop}>
+          Stop
+        </button>
+      )}
+      <div role="status">{outcome !== null && <Result outcome={outcome} text={text} />}</div>
+      <Preformatted>
+        {text.split('\n').map((line, index) => (
+          <div key={index} class={index === exercise.open ? 'open' : ''}>
+            {line}
+          </div>
+        ))}
+      </Preformatted>
+    </form>
+  );
+}
+
+function Result({ outcome, text }: { readonly outcome: SweepOutcome; readonly text: string }) {
+  if ('problems' in outcome) return <p class="mark fail">✖ {outcome.firstProblem}</p>;
+  const { isSolved, feedback, seed, variant } = outcome.mark;
+  if (isSolved) return <p class="mark pass">✔ Solved. {feedback}</p>;
+  return (
+    <p class="mark fail">
+      ✖ Not yet: {feedback}
+      {seed !== null && (
+        <button type="button" onClick={() => showSeed(text, seed, variant)}>
+          Show seed {seed}
+        </button>
+      )}
+    </p>
+  );
+}

@@ -1,0 +1,130 @@
+// Keeps the address and the screen alike, so that Back, reload and a copied address all show what the user saw.
+import { batch, effect, signal } from '@preact/signals';
+import { forgetBranch, isBusy } from '../branch/branch.js';
+import { change as editLogs } from '../editor/draft.js';
+import { link, linkTo } from '../player/link.js';
+import { close, open } from '../player/simulator.js';
+import * as state from '../player/state.js';
+import { presenting } from '../player/viewport.js';
+import { currentOrder, exampleWith, isOutdated, lastRun, origin, type Shelf, text, writtenOrder } from './desk.js';
+import { pack, unpack } from './packed.js';
+
+/** The scenario of a first visit. Its lines are short enough for the editor not to wrap them. */
+const FIRST_SCENARIO = `scenario: leader-crash
+protocol: raft
+nodes: 5
+clients: 2
+run: { for: 4s, seeds: 20 }
+faults:
+  - at: 1s
+    crash: leader
+    for: 2s
+expect:
+  eventually:
+    - progress: true
+      within: 2s
+      after: crash
+`;
+
+/** Browsers refuse to change the address many times a second. */
+const WRITE_DELAY_MS = 300;
+
+/** Why the page does not show the scenario that the address named, or null. */
+export const linkProblem = signal<string | null>(null);
+/** True while the screen has not caught up with a new address. */
+const isReading = signal(true);
+
+/** Returns the parameters that name an example, or that contain any other text. */
+async function parametersOf(shelf: Shelf, scenario: string, from = origin.value): Promise<URLSearchParams> {
+  const example = exampleWith(shelf, scenario);
+  if (example !== undefined) return new URLSearchParams({ scenario: example.name });
+  const needsOrigin = from !== undefined && (from.protocol ?? from.files) !== undefined;
+  return new URLSearchParams({ ...(needsOrigin && { scenario: from.name }), text: await pack(scenario) });
+}
+
+/** The link has the editor's text. It has the moment and the user's actions only if the player shows a run of that text. */
+export async function linkToScreen(shelf: Shelf): Promise<string> {
+  const hasRun = state.animation.value !== null && !isOutdated.value;
+  const ofRun = hasRun
+    ? linkTo(state.order.value!, state.moment.value, state.branch.value)
+    : linkTo(currentOrder(shelf), null, null);
+  const present = presenting.value ? '&present' : '';
+  const [page, parameters] = ofRun.split('#');
+  return `${page}#${await parametersOf(shelf, text.value)}&${parameters}${present}`;
+}
+
+async function writeAddress(shelf: Shelf): Promise<void> {
+  const replaced = location.href;
+  const address = await linkToScreen(shelf);
+  if (location.href === replaced && !isReading.value) history.replaceState(null, '', address);
+}
+
+/** Opens an example or a draft as a new entry of the browser's history. */
+export async function navigate(shelf: Shelf, scenario: string, originName: string | undefined): Promise<void> {
+  await writeAddress(shelf);
+  origin.value = shelf.examples.find(({ name }) => name === originName);
+  history.pushState(null, '', `#${await parametersOf(shelf, scenario)}`);
+  await readAddress(shelf);
+}
+
+async function readAddress(shelf: Shelf): Promise<void> {
+  isReading.value = true;
+  const address = location.href;
+  const { examples } = shelf;
+  const { scenario: name, text: packed } = Object.fromEntries(link());
+  const named = examples.find((example) => example.name === name);
+  // A lecturer's own site opens with one of its scenarios.
+  const isBundled = examples.some((example) => example.name === 'raft/leader-crash');
+  const example = named ?? (isBundled ? undefined : examples[0]);
+  let linked = example?.text ?? FIRST_SCENARIO;
+  let problem = name !== undefined && named === undefined ? `This site has no example '${name}'.` : null;
+  try {
+    if (packed !== undefined) {
+      linked = await unpack(packed);
+      problem = null;
+    }
+  } catch (error) {
+    problem = error instanceof RangeError ? error.message : 'The scenario in this link is damaged or cut short.';
+  }
+  if (location.href !== address) return;
+  batch(() => {
+    close();
+    forgetBranch();
+    editLogs(null);
+    origin.value = example;
+    text.value = linked;
+    lastRun.value = linked;
+    presenting.value = problem === null && link().has('present');
+    linkProblem.value = problem && `${problem} Another scenario is shown instead.`;
+    // The link's seed, changes and time mean nothing for another scenario.
+    open({ order: writtenOrder(shelf), around: null }, problem === null);
+    isReading.value = false;
+  });
+}
+
+/** Until a run is ready, the player's moment and actions are not yet those that the address asks for. */
+function isLoading(): boolean {
+  if (isReading.value) return true;
+  if (isOutdated.value) return false;
+  return state.progress.value !== null || state.linkedBranch.value !== null || isBusy.value;
+}
+
+/** Returns a function that ends the synchronisation. */
+export function keepAddress(shelf: Shelf): () => void {
+  const read = () => void readAddress(shelf);
+  read();
+  addEventListener('hashchange', read);
+  const stop = effect(() => {
+    if (isLoading() || (linkProblem.value !== null && !isOutdated.value)) return;
+    // The effect runs again after any of these has changed. During playback, the moment changes with every frame.
+    void [text.value, state.order.value, state.branch.value, presenting.value];
+    void (state.playing.value || state.moment.value);
+    const address = location.href;
+    const timer = setTimeout(() => location.href === address && writeAddress(shelf), WRITE_DELAY_MS);
+    return () => clearTimeout(timer);
+  });
+  return () => {
+    removeEventListener('hashchange', read);
+    stop();
+  };
+}

@@ -1,0 +1,87 @@
+// The state of the playground: the editor's text, and the planted bug and changes that the player applies to it. The
+// run, the sweep and the address all derive from these.
+import { computed, signal } from '@preact/signals';
+import type { Order, RunOpening } from '../../src/report/page/opening.js';
+import type { Shelf as Embedded, Example } from '../../src/report/page/shelf.js';
+import { type ScenarioText, textsOf } from '../../src/scenario/text/scenario-text.js';
+import { EDITED_FILE, orderOf, seedIn } from '../player/order.js';
+import { open } from '../player/simulator.js';
+import * as state from '../player/state.js';
+import type { SweepRequest } from '../simulation/sweep.js';
+import { saveDraft } from './drafts.js';
+import type { Schema } from './schema.js';
+
+export type Shelf = Embedded<Schema>;
+
+export const text = signal('');
+/** The example from which the editor's text was derived. */
+export const origin = signal<Example | undefined>(undefined);
+/** The editor's text when the player last ran it. A run of edited logs has another text, which derives from this one. */
+export const lastRun = signal('');
+
+/** True if the player shows a run of an earlier text. */
+export const isOutdated = computed(() => {
+  const order = state.order.value;
+  return order !== null && (order.file === EDITED_FILE ? lastRun.value : order.text) !== text.value;
+});
+
+export function exampleWith({ examples }: Shelf, scenario: string): Example | undefined {
+  return [origin.value, ...examples].find((example) => example?.text === scenario);
+}
+
+export function edit(shelf: Shelf, edited: string): void {
+  if (edited === text.value) return;
+  if (exampleWith(shelf, edited) === undefined) saveDraft(edited, text.value, origin.value?.name);
+  text.value = edited;
+}
+
+/** Adds the files that a scenario refers to. Only the examples have such files, and several may use the same name. */
+export function sourceOf({ examples }: Shelf, scenario: string): ScenarioText {
+  const isNamed = ({ path }: { readonly path: string }) => scenario.includes(path.split('/').at(-1)!);
+  const fits = (example: Example | undefined) =>
+    example?.files !== undefined && [...example.files.bases, ...example.files.configs].some(isNamed);
+  const known = examples.filter((example) => example.text === scenario);
+  return { text: scenario, files: [origin.value, ...known, ...examples].find(fits)?.files };
+}
+
+/** Returns the modules of the protocol file that a scenario names. Several folders may have a file of that name. */
+export function protocolOf(shelf: Shelf, scenario: string): Order['protocol'] {
+  const texts = textsOf(sourceOf(shelf, scenario)).join('\n');
+  const fits = (example: Example | undefined) =>
+    example?.protocol !== undefined && texts.includes(example.protocol.path);
+  return [origin.value, ...shelf.examples].find(fits)?.protocol?.modules ?? null;
+}
+
+const firstSeedOf = (source: ScenarioText) => seedIn(textsOf(source).join('\n'));
+
+/** Requests the editor's text as it is written. An example keeps its file name, so that the displayed command works. */
+export function writtenOrder(shelf: Shelf): Order {
+  const source = sourceOf(shelf, text.value);
+  const order = { ...orderOf(text.value, firstSeedOf(source), [], protocolOf(shelf, text.value)), ...source };
+  return { ...order, file: exampleWith(shelf, text.value)?.file ?? order.file };
+}
+
+/** Requests the editor's text with the settings that the user has chosen in the player. */
+export function currentOrder(shelf: Shelf): Order {
+  const written = writtenOrder(shelf);
+  const shown = state.order.value;
+  if (shown === null || shown.file === EDITED_FILE) return written;
+  return {
+    ...written,
+    bug: shown.bug,
+    overrides: shown.overrides,
+    // An edit may choose other seeds, and may remove the variant.
+    seed: firstSeedOf(shown) === written.seed ? shown.seed : written.seed,
+    variant: shown.text === written.text ? shown.variant : null,
+  };
+}
+
+export function sweepRequest(shelf: Shelf): SweepRequest {
+  const { file, text, files, bug, overrides, protocol } = currentOrder(shelf);
+  return { file, text, files, bug, overrides, protocol };
+}
+
+export function run(shelf: Shelf, choice: Partial<Order> = {}, around: RunOpening['around'] = null): void {
+  lastRun.value = text.value;
+  open({ order: { ...currentOrder(shelf), ...choice }, around }, false);
+}

@@ -1,0 +1,60 @@
+import { navigate } from './address.js';
+import { exampleWith, type Shelf, text } from './desk.js';
+import { type Draft, deleteDraft, drafts } from './drafts.js';
+
+/** Chooses one of the user's drafts or an example. */
+export function Picker({ shelf }: { readonly shelf: Shelf }) {
+  const { examples } = shelf;
+  const folders = [...new Set(examples.map(({ name }) => name.split('/')[0]!))];
+  const stored = drafts();
+  const draft = stored.find((each) => each.text === text.value);
+  const choose = (value: string) => {
+    const example = examples.find(({ name }) => name === value);
+    const chosen = stored.find(({ key }) => key === value);
+    navigate(shelf, (example ?? chosen)!.text, example?.name ?? chosen!.origin);
+  };
+  return (
+    <div class="picker">
+      <select
+        aria-label="Example scenarios"
+        value={exampleWith(shelf, text.value)?.name ?? draft?.key ?? ''}
+        onChange={(event) => choose(event.currentTarget.value)}
+      >
+        <option value="" disabled>
+          Choose an example …
+        </option>
+        {stored.length > 0 && (
+          <optgroup label="your drafts">
+            {stored.map((each) => (
+              <option key={each.key} value={each.key}>
+                {labelOf(each)}
+              </option>
+            ))}
+          </optgroup>
+        )}
+        {folders.map((folder) => (
+          <optgroup key={folder} label={folder}>
+            {examples
+              .filter(({ name }) => name.startsWith(`${folder}/`))
+              .map(({ name, about }) => (
+                <option key={name} value={name} title={about}>
+                  {name.slice(folder.length + 1)}
+                </option>
+              ))}
+          </optgroup>
+        ))}
+      </select>
+      {draft !== undefined && (
+        <button type="button" onClick={() => confirm('Remove this draft from the list?') && deleteDraft(draft.text)}>
+          Delete draft
+        </button>
+      )}
+    </div>
+  );
+}
+
+function labelOf({ text, savedMs }: Draft): string {
+  const name = /^scenario: *(\S+)/m.exec(text)?.[1] ?? 'unnamed';
+  if (savedMs === undefined) return `draft ${name}`;
+  return `draft ${name}, ${new Date(savedMs).toLocaleString(undefined, { dateStyle: 'short', timeStyle: 'short' })}`;
+}
