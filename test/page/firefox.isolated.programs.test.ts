@@ -15,18 +15,18 @@ it.skipIf(executablePath === undefined && process.env.CI === undefined)(
   async () => {
     const directory = temporaryDirectory();
     splitbrain(['learn', '--site', '.', 'who-leads', 'scenarios/paxos/happy-path.yaml'], { directory });
-    const { stdout } = splitbrain(['replay', 'paxos/happy-path', '--seed', '3']);
-    // This channel drives an unmodified Firefox, through WebDriver BiDi.
+    const { stdout } = splitbrain(['run', 'paxos/happy-path', '--seed', '3', '--reporter', 'ndjson']);
+    // This channel drives an unmodified Firefox, through WebDriver BiDi. Since 1.65, Playwright sends a command that
+    // Firefox ESR 153 does not know, so package.json pins an earlier version.
     const browser = await firefox.launch({ channel: 'moz-firefox', executablePath: executablePath! });
     onTestFinished(() => browser.close());
-    // Firefox ESR cannot emulate media features.
-    const page = await browser.newPage({ colorScheme: null, contrast: null, forcedColors: null, reducedMotion: null });
+    const page = await browser.newPage();
     const errors: string[] = [];
     page.on('pageerror', ({ message }) => errors.push(message));
     const site = pathToFileURL(directory);
 
     await page.goto(`${site}/playground.html#scenario=paxos/happy-path&seed=3&details`);
-    expect(stdout).toContain(await page.locator('.hash code').textContent());
+    expect(stdout).toContain(`"${await page.locator('.hash code').textContent()}"`);
     await page.locator('.cm-content').fill('scenario: mine\nprotocol: paxos\nrun: { for: 1s, seeds: 2 }');
     await page.getByRole('button', { name: 'Run all seeds' }).click();
     await page.getByRole('heading', { name: 'PASS 2 of 2 seeds' }).waitFor();
