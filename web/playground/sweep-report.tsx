@@ -6,6 +6,9 @@ import type { SeedToWatch, SweepOutcome } from '../simulation/sweep.js';
 /** Below this window width, the report has shorter lines. */
 const WIDE_FROM = 1000;
 
+/** The arrow keys scroll the report, and must not step through the hidden run. */
+const keepFromPlayer = (event: Event) => event.stopPropagation();
+
 interface Props {
   readonly outcome: SweepOutcome;
   readonly onWatch: (seed: SeedToWatch) => void;
@@ -21,24 +24,24 @@ export function SweepReport({ outcome, onWatch, onClose }: Props) {
   );
   if ('problems' in outcome) {
     return (
-      <main class="swept" aria-busy="false">
+      <main class="swept" aria-busy="false" onKeyDown={keepFromPlayer}>
         <header>
           {back}
           <h1 class="fail">The scenario cannot run</h1>
         </header>
-        <Preformatted class="wrapped">{outcome.problems}</Preformatted>
+        <Preformatted class="refusal">{outcome.problems}</Preformatted>
       </main>
     );
   }
   const { verdict, headline, report, toWatch } = outcome;
   return (
-    <main class="swept" aria-busy="false">
+    <main class="swept" aria-busy="false" onKeyDown={keepFromPlayer}>
       <header>
         {back}
         <h1 class={verdict}>{headline}</h1>
       </header>
       {[...groupBy(toWatch, ({ variant }) => variant)].map(([variant, seeds]) => (
-        <p key={variant} class="watch">
+        <p key={variant} class="to-watch">
           {variant !== null && <b class={seeds[0]!.verdict}>{variant}</b>}
           {seeds.map((each) => (
             <button type="button" key={each.seed} onClick={() => onWatch(each)}>
