@@ -65,6 +65,15 @@ describe.skipIf(missing !== null)('the diagram of a history', () => {
     }
   });
 
+  it('labels a conflict within one process on a phone', async () => {
+    const writes = Array.from({ length: 20 }, (_, index) => call(0, 'write', String(1000 + index)));
+    const { page } = await diagramOf(writes.join('') + call(0, 'read', 'nil', '1000'));
+    await page.setViewportSize({ width: 360, height: 800 });
+    expect((await labelsOn(page)).slice(0, 3)).toMatchObject(
+      ['write 1000', 'write 1019', 'read → 1000'].map((text) => ({ who: 'process 0', text, isOnScreen: true })),
+    );
+  });
+
   it('offers no conflict if the history holds', async () => {
     const { page } = await diagramOf(call(0, 'write', '1') + call(1, 'read', 'nil', '1'));
     expect(await page.getByRole('button', { name: 'Show conflict' }).count()).toBe(0);

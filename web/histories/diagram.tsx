@@ -9,7 +9,7 @@ import { barsOf, GUTTER, isInConflict, rowsOf, Scale, spanOf, zoomed } from './l
 const FIRST_OPERATIONS = 30;
 const ZOOM_STEP = 2;
 
-/** Draws operations as bars in event order, with one row per process. */
+/** Draws operations as bars in event order, in rows that name their processes. */
 export function HistoryDiagram({ picture }: { readonly picture: HistoryPicture }) {
   const { bars, conflict, whole, keys, kinds } = useMemo(() => {
     const { operations } = picture;
@@ -99,7 +99,7 @@ export function HistoryDiagram({ picture }: { readonly picture: HistoryPicture }
         }}
       >
         <Picture
-          label={`${picture.operations.length} operations, one row per process`}
+          label={`${picture.operations.length} operations, by process`}
           draw={draw}
           drags
           onPoint={(x, y, { width }, event) => {

@@ -1,7 +1,7 @@
 import type { PicturedOperation } from '../../src/report/page/history-picture.js';
 import type { Frame } from '../player/pictures/canvas.js';
 import { inkOn, sans, theme } from '../player/pictures/theme.js';
-import { GUTTER, isInConflict, type Row, Scale, type Span } from './layout.js';
+import { GUTTER, type Row, Scale, type Span } from './layout.js';
 
 /** The kinds of operation, with their colours and their words in the legend. */
 export const KINDS = {
@@ -46,13 +46,8 @@ export function drawDiagram(frame: Frame, rows: readonly Row[], span: Span, poin
     pen.textAlign = 'right';
     pen.fillText(who.length > 12 ? `…${who.slice(-11)}` : who, GUTTER - 2 * GAP, middle);
     pen.textAlign = 'left';
-    const conflicting = boxes.filter((_, place) => isInConflict(bars[place]!));
-    const taken = labelConflict(frame, conflicting);
-    for (const [place, box] of boxes.entries()) {
-      const next = boxes[place + 1]?.left ?? width;
-      const isCovered = taken.some(({ left, right }) => left < next && right > box.left);
-      if (box.operation.part === null && !isCovered) label(frame, box, next);
-    }
+    for (const [place, box] of boxes.entries())
+      label(frame, box, { from: boxes.length === 1 ? GUTTER : box.left, to: boxes[place + 1]?.left ?? width });
   }
 }
 
@@ -72,44 +67,22 @@ function drawBar({ pen, width }: Frame, box: Box, isPointed: boolean): void {
   pen.strokeRect(...area);
 }
 
-function writeInside({ pen }: Frame, box: Box, text: string): void {
-  pen.fillStyle = box.operation.end === null ? theme().ink : inkOn(colourOf(box));
-  pen.fillText(text, box.left + GAP, box.middle);
-}
-
-/** Writes a label in its bar or after it, or shortens it. `next` is where the next bar begins. */
-function label(frame: Frame, box: Box, next: number): void {
-  const { pen } = frame;
-  const text = box.operation.label;
-  const needed = pen.measureText(text).width;
-  const room = box.right - box.left - 2 * GAP;
-  if (needed > room && needed + 2 * GAP < next - box.right) {
-    pen.fillStyle = theme().ink;
-    pen.fillText(text, box.right + GAP, box.middle);
-  } else if (room >= Math.min(needed, READABLE.width)) writeInside(frame, box, shortened(pen, text, room));
-}
-
-/** Every operation in the conflict gets its label, if necessary over other bars. Returns the places of those labels. */
-function labelConflict(frame: Frame, boxes: readonly Box[]): readonly { left: number; right: number }[] {
-  const { pen, width } = frame;
-  let free = GUTTER;
-  return boxes.flatMap((box, place) => {
-    const text = shortened(pen, box.operation.label, width - GUTTER - 2 * GAP);
-    const needed = pen.measureText(text).width + 2 * GAP;
-    if (needed <= box.right - box.left && box.left >= free) {
-      writeInside(frame, box, text);
-      free = box.right;
-      return [];
-    }
-    const fitsAfter = box.right + needed <= (boxes[place + 1]?.left ?? width);
-    const left = Math.max(free, fitsAfter ? box.right : box.left - needed);
-    free = Math.max(box.right, left + needed);
-    pen.fillStyle = theme().raised;
-    pen.fillRect(left, box.middle - box.height / 2, needed, box.height - 1);
-    pen.fillStyle = colourOf(box);
-    pen.fillText(text, left + GAP, box.middle);
-    return { left, right: left + needed };
-  });
+/** Writes a label in its bar, or in the free space around it. If it fits nowhere, it is shortened. */
+function label({ pen }: Frame, box: Box, free: { readonly from: number; readonly to: number }): void {
+  const { operation, left, right, middle } = box;
+  const { ink } = theme();
+  const needed = pen.measureText(operation.label).width;
+  const roomOf = (from: number, to: number) => Math.min(needed, to - from - 2 * GAP);
+  const before = roomOf(free.from, left);
+  const places = [
+    { x: left + GAP, room: roomOf(left, right), colour: operation.end === null ? ink : inkOn(colourOf(box)) },
+    { x: right + GAP, room: roomOf(right, free.to), colour: ink },
+    { x: left - GAP - before, room: before, colour: ink },
+  ];
+  const { x, room, colour } = places.reduce((best, place) => (place.room > best.room ? place : best));
+  if (room < Math.min(needed, READABLE.width)) return;
+  pen.fillStyle = colour;
+  pen.fillText(shortened(pen, operation.label, room), x, middle);
 }
 
 function shortened(pen: CanvasRenderingContext2D, text: string, room: number): string {

@@ -1,3 +1,4 @@
+import { groupBy } from '../../src/collections/maps.js';
 import type { PicturedOperation } from '../../src/report/page/history-picture.js';
 
 export const ROW = 24;
@@ -5,7 +6,7 @@ export const ROW = 24;
 export const GUTTER = 92;
 const PADDING = 4;
 
-/** With more processes than this, only those that have an operation in view get a row. */
+/** With more rows than this, only those that have an operation in view are shown. */
 const MOST_FIXED_ROWS = 40;
 /** Further rows make all rows thinner, because browsers limit the size of a canvas. */
 const MOST_ROWS = 120;
@@ -59,18 +60,18 @@ export function zoomed({ from, events }: Span, factor: number, anchor: number, w
   return { from: Math.max(whole.from, Math.min(whole.from + whole.events - scaled, start)), events: scaled };
 }
 
-/** Gives each process its own row. If there are many, those in the conflict come first, so that they are on the screen. */
+/**
+ * Each operation of the conflict gets a row at the top, where its label has room and is on the screen. The other
+ * operations lie in one row for each process.
+ */
 export function rowsOf(bars: readonly Bar[], span: Span): readonly Row[] {
-  const rows = new Map<number, { readonly process: number; readonly who: string; readonly bars: Bar[] }>();
-  for (const bar of bars) {
-    const { process, who } = bar.operation;
-    if (!rows.has(process)) rows.set(process, { process, who, bars: [] });
-    if (bar.from <= span.from + span.events && bar.to >= span.from) rows.get(process)!.bars.push(bar);
-  }
-  const all = [...rows.values()].sort((a, b) => a.process - b.process);
-  if (all.length <= MOST_FIXED_ROWS) return all;
-  const hasConflict = (row: Row) => Number(row.bars.some(isInConflict));
-  return all.filter((row) => row.bars.length > 0).sort((a, b) => hasConflict(b) - hasConflict(a));
+  const isInView = ({ from, to }: Bar) => from <= span.from + span.events && to >= span.from;
+  const rowOf = (own: readonly Bar[]): Row => ({ who: own[0]!.operation.who, bars: own.filter(isInView) });
+  const conflict = bars.filter(isInConflict).map((bar) => [bar]);
+  const others = bars.filter((bar) => !isInConflict(bar));
+  const processes = [...groupBy(others, ({ operation }) => operation.process)].sort(([a], [b]) => a - b);
+  const rows = [...conflict, ...processes.map(([, own]) => own)].map(rowOf);
+  return rows.length <= MOST_FIXED_ROWS ? rows : rows.filter((row) => row.bars.length > 0);
 }
 
 /** Converts between the diagram and its pixels, for drawing and for pointing alike. */
