@@ -29,7 +29,7 @@ export function SweepReport({ outcome, onWatch, onClose }: Props) {
           {back}
           <h1 class="fail">The scenario cannot run</h1>
         </header>
-        <Preformatted class="refusal">{outcome.problems}</Preformatted>
+        <Preformatted class="errors">{outcome.problems}</Preformatted>
       </main>
     );
   }
