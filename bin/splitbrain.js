@@ -12,6 +12,17 @@ if (process.versions.deno) {
   process.exitCode = 2;
 } else {
   if (process.versions.bun) console.error('warning: splitbrain does not support Bun. If this command fails, use Node.');
+  start();
+}
+
+function start() {
+  const root = require('node:path').dirname(__dirname);
+  const changed = require('./built-sources.js').changedSource(root);
+  if (changed !== null) {
+    console.error(`splitbrain's build is out of date, because ${changed} has changed. In ${root}, run: npm run build`);
+    process.exitCode = 70;
+    return;
+  }
   load().then(
     (cli) => cli.main(process.argv.slice(2)),
     (error) => {

@@ -12,7 +12,7 @@ const INPUTS = [
  * @param {string} path
  * @returns {string[]}
  */
-function filesAt(path) {
+export function filesAt(path) {
   if (!existsSync(path)) return [];
   if (!statSync(path).isDirectory()) return [path];
   const names = readdirSync(path).sort();

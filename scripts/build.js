@@ -7,10 +7,11 @@ import { join, normalize, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { rolldown } from 'rolldown';
+import { readSources } from '../bin/built-sources.js';
 import { buildAsyncRuntime } from './build-async.js';
 import { browserPackages, buildPage } from './build-page.js';
 import { buildSchema } from './build-schema.js';
-import { unlessBuilt } from './build-stamp.js';
+import { filesAt, unlessBuilt } from './build-stamp.js';
 import { buildTypes } from './build-types.js';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -176,7 +177,15 @@ function isSettingUpCheckout() {
 
 const needsTypes = !isSettingUpCheckout() && !process.argv.includes('--no-types');
 
+// Editors and file managers add and remove hidden files and backups, which the build does not read.
+const sources = filesAt(join(root, 'src')).filter((file) => /[\\/]\w[\w.-]*\.(ts|json)$/.test(file));
+const recordSources = readSources(
+  root,
+  sources.map((file) => relative(root, file)),
+);
+
 await Promise.all([
   unlessBuilt(root, 'code', buildCode),
   ...(needsTypes ? [unlessBuilt(root, 'types', buildTypes)] : []),
 ]);
+recordSources();

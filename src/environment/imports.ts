@@ -22,7 +22,7 @@ export function importsOf(file: string): readonly string[] {
     const real = realpathSync(file);
     const required = (cache[real]?.children ?? []).map(({ filename }) => filename);
     const imported = specifiersOf(real).flatMap((specifier) =>
-      /^\.{0,2}\//.test(specifier) ? [sourceOf(resolve(dirname(real), specifier))] : [],
+      /^\.{0,2}\//.test(specifier) ? [importedFile(specifier, real)] : [],
     );
     return [...imported, ...required].filter((path) => !isInstalled(path));
   } catch {
@@ -40,7 +40,24 @@ export function specifiersOf(file: string): readonly string[] {
   }
 }
 
-/** A TypeScript file may be imported by the name of its compiled JavaScript, or without an extension. */
-export function sourceOf(file: string): string {
-  return [file, file.replace(/js$/, 'ts'), `${file}.ts`].find(existsSync) ?? file;
+export function isTypeScript(file: string): boolean {
+  return /\.[cm]?tsx?$/.test(file);
+}
+
+/** Returns the names of the sources from which tsc would compile a JavaScript file of this name. */
+export function typeScriptNamesOf(name: string): readonly string[] {
+  const source = name.replace(/(\.[cm]?)js(x?)$/, '$1ts$2');
+  if (source === name) return [];
+  return name.endsWith('.js') ? [source, `${source}x`] : [source];
+}
+
+/**
+ * Returns the file to which a relative import leads. In TypeScript, the name of a compiled file means its source, and
+ * the extension may be omitted.
+ */
+export function importedFile(specifier: string, importer: string): string {
+  const file = resolve(dirname(importer), specifier);
+  const sources = typeScriptNamesOf(file);
+  const candidates = isTypeScript(importer) ? [...sources, file] : [file, ...sources];
+  return [...candidates, `${file}.ts`].find(existsSync) ?? file;
 }

@@ -7,7 +7,7 @@ import { existsSync } from 'node:fs';
 import module from 'node:module';
 import { basename, relative, resolve } from 'node:path';
 import type * as Esbuild from 'esbuild';
-import { loadEsbuild } from '../../environment/build-tools.js';
+import { compile } from '../../environment/compile/compile.js';
 import { importsOf } from '../../environment/imports.js';
 import { UsageError } from '../../options/usage-error.js';
 import type { NodeClass, ProtocolDefinition } from '../../protocols/kit/definition.js';
@@ -138,18 +138,9 @@ async function bundle(files: readonly string[], plugin: Esbuild.Plugin) {
   const contents = `${imports.join('\n')}\n__exports.push(${files.map((_, index) => `m${index}`)});`;
   const externals = new Set<string>();
   const build = async (format: 'cjs' | 'esm') => {
-    const { outputFiles } = await loadEsbuild().build({
-      stdin: { contents, resolveDir: resolve() },
-      bundle: true,
-      write: false,
-      format,
-      platform: 'neutral',
-      supported: { 'import-meta': false },
-      plugins: [externalsPlugin(externals), plugin],
-      tsconfigRaw: {},
-      logLevel: 'silent',
-    });
-    return outputFiles[0]!.text;
+    const plugins = [externalsPlugin(externals), plugin];
+    const profile = { format, platform: 'neutral', supported: { 'import-meta': false }, tsconfigRaw: {} } as const;
+    return (await compile({ contents, resolveDir: resolve() }, { ...profile, plugins })).code;
   };
   try {
     // Only the `esm` format permits top-level `await`. Any other error occurs in both formats.

@@ -2,7 +2,7 @@
  * Runs a bundle that uses top-level `await` to its end, synchronously, because a node is constructed in a single step.
  * esbuild compiles `await` to calls of `Promise`, and the bundle gets a `Promise` whose jobs this module runs.
  */
-import { loadEsbuild } from '../../environment/build-tools.js';
+import { lowerAwait } from '../../environment/compile/compile.js';
 
 type Callback = (value: unknown) => unknown;
 type Executor = (resolve: Callback, reject: Callback) => unknown;
@@ -78,8 +78,7 @@ export class UnfinishedAwait extends Error {
 
 /** Returns a function body that runs `code` by calling `__finish`, which must be bound to `finish`. */
 export async function withoutAwait(code: string): Promise<string> {
-  const supported = { 'async-await': false, 'async-generator': false, 'for-await': false };
-  const lowered = await loadEsbuild().transform(`return (async () => {\n${code}\n})();`, { supported });
+  const lowered = await lowerAwait(`return (async () => {\n${code}\n})();`);
   return `__finish((Promise) => {\n${lowered.code}\n});`;
 }
 

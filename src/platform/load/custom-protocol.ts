@@ -51,10 +51,9 @@ export async function importUserFile(path: string, file: string): Promise<{ read
 
 /** Finds a syntax error in a file or in its local imports, because Node reports none of their positions. */
 async function syntaxErrorIn(file: string, path: string): Promise<string | null> {
-  const { loadEsbuild } = await import('../../environment/build-tools.js');
-  const options = { bundle: true, write: false, packages: 'external', format: 'esm', logLevel: 'silent' } as const;
+  const { compile } = await import('../../environment/compile/compile.js');
   try {
-    await loadEsbuild().build({ ...options, entryPoints: [file], absWorkingDir: realpathSync(dirname(file)) });
+    await compile(file, { packages: 'external', format: 'esm', absWorkingDir: realpathSync(dirname(file)) });
     return null;
   } catch (error) {
     const { text, location } = (error as BuildFailure).errors?.[0] ?? {};

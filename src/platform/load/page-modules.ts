@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { init, parse } from 'es-module-lexer';
 import { loadEsbuild } from '../../environment/build-tools.js';
-import { sourceOf } from '../../environment/imports.js';
+import { importedFile, isTypeScript } from '../../environment/imports.js';
 import { UsageError } from '../../options/usage-error.js';
 import type { CarriedModules } from '../../report/page/opening.js';
 
@@ -52,7 +52,7 @@ class Carrier {
 
   private imported(name: string, from: string): number {
     if (name === 'splitbrain') return -1;
-    if (/^\.\.?\//.test(name)) return this.carry(sourceOf(resolve(dirname(from), name)));
+    if (/^\.\.?\//.test(name)) return this.carry(importedFile(name, from));
     throw new UsageError(
       `Cannot embed ${from} in a page: it imports '${name}', but only splitbrain and relative imports are available in a browser.`,
       'Bundle the protocol into one file, and use that file in the scenario.',
@@ -62,6 +62,6 @@ class Carrier {
 
 function scriptOf(file: string): string {
   const text = readFileSync(file, 'utf8');
-  if (!/\.[cm]?tsx?$/.test(file)) return text;
+  if (!isTypeScript(file)) return text;
   return loadEsbuild().transformSync(text, { loader: file.endsWith('x') ? 'tsx' : 'ts' }).code;
 }

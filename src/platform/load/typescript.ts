@@ -49,11 +49,11 @@ function createHooks(hasNativeSupport: boolean, loadPackage: NodeJS.Require): ob
   const files: typeof Files = loadPackage('node:fs');
   const typeScript = /^file:(?!.*\/node_modules\/)[^?]*\.m?ts(\?|$)/;
   return {
-    /** A TypeScript file may be imported by the name of its compiled JavaScript, or without an extension. */
+    /** Repeats the rule of `importedFile`, because the hooks thread cannot import it. */
     resolve(specifier: string, context: { readonly parentURL?: string }, next: Next<unknown>) {
       const { parentURL = '' } = context;
       if (!typeScript.test(parentURL) || !/^\.\.?\//.test(specifier)) return next(specifier, context);
-      const names = [specifier, specifier.replace(/js$/, 'ts'), `${specifier}.ts`];
+      const names = [specifier.replace(/(\.m?)js$/, '$1ts'), specifier, `${specifier}.ts`];
       return next(names.find((name) => files.existsSync(new URL(name, parentURL))) ?? specifier, context);
     },
     load(url: string, context: object, next: Next<{ readonly format?: string }>) {

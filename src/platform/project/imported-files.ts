@@ -1,10 +1,8 @@
-import { readFileSync } from 'node:fs';
-import { extname, resolve } from 'node:path';
-import type { BuildFailure, Loader, Metafile, Plugin } from 'esbuild';
-import { loadEsbuild, withEsbuildRestart } from '../../environment/build-tools.js';
+import { resolve } from 'node:path';
+import type { BuildFailure, Metafile, Plugin } from 'esbuild';
+import { compile, SCRIPT } from '../../environment/compile/compile.js';
 import { isInstalled } from '../../environment/files.js';
 
-const SCRIPT = /\.[cm]?[jt]sx?$/;
 /** Captures `load` in `const load = createRequire(…)`. */
 const LOADER_DECLARATION = /\b(\w+)\s*(?::\s*[\w.]+\s*)?=\s*(?:\w+\.)?createRequire\(/g;
 
@@ -15,7 +13,7 @@ const LOADER_DECLARATION = /\b(\w+)\s*(?::\s*[\w.]+\s*)?=\s*(?:\w+\.)?createRequ
 export async function importedFiles(entry: string): Promise<readonly string[]> {
   // Scripts are recorded as they load, because the bundler reports no inputs if one of them has an error.
   const scripts = new Set<string>();
-  const attempt = (absent: readonly string[]) => withEsbuildRestart(() => link(entry, absent, scripts));
+  const attempt = (absent: readonly string[]) => link(entry, absent, scripts);
   const named = await attempt([])
     .catch((failure) => attempt(unresolvedIn(failure)))
     .then(namedFilesIn, () => []);
@@ -23,17 +21,15 @@ export async function importedFiles(entry: string): Promise<readonly string[]> {
 }
 
 async function link(entry: string, absent: readonly string[], scripts: Set<string>): Promise<Metafile> {
-  const { metafile } = await loadEsbuild().build({
-    entryPoints: [entry],
-    absWorkingDir: resolve(),
-    bundle: true,
-    write: false,
-    metafile: true,
+  const { metafile } = await compile(entry, {
     platform: 'node',
     format: 'esm',
     external: ['splitbrain', ...absent],
-    logLevel: 'silent',
-    plugins: [localScripts(scripts)],
+    plugins: [onlyLocalScripts],
+    rewrite(source, path) {
+      scripts.add(path);
+      return source.includes('createRequire') ? withLoaderImports(source) : source;
+    },
   });
   return metafile;
 }
@@ -54,21 +50,15 @@ function namedFilesIn({ inputs }: Metafile): readonly string[] {
   return named.map(({ path }) => resolve(path.replace(/ with \{.*/, ''))).filter((file) => !isInstalled(file));
 }
 
-/** Adds the local scripts to `found`, and saves the bundler from reading any other file. */
-function localScripts(found: Set<string>): Plugin {
-  return {
-    name: 'local-scripts',
-    setup(build) {
-      build.onLoad({ filter: /./, namespace: 'file' }, ({ path }) => {
-        if (isInstalled(path) || !SCRIPT.test(path)) return { contents: 'module.exports = {};' };
-        found.add(path);
-        const code = readFileSync(path, 'utf8');
-        if (!code.includes('createRequire')) return undefined;
-        return { contents: withLoaderImports(code), loader: extname(path).replace(/^\.[cm]?/, '') as Loader };
-      });
-    },
-  };
-}
+/** Saves the bundler from reading packages and data files. */
+const onlyLocalScripts: Plugin = {
+  name: 'only-local-scripts',
+  setup(build) {
+    build.onLoad({ filter: /./, namespace: 'file' }, ({ path }) =>
+      isInstalled(path) || !SCRIPT.test(path) ? { contents: 'module.exports = {};' } : undefined,
+    );
+  },
+};
 
 /** Appends an import for each module that is loaded through `createRequire`, which the bundler does not follow. */
 function withLoaderImports(code: string): string {

@@ -3,8 +3,8 @@
 // an enum is an ordinary object, as it is in Node.
 import { resolve } from 'node:path';
 import type { Metafile } from 'esbuild';
+import { inlineMapOf } from '../../../environment/compile/error-places.js';
 import { applyEdits, type Edit, lineBreaksIn } from './edits.js';
-import { inlineMapOf } from './error-places.js';
 import { NO_DECLARATOR } from './idioms.js';
 
 export const MAY_HAVE_ENUM = /\benum\s+[\w$]+\s*\{/;

@@ -22,6 +22,8 @@ import { BuildError, type BuildKind, type GoPackage, GoTool } from './go-tool.js
 /** Several builds of a package are kept, because a command that is still running may need an older one. */
 const BUILDS_KEPT = 4;
 const EXECUTABLE = 0o777;
+/** Go splits `GOFLAGS` at spaces. Quotes count only at the start of a word, and there are no escapes. */
+const GOFLAGS_WORD = /(['"])(.*?)\1|\S+/gs;
 
 export function digestOf(content: Uint8Array | string): string {
   return createHash('sha256').update(content).digest('hex').slice(0, 16);
@@ -75,11 +77,20 @@ function compile(target: GoPackage, kind: BuildKind, output: string): void {
       ? null
       : { ...overlayForLibrary(go, kind), ...(kind === 'sockets' && overlayForDependencies(go)) };
     const flags = overlay === null ? [] : ['-overlay', writeOverlay(overlay, scratch)];
-    go.run('build', '-trimpath', '-buildvcs=false', '-ldflags=-s=false', ...flags, '-o', output, target.name);
+    go.run('build', '-trimpath', '-buildvcs=false', ...linkerFlags(go), ...flags, '-o', output, target.name);
   } finally {
     stopProgress?.();
     rmSync(scratch, { recursive: true, force: true });
   }
+}
+
+/**
+ * Returns the user's linker flags, changed so that the binary keeps its function names. Go does not combine `-ldflags`:
+ * the last one that matches a package replaces all others, including those in `GOFLAGS`.
+ */
+function linkerFlags({ settings }: GoTool): readonly string[] {
+  const given = [...settings.GOFLAGS.matchAll(GOFLAGS_WORD)].map(([word, , quoted]) => quoted ?? word);
+  return ['-ldflags=', ...given.filter((flag) => /^--?ldflags=/.test(flag))].map((flag) => `${flag} -s=false`);
 }
 
 /**

@@ -22,12 +22,9 @@ export interface GoPackage {
   readonly name: string;
 }
 
-interface Settings {
-  readonly GOROOT: string;
-  readonly GOVERSION: string;
-  readonly GOMODCACHE: string;
-  readonly GOMOD: string;
-}
+const SETTINGS = ['GOROOT', 'GOVERSION', 'GOMODCACHE', 'GOMOD', 'GOFLAGS'] as const;
+
+type Settings = Readonly<Record<(typeof SETTINGS)[number], string>>;
 
 /** The `go` command, set up to compile one package. */
 export class GoTool {
@@ -44,7 +41,7 @@ export class GoTool {
     const platform =
       kind === 'native' ? { GOOS: 'linux', GOARCH: 'amd64' } : { GOOS: 'wasip1', GOARCH: 'wasm', CGO_ENABLED: '0' };
     this.env = { ...process.env, ...platform, PWD: target.directory };
-    this.settings = JSON.parse(this.run('env', '-json', 'GOROOT', 'GOVERSION', 'GOMODCACHE', 'GOMOD')) as Settings;
+    this.settings = JSON.parse(this.run('env', '-json', ...SETTINGS)) as Settings;
     if (kind === 'native' || !this.isInModuleCache(this.settings.GOROOT)) return;
     // Go refuses overlays in the module cache, where it also keeps the toolchains that it downloads.
     const GOROOT = join(scratch, 'go');
