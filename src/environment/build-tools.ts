@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type * as Acorn from 'acorn';
 import type * as Walk from 'acorn-walk';
 import type * as Esbuild from 'esbuild';
+import type * as Scopes from 'eslint-scope';
 import type * as Tsconfig from 'get-tsconfig';
 import { UsageError } from '../options/usage-error.js';
 import { packageRoot } from './package-root.js';
@@ -13,6 +14,7 @@ const packages = () => module.createRequire(join(packageRoot(), 'package.json'))
 const load = (name: string) => packages()(name);
 
 export const loadParser = (): typeof Acorn => load('acorn');
+export const loadScopeAnalyser = (): typeof Scopes => load('eslint-scope');
 export const loadTsconfigReader = (): typeof Tsconfig => load('get-tsconfig');
 export const loadWalker = (): typeof Walk => load('acorn-walk');
 

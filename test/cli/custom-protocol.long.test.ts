@@ -129,6 +129,14 @@ describe('a custom protocol', () => {
     expect(splitbrain(['run', 'ring.yaml'], { directory: directoryWith('ring.ts', typed) }).code).toBe(0);
   });
 
+  it('may import TypeScript by the name of a compiled file that lies beside it', () => {
+    const directory = directoryWith('ring.ts', "export { default } from './rules.js';");
+    writeFileSync(join(directory, 'rules.ts'), ring);
+    writeFileSync(join(directory, 'rules.js'), "throw new Error('old output of tsc');");
+    const { code, stderr } = splitbrain(['run', 'ring.yaml'], { directory });
+    expect(code, stderr).toBe(0);
+  });
+
   it('may be several TypeScript files in a CommonJS package that has tsx', () => {
     const directory = directoryWith('ring.ts', "export { default } from './first.ts';");
     // Like tsx, this loader treats a file as CommonJS unless a resolve hook has given it a format.

@@ -70,6 +70,7 @@ export const table: Readonly<Record<string, Permissions>> = {
       'esbuild',
       'acorn',
       'acorn-walk',
+      'eslint-scope',
       'get-tsconfig',
     ],
   },
@@ -80,6 +81,7 @@ export const table: Readonly<Record<string, Permissions>> = {
     packages: [
       ...['@exodus', 'buffer', '@jridgewell', '@noble', 'events', 'pako', 'web-streams-polyfill', 'dot-properties'],
       ...['yaml', 'es-module-lexer', 'picomatch', 'esbuild', 'acorn', 'acorn-walk', 'get-tsconfig'],
+      ...['eslint-scope', 'magic-string'],
     ],
   },
   picture: { directories: withPrograms, types: [], packages: ['valibot'] },

@@ -25,7 +25,7 @@ const reporterNames: Vocabulary = {
   home: 'src/report/reporters/',
   exceptions: [
     { name: 'default', path: /^src\/(scenario|options)\//, because: 'fields have defaults, and so has the nemesis' },
-    { name: 'default', path: /\/main-tests\.ts$/, because: 'it is the name of an export' },
+    { name: 'default', path: /\/(main-tests|own-start)\.ts$/, because: 'it is the name of an export' },
     { name: 'baseline', path: /^src\/platform\/project\//, because: 'it is a field of the project file' },
     { name: 'verbose', path: /^src\/api\/functions\.ts$/, because: 'it is an option of the library' },
     { name: 'csv', path: /\/histories\//, because: 'it is a format of histories' },

@@ -36,7 +36,7 @@ const sources = {
     { 'a.json': '2' },
   ),
   'TypeScript beside JavaScript': importing('./a.b', { 'src/a.b.js': OLD }, { 'src/a.b.ts': NEW }),
-  'JavaScript beside TypeScript': importing('./a.js', { 'src/a.ts': OLD }, { 'src/a.js': NEW }),
+  'the source of a compiled file': importing('./a.js', { 'src/a.js': OLD }, { 'src/a.ts': NEW }),
   'a file beside a directory': importing('./a', { 'src/a/index.ts': OLD }, { 'src/a.ts': NEW }),
   'a second index': importing('./a', { 'src/a/index.js': OLD }, { 'src/a/index.ts': NEW }),
   'an optional file in a new directory': edit(optional('../local/deep/a'), {}, { 'local/deep/a.js': NEW }),
@@ -130,10 +130,10 @@ const manifests = {
     { 'lib/index.js': OLD, 'lib/b.js': NEW },
     { 'lib/package.json': json({ main: 'b.js' }) },
   ),
-  'a package.json without side effects': importing(
+  'a package.json that makes TypeScript an ES module': importing(
     '../lib/deep/a',
-    { 'lib/deep/a.js': OLD },
-    { 'lib/package.json': json({ sideEffects: false }) },
+    { 'lib/deep/a.ts': 'export {}; console.log(typeof module);' },
+    { 'lib/package.json': json({ type: 'module' }) },
   ),
   'a new target of a subpath import': importing(
     '#store',

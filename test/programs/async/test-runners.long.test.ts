@@ -109,6 +109,7 @@ const REPLACEMENTS = {
 };
 const UNSUPPORTED = {
   'creates a mock': 'define(() => vi.fn());',
+  'uses test.mock': "define(() => nodeTest.mock.method(Math, 'abs'));",
   'calls a mock': 'define(vi.fn());',
   'reads a mock': 'const { calls } = vi.fn().mock; define(() => assert.equal(calls.length, 0));',
   'asserts on a mock': 'const spy = vi.fn(); define(() => expect(spy).not.toHaveBeenCalled());',

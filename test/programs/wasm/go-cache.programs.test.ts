@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
@@ -24,6 +24,21 @@ describe.runIf(isInPath('go', process.env))('the cache of Go builds', () => {
       damage(path);
       expect(digestOf(readFileSync(build(directory))), name).toBe(expected);
     }
+  });
+
+  it.each([
+    ['', 'safe'],
+    ['-ldflags=-X=main.mode=fast', 'fast'],
+    ["-tags=a '--ldflags=all=-s -X main.mode=fast'", 'fast'],
+  ])('follows the linker flags in GOFLAGS=%s, and keeps the function names', (flags, mode) => {
+    vi.stubEnv('GOFLAGS', flags);
+    const source = 'package main\nvar mode = "safe"\nfunc main() { println("<" + mode) }\n';
+    const path = build(directoryWith({ 'go.mod': 'module a\n', 'a.go': source }));
+    const program = `const wasi = new (require('wasi').WASI)({ version: 'preview1' });
+      const module = new WebAssembly.Module(require('fs').readFileSync(process.argv[1]));
+      require('assert').equal(WebAssembly.Module.customSections(module, 'name').length, 1);
+      wasi.start(new WebAssembly.Instance(module, wasi.getImportObject()));`;
+    expect(spawnSync(process.execPath, ['-e', program, path], { encoding: 'utf8' }).stderr).toContain(`<${mode}`);
   });
 
   it('can be named by a relative path', () => {

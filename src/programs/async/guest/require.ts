@@ -1,9 +1,10 @@
 import type { Port, ProgramInfo } from '../port.js';
 import { Buffer } from './buffer.js';
+import type { Module } from './common-js.js';
 import { attributeToGap, unsupported } from './state.js';
 
 /** Returns the `require` function that remains after bundling. */
-export function createRequire(port: Port, program: ProgramInfo): (name: string) => unknown {
+export function createRequire(port: Port, program: ProgramInfo, main: Module): (name: string) => unknown {
   const require = (name: string) => load(name, port, program);
   function resolve(name: string): never {
     if (program.absent.includes(name)) require(name);
@@ -15,7 +16,6 @@ export function createRequire(port: Port, program: ProgramInfo): (name: string) 
     if (typeof files !== 'object' || !files.some((file) => file.endsWith('.node'))) unsupported(feature);
     throw missingBecauseOf(name, `The native addon ${name}`);
   }
-  const main = { id: '.', filename: program.script, path: program.script.replace(/\/[^/]*$/, ''), paths: [] };
   return Object.assign(require, { resolve, main, cache: {}, extensions: {} });
 }
 

@@ -1,43 +1,48 @@
-import type { AnyNode, AssignmentProperty, Identifier, MemberExpression, Property } from 'acorn';
-import { appendTo } from '../../../collections/maps.js';
+import type { AnyNode, AssignmentProperty, MemberExpression, Program, Property } from 'acorn';
+import type { analyze } from 'eslint-scope';
+import { loadParser, loadScopeAnalyser, loadWalker } from '../../../environment/build-tools.js';
 
-/** A place that declares a variable or assigns to it. */
+type Scope = NonNullable<ReturnType<typeof analyze>['globalScope']>['childScopes'][number];
+type Variable = NonNullable<ReturnType<Scope['set']['get']>>;
+type Definition = Variable['defs'][number];
+
+/** A value that a variable receives, and the keys by which that value is destructured. */
 interface Write {
-  readonly id: Identifier;
-  /** Where a declaration is visible. An assignment has no scope. */
-  readonly scope: AnyNode | undefined;
-  /** The node that supplies the value. A declaration without a value has none. */
-  readonly value: AnyNode | null | undefined;
-  /** The keys by which the value is destructured. */
+  readonly value: AnyNode | undefined;
   readonly keys: readonly string[];
 }
 
-const PATTERN = /Pattern$|^(Identifier|Property|RestElement)$/;
-const FUNCTION_SCOPE = /Function|^(Program|StaticBlock)$/;
-const BLOCK_SCOPE = /^(Program|StaticBlock|BlockStatement|SwitchStatement|For)/;
 const UNKNOWN = '?';
+const UNKNOWN_WRITE: Write = { value: undefined, keys: [] };
 /** Variables may be assigned to each other in a cycle. */
 const MAX_DEPTH = 12;
+/** The analysis distinguishes only the versions before and after block scopes. */
+const ECMA_VERSION = 2022;
+
+/** Parses code for `Bindings`. All trees have nodes of the same shape, so that the parser stays optimised. */
+export function parse(code: string, sourceType: 'module' | 'script'): Program {
+  const options = { locations: true, ranges: true, allowReturnOutsideFunction: true };
+  return loadParser().parse(code, { ecmaVersion: 'latest', sourceType, ...options });
+}
 
 /** Tells Node's globals and modules from a program's own variables of the same names. */
 export class Bindings {
-  private readonly writes = new Map<string, Write[]>();
+  private readonly program: Program;
+  /** Most programs raise no question, so their scopes are never analysed. */
+  private outermost: Scope | undefined;
 
-  /** An ancestor walk with these visitors must precede all questions. */
-  readonly visitors: object = Object.fromEntries(
-    ['VariablePattern', 'ImportSpecifier', 'ImportDefaultSpecifier', 'ImportNamespaceSpecifier'].map((type) => [
-      type,
-      (node: AnyNode, _: unknown, ancestors: readonly AnyNode[]) => {
-        const write = writeOf(node, ancestors);
-        appendTo(this.writes, write.id.name, write);
-      },
-    ]),
-  );
+  constructor(program: Program) {
+    this.program = program;
+  }
 
-  /** Returns the innermost declaration of a name that is visible at a node. */
-  declarationOf(name: string, { start }: AnyNode): Write | undefined {
-    const visible = this.writes.get(name)?.filter(({ scope }) => scope && scope.start <= start && start < scope.end);
-    return visible?.sort((a, b) => b.scope!.start - a.scope!.start || a.scope!.end - b.scope!.end)[0];
+  /** Returns the variable that a name refers to at a node, unless it is a global. */
+  declarationOf(name: string, { start }: AnyNode): Variable | undefined {
+    const contains = ({ block }: Scope) => block.range![0] <= start && start < block.range![1];
+    let found: Variable | undefined;
+    this.outermost ??= this.analyse();
+    for (let scope: Scope | undefined = this.outermost; scope; scope = scope.childScopes.find(contains))
+      found = scope.set.get(name) ?? found;
+    return found;
   }
 
   /** Returns what an expression refers to, such as `Map.groupBy` or `node:util.diff`. An unknown part is `?`. */
@@ -63,10 +68,29 @@ export class Bindings {
     if (/^globalThis\d*$/.test(node.name)) return 'globalThis';
     const declaration = this.declarationOf(node.name, node);
     if (declaration === undefined) return node.name;
-    const { start, end } = declaration.scope!;
-    const inScope = this.writes.get(node.name)!.filter(({ id, value }) => value && start <= id.start && id.end <= end);
-    const [only, other] = inScope.filter(({ id }) => this.declarationOf(id.name, id) === declaration);
-    return only === undefined || other !== undefined ? UNKNOWN : only.keys.reduce(memberOf, follow(only.value!));
+    const [only, other] = this.writesOf(declaration);
+    return only === undefined || other !== undefined ? UNKNOWN : only.keys.reduce(memberOf, follow(only.value));
+  }
+
+  private analyse(): Scope {
+    const { sourceType } = this.program;
+    // Without `nodejsScope`, the uses of a script's top-level variables would not be resolved.
+    const options = { ecmaVersion: ECMA_VERSION, sourceType, nodejsScope: sourceType === 'script', ignoreEval: true };
+    return loadScopeAnalyser().analyze(this.program as never, options).globalScope!;
+  }
+
+  private writesOf({ defs, references }: Variable): readonly Write[] {
+    const targets = new Set(references.filter((each) => each.isWrite()).map(({ identifier }) => identifier as AnyNode));
+    const declared = defs.filter(({ type }) => type !== 'Variable').map(importedBy);
+    return [...declared, ...[...targets].map((target) => this.writeTo(target))];
+  }
+
+  private writeTo(target: AnyNode): Write {
+    const isWrite = (type: string) => type === 'AssignmentExpression' || type === 'VariableDeclarator';
+    const write = loadWalker().findNodeAround(this.program, target.start, isWrite)?.node as AnyNode | undefined;
+    if (write?.type === 'AssignmentExpression') return { value: write.right, keys: keysTo(target, write.left) };
+    if (write?.type !== 'VariableDeclarator') return UNKNOWN_WRITE;
+    return { value: write.init ?? undefined, keys: keysTo(target, write.id) };
   }
 }
 
@@ -100,24 +124,15 @@ function moduleNamed(source: AnyNode | undefined): string {
   return name === 'process' ? name : `node:${name}`;
 }
 
-function writeOf(node: AnyNode, ancestors: readonly AnyNode[]): Write {
-  if ('local' in node) {
-    const keys = 'imported' in node ? [nameOf(node.imported)] : [];
-    return { id: node.local as Identifier, scope: ancestors[0], value: ancestors.at(-2), keys };
-  }
-  const id = node as Identifier;
-  const at = ancestors.findLastIndex(({ type }) => !PATTERN.test(type));
-  const owner = ancestors[at]!;
-  const keys = ancestors.slice(at + 1, -1).map((pattern) => {
-    const property = pattern.type === 'ObjectPattern' ? pattern.properties.find(({ end }) => id.end <= end) : undefined;
-    return property?.type === 'Property' ? keyOf(property) : UNKNOWN;
-  });
-  const enclosing = (kind: RegExp) => ancestors.findLast(({ type }) => kind.test(type));
-  if (owner.type === 'AssignmentExpression') return { id, scope: undefined, value: owner.right, keys };
-  if (owner.type === 'VariableDeclarator') {
-    const isHoisted = Reflect.get(ancestors[at - 1]!, 'kind') === 'var';
-    return { id, scope: enclosing(isHoisted ? FUNCTION_SCOPE : BLOCK_SCOPE), value: owner.init, keys };
-  }
-  const namesOwner = owner.type.endsWith('Declaration') && Reflect.get(owner, 'id') === id;
-  return { id, scope: namesOwner ? enclosing(BLOCK_SCOPE) : owner, value: owner, keys };
+function importedBy({ type, node, parent }: Definition): Write {
+  if (type !== 'ImportBinding') return UNKNOWN_WRITE;
+  const specifier = node as AnyNode;
+  return { value: parent as AnyNode, keys: specifier.type === 'ImportSpecifier' ? [nameOf(specifier.imported)] : [] };
+}
+
+/** Returns the keys that lead to a variable in a pattern. */
+function keysTo(target: AnyNode, pattern: AnyNode): readonly string[] {
+  if (pattern === target) return [];
+  const property = pattern.type === 'ObjectPattern' ? pattern.properties.find(({ end }) => target.end <= end) : null;
+  return property?.type === 'Property' ? [keyOf(property), ...keysTo(target, property.value)] : [UNKNOWN];
 }

@@ -1,8 +1,8 @@
 import module from 'node:module';
 import { isAbsolute } from 'node:path';
 import type { AnyNode, CallExpression, Program, VariableDeclarator } from 'acorn';
-import { loadParser, loadWalker } from '../../../environment/build-tools.js';
-import { Bindings, hasFallback, nameOf } from './bindings.js';
+import { loadWalker } from '../../../environment/build-tools.js';
+import { Bindings, hasFallback, nameOf, parse } from './bindings.js';
 import { type Edit, insertion, lineBreaksIn } from './edits.js';
 import { isSimulated } from './modules.js';
 import type { Resolve } from './node-imports.js';
@@ -34,20 +34,17 @@ export function editsForIdioms(
 ): readonly Edit[] | null {
   const program = parseFile(code);
   if (program === null) return null;
-  const bindings = new Bindings();
+  const bindings = new Bindings(program);
   const calls: CallExpression[] = [];
   const declarators: VariableDeclarator[] = [];
-  const assigned: AnyNode[] = [];
   const guarded = new Set<AnyNode>();
   const statementStarts = new Set<number>();
   loadWalker().ancestor(program, {
-    ...bindings.visitors,
     CallExpression(node, _, ancestors) {
       calls.push(node);
       if (ancestors.some(hasFallback)) guarded.add(node);
     },
     VariableDeclarator: (node) => void declarators.push(node),
-    AssignmentExpression: ({ left }) => void (left.type === 'Identifier' && assigned.push(left)),
     ExpressionStatement: ({ start }) => void statementStarts.add(start),
   });
   const edits: Edit[] = [];
@@ -57,7 +54,7 @@ export function editsForIdioms(
   // The compiler has added a number to it.
   const loaderName = isCompiled ? /^require\d*$/ : /^require$/;
   const isReassigned = (id: AnyNode) =>
-    assigned.some((left) => nameOf(left) === nameOf(id) && bindings.declarationOf(nameOf(id), left)?.id === id);
+    bindings.declarationOf(nameOf(id), id)!.references.some((use) => use.isWrite() && !use.init);
   const loaders = (followsLoaders ? declarators : [])
     .filter(({ id }) => loaderName.test(nameOf(id)) && !isReassigned(id))
     .filter(createsRequire);
@@ -65,7 +62,7 @@ export function editsForIdioms(
     replace(each, nameOf(each.id) === 'require' ? NO_DECLARATOR : `${nameOf(each.id)} = require`);
   const isLoader = (name: string, at: AnyNode) => {
     const declared = bindings.declarationOf(name, at);
-    return declared === undefined ? name === 'require' : loaders.some(({ id }) => id === declared.id);
+    return declared === undefined ? name === 'require' : loaders.some(({ id }) => id === declared.identifiers[0]);
   };
   const isRequire = (node: AnyNode) =>
     node.type === 'Identifier' && loaderName.test(node.name) && isLoader(node.name, node);
@@ -92,21 +89,14 @@ export function editsForIdioms(
 }
 
 export function parseFile(code: string): Program | null {
-  return parse(code, 'module') ?? parse(code, 'script');
-}
-
-function parse(code: string, sourceType: 'module' | 'script'): Program | null {
-  try {
-    // With locations, nodes have the same shape as those of the bundle, so the parser stays optimised.
-    return loadParser().parse(code, {
-      ecmaVersion: 'latest',
-      locations: true,
-      sourceType,
-      allowReturnOutsideFunction: true,
-    });
-  } catch {
-    return null;
+  for (const sourceType of ['module', 'script'] as const) {
+    try {
+      return parse(code, sourceType);
+    } catch {
+      // The bundler reports a syntax error with its place.
+    }
   }
+  return null;
 }
 
 /** Only the run can tell whether a variable, such as a parameter, holds Node's `process` or an object of the program. */

@@ -1,5 +1,5 @@
-// `typeof module` is 'undefined' in TypeScript with an `export`, so a main test behind that guard never holds. Declaring
-// `module` would break the entry points that read its fields behind the same guard, so the run only warns.
+// `typeof module` is 'undefined' in an ES module, so a main test behind that guard never holds. The program then does
+// nothing, as in Node, and the run says why.
 import type { AnyNode, Program } from 'acorn';
 import { loadWalker } from '../../../environment/build-tools.js';
 
@@ -33,7 +33,13 @@ function hasEsModuleTest(code: string): boolean {
   return code.includes('import.meta.main') || (code.includes('import.meta') && code.includes('argv[1]'));
 }
 
+/** Whether a TypeScript entry point is written to start without `module` too, so that it would start twice with it. */
+export function startsAsEsModule(source: string): boolean {
+  const hasDefaultExport = /\b(export|as)\s+default\b/.test(source);
+  return hasEsModuleTest(source) || (hasDefaultExport && /typeof\s+module|require\.main/.test(source));
+}
+
 export function skippedMainWarning(file: string): string {
-  const cause = "'typeof module' is 'undefined' in TypeScript with an export";
+  const cause = "'typeof module' is 'undefined' in an ES module";
   return `${file} may skip its main, because ${cause}. Test 'require.main === module' without that guard`;
 }

@@ -1,9 +1,9 @@
 import type { AnyNode, CallExpression, Class, MemberExpression } from 'acorn';
-import type { Shape } from '../guest/missing.js';
-import type { NewerUse } from '../port.js';
-import { type Bindings, hasFallback, nameOf } from './bindings.js';
-import { type Edit, insertion } from './edits.js';
-import { globalShape, moduleShapes } from './modules.js';
+import type { Shape } from '../../guest/missing.js';
+import type { NewerUse } from '../../port.js';
+import { type Bindings, hasFallback, nameOf } from '../bindings.js';
+import { type Edit, insertion } from '../edits.js';
+import { globalShape, moduleShapes } from '../modules.js';
 
 /** The static functions of the language that Node 20 lacks. */
 const NEWER_STATICS =

@@ -1,16 +1,12 @@
 // The bundle is in strict mode, as ES modules are. A CommonJS module without 'use strict' must run in sloppy mode, so
 // its code is moved out of the bundle's function. Any variables that it needs from the bundle are passed as arguments.
-import type { AnyNode, FunctionExpression, Statement } from 'acorn';
-import { loadParser } from '../../../environment/build-tools.js';
-import type { ProgramInfo } from '../port.js';
-import { ASYNC_HELPER } from './async-functions.js';
-import { applyEdits, type Edit } from './edits.js';
-
-/** The parameters and the body of the bundle's function. */
-export interface TopLevel {
-  readonly parameters: readonly string[];
-  readonly statements: readonly Statement[];
-}
+import type { AnyNode, Statement } from 'acorn';
+import { loadParser } from '../../../../environment/build-tools.js';
+import type { ProgramInfo } from '../../port.js';
+import { nameOf } from '../bindings.js';
+import { applyEdits, type Edit } from '../edits.js';
+import { ASYNC_HELPERS } from './async-functions.js';
+import type { Layout } from './layout.js';
 
 /** Whether a CommonJS source opts in to strict mode. */
 export function declaresStrictMode(source: string): boolean {
@@ -20,16 +16,6 @@ export function declaresStrictMode(source: string): boolean {
     if (source.slice(start + 1, end - 1) === 'use strict') return true;
   }
   return false;
-}
-
-/** Returns the path and function of a statement such as `var require_a = __commonJS({ "a.js"(exports) { … } })`. */
-function moduleIn(statement: Statement): readonly [path: string, FunctionExpression] | null {
-  const call = statement.type === 'VariableDeclaration' ? statement.declarations[0]!.init : null;
-  if (call?.type !== 'CallExpression' || call.callee.type !== 'Identifier' || call.callee.name !== '__commonJS')
-    return null;
-  const property = call.arguments[0]?.type === 'ObjectExpression' ? call.arguments[0].properties[0] : undefined;
-  if (property?.type !== 'Property' || property.key.type !== 'Literal') return null;
-  return [String(property.key.value), property.value as FunctionExpression];
 }
 
 function namesDeclaredBy(statement: Statement): readonly string[] {
@@ -44,17 +30,23 @@ function namesDeclaredBy(statement: Statement): readonly string[] {
 export function withSloppyModules(
   code: string,
   edits: readonly Edit[],
-  { parameters, statements }: TopLevel,
+  { outer, statements, wrappers }: Layout,
   sloppy: ReadonlySet<string>,
 ): Pick<ProgramInfo, 'moved'> & { readonly code: string } {
   // Only the bundler's own variables are visible to a CommonJS module.
   const isGenerated = (name: string) => /^(__|require_|init_|globRequire|globImport)|_exports\d*$/.test(name);
-  const visible = new Set([...parameters, ASYNC_HELPER, ...statements.flatMap(namesDeclaredBy).filter(isGenerated)]);
+  const parameters = outer.params.map(nameOf);
+  const visible = new Set([
+    ...parameters,
+    ...Object.keys(ASYNC_HELPERS),
+    ...statements.flatMap(namesDeclaredBy).filter(isGenerated),
+  ]);
   const pending = edits.toSorted((a, b) => a.start - b.start || a.end - b.end).reverse();
   const [kept, functions, moved]: [Edit[], string[], [number, number][]] = [[], [], []];
   let line = linesIn(code) + 1;
-  for (const [path, { start, end, loc, body }] of statements.map(moduleIn).filter((each) => each !== null)) {
-    if (!sloppy.has(path)) continue;
+  for (const wrapper of wrappers.values()) {
+    if (wrapper.kind !== '__commonJS' || !sloppy.has(wrapper.path)) continue;
+    const { start, end, loc, body } = wrapper.body;
     // Remove the directives, because the bundler adds 'use strict' to every module if tsconfig.json has `strict`.
     const directives = body.body.filter((statement) => 'directive' in statement);
     const inner: Edit[] = directives.map((each) => ({ start: each.start - start, end: each.end - start, text: '' }));

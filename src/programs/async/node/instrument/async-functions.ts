@@ -1,10 +1,20 @@
 // The compiler turns `async (a) => { await x }` into `(a) => __async(this, null, function* () { yield x })`.
 import type { AnyNode, BlockStatement, CallExpression, FunctionExpression, Pattern, YieldExpression } from 'acorn';
-import { ASYNC_MARKER, SHARED_GENERATOR } from '../port.js';
-import { type Edit, insertion } from './edits.js';
+import type { System } from '../../guest/system.js';
+import { ASYNC_MARKER, SHARED_GENERATOR } from '../../port.js';
+import { type Edit, insertion } from '../edits.js';
 
 /** The compiler's helper that runs the body of an async function. */
-export const ASYNC_HELPER = '__async';
+const ASYNC_HELPER = '__async';
+
+/** The members of `System` that take the place of the compiler's helpers. */
+export const ASYNC_HELPERS = {
+  [ASYNC_HELPER]: 'callAsync',
+  __asyncGenerator: 'callAsyncGenerator',
+  __await: 'Awaiting',
+  __yieldStar: 'delegateTo',
+  __forAwait: 'asyncIteratorOf',
+} as const satisfies Record<string, keyof System>;
 
 /** Nodes that may evaluate their children many times. */
 const REPEATING = /Function|^(For|While|DoWhile)|^PropertyDefinition$/;

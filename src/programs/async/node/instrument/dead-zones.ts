@@ -1,0 +1,89 @@
+// The bundler declares the top-level `const`, `let` and `class` of an ES module with `var`, so a read before the
+// declaration would give undefined. These edits make such a read throw, as it does in Node.
+import type { AnyNode, Identifier, Statement } from 'acorn';
+import { type Edit, insertion, replaceReference } from '../edits.js';
+import { type Layout, statementsOf } from './layout.js';
+
+const LEXICAL_DECLARATION = /^(export\s+)?(default\s+)?(abstract\s+)?(const(?!\s+enum\b)|let|class)\b/;
+const LEXICAL_KEYWORD = /\b(const|let)[ \t]*$/;
+
+export class DeadZones {
+  readonly edits: Edit[] = [];
+  /** The variables of wrapped modules. The bundler declares them outside the wrapper, so their reads need a test. */
+  private readonly guarded = new Set<string>();
+  private readonly layout: Layout;
+  private readonly lines: ReadonlyMap<string, readonly string[]>;
+
+  /** @param sources the text of each module whose early reads throw in Node */
+  constructor(layout: Layout, sources: ReadonlyMap<string, string>) {
+    this.layout = layout;
+    this.lines = new Map([...sources].map(([path, text]) => [path, text.split(/\r\n|[\r\n\u2028\u2029]/)]));
+    for (const statement of layout.statements) {
+      const wrapper = layout.wrappers.get(statement);
+      if (wrapper === undefined) this.restoreDeclaration(statement);
+      else if (wrapper.kind === '__esm' && sources.has(wrapper.path)) this.guard(statementsOf(wrapper.body), statement);
+    }
+  }
+
+  /** The bundler gives no inner variable the name of a top-level one, so the name identifies the variable. */
+  onRead(node: Identifier, parent: AnyNode): void {
+    const { name } = node;
+    if (!this.guarded.has(name) || isWritten(node, parent) || throwsIfUndefined(node, parent)) return;
+    this.edits.push(replaceReference(node, parent, `(${flagOf(name)} ? ${name} : __system.readsTooEarly('${name}'))`));
+  }
+
+  private restoreDeclaration(statement: Statement): void {
+    if (statement.type !== 'VariableDeclaration' || statement.kind !== 'var') return;
+    if (!LEXICAL_DECLARATION.test(this.sourceAround(statement).after)) return;
+    this.edits.push({ start: statement.start, end: statement.start + 'var'.length, text: 'let' });
+  }
+
+  /** In a wrapper, `const a = 1, b = 2` has become `a = 1; b = 2`. */
+  private guard(statements: readonly Statement[], wrapper: Statement): void {
+    let isLexical = false;
+    for (const statement of statements) {
+      const assignment = statement.type === 'ExpressionStatement' ? statement.expression : null;
+      if (assignment?.type !== 'AssignmentExpression') {
+        isLexical = false;
+        continue;
+      }
+      const { before } = this.sourceAround(assignment.left);
+      isLexical = LEXICAL_KEYWORD.test(before) || (isLexical && /,\s*$/.test(before));
+      for (const name of isLexical ? namesIn(assignment.left) : []) {
+        const flag = flagOf(name);
+        this.guarded.add(name);
+        this.edits.push(insertion(wrapper.start, `var ${flag};`), insertion(assignment.end, `, ${flag} = true`));
+      }
+    }
+  }
+
+  /** Returns the source before a node, from the previous line on, and the rest of its own line. */
+  private sourceAround(node: AnyNode): Record<'before' | 'after', string> {
+    const { path = '', line = 0, column = 0 } = this.layout.originOf(node) ?? {};
+    const lines = this.lines.get(path) ?? [];
+    const own = lines[line] ?? '';
+    return { before: `${lines[line - 1] ?? ''}\n${own.slice(0, column)}`, after: own.slice(column) };
+  }
+}
+
+const flagOf = (name: string) => `__has$${name}`;
+
+/** Returns the variables of a pattern. One with a default value is skipped, because that value may read the others. */
+function namesIn(pattern: AnyNode): readonly string[] {
+  if (pattern.type === 'Identifier') return [pattern.name];
+  if (pattern.type !== 'ObjectPattern' && pattern.type !== 'ArrayPattern') return [];
+  const parts = pattern.type === 'ArrayPattern' ? pattern.elements : pattern.properties;
+  const targets = parts.map((part) => (part?.type === 'Property' ? part.value : part));
+  return targets.every((each) => each?.type === 'Identifier') ? targets.map(({ name }) => name) : [];
+}
+
+function isWritten(node: Identifier, parent: AnyNode): boolean {
+  const isLoop = parent.type === 'ForInStatement' || parent.type === 'ForOfStatement';
+  return isLoop ? parent.left === node : parent.type === 'UpdateExpression';
+}
+
+/** These uses need no test, and the engine's messages about them go on naming the variable. */
+function throwsIfUndefined(node: Identifier, parent: AnyNode): boolean {
+  if (Reflect.get(parent, 'optional') === true) return false;
+  return ['callee', 'object', 'tag', 'superClass'].some((key) => Reflect.get(parent, key) === node);
+}

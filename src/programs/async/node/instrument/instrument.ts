@@ -1,0 +1,108 @@
+import { TraceMap } from '@jridgewell/trace-mapping';
+import type { CallExpression, Node, Statement } from 'acorn';
+import { loadWalker } from '../../../../environment/build-tools.js';
+import type { ProgramInfo } from '../../port.js';
+import { Bindings, parse } from '../bindings.js';
+import { type Edit, insertion } from '../edits.js';
+import {
+  ASYNC_HELPERS,
+  isAsyncCall,
+  locateAwait,
+  markAsync,
+  missingReceivers,
+  reuseGenerator,
+  withGeneratorPrototypes,
+} from './async-functions.js';
+import { DeadZones } from './dead-zones.js';
+import { Layout } from './layout.js';
+import type { Modules } from './module-facts.js';
+import { ModuleObjects } from './module-objects.js';
+import { NewerMembers } from './newer-members.js';
+import { OwnStart } from './own-start.js';
+import { withSloppyModules } from './sloppy-mode.js';
+
+/**
+ * Turns the compiler's output into an expression of the type `ProgramCode`, in one pass over its syntax tree. Every loop
+ * calls `__loop`, which detects endless loops, async functions run through the runtime, and modules load as in Node.
+ * Line numbers do not change, so the source map still applies.
+ */
+export function instrument(
+  { code, map }: Record<'code' | 'map', string>,
+  modules: Modules,
+): Pick<ProgramInfo, 'moved' | 'newerUses'> & { readonly code: string } {
+  const program = parse(code, 'script');
+  const layout = new Layout(program, new TraceMap(map));
+  const bindings = new Bindings(program);
+  const newer = new NewerMembers();
+  const deadZones = new DeadZones(layout, modules.withDeadZones);
+  const moduleObjects = new ModuleObjects(layout, modules);
+  const ownStart = new OwnStart(layout, modules.entry);
+  const receivers = new Set<Node>();
+  const edits = [insertion(layout.expression.start, 'return '), withRuntimeHelpers(layout)];
+  const count = ({ body }: Node & { readonly body: Statement }) => {
+    if (body.type === 'BlockStatement') edits.push(insertion(body.start + 1, '__loop();'));
+    else edits.push(insertion(body.start, '{__loop();'), insertion(body.end, '}'));
+  };
+  loadWalker().ancestor(layout.expression, {
+    Identifier(node, _, ancestors) {
+      deadZones.onRead(node, ancestors.at(-2)!);
+      moduleObjects.onRead(node, ancestors, bindings);
+    },
+    MemberExpression(node) {
+      edits.push(...withGeneratorPrototypes(node.object));
+      newer.onMember(node);
+    },
+    Class: (node) => newer.onClass(node),
+    Property: (node) => ownStart.onProperty(node),
+    AssignmentExpression: (node) => ownStart.onWrite(node),
+    VariableDeclarator: (node) => ownStart.onWrite(node),
+    WhileStatement: count,
+    DoWhileStatement: count,
+    ForStatement: count,
+    ForOfStatement: count,
+    YieldExpression(node, _, ancestors) {
+      edits.push(...locateAwait(node, ancestors));
+    },
+    ThisExpression(_node, _, ancestors) {
+      for (const receiver of missingReceivers(ancestors)) receivers.add(receiver);
+    },
+    CallExpression(node, _, ancestors) {
+      edits.push(
+        ...withoutNaming(node, code),
+        ...withNodeResolution(node),
+        ...withGeneratorPrototypes(node.arguments.at(-1)),
+      );
+      newer.onCall(node, ancestors);
+      moduleObjects.onCall(node, ancestors);
+      ownStart.onCall(node, ancestors);
+      if (isAsyncCall(node)) edits.push(...reuseGenerator(node, ancestors), ...markAsync(ancestors));
+    },
+  });
+  for (const { start, end } of receivers) edits.push({ start, end, text: 'this' });
+  const all = [edits, newer.stubs(bindings), ownStart.edits(), deadZones.edits, moduleObjects.edits].flat();
+  const { code: body, moved } = withSloppyModules(code, all, layout, modules.sloppy);
+  return { code: `(() => { ${body}\n})()`, moved, newerUses: newer.uses(bindings) };
+}
+
+/** Shadows the compiler's async helpers inside the program's function. */
+function withRuntimeHelpers({ outer }: Layout): Edit {
+  const names = Object.entries(ASYNC_HELPERS).map(([helper, member]) => `${member}: ${helper}`);
+  return insertion(outer.body.start + 1, `const { ${names.join(', ')} } = __system;`);
+}
+
+/** The bundler's helper for a `require` of a partly computed path finds only exact file names. */
+function withNodeResolution({ callee }: CallExpression): readonly Edit[] {
+  const isHelper = callee.type === 'Identifier' && callee.name === '__glob';
+  return isHelper ? [{ start: callee.start, end: callee.end, text: '__system.requireAmong' }] : [];
+}
+
+/**
+ * The bundler inserts calls that restore the names of renamed classes and functions. This function removes those calls
+ * for closures, where they are slow and rarely matter.
+ */
+function withoutNaming({ callee, arguments: [target, name] }: CallExpression, code: string): readonly Edit[] {
+  const isClosure = target?.type === 'ArrowFunctionExpression' || target?.type === 'FunctionExpression';
+  if (callee.type !== 'Identifier' || !/^__name\d*$/.test(callee.name) || !isClosure || name === undefined) return [];
+  const blank = (start: number, end: number) => ({ start, end, text: code.slice(start, end).replace(/./g, ' ') });
+  return [blank(callee.start, callee.end), blank(code.lastIndexOf(',', name.start), name.end)];
+}

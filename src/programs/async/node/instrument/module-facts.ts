@@ -1,0 +1,75 @@
+// What Node would know about each module of a bundle, but the bundler's output does not show.
+import { readFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import type { Metafile } from 'esbuild';
+import { isFile, isInstalled } from '../../../../environment/files.js';
+import { isTypeScript } from '../../../../environment/imports.js';
+import { filesInCycles } from '../cyclic-enums.js';
+import { VIRTUAL } from '../modules.js';
+import { pathInProject, projectRoot } from '../project.js';
+import { startsAsEsModule } from '../skipped-main.js';
+import { declaresStrictMode } from './sloppy-mode.js';
+
+const VITEST = `${VIRTUAL}:vitest`;
+
+/** Modules are identified by the bundler's paths. */
+export interface Modules {
+  readonly entry: string;
+  /** The path under /app of each of the program's and its packages' files. */
+  readonly filenames: ReadonlyMap<string, string>;
+  /** The modules that are not in strict mode. */
+  readonly sloppy: ReadonlySet<string>;
+  /** The TypeScript files that have an `export`, and that tsc or tsx would compile to CommonJS. */
+  readonly needModuleObject: ReadonlySet<string>;
+  /** The text of each local module in which a read of a variable before its declaration must throw. */
+  readonly withDeadZones: ReadonlyMap<string, string>;
+}
+
+interface Linked {
+  readonly metafile: Metafile;
+  readonly entry: string;
+  /** The bundler's paths of the polyfills and the simulated modules. */
+  readonly internal: ReadonlySet<string>;
+  readonly directory: string;
+  /** The text to which the source map refers, by absolute path. */
+  readonly mapped: ReadonlyMap<string, string>;
+}
+
+export function modulesOf({ metafile, entry, internal, directory, mapped }: Linked): Modules {
+  const { inputs } = metafile;
+  const fileOf = (path: string) => resolve(directory, path);
+  const root = projectRoot(directory);
+  const own = Object.keys(inputs).filter((path) => !internal.has(path));
+  const local = own.filter((path) => !isInstalled(fileOf(path)) && mapped.has(fileOf(path)));
+  const read = (path: string) => readFileSync(fileOf(path), 'utf8');
+  const localEsModules = local.filter((path) => inputs[path]!.format === 'esm');
+  const commonJs = localEsModules.filter((path) => compilesToCommonJs(fileOf(path)));
+  const isSloppy = (path: string) =>
+    /\.c?js$/.test(path) && !isEsModule(inputs[path]!) && !declaresStrictMode(read(path));
+
+  // In an import cycle, Vitest and tsc's CommonJS give undefined for an export that is not yet initialised.
+  const lenient = VITEST in inputs ? localEsModules : commonJs;
+  const cyclic = filesInCycles(new Set(lenient.map(fileOf)), metafile, directory);
+  // Vitest runs the body of a `describe` after the rest of its file, whereas a node runs it at once.
+  const isVitestFile = (path: string) => inputs[path]!.imports.some((each) => each.path === VITEST);
+  const strict = localEsModules.filter((path) => !cyclic.has(fileOf(path)) && !isVitestFile(path));
+  return {
+    entry,
+    filenames: new Map(own.map((path) => [path, pathInProject(fileOf(path), root)])),
+    sloppy: new Set(own.filter(isSloppy)),
+    needModuleObject: new Set(commonJs.filter((path) => path !== entry || !startsAsEsModule(read(path)))),
+    withDeadZones: new Map(strict.map((path) => [path, mapped.get(fileOf(path))!])),
+  };
+}
+
+/** Vitest accepts `import` in a CommonJS project. The imports whose names start with `<` are the bundler's own. */
+function isEsModule({ format, imports }: Metafile['inputs'][string]): boolean {
+  return format === 'esm' || imports.some(({ kind, path }) => kind === 'import-statement' && !path.startsWith('<'));
+}
+
+function compilesToCommonJs(file: string): boolean {
+  if (!isTypeScript(file) || file.endsWith('.mts')) return false;
+  const manifest = join(projectRoot(dirname(file)), 'package.json');
+  if (file.endsWith('.cts') || !isFile(manifest)) return true;
+  return JSON.parse(readFileSync(manifest, 'utf8').trim()).type !== 'module';
+}
