@@ -1,4 +1,4 @@
-import { withOptions } from '../options/known-options.js';
+import { refuseUnknownOptions } from '../options/known-options.js';
 import { describe, isRecord } from '../protocols/kit/check-rules.js';
 
 /** A run-time type check for an argument. */
@@ -22,13 +22,13 @@ export function checked<Call extends (...args: never[]) => unknown>(
 ): Call {
   const parameters = Object.entries(kinds);
   const { keys } = parameters.at(-1)![1];
-  const warning = keys === undefined ? call : withOptions(name, call, keys, parameters.length - 1);
   const checking = (...args: never[]) => {
     for (let index = 0; index < parameters.length; index += 1) {
       const [parameter, kind] = parameters[index]!;
       if (!kind.test(args[index])) refuse(name, parameter, args[index], kinds);
     }
-    return warning(...args);
+    if (keys !== undefined) refuseUnknownOptions(name, args[parameters.length - 1], keys);
+    return call(...args);
   };
   return checking as Call;
 }

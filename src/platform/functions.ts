@@ -1,4 +1,4 @@
-// The public functions, which warn of unknown options. Commands pass further flags, so they call the unwrapped ones.
+// The public functions, which refuse unknown options. Commands pass further flags, so they call the unwrapped ones.
 
 import * as histories from '../features/check/node/index.js';
 import * as comparisons from '../features/compare/node/index.js';
@@ -7,7 +7,7 @@ import * as hunts from '../features/hunt/node/index.js';
 import * as huntShards from '../features/hunt/node/merge.js';
 import * as labs from '../features/labs/node/create-lab.js';
 import * as grades from '../features/labs/node/grade.js';
-import { withOptions } from '../options/known-options.js';
+import { refuseUnknownOptions, withOptions } from '../options/known-options.js';
 import * as shards from './operations/merge.js';
 import { CHANGE_OPTIONS, SWEEP_OPTIONS, WORK_OPTIONS } from './operations/options.js';
 import * as replays from './operations/replay.js';
@@ -37,5 +37,8 @@ export const checkHistory = withOptions('checkHistory', histories.checkHistory, 
 export const merge = withOptions('merge', shards.merge, [...WORK, 'runId', 'denyWarnings']);
 export const mergeHunts = withOptions('mergeHunts', huntShards.mergeHunts, ['runId', 'painter']);
 export const compare = withOptions('compare', comparisons.compare, ['tolerance', 'denyWarnings', 'painter'], 2);
-export const createLab = withOptions('createLab', labs.createLab, ['language', 'output']);
+export const createLab: typeof labs.createLab = (nameOrPath, options) => {
+  refuseUnknownOptions('createLab', options, ['language', 'output']);
+  return labs.createLab(nameOrPath, options);
+};
 export const grade = withOptions('grade', grades.grade, GRADE);

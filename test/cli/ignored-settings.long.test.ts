@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { history, oneByOne } from '../checkers/conditions/text.js';
-import { directoryWith, passing, root, splitbrain } from './binary.js';
+import { directoryWith, root, splitbrain } from './binary.js';
 
 const RAFT = 'scenario: a\nprotocol: raft\nnodes: 3\n';
 const BRIEF = `${RAFT}run: { for: 1s, settle: 2s, seeds: 1 }\n`;
@@ -236,13 +236,17 @@ describe('a command', () => {
   });
 });
 
-it('the library prints an unknown option once on standard error, and still runs', () => {
-  const program = `import { run } from '${pathToFileURL(join(root, 'dist', 'node.js'))}';
-    for (const option of ['denyWarnings', 'denyWarning', 'denyWarning'])
-      console.log((await run({ text: ${JSON.stringify(passing)} }, { seeds: 1, jobs: 1, [option]: true })).verdict);`;
+it("the library's check prints warnings on standard error, unless it has onWarning", () => {
+  const scenario = {
+    scenario: 'a',
+    protocol: 'raft',
+    run: { for: '1s' },
+    faults: [{ at: '100ms', crash: 'n1', for: '10ms' }],
+    expect: { metrics: { 'operation-latency.max': { atMost: '1h' } } },
+  };
+  const program = `import { check } from '${pathToFileURL(join(root, 'dist', 'check.js'))}';
+    for (const onWarning of [undefined, () => {}]) await check(${JSON.stringify(scenario)}, { seeds: 1, jobs: 1, onWarning });`;
   const directory = directoryWith({ 'program.mjs': program });
-  expect(spawnSync(process.execPath, ['program.mjs'], { cwd: directory, encoding: 'utf8' })).toMatchObject({
-    stdout: 'pass\npass\npass\n',
-    stderr: "warning: run ignores the unknown option 'denyWarning'. Did you mean 'denyWarnings'?\n",
-  });
+  const { status, stderr } = spawnSync(process.execPath, ['program.mjs'], { cwd: directory, encoding: 'utf8' });
+  expect([status, stderr.match(/warning/g)], stderr).toEqual([0, ['warning']]);
 });

@@ -113,11 +113,7 @@ describe('a project with the tarball and the pinned packages of examples/', () =
     expect(output).toMatch(/Tests {2}3 failed \| 2 passed/);
     expect(output).toMatch(/process\.exit\(0\)\s+was\s+called\s+before/);
     expect(output).toMatch(/first in seed 1.*expected ''\s+to be 'x'.*faults\.test\.js:\d+/s);
-    expect(output.match(/warning: .*/g)).toEqual([
-      expect.stringMatching(
-        /never ran: GET http:\/\/store\/unawaited, the timer at faults\.test\.js:\d+:\d+, the promise at faults\.test\.js:\d+:\d+\. /,
-      ),
-    ]);
+    expect(output).not.toContain('warning: ');
     expect(output).toContain("Reproduce: add 'seed: 1'");
     expect(output).toMatch(/did\s+not\s+finish\s+within\s+50\s+ms/);
   });

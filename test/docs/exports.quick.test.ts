@@ -46,7 +46,7 @@ function describeExport({ name, file }: Export): { readonly kind: string; readon
     if (next === undefined) throw new Error(`${file} neither declares nor re-exports ${name}`);
     return describeExport(next);
   }
-  // A function that only gains the warning of unknown options keeps the doc comment of the original.
+  // A function that only gains the refusal of unknown options keeps the doc comment of the original.
   const [, module] = /^ = withOptions\('\w+', (\w+)\./.exec(text.slice(match.index + match[0].length)) ?? [];
   if (module !== undefined) {
     const [, specifier] = new RegExp(`^import \\* as ${module} from '(.+)\\.js'`, 'm').exec(text)!;

@@ -64,11 +64,7 @@ describe('a store', () => {
     expect(2).toBeEven();
     expect(() => expect(3).toBeEven()).toThrow('is odd');
     await Promise.all(['store'].map(sim.crash));
-    // Work that the body leaves behind never continues.
-    fetch('http://store/unawaited').then(() => process.exit(1));
-    sim.sleep(5).then(() => process.exit(1));
-    setTimeout(() => expect(1).toBe(2), 5);
-    // These timers cause no warning.
+    // These timers are no pending work.
     clearTimeout(setTimeout(() => {}, 5));
     setInterval(() => {}, 5).unref();
     new Promise((_, reject) => setTimeout(reject, 5));

@@ -3,7 +3,7 @@ import '../../programs/scenario/support.js';
 
 import { projectCommand } from '../../environment/invocation.js';
 import { reloadProtocols, userCode } from '../../environment/load-settings.js';
-import { unknownOptions } from '../../options/known-options.js';
+import { refuseUnknownOptions } from '../../options/known-options.js';
 import { NothingSelected, UsageError } from '../../options/usage-error.js';
 import { plainPainter } from '../../report/painter.js';
 import { jsonReport } from '../../report/reporters/json.js';
@@ -22,6 +22,7 @@ import { SWEEP_OPTIONS } from '../operations/options.js';
 import { passOnWarnings } from '../operations/result-warnings.js';
 import { type PreparedSweep, type SweepOptions, withSweep } from '../operations/sweep.js';
 import { explainFailures } from '../sweeps/explain-failures.js';
+import { printWarning } from './remarks.js';
 
 /**
  * The result of all seeds of one scenario, as in the JSON report (`schema/report.json`). Times are in milliseconds. A
@@ -41,7 +42,7 @@ export interface CheckedScenario
 
 const OPTIONS = [...SWEEP_OPTIONS, 'seed', 'checkDeterminism', 'outputDir'] as const;
 
-/** The flags of `splitbrain run` in camel case. If `signal` fires, `check` rejects with its reason. */
+/** The flags of `splitbrain run` in camel case. Warnings go to standard error, unless `onWarning` is set. If `signal` fires, `check` rejects with its reason. */
 export interface CheckOptions extends Pick<SweepOptions & OutputOptions, (typeof OPTIONS)[number]> {
   /** @internal */
   readonly reproduce?: (seed: number) => string;
@@ -71,10 +72,11 @@ export async function check(scenario: ScenarioInput, options: CheckOptions = {})
   invocation.program = projectCommand() ?? PROGRAM;
   userCode.delegations += 1;
   try {
-    refuseUnknown(options);
+    refuseUnknownOptions('check', { ...options, reproduce: undefined }, OPTIONS);
     // A test runner in watch mode calls this again after the protocol file has changed.
     reloadProtocols();
-    return await withSweep(scenario, options, (sweep) => runAndCheck(sweep, options));
+    const settings = { ...options, onWarning: options.onWarning ?? printWarning };
+    return await withSweep(scenario, settings, (sweep) => runAndCheck(sweep, settings));
   } catch (error) {
     if (error instanceof NothingSelected) throw new ScenarioError(error.message, 4);
     throw error instanceof UsageError ? new ScenarioError(withoutSecrets(error.text), 2) : error;
@@ -93,7 +95,7 @@ async function runAndCheck(sweep: PreparedSweep, { signal, onWarning, outputDir,
   const { selection, strict, jobs, pool } = sweep;
   const skipped = skippedLines(selection.skipped ?? [], plainPainter, 80).join('\n');
   if (selection.subjects.length === 0) throw new NothingSelected(`All scenarios are skipped.\n${skipped}`);
-  if (skipped !== '') (onWarning ?? console.warn)(skipped);
+  if (skipped !== '') onWarning?.(skipped);
   const artifacts = new ArtifactKeeper(selection, strict, { onWarning, outputDir });
   const { results, stop, divergence } = await sweep.start({
     onWorkersOnly: true,
@@ -114,9 +116,4 @@ async function runAndCheck(sweep: PreparedSweep, { signal, onWarning, outputDir,
   const report = defaultReport(results, { painter: plainPainter, columns: 80, quiet: true, failureOf, reproduce });
   const message = [report, divergence].filter((text) => text !== null).join('\n');
   throw new ScenarioError(withoutSecrets(message), isUnreliable ? 70 : verdict === 'fail' ? 1 : 3);
-}
-
-function refuseUnknown({ reproduce: _, ...options }: CheckOptions): void {
-  for (const [name, advice] of unknownOptions(options, OPTIONS))
-    throw new UsageError(`Unknown option '${name}'.`, advice);
 }

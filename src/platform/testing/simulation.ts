@@ -2,7 +2,7 @@ import { basename, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { DEFAULT_WITHIN_MS, type SimulationSetup, TEST_ROLE } from '../../programs/async/guest/modules/testing/api.js';
 import { check, ScenarioError } from './check.js';
-import { printRemarks } from './remarks.js';
+import { leaveToRemarks, printRemarks } from './remarks.js';
 
 export const TIMEOUT_MS = 120_000;
 const SEEDS = 20;
@@ -63,7 +63,8 @@ export async function runSimulation(name: string, setup: SimulationSetup, file: 
   const source = { text: JSON.stringify(scenario, null, 2), file: `${relative('.', file)}.yaml` };
   // The scenario has no file that a command could name.
   const reproduce = (failed: number) => `add 'seed: ${failed}' to the test's setup`;
-  const results = await check(source, { ...(seed === undefined ? { seeds } : { seed }), jobs, signal, reproduce });
+  const which = seed === undefined ? { seeds } : { seed };
+  const results = await check(source, { ...which, jobs, signal, reproduce, onWarning: leaveToRemarks });
   // The lines are those of the generated scenario, which the user never sees.
   const remarks = results.flatMap(({ diagnostics }) => diagnostics).map((each) => ({ ...each, line: null }));
   printRemarks(name, remarks);

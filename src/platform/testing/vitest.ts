@@ -7,7 +7,7 @@ import { parseChanges } from '../load/changes.js';
 import { applyFilter, filterOf } from '../load/filter.js';
 import { pathOrSource, type ScenarioInput, selectScenarios } from '../load/select.js';
 import { type CheckOptions, check, pathOf } from './check.js';
-import { printRemarks } from './remarks.js';
+import { leaveToRemarks, printRemarks } from './remarks.js';
 import { callerOf, runSimulation, TIMEOUT_MS } from './simulation.js';
 
 export type {
@@ -54,7 +54,8 @@ export function scenario(input: ScenarioInput, { timeout = TIMEOUT_MS, ...option
       it(
         name,
         async (context) => {
-          const results = await check(which, { ...options, ...only, signal: signalOf(context) });
+          const onWarning = options.onWarning ?? leaveToRemarks;
+          const results = await check(which, { ...options, ...only, onWarning, signal: signalOf(context) });
           for (const result of results) printRemarks(result.name, result.diagnostics.filter(isUnreported));
         },
         timeout,

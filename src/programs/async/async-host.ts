@@ -32,6 +32,7 @@ export interface HostSettings {
 export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unknown>>> {
   /** Writes are stored in a log, because the log's `durableLength` shows which writes have been synced. */
   private readonly store = this.disk.log<KeyWrite>('store');
+  #hasFailed = false;
   #guest: GuestProcess | null = null;
   #files: NodeFiles | null = null;
   /** The messages and observations of the process are delayed until this sync is complete. */
@@ -88,6 +89,8 @@ export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unkn
   }
 
   override onStop(): void {
+    const exitCode = this.#hasFailed ? 0 : this.#guest?.program.progress().exitCode;
+    if (exitCode) this.host.losesExitCode?.(exitCode);
     this.#guest?.stop();
   }
 
@@ -100,6 +103,7 @@ export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unkn
     this.#earlyStart.before(event[0], event[1]);
     const failure = this.#guest!.run(event);
     if (failure === null) return;
+    this.#hasFailed = true;
     if (failure.kind === 'unsupported') throw new NotSimulatedError(failure.text);
     if (this.host.restartsAfterDiskError?.({ message: failure.text, cause: causeOfException(failure.text) })) return;
     throw Object.assign(new Error(failure.text), { stack: failure.text });

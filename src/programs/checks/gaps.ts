@@ -37,9 +37,9 @@ export function repliesBetweenSyncs(simulation: Simulation): readonly SeedFact[]
   if (node === undefined) return [];
   const message =
     `${simulation.nameOf(node)} sent a message between two syncs, and splitbrain held it until both had ended, because ` +
-    'the first was synchronous. A crash therefore could not show whether the message was sent too early. ' +
-    "To check that, await the syncs, as in 'await file.sync()'";
-  return [{ kind: 'merged-syncs', property: NOT_SIMULATED, message }];
+    'the first was synchronous. The node crashed during these syncs, so a real node might already have sent it. ' +
+    "To find out whether that was too early, await the syncs, as in 'await file.sync()'";
+  return [{ kind: 'crash-between-syncs', property: NOT_SIMULATED, message }];
 }
 
 /** Records which nodes have sent each other a message. */

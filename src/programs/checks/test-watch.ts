@@ -4,6 +4,7 @@ import { whyUnfinished } from '../../runner/checks/unfinished-test.js';
 import type { RunContext } from '../../runner/host-plugin.js';
 import type { ProgramEnd, RunResult } from '../../runner/run-result.js';
 import { gapIn } from './gaps.js';
+import { LeftoverWork } from './leftover-work.js';
 import { incompleteRun, START_UP } from './start-up.js';
 import { isReplacedByPeer, LateFaults, programEnds, ReportingNodes, reportSilentSdks } from './tests.js';
 
@@ -12,12 +13,14 @@ export class TestWatch {
   /** How far the programs had got at the latest check. */
   programs: readonly ProgramEnd[] = [];
   readonly lateFaults: LateFaults;
+  readonly leftovers: LeftoverWork;
   readonly reporting = new ReportingNodes();
   private readonly context: RunContext;
 
   constructor(context: RunContext) {
     const { scenario, simulation } = context;
     this.context = context;
+    this.leftovers = new LeftoverWork(simulation);
     this.lateFaults = new LateFaults(scenario, simulation);
   }
 
@@ -26,7 +29,12 @@ export class TestWatch {
     const simulation = this.context.simulation();
     for (const why of simulation.serviceManager.describeStuck()) checker.report(incompleteRun(why));
     if (hostOf(scenario.protocol).hasTests) reportSilentSdks(simulation);
-    const ends = programEnds(scenario, simulation, this.reporting);
+    const ticking = simulation.servers
+      .filter((id) => this.leftovers.isOnlyTicking(id))
+      .map((id) => simulation.nameOf(id));
+    const ends = programEnds(scenario, simulation, this.reporting).filter(
+      ({ kind, node }) => kind !== 'unknown' || !ticking.includes(node),
+    );
     const replaced = ends.filter((end) => isReplacedByPeer(end, ends));
     for (const { node, role } of replaced) {
       const message = `${node} did not finish, because a fault kept it down. Another ${role} did`;

@@ -3,7 +3,7 @@
 import { TESTS } from '../../plugin/check-names.js';
 import { type Answer, promisedObligation } from '../../runner/extra-time/answer.js';
 import type { ExtraTime } from '../../runner/extra-time/extra-time.js';
-import { type Goal, pursue, type Wait } from '../../runner/extra-time/goal.js';
+import { type Goal, pursue } from '../../runner/extra-time/goal.js';
 import { continuedUntil, excuseOf, explanationOf } from '../../runner/extra-time/stop-wording.js';
 import type { ProgramEnd } from '../../runner/run-result.js';
 import type { Interruptible } from '../../runner/turns.js';
@@ -57,23 +57,6 @@ export function* awaitTests(run: ExtraTime, programs: readonly ProgramEnd[]): In
   const message = excuseOf(run, obligation, stop, name) ?? sentences.join('. ');
   // The program's stack says what it waits for, which its last messages may not.
   return [{ obligation, outcome: stop, message, nodes: [hanging], awaitsNoMessage: true }];
-}
-
-/** Waits for the timers that a listed test has left behind, because their callbacks may have assertions. */
-export function pendingTimers({ scenario, simulation, limits }: ExtraTime): Wait {
-  const tests = simulation.servers.filter((node) => scenario.run.tests?.includes(scenario.nodes[node]!.role ?? 'node'));
-  const hasTimers = (node: NodeId) =>
-    simulation.isUp(node) && hasFinished(simulation, node) && simulation.programsOf(node)[0]?.progress().hasTimers;
-  return {
-    limitUs: limits.giveUpUs,
-    isReached: () => !tests.some(hasTimers),
-    facts(isReached, atUs) {
-      if (isReached) return [];
-      const name = simulation.nameOf(tests.find(hasTimers)!);
-      const message = `${name} still had a timer at ${instant(atUs)}, so a later assertion in it never ran`;
-      return [{ kind: 'not-covered', property: TESTS, message }];
-    },
-  };
 }
 
 function finishing({ simulation }: ExtraTime, tests: readonly NodeId[]): Goal {

@@ -222,7 +222,7 @@ export class ServerProcess {
     }
     this.context.flush();
     this.hasSucceeded = exit.code === 0 && !this.isStopping;
-    if (this.hasSucceeded) host.finishesProgram?.(this.context.log.hasDeadThread);
+    if (this.hasSucceeded) host.finishesProgram?.(this.context.log.threadException);
     if (failure !== null) host.mark(FAILED_AND_RESTARTED);
     this.hasEnded = true;
     machine.net.orphans();

@@ -1,4 +1,4 @@
-// The law: a function of the library accepts every option in its type, and names any other.
+// The law: a function of the library accepts every option in its type, and refuses any other.
 
 import { afterAll, describe, expect, it } from 'vitest';
 import * as core from '../../../src/api/index.js';
@@ -53,27 +53,27 @@ it('finds the functions of both entry points', () => {
 });
 
 describe.each(functions)('$name', ({ name, call, options, leading }) => {
-  async function warningsOf(names: readonly string[]) {
-    const warnings: string[] = [];
+  /** The values are placeholders, so a call with known options fails for another reason. */
+  async function refusalOf(names: readonly string[]): Promise<string | null> {
     const given = Object.fromEntries(names.map((each) => [each, input[each] ?? true]));
     try {
-      await call(...leading, { ...given, onWarning: (text: string) => warnings.push(text) });
-    } catch {
-      // The values are placeholders, and the warnings precede any work.
+      await call(...leading, { ...given, onWarning() {} });
+    } catch (error) {
+      if (/^Unknown option '/.test((error as Error).message)) return (error as Error).message;
     }
-    return warnings;
+    return null;
   }
 
-  it('accepts every option of its type without a warning', async () => {
-    expect(await warningsOf(options)).toEqual([]);
+  it('accepts every option of its type', async () => {
+    expect(await refusalOf(options)).toBeNull();
   });
 
-  it('names each misspelt option, and the option that was meant', async () => {
-    const meant = options.filter((each) => each !== 'onWarning');
-    const misspelt = (each: string) => `${each[0]}${each}`;
-    const warnings = await warningsOf([...options, ...meant.map(misspelt)]);
-    expect(warnings).toEqual(
-      meant.map((each) => `warning: ${name} ignores the unknown option '${misspelt(each)}'. Did you mean '${each}'?`),
-    );
+  it('refuses each misspelt option, and names the option that was meant', async () => {
+    for (const meant of options.filter((each) => each !== 'onWarning')) {
+      const misspelt = `${meant[0]}${meant}`;
+      expect(await refusalOf([...options, misspelt])).toBe(
+        `Unknown option '${misspelt}' of ${name}. Did you mean '${meant}'?`,
+      );
+    }
   });
 });

@@ -8,9 +8,9 @@ const FAILURE = {
   remarks: expect.not.stringContaining('warning'),
   failure: expect.stringMatching(/^.*the program ended with process.exitCode 1$/),
 };
-const WARNING = {
-  verdict: 'pass',
-  remarks: expect.stringMatching(/^warning: .*check1 had process.exitCode 1 .*could still change/),
+const IN_DOUBT = {
+  verdict: 'inconclusive',
+  remarks: expect.stringMatching(/^inconclusive: .*check1 had process.exitCode 1 .*could still change/),
 };
 
 /** The checker fails by default. `decide` resets its code if the server has kept the write. */
@@ -36,10 +36,10 @@ const FINAL = {
     }
     main().catch(() => { process.exitCode = 1; });`,
 };
-const PROVISIONAL = {
+const LATE = {
   'a timer': LATE_TIMER,
   'a socket that still receives data': SUBSCRIBER,
-  'a pending fetch': deciding("fetch(url + 'silent').then(decide);"),
+  'a pending fetch': deciding("fetch(url + 'silent').catch(decide);"),
   'a listener for exit': deciding("process.on('exit', decide);"),
   'a listener for beforeExit': deciding("process.on('beforeExit', decide);"),
 };
@@ -51,7 +51,25 @@ const LATE_EXIT = `
 const EXITING = { 'no listener': LATE_EXIT, 'an idle listener': `${LATE_EXIT} process.on('exit', () => {});` };
 const WORKER = "await call('GET'); setInterval(() => { process.exitCode = 1; }, 200);";
 
-const directory = registerWith(oneOf({ ...FINAL, ...PROVISIONAL, ...EXITING, worker: WORKER }));
+const TICK = 'setInterval(() => {}, 1000);';
+const LEFTOVERS = {
+  'an interval': `${SETS_CODE} ${TICK}`,
+  'a slow interval': `${SETS_CODE} setInterval(() => {}, 3_600_000);`,
+  'a chain of timeouts': `${SETS_CODE} (function tick() { setTimeout(tick, 1000); })();`,
+  'a request without a response': `${SETS_CODE} http.get(url + 'silent');`,
+};
+/** An async function that a script calls at once would be the test, so this one starts later. */
+const START_CHECK = '\nfunction startCheck() { return Promise.resolve().then(() => fetch(url)).then(keepsWrite); }';
+/** These scripts await nothing, so only an empty event loop shows their end. */
+const CALLBACKS = {
+  ticks: `keepsWrite().then((isKept) => { if (!isKept) process.exitCode = 1; }); ${TICK}`,
+  polls: 'const poll = setInterval(() => keepsWrite().then((isKept) => isKept && clearInterval(poll)), 100);',
+  hangs: "http.get(url + (process.env.FORGETS ? 'silent' : ''), (response) => response.resume());",
+  waits: 'setTimeout(() => keepsWrite().then(assert), 5000);',
+};
+
+const directory = registerWith(oneOf({ ...FINAL, ...LATE, ...EXITING, ...LEFTOVERS, worker: WORKER }));
+const ofCallbacks = registerWith(oneOf(CALLBACKS).replaceAll('keepsWrite()', 'startCheck()') + START_CHECK);
 const sweep = (name: string, settings?: Settings) => sweepCase(directory, name, settings);
 
 describe('a final exit code', () => {
@@ -77,24 +95,38 @@ describe('a final exit code', () => {
 });
 
 describe('an exit code that may still change', () => {
-  it.each(Object.keys(PROVISIONAL))('is named, and does not fail a correct system, if %s is left', async (name) => {
-    expect(await sweep(name, { forgets: true })).toMatchObject(WARNING);
-    expect(await sweep(name)).toMatchObject(WARNING);
+  it.each(Object.keys(LATE))('decides the verdict in the extra time if %s is left', async (name) => {
+    expect(await sweep(name, { forgets: true })).toMatchObject(FAILURE);
+    expect(await sweep(name)).toEqual(PLAIN_PASS);
   });
 
-  it.each([
-    ["'run.tests' awaits the timer", 'a timer', { tests: ['check'] }],
-    ['the run outlasts the stream', 'a socket that still receives data', { for: '5s' }],
-  ])('decides the verdict if %s', async (_, name, run) => {
-    expect(await sweep(name, { run, forgets: true })).toMatchObject(FAILURE);
-    expect(await sweep(name, { run })).toEqual(PLAIN_PASS);
+  it.each(Object.keys(LEFTOVERS))('is inconclusive if %s outlasts the extra time', async (name) => {
+    expect(await sweep(name, { forgets: true })).toMatchObject(IN_DOUBT);
+    expect(await sweep(name)).toMatchObject({ verdict: 'pass', remarks: expect.not.stringContaining('warning') });
+  });
+
+  it('is inconclusive if a fault ends the test before it exits', async () => {
+    const faults = [{ at: '500ms', kill: 'check', for: 'forever' }];
+    const remarks = expect.stringContaining('had process.exitCode 1 when a fault ended it');
+    expect(await sweep('an interval', { faults, forgets: true })).toMatchObject({ verdict: 'inconclusive', remarks });
+    expect(await sweep('an interval', { faults })).toMatchObject({ verdict: 'pass' });
   });
 
   it("does not fail a worker, and is ignored if 'run.tests' omits the worker", async () => {
-    expect(await sweep('worker')).toMatchObject(WARNING);
+    expect(await sweep('worker')).toMatchObject(IN_DOUBT);
     expect(await sweep('worker', { run: { tests: [] } })).toMatchObject({
       verdict: 'pass',
       remarks: expect.not.stringContaining('exitCode'),
     });
   });
+});
+
+it.each([
+  ['ticks', 'inconclusive'],
+  ['polls', 'inconclusive'],
+  ['hangs', 'inconclusive'],
+  ['waits', 'fail'],
+])('a script with only callbacks that %s passes only if its check has held', async (name, verdict) => {
+  expect(await sweepCase(ofCallbacks, name, { forgets: true })).toMatchObject({ verdict });
+  expect(await sweepCase(ofCallbacks, name)).toMatchObject({ verdict: 'pass' });
 });

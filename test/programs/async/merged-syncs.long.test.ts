@@ -1,12 +1,11 @@
-// The disk merges consecutive syncs, so a reply between two of them waits for both. The report must say so.
+// The disk merges consecutive syncs, so a reply between two of them waits for both. A crash then decides nothing.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { splitbrain } from '../../cli/binary.js';
 import { scenarioOf, simulate } from './simulate.js';
 
-const NOTE = 'server1 sent a message between two syncs';
+const REASON = 'server1 sent a message between two syncs';
 
 type Steps = readonly ('file' | 'awaitFile' | 'rename' | 'directory' | 'awaitDirectory' | 'sleep' | 'reply')[];
 
@@ -73,50 +72,36 @@ afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 async function outcomeOf(steps: Steps, fields: object = {}) {
   const { result } = simulate(await scenarioOf(directory, { ...scenarioWith(steps), ...fields }));
-  const hasNote = (result.facts ?? []).some(({ message }) => message.includes(NOTE));
-  return { verdict: result.verdict, hasNote, violation: result.violations[0]?.message };
+  const isNamed = result.inconclusive.some(({ why }) => why.includes(REASON));
+  return { verdict: result.verdict, isNamed, violation: result.violations[0]?.message };
 }
 
 describe('a reply between two syncs', () => {
   it.each<[string, Steps]>([
     ['both are blocking', REPLY_BETWEEN],
     ['only the first is blocking', ['file', 'rename', 'reply', 'awaitDirectory']],
-  ])('passes with a note if %s', async (_, steps) => {
-    expect(await outcomeOf(steps)).toEqual({ verdict: 'pass', hasNote: true });
+  ])('is inconclusive after a crash during them if %s', async (_, steps) => {
+    expect(await outcomeOf(steps)).toEqual({ verdict: 'inconclusive', isNamed: true });
   });
 
   it.each<[string, Steps]>([
-    ['both are awaited, as the note advises', ['awaitFile', 'rename', 'reply', 'awaitDirectory']],
+    ['both are awaited, as the report advises', ['awaitFile', 'rename', 'reply', 'awaitDirectory']],
     ['the disk has started the first before the second begins', ['file', 'rename', 'reply', 'sleep', 'directory']],
-  ])('fails without a note if %s', async (_, steps) => {
+  ])('fails if %s', async (_, steps) => {
     const violation = expect.stringContaining('confirmed and is lost');
-    expect(await outcomeOf(steps)).toEqual({ verdict: 'fail', hasNote: false, violation });
+    expect(await outcomeOf(steps)).toEqual({ verdict: 'fail', isNamed: false, violation });
   });
 
   it.each([
-    ['a crash of the nemesis', { faults: [], nemesis: [{ crash: 'server', every: '200ms', for: '1ms' }] }, true],
-    ['no fault', { faults: [] }, false],
-    ['only a kill', { faults: [{ at: '160ms', kill: 'server', for: '50ms' }] }, false],
-    ['only a crash of another node', { faults: [{ at: '10ms', crash: 'client', for: '1ms' }] }, false],
-  ])('has a note only if its sender loses power: %s', async (_, fields, hasNote) => {
-    expect(await outcomeOf(REPLY_BETWEEN, fields)).toMatchObject({ hasNote });
-  });
-
-  it('is named by `run`, even with --quiet, and is no warning', () => {
-    writeFileSync(join(directory, 'merged.yaml'), JSON.stringify(scenarioWith(REPLY_BETWEEN)));
-    const { code, stdout } = splitbrain(['run', 'merged.yaml', '--quiet', '--deny-warnings'], { directory });
-    expect(stdout).toContain(NOTE);
-    expect(code).toBe(0);
-  });
-
-  it('is named by a gate that passes, which omits most notes', () => {
-    writeFileSync(join(directory, 'merged.yaml'), JSON.stringify(scenarioWith(REPLY_BETWEEN)));
-    const { code, stdout } = splitbrain(['run', 'merged.yaml', '--hunt', '--hunt-seeds', '1'], { directory });
-    expect(stdout.replace(/\s+/g, ' ')).toContain(NOTE);
-    expect(code, stdout).toBe(0);
+    ['no fault', []],
+    ['a kill during the syncs', [{ at: '160ms', kill: 'server', for: '50ms' }]],
+    ['a crash after the syncs', [{ at: '300ms', crash: 'server', unsynced: 'lost', for: '50ms' }]],
+    ['a crash of another node', [{ at: '10ms', crash: 'client', for: '1ms' }]],
+  ])('passes with %s', async (_, faults) => {
+    expect(await outcomeOf(REPLY_BETWEEN, { faults })).toEqual({ verdict: 'pass', isNamed: false });
   });
 });
 
-it('a reply after both syncs passes without a note', async () => {
-  expect(await outcomeOf(REPLY_LAST)).toEqual({ verdict: 'pass', hasNote: false });
+it('a reply after both syncs passes', async () => {
+  expect(await outcomeOf(REPLY_LAST)).toEqual({ verdict: 'pass', isNamed: false });
 });

@@ -78,9 +78,12 @@ it.each([
   'async function poll() { await sleep(100); await poll(); } poll();',
   'export default async () => { setInterval(ask, 100); await new Promise(() => {}); };',
   'setInterval(ask, 100);',
-])('an endless program passes: %s', async (client) => {
-  expect((await sweep(client, 0)).verdict).toBe('pass');
-  expect((await sweep(client, 0, { tests: [] })).messages).not.toContain('run.tests');
+])("a program that may be endless or may hang passes only if 'run.tests' omits it: %s", async (client) => {
+  expect(await sweep(client, 0)).toMatchObject({
+    verdict: 'inconclusive',
+    messages: expect.stringContaining('run.tests'),
+  });
+  expect((await sweep(client, 0, { tests: [] })).verdict).toBe('pass');
 });
 
 describe('a program that a fault keeps down', () => {

@@ -59,17 +59,18 @@ export interface Settings {
   readonly forgets?: boolean;
   readonly run?: object;
   readonly expect?: object;
+  readonly faults?: readonly object[];
 }
 
 /** Sweeps one seed of the register and one case of its checker. */
-export async function sweepCase(directory: string, name: string, { forgets = false, run, expect }: Settings = {}) {
+export async function sweepCase(directory: string, name: string, { forgets = false, run, ...fields }: Settings = {}) {
   const scenario = await scenarioOf(directory, {
     protocol: {
       main: { server: './server.mjs', check: './check.mjs' },
       env: { CASE: name, ...(forgets && { FORGETS: 1 }) },
     },
     run: { for: '1s', settle: '1s', ...run },
-    expect,
+    ...fields,
   });
   const { result } = runSeed(scenario, 1);
   const sweep = new Sweep(scenario, { seedsArePartial: false });

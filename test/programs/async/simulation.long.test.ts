@@ -8,10 +8,21 @@ const EXIT_CODES = {
   'sets it after a lost write': 'if (!(await keepsWrite())) process.exitCode = 1;',
   'resets it after a kept write': 'process.exitCode = 1; if (await keepsWrite()) process.exitCode = 0;',
 };
+const LATE_CHECKS = {
+  'a promise': 'keepsWrite().then(assert);',
+  'a timer': 'const isKept = await keepsWrite(); setTimeout(() => assert(isKept), 5000);',
+  'an async function': 'void (async () => { await sim.sleep(2000); assert(await keepsWrite()); })();',
+};
+const ENDLESS = {
+  'an interval': 'setInterval(() => {}, 1000);',
+  'a slow interval': 'setInterval(() => {}, 3_600_000);',
+  'a loop of requests': "void (async () => { while (true) { await call('GET'); await sim.sleep(500); } })();",
+  'a fetch that has lost a race': "await Promise.race([fetch(url + 'silent'), sim.sleep(100)]);",
+};
 const PENDING = {
-  'of fetch': 'fetch(url);',
-  'of http': 'http.get(url, () => assert.fail());',
-  'of https': "https.request('https://server/a?b', { method: 'PUT' }).end();",
+  'of fetch': "fetch(url + 'silent').then(() => assert.fail());",
+  'of http': "http.get(url + 'silent', () => assert.fail());",
+  'of https': "https.request('https://server/silent', { method: 'PUT' }).end();",
   'on a reused socket': "await call('GET'); http.get(url + 'silent'); await sim.sleep(100);",
   'that waits for a socket': `
     const agent = new http.Agent({ maxSockets: 1 });
@@ -39,7 +50,7 @@ const directory = registerWith(`
   import { simulation } from 'splitbrain/node-test';
   test('an ordinary test is left to the test runner', () => assert.fail());
   simulation('register', { hosts: { server: () => import('./server.mjs') } }, async (sim) => {
-    ${oneOf({ ...EXIT_CODES, ...PENDING, ...ENDED })}
+    ${oneOf({ ...EXIT_CODES, ...LATE_CHECKS, ...ENDLESS, ...PENDING, ...ENDED })}
   });`);
 
 /** Runs one seed of the scenario that `simulation` generates, without starting a test runner. */
@@ -52,31 +63,43 @@ async function outcomeOf(name: string, env: object = {}) {
     },
     run: { for: '60001ms', settle: 0, tests: ['test'] },
   });
-  const { verdict, violations, facts = [], warnings = [] } = simulate(scenario).result;
-  return { verdict, messages: [...[...violations, ...facts].map(({ message }) => message), ...warnings] };
+  const { verdict, violations, inconclusive, facts = [], warnings = [] } = simulate(scenario).result;
+  const messages = [...violations, ...facts].map(({ message }) => message);
+  return { verdict, messages: [...messages, ...inconclusive.map(({ why }) => why), ...warnings] };
 }
 
 describe('the exit code of a simulation', () => {
-  it.each(Object.keys(EXIT_CODES))('gives a warning if the body %s', async (name) => {
+  it.each(Object.keys(EXIT_CODES))('is inconclusive if the body %s', async (name) => {
     expect(await outcomeOf(name, { FORGETS: 1 })).toEqual({
-      verdict: 'pass',
+      verdict: 'inconclusive',
       messages: [expect.stringContaining('had process.exitCode 1 when the run ended')],
     });
     expect(await outcomeOf(name)).toEqual(PLAIN_PASS);
   });
 });
 
+describe('the work that a simulation leaves behind', () => {
+  it.each(Object.keys(LATE_CHECKS))('decides the verdict if it is a check in %s', async (name) => {
+    expect(await outcomeOf(name, { FORGETS: 1 })).toMatchObject({ verdict: 'fail' });
+    expect(await outcomeOf(name)).toEqual(PLAIN_PASS);
+  });
+
+  it.each(Object.keys(ENDLESS))('passes if it is %s', async (name) => {
+    expect(await outcomeOf(name)).toEqual(PLAIN_PASS);
+  });
+});
+
 describe('at the end of a simulation, a request', () => {
   it.each([
-    ['of fetch', 'GET http://server:3000/'],
-    ['of http', 'GET http://server:3000/'],
-    ['of https', 'PUT https://server/a?b'],
+    ['of fetch', 'the promise at check.mjs'],
+    ['of http', 'GET http://server:3000/silent'],
+    ['of https', 'PUT https://server/silent'],
     ['on a reused socket', 'GET http://server:3000/silent'],
     ['that waits for a socket', 'GET http://server:3000/queued'],
-  ])('%s is named if it has no response', async (name, request) => {
+  ])('%s is inconclusive if it gets no response', async (name, request) => {
     expect(await outcomeOf(name)).toEqual({
-      verdict: 'pass',
-      messages: [expect.stringContaining(`never ran: ${request}. Await`)],
+      verdict: 'inconclusive',
+      messages: [expect.stringContaining(`never ran: ${request}`)],
     });
   });
 

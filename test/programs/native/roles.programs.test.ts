@@ -120,15 +120,17 @@ describe.runIf(isSupported)('a program', () => {
 });
 
 describe.runIf(isSupported)('a test that exits with code 0', () => {
-  async function isWarned(check: string, files = {}): Promise<boolean> {
-    const { verdict, facts = [] } = await replay(scenario({ check }, { files, run: { for: '1s', tests: ['check'] } }));
-    expect(verdict).toBe('pass');
-    return facts.some(({ kind, message }) => kind === 'probable-mistake' && message.includes('Exception in thread'));
+  /** Returns the exception that makes the seed inconclusive, or null if it passes. */
+  async function exceptionOf(check: string, files = {}): Promise<string | null | undefined> {
+    const { verdict, inconclusive } = await replay(
+      scenario({ check }, { files, run: { for: '1s', tests: ['check'] } }),
+    );
+    return verdict === 'pass' ? null : /threads had died \((.*)\)\./.exec(inconclusive[0]!.why)?.[1];
   }
 
   it.runIf(find('python3')).each([
-    ['gets a warning if a Python thread has died', 'raise', true],
-    ['gets no warning for its own report of a caught exception', 'print(f"Exception in thread 1: {error}")', false],
+    ['is inconclusive if a Python thread has died', 'raise', 'AssertionError: the balance is wrong'],
+    ['passes despite its own report of a caught exception', 'print(f"Exception in thread 1: {error}")', null],
   ])('%s', async (_, handler, expected) => {
     const program = [
       'import threading',
@@ -137,15 +139,15 @@ describe.runIf(isSupported)('a test that exits with code 0', () => {
       `    except AssertionError as error: ${handler}`,
       'threading.Thread(target=check).start()',
     ];
-    expect(await isWarned('python3 -S check.py', { 'check.py': program.join('\n') })).toBe(expected);
+    expect(await exceptionOf('python3 -S check.py', { 'check.py': program.join('\n') })).toBe(expected);
   });
 
   // A JVM takes long to start, so a shell repeats its first write. A script may run Java again after `main` has thrown.
   it.each([
-    ['gets a warning', 'Thread-0', true],
-    ['gets no warning', 'main', false],
+    ['is inconclusive', 'Thread-0', 'java.lang.Error'],
+    ['passes', 'main', null],
   ])('%s if the Java thread %s has died', async (_, thread, expected) => {
-    expect(await isWarned(`printf 'Exception in thread "${thread}" ' >&2; echo java.lang.Error >&2`)).toBe(expected);
+    expect(await exceptionOf(`printf 'Exception in thread "${thread}" ' >&2; echo java.lang.Error >&2`)).toBe(expected);
   });
 });
 

@@ -73,7 +73,7 @@ describe('an unfinished test', () => {
   });
 });
 
-it('a timer that outlasts the extra time gets a note', async () => {
-  expect((await run(SERVE, 'setTimeout(() => {}, 21_000);')).found).toEqual([]);
-  expect((await run(SERVE, 'setTimeout(() => {}, 23_000);')).text).toContain('still had a timer at 22.000 s');
+it('a timeout that a test leaves behind gets five minutes, and is inconclusive after that', async () => {
+  expect((await run(SERVE, 'setTimeout(() => {}, 301_000);')).found).toEqual([]);
+  expect((await run(SERVE, 'setTimeout(() => {}, 305_000);')).found).toEqual(['test-in-doubt']);
 });

@@ -130,25 +130,9 @@ export function currentFrames(program: ProgramInfo): readonly string[] {
   return framesOf(error, program).map(({ text }) => text);
 }
 
-/** Returns the places in a test's own code that have started the timers that keep its process alive. */
-export function placesOfTimers(program: ProgramInfo): readonly string[] {
-  const timers = [...current.timers.values()].filter((timer) => !current.unreferenced.has(timer));
-  return ownPlacesOf(
-    timers.map((timer) => current.timerOrigins?.get(timer)),
-    program,
-  );
-}
-
-/** Returns the places in a test's own code that have called `then`, if nothing waits for the pending result. */
-export function placesOfFloatingPromises(program: ProgramInfo): readonly string[] {
-  return ownPlacesOf([...(current.floatingPromises?.values() ?? [])], program);
-}
-
-function ownPlacesOf(callers: readonly unknown[], program: ProgramInfo): readonly string[] {
-  return callers
-    .flatMap((caller) => framesOf(caller, program))
-    .map(({ place }) => place)
-    .filter((place) => !place.includes('node_modules/'));
+/** Returns the place of a call that `callerOf` has recorded, unless it is in a package. */
+export function ownPlaceOf(caller: unknown, program: ProgramInfo): string | undefined {
+  return framesOf(caller, program).find(({ place }) => !place.includes('node_modules/'))?.place;
 }
 
 /** Returns the source position of an `await`, unless it belongs to the runtime. */

@@ -82,6 +82,8 @@ export class ProcessState {
   /** For the error of a socket, an error with the stack of the call that connected the socket. */
   readonly origins = new WeakMap<object, Error>();
   readonly timers = new Map<number, () => void>();
+  /** The callbacks in `timers` that repeat. */
+  readonly intervals = new WeakSet<object>();
   /** In the body of a test, an error with the caller of each timer that may still check something. Otherwise null. */
   timerOrigins: WeakMap<object, object> | null = null;
   /** In the body of a test, the pending results of `then` that nothing waits for, each with its caller. Otherwise null. */

@@ -52,6 +52,7 @@ class Timeout {
       if (starter === 'setInterval') this.refresh();
       callback.apply(this, args);
     });
+    if (starter === 'setInterval') current.intervals.add(this.#fire);
     if (current.timerOrigins !== null && mayCheck(callback))
       current.timerOrigins.set(this.#fire, callerOf(timers[starter]));
     this.refresh();

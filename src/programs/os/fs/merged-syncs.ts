@@ -1,31 +1,52 @@
-import type { Journal } from '../../../sim/disk/journal.js';
+import type { DiskDevice } from '../../../sim/disk/file-store.js';
 
 /**
  * Notices a message that waits for a sync which the program began only after sending it. The disk merges all the syncs
- * that are waiting to start, so a message that is held for one of them leaves when all have ended. A crash then cannot
- * show that the program sent it too early.
+ * that are waiting to start, so a message that is held for one of them leaves when all have ended. A crash during
+ * those syncs then cannot show that the program sent it too early.
  */
 export class MergedSyncs {
-  hasDelayedMessage = false;
-  private readonly journal: Journal;
+  /** Whether a crash has discarded such a message. */
+  hasHiddenMessage = false;
+  private readonly device: DiskDevice;
   /** The journal's record for which the latest held message waits, or null if the process has had none. */
   private awaitedRecord: number | null = null;
+  /** The record of the latest sync that delays an earlier message, or 0. */
+  private delayingRecord = 0;
+  /** When the latest such sync would end on a real disk, if it is awaited and therefore takes no time here. */
+  private awaitedUntilUs = 0;
+  private hasEndedWhileDelaying = false;
 
-  constructor(journal: Journal) {
-    this.journal = journal;
+  constructor(device: DiskDevice) {
+    this.device = device;
   }
 
   noteHeldMessage(): void {
-    this.awaitedRecord = this.journal.forced;
+    this.awaitedRecord = this.device.journal.forced;
   }
 
-  noteSync(): void {
-    if (this.awaitedRecord !== null && !this.journal.hasStartedSyncOf(this.awaitedRecord))
-      this.hasDelayedMessage = true;
+  noteSync(record: number, blocks: boolean): void {
+    const { device } = this;
+    if (this.awaitedRecord === null || device.journal.hasStartedSyncOf(this.awaitedRecord)) return;
+    this.delayingRecord = record;
+    if (blocks) return;
+    // The blocking syncs are the estimate for this sync, and for any that the disk has already started.
+    const blockingUs = device.reservedSyncUs?.() ?? 0;
+    const startedUs = device.journal.isSyncing ? blockingUs : 0;
+    this.awaitedUntilUs = device.now() + startedUs + 2 * blockingUs;
   }
 
   /** The held messages end with their process. */
   noteProcessEnd(): void {
+    this.hasEndedWhileDelaying =
+      this.delayingRecord > this.device.journal.durable || this.device.now() < this.awaitedUntilUs;
     this.awaitedRecord = null;
+    this.delayingRecord = 0;
+    this.awaitedUntilUs = 0;
+  }
+
+  /** A crash ends the process first. */
+  noteCrash(): void {
+    this.hasHiddenMessage ||= this.hasEndedWhileDelaying;
   }
 }

@@ -1,0 +1,47 @@
+// The work that the body of a simulation has started and that has not ended.
+import type { ProgramInfo } from '../port.js';
+import { chainsOfCalls } from './async-call.js';
+import { ownPlaceOf, placesOf } from './failure.js';
+import { isOpenEnded } from './progress.js';
+import type { ProcessState } from './state.js';
+import type { System } from './system.js';
+
+export interface PendingWork {
+  /** The request, timer or promise. It identifies the work for as long as that makes no progress. */
+  readonly subject: object;
+  readonly name: string;
+  /** False for an interval or a loop, which has no end, and for work whose checks are in other work. */
+  readonly mustEnd: boolean;
+}
+
+/** A request learns only later that its socket has been destroyed. */
+export function openRequests(requests: System['pendingRequests']): readonly PendingWork[] {
+  return (
+    [...requests]
+      .filter(([{ socket }]) => !socket?.destroyed)
+      // A request of `http` has listeners, whereas only a `then` or an `await` can check the result of `fetch`.
+      .map(([subject, name]) => ({ subject, name, mustEnd: 'socket' in subject }))
+  );
+}
+
+/** Returns the timers, the results of `then` that nothing waits for, and the awaits in the program's own code. */
+export function ownPendingWork(state: ProcessState, program: ProgramInfo): readonly PendingWork[] {
+  const work = (what: string, subject: object, place: string | undefined, mustEnd: boolean) =>
+    place === undefined ? [] : [{ subject, name: `the ${what} at ${place}`, mustEnd }];
+  const timers = [...state.timers.values()]
+    .filter((timer) => !state.unreferenced.has(timer))
+    .flatMap((timer) =>
+      work('timer', timer, ownPlaceOf(state.timerOrigins?.get(timer), program), !state.intervals.has(timer)),
+    );
+  const promises = [...(state.floatingPromises ?? [])].flatMap(([promise, caller]) =>
+    work('promise', promise, ownPlaceOf(caller, program), true),
+  );
+  const awaits = chainsOfCalls(state)
+    .filter((chain) => chain.length > 0)
+    .flatMap((chain) => {
+      const places = chain.flatMap(({ site }) => placesOf(site, program));
+      const place = places.find((each) => !each.includes('node_modules/'));
+      return work('await', chain[0]!.awaited!, place, !isOpenEnded(chain));
+    });
+  return [...timers, ...promises, ...awaits];
+}

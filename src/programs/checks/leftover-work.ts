@@ -1,0 +1,87 @@
+// A program that awaits nothing may still have callbacks to run, and they may have assertions.
+
+import { TESTS } from '../../plugin/check-names.js';
+import type { ExtraTime } from '../../runner/extra-time/extra-time.js';
+import type { Wait } from '../../runner/extra-time/goal.js';
+import type { ProgramEnd } from '../../runner/run-result.js';
+import type { SeedFact } from '../../runner/verdict/seed-facts.js';
+import type { Listener } from '../../sim/listening/listener.js';
+import type { Microseconds, NodeId } from '../../sim/message.js';
+import type { Simulation } from '../../sim/simulation.js';
+import { instant } from '../../text/quantities.js';
+
+/** A program whose intervals send nothing for this long is not polling for a result. */
+const QUIET_US = 10_000_000;
+/** `fetch` gives up after five minutes, and only then shows whether anything was waiting for its response. */
+const LONGEST_TIMEOUT_US = 301_000_000;
+
+/** Gives the timers and requests that the tests of one run have left behind the extra time. */
+export class LeftoverWork implements Listener {
+  /** What the wait has shown. It is reported last, because later experiments withdraw what is undecided about tests. */
+  facts: readonly SeedFact[] = [];
+  private readonly lastSendUs: Microseconds[] = [];
+  private readonly simulation: () => Simulation;
+
+  constructor(simulation: () => Simulation) {
+    this.simulation = simulation;
+  }
+
+  onSend(from: NodeId): void {
+    this.lastSendUs[from] = this.simulation().now();
+  }
+
+  /** Whether a script has done its work, and would exit if it cleared its intervals. */
+  isOnlyTicking(node: NodeId): boolean {
+    const simulation = this.simulation();
+    const isQuiet = simulation.now() - (this.lastSendUs[node] ?? 0) >= QUIET_US;
+    return isQuiet && simulation.programsOf(node)[0]?.progress().hasOnlyIntervals === true;
+  }
+
+  wait({ scenario, simulation, limits }: ExtraTime, programs: readonly ProgramEnd[]): Wait {
+    // A script that uses only callbacks is of unknown kind until it ends. If there are clients, it is probably a worker.
+    const mayCheck = ({ kind, isFinished, hasReported }: ProgramEnd) =>
+      kind === 'test' ? isFinished : kind === 'unknown' && !hasReported && scenario.clients.count === 0;
+    const ends = programs.filter(mayCheck);
+    const endOf = (node: NodeId) => ends.find((end) => end.node === simulation.nameOf(node));
+    const progressOf = (node: NodeId) => (simulation.isUp(node) ? simulation.programsOf(node)[0]?.progress() : null);
+    const isBusy = (node: NodeId) => progressOf(node)?.hasPendingWork === true;
+    const nodes = simulation.servers.filter((node) => endOf(node) !== undefined && isBusy(node));
+    const tests = nodes.filter((node) => endOf(node)!.isFinished);
+
+    // A timeout that is set later may be the next round of a loop, which is no different from an interval.
+    const timeouts = tests.flatMap((node) => {
+      const ids = progressOf(node)?.timeouts ?? [];
+      const timers = simulation.pendingTimersOf(node).filter(({ about }) => ids.includes(about as number));
+      return timers.map(({ about, deadline }) => ({ node, id: about as number, deadline }));
+    });
+    const delaysUs = timeouts
+      .map(({ deadline }) => deadline - simulation.now())
+      .filter((each) => each <= LONGEST_TIMEOUT_US);
+    const longestUs = delaysUs.reduce((most, each) => Math.max(most, each), 0);
+    return {
+      // The callback of the last timeout may start a check.
+      limitUs: Math.max(limits.giveUpUs, longestUs + limits.recoveryPeriodUs),
+      isReached: () => !nodes.some(isBusy),
+      facts: (_, atUs) => {
+        const unfired = timeouts.find(
+          ({ node, id, deadline }) => deadline >= atUs && progressOf(node)?.timeouts?.includes(id),
+        );
+        if (unfired !== undefined) this.facts = [unfiredTimeout(simulation.nameOf(unfired.node), unfired.deadline)];
+        return tests
+          .filter((node) => node !== unfired?.node && isBusy(node))
+          .slice(0, 1)
+          .map((node) => {
+            const message = `${simulation.nameOf(node)} had finished, but had not exited at ${instant(atUs)}. Its later callbacks did not run`;
+            return { kind: 'not-covered', property: TESTS, message };
+          });
+      },
+    };
+  }
+}
+
+function unfiredTimeout(name: string, deadlineUs: Microseconds): SeedFact {
+  const message =
+    `${name} left a timeout that is due at ${instant(deadlineUs)}, so a check in it never ran. Increase 'run.settle', ` +
+    "or clear the timeout. If the program is no test, list the roles that are in 'run.tests'";
+  return { kind: 'test-in-doubt', property: TESTS, message };
+}
