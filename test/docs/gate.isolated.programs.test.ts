@@ -478,6 +478,17 @@ describe.skipIf(process.platform === 'win32')('ci/sweep.sh', () => {
       },
     );
 
+    it('keeps it in a nightly hunt, which writes hunt.json', () => {
+      const directory = directoryWith({
+        'a.yaml': passing,
+        'splitbrain.yaml': `scenarios: [a.yaml]\nbaseline: ${JSON_REPORT}\njobs: 1\n`,
+        [JSON_REPORT]: 'the baseline',
+      });
+      shell(directory, 'bash "$SCRIPT"', { SCRIPT: join(root, 'ci/sweep.sh'), HUNT: '1s' });
+      expect(readFileSync(join(directory, JSON_REPORT), 'utf8')).toBe('the baseline');
+      expect(readFileSync(join(directory, 'splitbrain-report/hunt.json'), 'utf8')).toContain('"hunt"');
+    });
+
     it('renews it if the options ask for that, and says that it did not compare', () => {
       const { code, stderr } = job({ OPTIONS: `--reporter json=${JSON_REPORT}` });
       expect([code, stderr]).toEqual([0, expect.stringContaining(`renews ${JSON_REPORT}, so it does not compare`)]);

@@ -81,7 +81,9 @@ function shownBy(xml: string) {
       const named = { lt: '<', gt: '>', quot: '"', amp: '&' }[name];
       return named ?? String.fromCodePoint(Number(name.slice(1)));
     });
-  const cases = xml.matchAll(/<testcase classname="([^"]*)" name="([^"]*)" time="0"(?:\/>|>\s*<(\w+)[^>]*>([^<]*)<)/g);
+  const cases = xml.matchAll(
+    /<testcase classname="([^"]*)" name="([^"]*)" file="[^"]*" time="0"(?:\/>|>\s*<(\w+)[^>]*>([^<]*)<)/g,
+  );
   return [...cases].map(([, classname, name, status = 'success', text]) => {
     const qualified = plain(classname);
     const dot = qualified.lastIndexOf('.');
@@ -126,11 +128,16 @@ describe('the JUnit report as CI services show it', () => {
     expect(texts.filter((text) => text.includes('term 4 has two leaders'))).not.toEqual([]);
   });
 
-  it('uses only attributes in the Jenkins schema', () => {
+  it('has a distinct name for each case, even if two suites have one name', () => {
+    const names = shownBy(junitReport([passed, passed])).map(({ name }) => name);
+    expect(new Set(names).size).toBe(names.length);
+  });
+
+  it('uses only attributes in the Jenkins schema, and the file that GitLab reads', () => {
     const known: Readonly<Record<string, readonly string[]>> = {
       testsuites: ['name', 'time', 'tests', 'failures', 'errors'],
       testsuite: ['name', 'tests', 'failures', 'errors', 'time', 'skipped', 'timestamp', 'hostname', 'id', 'file'],
-      testcase: ['name', 'time', 'classname', 'group'],
+      testcase: ['name', 'time', 'classname', 'group', 'file'],
       ...{ failure: ['type', 'message'], error: ['type', 'message'], skipped: ['type', 'message'] },
     };
     const report = junitReport([missed, passed, inconclusive]);

@@ -5,6 +5,7 @@ export interface Conventions {
   readonly firstNode?: 'n0' | 'n1';
   readonly keys?: 'strings' | 'integers';
   readonly topology?: Topology | null;
+  readonly services?: boolean;
   /** Whether the scenario sets `clients.maelstrom`. */
   readonly hasMaelstromClients?: boolean;
 }
@@ -28,5 +29,10 @@ export const conventionOptions = {
       'the topology of the broadcast workload, a grid by default; if set, a node gets no requests until it sends topology_ok',
     of: Object.keys(topologies),
     default: null,
+  },
+  services: {
+    kind: 'flag',
+    about: "whether nodes may call Maelstrom's services, such as lin-kv",
+    default: true,
   },
 } as const;

@@ -15,6 +15,7 @@ import type { Conventions } from './conventions.js';
 import { HANDSHAKE_TIMEOUT_US, Handshake, INIT_CLIENT } from './handshake.js';
 import { appliedEntry, configuration, reconfigureBody } from './replication.js';
 import { Requests } from './requests.js';
+import { services } from './services/services.js';
 import type { Body, Passed } from './words.js';
 
 /** The scenario's settings for the programs. */
@@ -258,6 +259,8 @@ export abstract class ExternalNode extends Node<Passed | Message, ProgramOptions
     this.hasSent = true;
     const to = this.addresses.idOf(String(dest));
     if (to === null) this.refuse(stringifyExact({ dest, body }), `for '${dest}', which does not exist`);
+    if (this.options.services === false && Object.hasOwn(services, String(dest)))
+      this.refuse(stringifyExact({ dest, body }), `for the service '${dest}', which this scenario does not allow`);
     const sent = typeof src === 'string' && src !== this.name ? { type, src, body } : { type, body };
     const message = /^c\d/.test(String(dest)) ? this.requests.replyOf(body as Body, this.name) : sent;
     if (message !== null) this.send(to, message);

@@ -91,9 +91,10 @@ export class Requests {
   }
 
   private resultOf(f: string, code: unknown): Result | null {
-    // With Maelstrom's clients, codes 20 and 22 describe the state only in lin-kv. In other workloads, a node may have
-    // passed on the error of a service, so the code means only that the operation had no effect.
-    const describesState = !this.hasMaelstromClients || (this.language.namesKeys && f !== 'write');
+    // Codes 20 and 22 describe what a read has seen only in lin-kv. In other workloads, a node may have passed on the
+    // error of a service, so the code means only that the operation had no effect. Maelstrom's clients treat updates alike.
+    const { namesKeys } = this.language;
+    const describesState = this.hasMaelstromClients ? namesKeys && f !== 'write' : namesKeys || f !== 'read';
     if (describesState && f === 'read' && code === KEY_DOES_NOT_EXIST) return { outcome: 'ok', value: null };
     if (describesState && (code === PRECONDITION_FAILED || code === KEY_DOES_NOT_EXIST)) return { outcome: 'fail' };
     if (DEFINITE.includes(code)) return { outcome: 'redirect', hint: null };

@@ -51,11 +51,12 @@ function skippedSuite(scenario: Scenario): ReportSuite {
 
 /**
  * Builds the XML document from the elements and attributes that all JUnit schemas share. GitLab shows only `classname`,
- * `name` and the text of `failure`, and drops cases with duplicate names. Jenkins treats the part of `classname` before
+ * `name`, `file` and the text of `failure`, and drops cases with duplicate names. Jenkins treats the part of `classname` before
  * the last dot as a package.
  */
 export function junitDocument(all: readonly ReportSuite[]): string {
-  const suites = all.map(counted);
+  const distinct = createNumbering();
+  const suites = all.map((suite) => counted(suite, distinct));
   const total = (key: 'tests' | 'failures' | 'errors') => suites.reduce((sum, suite) => sum + suite[key], 0);
   const counts = `tests="${total('tests')}" failures="${total('failures')}" errors="${total('errors')}"`;
   const body = suites.map(({ xml }) => xml).join('');
@@ -68,7 +69,7 @@ type CaseVerdict = ExpectationResult['verdict'];
 function historySuite(report: CheckReport): ReportSuite {
   const { file, model } = report;
   const cases = casesOf(report).map(({ name, verdict, detail, line }) => {
-    return { name, verdict, message: detail, text: line === null ? file : `${file}:${line}` };
+    return { name: `${name} in ${file}`, verdict, message: detail, text: line === null ? file : `${file}:${line}` };
   });
   return { name: model, file, cases };
 }
@@ -84,12 +85,11 @@ function suiteOf(result: ScenarioResult): ReportSuite {
   return { name, file: scenario.file, cases };
 }
 
-function counted({ name, file, cases }: ReportSuite) {
+function counted({ name, file, cases }: ReportSuite, distinct: (name: string) => string) {
   const count = (verdict: CaseVerdict) => cases.filter((each) => each.verdict === verdict).length;
   const [tests, failures, errors, skipped] = [cases.length, count('fail'), count('inconclusive'), count('not-judged')];
   const counts = `tests="${tests}" failures="${failures}" errors="${errors}" skipped="${skipped}"`;
-  const names = unique(cases.map((each) => `${name}: ${each.name}`));
-  const body = cases.map((each, index) => caseXml(each, names[index]!, classOf(file))).join('');
+  const body = cases.map((each) => caseXml(each, distinct(`${name}: ${each.name}`), file)).join('');
   return {
     ...{ tests, failures, errors, skipped },
     xml: `  <testsuite name="${attribute(name)}" file="${attribute(file)}" ${counts} ${TIME}>\n${body}  </testsuite>\n`,
@@ -164,12 +164,14 @@ const elements: Readonly<Record<CaseVerdict, string | null>> = {
   'not-judged': 'skipped',
 };
 
-/** Appends a number to duplicate names. */
-function unique(names: readonly string[]): readonly string[] {
-  return names.map((name, index) => {
-    const before = names.slice(0, index).filter((other) => other === name).length;
-    return before === 0 ? name : `${name} (${before + 1})`;
-  });
+/** Returns a function that appends a number to a name that it has seen before. */
+function createNumbering(): (name: string) => string {
+  const counts = new Map<string, number>();
+  return (name) => {
+    const count = (counts.get(name) ?? 0) + 1;
+    counts.set(name, count);
+    return count === 1 ? name : `${name} (${count})`;
+  };
 }
 
 /**
@@ -183,8 +185,8 @@ function classOf(file: string): string {
     .replaceAll('.', '_');
 }
 
-function caseXml({ verdict, message, text }: ReportCase, name: string, className: string): string {
-  const start = `    <testcase classname="${attribute(className)}" name="${attribute(name)}" ${TIME}`;
+function caseXml({ verdict, message, text }: ReportCase, name: string, file: string): string {
+  const start = `    <testcase classname="${attribute(classOf(file))}" name="${attribute(name)}" file="${attribute(file)}" ${TIME}`;
   const element = elements[verdict];
   if (element === null) return `${start}/>\n`;
   const told = [`${name}: ${message}`, ...text.split('\n')].map(printable).filter((line) => line !== '');

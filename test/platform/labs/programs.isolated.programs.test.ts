@@ -1,4 +1,5 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { sized } from '../../size.js';
 import { programBugs } from './student-bugs.js';
@@ -24,4 +25,14 @@ describe.each(['python', 'go'])('the raft lab in %s', (language) => {
     for (const { reason, skipped, page } of stages[0]!.scenarios)
       if (reason !== null && !skipped) expect(existsSync(page!), reason).toBe(true);
   });
+});
+
+it("gives no points to a solution that leaves its work to Maelstrom's lin-kv", async () => {
+  const folder = skeleton('raft', 'python');
+  const file = join(folder, 'raft.py');
+  const refusal = "node.reply(client, body, {'type': 'error', 'code': 11})";
+  const proxy = "node.ask('lin-kv', body, lambda response: node.reply(client, body, response))";
+  writeFileSync(file, readFileSync(file, 'utf8').replace(refusal, proxy));
+  const { points, failures } = await gradeOf(folder, { stage: 'replication', seeds: 1 });
+  expect([points, failures[0]]).toEqual([0, expect.stringContaining("for the service 'lin-kv'")]);
 });

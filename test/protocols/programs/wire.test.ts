@@ -130,3 +130,15 @@ it.each([
   expect(runWith(program, setup('txn-rw-register'), `keys: ${keys}`).verdict).toBe('pass');
   expect([...types]).toEqual([type]);
 });
+
+it('takes error 20 for a failed read of a counter, and not for a read of null', () => {
+  const verdictOf = (response: object) => {
+    const counter: FakeProgram =
+      () =>
+      ({ body, reply }) =>
+        body.type === 'read' ? reply(response) : reply();
+    return runWith(counter, setup('g-counter')).verdict;
+  };
+  expect(verdictOf({ type: 'error', code: 20 })).toBe('inconclusive');
+  expect(verdictOf({ value: null })).toBe('fail');
+});

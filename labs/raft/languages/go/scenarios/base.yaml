@@ -1,1 +1,1 @@
-protocol: { run: [../program], speaks: maelstrom }
+protocol: { run: [../program], speaks: maelstrom, services: false }

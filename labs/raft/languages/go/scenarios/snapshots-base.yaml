@@ -1,1 +1,1 @@
-protocol: { run: [../program, '10'], speaks: maelstrom, maxStoredBytes: 8000 }
+protocol: { run: [../program, '10'], speaks: maelstrom, services: false, maxStoredBytes: 8000 }

@@ -1,1 +1,1 @@
-protocol: { run: [python3, -S, ../raft.py, '10'], speaks: maelstrom, maxStoredBytes: 8000 }
+protocol: { run: [python3, -S, ../raft.py, '10'], speaks: maelstrom, services: false, maxStoredBytes: 8000 }
