@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { HandsOnSession, takeoverAt } from '../../src/features/explore/interactive/hands-on.js';
 import { scenarioWithSteps } from '../../src/features/explore/interactive/saved-steps.js';
 import { parseRanges, parseSeed } from '../../src/jobs/seeds/seeds.js';
+import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { keyMoments } from '../../src/report/narration/summary.js';
 import { runSeed } from '../../src/runner/run.js';
@@ -164,20 +165,22 @@ function takenOver(fields: object, commands: readonly string[], atUs = 0) {
   const scenario = scenariosOf(JSON.stringify(document))[0]!;
   const rows = atUs === 0 ? 0 : recorded(scenario, 3).trace.findIndex(({ timeUs }) => timeUs > atUs);
   const session = new HandsOnSession(scenario, takeoverAt(scenario, { seed: 3, strict: false, atUs }, rows));
-  session.player.start();
+  session.start();
   for (const command of commands) session.execute(command);
-  return { trace: session.player.run.record()!.trace, text: scenarioWithSteps(session, document) };
+  return { trace: session.trace, text: '', ...scenarioWithSteps(session, document, defaultRegistry()) };
 }
 
 it.each(protocols.map(({ name }) => name))('saved steps repeat a hands-on session of %s', (protocol) => {
   const { trace, text } = takenOver({ protocol }, ['next', 'next', 'flush', 'wait 20ms', 'drop']);
-  expect(recorded(scenariosOf(text!)[0]!, 3).trace.slice(0, trace.length)).toEqual(trace);
+  expect(recorded(scenariosOf(text)[0]!, 3).trace.slice(0, trace.length)).toEqual(trace);
 });
 
 it('a takeover in the middle of a run is saved only if steps reproduce it', () => {
   const fields = { protocol: 'raft', clients: 0, faults: [{ at: '600ms', crash: 'n1' }] };
-  expect(takenOver(fields, ['crash n2'], 500_000).text).toContain('- wait 500ms\n  - crash n2');
-  expect(takenOver(fields, ['crash n2'], 700_000).text).toBeNull();
+  expect(takenOver(fields, ['crash n2'], 500_000).text).toContain('- crash n2');
+  expect(takenOver(fields, ['crash n2'], 700_000)).toMatchObject({
+    obstacle: "the scenario's crash at 0.600 s precedes your first action",
+  });
 });
 
 it.each(['alice', 'Zoë Müller', 's1234567'])('the seed %s is the one that --seeds derives from the name', (name) => {

@@ -1,6 +1,5 @@
 import { download } from '../player/download.js';
 import * as state from '../player/state.js';
-import { refusal } from './branch.js';
 import { preview } from './preview.js';
 
 /** The buttons that save a branch up to the current moment. */
@@ -34,8 +33,13 @@ function SaveSteps() {
   const save = async () => {
     state.playing.value = false;
     const steered = await preview({ savesSteps: true });
-    if (steered?.scenario) download(`${steered.animation.title}-steps.yaml`, steered.scenario, 'application/yaml');
-    else refusal.value = 'Steps cannot reproduce the run before your first action. Act earlier, or save the schedule.';
+    if (steered === null) return;
+    const saved = steered.saved!;
+    if ('text' in saved) download(`${steered.animation.title}-steps.yaml`, saved.text, 'application/yaml');
+    else
+      state.problems.value = [
+        `Steps cannot reproduce this run, because ${saved.obstacle}.\nSelect Save schedule, which keeps every event.`,
+      ];
   };
   return (
     <button type="button" title="Save a scenario that takes these steps" onClick={save}>

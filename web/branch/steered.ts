@@ -1,4 +1,5 @@
 import type { Position } from '../../src/features/explore/interactive/position.js';
+import type { SavedSteps } from '../../src/features/explore/interactive/saved-steps.js';
 import type { MessageLabel } from '../../src/protocols/kit/picture.js';
 import type { Order } from '../../src/report/page/opening.js';
 import type { Takeover } from '../../src/runner/steps/schedule.js';
@@ -30,7 +31,7 @@ export interface SteerRequest {
   readonly aheadMs?: number;
   /** True if the page only wants to know the state, and keeps showing what it has. */
   readonly isPreview?: boolean;
-  /** Asks for `Steered.scenario`, which may need a second run. */
+  /** Asks for `Steered.saved`, which needs further runs. */
   readonly savesSteps?: boolean;
 }
 
@@ -55,8 +56,8 @@ export interface Steered {
   readonly faults: readonly string[];
   /** The JSON text of the artifact that `replay` plays, or null if the cluster has run on after the commands. */
   readonly artifact: string | null;
-  /** If it was asked for, the commands as a scenario file, or null if steps cannot reproduce them. */
-  readonly scenario?: string | null;
+  /** If it was asked for, the commands as a scenario file. */
+  readonly saved?: SavedSteps | undefined;
   /** Whether the run has reached the goal in `explore.reach`. */
   readonly isReached: boolean;
 }

@@ -11,6 +11,7 @@ import { hitInWords } from '../../src/report/faults-in-words.js';
 import { effectsOf } from '../../src/report/narration/effects.js';
 import { outcomeOfSchedule } from '../../src/report/page/outcome.js';
 import { resultOfSeed } from '../../src/runner/sweep/sweep.js';
+import type { Registry } from '../../src/scenario/registry.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { documentOf } from '../../src/scenario/text/document.js';
 import { CommandError } from '../../src/scenario/text/step-syntax.js';
@@ -121,7 +122,11 @@ function takeoverOf(
  * Plays a branch. Each call starts from the beginning of the run, because the user may act at any point of what the
  * previous call has played.
  */
-export function steer(scenario: Scenario, request: SteerRequest): Steered & { readonly kept: Kept } {
+export function steer(
+  scenario: Scenario,
+  request: SteerRequest,
+  registry = defaultRegistry(),
+): Steered & { readonly kept: Kept } {
   const { aheadMs = 0, order } = request;
   const branch = new Branch(scenario, request);
   branch.play(request);
@@ -129,6 +134,7 @@ export function steer(scenario: Scenario, request: SteerRequest): Steered & { re
   const { player } = session;
   const plain = session.position();
   const position = inNotation(plain, notationOf(scenario));
+  const saved = request.savesSteps ? savedSteps(session, order, registry) : undefined;
   branch.runAhead(aheadMs);
   player.finish();
   const result = player.run.result();
@@ -146,7 +152,7 @@ export function steer(scenario: Scenario, request: SteerRequest): Steered & { re
     rowsBeforeAction: last?.from ?? (ends.at(-1) ?? start).rows,
     refusal,
     isReached: session.hasReachedGoal(result),
-    ...(request.savesSteps && { scenario: savedScenario(session, request) }),
+    saved,
     animation: {
       ...animation,
       ...outcomeOfSchedule(result, resultOfSeed(session.scenario, result)),
@@ -197,7 +203,6 @@ function effectsIn({ rows, setting, words }: Kept, { from, to }: Played): Senten
   return { text, note: [effects[0]?.note, ...others].filter(Boolean).join('; ') || null, tone: 'plain' };
 }
 
-function savedScenario(session: HandsOnSession, { order }: SteerRequest): string | null {
-  const document = documentOf({ ...order, variant: session.scenario.variant, registry: defaultRegistry() });
-  return document && scenarioWithSteps(session, document);
+function savedSteps(session: HandsOnSession, order: SteerRequest['order'], registry: Registry): Steered['saved'] {
+  return scenarioWithSteps(session, documentOf({ ...order, variant: session.scenario.variant, registry })!, registry);
 }

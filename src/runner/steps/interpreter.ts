@@ -57,7 +57,12 @@ export class Interpreter {
     if (this.steering.run.hasFailed) throw new CommandError('The run has ended with an exception.');
     yield* this.commands[verb](words);
     // While the cluster plays, syncs take their usual time.
-    if (this.syncsAutomatically && verb !== 'play') yield* this.untilQuiet(({ kind }) => kind === SYNC);
+    if (verb !== 'play') yield* this.automaticSyncs();
+  }
+
+  /** The syncs that follow a command. */
+  automaticSyncs(): Steps {
+    return this.syncsAutomatically ? this.untilQuiet(({ kind }) => kind === SYNC) : [];
   }
 
   private readonly commands: Readonly<Record<Verb, (words: readonly string[]) => Steps>> = {

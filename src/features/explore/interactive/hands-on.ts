@@ -1,7 +1,7 @@
 import { link } from '../../../faults/verbs/link.js';
 import { checkedProperties } from '../../../runner/checks/observers.js';
 import { NodeNames } from '../../../runner/recording/node-names.js';
-import type { RunResult } from '../../../runner/result.js';
+import type { RunResult, TraceRow } from '../../../runner/result.js';
 import { SteppedRun } from '../../../runner/stepped-run.js';
 import { commandOf, type Delivery, Interpreter } from '../../../runner/steps/interpreter.js';
 import { PLAY_SLICE_MS } from '../../../runner/steps/play-command.js';
@@ -46,6 +46,8 @@ export class HandsOnSession {
   readonly origin: Schedule;
   /** The commands that have been executed. */
   readonly commands: string[] = [];
+  /** The number of trace rows that precede the user's commands. */
+  rowsAtStart = 0;
   private readonly steps: ScheduledStep[] = [];
   private readonly interpreter: Interpreter;
 
@@ -61,6 +63,15 @@ export class HandsOnSession {
   start(): void {
     this.player.start();
     for (const step of this.origin.steps) this.player.take(step);
+    this.rowsAtStart = this.trace.length;
+  }
+
+  get trace(): readonly TraceRow[] {
+    return this.player.run.record()!.trace;
+  }
+
+  get hasPendingSync(): boolean {
+    return this.player.pending().some(({ kind }) => kind === SYNC);
   }
 
   get schedule(): Schedule {
@@ -104,22 +115,20 @@ export class HandsOnSession {
   *commandsUpTo(command: string, { rows, atUs }: { readonly rows: number; readonly atUs: number }): Iterable<string> {
     const { player, scenario } = this;
     const { verb } = parseCommand(command);
-    const isReached = () => player.run.record()!.trace.length >= rows;
+    const isReached = () => this.trace.length >= rows;
     if (verb === 'play') {
       // The last slice is left out, because it may hold later events of the same instant.
       const slices = Math.ceil((atUs - player.now) / (PLAY_SLICE_MS * 1_000)) - 1;
       if (slices > 0) yield `play ${slices * PLAY_SLICE_MS}ms`;
     }
     if (isReached()) return;
-    if (!DIVISIBLE.has(verb)) {
-      yield command;
-      return;
-    }
     const steps = new Interpreter(scenario, player);
     steps.syncsAutomatically = this.syncsAutomatically;
-    const canSync = scenario.disk.sync.max > 0 || player.pending().some(({ kind }) => kind === SYNC);
+    const canSync = scenario.disk.sync.max > 0 || this.hasPendingSync;
     if (canSync && this.syncsAutomatically) yield 'disks manual';
-    for (const step of steps.stepsOf(command)) {
+    if (!DIVISIBLE.has(verb)) yield command;
+    // Only the automatic syncs are left of a command that cannot be divided.
+    for (const step of DIVISIBLE.has(verb) ? steps.stepsOf(command) : steps.automaticSyncs()) {
       if (isReached() || 'until' in step) return;
       yield commandOf(step);
     }

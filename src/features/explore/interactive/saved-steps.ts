@@ -1,76 +1,81 @@
-import { withCommand } from '../../../runner/steps/play-command.js';
+import { SteppedRun } from '../../../runner/stepped-run.js';
 import type { Takeover } from '../../../runner/steps/schedule.js';
 import { DISK_FIELDS, LINK_FIELDS } from '../../../scenario/fields/table.js';
+import { loadScenarios } from '../../../scenario/load.js';
 import { hasTimerPhases } from '../../../scenario/periods/periods.js';
+import type { Registry } from '../../../scenario/registry.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { type Document, writeDocument } from '../../../scenario/text/document.js';
 import { CommandError } from '../../../scenario/text/step-syntax.js';
 import { isEqual } from '../../../sim/plain-data.js';
-import { asMilliseconds } from '../../../text/written-durations.js';
-import { HandsOnSession } from './hands-on.js';
+import { instant } from '../../../text/quantities.js';
+import type { HandsOnSession } from './hands-on.js';
+import { eventsOf, stepsOfSession } from './steps-of-session.js';
 
 const SECOND_US = 1_000_000;
 
+/** A scenario file, or the reason why no steps give the same run. */
+export type SavedSteps = { readonly text: string } | { readonly obstacle: string };
+
 /**
- * Writes a hands-on session as a scenario with `steps`. Returns null if steps cannot reproduce the run up to the
- * takeover, as after one of the scenario's faults.
+ * Writes a hands-on session as a scenario with `steps`, and checks that its run has the same events.
  *
  * @param document the scenario that was taken over
  */
-export function scenarioWithSteps(session: HandsOnSession, document: Document): string | null {
-  const { scenario, origin, player } = session;
-  const { takeover } = origin;
-  if (takeover === undefined || origin.steps.length > 0) return null;
-  const lead = commandsUpToTakeover(session, takeover);
-  if (lead === null) return null;
+export function scenarioWithSteps(session: HandsOnSession, document: Document, registry: Registry): SavedSteps {
+  const { takeover, steps: earlier } = session.origin;
+  if (takeover === undefined || earlier.length > 0) return { obstacle: 'it continues a saved schedule' };
+  if (session.scenario.run.start.max > 0)
+    return { obstacle: "steps need all nodes to start at time 0, unlike 'run.start'" };
+  const fault = session.trace.slice(0, session.rowsAtStart).find(({ kind }) => kind === 'fault');
+  const hasTimedFaults = session.scenario.faults.length > 0 || session.scenario.nemesis !== null;
+  if (fault !== undefined && hasTimedFaults)
+    return { obstacle: `the scenario's ${fault.verb} at ${instant(fault.timeUs)} precedes your first action` };
+  try {
+    const text = textOf(session, takeover, document);
+    const { scenarios, problems } = loadScenarios({ file: '', text, registry });
+    const obstacle = problems[0]?.message ?? differenceOf(session, scenarios[0]!, takeover);
+    return obstacle === null ? { text } : { obstacle };
+  } catch (error) {
+    if (!(error instanceof CommandError)) throw error;
+    return { obstacle: 'they would give other events before your first action' };
+  }
+}
+
+function textOf(session: HandsOnSession, takeover: Takeover, document: Document): string {
+  const { scenario, player } = session;
   const { faults: _faults, nemesis: _nemesis, expect, ...rest } = document;
   const always = (expect as Document | undefined)?.always;
   const seconds = Math.ceil(player.now / SECOND_US) + 1;
   const saved = {
     ...rest,
-    ...(scenario.steps === undefined && usualDefaults(document, scenario)),
+    ...defaultsOf(document, scenario),
     run: { for: `${seconds}s`, seed: takeover.seed, ...(hasTimerPhases(scenario) && { timerPhases: true }) },
-    steps: [...lead, ...session.commands].reduce(withCommand, []),
+    steps: stepsOfSession(session, takeover),
     ...(always !== undefined && { expect: { always } }),
   };
   return writeDocument(saved, ['Saved in the player.']);
 }
 
-/** A scenario with steps has other defaults, so those that applied to the session are written out. */
-function usualDefaults({ network, disk, clients }: Document, scenario: Scenario): Document {
+/** The defaults of a scenario depend on its steps, so those that applied to the session are written out. */
+function defaultsOf({ network, disk, clients }: Document, scenario: Scenario): Document {
+  const { count, workload, stepClients } = scenario.clients;
+  if (stepClients) return { clients: { workload: workload!.name, ...(clients as Document) } };
+  if (scenario.steps !== undefined) return {};
   return {
     network: { latency: LINK_FIELDS.latency.default, ...(network as Document) },
     disk: { sync: DISK_FIELDS.sync.default, ...(disk as Document) },
-    clients: { count: scenario.clients.count, ...(clients as Document) },
+    clients: { count, ...(clients as Document) },
   };
 }
 
-/** Takes the scenario's steps that precede the takeover and waits for the rest, and checks that the state is the same. */
-function commandsUpToTakeover(session: HandsOnSession, takeover: Takeover): readonly string[] | null {
-  const { scenario } = session;
-  // In a scenario with steps, all nodes start at time 0.
-  if (scenario.run.start.max > 0) return null;
-  if (takeover.events === 0 && takeover.atUs === 0) return [];
-  const trial = new HandsOnSession({ ...scenario, faults: [], nemesis: null }, { ...takeover, events: 0, atUs: 0 });
-  const { player } = trial;
-  player.start();
-  try {
-    for (const command of trial.givenCommands) if (player.now < takeover.atUs) trial.execute(command);
-    // One command takes a limited number of events, so a long wait is split.
-    for (let before = -1; before < player.now && player.now < takeover.atUs; ) {
-      before = player.now;
-      trial.execute(`wait ${asMilliseconds(takeover.atUs - before)}`);
-    }
-    const lead = [...trial.commands];
-    for (const command of session.commands) trial.execute(command);
-    return isEqual(stateOf(trial), stateOf(session)) ? lead : null;
-  } catch (error) {
-    if (error instanceof CommandError) return null;
-    throw error;
-  }
-}
-
-function stateOf(session: HandsOnSession): unknown {
-  const { nodes, messages, faults } = session.position();
-  return { nodes, messages, faults };
+/** Runs the saved scenario as `replay` does, and says where it departs from the session. */
+function differenceOf(session: HandsOnSession, saved: Scenario, { seed, strict }: Takeover): string | null {
+  const run = new SteppedRun(saved, seed, { record: true, strict });
+  if (run.start()) while (run.simulation.now() <= session.player.now && run.advance());
+  run.simulation.stop();
+  const replayed = eventsOf(run.record()!.trace);
+  const first = eventsOf(session.trace).find((row, index) => !isEqual(row, replayed[index]));
+  if (first === undefined) return null;
+  return `they would give other events from ${instant(first.timeUs)} on${first.node === null ? '' : `, first at ${first.node}`}`;
 }
