@@ -43,6 +43,8 @@ export interface Animation {
   /** The variant that ran, and all variants of its file. */
   readonly variant: string | null;
   readonly variants: readonly string[];
+  /** If fields were changed, a scenario file that gives this run. */
+  readonly yaml?: string | undefined;
   readonly hash: string;
   readonly command: string;
   readonly events: number;

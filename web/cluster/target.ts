@@ -27,7 +27,10 @@ export function targetOf(hands: Hands | undefined, subject: Subject, visible: st
     role: 'button',
     tabindex: 0,
     'aria-label': saysVisible ? action : `${action}: ${visible}`,
-    onClick: use,
+    // The second click of a double click would restart the server that the first has crashed.
+    onClick(event) {
+      if (event.detail <= 1) use(event);
+    },
     onContextMenu(event) {
       event.preventDefault();
       hands.offer(subject, event.currentTarget);

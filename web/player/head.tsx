@@ -1,7 +1,8 @@
 import { computed } from '@preact/signals';
+import { returnToReport } from '../report/place.js';
 import { span } from '../words.js';
 import { Icon } from './icon.js';
-import { close, demonstrate } from './simulator.js';
+import { demonstrate } from './simulator.js';
 import * as state from './state.js';
 
 const { animation } = state;
@@ -25,7 +26,7 @@ export function Head() {
   return (
     <header>
       {state.hasReport.value && (
-        <button type="button" onClick={close}>
+        <button type="button" onClick={returnToReport}>
           ‹ report
         </button>
       )}
@@ -60,7 +61,7 @@ export function Head() {
  */
 function Reason() {
   const { verdict, reasons, violations } = animation.value!;
-  if (reasons.length === 0 || (verdict === 'fail' && violations.length > 0)) return null;
+  if (state.isOutdated.value || reasons.length === 0 || (verdict === 'fail' && violations.length > 0)) return null;
   return (
     <span class="reason" title={reasons.join('\n')}>
       {reasons[0]!.replace(/\b(?:faults|nemesis)\[\d+\] \(/g, 'the fault (')}
@@ -71,7 +72,7 @@ function Reason() {
 /** Shows the verdict. If there is a violation, clicking the verdict jumps to it. */
 function Verdict() {
   const { verdict, violations, untilUs } = animation.value!;
-  if (verdict === null) {
+  if (verdict === null || state.isOutdated.value) {
     return (
       <span class="verdict">{state.progress.value === null ? `stopped at ${span(untilUs)}` : 'not checked yet'}</span>
     );

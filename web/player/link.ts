@@ -1,3 +1,4 @@
+import { parseOverride } from '../../src/platform/load/changes.js';
 import { isEditable, type Order } from '../../src/report/page/opening.js';
 import { DURATION, parseQuantity } from '../../src/scenario/fields/quantity.js';
 import type { Branch } from '../branch/steered.js';
@@ -17,11 +18,15 @@ export function linkedMoment(name: 'at' | 'then' = 'at'): number | null {
   return parsed.ok ? parsed.value : null;
 }
 
-/** Describes a time or a seed in the URL that cannot be used. */
+const isChange = (text: string) => text.indexOf('=') > 0;
+
+/** Describes a time, a change or a seed in the URL that cannot be used. */
 export function problemOfLink(): string | null {
   const { at, seed } = Object.fromEntries(link());
   if (at !== undefined && linkedMoment() === null)
     return `The link's time '${at}' was ignored. Expected a duration such as 70ms or 2.1s.`;
+  const stray = link().getAll('set').find((text) => text !== '' && !isChange(text));
+  if (stray !== undefined) return `The link's change '${stray}' was ignored. Expected FIELD=VALUE.`;
   return seed === undefined || /^\d+$/.test(seed)
     ? null
     : `The link's seed '${seed}' was ignored. Expected a whole number.`;
@@ -35,13 +40,7 @@ export function withLink(own: Order): Order {
   if (!isEditable(order)) return order;
   const seed = asked.get('seed');
   const named = (name: 'bug' | 'variant') => (asked.has(name) ? asked.get(name) || null : order[name]);
-  const sets = asked
-    .getAll('set')
-    .filter(Boolean)
-    .map((text) => {
-      const [path = '', ...value] = text.split('=');
-      return { path, value: value.join('=') };
-    });
+  const sets = asked.getAll('set').filter(isChange).map(parseOverride);
   return {
     ...order,
     seed: seed !== null && /^\d+$/.test(seed) ? Number(seed) : order.seed,
@@ -77,6 +76,7 @@ export function linkTo(order: Order, moment: Moment | null, branch: Branch | nul
   if (branch !== null) {
     fragment.set('events', String(branch.steered.takeover.events));
     for (const command of branch.steered.played) fragment.append('do', command);
+    fragment.set('ahead', String(branch.request.aheadMs ?? 0));
     fragment.set('then', asSeconds(timeUs));
   }
   return `${location.href.split('#')[0]}#${fragment}`;

@@ -5,10 +5,11 @@ import { Histories } from '../histories/histories.js';
 import { Lessons } from '../lesson/lessons.js';
 import { ComparisonReport } from '../report/comparison.js';
 import { Report } from '../report/report.js';
+import { keepAddress } from './address.js';
 import { begin } from './begin.js';
 import { linkedRun } from './linked-run.js';
 import { Player } from './player.js';
-import { open } from './simulator.js';
+import { close, open } from './simulator.js';
 import * as state from './state.js';
 
 begin();
@@ -23,9 +24,17 @@ function Page() {
   return 'sweep' in opening && state.order.value === null ? <Report sweep={opening.sweep} /> : <Player />;
 }
 
+let leaveAddress = () => {};
+
 function followLink(): void {
+  leaveAddress();
   const run = linkedRun(opening);
-  if (run !== null) open(run);
+  if (run === null) {
+    if (state.hasReport.value) close();
+    return;
+  }
+  open(run);
+  leaveAddress = keepAddress('order' in opening ? opening.order : null);
 }
 
 state.hasReport.value = 'sweep' in opening;

@@ -1,4 +1,5 @@
 import { asMilliseconds } from '../../src/text/written-durations.js';
+import { withOverride } from './changes.js';
 import { stepNear } from './pictures/lanes.js';
 import { faultNear, timeAt } from './pictures/overview.js';
 import { askDetails, run } from './simulator.js';
@@ -22,11 +23,8 @@ export function drop() {
   state.dragged.value = null;
   const { entry, startUs } = animation.value!.faults[held.fault]!;
   if (entry === null || Math.abs(held.atUs - startUs) < 1e4) return;
-  const asked = order.value!;
-  const path = `${entry}.at`;
-  const others = asked.overrides.filter((each) => each.path !== path);
-  const overrides = [...others, { path, value: asMilliseconds(held.atUs) }];
-  run({ ...asked, overrides }, Math.max(0, held.atUs - 4 * animation.value!.latencyUs));
+  const moved = withOverride(order.value!, { path: `${entry}.at`, value: asMilliseconds(held.atUs) });
+  run(moved, Math.max(0, held.atUs - 4 * animation.value!.latencyUs));
 }
 
 export function pickEvent(x: number, y: number, { width, height }: { width: number; height: number }) {

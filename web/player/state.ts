@@ -38,6 +38,8 @@ export const limitUs = computed(() => Math.min(horizonUs.value, animation.value?
 /** The run before the last change, for comparison. */
 export const before = signal<Animation | null>(null);
 export const order = signal<Order | null>(null);
+/** True while the stage still shows the run of an earlier order. Its verdict says nothing about the new one. */
+export const isOutdated = signal(false);
 /** The run that best demonstrates the planted bug, if the page includes one. */
 export const demonstration = signal<Order | null>(null);
 /** True if the page is a report from which runs can be opened. */

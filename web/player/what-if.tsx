@@ -2,6 +2,7 @@ import { useSignal } from '@preact/signals';
 import { isEditable, type Order } from '../../src/report/page/opening.js';
 import { plant } from '../branch/branch.js';
 import { SaveBranch } from '../branch/save.js';
+import { Changes } from './changes.js';
 import { Export } from './export.js';
 import { ShowFigures } from './figures.js';
 import { help } from './help.js';
@@ -70,7 +71,10 @@ export function WhatIf() {
           type="number"
           min="0"
           value={asked.seed}
-          onChange={(event) => change({ seed: Math.max(0, Math.trunc(Number(event.currentTarget.value))) })}
+          onChange={({ currentTarget: box }) => {
+            if (box.value !== '' && box.validity.valid) change({ seed: box.valueAsNumber });
+            else box.value = String(asked.seed);
+          }}
         />
         <button type="button" aria-label="Next seed" onClick={() => change({ seed: asked.seed + 1 })}>
           ›
@@ -97,30 +101,8 @@ export function WhatIf() {
           </select>
         </label>
       )}
-      {asked.overrides.map(({ path, value }, index) => (
-        <button
-          type="button"
-          key={path + value}
-          class="change"
-          title="Undo this change"
-          onClick={() => change({ overrides: asked.overrides.filter((_, each) => each < index) })}
-        >
-          {path} = {value} ×
-        </button>
-      ))}
-      <input
-        class="set"
-        aria-label="Change a field, as --set does"
-        placeholder="change: network.loss=5%"
-        onChange={(event) => {
-          const [path = '', ...value] = event.currentTarget.value.split('=');
-          event.currentTarget.value = '';
-          if (value.length === 0) return;
-          const override = { path: path.trim(), value: value.join('=').trim() };
-          run({ ...asked, overrides: [...asked.overrides, override] }, moment.value.timeUs);
-        }}
-      />
-      {asked.overrides.length > 0 && <Copy label="copy as YAML" text={() => asVariant(asked)} />}
+      <Changes />
+      {shown.yaml !== undefined && <Copy label="copy as YAML" text={shown.yaml} />}
       <Sharing />
     </footer>
   );
@@ -144,9 +126,9 @@ function Sharing() {
       >
         Keys
       </button>
-      {command !== '' && <Copy class="command" label={command} text={() => command} />}
+      {command !== '' && <Copy class="command" label={command} text={command} />}
       <span class="hash">
-        {verdict !== null && hash !== '' && (
+        {verdict !== null && hash !== '' && !state.isOutdated.value && (
           <>
             trace <code>{hash}</code> ·{' '}
           </>
@@ -157,31 +139,34 @@ function Sharing() {
   );
 }
 
-/** Formats the overrides as a variant to paste into a scenario file. */
-function asVariant({ overrides }: Order): string {
-  return ['variants:', '  what-if:', ...overrides.map(({ path, value }) => `    ${path}: ${value}`), ''].join('\n');
-}
-
 interface CopyProps {
   readonly label: string;
-  readonly text: () => string;
+  readonly text: string;
   readonly class?: string;
 }
 
+const COPIED_MS = 1_500;
+
 function Copy({ label, text, ...props }: CopyProps) {
   const copied = useSignal(false);
+  const copy = async () => {
+    try {
+      await navigator.clipboard.writeText(text);
+    } catch {
+      state.problems.value = ['The browser denied access to the clipboard, so copy the text from here:', text];
+      return;
+    }
+    copied.value = true;
+    setTimeout(() => {
+      copied.value = false;
+    }, COPIED_MS);
+  };
   return (
     <button
       type="button"
       title="Copy"
       class={props.class ?? 'copy'}
-      onClick={() => {
-        navigator.clipboard?.writeText(text());
-        copied.value = true;
-        setTimeout(() => {
-          copied.value = false;
-        }, 1500);
-      }}
+      onClick={copy}
     >
       {copied.value ? 'copied' : <code>{label}</code>}
     </button>

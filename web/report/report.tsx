@@ -1,8 +1,10 @@
 import { Fragment } from 'preact';
+import { useLayoutEffect } from 'preact/hooks';
 import type { SweepPage } from '../../src/report/page/sweep-page.js';
 import { Preformatted } from '../preformatted.js';
 import { Comparison } from './comparison.js';
 import { Family } from './family.js';
+import { restorePlace } from './place.js';
 import { FoldedScenario, Introduction, Results } from './scenario.js';
 import { Badge, byVerdict, Headline } from './verdict.js';
 import { WideTable } from './wide-table.js';
@@ -11,6 +13,7 @@ import { WideTable } from './wide-table.js';
 export function Report({ sweep }: { readonly sweep: SweepPage }) {
   const { verdict, scenarios, version, isOneScenario } = sweep;
   const [first] = scenarios;
+  useLayoutEffect(restorePlace, []);
   return (
     <main class="report" aria-busy="false">
       {isOneScenario ? (

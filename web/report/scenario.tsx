@@ -2,11 +2,11 @@ import type { ComponentChildren } from 'preact';
 import type { ScenarioPage, SweepPage } from '../../src/report/page/sweep-page.js';
 import { plural, withCommas } from '../../src/text/quantities.js';
 import { reportedRun } from '../player/linked-run.js';
-import { open } from '../player/simulator.js';
 import { Preformatted } from '../preformatted.js';
 import { CheckItems, Checks } from './checks.js';
 import { Failure } from './failure.js';
 import { Figures, Table } from './figures.js';
+import { leaveReport } from './place.js';
 import { Threshold } from './threshold.js';
 import { Badge } from './verdict.js';
 
@@ -116,7 +116,7 @@ function Seeds({ scenario, sweep }: Props) {
     <p class="seed-buttons">
       <span>{failedSeeds > 0 ? 'Watch it fail' : 'Watch a run'}</span>
       {playable.map(({ seed, violated }) => (
-        <button type="button" key={seed} onClick={() => open(runOf(seed)!, false)}>
+        <button type="button" key={seed} onClick={() => leaveReport({ run: runOf(seed)!.order.key!, seed: String(seed) })}>
           ▶ seed {seed} {!areAlike && <small>{violated}</small>}
         </button>
       ))}

@@ -1,0 +1,51 @@
+// The address follows the screen, so that reloading the page loses nothing.
+import { effect } from '@preact/signals';
+import type { Order } from '../../src/report/page/opening.js';
+import { isBusy } from '../branch/branch.js';
+import { linkTo } from './link.js';
+import * as state from './state.js';
+
+/** Browsers limit how often a page may change its address, and dragging the time bar would exceed that. */
+const DELAY_MS = 100;
+const CHOICES = ['seed', 'bug', 'variant', 'set'];
+
+const parametersOf = (link: string) => new URLSearchParams(new URL(link).hash.slice(1));
+
+/**
+ * Returns the fragment for the screen. It omits the page's own choices, which would otherwise override those of a page
+ * that is later written to the same file.
+ */
+function fragmentOf(order: Order, moment: state.Moment, own: Order | null): string {
+  const parameters = parametersOf(linkTo(order, moment, state.branch.value));
+  if (own?.text === order.text) {
+    const usual = parametersOf(linkTo(own, moment, null));
+    for (const name of CHOICES) if (`${parameters.getAll(name)}` === `${usual.getAll(name)}`) parameters.delete(name);
+  }
+  if (state.showsPanels.value) parameters.set('details', '');
+  return `#${parameters}`;
+}
+
+/**
+ * Updates the address from the user's first change on. Returns a function that stops doing so.
+ *
+ * @param own the page's run, or null for a report
+ */
+export function keepAddress(own: Order | null): () => void {
+  let opened: string | undefined;
+  let isChanged = false;
+  return effect(() => {
+    const order = state.order.value;
+    const isReady = state.progress.value === null && state.linkedBranch.value === null && !isBusy.value;
+    if (order === null || state.animation.value === null || !isReady) return;
+    const fragment = fragmentOf(order, state.playing.value ? state.moment.peek() : state.moment.value, own);
+    opened ??= fragment;
+    isChanged ||= fragment !== opened;
+    if (!isChanged) return;
+    const { hash } = location;
+    const timer = setTimeout(() => {
+      // The user may have entered another address in the meantime.
+      if (location.hash === hash) history.replaceState(history.state, '', fragment);
+    }, DELAY_MS);
+    return () => clearTimeout(timer);
+  });
+}

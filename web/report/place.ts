@@ -1,0 +1,34 @@
+// A report and its runs are entries of the browser's history, and each remembers the reader's place in the report.
+
+interface Place {
+  readonly top: number;
+  /** Whether each fold is open, in the order of the document. */
+  readonly folds: readonly boolean[];
+}
+
+const folds = () => [...document.querySelectorAll('details')];
+
+/** Adds an entry to the history, and shows what its address selects. */
+function goTo(fragment: string, place: Place | null): void {
+  history.pushState(place, '', location.href.split('#')[0] + fragment);
+  dispatchEvent(new HashChangeEvent('hashchange'));
+}
+
+/** Opens a run of the report in the player. */
+export function leaveReport(parameters: Readonly<Record<string, string>>): void {
+  const place: Place = { top: scrollY, folds: folds().map(({ open }) => open) };
+  history.replaceState(place, '');
+  goTo(`#${new URLSearchParams(parameters)}`, place);
+  scrollTo(0, 0);
+}
+
+export function returnToReport(): void {
+  goTo('', history.state);
+}
+
+export function restorePlace(): void {
+  const place: Place | null = history.state;
+  if (place === null) return;
+  for (const [index, fold] of folds().entries()) fold.open = place.folds[index] ?? fold.open;
+  scrollTo(0, place.top);
+}

@@ -1,0 +1,11 @@
+import type { Order } from '../../src/report/page/opening.js';
+import type { LoadInput } from '../../src/scenario/load.js';
+import { type Document, documentOf, writeDocument } from '../../src/scenario/text/document.js';
+
+/** Writes a whole scenario for one run, with its variant, planted bug, changes and seed. */
+export function changedScenario(input: LoadInput, seed: Order['seed']): string | undefined {
+  const document = documentOf(input);
+  if (document === null) return undefined;
+  const { seeds: _seeds, ...run } = (document.run ?? {}) as Document;
+  return writeDocument({ ...document, run: { ...run, seed } }, [`Changed in the player, from ${input.file}.`]);
+}
