@@ -8,7 +8,7 @@ import { version } from '../version.js';
 import { inRepository } from './in-repository.js';
 import { attempt, checkWritable, sinkFor } from './outputs.js';
 import { parseReporters, type ReporterChoice } from './reporters.js';
-import { buildFor, columnsOf, forStream } from './terminal.js';
+import { buildFor, columnsOf, forStream, warn } from './terminal.js';
 
 /**
  * Parses the `--reporter` flags of a command that is not a sweep.
@@ -56,8 +56,14 @@ export async function writeCommandReport(
 ): Promise<boolean> {
   const needsPage = choices.some(({ reporter }) => reporter.needsPlayer);
   const page = needsPage ? (await import('../platform/load/player.js')).playerPage() : '';
-  return writeReports(choices, painter, ({ reporter }, layout) =>
-    reporter.command!(report, { ...layout, version, page }),
+  const huntPage = needsPage ? await report.huntPage?.() : undefined;
+  return writeReports(
+    choices,
+    painter,
+    ({ reporter }, layout) => reporter.command!(report, { ...layout, version, page, huntPage }),
+    ({ reporter, file }) => {
+      if (reporter.needsPlayer && file !== null) warn(`Wrote ${file}. Open it in a browser.`);
+    },
   );
 }
 

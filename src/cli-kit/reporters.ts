@@ -62,5 +62,10 @@ function parseReporter(text: string): ReporterChoice {
       `--reporter ${text} is missing a file name.`,
       `For example: ${name}=out.${reporter.extension}`,
     );
+  if (rest.length === 0 && reporter.needsPlayer && process.stdout.isTTY)
+    throw new UsageError(
+      `--reporter ${name} writes a page for a browser, so it needs a file.`,
+      `For example: --reporter ${name}=report.${reporter.extension}`,
+    );
   return { reporter, stream: 'output', file: file === '' || file === STANDARD_OUTPUT ? null : file };
 }

@@ -1,5 +1,6 @@
 // What the default report of a passing scenario tells the users of each main protocol.
 import { describe, expect, it } from 'vitest';
+import { extremesOf } from '../../src/report/page/extremes.js';
 import { figuresPage } from '../../src/report/page/figures-page.js';
 import { mainFiguresOf } from '../../src/report/variants/main-figures.js';
 import { swept } from './swept.js';
@@ -17,7 +18,7 @@ describe('requests', () => {
     expect(failed).toBeGreaterThan(0);
     expect(failed).toBeLessThanOrEqual(operations.fail + operations.info);
     expect(result.report).toContain(`, ${failed} failed`);
-    const { tables, responses } = figuresPage(result);
+    const { tables, responses } = figuresPage(result, extremesOf(result));
     expect(tables[0]!.notes.join()).toContain(`, ${failed} failed`);
     const meanRate = responses!.rates.reduce((sum, rate) => sum + rate) / responses!.rates.length;
     expect(meanRate * 7).toBeCloseTo(operations.ok);

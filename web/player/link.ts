@@ -25,7 +25,9 @@ export function problemOfLink(): string | null {
   const { at, seed } = Object.fromEntries(link());
   if (at !== undefined && linkedMoment() === null)
     return `The link's time '${at}' was ignored. Expected a duration such as 70ms or 2.1s.`;
-  const stray = link().getAll('set').find((text) => text !== '' && !isChange(text));
+  const stray = link()
+    .getAll('set')
+    .find((text) => text !== '' && !isChange(text));
   if (stray !== undefined) return `The link's change '${stray}' was ignored. Expected FIELD=VALUE.`;
   return seed === undefined || /^\d+$/.test(seed)
     ? null

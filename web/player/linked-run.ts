@@ -15,9 +15,14 @@ export function reportedRun({ scenarios, sources }: SweepPage, index: number, se
   return { order, around: violated === null ? around : 'violation' };
 }
 
+export const findingKey = (index: number): string => `finding-${index + 1}`;
+
 /** Returns the page's run that the URL selects, or null if the page should show no run. */
 export function linkedRun(opening: Opening<unknown>): RunOpening | null {
   const { run, seed } = Object.fromEntries(link());
+  const hunt = 'sweep' in opening ? opening.sweep.hunt : 'hunt' in opening ? opening.hunt : undefined;
+  const found = hunt?.findings.find((_, index) => findingKey(index) === run)?.run;
+  if (typeof found === 'object') return { order: { ...found, key: run! }, around: 'violation' };
   if ('sweep' in opening) {
     const index = /^\d+$/.test(run ?? '') ? Number(run) : -1;
     const usual = opening.sweep.scenarios[index]?.toWatch[0]?.seed ?? 1;

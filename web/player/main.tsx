@@ -4,6 +4,7 @@ import type { Opening } from '../../src/report/page/opening.js';
 import { Histories } from '../histories/histories.js';
 import { Lessons } from '../lesson/lessons.js';
 import { ComparisonReport } from '../report/comparison.js';
+import { HuntReport } from '../report/hunt.js';
 import { Report } from '../report/report.js';
 import { keepAddress } from './address.js';
 import { begin } from './begin.js';
@@ -21,7 +22,8 @@ function Page() {
   if ('lessons' in opening) return <Lessons lessons={opening.lessons} title={opening.title} />;
   if ('comparison' in opening) return <ComparisonReport comparison={opening.comparison} />;
   if ('histories' in opening) return <Histories histories={opening.histories} />;
-  return 'sweep' in opening && state.order.value === null ? <Report sweep={opening.sweep} /> : <Player />;
+  if ('order' in opening || state.order.value !== null) return <Player />;
+  return 'hunt' in opening ? <HuntReport hunt={opening.hunt} /> : <Report sweep={opening.sweep} />;
 }
 
 let leaveAddress = () => {};
@@ -37,7 +39,7 @@ function followLink(): void {
   leaveAddress = keepAddress('order' in opening ? opening.order : null);
 }
 
-state.hasReport.value = 'sweep' in opening;
+state.hasReport.value = 'sweep' in opening || 'hunt' in opening;
 followLink();
 // Pasting a link to this page into the address bar does not reload the page, so follow the link here.
 addEventListener('hashchange', followLink);

@@ -12,7 +12,7 @@ import { run } from './simulator.js';
 import { Speed } from './speed.js';
 import * as state from './state.js';
 
-const { animation, moment, order } = state;
+const { animation, order } = state;
 
 /** Shows the run before the last change, for comparison. */
 export function Compare() {
@@ -162,12 +162,7 @@ function Copy({ label, text, ...props }: CopyProps) {
     }, COPIED_MS);
   };
   return (
-    <button
-      type="button"
-      title="Copy"
-      class={props.class ?? 'copy'}
-      onClick={copy}
-    >
+    <button type="button" title="Copy" class={props.class ?? 'copy'} onClick={copy}>
       {copied.value ? 'copied' : <code>{label}</code>}
     </button>
   );

@@ -1,10 +1,15 @@
+import { useContext } from 'preact/hooks';
 import type { ComparedRow, ComparisonPage } from '../../src/report/page/comparison-page.js';
+import type { GateRow } from '../../src/report/reporters/command-report.js';
 import { Preformatted } from '../preformatted.js';
 import { Badge, byVerdict, Headline } from './verdict.js';
+import { ScenarioIndex, SeedButton, Sweep, WatchedFigure } from './watch.js';
 import { WideTable } from './wide-table.js';
 
 const width = 180;
 const height = 40;
+const HEADINGS = ['before', 'after', 'change', 'interval', 'outcome'];
+const CHANGE_COLUMN = HEADINGS.indexOf('change');
 
 /** The report of `compare`. */
 export function ComparisonReport({ comparison }: { readonly comparison: ComparisonPage }) {
@@ -18,10 +23,20 @@ export function ComparisonReport({ comparison }: { readonly comparison: Comparis
 }
 
 export function Comparison({ comparison: { scenarios, legend, accept } }: { readonly comparison: ComparisonPage }) {
+  const sweep = useContext(Sweep);
+  const placed = scenarios.map((scenario, key) => {
+    const isSame = ({ label, file }: Pick<GateRow, 'label' | 'file'>) =>
+      label === scenario.label && file === scenario.file;
+    // In the report of a sweep, a scenario has the same verdict in every part.
+    const { verdict } = sweep?.rows?.find(isSame) ?? scenario;
+    return { ...scenario, verdict, key, index: sweep?.scenarios.findIndex(isSame) ?? -1 };
+  });
   return (
     <section class="comparison">
-      {scenarios.toSorted(byVerdict).map((scenario) => (
-        <Compared key={scenarios.indexOf(scenario)} {...scenario} />
+      {placed.toSorted(byVerdict).map(({ key, index, ...scenario }) => (
+        <ScenarioIndex key={key} value={index}>
+          <Compared {...scenario} />
+        </ScenarioIndex>
       ))}
       <p class="footnote">{legend}</p>
       {accept !== undefined && <Preformatted>{accept}</Preformatted>}
@@ -30,7 +45,8 @@ export function Comparison({ comparison: { scenarios, legend, accept } }: { read
 }
 
 function Compared(scenario: ComparisonPage['scenarios'][number]) {
-  const { label, verdict, scope, isOpen, main = [], related = [], remarks, worstSeed, metrics } = scenario;
+  const { label, verdict, scope, isOpen, main = [], related = [], remarks, worstSeed, seeds, metrics } = scenario;
+  const canPlay = useContext(Sweep) !== null;
   return (
     <details class="scenario" open={isOpen}>
       <summary>
@@ -51,6 +67,15 @@ function Compared(scenario: ComparisonPage['scenarios'][number]) {
         </div>
       ))}
       {worstSeed.length > 0 && <Preformatted>{worstSeed.join('\n')}</Preformatted>}
+      {seeds.length > 0 && canPlay && (
+        <p class="seed-buttons">
+          {seeds.map(({ why, ...sighting }) => (
+            <SeedButton key={sighting.seed} sighting={sighting}>
+              {why}
+            </SeedButton>
+          ))}
+        </p>
+      )}
       {metrics.length > 0 && (
         <div class="folds">
           <details>
@@ -69,7 +94,7 @@ function Changes({ label, metrics }: { readonly label: string; readonly metrics:
       <thead>
         <tr>
           <th class="words">metric</th>
-          {['before', 'after', 'change', 'interval', 'outcome'].map((heading) => (
+          {HEADINGS.map((heading) => (
             <th key={heading}>{heading}</th>
           ))}
           <th>
@@ -82,7 +107,9 @@ function Changes({ label, metrics }: { readonly label: string; readonly metrics:
           <tr key={metric.name} class={metric.outcome}>
             <th class="words">{metric.name}</th>
             {metric.cells.map((cell, column) => (
-              <td key={column}>{cell}</td>
+              <td key={column}>
+                {column === CHANGE_COLUMN ? <WatchedFigure sighting={metric.worst}>{cell}</WatchedFigure> : cell}
+              </td>
             ))}
             <td>
               <Distributions {...metric} />

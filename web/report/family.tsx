@@ -1,6 +1,7 @@
 import type { FamilyPage } from '../../src/report/page/family-page.js';
 import type { ScenarioPage } from '../../src/report/page/sweep-page.js';
 import { Badge, Glyph } from './verdict.js';
+import { ScenarioIndex, WatchedFigure } from './watch.js';
 import { WideTable } from './wide-table.js';
 
 /** Compares the variants and the matrix of a file, with one column for each scenario. */
@@ -11,7 +12,7 @@ export function Family({
   readonly family: FamilyPage;
   readonly scenarios: readonly ScenarioPage[];
 }) {
-  const { name, about, facts, members, axes, rows, notes, conclusion } = family;
+  const { name, about, facts, members, sightings, axes, rows, notes, conclusion } = family;
   return (
     <section class="panel family">
       <h2>
@@ -34,7 +35,7 @@ export function Family({
             <th class="words">verdict</th>
             {members.map((member) => (
               <td key={member}>
-                <Badge verdict={scenarios[member]!.verdict} />
+                <Badge verdict={(scenarios[member]!.regression ?? scenarios[member]!).verdict} />
               </td>
             ))}
           </tr>
@@ -46,12 +47,15 @@ export function Family({
               </td>
             ))}
           </tr>
-          {rows.map((row) => (
+          {rows.map((row, index) => (
             <tr key={row.name}>
               <th class="words">{row.name}</th>
               {row.cells.map((cell, column) => (
                 <td key={column} class={cell.verdict === 'fail' ? 'fail' : undefined}>
-                  {cell.verdict !== undefined && <Glyph verdict={cell.verdict} />} {cell.text}
+                  {cell.verdict !== undefined && <Glyph verdict={cell.verdict} />}{' '}
+                  <ScenarioIndex value={members[column]!}>
+                    <WatchedFigure sighting={sightings[index]![column] ?? undefined}>{cell.text}</WatchedFigure>
+                  </ScenarioIndex>
                 </td>
               ))}
             </tr>

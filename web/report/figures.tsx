@@ -1,6 +1,7 @@
 import type { FiguresPage, FigureTable } from '../../src/report/page/figures-page.js';
 import { DistributionChart } from './distribution.js';
 import { ResponsesChart } from './responses.js';
+import { WatchedFigure } from './watch.js';
 import { WideTable } from './wide-table.js';
 
 /** The figures of the terminal's report, and the distributions of the durations. */
@@ -62,8 +63,10 @@ export function Table({ title, headings, rows, notes }: FigureTable) {
                 <th class="words metric">
                   {name} <small>{about}</small>
                 </th>
-                {cells.map((cell, column) => (
-                  <td key={headings[column]}>{cell}</td>
+                {cells.map(({ text, sighting }, column) => (
+                  <td key={headings[column]}>
+                    <WatchedFigure sighting={sighting}>{text}</WatchedFigure>
+                  </td>
                 ))}
               </tr>
             ))}

@@ -1,12 +1,13 @@
 import { Fragment } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 import type { SweepPage } from '../../src/report/page/sweep-page.js';
-import { Preformatted } from '../preformatted.js';
 import { Comparison } from './comparison.js';
 import { Family } from './family.js';
+import { Hunt } from './hunt.js';
 import { restorePlace } from './place.js';
 import { FoldedScenario, Introduction, Results } from './scenario.js';
 import { Badge, byVerdict, Headline } from './verdict.js';
+import { Sweep } from './watch.js';
 import { WideTable } from './wide-table.js';
 
 /** The report of a sweep. It begins with the verdict, and continues with whatever decided it. */
@@ -15,19 +16,21 @@ export function Report({ sweep }: { readonly sweep: SweepPage }) {
   const [first] = scenarios;
   useLayoutEffect(restorePlace, []);
   return (
-    <main class="report" aria-busy="false">
-      {isOneScenario ? (
-        <>
-          <Headline verdict={verdict} title={first!.label}>
-            <Introduction {...first!} />
-          </Headline>
-          <Results scenario={first!} sweep={sweep} />
-        </>
-      ) : (
-        <Parts sweep={sweep} />
-      )}
-      <p class="footnote">splitbrain {version}</p>
-    </main>
+    <Sweep value={sweep}>
+      <main class="report" aria-busy="false">
+        {isOneScenario ? (
+          <>
+            <Headline verdict={verdict} title={first!.label}>
+              <Introduction {...first!} />
+            </Headline>
+            <Results scenario={first!} sweep={sweep} />
+          </>
+        ) : (
+          <Parts sweep={sweep} />
+        )}
+        <p class="footnote">splitbrain {version}</p>
+      </main>
+    </Sweep>
   );
 }
 
@@ -37,14 +40,11 @@ function Parts({ sweep }: { readonly sweep: SweepPage }) {
   const parts = [
     hunt && {
       verdict: hunt.verdict,
-      content: hunt.text.trim() !== '' && (
-        <details key="hunt" class="scenario hunt" open={hunt.verdict !== 'pass'}>
-          <summary>
-            <Badge verdict={hunt.verdict} />
-            <strong>Hunt</strong>
-          </summary>
-          <Preformatted>{hunt.text}</Preformatted>
-        </details>
+      content: (
+        <Fragment key="hunt">
+          <h2>{hunt.title}</h2>
+          <Hunt hunt={hunt} />
+        </Fragment>
       ),
     },
     { verdict: scenarios.toSorted(byVerdict)[0]?.verdict ?? 'pass', content: <Scenarios key="sweep" sweep={sweep} /> },
@@ -52,7 +52,7 @@ function Parts({ sweep }: { readonly sweep: SweepPage }) {
       verdict: comparison.verdict,
       content: (
         <Fragment key="comparison">
-          <h2>{comparison.summary}</h2>
+          <h2>Against the baseline</h2>
           <Comparison comparison={comparison} />
         </Fragment>
       ),

@@ -6,9 +6,9 @@ import { Preformatted } from '../preformatted.js';
 import { CheckItems, Checks } from './checks.js';
 import { Failure } from './failure.js';
 import { Figures, Table } from './figures.js';
-import { leaveReport } from './place.js';
 import { Threshold } from './threshold.js';
 import { Badge } from './verdict.js';
+import { ScenarioIndex, SeedButton } from './watch.js';
 
 interface Props {
   readonly scenario: ScenarioPage;
@@ -43,8 +43,9 @@ export function FoldedScenario({ scenario, sweep, isOpen }: Props & { readonly i
 }
 
 /** Says what the verdict rests on, and what ran. */
-export function Introduction({ verdict, outcome, failedSeeds, about, facts }: ScenarioPage) {
-  const start = verdict === 'pass' ? 'Passed in ' : failedSeeds > 0 ? 'Failed in ' : '';
+export function Introduction({ verdict, regression, outcome, failedSeeds, about, facts }: ScenarioPage) {
+  const passed = regression ? 'Its own checks held in ' : 'Passed in ';
+  const start = verdict === 'pass' ? passed : failedSeeds > 0 ? 'Failed in ' : '';
   return (
     <div class="introduction">
       <p class="outcome">{start + outcome}</p>
@@ -61,7 +62,7 @@ export function Results({ scenario, sweep }: Props) {
   const example = failure === null ? seeds : <Failure failure={failure}>{seeds}</Failure>;
   const hasViolation = failure?.violation != null;
   return (
-    <>
+    <ScenarioIndex value={sweep.scenarios.indexOf(scenario)}>
       {threshold && <Threshold {...threshold} />}
       {hasViolation && example}
       {verdict !== 'pass' && <Checks {...scenario} />}
@@ -92,7 +93,7 @@ export function Results({ scenario, sweep }: Props) {
           </Fold>
         )}
       </div>
-    </>
+    </ScenarioIndex>
   );
 }
 
@@ -107,20 +108,28 @@ function Fold({ title, children }: { readonly title: string; readonly children: 
 
 /** The buttons that open seeds in the player. */
 function Seeds({ scenario, sweep }: Props) {
-  const { toWatch, failedSeeds } = scenario;
-  const runOf = (seed: number) => reportedRun(sweep, sweep.scenarios.indexOf(scenario), seed);
-  const playable = toWatch.filter(({ seed }) => runOf(seed) !== null);
+  const { toWatch, notable, failedSeeds } = scenario;
+  const canPlay = ({ seed }: { readonly seed: number }) =>
+    reportedRun(sweep, sweep.scenarios.indexOf(scenario), seed) !== null;
+  const playable = toWatch.filter(canPlay);
   if (playable.length === 0) return null;
   const areAlike = playable.every(({ violated }) => violated === playable[0]!.violated);
+  // Under this caption, a seed must be one that has failed.
+  const others = failedSeeds > 0 ? [] : notable.filter(canPlay);
   return (
     <p class="seed-buttons">
       <span>{failedSeeds > 0 ? 'Watch it fail' : 'Watch a run'}</span>
       {playable.map(({ seed, violated }) => (
-        <button type="button" key={seed} onClick={() => leaveReport({ run: runOf(seed)!.order.key!, seed: String(seed) })}>
-          ▶ seed {seed} {!areAlike && <small>{violated}</small>}
-        </button>
+        <SeedButton key={seed} sighting={{ seed }}>
+          {!areAlike && violated}
+        </SeedButton>
       ))}
       {failedSeeds > playable.length && <small>and {withCommas(failedSeeds - playable.length)} more</small>}
+      {others.map(({ why, ...sighting }) => (
+        <SeedButton key={why + sighting.seed} sighting={sighting}>
+          {why}
+        </SeedButton>
+      ))}
     </p>
   );
 }

@@ -8,7 +8,7 @@ import type { OnWarning } from '../operations/options.js';
 import { withPool } from '../pool/pool.js';
 
 /** Each recording costs a rerun and adds to the size of the report. */
-const MOST_RECORDINGS = 10;
+export const MOST_RECORDINGS = 10;
 
 export interface RecordingPlan {
   readonly subjects: readonly Subject[];

@@ -1,5 +1,6 @@
 import type { Verdict } from '../../runner/result.js';
 import type { MetricComparison, ScenarioComparison } from '../results/comparison.js';
+import type { Sighting } from './extremes.js';
 
 /** The data that the HTML report displays for a comparison. */
 export interface ComparisonPage {
@@ -10,11 +11,14 @@ export interface ComparisonPage {
   readonly accept?: string;
   readonly scenarios: readonly {
     readonly label: string;
+    readonly file: string;
     readonly verdict: Verdict;
     readonly scope: string;
     readonly isOpen: boolean;
     readonly remarks: ScenarioComparison['remarks'];
     readonly worstSeed: readonly string[];
+    /** The worst seed of the main regression, and the seeds that are much worse than any of the baseline. */
+    readonly seeds: readonly NotableSeed[];
     /** The change that the terminal puts in its table, if there is one, and its lines about the other changes. */
     readonly main?: readonly ComparedRow[];
     readonly related?: readonly string[];
@@ -22,9 +26,15 @@ export interface ComparisonPage {
   }[];
 }
 
+export interface NotableSeed extends Sighting {
+  readonly why: string;
+}
+
 export interface ComparedRow extends Pick<MetricComparison, 'name' | 'outcome' | 'histogram'> {
   /** The table cells: the values before and after, the change, the confidence interval and the outcome. */
   readonly cells: readonly string[];
+  /** If the metric has become worse, the seed in which it did so most. */
+  readonly worst?: Sighting | undefined;
   /** The ends of the histogram's axis. */
   readonly limits: readonly [string, string];
 }

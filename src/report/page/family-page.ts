@@ -1,6 +1,7 @@
 import type { ScenarioResult } from '../../runner/result.js';
 import { familiesOf, familyFacts } from '../terminal/grid.js';
 import { compareVariants, type VariantComparison } from '../variants/comparison.js';
+import { type FindExtreme, isExtreme, type Sighting } from './extremes.js';
 
 /** The table that compares the variants and the matrix of one file. */
 export interface FamilyPage extends VariantComparison {
@@ -9,17 +10,24 @@ export interface FamilyPage extends VariantComparison {
   readonly facts: string;
   /** For each column, the index of its scenario in the report. */
   readonly members: readonly number[];
+  /** For each row and column, the run behind a maximum or a minimum. */
+  readonly sightings: readonly (readonly (Sighting | null)[])[];
 }
 
-export function familyPages(results: readonly ScenarioResult[]): readonly FamilyPage[] {
+/** @param finders one for each result */
+export function familyPages(
+  results: readonly ScenarioResult[],
+  finders: readonly FindExtreme[],
+): readonly FamilyPage[] {
   return familiesOf(results).families.map((family) => {
     const { name, about } = family[0]!.scenario;
-    return {
-      name,
-      about,
-      facts: familyFacts(family),
-      members: family.map((result) => results.indexOf(result)),
-      ...compareVariants(family),
-    };
+    const members = family.map((result) => results.indexOf(result));
+    const comparison = compareVariants(family);
+    const sightings = comparison.rows.map(({ figure }) =>
+      members.map(
+        (member) => (isExtreme(figure?.statistic) && finders[member]!(figure.metric, figure.statistic)) || null,
+      ),
+    );
+    return { name, about, facts: familyFacts(family), members, sightings, ...comparison };
   });
 }

@@ -22,6 +22,7 @@ import {
 import { censoredSentences, type RecoveryGroup, recoveryGroupsOf } from '../terminal/recovery.js';
 import { faultlessRequestsInWords } from '../terminal/requests.js';
 import { type Distribution, distributionsOf } from './distribution.js';
+import { type Extreme, type FindExtreme, isExtreme, type Sighting } from './extremes.js';
 import { UNWRAPPED } from './failure-page.js';
 
 export interface FiguresPage {
@@ -37,8 +38,14 @@ export interface FigureTable {
   /** The number of faults that a recovery table covers, or an empty string. */
   readonly scope: string;
   readonly headings: readonly string[];
-  readonly rows: readonly { readonly name: string; readonly about: string; readonly cells: readonly string[] }[];
+  readonly rows: readonly { readonly name: string; readonly about: string; readonly cells: readonly FigureCell[] }[];
   readonly notes: readonly string[];
+}
+
+export interface FigureCell {
+  readonly text: string;
+  /** The run behind a maximum or a minimum. */
+  readonly sighting?: Sighting | undefined;
 }
 
 interface Row {
@@ -46,9 +53,10 @@ interface Row {
   readonly about: string;
   readonly statistics: Statistics;
   format(column: Column): string;
+  find(extreme: Extreme): Sighting | undefined;
 }
 
-export function figuresPage(result: ScenarioResult): FiguresPage {
+export function figuresPage(result: ScenarioResult, find: FindExtreme): FiguresPage {
   const measured = measuredRowsOf(result, false);
   const remarks = [
     { subject: 'Requests', text: faultlessRequestsInWords(result) },
@@ -68,15 +76,15 @@ export function figuresPage(result: ScenarioResult): FiguresPage {
     responses: responsesOf(result),
     distributions: distributionsOf(result),
     tables: [
-      ...recoveryGroupsOf(result, false).map(recoveryTable),
-      ...(measured.length === 0 ? [] : [measuredTable('Measured', measured)]),
+      ...recoveryGroupsOf(result, false).map((group) => recoveryTable(group, find)),
+      ...(measured.length === 0 ? [] : [measuredTable('Measured', measured, find)]),
     ],
     remarks: remarks.flatMap(({ subject, text }) => (text === null ? [] : [{ subject, text }])),
   };
 }
 
 /** Lists every metric that has samples, except aliases, which would repeat another row. */
-export function allMetricsTable(result: ScenarioResult): FigureTable {
+export function allMetricsTable(result: ScenarioResult, find: FindExtreme): FigureTable {
   const { metrics, evidence } = result;
   const measured = evidence.metrics.filter(
     ({ name }) => metrics[name]?.count && evidence.samples.meaningOf(name) === name,
@@ -84,11 +92,21 @@ export function allMetricsTable(result: ScenarioResult): FigureTable {
   return measuredTable(
     'All metrics',
     measured.map((metric) => measuredRowOf(metric, result)),
+    find,
   );
 }
 
-function recoveryTable({ group: { title, episodes }, companions, rows, notes }: RecoveryGroup): FigureTable {
-  const formatted = rows.map((row): Row => ({ ...row, format: (column) => joined(row.format(column)) }));
+function recoveryTable(
+  { group: { title, episodes, entries }, companions, rows, notes }: RecoveryGroup,
+  find: FindExtreme,
+): FigureTable {
+  const formatted = rows.map(
+    (row): Row => ({
+      ...row,
+      format: (column) => joined(row.format(column)),
+      find: (extreme) => find(row.name, extreme, entries),
+    }),
+  );
   const hasOwnCounts = rows.some(({ statistics }) => statistics.count !== episodes);
   return {
     title: `After ${companions.earlier}${title}${companions.others}`,
@@ -98,12 +116,12 @@ function recoveryTable({ group: { title, episodes }, companions, rows, notes }: 
   };
 }
 
-function measuredTable(title: string, rows: readonly MeasuredRow[]): FigureTable {
+function measuredTable(title: string, rows: readonly MeasuredRow[], find: FindExtreme): FigureTable {
   return {
     title,
     scope: '',
     ...cellsOf(
-      rows.map((row) => ({ ...row, name: row.name + row.per })),
+      rows.map((row): Row => ({ ...row, name: row.name + row.per, find: (extreme) => find(row.name, extreme) })),
       true,
     ),
     notes: rows.map(({ censored }) => censored).filter((text) => text !== ''),
@@ -118,12 +136,16 @@ function cellsOf(all: readonly Row[], showsCounts: boolean): Pick<FigureTable, '
   const hasCounts = showsCounts && !areSingle;
   return {
     headings: areSingle ? ['value'] : [...(hasCounts ? ['samples'] : []), ...columns],
-    rows: rows.map(({ name, about, statistics, format }) => ({
+    rows: rows.map(({ name, about, statistics, format, find }) => ({
       name,
       about,
       cells: [
-        ...(hasCounts ? [withCommas(statistics.count)] : []),
-        ...columns.map((column) => (supports(statistics, column) ? format(column) : '')),
+        ...(hasCounts ? [{ text: withCommas(statistics.count) }] : []),
+        ...columns.map((column) =>
+          supports(statistics, column)
+            ? { text: format(column), sighting: isExtreme(column) ? find(column) : undefined }
+            : { text: '' },
+        ),
       ],
     })),
   };

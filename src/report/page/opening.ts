@@ -1,19 +1,21 @@
 import type { Verdict } from '../../runner/result.js';
 import type { ComparisonPage } from './comparison-page.js';
 import type { HistoryPicture } from './history-picture.js';
+import type { HuntPage } from './hunt-page.js';
 import type { Order } from './order.js';
 import type { SweepPage } from './sweep-page.js';
 
 export { type CarriedModules, isEditable, type Order, type ScheduleFile } from './order.js';
 
 /**
- * The data that is embedded in a page and read when the page loads: a single run, a sweep report, a comparison,
- * lessons, or checked histories. The tool that writes lessons supplies their type.
+ * The data that is embedded in a page and read when the page loads: a single run, a sweep report, a comparison, a
+ * hunt, lessons, or checked histories. The tool that writes lessons supplies their type.
  */
 export type Opening<Lesson> =
   | RunOpening
   | { readonly sweep: SweepPage }
   | { readonly comparison: ComparisonPage }
+  | { readonly hunt: HuntPage }
   | { readonly lessons: readonly Lesson[]; readonly title?: string | undefined }
   | { readonly histories: HistoriesPage };
 

@@ -1,7 +1,7 @@
+import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
 import type { Diagnostic, ExpectationResult, ScenarioResult, Verdict } from '../../runner/result.js';
 import { labelOf } from '../label.js';
 import { worstPeriodOf } from '../missed-period.js';
-import { plainPainter } from '../painter.js';
 import type { GateRow } from '../reporters/command-report.js';
 import { gateRows, gateTotals, gateVerdict, partsOf } from '../reporters/gate.js';
 import type { ReportContext } from '../reporters/reporter.js';
@@ -19,10 +19,12 @@ import {
 import { totalsWithUnmatched } from '../terminal/summary.js';
 import { causeCell, diagnosticText, seedsCell, seedsOf } from '../terminal/verdict.js';
 import { type ThresholdPlot, thresholdPlot } from '../threshold.js';
-import type { ComparisonPage } from './comparison-page.js';
-import { COLUMNS, type FailurePage, failurePage } from './failure-page.js';
+import type { ComparisonPage, NotableSeed } from './comparison-page.js';
+import { extremesOf, type FindExtreme } from './extremes.js';
+import { type FailurePage, failurePage } from './failure-page.js';
 import { type FamilyPage, familyPages } from './family-page.js';
 import { allMetricsTable, type FiguresPage, type FigureTable, figuresPage } from './figures-page.js';
+import type { HuntPage } from './hunt-page.js';
 import type { Choice, Source } from './order.js';
 
 export type { Choice, Source };
@@ -43,14 +45,15 @@ export interface SweepPage {
   readonly sources: readonly Source[];
   /** The result of comparing the sweep with the report given by `--baseline`. */
   readonly comparison: ComparisonPage | null;
-  /** The verdict and the terminal report of `--hunt`. */
-  readonly hunt?: { readonly verdict: Verdict; readonly text: string };
+  /** The result of `--hunt`. */
+  readonly hunt?: HuntPage | undefined;
   /** With a baseline or a hunt, one verdict for each scenario and each hunt, worst first. */
   readonly rows?: readonly GateRow[];
 }
 
 export interface ScenarioPage {
   readonly label: string;
+  readonly file: string;
   readonly about: string | null;
   /** What ran, such as `raft on 5 nodes`. */
   readonly facts: readonly string[];
@@ -84,6 +87,8 @@ export interface ScenarioPage {
     readonly around?: number | 'harm';
     readonly recording?: string | undefined;
   }[];
+  /** The seeds behind a regression and the longest recovery. */
+  readonly notable: readonly NotableSeed[];
   readonly failure: FailurePage | null;
   readonly source: number;
   readonly choice: Choice;
@@ -99,21 +104,26 @@ const SEEDS = 12;
 
 export function sweepPage(
   results: readonly ScenarioResult[],
-  { version, failureOf, player, comparison, hunt, skipped = [], unmatched }: ReportContext,
+  { version, failureOf, player, comparison, hunt, huntPage, skipped = [], unmatched }: ReportContext,
 ): SweepPage {
   const gate = { comparison, hunt, unmatched };
   const rows = partsOf(gate).length > 0 ? gateRows(results, gate) : undefined;
   const sources: Source[] = [];
   const figures = summaryFiguresOf(results);
-  const scenarios = results.map((result): ScenarioPage => {
+  const finders = results.map(extremesOf);
+  const compared = comparison?.page?.() ?? null;
+  const scenarios = results.map((result, index): ScenarioPage => {
+    const find = finders[index]!;
     const { source, choice } = player!.originOf(result);
     if (!sources.includes(source)) sources.push(source);
     const { scenario, verdict } = result;
     const { passed, others } = shortSelectionOf(result);
     const label = labelOf(scenario);
-    const row = rows?.find((each) => each.label === label && each.file === scenario.file);
+    const isOwn = (each: Pick<GateRow, 'label' | 'file'>) => each.label === label && each.file === scenario.file;
+    const row = rows?.find(isOwn);
     return {
       label,
+      file: scenario.file,
       ...(row && row.verdict !== verdict && { regression: row }),
       about: scenario.about,
       facts: factsOf(result),
@@ -130,11 +140,12 @@ export function sweepPage(
         text: diagnosticText(each),
       })),
       summary: figures.flatMap(({ title, cell }) => (cell(result) === '' ? [] : `${title} ${cell(result)}`)),
-      figures: figuresPage(result),
+      figures: figuresPage(result, find),
       foldsFigures: hasWrongResult(result),
-      allMetrics: allMetricsTable(result),
+      allMetrics: allMetricsTable(result, find),
       ...(result.threshold && { threshold: thresholdPlot(result.threshold, result) }),
       toWatch: seedsToWatch(result).map((each) => ({ ...each, recording: player!.recordingOf?.(result, each.seed) })),
+      notable: [...(compared?.scenarios.find(isOwn)?.seeds ?? []), ...longestRecovery(result, find)],
       failure: verdict === 'fail' ? failurePage(result, failureOf(result)) : null,
       source: sources.indexOf(source),
       choice,
@@ -146,15 +157,18 @@ export function sweepPage(
     totals: rows ? gateTotals(rows, gate) : totalsWithUnmatched(results, skipped.length, unmatched),
     scenarios,
     isOneScenario: results.length === 1 && !rows && skipped.length === 0 && !unmatched?.length,
-    families: familyPages(results),
+    families: familyPages(results, finders),
     skipped: skipped.map((scenario) => `${labelOf(scenario)} ${skipText(scenario)}`),
     sources,
-    comparison: comparison?.page?.() ?? null,
-    ...(hunt && {
-      hunt: { verdict: hunt.verdict, text: hunt.text({ painter: plainPainter, columns: COLUMNS, isPart: true }) },
-    }),
+    comparison: compared,
+    hunt: huntPage,
     ...(rows && { rows }),
   };
+}
+
+function longestRecovery({ seeds, metrics }: ScenarioResult, find: FindExtreme): readonly NotableSeed[] {
+  const sighting = seeds.run > 1 && metrics[RECOVERY_TIME]?.max ? find(RECOVERY_TIME, 'max') : undefined;
+  return sighting === undefined ? [] : [{ ...sighting, why: 'longest recovery' }];
 }
 
 function checkRow(description: Description): CheckRow {

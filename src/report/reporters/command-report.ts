@@ -1,5 +1,6 @@
 import type { ExpectationResult, Verdict } from '../../runner/result.js';
 import type { ComparisonPage } from '../page/comparison-page.js';
+import type { HuntPage } from '../page/hunt-page.js';
 import type { Painter } from '../painter.js';
 
 /** The result of a command that is not a sweep, such as `hunt` or `validate`, in a form that any reporter can write. */
@@ -25,6 +26,8 @@ export interface CommandReport {
   markdown?(): string;
   /** Returns the content of the HTML report. Only comparisons implement this method. */
   page?(): ComparisonPage;
+  /** The same for a hunt, which must first load or record the runs of its findings. */
+  huntPage?(): Promise<HuntPage>;
 }
 
 export interface TextLayout {

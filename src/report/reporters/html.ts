@@ -14,7 +14,8 @@ export const html: Reporter = {
   needsCounterexamples: true,
   report: (results, context) => [pageOf(context.player!.page, { sweep: sweepPage(results, context) })],
   histories: historiesPage,
-  command: (report, { page }) => pageOf(page!, { comparison: report.page!() }),
+  command: (report, { page, huntPage }) =>
+    pageOf(page!, huntPage ? { hunt: huntPage } : { comparison: report.page!() }),
 };
 
 /** Renders each history as a diagram above its text report. */

@@ -2,6 +2,7 @@ import type { RunResult, ScenarioResult, Verdict } from '../../runner/result.js'
 import type { Scenario } from '../../scenario/scenario.js';
 import type { FailureDetail } from '../failure.js';
 import type { HistoryPicture } from '../page/history-picture.js';
+import type { HuntPage } from '../page/hunt-page.js';
 import type { Choice, Source } from '../page/order.js';
 import type { Painter } from '../painter.js';
 import type { CommandReport } from './command-report.js';
@@ -13,6 +14,8 @@ export interface ReportContext extends Pick<JsonReportOptions, 'provenance'> {
   readonly comparison?: CommandReport | undefined;
   /** The result of `--hunt`. */
   readonly hunt?: CommandReport | undefined;
+  /** The findings of that hunt, which are provided only if a reporter sets `needsPlayer`. */
+  readonly huntPage?: HuntPage | undefined;
   readonly version: string;
   /** The shard's metadata, or null for an unsharded sweep. */
   readonly shard: JsonObject | null;
@@ -137,6 +140,6 @@ export interface Reporter {
   /** Returns the report for any other command. Such a command rejects reporters that do not implement this method. */
   command?(
     report: CommandReport,
-    context: Partial<CheckContext> & Pick<ReportContext, 'painter' | 'columns' | 'version'>,
+    context: Partial<CheckContext> & Pick<ReportContext, 'painter' | 'columns' | 'version' | 'huntPage'>,
   ): string;
 }

@@ -50,7 +50,7 @@ describe('the page of a sweep that misses a bound', () => {
     const [table] = page.figures.tables;
     expect(table!.headings).toEqual(['p50', 'max']);
     const printed = [...text.matchAll(/^ {2}(\S+) .* ([\d.]+) +([\d.]+) (m?s)$/gm)];
-    expect(table!.rows.map(({ name, cells }) => [name, ...cells])).toEqual(
+    expect(table!.rows.map(({ name, cells }) => [name, ...cells.map(({ text }) => text)])).toEqual(
       printed.map(([, name, median, most, unit]) => [name, `${median} ${unit}`, `${most} ${unit}`]),
     );
     expect(page.figures.service).not.toEqual([]);

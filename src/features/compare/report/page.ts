@@ -1,5 +1,5 @@
-import type { ComparedRow, ComparisonPage } from '../../../report/page/comparison-page.js';
-import type { Comparison, MetricComparison } from '../../../report/results/comparison.js';
+import type { ComparedRow, ComparisonPage, NotableSeed } from '../../../report/page/comparison-page.js';
+import type { Comparison, MetricComparison, ScenarioComparison } from '../../../report/results/comparison.js';
 import { figure } from '../../../text/quantities.js';
 import {
   ACCEPT,
@@ -9,6 +9,7 @@ import {
   legendOf,
   mainChangeOf,
   nameOf,
+  regressionsOf,
   relatedLines,
   scopeOf,
   summaryOf,
@@ -19,6 +20,7 @@ import {
 export function comparisonPage(comparison: Comparison): ComparisonPage {
   const scenarios = comparison.scenarios.map((scenario) => ({
     label: labelOfCompared(scenario),
+    file: scenario.file,
     verdict: scenario.verdict,
     scope: scopeOf(scenario),
     isOpen:
@@ -26,6 +28,7 @@ export function comparisonPage(comparison: Comparison): ComparisonPage {
       (comparison.scenarios.length === 1 ? scenario.metrics.length > 0 : hasTable(scenario)),
     remarks: scenario.remarks,
     worstSeed: worstSeedOf(scenario),
+    seeds: notableSeedsOf(scenario),
     main: [...mainChangeOf(scenario), ...undecidedOf(scenario)].map(rowOf),
     related: relatedLines(scenario),
     metrics: scenario.metrics.map(rowOf),
@@ -39,8 +42,28 @@ export function comparisonPage(comparison: Comparison): ComparisonPage {
   };
 }
 
+/** The most buttons for much worse seeds. The text names all of them. */
+const MOST_WORSE_SEEDS = 5;
+
+function notableSeedsOf(scenario: ScenarioComparison): readonly NotableSeed[] {
+  const main = regressionsOf(scenario).find(({ worstSeed }) => worstSeed !== null);
+  const worst = main?.worstSeed?.seed;
+  const worse = (scenario.worseSeeds ?? []).filter((seed) => seed !== worst).slice(0, MOST_WORSE_SEEDS);
+  return [
+    ...(main === undefined ? [] : [{ seed: worst!, why: `worst regression of ${nameOf(main)}` }]),
+    ...worse.map((seed) => ({ seed, why: 'much worse' })),
+  ];
+}
+
 function rowOf(metric: MetricComparison): ComparedRow {
-  const { outcome, histogram, unit } = metric;
+  const { outcome, histogram, unit, worstSeed } = metric;
   const limits = [figure(histogram.from, unit), figure(histogram.to, unit)] as const;
-  return { name: nameOf(metric), outcome, histogram, cells: cellsOf(metric), limits };
+  return {
+    name: nameOf(metric),
+    outcome,
+    histogram,
+    cells: cellsOf(metric),
+    limits,
+    ...(worstSeed && { worst: { seed: worstSeed.seed } }),
+  };
 }

@@ -1,3 +1,4 @@
+import { seedsInWords } from '../../../jobs/seeds/seeds.js';
 import { LOST_WRITES } from '../../../metrics/availability/lost-writes.js';
 import { metricsOf } from '../../../metrics/registry.js';
 import type { Comparison, MetricComparison, ScenarioComparison } from '../../../report/results/comparison.js';
@@ -17,6 +18,8 @@ const WORST_FIRST: readonly MetricComparison['outcome'][] = ['regression', 'wors
 const RELATED = { regression: 'also regressed', worse: 'worse, but tolerated', better: 'better' } as const;
 const CORRECTNESS = ['failing-seeds', 'known-seeds', LOST_WRITES];
 
+export const MUCH_WORSE = 'much worse than any seed of the baseline';
+
 export const ACCEPT =
   'If the change is intended, or a scenario was renamed, skipped or removed, record a new baseline:';
 
@@ -25,7 +28,8 @@ export function summaryOf({ scenarios }: Comparison): string {
   const withRemark = (wanted: string) =>
     scenarios.filter(({ remarks }) => remarks.some(({ severity }) => severity === wanted)).length;
   const regressions = scenarios.filter((each) => regressionsOf(each).length > 0).length;
-  const [failures, open] = [withRemark('fail'), withRemark('inconclusive')];
+  const failures = withRemark('fail');
+  const open = scenarios.filter(({ verdict }) => verdict === 'inconclusive').length;
   const parts = [
     ...(failures === 0 ? [] : [plural(failures, 'new failure')]),
     ...(regressions === 0 ? [] : [plural(regressions, 'regression')]),
@@ -156,12 +160,16 @@ export function worstSeedLines(metric: MetricComparison): readonly string[] {
   ];
 }
 
-/** Describes the worst seed of the scenario's main regression. */
+/** Describes the worst seed of the scenario's main regression, and names the much worse seeds if no remark does. */
 export function worstSeedOf(scenario: ScenarioComparison): readonly string[] {
   const [main] = regressionsOf(scenario);
-  return main === undefined ? [] : worstSeedLines(main);
+  if (main === undefined) return [];
+  const { worseSeeds = [], remarks } = scenario;
+  const areNamed = worseSeeds.length === 0 || remarks.some(({ message }) => message.includes(MUCH_WORSE));
+  const seeds = seedsInWords(worseSeeds.toSorted((a, b) => a - b));
+  return [...worstSeedLines(main), ...(areNamed ? [] : [`Seeds that are ${MUCH_WORSE}: ${seeds}`])];
 }
 
-function regressionsOf(scenario: ScenarioComparison): readonly MetricComparison[] {
+export function regressionsOf(scenario: ScenarioComparison): readonly MetricComparison[] {
   return changedOf(scenario).filter(({ outcome }) => outcome === 'regression');
 }

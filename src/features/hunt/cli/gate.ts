@@ -8,7 +8,7 @@ import type { CommandReport } from '../../../report/reporters/command-report.js'
 import { plural, withCommas } from '../../../report/terminal/text.js';
 import { afterRegressions, huntSelection } from '../node/hunt-selection.js';
 import type { HuntOptions, HuntProgress } from '../node/options.js';
-import { huntReport } from '../report.js';
+import { huntReportWithPage } from './report.js';
 
 /**
  * Prepares the hunt of `run --hunt` or `merge --hunt`. It always runs the same seeds, and one failure settles the
@@ -36,7 +36,7 @@ export async function prepareHunt(
       const options = { ...fixed, denyWarnings: flags.denyWarnings, signal, isSignalTimed, onProgress, isGate: true };
       return afterRegressions([], options, (plan) => huntSelection(hunted, plan, options));
     });
-    return huntReport(result);
+    return huntReportWithPage(result, { strict, signal });
   };
 }
 

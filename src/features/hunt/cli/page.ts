@@ -1,0 +1,91 @@
+import { existsSync } from 'node:fs';
+import { UsageError } from '../../../options/usage-error.js';
+import { chooseRun, type SeedChoice } from '../../../platform/load/failing-seed.js';
+import { pageOrder } from '../../../platform/load/page-request.js';
+import { recordChosen } from '../../../platform/operations/replay.js';
+import { MOST_RECORDINGS } from '../../../platform/sweeps/record-for-report.js';
+import { COLUMNS } from '../../../report/page/failure-page.js';
+import type { FindingPage, HuntPage } from '../../../report/page/hunt-page.js';
+import { plainPainter } from '../../../report/painter.js';
+import { asInvoked, replayFileCommand } from '../../../text/commands.js';
+import type { HuntResult } from '../generate/result.js';
+import { huntText, isArtifact, outcomeOf, stopName, summaryOf, titleOf } from '../report.js';
+
+export type PageOptions = Pick<SeedChoice, 'strict' | 'signal'>;
+
+interface Listed extends Omit<FindingPage, 'run' | 'command'> {
+  readonly file: string | null;
+  /** A seed that has crashed or hung its worker would do the same to the page. */
+  readonly isLost?: boolean;
+}
+
+/** Builds the HTML report of a hunt. It embeds each saved scenario as `view` does. */
+export async function huntPage(result: HuntResult, options: PageOptions): Promise<HuntPage> {
+  const findings: FindingPage[] = [];
+  for (const { file, isLost, ...listed } of listedIn(result)) {
+    const recorded = findings.filter(({ run }) => typeof run !== 'string' && run.recording !== undefined).length;
+    const run = isLost ? 'This seed did not finish.' : await runOf(file, options, recorded < MOST_RECORDINGS);
+    findings.push({ ...listed, run, command: file && asInvoked(replayFileCommand(file)) });
+  }
+  return { verdict: result.verdict, title: summaryOf(result), findings, text: huntText(result, plainPainter, COLUMNS) };
+}
+
+function listedIn(result: HuntResult): readonly Listed[] {
+  const found = (result.configurations ?? [result]).flatMap((search): readonly Listed[] => {
+    const factsOf = ({ seed, needs }: { readonly seed: number; readonly needs: string }) => [
+      ...(search === result ? [] : [titleOf(search)]),
+      `found in seed ${seed}`,
+      `reproduces with ${needs}`,
+    ];
+    const failures = search.findings.map((finding): Listed => {
+      const { property, cause, message, file } = finding;
+      const isLost = property === 'lost-seed';
+      const title = cause === undefined ? property : `${property}: ${cause}`;
+      return { title, verdict: isLost ? 'inconclusive' : 'fail', message, facts: factsOf(finding), file, isLost };
+    });
+    const stops = (search.stops ?? []).map((stop): Listed => {
+      const { severity, message, file } = stop;
+      return {
+        title: stopName(stop),
+        verdict: severity === 'fail' ? 'fail' : null,
+        message,
+        facts: factsOf(stop),
+        file,
+      };
+    });
+    return [...failures, ...stops];
+  });
+  const kept = result.regressions
+    .filter(({ verdict }) => verdict === 'fail')
+    .map(({ file, verdict, ...rest }): Listed => {
+      return {
+        title: file,
+        verdict,
+        message: `This kept regression ${outcomeOf({ file, verdict, ...rest })}.`,
+        facts: [],
+        file,
+      };
+    });
+  return [...found, ...kept];
+}
+
+async function runOf(
+  file: string | null,
+  { strict, signal }: PageOptions,
+  canRecord: boolean,
+): Promise<FindingPage['run']> {
+  if (file === null || !existsSync(file)) return 'Its scenario was not saved on this machine.';
+  try {
+    // An artifact says itself whether its run was strict.
+    const chosen = await chooseRun(file, isArtifact(file) ? {} : { strict }, 'view');
+    return await pageOrder(chosen.subject, chosen, async () => {
+      if (!canRecord) throw new UsageError(`A report holds at most ${MOST_RECORDINGS} recordings.`);
+      const { ran, lost } = await recordChosen(chosen, { signal, isForPage: true });
+      if (ran === null) throw new UsageError(`Its rerun did not finish: ${lost ?? 'interrupted'}.`);
+      return ran;
+    });
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    return error.message;
+  }
+}
