@@ -169,12 +169,21 @@ describe('much worse seeds', () => {
     ]);
   });
 
-  it('are not listed beside a regression of a mean', () => {
+  it('get no remark beside a regression of a mean', () => {
     expect(compared(usual, having([300], tripled(100)))).toMatchObject({
       verdict: 'fail',
       remarks: [],
       worseSeeds: [1],
     });
+  });
+
+  it('are named wherever they are counted, and a failed scenario is not also counted as inconclusive', () => {
+    const comparison = compareScenarios([usual], [having([300], tripled(100))], () => 0.1);
+    const remarks = [{ severity: 'inconclusive', message: 'checked only in the baseline', replay: null }] as const;
+    const report = comparisonReport({ ...comparison, scenarios: [{ ...comparison.scenarios[0]!, remarks }] });
+    const { summary, scenarios } = report.page!();
+    expect(summary).toBe('1 scenario against the baseline: 1 regression; 1 seed much worse');
+    expect(scenarios[0]!.worstSeed.at(-1)).toBe('Seeds that are much worse than any seed of the baseline: 1');
   });
 
   it.each([

@@ -100,7 +100,9 @@ describe('no output contains a secret', () => {
     expect(run(['view', artifact], withFlag).code).toBe(0);
     expect(run(['shrink', artifact, '-o', 'shrunk.yaml'], withFlag).code).toBe(0);
     expect(run(['run', 'shrunk.yaml', '--jobs', '1'], withFlag).text).toContain('"OF_FILE":"${OF_FILE}"');
-    expect(run(['hunt', 'app.yaml', '--seeds', '1', '--jobs', '1', '--reporter', 'json=out/hunt.json']).code).toBe(1);
+    const ofHunt = ['--reporter', 'json=out/hunt.json', '--reporter', 'html=out/hunt.html'];
+    expect(run(['hunt', 'app.yaml', '--seeds', '1', '--jobs', '1', ...ofHunt]).code).toBe(1);
+    expect(read('out/hunt.html')).toContain('"recording":"');
     // The baseline knows the failure, although its cause is masked there.
     expect(run([...sweep, '--baseline', 'out/run-baseline.json']).text).toMatch(/also\s+failed\s+in\s+the\s+baseline/);
     expect(leaks()).toEqual([]);

@@ -6,6 +6,7 @@ import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { FIGURE_8, FIGURE_8_COMMANDS } from '../explorer/figure-8.js';
 import { accessibilityProblems } from './audit.js';
 import { missing, visit } from './browser.js';
+import { button, downloaded, press, settled } from './controls.js';
 
 function pageOf(scenario: string, ...flags: string[]): string {
   const directory = temporaryDirectory();
@@ -16,18 +17,9 @@ function pageOf(scenario: string, ...flags: string[]): string {
 }
 
 const bundled = (name: string) => readFileSync(join(root, `scenarios/${name}.yaml`), 'utf8');
-const settled = (page: Page) => page.locator('main[aria-busy=false] .cluster svg').waitFor();
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const stepsOf = (page: Page) => page.locator('.steps li').allTextContents();
 const captionOf = async (page: Page) => (await page.textContent('.caption strong'))!;
 const stageOf = (page: Page) => Promise.all(['output', '.caption', '.cluster'].map((part) => page.textContent(part)));
-
-async function press(page: Page, ...keys: readonly string[]): Promise<void> {
-  for (const key of keys) {
-    await page.keyboard.press(key);
-    await settled(page);
-  }
-}
 
 /** Performs a command as a user would: in the menu of its node or message, or in the panel if it names neither. */
 async function perform(page: Page, command: string): Promise<void> {
@@ -39,13 +31,6 @@ async function perform(page: Page, command: string): Promise<void> {
   }
   await page.click(`${first === undefined ? '.tools' : '.menu'} [data-command="${command}"]`);
   await settled(page);
-}
-
-async function downloaded(page: Page, name: string): Promise<string> {
-  const [download] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
-  const file = join(temporaryDirectory(), download.suggestedFilename());
-  await download.saveAs(file);
-  return file;
 }
 
 /** Saves the schedule, and replays it in the terminal. */

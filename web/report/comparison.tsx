@@ -63,10 +63,10 @@ function Compared(scenario: ComparisonPage['scenarios'][number]) {
       {remarks.map(({ severity, message, replay }) => (
         <div key={message} class={`remark ${severity}`}>
           {message}
-          {replay !== null && <Preformatted>Reproduce: {replay}</Preformatted>}
+          {replay !== null && <Preformatted class="commands">Reproduce: {replay}</Preformatted>}
         </div>
       ))}
-      {worstSeed.length > 0 && <Preformatted>{worstSeed.join('\n')}</Preformatted>}
+      {worstSeed.length > 0 && <Preformatted class="commands">{worstSeed.join('\n')}</Preformatted>}
       {seeds.length > 0 && canPlay && (
         <p class="seed-buttons">
           {seeds.map(({ why, ...sighting }) => (

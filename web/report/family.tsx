@@ -13,6 +13,7 @@ export function Family({
   readonly scenarios: readonly ScenarioPage[];
 }) {
   const { name, about, facts, members, sightings, axes, rows, notes, conclusion } = family;
+  const regressions = members.map((member) => scenarios[member]!.regression);
   return (
     <section class="panel family">
       <h2>
@@ -47,6 +48,16 @@ export function Family({
               </td>
             ))}
           </tr>
+          {regressions.some((each) => each !== undefined) && (
+            <tr>
+              <th class="words">against the baseline</th>
+              {regressions.map((regression, column) => (
+                <td key={column} title={regression?.reason}>
+                  {regression && (regression.verdict === 'fail' ? 'worse' : 'undecided')}
+                </td>
+              ))}
+            </tr>
+          )}
           {rows.map((row, index) => (
             <tr key={row.name}>
               <th class="words">{row.name}</th>

@@ -7,7 +7,7 @@ import { MOST_RECORDINGS } from '../../../platform/sweeps/record-for-report.js';
 import { COLUMNS } from '../../../report/page/failure-page.js';
 import type { FindingPage, HuntPage } from '../../../report/page/hunt-page.js';
 import { plainPainter } from '../../../report/painter.js';
-import { asInvoked, replayFileCommand } from '../../../text/commands.js';
+import { forStoring, replayFileCommand } from '../../../text/commands.js';
 import type { HuntResult } from '../generate/result.js';
 import { huntText, isArtifact, outcomeOf, stopName, summaryOf, titleOf } from '../report.js';
 
@@ -25,9 +25,10 @@ export async function huntPage(result: HuntResult, options: PageOptions): Promis
   for (const { file, isLost, ...listed } of listedIn(result)) {
     const recorded = findings.filter(({ run }) => typeof run !== 'string' && run.recording !== undefined).length;
     const run = isLost ? 'This seed did not finish.' : await runOf(file, options, recorded < MOST_RECORDINGS);
-    findings.push({ ...listed, run, command: file && asInvoked(replayFileCommand(file)) });
+    findings.push({ ...listed, run, command: file && forStoring(() => replayFileCommand(file)) });
   }
-  return { verdict: result.verdict, title: summaryOf(result), findings, text: huntText(result, plainPainter, COLUMNS) };
+  const text = forStoring(() => huntText(result, plainPainter, COLUMNS));
+  return { verdict: result.verdict, title: summaryOf(result), findings, text };
 }
 
 function listedIn(result: HuntResult): readonly Listed[] {

@@ -1,0 +1,31 @@
+// What a user does on a page, for the tests in a browser.
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { temporaryDirectory } from '../cli/binary.js';
+
+export const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+
+/** Waits until the stage shows the result of the last action. */
+export const settled = (page: Page) => page.locator('main[aria-busy=false] .cluster svg').waitFor();
+
+export async function press(page: Page, ...keys: readonly string[]): Promise<void> {
+  for (const key of keys) {
+    await page.keyboard.press(key);
+    await settled(page);
+  }
+}
+
+/** Selects a button that saves a file, and returns the file's path. */
+export async function downloaded(page: Page, name: string): Promise<string> {
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
+  const file = join(temporaryDirectory(), download.suggestedFilename());
+  await download.saveAs(file);
+  return file;
+}
+
+/** Selects a button that copies, and returns the text. */
+export async function copied(page: Page, name: string): Promise<string> {
+  await page.evaluate('globalThis.copied = null; navigator.clipboard.writeText = async (text) => { copied = text; }');
+  await button(page, name).click();
+  return (await page.waitForFunction('copied')).jsonValue() as Promise<string>;
+}

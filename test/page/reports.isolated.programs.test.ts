@@ -1,0 +1,114 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { describe, expect, it } from 'vitest';
+import { directoryWith, splitbrain } from '../cli/binary.js';
+import { accessibilityProblems } from './audit.js';
+import { missing, visit } from './browser.js';
+import { button, settled } from './controls.js';
+
+const VARIANTS = `scenario: small
+protocol: raft
+nodes: 3
+clients: { count: 1, rate: 20/s }
+run: { for: 1s, settle: 1500ms, seeds: 2..13 }
+faults: [{ at: 600ms, crash: leader }]
+expect: { metrics: { recovery-time.max: { atMost: 2s } } }
+variants:
+  the-first-variant: {}
+  the-second-variant: { network.latency: 2ms }
+`;
+const FORGETFUL = 'scenario: a\nprotocol: raft\nnodes: 3\nrun: { for: 500ms, settle: 1s, seeds: 1 }\n';
+const PHONE = { width: 390, height: 800 };
+
+const seedOf = async (page: Page) => Number(await page.getByRole('spinbutton').inputValue());
+const report = (page: Page) => page.locator('main.report').waitFor();
+
+describe.skipIf(missing !== null)('the report of a sweep', () => {
+  it('opens the seed behind a maximum, follows Back and reload, and shows that columns are out of sight', async () => {
+    const directory = directoryWith({ 'a.yaml': VARIANTS });
+    const { stdout } = splitbrain(['run', 'a.yaml', '--reporter', 'html=a.html', '--reporter', 'json'], { directory });
+    const longestOf = (run: { metrics: Record<string, { value: number }[]> }) =>
+      Math.max(...run.metrics['recovery-time']!.map(({ value }) => value));
+    const [worst] = JSON.parse(stdout).scenarios[1].runs.toSorted((a: never, b: never) => longestOf(b) - longestOf(a));
+    expect(worst.seed).not.toBe(2);
+    const { page, troubles, ready } = await visit(join(directory, 'a.html'));
+    const more = page.locator('.family').getByRole('button', { name: 'more columns' });
+    expect(await more.count()).toBe(0);
+    await page.locator('.family tr', { hasText: 'recovery-time.max' }).getByRole('button').last().click();
+    await settled(page);
+    await ready();
+    expect([await seedOf(page), await page.textContent('.hash code')]).toEqual([worst.seed, worst.hash]);
+    await page.reload();
+    await settled(page);
+    await ready();
+    expect(await page.textContent('.hash code')).toBe(worst.hash);
+    await page.goBack();
+    await report(page);
+
+    await page.locator('.scenario > summary').last().click();
+    const longest = page
+      .locator('.scenario[open]')
+      .getByRole('button', { name: `seed ${worst.seed} longest recovery` });
+    await longest.scrollIntoViewIfNeeded();
+    const top = await page.evaluate('scrollY');
+    expect(top).toBeGreaterThan(0);
+    await longest.click();
+    await button(page, '‹ report').click();
+    await longest.waitFor();
+    expect(await page.evaluate('[scrollY, location.hash]')).toEqual([top, '']);
+
+    await page.setViewportSize(PHONE);
+    await page.locator('.family').getByRole('button', { name: 'more columns ›' }).click();
+    await page.locator('.family').getByRole('button', { name: '‹ more columns' }).waitFor();
+    expect(await accessibilityProblems(page)).toEqual([]);
+    expect(troubles).toEqual([]);
+  });
+
+  it('gives a regressed variant one verdict, counts once, and opens its worst seed', async () => {
+    const directory = directoryWith({ 'a.yaml': VARIANTS });
+    splitbrain(['run', 'a.yaml', '--reporter', 'baseline=main.json'], { directory });
+    writeFileSync(join(directory, 'a.yaml'), VARIANTS.replace('latency: 2ms', 'latency: 20ms'));
+    const { stdout } = splitbrain(['run', 'a.yaml', '--baseline', 'main.json', '--reporter', 'html=a.html'], {
+      directory,
+    });
+    const { page, ready } = await visit(join(directory, 'a.html'));
+    expect(await page.locator('.family .badge').allTextContents()).toEqual(['✔ PASS', '✖ FAIL']);
+    const badges = page.locator('summary, .verdicts tr', { hasText: 'the-second-variant' }).locator('.badge');
+    expect(await badges.allTextContents()).toEqual(['✖ FAIL', '✖ FAIL', '✖ FAIL']);
+    expect((await page.locator('h1, main > h2').allTextContents()).filter((text) => /\d/.test(text))).toEqual([
+      '✖ FAIL 1 failed, 1 passed',
+    ]);
+    await page.locator('.comparison').getByRole('button', { name: 'worst regression' }).click();
+    await settled(page);
+    await ready();
+    expect(stdout).toContain(`Worst seed ${await seedOf(page)}:`);
+    expect(await page.textContent('.command')).toContain('--variant the-second-variant');
+  });
+});
+
+describe.skipIf(missing !== null)('the report of a hunt', () => {
+  it.each([
+    ['hunt', '--seeds', '4'],
+    ['run', '--hunt', '--hunt-seeds', '4'],
+  ])('plays each finding of %s %s', async (command, ...flags) => {
+    const directory = directoryWith({ 'a.yaml': FORGETFUL });
+    const words = [command, 'a.yaml', ...flags, '--bug', 'vote-not-persisted', '--reporter', 'html=a.html'];
+    expect(splitbrain(words, { directory }).code).toBe(1);
+    const { page, troubles, ready } = await visit(join(directory, 'a.html'));
+    expect(await accessibilityProblems(page)).toEqual([]);
+    const file = (await page.textContent('.finding .commands'))!.split(' ').at(-1)!;
+    expect(readFileSync(join(directory, file), 'utf8')).toContain('vote-durability');
+    await button(page, 'Play vote-durability').first().click();
+    await settled(page);
+    await page.reload();
+    await settled(page);
+    await ready();
+    expect(await page.textContent('.caption strong')).toBe('Violated: vote-durability');
+    const { stdout } = splitbrain(['run', file, '--reporter', 'json'], { directory });
+    expect(await page.textContent('.hash code')).toBe(JSON.parse(stdout).scenarios[0].runs[0].hash);
+    await page.goBack();
+    await report(page);
+    expect(troubles).toEqual([]);
+  });
+});
