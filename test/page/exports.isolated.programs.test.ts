@@ -40,8 +40,7 @@ async function change(page: Page, text: string): Promise<void> {
 
 const changesOf = (page: Page) => page.locator('.change').allTextContents();
 const hashOf = (page: Page) => page.textContent('.hash code');
-const screenOf = (page: Page) =>
-  Promise.all(['output', '.caption', '.cluster', '.hash'].map((part) => page.textContent(part)));
+const screenOf = (page: Page) => Promise.all(['output', '.cluster', '.hash'].map((part) => page.textContent(part)));
 
 /** Replays a run on the command line, and returns its trace in the format of the file name. */
 function traceOf(words: readonly string[], name: string, directory = root): string {

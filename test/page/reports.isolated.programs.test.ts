@@ -15,7 +15,7 @@ run: { for: 1s, settle: 1500ms, seeds: 2..13 }
 faults: [{ at: 600ms, crash: leader }]
 expect: { metrics: { recovery-time.max: { atMost: 2s } } }
 variants:
-  the-first-variant: {}
+  the_variant_that_stays_unchanged: {}
   the-second-variant: { network.latency: 2ms }
 `;
 const FORGETFUL = 'scenario: a\nprotocol: raft\nnodes: 3\nrun: { for: 500ms, settle: 1s, seeds: 1 }\n';
@@ -28,8 +28,8 @@ describe.skipIf(missing !== null)('the report of a sweep', () => {
   it('opens the seed behind a maximum, follows Back and reload, and shows that columns are out of sight', async () => {
     const directory = directoryWith({ 'a.yaml': VARIANTS });
     const { stdout } = splitbrain(['run', 'a.yaml', '--reporter', 'html=a.html', '--reporter', 'json'], { directory });
-    const longestOf = (run: { metrics: Record<string, { value: number }[]> }) =>
-      Math.max(...run.metrics['recovery-time']!.map(({ value }) => value));
+    const longestOf = (run: { metrics: Record<string, { valueMs: number }[]> }) =>
+      Math.max(...run.metrics['recovery-time']!.map(({ valueMs }) => valueMs));
     const [worst] = JSON.parse(stdout).scenarios[1].runs.toSorted((a: never, b: never) => longestOf(b) - longestOf(a));
     expect(worst.seed).not.toBe(2);
     const { page, troubles, ready } = await visit(join(directory, 'a.html'));
