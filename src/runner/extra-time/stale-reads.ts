@@ -10,21 +10,26 @@ import type { ExtraTime } from './extra-time.js';
 /** A follower may by chance have heard of a write before the read arrives. */
 const ROUNDS = 3;
 /** How often the wait for a read checks whether that has ended, in one timeout of the clients. */
-const CHECKS_PER_TIMEOUT = 10;
+const CHECKS_PER_TIMEOUT = 50;
 
 /** Writes through the usual server, and at once reads from each server. `conduct` then checks the longer history. */
 export function* readFromEveryServer(run: ExtraTime): Interruptible<readonly Answer[]> {
   const { remaining } = run.observers;
   const [client] = remaining.clients;
   const pair = client !== undefined && run.canRetry ? writeAndReadOf(run) : null;
-  const servers = [...run.contacts.servers].filter((each) => remaining.isUp(each) && remaining.members.includes(each));
+  let servers = [...run.contacts.servers].filter((each) => remaining.isUp(each) && remaining.members.includes(each));
   if (pair === null || servers.length < 2) return [];
   // An operation at the last instant of the run would appear in its history.
   yield* run.continueFor(1);
-  for (let round = 0; round < ROUNDS; round += 1) {
+  for (let round = 0; round < ROUNDS && servers.length > 1; round += 1) {
+    const reading: NodeId[] = [];
     for (const server of servers) {
-      if (!(yield* perform(run, client!, pair.write, { ...pair.read, server }))) return [];
+      const answerer = yield* perform(run, client!, pair.write, { ...pair.read, server });
+      if (answerer === undefined) return [];
+      // A server that redirects a read needs no further round.
+      if (answerer === null || answerer === server) reading.push(server);
     }
+    servers = reading;
   }
   return [];
 }
@@ -43,15 +48,20 @@ function writeAndReadOf({ scenario, observers, outageRule }: ExtraTime) {
   return { write: { f: mix.write ? 'write' : latest.f, key, server: undefined }, read: { f: read, key } };
 }
 
-/** Returns false if the two operations have not ended in a recovery period. */
-function* perform(run: ExtraTime, client: NodeId, write: ClientCommand, read: ClientCommand): Interruptible<boolean> {
-  let hasEnded = false;
-  const onEnd = () => {
-    hasEnded = true;
+/** Returns who answered the read: null if its outcome is unknown, and undefined if it has not ended in a recovery period. */
+function* perform(
+  run: ExtraTime,
+  client: NodeId,
+  write: ClientCommand,
+  read: ClientCommand,
+): Interruptible<NodeId | null | undefined> {
+  let answerer: NodeId | null | undefined;
+  const onEnd = (server: NodeId | null) => {
+    answerer = server;
   };
   run.tell(client, 'onRetry', { ...write, next: { ...read, onEnd } });
   const untilUs = run.simulation.now() + run.limits.recoveryPeriodUs;
   const stepUs = Math.ceil(run.scenario.clients.timeoutUs / CHECKS_PER_TIMEOUT);
-  while (!hasEnded && run.canContinue && run.simulation.now() < untilUs) yield* run.continueFor(stepUs);
-  return hasEnded;
+  while (answerer === undefined && run.canContinue && run.simulation.now() < untilUs) yield* run.continueFor(stepUs);
+  return answerer;
 }

@@ -107,16 +107,16 @@ it('does not hide an exception of the model', () => {
   expect(() => pushOnce(broken)).toThrow('broken model');
 });
 
-it('warns of results that the model does not compare', () => {
+it('compares the results of updates that both the model and the history give', () => {
   const model = listWith((list) => [...list, 1]);
-  const doubtsOf = (used: Model) => new Run('0(push 0)push:0 1(push 1)push:7', { model: used }).end().doubts;
-  expect(doubtsOf(model)).toHaveLength(1);
-  expect(doubtsOf({ ...model, observed: (_, value) => value })).toEqual([]);
+  const ended = (second: number) => new Run(`0(push 0)push:0 1(push 1)push:${second}`, { model }).end();
+  expect(ended(7).violations).toHaveLength(1);
+  expect(ended(1)).toMatchObject({ violations: [], doubts: [] });
 });
 
 it('accepts the order of the replicas if the initial state is circular', () => {
   const ring: unknown[] = [];
   ring.push(ring);
   const model = { ...listWith((list) => [...list, 1]), initial: ring as never };
-  expect(pushOnce(model)).toMatchObject({ violations: [], undecided: [] });
+  expect(new Run('0(push 0)push:1', { model }).apply(0).end()).toMatchObject({ violations: [], undecided: [] });
 });
