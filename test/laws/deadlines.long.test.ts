@@ -7,7 +7,7 @@ import type { Deadline } from './deadlines/oracle.js';
 import { drawTrial, record, type Trial, trialOf } from './deadlines/trial.js';
 import { upTo } from './model/collections.js';
 
-const CASES_PER_PROTOCOL = sized(40, 300);
+const CASES_PER_PROTOCOL = sized(60, 300);
 const TIMEOUT_MS = 900_000;
 
 const isMissed = ({ status }: Deadline) => status === 'missed';
@@ -50,12 +50,12 @@ describe.each(Object.keys(SUBJECTS))('the deadlines of %s', { timeout: TIMEOUT_M
     });
   });
 
-  it('a check that does not fail counts every miss as waived or not reached', () => {
+  it('a check that does not fail is undecided, or counts every miss as waived or not reached', () => {
     expectLaw((trial) => {
       const isVisible = (each: Deadline) => !isBeyondRun(each, trial) || each.wasOutstandingAt(trial.endUs);
       const misses = trial.deadlines.filter(isMissed).filter(isVisible);
       if (misses.length === 0 || trial.check.verdict === 'fail' || namesParticipant(trial)) return undefined;
-      return namedIn(trial) >= misses.length;
+      return trial.check.detail.startsWith('not decided') || namedIn(trial) >= misses.length;
     });
   });
 

@@ -62,6 +62,21 @@ function followsFault({ rows }: Seen, time: string, ends: readonly TraceRow[]): 
   );
 }
 
+/** If a leader's messages are only slow or lost, its loss counts from its last sign of life. */
+function followsLoss(seen: Seen, time: string, ends: readonly TraceRow[]): boolean {
+  const degraded = seen.rows('fault', { phase: 'start' }).find(isDegrading);
+  const signs = seen.rows('deliver').filter(({ timeUs }) => degraded !== undefined && timeUs >= degraded.timeUs);
+  const lastSigns = seen
+    .rows('suspect')
+    .flatMap(({ node, suspect, timeUs }) =>
+      signs.filter((row) => row.node === node && row.from === suspect && row.timeUs <= timeUs).slice(-1),
+    );
+  return (
+    followsFault(seen, time, ends) ||
+    lastSigns.some((sign) => ends.some(({ timeUs }) => isDuration(time, timeUs - sign.timeUs)))
+  );
+}
+
 /** A fault on a node that is already suspected is detected at once. */
 function faultsOnSuspects({ rows }: Seen): readonly TraceRow[] {
   return rows('fault', { phase: 'start' }).filter(({ nodes, timeUs }) =>
@@ -171,11 +186,11 @@ const claims: Readonly<Record<string, Claim>> = {
   ],
   detection: [
     tableRow('detection-time'),
-    (seen, time) => followsFault(seen, time, [...seen.rows('suspect'), ...stepDowns(seen), ...faultsOnSuspects(seen)]),
+    (seen, time) => followsLoss(seen, time, [...seen.rows('suspect'), ...stepDowns(seen), ...faultsOnSuspects(seen)]),
   ],
   failover: [
     tableRow('failover-time'),
-    (seen, time) => followsFault(seen, time, seen.rows('role', { role: seen.facts.scenario.protocol.leaderRole })),
+    (seen, time) => followsLoss(seen, time, seen.rows('role', { role: seen.facts.scenario.protocol.leaderRole })),
   ],
   recovery: [
     tableRow('recovery-time'),
