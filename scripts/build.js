@@ -94,6 +94,8 @@ const groups = Object.entries(together).map(([name, modules], index, { length })
   const files = modules.map((module) => join(root, 'src', `${module}.ts`));
   return { name, test: (id) => files.includes(normalize(id)), priority: length - index };
 });
+// The library and the loader of files share this package, and the loader's chunk imports Node's modules.
+groups.push({ name: 'properties', test: (id) => id.includes('dot-properties'), priority: groups.length + 1 });
 
 /**
  * The library and the CLI share one copy of every class, so that `instanceof` works across both. Stale files from an

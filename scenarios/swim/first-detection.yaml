@@ -16,4 +16,5 @@ expect:
     - { eventual-strong-accuracy: true, within: 4s, after: settle }
   metrics:
     detection-time.mean: { atLeast: 1.42s, atMost: 1.61s }
+    detection-time.last: {}
     message-rate: { atMost: 3/s }

@@ -62,6 +62,6 @@ describe.skipIf(process.platform === 'win32')('the verdict on a program', () => 
     const waitingFor = (key: string) =>
       run('stores', `faults: [{ when: { write: ${key} }, pause: sender, for: 10ms }]`);
     expect(waitingFor('count').code).toBe(0);
-    expect(waitingFor('other')).toMatchObject({ code: 1, stdout: expect.stringContaining('never fired') });
+    expect(waitingFor('other')).toMatchObject({ code: 3, stdout: expect.stringContaining('never fired') });
   });
 });

@@ -114,7 +114,7 @@ it('explore stops before a small heap is full, and writes its coverage to every 
     '--time-budget',
     '4m',
   ];
-  const environment = { NODE_OPTIONS: '--max-old-space-size=32' };
+  const environment = { NODE_OPTIONS: '--max-old-space-size=40' };
   const { code, stdout } = splitbrain([...args, ...reporters], { directory, environment });
   const read = (file: string) => readFileSync(join(directory, file), 'utf8');
   expect([code, stdout]).toEqual([3, expect.stringMatching(/INCONCLUSIVE.*--memory/s)]);

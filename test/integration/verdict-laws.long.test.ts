@@ -87,7 +87,7 @@ it('a variant is a control if its fault has an effect in a later sibling', async
   const faults = [{ at: '1s', pause: 'leader', for: '0s' }];
   const { scenarios } = await run(textOf({ ...raft, faults, matrix: { 'faults.0.for': ['0s', '500ms'] } }, {}));
   expect(scenarios.map(({ verdict }) => verdict)).toEqual(['pass', 'pass']);
-  expect(scenarios[0]!.diagnostics[0]!.severity).toBe('warning');
+  expect(scenarios[0]!.diagnostics[0]!.severity).toBe('note');
 });
 
 it.each([

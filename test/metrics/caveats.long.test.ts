@@ -45,7 +45,7 @@ describe('a slow service', () => {
 
   it('cannot meet a bound on recovery-time silently because the load is light', () => {
     const text = `${raft}\n${writers('20/m')}\n${slowLinks}`;
-    expect(swept(text, 'recovery-time: { atMost: 5s }').caveat?.severity).toBe('warning');
+    expect(swept(text, 'recovery-time: { atMost: 5s }').caveat?.severity).toBe('inconclusive');
     expect(swept(text, 'recovery-time: { atMost: 25s }').caveat?.severity).toBe('note');
   });
 
@@ -67,10 +67,10 @@ describe('several outages', () => {
     }
   });
 
-  it('turn a bound that only each of them meets into a warning, unless the scenario measures their sum', () => {
+  it('make a bound that only each of them meets inconclusive, unless the scenario measures their sum', () => {
     const bound = 'recovery-time: { atMost: 2500ms }';
     expect(swept(rollout, bound).caveat).toMatchObject({
-      severity: 'warning',
+      severity: 'inconclusive',
       message: expect.stringContaining('2 outages'),
     });
     expect(swept(rollout, `${bound}, total-outage: {}`).caveat?.severity).toBe('note');
@@ -90,10 +90,10 @@ describe('rare requests', () => {
     expect(swept(text).caveat).toMatchObject({ severity: 'note', message: expect.stringContaining('too rarely') });
   });
 
-  it('get a warning if the late request meets an outage that would break a bound', () => {
+  it('are inconclusive if the late request meets an outage that would break a bound', () => {
     const text = `protocol: quorum-replication\nnodes: 3\nclients: { count: 1, rate: 10/s, phases: { mixed: 3s, idle: 3s } }
 run: { for: 9s, settle: 1s }\nfaults: [{ at: 3200ms, crash: all, for: 4300ms }]`;
-    expect(swept(text, 'recovery-time: { atMost: 3s }').caveat?.severity).toBe('warning');
+    expect(swept(text, 'recovery-time: { atMost: 3s }').caveat?.severity).toBe('inconclusive');
   });
 
   it('get a note if the idle time after a failover is part of the recovery time', () => {

@@ -47,31 +47,24 @@ describe.each([
   ['check', check],
   ['run', run],
 ])('onWarning of %s', (_, command) => {
-  async function warningsOf(settle: string, entry: object) {
+  async function warningsOf(fields: object) {
     const warnings: string[] = [];
-    const scenario = {
-      scenario: 'a',
-      protocol: 'raft',
-      run: { for: '3s', settle },
-      faults: [
-        { at: '1s', crash: 'leader', for: '100ms' },
-        { at: '2990ms', crash: 'leader' },
-      ],
-      expect: { eventually: [{ leader: 'one', within: '1s', ...entry }] },
-    };
+    const faults = [{ at: '1s', crash: 'leader', for: '100ms' }];
+    const scenario = { scenario: 'a', protocol: 'raft', run: { for: '3s', settle: '2s' }, faults, ...fields };
     await command(scenario, { seeds: 1, pool, onWarning: (text) => warnings.push(text) });
     return warnings;
   }
 
   it('receives the warnings of a result, and no notes', async () => {
-    expect(await warningsOf('50ms', { after: 'crash' })).toEqual([
-      expect.stringMatching(/^a: warning: .* had not held yet/),
+    expect(await warningsOf({ expect: { mayStop: ['write'] }, clients: { mix: { read: 1, cas: 1 } } })).toEqual([
+      expect.stringMatching(/^a: warning: .*mayStop/),
     ]);
-    expect(await warningsOf('2s', { after: 'crash' })).toEqual([]);
+    expect(await warningsOf({ expect: { eventually: ['leader'] } })).toEqual([]);
   });
 
   it('receives a warning about the file only once', async () => {
-    expect(await warningsOf('2s', {})).toEqual([expect.stringContaining('after')]);
+    const warnings = await warningsOf({ protocol: { use: 'primary-backup', acks: 2 }, faults: [] });
+    expect(warnings).toEqual([expect.stringContaining('has no effect here')]);
   });
 });
 

@@ -80,22 +80,12 @@ describe('a gap', () => {
 });
 
 describe("'violated' without 'always'", () => {
-  const WARNING = "'violated' turns off every safety check";
   const run = (...flags: readonly string[]) =>
     projectOf([...RAFT, NO_MAJORITY, 'expect: { violated: [progress] }']).run(...flags);
 
-  it('keeps its pass, but gets a warning if it names no safety property', () => {
-    const { code, text } = run('--bug', 'sends-before-sync');
-    expect(code).toBe(0);
-    expect(text).toContain(WARNING);
-    expect(text).toMatch(/not checked .*vote-durability.* safety was not checked/);
-    expect(run('--deny-warnings').code).toBe(1);
-  });
-
-  it('gives advice that exposes the bug, and passes without it', () => {
-    expect(run('--set', 'expect.always=all', '--bug', 'sends-before-sync').code).toBe(1);
-    expect(run('--set', 'expect.always=all', '--deny-warnings').code).toBe(0);
-    expect(run('--set', 'expect.always=[]', '--deny-warnings').code).toBe(0);
+  it('keeps the safety checks if it names only a liveness property', () => {
+    expect(run('--bug', 'sends-before-sync').code).toBe(1);
+    expect(run('--deny-warnings').code).toBe(0);
   });
 
   it('gets no warning if it names a safety property', () => {
@@ -196,9 +186,10 @@ describe('a property that needs the reports of a program', () => {
 });
 
 it('a history without reads gets a note that linearizable could not have failed', () => {
+  const NOTE = 'linearizable could not have failed';
   const { run } = projectOf([...RAFT, CRASH]);
-  expect(run('--set', 'clients.mix={ write: 1 }').text).toContain('linearizable could not have failed');
-  expect(run().text).not.toContain('could not have failed');
+  expect(run('--set', 'clients.mix={ write: 1 }', '--reporter', 'verbose').text).toContain(NOTE);
+  expect(run('--reporter', 'verbose').text).not.toContain(NOTE);
 });
 
 it('a liveness property that mayStop waives is printed once', () => {

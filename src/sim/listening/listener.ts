@@ -44,7 +44,7 @@ export interface LateResponse {
   readonly value: unknown;
 }
 
-/** @internal A further response to a request for which the client already has an outcome. */
+/** A further response to a request for which the client already has an outcome. */
 export interface SecondResponse extends LateResponse {
   readonly outcome: 'ok' | 'fail';
 }

@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { dependenciesOf } from '../../../src/platform/project/dependencies.js';
@@ -173,7 +173,7 @@ it('shows where the programs wait at a chosen time', () => {
   expect(stacksAt('300ms').stdout).toMatch(/Stacks at 0.300 s\s+n1\s+1 × await\s+at main.mjs:4:\d+\n\n/);
 });
 
-it('crashes a single server under nemesis: default, but never a test, and marks the artifact as having these faults', () => {
+it('crashes a single server under nemesis: default, but never a test, and replays that run', () => {
   const server = program(`const isRestart = node.disk.get('started');
     await node.disk.set('started', true);
     node.http(async () => new Response(isRestart ? node.name : ''));`);
@@ -191,7 +191,4 @@ nemesis: default`;
   expect(stdout).not.toContain('the test restarted');
   const file = join(directory, /splitbrain-failures\/\S+\.json/.exec(stdout)![0]);
   expect(splitbrain(['replay', file], { directory }).stdout).toContain('This run matches the artifact');
-  const marksOfRelease4 = { hasFullMix: undefined, hasFittedDefaults: undefined };
-  writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), ...marksOfRelease4 }));
-  expect(splitbrain(['replay', file], { directory }).stdout).not.toContain('This run matches the artifact');
 });

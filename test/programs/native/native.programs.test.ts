@@ -198,11 +198,11 @@ describe.runIf(isSupported)('a native program', () => {
     expect(new Set([first, other].flatMap(({ log }) => log[0]!.split(' '))).size).toBe(4);
   });
 
-  it.runIf(find('gcc'))('gets a warning from a sweep if it executes RDRAND', () => {
+  it.runIf(find('gcc'))('makes a sweep inconclusive if it executes RDRAND', () => {
     const source = 'int main() { unsigned n; asm volatile("rdrand %0" : "=r"(n)); usleep(n % 999999); }';
     const { code, stdout, stderr } = splitbrain(['run', compiled(source), '--seeds', '10', '--jobs', '1']);
     expect(`${stdout}${stderr}`.replace(/\s+/g, ' ')).toMatch(/not deterministic: .* may have executed RDRAND/);
-    expect(code).toBe(0);
+    expect(code).toBe(3);
   });
 
   it('reads its project and its mounts, and nothing else', async () => {

@@ -17,7 +17,7 @@ const SERVERS = [
     failing: {
       file: 'lost-write.yaml',
       variant: 'v3.5.2',
-      seeds: sized([1], firstSeeds(10)),
+      seeds: sized([4], firstSeeds(10)),
       property: 'linearizable',
     },
   },

@@ -66,10 +66,10 @@ describe('operations that stop for good', () => {
     expect(run(tooEarly).found).toEqual(['progress']);
   });
 
-  it.each(['read', 'write'])("fail a listed progress if the server rejects every '%s'", (rejected) => {
+  it.each(['read', 'write'])("fail progress, listed or not, if the server rejects every '%s'", (rejected) => {
     const rejects: Behaviour = ({ hasRestarted, f }) => (hasRestarted && f === rejected ? 'reject' : 'serve');
     expect(run(rejects, { wanted: 'always: [], eventually: [progress]' }).found).toEqual(['progress']);
-    expect(run(rejects, { wanted: 'always: []' }).found).toEqual(['undeclared-stop']);
+    expect(run(rejects, { wanted: 'always: []' }).found).toEqual(['progress']);
   });
 
   it('have both of their released names in a JSON report if they have never worked', () => {

@@ -168,7 +168,8 @@ describe('the extra time', () => {
   it('retries a key that no client has tried since the faults', () => {
     const clients = 'keys: 6, until: settle';
     const faults = '{ at: 1999ms, restart: n1 }';
-    expect(run({ nodes: 1, faults, options: 'ignores: x3', clients, wanted }).text).toContain('on x3 stopped working');
+    const { text } = run({ nodes: 1, faults, options: 'ignores: x3, until: 20s', clients, wanted });
+    expect(text).toContain('on x3 had not succeeded before');
   });
 
   it('outlasts a lease of a minute if there is no deadline', () => {
