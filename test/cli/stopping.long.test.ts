@@ -111,10 +111,13 @@ it('explore stops before a small heap is full, and writes its coverage to every 
     join(root, 'scenarios/zab/leader-crash.yaml'),
     '--max-deviations',
     '99',
+    // With written commands, the main search begins at once.
+    '--set',
+    'explore.commands=[[{ write: 1 }]]',
     '--time-budget',
     '4m',
   ];
-  const environment = { NODE_OPTIONS: '--max-old-space-size=40' };
+  const environment = { NODE_OPTIONS: '--max-old-space-size=32' };
   const { code, stdout } = splitbrain([...args, ...reporters], { directory, environment });
   const read = (file: string) => readFileSync(join(directory, file), 'utf8');
   expect([code, stdout]).toEqual([3, expect.stringMatching(/INCONCLUSIVE.*--memory/s)]);
