@@ -111,6 +111,9 @@ it('explore stops before a small heap is full, and writes its coverage to every 
     join(root, 'scenarios/zab/leader-crash.yaml'),
     '--max-deviations',
     '99',
+    // With written commands, the main search begins at once.
+    '--set',
+    'explore.commands=[[{ write: 1 }]]',
     '--time-budget',
     '4m',
   ];

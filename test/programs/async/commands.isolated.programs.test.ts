@@ -115,7 +115,7 @@ it('writes an example that passes, and that fails without its await', () => {
   expect(run('--set', 'protocol.options.skipAwait=true', '--max-failures', '1').stdout).toMatch(/FAIL.*linearizable/s);
 });
 
-it.skipIf(missing !== null)('plays in a browser, with the same trace hash and source line', async () => {
+it.skipIf(missing !== null)('runs in a browser, with the same trace hash and source line', async () => {
   const directory = project(files);
   expect(splitbrain(['view', 'test.yaml', '--seed', '1', '-o', 'run.html'], { directory }).code).not.toBe(2);
   const { result } = await library.replay(join(directory, 'test.yaml'), { seed: 1 });
@@ -173,7 +173,7 @@ it('shows where the programs wait at a chosen time', () => {
   expect(stacksAt('300ms').stdout).toMatch(/Stacks at 0.300 s\s+n1\s+1 × await\s+at main.mjs:4:\d+\n\n/);
 });
 
-it('crashes a single server under nemesis: default, but never a test', () => {
+it('crashes a single server under nemesis: default, but never a test, and replays that run', () => {
   const server = program(`const isRestart = node.disk.get('started');
     await node.disk.set('started', true);
     node.http(async () => new Response(isRestart ? node.name : ''));`);
