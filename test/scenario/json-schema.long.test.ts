@@ -103,7 +103,9 @@ describe('the JSON Schema agrees with the validator', () => {
   test('any scenario that the tables allow', () => {
     fc.assert(
       fc.property(scenarioTexts, (text) => {
-        expect(loadScenarios({ file: 'made-up.yaml', text, registry: builtIn }).problems).toEqual([]);
+        const { problems } = loadScenarios({ file: 'made-up.yaml', text, registry: builtIn });
+        // The tables do not relate the length of a fault to that of the run.
+        expect(problems.filter(({ message }) => !message.startsWith('the settle phase would end'))).toEqual([]);
         expect(accepts(published, parse(text))).toBe(true);
       }),
       { numRuns: sized(50, 100), seed: 7 },

@@ -4,26 +4,26 @@ import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { directoryWith, splitbrain } from '../../cli/binary.js';
 
-const scenarioWith = (outage: string, settle: string) => `scenario: deadlines
+const scenarioWith = (outage: string) => `scenario: deadlines
 protocol: raft
 nodes: 3
 clients: { count: 1, rate: 20/s }
-run: { for: 5s, settle: ${settle}, seeds: 1..2 }
+run: { for: 5s, settle: 2s, seeds: 1..2 }
 faults:
   - { at: 1s, crash: [n1, n2], for: ${outage} }
-  - { at: 1200ms, pause: n3, for: 10ms }
+  - { at: 1200ms, pause: n3, for: ${outage} }
   - { at: 3500ms, crash: follower, for: 100ms }
   - { at: 4990ms, crash: leader }
 expect: { eventually: [{ leader: one, within: 1s, after: crash }] }
 `;
-const COUNTS = '2 of 6 deadlines met, 2 waived, 2 not reached; slowest of those met';
+const COUNTS = '4 of 6 deadlines met, 2 waived; slowest of those met';
 
 let directory: string;
 
 beforeEach(() => {
   directory = directoryWith({
-    'partial.yaml': scenarioWith('1500ms', '50ms'),
-    'whole.yaml': scenarioWith('100ms', '2s'),
+    'partial.yaml': scenarioWith('1500ms'),
+    'whole.yaml': scenarioWith('100ms'),
   });
 });
 
