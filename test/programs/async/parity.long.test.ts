@@ -15,9 +15,9 @@ const { result, output } = simulate(scenario, 1);
 const actual = resultsIn(output.filter((line) => !line.startsWith('Warning: ')));
 
 describe('Node and the simulator give the same result', () => {
-  it('for at least 200 cases', () => {
+  it('for at least 600 cases', () => {
     expect([result.violations, result.inconclusive]).toEqual([[], []]);
-    expect(expected.size).toBeGreaterThanOrEqual(200);
+    expect(expected.size).toBeGreaterThanOrEqual(600);
     // A case that breaks in the same way on both sides would compare nothing.
     expect([...expected].filter(([, each]) => 'threw' in each || 'unfinished' in each)).toEqual([]);
   });

@@ -1,4 +1,5 @@
 import { uptimeUs } from './clock.js';
+import { integer, UINT32_MAX } from './modules/validate.js';
 import { timers } from './timers.js';
 
 // The host's own classes cannot be shared with a program, because they use real timers and promises.
@@ -144,7 +145,7 @@ export class AbortSignal extends EventTarget {
   static timeout(ms: number): AbortSignal {
     const signal = new AbortSignal();
     const expire = () => abort(signal, timeoutError('The operation was aborted due to timeout'));
-    timers.setTimeout(expire, ms).unref();
+    timers.setTimeout(expire, integer(ms, 'delay', 0, UINT32_MAX)).unref();
     return signal;
   }
 

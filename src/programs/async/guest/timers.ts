@@ -1,5 +1,7 @@
 import type { TimerName } from '../port.js';
 import { callerOf, inContext } from './context.js';
+import { timerPromises } from './modules/timer-waits.js';
+import { INT32_MAX, ofType, overflowWarning } from './modules/validate.js';
 import { countStep, current, executors } from './state.js';
 
 /**
@@ -24,8 +26,17 @@ export function stopTimer(name: TimerName, id: number): void {
  * becomes 1 ms.
  */
 export function delayOf(ms: unknown): number {
-  const delay = Number(ms);
-  return (delay >= 1 && delay < 2 ** 31 ? Math.trunc(delay) : 1) * 1000;
+  // Unlike `Number`, a multiplication refuses a bigint.
+  const delay = (ms as number) * 1;
+  return (delay >= 1 && delay <= INT32_MAX ? Math.trunc(delay) : 1) * 1000;
+}
+
+function warnedDelayOf(ms: unknown): number {
+  if ((ms as number) > INT32_MAX) {
+    const warning = overflowWarning(Number(ms), 'Timeout duration was set to 1.');
+    (current.global.process as NodeJS.Process).emitWarning(warning, 'TimeoutOverflowWarning');
+  }
+  return delayOf(ms);
 }
 
 type Callback = (...args: unknown[]) => void;
@@ -36,37 +47,44 @@ function mayCheck(callback: Callback): boolean {
   return executors.running === 0 || /assert|expect/.test(String(callback));
 }
 
-class Timeout {
+/** What `Timeout` and `Immediate` have in common. */
+class Timer {
   readonly #id = ++current.lastTimer;
   readonly #delayUs: number;
   readonly #fire: () => void;
   #isClosed = false;
 
   constructor(callback: Callback, args: unknown[], delayUs: number, starter: Starter) {
-    if (typeof callback !== 'function')
-      throw Object.assign(new TypeError('The "callback" argument must be of type function'), {
-        code: 'ERR_INVALID_ARG_TYPE',
-      });
+    ofType('function', callback, 'callback');
     this.#delayUs = delayUs;
     this.#fire = inContext(() => {
-      if (starter === 'setInterval') this.refresh();
+      if (starter === 'setInterval') this.#start();
       callback.apply(this, args);
     });
     if (starter === 'setInterval') current.intervals.add(this.#fire);
     if (current.timerOrigins !== null && mayCheck(callback))
       current.timerOrigins.set(this.#fire, callerOf(timers[starter]));
-    this.refresh();
+    this.#start();
   }
 
-  refresh(): this {
+  #start(): void {
     if (!this.#isClosed) startTimer('Timer', this.#delayUs, this.#fire, this.#id);
-    return this;
   }
 
-  close(): this {
-    this.#isClosed = true;
-    stopTimer('Timer', this.#id);
-    return this;
+  // These methods are static, so that an `Immediate` has only the members that it has in Node.
+  static restart(timer: Timer): void {
+    timer.#start();
+  }
+
+  static cancel(timer: Timer): void {
+    timer.#isClosed = true;
+    stopTimer('Timer', timer.#id);
+  }
+
+  /** As in Node, an ID can clear its timer only after the program has asked for it. */
+  static publishId(timer: Timer): number {
+    published.set(timer.#fire, timer);
+    return timer.#id;
   }
 
   ref(): this {
@@ -85,43 +103,62 @@ class Timeout {
 
   // On Node 20, this class is defined before `createGlobals` adds the symbol.
   [Symbol.dispose ?? Symbol.for('nodejs.dispose')](): void {
-    this.close();
+    Timer.cancel(this);
+  }
+}
+
+/** The timers whose IDs the program knows, by the callbacks under which they are pending. */
+const published = new WeakMap<object, Timer>();
+
+class Immediate extends Timer {}
+
+class Timeout extends Timer {
+  refresh(): this {
+    Timer.restart(this);
+    return this;
+  }
+
+  close(): this {
+    Timer.cancel(this);
+    return this;
   }
 
   [Symbol.toPrimitive](): number {
-    return this.#id;
+    return Timer.publishId(this);
   }
 }
 
 function clear(handle: unknown): void {
-  if (handle instanceof Timeout) handle.close();
-  else if (typeof handle === 'number' || typeof handle === 'string') stopTimer('Timer', Number(handle));
+  const isId = typeof handle === 'number' || typeof handle === 'string';
+  const timer = isId ? published.get(current.timers.get(Number(handle))!) : handle;
+  if (timer instanceof Timeout) timer.close();
 }
 
 export function nextTick(callback: Callback, ...args: unknown[]): void {
+  ofType('function', callback, 'callback');
   countStep();
   current.ticks.push(inContext(() => callback(...args)));
 }
 
 export const timers = {
   setTimeout: (callback: Callback, ms?: unknown, ...args: unknown[]) =>
-    new Timeout(callback, args, delayOf(ms), 'setTimeout'),
+    new Timeout(callback, args, warnedDelayOf(ms), 'setTimeout'),
   setInterval: (callback: Callback, ms?: unknown, ...args: unknown[]) =>
-    new Timeout(callback, args, delayOf(ms), 'setInterval'),
-  setImmediate: (callback: Callback, ...args: unknown[]) => new Timeout(callback, args, IMMEDIATE_US, 'setImmediate'),
+    new Timeout(callback, args, warnedDelayOf(ms), 'setInterval'),
+  setImmediate: (callback: Callback, ...args: unknown[]) => new Immediate(callback, args, IMMEDIATE_US, 'setImmediate'),
   clearTimeout: clear,
   clearInterval: clear,
-  clearImmediate: clear,
+  clearImmediate(handle: unknown): void {
+    if (handle instanceof Immediate) Timer.cancel(handle);
+  },
   queueMicrotask(callback: () => void): void {
+    ofType('function', callback, 'callback');
     countStep();
     current.jobs.push(inContext(callback));
   },
 };
 
 const promisify = Symbol.for('nodejs.util.promisify.custom');
-Object.assign(timers.setTimeout, {
-  [promisify]: (ms: number, value: unknown) => new Promise((resolve) => timers.setTimeout(resolve, ms, value)),
-});
-Object.assign(timers.setImmediate, {
-  [promisify]: (value: unknown) => new Promise((resolve) => timers.setImmediate(resolve, value)),
-});
+const { setTimeout: sleep, setImmediate: immediate } = timerPromises(timers);
+Object.assign(timers.setTimeout, { [promisify]: sleep });
+Object.assign(timers.setImmediate, { [promisify]: immediate });

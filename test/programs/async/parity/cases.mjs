@@ -1,15 +1,35 @@
+import directories from './directories.mjs';
 import fetch from './fetch.mjs';
 import fs from './fs.mjs';
+import fsArguments from './fs-arguments.mjs';
 import http from './http.mjs';
+import httpArguments from './http-arguments.mjs';
 import library from './library.mjs';
 import net from './net.mjs';
 import options from './options.mjs';
 import runtime from './runtime.mjs';
 import sending from './sending.mjs';
 import socketEvents from './socket-events.mjs';
+import socketState from './socket-state.mjs';
+import timers from './timers.mjs';
 
 const named = ([group, table]) => Object.entries(table).map(([name, run]) => [`${group}: ${name}`, run]);
 
 export const cases = Object.fromEntries(
-  Object.entries({ runtime, library, fs, net, socketEvents, http, sending, fetch, options }).flatMap(named),
+  Object.entries({
+    runtime,
+    library,
+    fs,
+    net,
+    socketEvents,
+    http,
+    sending,
+    fetch,
+    options,
+    timers,
+    directories,
+    fsArguments,
+    socketState,
+    httpArguments,
+  }).flatMap(named),
 );

@@ -8,7 +8,7 @@ import { promisify } from 'node:util';
 import { eventsOf, outcome } from './support.mjs';
 
 /** Runs an action in a new directory with the file `f` and the directory `d`, which holds `g`. */
-const inDirectory = (action) => async () => {
+export const inDirectory = (action) => async () => {
   process.umask(0o022);
   const root = fs.mkdtempSync(join(tmpdir(), 'parity-'));
   const at = (name) => join(root, name);
@@ -24,7 +24,7 @@ const inDirectory = (action) => async () => {
   }
 };
 
-const withFd = (path, flags, action) => {
+export const withFd = (path, flags, action) => {
   const fd = fs.openSync(path, flags);
   try {
     return action(fd);

@@ -39,3 +39,7 @@ export function deferred() {
   const promise = new Promise((resolve) => Object.assign(parts, { resolve }));
   return { promise, ...parts };
 }
+
+/** Makes each case of a table return its `outcome`. */
+export const outcomes = (table) =>
+  Object.fromEntries(Object.entries(table).map(([name, action]) => [name, () => outcome(action)]));

@@ -53,6 +53,7 @@ export function abortError(signal: AbortSignal): Error {
 /** Calls `destroy` if the signal is aborted before the owner emits `close`. */
 export function destroyOnAbort(owner: NodeJS.EventEmitter, signal: AbortSignal | undefined, destroy: Callback): void {
   if (!signal) return;
+  if (!('aborted' in Object(signal))) throw invalidType('signal', 'an instance of AbortSignal');
   const onAbort = () => destroy(abortError(signal));
   if (signal.aborted) process.nextTick(onAbort);
   else signal.addEventListener('abort', onAbort);

@@ -1,46 +1,22 @@
-import { abortError } from './errors.js';
+import { checkArguments, type Options, timerPromises, wait } from './timer-waits.js';
 
-interface Options {
-  readonly signal?: AbortSignal;
-  readonly ref?: boolean;
-}
+const { setTimeout: sleep, setImmediate: immediate } = timerPromises(globalThis);
 
-const withRef = (timer: { unref(): unknown }, options?: Options) => (options?.ref === false ? timer.unref() : timer);
-
-function wait<Value>(start: (done: () => void) => unknown, value: Value, { signal }: Options = {}): Promise<Value> {
-  return new Promise((resolve, reject) => {
-    const timer = start(() => {
-      signal?.removeEventListener('abort', onAbort);
-      resolve(value);
-    });
-    const onAbort = () => {
-      clearTimeout(timer as NodeJS.Timeout);
-      reject(abortError(signal!));
-    };
-    if (signal?.aborted) onAbort();
-    else signal?.addEventListener('abort', onAbort);
-  });
-}
-
-const sleep = (ms?: number, value?: unknown, options?: Options) =>
-  wait((done) => withRef(setTimeout(done, ms), options), value, options);
-const immediate = (value?: unknown, options?: Options) =>
-  wait((done) => withRef(setImmediate(done), options), value, options);
-
-async function* interval(ms?: number, value?: unknown, options?: Options): AsyncGenerator<unknown> {
+async function* interval(ms?: number, value?: unknown, options: Options = {}): AsyncGenerator<unknown> {
+  checkArguments(ms, options);
   let due = 0;
   let wake = () => {};
   const timer = setInterval(() => {
     due += 1;
     wake();
   }, ms);
-  withRef(timer, options);
-  const untilDue = (done: () => void) => {
+  if (options.ref === false) timer.unref();
+  const untilDue = (done: () => void): undefined => {
     wake = done;
   };
   try {
     for (; ; due -= 1) {
-      if (due === 0 || options?.signal?.aborted) await wait(untilDue, undefined, options);
+      if (due === 0 || options.signal?.aborted) await wait(untilDue, undefined, options);
       yield value;
     }
   } finally {

@@ -2,11 +2,13 @@
 import { posix } from 'node:path';
 import type { OpenMode } from '../../../../os/fs/open-file.js';
 import type { Sync } from '../../../../os/fs/storage.js';
-import { codedError } from '../errors.js';
+import { codedError, invalidType } from '../errors.js';
 import { bufferOf, system } from '../support.js';
+import { checkObject, checkOptions, integer, invalidValue, ofType, outOfRange } from '../validate.js';
+import { Dir } from './dir.js';
 import { exists, masked, metadataCalls, READ, requireAccess, setPermissions, stat, WRITE } from './metadata.js';
-import { Dir, Dirent } from './stats.js';
-import { call, type Options, optionsOf, type Path, textOf } from './system-call.js';
+import { Dirent } from './stats.js';
+import { asSystemCall, bytesOf, call, type Options, optionsOf, type Path, textOf } from './system-call.js';
 
 /** A path, a descriptor or a FileHandle. */
 type File = Path | number | { readonly fd: number };
@@ -60,21 +62,29 @@ function decoded(bytes: Buffer, encoding: Options['encoding']): string | Buffer 
   return encoding && encoding !== 'buffer' ? bytes.toString(encoding) : bytes;
 }
 
-const offsetOf = (position: unknown) =>
-  position === null || position === undefined || Number(position) < 0 ? null : Number(position);
+/** A write with any other position goes to the descriptor's own offset. */
+function writeOffsetOf(position: unknown): number | null {
+  // Node 20 ignores such a position, and later versions use it.
+  if (typeof position === 'bigint') system.unsupported('A bigint as the position of a write');
+  return Number.isSafeInteger(position) && (position as number) >= 0 ? (position as number) : null;
+}
 
-/**
- * Parses `(offset, length, position)`, or an object with these fields, into a slice of the buffer and a file offset.
- */
-function rangeOf(buffer: Buffer, args: readonly unknown[]): readonly [Buffer, number | null] {
+function readOffsetOf(position: unknown): number | null {
+  const offset = integer(typeof position === 'bigint' ? Number(position) : (position ?? -1), 'position', -1);
+  return offset === -1 ? null : offset;
+}
+
+/** Parses `(offset, length, position)`, or an object with these fields, into a slice of the buffer and the position. */
+function rangeOf(view: unknown, args: readonly unknown[]): readonly [Buffer, position: unknown] {
+  if (!ArrayBuffer.isView(view)) throw invalidType('buffer', 'an instance of Buffer, TypedArray, or DataView');
+  const buffer = bufferOf(view);
   const [first] = args;
   const named = typeof first === 'object' && first !== null ? (first as Record<string, unknown>) : null;
   const [offset, length, position] = named === null ? args : [named.offset, named.length, named.position];
-  const start = Number(offset ?? 0);
-  const end = start + Number(length ?? buffer.length - start);
-  if (start < 0 || end > buffer.length)
-    throw codedError('ERR_OUT_OF_RANGE', 'The value of "length" is out of range.', RangeError);
-  return [buffer.subarray(start, end), offsetOf(position)];
+  const start = integer(offset ?? 0, 'offset');
+  const size = Number(length ?? buffer.length - start);
+  if (size < 0 || start + size > buffer.length) throw outOfRange('length', `>= 0 && <= ${buffer.length - start}`, size);
+  return [buffer.subarray(start, start + size), position];
 }
 
 /** Repeats a short write, as Node does, so that a full disk gives an error. */
@@ -86,7 +96,8 @@ export function writeAll(fd: number, bytes: Buffer, position: number | null = nu
 
 function writeFile(file: File, data: unknown, given: Options | string | undefined, usualFlag: string): void {
   const { encoding, flag = usualFlag, flush, mode } = optionsOf(given);
-  const bytes = bufferOf(data, encoding);
+  ofType('boolean', flush ?? false, 'options.flush');
+  const bytes = bytesOf(data, encoding);
   const write = (fd: number) => {
     writeAll(fd, bytes);
     if (flush) calls.fsync(fd);
@@ -131,12 +142,16 @@ export const calls = {
   },
   read(fd: number, buffer: ArrayBufferView, ...range: unknown[]): number {
     if (fd === 0) system.unsupported('Reading the standard input');
-    const [into, offset] = rangeOf(bufferOf(buffer), range);
+    if (buffer?.byteLength === 0 && Number(range[1]) > 0)
+      throw invalidValue('buffer', 'is empty and cannot be written');
+    const [into, position] = rangeOf(buffer, range);
+    const offset = into.length === 0 ? null : readOffsetOf(position);
     return call('read', [], (files) => files.descriptors.get(fd).read(into, offset));
   },
   write(fd: number, data: unknown, ...rest: unknown[]): number {
-    const [bytes, offset] =
-      typeof data === 'string' ? [bufferOf(data, rest[1] as string), offsetOf(rest[0])] : rangeOf(bufferOf(data), rest);
+    const [bytes, position] =
+      typeof data === 'string' ? [bufferOf(data, rest[1] as string), rest[0]] : rangeOf(data, rest);
+    const offset = writeOffsetOf(position);
     if (STANDARD_STREAMS.includes(fd)) {
       process.stdout.write(bytes);
       return bytes.length;
@@ -148,10 +163,13 @@ export const calls = {
     });
   },
   writev: (fd: number, buffers: readonly ArrayBufferView[], position?: number): number =>
-    calls.write(fd, Buffer.concat(buffers.map((each) => bufferOf(each))), { position }),
+    calls.write(fd, Buffer.concat(buffers.map((each) => rangeOf(each, [])[0])), { position }),
   fsync: (fd: number): void => sync('fsync', fd),
   fdatasync: (fd: number): void => sync('fdatasync', fd),
-  ftruncate: (fd: number, size = 0): void => call('ftruncate', [], (files) => files.descriptors.get(fd).truncate(size)),
+  ftruncate: (fd: number, size = 0): void => {
+    const length = Math.max(0, integer(size, 'len', Number.MIN_SAFE_INTEGER));
+    call('ftruncate', [], (files) => files.descriptors.get(fd).truncate(length));
+  },
   truncate: (path: Path, size = 0): void => withFile(path, 'r+', (fd) => calls.ftruncate(fd, size)),
   realpath: (path: Path, options?: Options | string): string | Buffer =>
     stat('lstat', path)! && encodedName(posix.resolve('/app', textOf(path)), optionsOf(options)),
@@ -171,8 +189,10 @@ export const calls = {
   writeFile: (file: File, data: unknown, options?: Options | string) => writeFile(file, data, options, 'w'),
   appendFile: (file: File, data: unknown, options?: Options | string) => writeFile(file, data, options, 'a'),
   copyFile(from: Path, to: Path, mode = 0): void {
-    calls.writeFile(to, calls.readFile(from), { flag: mode & COPYFILE_EXCL ? 'wx' : 'w' });
-    calls.chmod(to, calls.stat(from)!.mode);
+    asSystemCall('copyfile', [from, to], () => {
+      calls.writeFile(to, calls.readFile(from), { flag: mode & COPYFILE_EXCL ? 'wx' : 'w' });
+      calls.chmod(to, calls.stat(from)!.mode);
+    });
   },
 
   readdir(path: Path, given?: Options | string): readonly (string | Buffer | Dirent)[] {
@@ -185,7 +205,7 @@ export const calls = {
   },
   opendir(path: Path, given?: Options | string): Dir {
     const options = optionsOf(given);
-    const entries = entriesOf(textOf(path), options.recursive ?? false);
+    const entries = asSystemCall('opendir', [path], () => entriesOf(textOf(path), options.recursive ?? false));
     return new Dir(
       textOf(path),
       entries.map((entry) => withEncodedName(entry, options)),
@@ -195,6 +215,7 @@ export const calls = {
   mkdir(path: Path, options?: Options | Options['mode'] | null): string | undefined {
     const { recursive: isRecursive, mode } =
       typeof options === 'object' ? (options ?? {}) : { recursive: false, mode: options };
+    checkOptions({ recursive: isRecursive }, { recursive: 'boolean' });
     if (isRecursive && exists(path) && calls.stat(path)!.isDirectory()) return undefined;
     const parent = posix.dirname(textOf(path));
     const first = isRecursive && !exists(parent) ? calls.mkdir(parent, options) : undefined;
@@ -206,16 +227,18 @@ export const calls = {
   },
   mkdtemp(prefix: Path, options?: Options | string): string | Buffer {
     const path = textOf(prefix) + crypto.randomUUID().slice(0, 6);
-    calls.mkdir(path, 0o700);
+    asSystemCall('mkdtemp', [`${textOf(prefix)}XXXXXX`], () => calls.mkdir(path, 0o700));
     return encodedName(path, optionsOf(options));
   },
   rmdir(path: Path, options?: Options): void {
-    if (options?.recursive) calls.rm(path, options);
+    if (options?.recursive && calls.lstat(path)!.isDirectory()) calls.rm(path, options);
     else call('rmdir', [path], (files, at) => files.removeDirectory(at));
   },
   unlink: (path: Path): void => call('unlink', [path], (files, at) => files.unlink(at)),
-  rm(path: Path, options?: Options): void {
-    const { recursive, force } = optionsOf(options);
+  rm(path: Path, options: Options = {}): void {
+    checkObject(options, 'options');
+    checkOptions(options, { recursive: 'boolean', force: 'boolean' });
+    const { recursive, force } = options;
     if (force && !exists(path)) return;
     if (!calls.lstat(path)!.isDirectory()) calls.unlink(path);
     else if (!recursive)

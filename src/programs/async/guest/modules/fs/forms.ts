@@ -1,8 +1,8 @@
 // Converts an operation to the three forms in which Node offers it. They differ in how they wait for a sync.
 import { invalidType } from '../errors.js';
-import { bufferOf, popCallback, system } from '../support.js';
+import { popCallback, system } from '../support.js';
 import { calls, syncs } from './calls.js';
-import { absolutePath, type Options, optionsOf, textOf } from './system-call.js';
+import { absolutePath, bytesOf, type Options, optionsOf, textOf } from './system-call.js';
 
 type Operation = (...args: never[]) => unknown;
 type Done = (error: unknown, ...results: unknown[]) => void;
@@ -76,11 +76,12 @@ function writeInSteps([path, data, given]: readonly unknown[], usualFlag: string
   try {
     options = optionsOf(given as Options | undefined);
   } catch (aborted) {
+    if (aborted instanceof TypeError) throw aborted;
     setImmediate(done, aborted);
     return;
   }
   const { encoding, flag = usualFlag, flush, mode } = options;
-  const bytes = bufferOf(data, encoding);
+  const bytes = bytesOf(data, encoding);
   const absolute = absolutePath(path);
   beingWritten.push(absolute);
   const finish = (error: unknown) => {

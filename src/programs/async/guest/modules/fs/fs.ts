@@ -1,10 +1,12 @@
 import { EventEmitter } from 'node:events';
 import { onDemand, popCallback, system } from '../support.js';
+import { INT32_MAX, integer, ofType } from '../validate.js';
 import { calls } from './calls.js';
+import { Dir } from './dir.js';
 import { promised, synchronous, withCallback } from './forms.js';
 import { exists } from './metadata.js';
-import { Dir, Dirent, Stats } from './stats.js';
-import type { Path } from './system-call.js';
+import { Dirent, Stats } from './stats.js';
+import { bytesOf, type Options, optionsOf, type Path } from './system-call.js';
 
 const PROMISIFY = Symbol.for('nodejs.util.promisify.custom');
 const READ_BYTES = 16_384;
@@ -19,6 +21,11 @@ function readArguments(args: readonly unknown[]): readonly unknown[] {
   if (ArrayBuffer.isView(args[0])) return args;
   const options = (args[0] ?? {}) as { readonly buffer?: Buffer };
   return [options.buffer ?? Buffer.alloc(READ_BYTES), options];
+}
+
+function isChunks(data: unknown): data is AsyncIterable<string> {
+  if (typeof data !== 'object' || data === null || ArrayBuffer.isView(data)) return false;
+  return Symbol.iterator in data || Symbol.asyncIterator in data;
 }
 
 /** The operations that report their buffer as well as a count, and the names of both results. */
@@ -71,10 +78,17 @@ const fs: Members = {
 const promises: Members = {};
 const handleMethods = FileHandle.prototype as unknown as Members;
 
-for (const [name, operation] of Object.entries(calls)) {
+/** A `FileHandle` needs no such check: once it is closed, its operations fail with EBADF. */
+function checkingDescriptor(operation: (fd: never, ...rest: never[]) => unknown): (...args: never[]) => unknown {
+  return (fd, ...rest) => operation(integer(fd, 'fd', 0, INT32_MAX) as never, ...rest);
+}
+
+for (const [name, unchecked] of Object.entries(calls)) {
+  const takesDescriptor = /^(f.*|close|read|writev?)$/.test(name);
+  const operation = takesDescriptor ? checkingDescriptor(unchecked) : unchecked;
   fs[name] = withCallback(operation);
   fs[`${name}Sync`] = synchronous(operation);
-  if (!/^(f.*|close|read|writev?)$/.test(name)) promises[name] = promised(operation);
+  if (!takesDescriptor) promises[name] = promised(operation);
 }
 
 for (const [name, [countName, bufferName]] of Object.entries(TRANSFERS)) {
@@ -85,9 +99,11 @@ for (const [name, [countName, bufferName]] of Object.entries(TRANSFERS)) {
     return { [countName]: await promised(operation)(fd, ...args), [bufferName]: args[0] };
   };
   const transferWithCallback = (fd: unknown, ...given: unknown[]) => {
-    const done = popCallback(given)!;
+    const done = ofType('function', popCallback(given), 'cb') as (...results: unknown[]) => void;
     const args = complete(given);
-    withCallback(operation)(fd, ...args, (error: unknown, count = 0) => done(error, count, args[0]));
+    withCallback(checkingDescriptor(operation))(fd, ...args, (error: unknown, count = 0) =>
+      done(error, count, args[0]),
+    );
   };
   fs[name] = Object.assign(transferWithCallback, { [PROMISIFY]: transfer });
   handleMethods[name] = function (this: FileHandle, ...args) {
@@ -107,16 +123,19 @@ for (const [name, operation] of Object.entries(ON_HANDLES)) {
 }
 system.complete(handleMethods, 'FileHandle', { names: 'readLines readableWebStream readv' }, 'node:fs');
 
-fs.close = (fd, done = () => {}) => withCallback(calls.close)(fd, done);
+fs.close = (fd, done = () => {}) => withCallback(checkingDescriptor(calls.close))(fd, done);
 for (const name of ['realpath', 'realpathSync']) Object.assign(fs[name]!, { native: fs[name] });
 promises.open = async (...args) => new FileHandle((await promised(calls.open)(...args)) as number);
-promises.writeFile = async (file, data, options) => {
-  if (typeof data === 'string' || ArrayBuffer.isView(data) || typeof data !== 'object' || data === null)
-    return promised(calls.writeFile)(file, data, options);
-  const chunks = [];
-  for await (const chunk of data as AsyncIterable<string>) chunks.push(Buffer.from(chunk));
-  return promised(calls.writeFile)(file, Buffer.concat(chunks), options);
-};
+for (const name of ['writeFile', 'appendFile'] as const) {
+  promises[name] = async (file, data, options) => {
+    if (!isChunks(data)) return promised(calls[name])(file, data, options);
+    const { encoding } = optionsOf(options as Options);
+    const chunks = [];
+    for await (const chunk of data)
+      chunks.push(ArrayBuffer.isView(chunk) ? bytesOf(chunk) : Buffer.from(chunk, encoding as BufferEncoding));
+    return promised(calls[name])(file, Buffer.concat(chunks), options);
+  };
+}
 onDemand(promises, 'constants', () => fs.constants);
 for (const name of ['ReadStream', 'WriteStream'] as const) onDemand(fs, name, () => streams()[name]);
 

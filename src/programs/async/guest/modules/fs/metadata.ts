@@ -1,7 +1,8 @@
 // The operations on permissions, owners and times. Every file belongs to the process's user, who is not root.
 import type { Attributes, NodeFiles } from '../../../node-files.js';
-import { codedError } from '../errors.js';
+import { invalidType } from '../errors.js';
 import { system } from '../support.js';
+import { integer, invalidValue, UINT32_MAX } from '../validate.js';
 import { EPOCH_MS, Stats, USER_ID } from './stats.js';
 import { call, type Options, optionsOf, type Path } from './system-call.js';
 
@@ -12,8 +13,8 @@ type Time = Date | number | string;
 
 function permissionsOf(mode: Mode): number {
   const bits = typeof mode === 'string' && /^[0-7]+$/.test(mode) ? Number.parseInt(mode, 8) : mode;
-  if (typeof bits === 'number') return bits & 0o7777;
-  throw codedError('ERR_INVALID_ARG_VALUE', "The argument 'mode' must be an integer or an octal string", TypeError);
+  if (typeof bits === 'string') throw invalidValue('mode', 'must be an integer or an octal string');
+  return integer(bits, 'mode', 0, UINT32_MAX) & 0o7777;
 }
 
 /** Returns the permissions of a new file or directory. */
@@ -37,7 +38,12 @@ function setOwner(files: NodeFiles, file: string | number, ids: readonly number[
 }
 
 function timesOf(accessed: Time, modified: Time): Partial<Attributes> {
-  const sinceStart = (time: Time) => (time instanceof Date ? time.getTime() : Number(time) * 1000) - EPOCH_MS;
+  const sinceStart = (time: Time) => {
+    if (time instanceof Date) return time.getTime() - EPOCH_MS;
+    if (!Number.isFinite(typeof time === 'string' ? Number(time) : time))
+      throw invalidType('time', 'an instance of Date or a time in seconds');
+    return Number(time) * 1000 - EPOCH_MS;
+  };
   return { atime: sinceStart(accessed), mtime: sinceStart(modified) };
 }
 
@@ -61,7 +67,7 @@ export const metadataCalls = {
   fstat: (fd: number, options?: Options): Stats =>
     call('fstat', [], (files) => new Stats(files.describe(fd), options?.bigint)),
   access: (path: Path, mode?: number | null): void =>
-    call('access', [path], (files, at) => requireAccess(files, at, mode ?? 0)),
+    call('access', [path], (files, at) => requireAccess(files, at, integer(mode ?? 0, 'mode', 0, 7))),
   chmod: (path: Path, mode: Mode): void =>
     call('chmod', [path], (files, at) => setPermissions(files, at, permissionsOf(mode))),
   fchmod: (fd: number, mode: Mode): void =>

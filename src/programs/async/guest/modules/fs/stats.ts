@@ -65,36 +65,3 @@ export class Dirent extends Entry {
     return this.#isDirectory;
   }
 }
-
-/** The entries that a directory had when it was opened. */
-export class Dir {
-  readonly path: string;
-  readonly #entries: Dirent[];
-
-  constructor(path: string, entries: readonly Dirent[]) {
-    this.path = path;
-    this.#entries = [...entries];
-  }
-
-  readSync(): Dirent | null {
-    return this.#entries.shift() ?? null;
-  }
-
-  closeSync(): void {}
-
-  async read(done?: (error: null, entry: Dirent | null) => void): Promise<Dirent | null> {
-    const entry = this.readSync();
-    if (done) setImmediate(done, null, entry);
-    return entry;
-  }
-
-  async close(done?: () => void): Promise<void> {
-    if (done) setImmediate(done);
-  }
-
-  [Symbol.dispose](): void {}
-
-  async *[Symbol.asyncIterator](): AsyncGenerator<Dirent> {
-    yield* this.#entries.splice(0);
-  }
-}

@@ -2,9 +2,10 @@
 import { Readable, Writable } from 'node:stream';
 import type { Callback } from '../errors.js';
 import { system } from '../support.js';
+import { integer, outOfRange } from '../validate.js';
 import { calls, writeAll } from './calls.js';
 import { withCallback } from './forms.js';
-import type { Path } from './system-call.js';
+import { type Path, textOf } from './system-call.js';
 
 const CHUNK_BYTES = 65_536;
 
@@ -37,6 +38,8 @@ function initialise(stream: FileState, path: Path, given: Options | string | und
   const options = (typeof given === 'string' ? { encoding: given } : (given ?? {})) as Options;
   system.refuseOptions('a file stream', options);
   const fd = typeof options.fd === 'object' ? (options.fd?.fd ?? null) : (options.fd ?? null);
+  if (fd === null) textOf(path);
+  if (options.start !== undefined) integer(options.start, 'start');
   Object.assign(stream, { fd, path, flags: options.flags ?? flags, pending: fd === null, pos: options.start ?? null });
   Object.assign(stream, { mode: options.mode ?? 0o666, start: options.start, autoClose: options.autoClose ?? true });
   stream._options = options;
@@ -68,8 +71,11 @@ const shared = {
 
 export function ReadStream(this: ReadStream, path: Path, options?: Options | string): void {
   this.bytesRead = 0;
-  Readable.call(this, { highWaterMark: CHUNK_BYTES, ...initialise(this, path, options, 'r') });
-  Object.assign(this, { end: this._options.end ?? Number.POSITIVE_INFINITY });
+  const streamOptions = initialise(this, path, options, 'r');
+  const { start = 0, end = Number.POSITIVE_INFINITY } = this._options;
+  if (end !== Number.POSITIVE_INFINITY && start > integer(end, 'end')) throw outOfRange('start', '<= "end"', start);
+  Readable.call(this, { highWaterMark: CHUNK_BYTES, ...streamOptions });
+  Object.assign(this, { end });
 }
 
 Object.assign(Object.setPrototypeOf(ReadStream.prototype, Readable.prototype), shared, {

@@ -1,6 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { connect, type Options, type Socket } from '../net/socket.js';
 import { listenTo, system } from '../support.js';
+import { invalidValue, ofType, outOfRange } from '../validate.js';
 import type { ClientRequest } from './client.js';
 
 export interface AgentOptions extends Options {
@@ -54,16 +55,22 @@ export class Agent extends EventEmitter {
   /** For each free socket, the function that removes the pool's listeners. */
   readonly #idle = new Map<Socket, () => void>();
 
-  constructor(options: AgentOptions = {}) {
+  constructor(given?: AgentOptions | null) {
     super();
+    const options = given ?? {};
     system.refuseOptions('http.Agent', options);
     this.options = { ...options, path: null };
     this.keepAlive = Boolean(options.keepAlive);
     this.keepAliveMsecs = options.keepAliveMsecs || 1000;
     this.maxSockets = options.maxSockets || Number.POSITIVE_INFINITY;
     this.maxFreeSockets = options.maxFreeSockets || 256;
-    this.maxTotalSockets = options.maxTotalSockets || Number.POSITIVE_INFINITY;
-    this.scheduling = options.scheduling ?? 'lifo';
+    this.maxTotalSockets =
+      options.maxTotalSockets === undefined
+        ? Number.POSITIVE_INFINITY
+        : ofType('number', options.maxTotalSockets, 'maxTotalSockets');
+    if (!(this.maxTotalSockets >= 1)) throw outOfRange('maxTotalSockets', '>= 1', this.maxTotalSockets);
+    this.scheduling = options.scheduling || 'lifo';
+    if (!['fifo', 'lifo'].includes(this.scheduling)) throw invalidValue('scheduling', "must be one of: 'fifo', 'lifo'");
     this.on('free', (socket, target) => this.#onFree(socket, target));
   }
 
@@ -152,7 +159,9 @@ export class Agent extends EventEmitter {
     const { res } = Reflect.get(socket, '_httpMessage') as ClientRequest;
     const [, seconds] = /^timeout=(\d+)/.exec(String(res?.headers['keep-alive'])) ?? [];
     const serverMs = seconds === undefined ? Number.POSITIVE_INFINITY : Number(seconds) * 1000 - 1000;
-    socket.setKeepAlive(true, this.keepAliveMsecs).setTimeout(Math.min(this.options.timeout ?? 0, serverMs));
+    socket
+      .setKeepAlive(true, this.keepAliveMsecs)
+      .setTimeout(Math.min(this.options.timeout || 0, Math.max(0, serverMs)));
     socket.unref();
     return serverMs > 0;
   }

@@ -3,7 +3,10 @@ import { Server } from './server.js';
 import { connect, Socket } from './socket.js';
 
 const isIPv4 = (text: string) => /^((25[0-5]|(2[0-4]|1\d|[1-9]|)\d)(\.(?!$)|$)){4}$/.test(text);
-const isIPv6 = (text: string) => /^[\da-f:.]+$/i.test(text) && URL.canParse(`http://[${text}]`);
+const isIPv6 = (text: string) => {
+  const [, address] = /^([\da-f:.]+)(%[\da-z.:-]+)?$/i.exec(text) ?? [];
+  return address !== undefined && URL.canParse(`http://[${address}]`);
+};
 const CallableSocket = callable(Socket, 'net.Socket');
 
 export default {
