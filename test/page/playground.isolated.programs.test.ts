@@ -58,7 +58,12 @@ describe.skipIf(missing !== null)('a sweep in the playground', () => {
     expect(report).toContain('failover-time');
     expect(report).toBe(splitbrain(['run', 'scenario.yaml'], { directory }).stdout.trimEnd());
 
-    await button(page, '‹ run').click();
+    const maximum = button(page, /^recovery-time/);
+    const [, figure, seed] = /(\d+) ms in seed (\d+)/.exec((await maximum.textContent())!)!;
+    const alone = splitbrain(['run', 'scenario.yaml', '--seed', seed!], { directory }).stdout;
+    for (const text of [report, alone]) expect(text).toMatch(new RegExp(`recovery-time .* ${figure} ms`));
+    await maximum.click();
+    await page.locator('.command', { hasText: `--seed ${seed}` }).waitFor();
     await page.locator('.verdict.pass').waitFor();
     await write(page, `${scenario('mine')}bug: local-reads\n`);
     await page.getByText('before your edit').waitFor();

@@ -6,7 +6,16 @@ import { link, linkTo } from '../player/link.js';
 import { close, open } from '../player/simulator.js';
 import * as state from '../player/state.js';
 import { presenting } from '../player/viewport.js';
-import { currentOrder, exampleWith, isOutdated, lastRun, origin, type Shelf, text, writtenOrder } from './desk.js';
+import {
+  currentOrder,
+  exampleWith,
+  isEditedSinceRun,
+  lastRun,
+  origin,
+  type Shelf,
+  text,
+  writtenOrder,
+} from './desk.js';
 import { pack, unpack } from './packed.js';
 
 /** The scenario of a first visit. Its lines are short enough for the editor not to wrap them. */
@@ -44,7 +53,7 @@ async function parametersOf(shelf: Shelf, scenario: string, from = origin.value)
 
 /** The link has the editor's text. It has the moment and the user's actions only if the player shows a run of that text. */
 export async function linkToScreen(shelf: Shelf): Promise<string> {
-  const hasRun = state.animation.value !== null && !isOutdated.value;
+  const hasRun = state.animation.value !== null && !isEditedSinceRun.value;
   const ofRun = hasRun
     ? linkTo(state.order.value!, state.moment.value, state.branch.value)
     : linkTo(currentOrder(shelf), null, null);
@@ -105,7 +114,7 @@ async function readAddress(shelf: Shelf): Promise<void> {
 /** Until a run is ready, the player's moment and actions are not yet those that the address asks for. */
 function isLoading(): boolean {
   if (isReading.value) return true;
-  if (isOutdated.value) return false;
+  if (isEditedSinceRun.value) return false;
   return state.progress.value !== null || state.linkedBranch.value !== null || isBusy.value;
 }
 
@@ -115,7 +124,7 @@ export function keepAddress(shelf: Shelf): () => void {
   read();
   addEventListener('hashchange', read);
   const stop = effect(() => {
-    if (isLoading() || (linkProblem.value !== null && !isOutdated.value)) return;
+    if (isLoading() || (linkProblem.value !== null && !isEditedSinceRun.value)) return;
     // The effect runs again after any of these has changed. During playback, the moment changes with every frame.
     void [text.value, state.order.value, state.branch.value, presenting.value];
     void (state.playing.value || state.moment.value);

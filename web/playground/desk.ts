@@ -20,7 +20,7 @@ export const origin = signal<Example | undefined>(undefined);
 export const lastRun = signal('');
 
 /** True if the player shows a run of an earlier text. */
-export const isOutdated = computed(() => {
+export const isEditedSinceRun = computed(() => {
   const order = state.order.value;
   return order !== null && (order.file === EDITED_FILE ? lastRun.value : order.text) !== text.value;
 });

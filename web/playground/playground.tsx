@@ -8,7 +8,17 @@ import * as state from '../player/state.js';
 import { useSweep } from '../player/use-sweep.js';
 import type { SweepOutcome } from '../simulation/sweep.js';
 import { keepAddress, linkProblem, linkToScreen } from './address.js';
-import { currentOrder, edit, isOutdated, protocolOf, run, type Shelf, sourceOf, sweepRequest, text } from './desk.js';
+import {
+  currentOrder,
+  edit,
+  isEditedSinceRun,
+  protocolOf,
+  run,
+  type Shelf,
+  sourceOf,
+  sweepRequest,
+  text,
+} from './desk.js';
 import { Editor } from './editor.js';
 import { Picker } from './picker.js';
 import { SweepReport } from './sweep-report.js';
@@ -25,7 +35,7 @@ export function Playground({ shelf }: { readonly shelf: Shelf }) {
     run(shelf, choice, around);
   };
   const sweep = () => {
-    if (isOutdated.value) play();
+    if (isEditedSinceRun.value) play();
     wantsReport.value = true;
     start();
   };
@@ -36,7 +46,7 @@ export function Playground({ shelf }: { readonly shelf: Shelf }) {
   // A new function tells the Share button that its link is out of date.
   const link = useCallback(() => linkToScreen(shelf), [shelf, text.value]);
   return (
-    <div class={isOutdated.value ? 'playground outdated' : 'playground'}>
+    <div class={isEditedSinceRun.value ? 'playground outdated' : 'playground'}>
       <section class="desk" aria-label="Scenario">
         <nav aria-label="Site">
           <a href="index.html">splitbrain</a>
@@ -70,10 +80,10 @@ export function Playground({ shelf }: { readonly shelf: Shelf }) {
               Stop at {Math.round(progress * 100)} %
             </button>
           )}
-          {!isOutdated.value && <VariantPicker play={play} />}
+          {!isEditedSinceRun.value && <VariantPicker play={play} />}
           <div role="status">
             {outcome !== null && <Verdict outcome={outcome} onOpen={report === null ? toggleReport : null} />}
-            {isOutdated.value && report === null && <p>The player shows a run of the text before your edit.</p>}
+            {isEditedSinceRun.value && report === null && <p>The player shows a run of the text before your edit.</p>}
           </div>
         </div>
       </section>

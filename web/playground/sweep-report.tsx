@@ -1,7 +1,6 @@
-import { groupBy } from '../../src/collections/maps.js';
 import { viewport } from '../player/viewport.js';
 import { Preformatted } from '../preformatted.js';
-import type { SeedToWatch, SweepOutcome } from '../simulation/sweep.js';
+import type { SeedGroup, SeedToWatch, SweepOutcome } from '../simulation/sweep.js';
 
 /** Below this window width, the report has shorter lines. */
 const WIDE_FROM = 1000;
@@ -33,24 +32,27 @@ export function SweepReport({ outcome, onWatch, onClose }: Props) {
       </main>
     );
   }
-  const { verdict, headline, report, toWatch } = outcome;
+  const { verdict, headline, report, failures, maxima } = outcome;
+  const buttonsOf = ({ title, seeds }: SeedGroup) => (
+    <p key={title} class="to-watch">
+      {title !== '' && <span>{title}</span>}
+      {seeds.map((each) => (
+        <button type="button" key={each.label} onClick={() => onWatch(each)}>
+          {each.label}
+        </button>
+      ))}
+    </p>
+  );
   return (
     <main class="swept" aria-busy="false" onKeyDown={keepFromPlayer}>
       <header>
         {back}
         <h1 class={verdict}>{headline}</h1>
       </header>
-      {[...groupBy(toWatch, ({ variant }) => variant)].map(([variant, seeds]) => (
-        <p key={variant} class="to-watch">
-          {variant !== null && <b class={seeds[0]!.verdict}>{variant}</b>}
-          {seeds.map((each) => (
-            <button type="button" key={each.seed} onClick={() => onWatch(each)}>
-              Show seed {each.seed}
-            </button>
-          ))}
-        </p>
-      ))}
+      {failures.map(buttonsOf)}
       <Preformatted>{viewport.value.width < WIDE_FROM ? report.narrow : report.wide}</Preformatted>
+      {maxima.length > 0 && <h2>Watch the run behind a maximum</h2>}
+      {maxima.map(buttonsOf)}
     </main>
   );
 }

@@ -3,10 +3,12 @@ import { sweep } from '../../src/features/lessons/sweep.js';
 import { InvalidScenario } from '../../src/features/lessons/witness.js';
 import { UsageError } from '../../src/options/usage-error.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
+import { extremesOf } from '../../src/report/page/extremes.js';
+import { figuresPage } from '../../src/report/page/figures-page.js';
 import type { Order, RunOpening } from '../../src/report/page/opening.js';
 import { seedsToWatch } from '../../src/report/page/sweep-page.js';
 import { plainPainter } from '../../src/report/painter.js';
-import { defaultReport } from '../../src/report/terminal/default-report.js';
+import { defaultReport, hasWrongResult } from '../../src/report/terminal/default-report.js';
 import { totalsWithUnmatched } from '../../src/report/terminal/summary.js';
 import { badge, seedsOf } from '../../src/report/terminal/verdict.js';
 import type { ScenarioResult, Verdict } from '../../src/runner/result.js';
@@ -23,13 +25,20 @@ export interface Swept {
   readonly headline: string;
   /** The command line's report, for a wide and for a narrow screen. */
   readonly report: { readonly wide: string; readonly narrow: string };
-  readonly toWatch: readonly SeedToWatch[];
+  /** The seeds of the variants that have not passed, and the seeds behind the report's maxima. */
+  readonly failures: readonly SeedGroup[];
+  readonly maxima: readonly SeedGroup[];
   /** The result if the scenario is an exercise. */
   readonly mark: Mark;
 }
 
+export interface SeedGroup {
+  readonly title: string;
+  readonly seeds: readonly SeedToWatch[];
+}
+
 export interface SeedToWatch extends Pick<Order, 'seed' | 'variant'>, Pick<RunOpening, 'around'> {
-  readonly verdict: Verdict;
+  readonly label: string;
 }
 
 /** A scenario that cannot run. */
@@ -65,17 +74,29 @@ function described(results: readonly ScenarioResult[]): Swept {
     verdict,
     headline: `${badge(verdict, plainPainter)}  ${checksNothing ? 'no expectation is checked' : counts}`,
     report: { wide: reportAt(COLUMNS.wide), narrow: reportAt(COLUMNS.narrow) },
-    toWatch: results.flatMap(seedsOfInterest),
+    failures: results.filter((result) => result.verdict !== 'pass').map(failuresOf),
+    maxima: results.filter((result) => !hasWrongResult(result)).flatMap(maximaOf),
     mark: markOf(results),
   };
 }
 
-function seedsOfInterest(result: ScenarioResult): readonly SeedToWatch[] {
-  const { scenario, verdict } = result;
-  return seedsToWatch(result).map(({ seed, violated, around = null }) => ({
-    seed,
-    variant: scenario.variant,
-    verdict,
-    around: violated === null ? around : 'violation',
-  }));
+function failuresOf(result: ScenarioResult): SeedGroup {
+  const { variant } = result.scenario;
+  const seeds = seedsToWatch(result).map(({ seed, violated, around = null }): SeedToWatch => {
+    return { label: `Show seed ${seed}`, seed, variant, around: violated === null ? around : 'violation' };
+  });
+  return { title: variant ?? '', seeds };
+}
+
+function maximaOf(result: ScenarioResult): readonly SeedGroup[] {
+  const { variant } = result.scenario;
+  return figuresPage(result, extremesOf(result)).tables.flatMap(({ title, headings, rows }) => {
+    const seeds = rows.flatMap(({ name, cells }): SeedToWatch[] => {
+      const { text, sighting } = cells[headings.indexOf('max')] ?? {};
+      if (sighting === undefined) return [];
+      const { seed, atUs = null } = sighting;
+      return [{ label: `${name} ${text} in seed ${seed}`, seed, variant, around: atUs }];
+    });
+    return seeds.length === 0 ? [] : [{ title: variant === null ? title : `${variant}: ${title}`, seeds }];
+  });
 }
