@@ -19,7 +19,14 @@ const FIRST_PAGES = [
   ['heartbeat', 'n1'],
 ] as const;
 const SEEDS = sized([1], [1, 2, 3, 4, 5, 6, 7, 8]);
-const CHANGES = ['network.latency=2..9ms', 'network.latency=3ms', 'disk.sync=2ms', 'run.settle=2s', 'run.for=1500ms'];
+/** A constant latency is left out, because steps cannot reproduce every order of simultaneous events. */
+const CHANGES = [
+  'network.latency=2..9ms',
+  'network.latency=3..7ms',
+  'disk.sync=2ms',
+  'run.settle=2s',
+  'run.for=1500ms',
+];
 const EDITS = 4;
 const ACTIONS = 6;
 /** The margins of the overview's time axis, in pixels. */

@@ -107,7 +107,9 @@ export function momentOfLink(animation: Animation, { timeUs, row, told }: Linked
   if (row !== null) {
     // The row of a link from another release may belong to another time.
     const fits = row <= exact.row && (row === exact.row || time[row] === timeUs);
-    const chapter = decisions.findLast((each) => each.chapter.row === told && each.timeUs <= timeUs)?.chapter;
+    const isTold = (each: Chapter) => each.row === told && each.timeUs <= timeUs;
+    // After the last main decision, the player also stops at details.
+    const chapter = decisions.map((each) => each.chapter).findLast(isTold) ?? animation.chapters.findLast(isTold);
     return fits ? { ...exact, row, chapter } : exact;
   }
   if (timeUs === 0 || timeUs % MILLISECOND_US !== 0) return exact;
