@@ -37,6 +37,7 @@ export const checkHistory = withOptions('checkHistory', histories.checkHistory, 
 export const merge = withOptions('merge', shards.merge, [...WORK, 'runId', 'denyWarnings']);
 export const mergeHunts = withOptions('mergeHunts', huntShards.mergeHunts, ['runId', 'painter']);
 export const compare = withOptions('compare', comparisons.compare, ['tolerance', 'denyWarnings', 'painter'], 2);
+/** Writes a student's folder for a bundled lab or a lab folder. */
 export const createLab: typeof labs.createLab = (nameOrPath, options) => {
   refuseUnknownOptions('createLab', options, ['language', 'output']);
   return labs.createLab(nameOrPath, options);
