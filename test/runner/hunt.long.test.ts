@@ -158,6 +158,20 @@ describe('generated scenarios', () => {
     expect(checked).toEqual(expect.arrayContaining(['converged settle', 'progress persistent', 'progress anytime']));
   });
 
+  it('check convergence after a removal only if the removed server cannot disrupt the leader', () => {
+    const checksConvergence = (checkQuorum: boolean) => {
+      const generator = generatorOf({ protocol: { use: 'raft', preVote: true, checkQuorum } });
+      const removing = firstSeeds(200)
+        .map((seed) => generator.of(seed))
+        .filter(({ document }) => JSON.stringify(document.faults ?? []).includes('"remove"'));
+      expect(removing).not.toEqual([]);
+      return removing.some(({ scenario }) =>
+        scenario.expect.eventually.some(({ property }) => property === 'converged'),
+      );
+    };
+    expect([true, false].map(checksConvergence)).toEqual([true, false]);
+  });
+
   it.each([
     ['150..300ms', '50ms'],
     ['10..20s', '3s'],
