@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { Exploration, type Question } from '../../src/features/explore/exploration.js';
+import { Exploration } from '../../src/features/explore/exploration.js';
+import type { Question } from '../../src/features/explore/search/search-goal.js';
 import { withoutPause } from '../../src/runner/turns.js';
 import { scenariosOf } from '../runner/scenario-of.js';
 import { sampled, sized } from '../size.js';

@@ -1,7 +1,9 @@
 import type { ProtocolDefinition } from '../../src/api/index.js';
-import { Exploration, type ExplorationResult, type Question } from '../../src/features/explore/exploration.js';
+import { Exploration } from '../../src/features/explore/exploration.js';
 import { verdictOfSearch } from '../../src/features/explore/goals/verdict.js';
 import { exploreJob } from '../../src/features/explore/job.js';
+import type { ExplorationResult } from '../../src/features/explore/result.js';
+import type { Question } from '../../src/features/explore/search/search-goal.js';
 import type { StopCause } from '../../src/jobs/job.js';
 import type { Subject } from '../../src/jobs/subject.js';
 import { runSeed } from '../../src/runner/run.js';

@@ -28,7 +28,7 @@ export function* searchInTurn(scenario: Scenario, { goal, by, most }: Question):
   const { found, unconfirmed, coverage } = exploration.result();
   if (found !== null || unconfirmed !== null) return { decisive: exploration };
   // The budgets for timers may keep a protocol from answering the later commands.
-  const answered = exploration.answered('ok', 'fail');
+  const answered = exploration.answered;
   return { inTurn: { commands: answered, covered: coverage.covered, isComplete: coverage.isComplete } };
 }
 

@@ -8,6 +8,13 @@ import type { PlayedRun } from './replay/play.js';
 import type { Finding } from './search/search.js';
 import type { Question } from './search/search-goal.js';
 
+/** The number of states and the depth that a search has reached so far. */
+export interface Standing {
+  readonly states: number;
+  /** The depth in deviations or steps. */
+  readonly depth: number;
+}
+
 /** The search coverage that was achieved for a subset of the possible runs. */
 export interface PartCovered {
   /** The condition that defines the subset. */

@@ -24,14 +24,13 @@ import { invocation } from '../../../text/commands.js';
 import { nearest } from '../../../text/nearest.js';
 import { verdictOfFact } from '../../../verdicts/verdicts.js';
 import { goalOf } from '../answer-question.js';
-import { type Question, twoLeaders } from '../exploration.js';
 import { answerOf } from '../goals/answer-of.js';
 import { stateGoalOf } from '../goals/state-goal.js';
 import { verdictOfSearch } from '../goals/verdict.js';
 import type { ExploreEnd, ExploreState } from '../job.js';
 import { type Explored, exploredHeadline, exploredReport } from '../report.js';
 import type { FoundRun, Outcome, SearchedOutcomes } from '../result.js';
-import { AN_OUTCOME, THE_STATE } from '../search/search-goal.js';
+import { AN_OUTCOME, type Question, THE_STATE, twoLeaders } from '../search/search-goal.js';
 
 /** The progress of an exploration. */
 export interface ExploreProgress {

@@ -120,8 +120,13 @@ export class Observers implements PropertyMonitor {
   /** The reason why each inconclusive property could not be checked, keyed by property name. */
   get undecided(): Map<string, string> {
     const { undecided } = this.histories;
-    for (const { name, undecided: why } of this.monitors) if (why !== null) undecided.set(name, why);
+    for (const [name, why] of this.undecidedLive) undecided.set(name, why);
     return undecided;
+  }
+
+  /** The entries of `undecided` that properties reported while they listened to events. */
+  get undecidedLive(): readonly (readonly [string, string])[] {
+    return this.monitors.flatMap(({ name, undecided: why }) => (why === null ? [] : [[name, why] as const]));
   }
 
   /**

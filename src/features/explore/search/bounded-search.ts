@@ -1,5 +1,6 @@
 import { checkedProperties } from '../../../runner/checks/observers.js';
 import type { Schedule } from '../../../runner/steps/schedule.js';
+import type { Interruptible } from '../../../runner/turns.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Reconfigure } from '../../../sim/membership.js';
 import { hasFastSyncs, outcomesOf } from '../goals/outcome-plan.js';
@@ -24,7 +25,7 @@ export type Method = 'snapshots' | 're-execution';
 /** A search that keeps every order rarely finds a property's step in the cache, so it must yield more often. */
 const ORDERED_EXPANSIONS = 128;
 
-export interface PassOptions {
+export interface BoundedSearchOptions {
   readonly startDraws?: Schedule['startDraws'];
   /** Whether each order of a Map or a Set in a user's property is a separate state. */
   readonly keepsOrder?: boolean;
@@ -34,7 +35,7 @@ export interface PassOptions {
  * Runs searches that use the same method and initial state. Searches at different budget levels share the computed
  * transitions.
  */
-export class Pass {
+export class BoundedSearch {
   readonly method: Method;
   readonly runner: HandlerRunner;
   readonly system: TransitionSystem;
@@ -52,7 +53,7 @@ export class Pass {
     method: Method,
     level: BudgetLevel,
     earlier: EarlierViews,
-    { startDraws, keepsOrder }: PassOptions = {},
+    { startDraws, keepsOrder }: BoundedSearchOptions = {},
   ) {
     const { goal } = question;
     const runner = new HandlerRunner(scenario, startDraws);
@@ -108,6 +109,16 @@ export class Pass {
           })
         : new DeviationSearch(system, monitor, options);
     for (const [outcome, finding] of previous?.outcomes ?? []) this.search.outcomes.set(outcome, finding);
+  }
+
+  /** Returns true if the search finished before it exceeded `mostStates`. */
+  *runUpTo(mostStates: number): Interruptible<boolean> {
+    const { search } = this;
+    for (const turn of search.run(this.question.most)) {
+      yield turn;
+      if (search.states > mostStates) return false;
+    }
+    return true;
   }
 
   /** The membership changes of the plan, as the messages that an operator sends to each server. */
