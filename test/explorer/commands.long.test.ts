@@ -365,6 +365,14 @@ describe('the client that sends every operation in turn', () => {
     expect(exploreWithWalks(raft!, 0, { ...bySteps, most: 1 }).coverage.inTurn?.commands).toHaveLength(8);
   });
 
+  it('has its states counted if the search is stopped before the main search begins', () => {
+    const { coverage, updates, verdict } = exploreWithWalks(scenarioWith(Server, 'register'), 0, byDeviations, 5);
+    expect(coverage.inTurn).toBeUndefined();
+    expect([verdict, coverage.covered]).toEqual(['inconclusive', -1]);
+    expect(coverage.states).toBeGreaterThan(1);
+    expect(updates.at(-1)!.coverage.states).toBeGreaterThan(1);
+  });
+
   it('passes a correct register, and is named in the report', () => {
     const scenario = scenarioWith(Server, 'register');
     const result = { ...searched(scenario), question: byDeviations, scenario, endedBy: null, artifact: null };

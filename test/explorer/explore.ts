@@ -1,7 +1,7 @@
 import type { ProtocolDefinition } from '../../src/api/index.js';
 import { Exploration } from '../../src/features/explore/exploration.js';
 import { verdictOfSearch } from '../../src/features/explore/goals/verdict.js';
-import { exploreJob } from '../../src/features/explore/job.js';
+import { type ExploreState, exploreJob } from '../../src/features/explore/job.js';
 import type { ExplorationResult } from '../../src/features/explore/result.js';
 import type { Question } from '../../src/features/explore/search/search-goal.js';
 import type { StopCause } from '../../src/jobs/job.js';
@@ -28,10 +28,12 @@ export function exploreWithWalks(scenario: Scenario, walks: number, bound = byDe
   const question = { ...bound, walks };
   const control = { stop: null as StopCause | null };
   const job = exploreJob(() => () => [])({ scenario } as Subject, question, control);
+  const updates: ExploreState[] = [];
   for (let turns = 0; ; ) {
     const step = job.next();
-    if (step.done) return { ...step.value, verdict: verdictOfSearch({ ...step.value, question }) };
+    if (step.done) return { ...step.value, updates, verdict: verdictOfSearch({ ...step.value, question }) };
     if (typeof step.value === 'string') turns += 1;
+    else updates.push(step.value);
     if (turns >= lastTurn) control.stop = 'aborted';
   }
 }

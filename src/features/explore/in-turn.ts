@@ -5,21 +5,29 @@ import type { Interruptible } from '../../runner/turns.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { commandsInTurn } from '../../workloads/explored-commands.js';
 import { Exploration } from './exploration.js';
-import type { Coverage } from './result.js';
+import type { Coverage, Standing } from './result.js';
 import type { Question } from './search/search-goal.js';
 import { Unexplorable } from './unexplorable.js';
 
 /** A search that has ended the exploration, or else the coverage that the main search adds to its own. */
 export type InTurn = { readonly decisive: Exploration } | Pick<Coverage, 'inTurn'>;
 
-export function* searchInTurn(scenario: Scenario, { goal, by, most }: Question): Interruptible<InTurn> {
+/** @param onStanding is told before each turn how far this search has come */
+export function* searchInTurn(
+  scenario: Scenario,
+  { goal, by, most }: Question,
+  onStanding: (standing: Standing) => void,
+): Interruptible<InTurn> {
   const commands = goal === null ? commandsOf(scenario) : [];
   if (commands.length === 0) return {};
   // These runs are long, so a bound on steps would end them before their reads.
   const question: Question = { by: 'deviations', most: by === 'steps' ? 0 : most, goal };
   const exploration = new Exploration(scenario, question, undefined, commands);
   try {
-    yield* exploration.run();
+    for (const turn of exploration.run()) {
+      onStanding(exploration.standing);
+      yield turn;
+    }
   } catch (error) {
     // The main search may still find a bug before it meets the same obstacle.
     if (error instanceof Unexplorable) return {};
