@@ -5,10 +5,11 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
 import { withHome, withoutHome } from '../../src/environment/home.js';
-import { secretsOf } from '../../src/platform/secrets/find-secrets.js';
+import { hideSecretsOf, secretsOf } from '../../src/platform/secrets/find-secrets.js';
 import { withoutComments } from '../../src/platform/secrets/omissions.js';
 import { restored, stored } from '../../src/platform/secrets/stored-sources.js';
 import { restoredRecord, storedRecord } from '../../src/programs/native/node/recorded-path.js';
+import { hang, wrap } from '../../src/report/terminal/text.js';
 import { addSecrets, withoutSecrets } from '../../src/text/secrets.js';
 
 function sourceWith(text: string, dotenv = '') {
@@ -36,6 +37,29 @@ describe('a secret', () => {
         .sort(),
     ).toEqual(['DB_PASSWORD', 'REGION']);
   });
+
+  it('is no word that reports use, unless its name says so', () => {
+    const source = sourceWith(
+      'protocol: { main: ./a.js }',
+      'QUEUE=failures\nSERVICE=identity\nDB_PASSWORD=throughput\nOWNER=swordfish',
+    );
+    expect(secretsOf(source, []).map(({ name }) => name)).toEqual(['DB_PASSWORD', 'OWNER']);
+  });
+
+  it('is masked if a diagram wraps it', () => {
+    addSecrets([{ name: 'PHRASE', value: 'correct horse battery staple' }]);
+    const rows = hang('│ ', wrap('sent correct horse battery staple', 20)).map((row) => `│ ${row}`);
+    expect(withoutSecrets(rows.join('\n'))).toBe('│ │ sent ${PHRASE}');
+  });
+
+  it.each(["'FAKE''s value'", String.raw`"FAKE\x41-value"`, '>-\n      FAKE first\n      FAKE second'])(
+    'is masked as the scenario spells it: %s',
+    (written) => {
+      const source = sourceWith(`protocol:\n  env:\n    KEY: ${written}\n`);
+      hideSecretsOf(source, []);
+      for (const line of source.text.split('\n')) expect(withoutSecrets(line)).not.toContain('FAKE');
+    },
+  );
 
   it('is masked in part if a report has shortened it', () => {
     addSecrets([{ name: 'KEY', value: 'abcdefgh-ijklmnop-qrstuvwx' }]);

@@ -1,13 +1,12 @@
-import { readFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
-import { isFile } from '../../environment/files.js';
-import { packageRoot } from '../../environment/package-root.js';
+import { dirname, resolve } from 'node:path';
 import type { ScenarioSource } from '../../jobs/subject.js';
 import { programDirectoryOf } from '../../programs/scenario/named-programs.js';
 import type { Override } from '../../scenario/load.js';
 import { textsOf } from '../../scenario/text/scenario-text.js';
+import { textOf } from '../../scenario/text/tree.js';
 import { addPublicNames, addSecrets, type Secret, SHORTEST_SECRET } from '../../text/secrets.js';
 import { dotenvVariables } from './dotenv-files.js';
+import { isInPlayer, isOwnWord } from './own-text.js';
 import { type Layer, stringsIn, valuesIn } from './written-values.js';
 
 const VARIABLE = /(?:^|\.)env\.(\w+)$/;
@@ -35,12 +34,26 @@ export function hideSecretsOf(source: ScenarioSource, overrides: readonly Overri
   if (!layers.some(({ path, value }) => MAY_HAVE_SECRETS.test(`${path} ${value}`))) return;
   const strings = stringsIn(layers);
   addPublicNames(namesOf(source, strings));
-  addSecrets(secretsOf(source, overrides));
+  const secrets = secretsOf(source, overrides);
+  addSecrets(secrets);
+  addSecrets(layers.flatMap((layer) => spellingsIn(layer, secrets)));
   addSecrets(layers.flatMap(variablesInMistake).filter(({ value }) => canBeSecret(value)));
   // The line that an error message quotes may also have a password for the product.
   if (!strings.some(({ path }) => path.endsWith('protocol.preset'))) return;
   const passwords = strings.map(({ path, value }) => ({ name: path.replace(/^.*\./, ''), value }));
   addSecrets(passwords.filter(({ name, value }) => /password|secret|token/i.test(name) && canBeSecret(value)));
+}
+
+/** Pages and error messages quote a scenario's text, in which YAML may escape or fold a secret. */
+function spellingsIn(layer: Layer, secrets: readonly Secret[]): readonly Secret[] {
+  if (secrets.length === 0) return [];
+  return valuesIn(layer).flatMap(({ tree }) => {
+    const secret = secrets.find(({ value }) => value === textOf(tree));
+    if (secret === undefined) return [];
+    const written = layer.value.slice(tree.span.start, tree.span.end).replace(/^(["'])(.*)\1$/s, '$2');
+    const lines = written.split('\n').map((line) => line.trim());
+    return lines.filter(canBeSecret).map((value) => ({ name: secret.name, value }));
+  });
 }
 
 /** An error message quotes a flag or a line that is not valid, so its variables are found without the parser. */
@@ -77,7 +90,9 @@ export function secretsOf(source: ScenarioSource, overrides: readonly Override[]
   const elsewhere = strings.filter(({ path }) => !VARIABLE.test(path) && path !== 'about');
   const isPublic = ({ name, value }: Secret) =>
     names.some((each) => each.includes(value)) ||
-    (ORDINARY.test(value) && !SENSITIVE_NAME.test(name) && elsewhere.some((each) => each.value.includes(value)));
+    (ORDINARY.test(value) &&
+      !SENSITIVE_NAME.test(name) &&
+      (elsewhere.some((each) => each.value.includes(value)) || isOwnWord(value)));
   return variablesOf(source, overrides)
     .flatMap(withPassword)
     .filter((each) => canBeSecret(each.value) && !isPublic(each));
@@ -94,12 +109,6 @@ function namesOf({ file }: ScenarioSource, strings: readonly Layer[]): readonly 
   return [file, ...strings.flatMap(({ path, value }) => (isName(path) ? [path, value] : [path]))];
 }
 
-let player: string | undefined;
-
-/** Every HTML report contains the player, so no text of the player is a secret, and masking it would break the page. */
 function canBeSecret(value: string): boolean {
-  if (value.length < SHORTEST_SECRET || NUMBERS.test(value)) return false;
-  const file = join(packageRoot(), 'dist/web/player.html');
-  player ??= isFile(file) ? readFileSync(file, 'latin1') : '';
-  return !player.includes(value);
+  return value.length >= SHORTEST_SECRET && !NUMBERS.test(value) && !isInPlayer(value);
 }

@@ -1,5 +1,6 @@
 import { harmless, isWide, printable, widthOf } from '../../text/display.js';
 import { plural, withCommas } from '../../text/quantities.js';
+import { withoutSecrets } from '../../text/secrets.js';
 
 export { plural, printable, widthOf, withCommas };
 
@@ -68,7 +69,10 @@ export function flow(pieces: readonly string[], separator: string, width: number
 
 /** Wraps text at spaces, but keeps a percent sign with its number. */
 export function wrap(text: string, width: number): readonly string[] {
-  const words = text.split(/(?<!\d) | (?!%)/).filter((word) => word !== '');
+  // The output could not recognise a secret whose words are in different rows of a table or a diagram.
+  const words = withoutSecrets(text)
+    .split(/(?<!\d) | (?!%)/)
+    .filter((word) => word !== '');
   return flow(
     words.flatMap((word) => (widthOf(word) <= width ? [word] : broken(word, width))),
     ' ',
