@@ -1,10 +1,15 @@
 import type { Port, ProgramInfo } from '../port.js';
 import { Buffer } from './buffer.js';
-import type { Module } from './common-js.js';
+import type { Module, ModuleCache } from './common-js.js';
 import { attributeToGap, unsupported } from './state.js';
 
 /** Returns the `require` function that remains after bundling. */
-export function createRequire(port: Port, program: ProgramInfo, main: Module): (name: string) => unknown {
+export function createRequire(
+  port: Port,
+  program: ProgramInfo,
+  main: Module,
+  cache: ModuleCache,
+): (name: string) => unknown {
   const require = (name: string) => load(name, port, program);
   function resolve(name: string): never {
     if (program.absent.includes(name)) require(name);
@@ -16,7 +21,7 @@ export function createRequire(port: Port, program: ProgramInfo, main: Module): (
     if (typeof files !== 'object' || !files.some((file) => file.endsWith('.node'))) unsupported(feature);
     throw missingBecauseOf(name, `The native addon ${name}`);
   }
-  return Object.assign(require, { resolve, main, cache: {}, extensions: {} });
+  return Object.assign(require, { resolve, main, cache, extensions: {} });
 }
 
 const PACKAGES = '/app/node_modules/';
