@@ -2,6 +2,7 @@
 import { effect } from '@preact/signals';
 import type { Order } from '../../src/report/page/opening.js';
 import { isBusy } from '../branch/branch.js';
+import { draftSuffix } from '../editor/linked-draft.js';
 import { linkTo } from './link.js';
 import * as state from './state.js';
 
@@ -22,7 +23,7 @@ function fragmentOf(order: Order, moment: state.Moment, own: Order | null): stri
     for (const name of CHOICES) if (`${parameters.getAll(name)}` === `${usual.getAll(name)}`) parameters.delete(name);
   }
   if (state.showsPanels.value) parameters.set('details', '');
-  return `#${parameters}`;
+  return `#${parameters}${draftSuffix()}`;
 }
 
 /**

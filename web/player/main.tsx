@@ -1,6 +1,8 @@
 import { render } from 'preact';
 import type { Lesson } from '../../src/features/lessons/lesson.js';
 import type { Opening } from '../../src/report/page/opening.js';
+import { change as editLogs } from '../editor/draft.js';
+import { linkedDraft } from '../editor/linked-draft.js';
 import { Histories } from '../histories/histories.js';
 import { Lessons } from '../lesson/lessons.js';
 import { ComparisonReport } from '../report/comparison.js';
@@ -31,6 +33,7 @@ let leaveAddress = () => {};
 function followLink(): void {
   leaveAddress();
   const run = linkedRun(opening);
+  editLogs(run === null ? null : linkedDraft());
   if (run === null) {
     if (state.hasReport.value) close();
     return;

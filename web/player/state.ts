@@ -10,7 +10,7 @@ import {
   type ListedRow,
   type TimelineRow,
 } from '../animation.js';
-import type { Branch } from '../branch/steered.js';
+import type { Branch, SteerRequest } from '../branch/steered.js';
 import { decisionsOf, withLastDetails } from './decisions.js';
 
 /** The current playback position, as a number of trace rows and a virtual time. */
@@ -55,6 +55,8 @@ export const lastStop = signal<Moment | null>(null);
 export const isAtLastStop = computed(() => moment.value === lastStop.value);
 /** The branch on the stage, or null while the stage shows the recorded run. */
 export const branch = signal<Branch | null>(null);
+/** The last branch that a new run has replaced, and the moment at which the user left it. */
+export const replacedBranch = signal<{ readonly request: SteerRequest; readonly moment: Moment } | null>(null);
 /** The parameters of a link that may describe a branch, until the run from which it begins is ready. */
 export const linkedBranch = signal<URLSearchParams | null>(null);
 export const playing = signal(false);

@@ -1,7 +1,8 @@
 // Keeps the address and the screen alike, so that Back, reload and a copied address all show what the user saw.
 import { batch, effect, signal } from '@preact/signals';
 import { forgetBranch, isBusy } from '../branch/branch.js';
-import { change as editLogs } from '../editor/draft.js';
+import { draft, change as editLogs } from '../editor/draft.js';
+import { draftSuffix, linkedDraft } from '../editor/linked-draft.js';
 import { link, linkTo } from '../player/link.js';
 import { close, open } from '../player/simulator.js';
 import * as state from '../player/state.js';
@@ -59,7 +60,7 @@ export async function linkToScreen(shelf: Shelf): Promise<string> {
     : linkTo(currentOrder(shelf), null, null);
   const present = presenting.value ? '&present' : '';
   const [page, parameters] = ofRun.split('#');
-  return `${page}#${await parametersOf(shelf, text.value)}&${parameters}${present}`;
+  return `${page}#${await parametersOf(shelf, text.value)}&${parameters}${present}${draftSuffix()}`;
 }
 
 async function writeAddress(shelf: Shelf): Promise<void> {
@@ -99,7 +100,7 @@ async function readAddress(shelf: Shelf): Promise<void> {
   batch(() => {
     close();
     forgetBranch();
-    editLogs(null);
+    editLogs(problem === null ? linkedDraft() : null);
     origin.value = example;
     text.value = linked;
     lastRun.value = linked;
@@ -126,7 +127,7 @@ export function keepAddress(shelf: Shelf): () => void {
   const stop = effect(() => {
     if (isLoading() || (linkProblem.value !== null && !isEditedSinceRun.value)) return;
     // The effect runs again after any of these has changed. During playback, the moment changes with every frame.
-    void [text.value, state.order.value, state.branch.value, presenting.value];
+    void [text.value, state.order.value, state.branch.value, presenting.value, draft.value];
     void (state.playing.value || state.moment.value);
     const address = location.href;
     const timer = setTimeout(() => location.href === address && writeAddress(shelf), WRITE_DELAY_MS);

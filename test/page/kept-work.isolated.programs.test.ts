@@ -1,0 +1,60 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { splitbrain } from '../cli/binary.js';
+import { missing, visit } from './browser.js';
+import { button, copied, press, settled } from './controls.js';
+
+const site = mkdtempSync(join(tmpdir(), 'splitbrain-kept-work-'));
+beforeAll(() => {
+  expect(splitbrain(['learn', '--site', site, 'who-leads', 'scenarios/raft/intro.yaml']).code).toBe(0);
+  expect(splitbrain(['view', 'raft/intro', '-o', join(site, 'player.html')]).code).toBe(0);
+});
+afterAll(() => rmSync(site, { recursive: true, force: true }));
+
+const screenOf = (page: Page) => Promise.all(['output', '.caption', '.cluster'].map((part) => page.textContent(part)));
+
+describe.skipIf(missing !== null).each(['player.html', 'playground.html'])('%s', (name) => {
+  it('returns to a branch that other seeds have replaced, and from there to its run', async () => {
+    const { page, troubles } = await visit(join(site, name));
+    await page.click('[data-node=n1]');
+    await settled(page);
+    await press(page, 'ArrowRight', 'ArrowRight');
+    const [screen, link] = [await screenOf(page), await copied(page, 'Share')];
+    for (const seed of [2, 3]) {
+      await button(page, 'Next seed').click();
+      await page.waitForURL(new RegExp(`seed=${seed}`));
+    }
+    expect(await page.locator('.node.down').count()).toBe(0);
+
+    await button(page, 'Undo').click();
+    await page.waitForURL(/do=crash/);
+    expect([await screenOf(page), await copied(page, 'Share')]).toEqual([screen, link]);
+    await button(page, 'Undo').click();
+    await page.locator('.node.down').waitFor({ state: 'detached' });
+    expect(await button(page, 'Undo').isDisabled()).toBe(true);
+    expect(troubles).toEqual([]);
+  });
+
+  it('keeps the logs in the editor through a reload, until the user cancels', async () => {
+    const { page, troubles } = await visit(join(site, name), '', { details: false });
+    const entry = page.getByLabel('Term of entry 5 on n2');
+    await button(page, 'Edit').click();
+    await entry.fill('2');
+    await page.getByLabel('Current term of n3').fill('4');
+    await page.getByLabel('n5 is down').check();
+    await page.waitForURL(/_down/);
+    await page.reload();
+    expect(await entry.inputValue()).toBe('2');
+    expect(await page.getByLabel('Current term of n3').inputValue()).toBe('4');
+    expect(await page.getByLabel('n5 is down').isChecked()).toBe(true);
+    await button(page, 'Can this occur?').click();
+    await page.getByRole('heading', { name: 'Reason' }).waitFor();
+
+    await button(page, 'Cancel').click();
+    await page.waitForURL(({ hash }) => !hash.includes('draft='));
+    expect(troubles).toEqual([]);
+  });
+});
