@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { splitbrain } from '../cli/binary.js';
+import { splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { missing, visit } from './browser.js';
-import { button, copied, press, settled } from './controls.js';
+import { button, copied, downloaded, press, settled } from './controls.js';
 
 const site = mkdtempSync(join(tmpdir(), 'splitbrain-kept-work-'));
 beforeAll(() => {
@@ -56,5 +56,22 @@ describe.skipIf(missing !== null).each(['player.html', 'playground.html'])('%s',
     await button(page, 'Cancel').click();
     await page.waitForURL(({ hash }) => !hash.includes('draft='));
     expect(troubles).toEqual([]);
+  });
+});
+
+describe.skipIf(missing !== null)('the replay of a saved schedule', () => {
+  it.each([
+    ['heartbeat', true],
+    ['paxos', false],
+  ])('says whether nothing was checked in %s, as the page does', async (protocol, isUnchecked) => {
+    const file = join(temporaryDirectory(), 'page.html');
+    expect(splitbrain(['view', `${protocol}/intro`, '-o', file]).code).toBe(0);
+    const { page } = await visit(file);
+    await page.click('[data-node=n1]');
+    await settled(page);
+    await press(page, 'ArrowRight', 'ArrowRight', 'ArrowRight');
+    const { stdout } = splitbrain(['replay', await downloaded(page, 'Save schedule')]);
+    const texts = [(await page.textContent('header'))!, stdout.replace(/\s+/g, ' ')];
+    for (const text of texts) expect(text.includes('no safety property had anything to check')).toBe(isUnchecked);
   });
 });
