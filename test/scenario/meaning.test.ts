@@ -241,6 +241,16 @@ describe('faults', () => {
     expect(scenarioOf('nemesis: hostile').nemesis?.swarm).toBe(true);
     expect(scenarioOf('nemesis: { faults: hostile }').nemesis?.swarm).toBe(false);
   });
+
+  test('a named nemesis targets only the roles that have a node', () => {
+    const targetsDns = (dns: number) => {
+      const text = `scenario: a\nprotocol: load-balancer\nnodes: { server: 3, dns: ${dns} }\nnemesis: hostile`;
+      const { problems, scenarios } = loadScenarios({ file: 'a.yaml', text, registry: defaultRegistry() });
+      expect(problems).toEqual([]);
+      return JSON.stringify(scenarios[0]!.nemesis).includes('"dns"');
+    };
+    expect([0, 1].map(targetsDns)).toEqual([false, true]);
+  });
 });
 
 describe('expectations', () => {

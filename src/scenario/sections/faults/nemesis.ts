@@ -1,6 +1,7 @@
 import type { Target, WorseNetwork } from '../../../faults/fault.js';
 import { verbOfSection } from '../../../faults/traits.js';
 import { RANDOM_FAULT } from '../../../options/synonyms.js';
+import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import { asSeconds } from '../../../text/written-durations.js';
 import { readQuantity } from '../../fields/distribution-map.js';
 import { readLeaf } from '../../fields/leaf.js';
@@ -22,6 +23,7 @@ import {
   valueAt,
 } from '../../text/tree.js';
 import { parseYaml } from '../../text/yaml.js';
+import type { Cast } from '../cast.js';
 import { type EntryContext, readDuration, readVerb, type VerbPart } from './fault-entry.js';
 import { NEMESIS_FIELDS, NEMESIS_NETWORK_FIELDS } from './fault-table.js';
 import { mixes, mixNamed } from './mixes.js';
@@ -91,9 +93,15 @@ function readMix(
   const mix = tree.kind === 'scalar' ? mixNamed(tree.text) : undefined;
   if (mix === undefined) return null;
   const { span } = tree;
-  const entries = cast === null ? [] : mix.entries(cast.protocol, registry.faults);
+  const entries = cast === null ? [] : mix.entries(withoutEmptyRoles(cast), registry.faults);
   const trees = entries.map((entry) => parseYaml(sourceOf(span.source.file, entry, span.source.flag), problems));
   return { name: textOf(tree)!, swarm: mix.swarm, entries: trees.flatMap((each) => each ?? []) };
+}
+
+/** A role that has no node in this scenario cannot be a target. */
+function withoutEmptyRoles({ protocol, servers }: Cast): ProtocolDefinition {
+  const roles = Object.entries(protocol.roles ?? {}).filter(([role]) => servers.some((each) => each.role === role));
+  return protocol.roles === undefined ? protocol : { ...protocol, roles: Object.fromEntries(roles) };
 }
 
 function readEntries(items: readonly Tree[], swarm: boolean, context: EntryContext, mix?: string): ReadNemesis {
