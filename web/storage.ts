@@ -56,3 +56,16 @@ export function remove(key: string): void {
   orElse(() => localStorage.removeItem(key), undefined);
   noteChange();
 }
+
+/** Reads the storage that only this tab has, and that lasts through a reload. Returns null if nothing is stored. */
+export function loadInTab(key: string): unknown {
+  return orElse(() => JSON.parse(sessionStorage.getItem(key) ?? 'null'), null);
+}
+
+export function saveInTab(key: string, value: unknown): void {
+  orElse(() => {
+    // If the storage is full, an older value must not remain.
+    sessionStorage.removeItem(key);
+    sessionStorage.setItem(key, JSON.stringify(value));
+  }, undefined);
+}

@@ -219,6 +219,23 @@ describe.skipIf(missing !== null)("a student's work", () => {
     expect(troubles).toEqual([]);
   });
 
+  it('on a puzzle is not replaced by the attempt in another tab', async () => {
+    const file = join(temporaryDirectory(), 'lesson.html');
+    splitbrain(['learn', 'break-it', '--html', '-o', file]);
+    const { page, troubles } = await visit(file, '#break-it/2');
+    const other = await secondTab(page, page.url());
+    await button(page, 'Deliver all').click();
+    await page.getByText('Not solved').waitFor();
+    await button(other, 'Next event').click();
+    await other.getByText('Your steps').waitFor();
+    for (const tab of [page, other]) {
+      await tab.reload();
+      await tab.getByText('Your steps').waitFor();
+      expect(await tab.getByText('Not solved').count()).toBe(tab === page ? 1 : 0);
+    }
+    expect(troubles).toEqual([]);
+  });
+
   it('on a puzzle survives a reload, is told to have failed, and can be started again', async () => {
     const file = join(temporaryDirectory(), 'lesson.html');
     splitbrain(['learn', 'break-it', '--html', '-o', file]);

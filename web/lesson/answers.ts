@@ -1,7 +1,7 @@
 import { entryOf } from '../../src/collections/maps.js';
 import { leavesIn, textOf } from '../../src/features/lessons/blocks.js';
 import type { Lesson, Step } from '../../src/features/lessons/lesson.js';
-import { keyOf, load, remove, save } from '../storage.js';
+import { keyOf, load, loadInTab, remove, save, saveInTab } from '../storage.js';
 
 /** The student's answer to each step: a chosen option, or the solution of an exercise or a puzzle. */
 export type Answers = Readonly<Record<number, number | string>>;
@@ -34,13 +34,19 @@ export function storeAnswer(lesson: Lesson, step: Step, answer: number | string)
   save(answerKey(lesson, step), answer);
 }
 
-/** An attempt is the value of an exercise or the commands of a puzzle, whether or not they solve it. */
+/**
+ * An attempt is the value of an exercise or the commands of a puzzle, whether or not they solve it. Each tab keeps its
+ * own, and a new tab begins with the latest. Starting the lesson again in any tab removes the latest, and so hides all.
+ */
 export function storedAttempt(lesson: Lesson, step: Step): string | null {
-  const attempt = load(attemptKey(lesson, step));
+  const key = attemptKey(lesson, step);
+  const latest = load(key);
+  const attempt = latest === null ? null : (loadInTab(key) ?? latest);
   return typeof attempt === 'string' ? attempt : null;
 }
 
 export function storeAttempt(lesson: Lesson, step: Step, attempt: string): void {
+  saveInTab(attemptKey(lesson, step), attempt);
   save(attemptKey(lesson, step), attempt);
 }
 
@@ -48,5 +54,6 @@ export function forgetLesson(lesson: Lesson): void {
   for (const step of lesson.steps) {
     remove(answerKey(lesson, step));
     remove(attemptKey(lesson, step));
+    saveInTab(attemptKey(lesson, step), null);
   }
 }
