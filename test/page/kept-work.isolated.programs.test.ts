@@ -38,6 +38,19 @@ describe.skipIf(missing !== null).each(['player.html', 'playground.html'])('%s',
     expect(troubles).toEqual([]);
   });
 
+  it('keeps a click that is still being simulated through a reload', async () => {
+    const { page, troubles } = await visit(join(site, name));
+    for (const [index, node] of ['n1', 'n2'].entries()) {
+      await page.evaluate('Worker.prototype.postMessage = () => {}');
+      await page.click(`[data-node=${node}]`);
+      await page.locator('main[aria-busy=true]').waitFor();
+      await page.reload();
+      await page.waitForURL(new RegExp(`do=crash.${node}(?!.*act=)`));
+      expect(await page.locator('.node.down').count()).toBe(index + 1);
+    }
+    expect(troubles).toEqual([]);
+  });
+
   it('keeps the logs in the editor through a reload, until the user cancels', async () => {
     const { page, troubles } = await visit(join(site, name), '', { details: false });
     const entry = page.getByLabel('Term of entry 5 on n2');
@@ -55,6 +68,25 @@ describe.skipIf(missing !== null).each(['player.html', 'playground.html'])('%s',
 
     await button(page, 'Cancel').click();
     await page.waitForURL(({ hash }) => !hash.includes('draft='));
+    expect(troubles).toEqual([]);
+  });
+});
+
+describe.skipIf(missing !== null)('the playground', () => {
+  it.each(['reloads', 'leaves'])('keeps the text if the user %s before the address has it', async (move) => {
+    const { page, troubles } = await visit(join(site, 'playground.html'));
+    await page.waitForURL(/seed=/);
+    await page.evaluate('history.replaceState = () => {}');
+    await page.click('.cm-content');
+    await page.keyboard.press('Control+End');
+    await page.keyboard.insertText('# newer');
+    if (move === 'reloads') await page.reload();
+    else {
+      await page.getByRole('link', { name: 'Lessons' }).click();
+      await page.goBack();
+    }
+    await settled(page);
+    expect(await page.textContent('.cm-content')).toContain('# newer');
     expect(troubles).toEqual([]);
   });
 });

@@ -3,23 +3,24 @@ import { effect } from '@preact/signals';
 import type { Order } from '../../src/report/page/opening.js';
 import { isBusy } from '../branch/branch.js';
 import { draftSuffix } from '../editor/linked-draft.js';
-import { linkTo } from './link.js';
+import { link, linkTo } from './link.js';
+import { forgetNextAddress, linkToRequest, noteNextAddress } from './next-address.js';
 import * as state from './state.js';
 
 /** Browsers limit how often a page may change its address, and dragging the time bar would exceed that. */
 const DELAY_MS = 100;
 const CHOICES = ['seed', 'bug', 'variant', 'set'];
 
-const parametersOf = (link: string) => new URLSearchParams(new URL(link).hash.slice(1));
+const parametersOf = (address: string) => new URLSearchParams(new URL(address).hash.slice(1));
 
 /**
  * Returns the fragment for the screen. It omits the page's own choices, which would otherwise override those of a page
  * that is later written to the same file.
  */
-function fragmentOf(order: Order, moment: state.Moment, own: Order | null): string {
-  const parameters = parametersOf(linkTo(order, moment, state.branch.value));
+function fragmentOf(address: string, order: Order, own: Order | null): string {
+  const parameters = parametersOf(address);
   if (own?.text === order.text) {
-    const usual = parametersOf(linkTo(own, moment, null));
+    const usual = parametersOf(linkTo(own, null, null));
     for (const name of CHOICES) if (`${parameters.getAll(name)}` === `${usual.getAll(name)}`) parameters.delete(name);
   }
   if (state.showsPanels.value) parameters.set('details', '');
@@ -33,15 +34,23 @@ function fragmentOf(order: Order, moment: state.Moment, own: Order | null): stri
  */
 export function keepAddress(own: Order | null): () => void {
   let opened: string | undefined;
-  let isChanged = false;
+  // An interrupted action is replaced by the branch that results from it.
+  let isChanged = link().has('act');
   return effect(() => {
     const order = state.order.value;
     const isReady = state.progress.value === null && state.linkedBranch.value === null && !isBusy.value;
-    if (order === null || state.animation.value === null || !isReady) return;
-    const fragment = fragmentOf(order, state.playing.value ? state.moment.peek() : state.moment.value, own);
+    if (order === null || state.animation.value === null) return;
+    if (!isReady) {
+      const requested = linkToRequest();
+      if (requested !== null) noteNextAddress(fragmentOf(requested, order, own));
+      return;
+    }
+    const moment = state.playing.value ? state.moment.peek() : state.moment.value;
+    const fragment = fragmentOf(linkTo(order, moment, state.branch.value), order, own);
     opened ??= fragment;
     isChanged ||= fragment !== opened;
-    if (!isChanged) return;
+    if (!isChanged) return forgetNextAddress();
+    noteNextAddress(fragment);
     const { hash } = location;
     const timer = setTimeout(() => {
       // The user may have entered another address in the meantime.

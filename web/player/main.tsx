@@ -11,6 +11,7 @@ import { Report } from '../report/report.js';
 import { keepAddress } from './address.js';
 import { begin } from './begin.js';
 import { linkedRun } from './linked-run.js';
+import { forgetNextAddress, recoverAddress } from './next-address.js';
 import { Player } from './player.js';
 import { close, open } from './simulator.js';
 import * as state from './state.js';
@@ -32,6 +33,7 @@ let leaveAddress = () => {};
 
 function followLink(): void {
   leaveAddress();
+  forgetNextAddress();
   const run = linkedRun(opening);
   editLogs(run === null ? null : linkedDraft());
   if (run === null) {
@@ -43,6 +45,7 @@ function followLink(): void {
 }
 
 state.hasReport.value = 'sweep' in opening || 'hunt' in opening;
+recoverAddress();
 followLink();
 // Pasting a link to this page into the address bar does not reload the page, so follow the link here.
 addEventListener('hashchange', followLink);

@@ -55,6 +55,8 @@ export const lastStop = signal<Moment | null>(null);
 export const isAtLastStop = computed(() => moment.value === lastStop.value);
 /** The branch on the stage, or null while the stage shows the recorded run. */
 export const branch = signal<Branch | null>(null);
+/** The user's action or choice of a bug, while the worker is playing it. */
+export const pendingRequest = signal<SteerRequest | null>(null);
 /** The last branch that a new run has replaced, and the moment at which the user left it. */
 export const replacedBranch = signal<{ readonly request: SteerRequest; readonly moment: Moment } | null>(null);
 /** The parameters of a link that may describe a branch, until the run from which it begins is ready. */

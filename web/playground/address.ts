@@ -4,6 +4,7 @@ import { forgetBranch, isBusy } from '../branch/branch.js';
 import { draft, change as editLogs } from '../editor/draft.js';
 import { draftSuffix, linkedDraft } from '../editor/linked-draft.js';
 import { link, linkTo } from '../player/link.js';
+import { forgetNextAddress, linkToRequest, noteNextAddress, recoverAddress } from '../player/next-address.js';
 import { close, open } from '../player/simulator.js';
 import * as state from '../player/state.js';
 import { presenting } from '../player/viewport.js';
@@ -44,23 +45,40 @@ export const linkProblem = signal<string | null>(null);
 /** True while the screen has not caught up with a new address. */
 const isReading = signal(true);
 
-/** Returns the parameters that name an example, or that contain any other text. */
-async function parametersOf(shelf: Shelf, scenario: string, from = origin.value): Promise<URLSearchParams> {
+/** Returns the parameters that name an example, or that contain any other text. Unlike packing, this takes no time. */
+function plainParametersOf(shelf: Shelf, scenario: string): URLSearchParams {
+  const from = origin.value;
   const example = exampleWith(shelf, scenario);
   if (example !== undefined) return new URLSearchParams({ scenario: example.name });
   const needsOrigin = from !== undefined && (from.protocol ?? from.files) !== undefined;
-  return new URLSearchParams({ ...(needsOrigin && { scenario: from.name }), text: await pack(scenario) });
+  return new URLSearchParams({ ...(needsOrigin && { scenario: from.name }), plain: scenario });
+}
+
+async function parametersOf(shelf: Shelf, scenario: string): Promise<URLSearchParams> {
+  const parameters = plainParametersOf(shelf, scenario);
+  if (parameters.has('plain')) {
+    parameters.delete('plain');
+    parameters.set('text', await pack(scenario));
+  }
+  return parameters;
 }
 
 /** The link has the editor's text. It has the moment and the user's actions only if the player shows a run of that text. */
 export async function linkToScreen(shelf: Shelf): Promise<string> {
+  const ofPlayer = playerParameters(linkToRun(shelf));
+  return `${location.href.split('#')[0]}#${await parametersOf(shelf, text.value)}&${ofPlayer}`;
+}
+
+function linkToRun(shelf: Shelf): string {
   const hasRun = state.animation.value !== null && !isEditedSinceRun.value;
-  const ofRun = hasRun
-    ? linkTo(state.order.value!, state.moment.value, state.branch.value)
+  return hasRun
+    ? linkTo(state.order.value!, state.moment.peek(), state.branch.value)
     : linkTo(currentOrder(shelf), null, null);
+}
+
+function playerParameters(ofRun: string): string {
   const present = presenting.value ? '&present' : '';
-  const [page, parameters] = ofRun.split('#');
-  return `${page}#${await parametersOf(shelf, text.value)}&${parameters}${present}${draftSuffix()}`;
+  return `${ofRun.split('#')[1]}${present}${draftSuffix()}`;
 }
 
 async function writeAddress(shelf: Shelf): Promise<void> {
@@ -79,14 +97,15 @@ export async function navigate(shelf: Shelf, scenario: string, originName: strin
 
 async function readAddress(shelf: Shelf): Promise<void> {
   isReading.value = true;
+  forgetNextAddress();
   const address = location.href;
   const { examples } = shelf;
-  const { scenario: name, text: packed } = Object.fromEntries(link());
+  const { scenario: name, text: packed, plain } = Object.fromEntries(link());
   const named = examples.find((example) => example.name === name);
   // A lecturer's own site opens with one of its scenarios.
   const isBundled = examples.some((example) => example.name === 'raft/leader-crash');
   const example = named ?? (isBundled ? undefined : examples[0]);
-  let linked = example?.text ?? FIRST_SCENARIO;
+  let linked = plain ?? example?.text ?? FIRST_SCENARIO;
   let problem = name !== undefined && named === undefined ? `This site has no example '${name}'.` : null;
   try {
     if (packed !== undefined) {
@@ -114,7 +133,6 @@ async function readAddress(shelf: Shelf): Promise<void> {
 
 /** Until a run is ready, the player's moment and actions are not yet those that the address asks for. */
 function isLoading(): boolean {
-  if (isReading.value) return true;
   if (isEditedSinceRun.value) return false;
   return state.progress.value !== null || state.linkedBranch.value !== null || isBusy.value;
 }
@@ -122,10 +140,14 @@ function isLoading(): boolean {
 /** Returns a function that ends the synchronisation. */
 export function keepAddress(shelf: Shelf): () => void {
   const read = () => void readAddress(shelf);
+  recoverAddress();
   read();
   addEventListener('hashchange', read);
   const stop = effect(() => {
-    if (isLoading() || (linkProblem.value !== null && !isEditedSinceRun.value)) return;
+    if (isReading.value || (linkProblem.value !== null && !isEditedSinceRun.value)) return;
+    const due = isLoading() ? linkToRequest() : linkToRun(shelf);
+    if (due !== null) noteNextAddress(`#${plainParametersOf(shelf, text.value)}&${playerParameters(due)}`);
+    if (isLoading()) return;
     // The effect runs again after any of these has changed. During playback, the moment changes with every frame.
     void [text.value, state.order.value, state.branch.value, presenting.value, draft.value];
     void (state.playing.value || state.moment.value);
