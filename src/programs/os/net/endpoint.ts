@@ -279,8 +279,19 @@ export class Endpoint implements ConnectionOwner {
     // Linux ignores both steps of a handshake while the listening socket's queue is full, and the client retransmits.
     if (connection === 'full') return;
     if (connection?.isHalfOpen && type !== 'TcpReset' && this.#isFull(this.#listenerOf(connection))) return;
+    if (connection !== undefined && type === 'TcpAccept' && peer === this.id) this.#acceptOwn($from);
     if (connection !== undefined) connection.receive(segment);
     else if (type !== 'TcpReset' && type !== 'TcpAck') this.send(peer, { type: 'TcpReset', $to: $from, $from: 0 });
+  }
+
+  /**
+   * Linux completes a handshake on loopback within `connect`, so a program accepts its own connection before it learns
+   * that it is connected. A direct loopback delivers the whole handshake before the program runs again.
+   */
+  #acceptOwn(id: number): void {
+    const accepting = this.#connections.get(id);
+    if (!this.program.hasDirectLoopback && accepting?.isHalfOpen && accepting.localPort !== 'http')
+      accepting.establish();
   }
 
   #sourceOf(peer: number, { $source = LOOPBACK_IP }: Segment): number {

@@ -365,13 +365,18 @@ export class Connection {
     if (isNew || hasReopened) this.#owner.notify(() => this.listener?.onWritable?.());
   }
 
+  /** Completes the handshake of a half-open connection, and hands the connection to its listening socket. */
+  establish(): void {
+    this.#state = 'open';
+    this.#roundTrips.measure(this.#acceptedUs, this.#owner.now());
+    this.#owner.accept(this);
+  }
+
   /** Resets the connection and returns false if the segments have new data that no application will read. */
   #admits(segments: readonly Segment[]): boolean {
     // The client's first segment completes the handshake, so a stale TcpOpen never reaches the application.
     if (this.#state === 'half-open') {
-      this.#state = 'open';
-      this.#roundTrips.measure(this.#acceptedUs, this.#owner.now());
-      this.#owner.accept(this);
+      this.establish();
       if (!this.#owner.hasConnection(this.id)) return false;
     }
     const isRefused =

@@ -23,6 +23,17 @@ const closingAfter = (act) => () =>
   });
 
 export default {
+  'a server that closes as soon as its own client has connected': () =>
+    withTcp(
+      (socket) => socket.resume(),
+      (port, server) => {
+        const socket = net.connect(port, host, () => {
+          socket.end('a');
+          server.close();
+        });
+        return outcome(() => once(socket.resume(), 'close'));
+      },
+    ),
   'onread, with a pause': () =>
     withTcp(
       (socket) => socket.end('abcdefgh'),
