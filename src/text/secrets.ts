@@ -23,7 +23,11 @@ const HEADER_FIELD = /("\$?headers":[[{](?:[^"\]}]|"(?:[^"\\]|\\.)*"|\],)*)/g;
 const HEADER_ENTRY = new RegExp(String.raw`("${HEADER_NAME}"[:,]")(?:[^"\\]|\\.)*`, 'gi');
 /** The bytes of a segment in a trace. */
 const BYTES = /("\$bytes":)("[^"\\]*(?:\\.[^"\\]*)*")/g;
-const ELLIPSIS = '…';
+/** Where a text has been shortened, by a report or by printing a long `Buffer`. */
+const CUT = /(…|\.\.\. \d+ more bytes?)/;
+/** A console prints no more than this many bytes of an array. */
+const MOST_PRINTED_BYTES = 100;
+const PRINTED_BYTES = /^(?:[\da-f]{2}(?: [\da-f]{2})+|\d+(?:, \d+)+)$/;
 const OMITTED = '(omitted)';
 
 /** The name of each secret, by its value. */
@@ -41,11 +45,18 @@ export function addSecrets(secrets: readonly Secret[]): void {
   for (const { name, value } of secrets) {
     // A trace has one character for each byte, a cause has no numbers, and a program may log a key line by line.
     const bytes = Array.from(new TextEncoder().encode(value), (byte) => String.fromCharCode(byte)).join('');
-    for (const form of [value, bytes, withoutNumbers(value), ...value.split(/\r?\n/)]) {
+    for (const form of [value, bytes, withoutNumbers(value), ...value.split(/\r?\n/), ...printedBytesOf(value)]) {
       if (form.length >= SHORTEST_SECRET && !names.has(form)) names.set(form, name);
     }
   }
   cache.matcher = null;
+}
+
+/** Returns the bytes of a value as a console prints them: in a `Buffer`, and in a `Uint8Array`. */
+function printedBytesOf(value: string): readonly string[] {
+  if (value.length < SHORTEST_SECRET) return [];
+  const bytes = [...new TextEncoder().encode(value).subarray(0, MOST_PRINTED_BYTES)];
+  return [bytes.map((byte) => byte.toString(16).padStart(2, '0')).join(' '), bytes.join(', ')];
 }
 
 /** Declares names by which reports identify things. A value that is part of such a name is never masked. */
@@ -88,9 +99,9 @@ function withNames(text: string, kind: TextKind, show: (placeholder: string, fou
     return secret === undefined ? found : show(placeholderOf(secret.name), found);
   });
   return masked
-    .split(ELLIPSIS)
+    .split(CUT)
     .map((part, index, { length }) => secrets.reduce(withoutCutEnds(index > 0, index < length - 1, show), part))
-    .join(ELLIPSIS);
+    .join('');
 }
 
 /** Reports shorten long texts, which can leave the start of a secret before an ellipsis, or its end after one. */
@@ -117,7 +128,10 @@ function createMatcher(): Matcher {
     .map(([value, name]) => ({ name, value }))
     .sort((a, b) => b.value.length - a.value.length);
   const patternOf = (kind: TextKind) => {
-    const groups = secrets.map(({ value }) => `(${[...value].map((each) => spellingsOf(each, kind)).join('')})`);
+    // Printed bytes have no other spelling. With line breaks for spaces, they would match an array in indented JSON.
+    const spelled = (value: string) =>
+      PRINTED_BYTES.test(value) ? value : [...value].map((each) => spellingsOf(each, kind)).join('');
+    const groups = secrets.map(({ value }) => `(${spelled(value)})`);
     return new RegExp([PLACEHOLDER, ...groups].join('|'), 'g');
   };
   return { secrets, plain: patternOf('plain'), structured: patternOf('structured') };

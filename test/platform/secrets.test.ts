@@ -2,6 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { inspect } from 'node:util';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
 import { withHome, withoutHome } from '../../src/environment/home.js';
@@ -44,6 +45,18 @@ describe('a secret', () => {
       'QUEUE=failures\nSERVICE=identity\nDB_PASSWORD=throughput\nOWNER=swordfish',
     );
     expect(secretsOf(source, []).map(({ name }) => name)).toEqual(['DB_PASSWORD', 'OWNER']);
+  });
+
+  it('is masked in printed bytes, also if the console omits its end', () => {
+    const value = 'FAKE-printed-as-bytes';
+    addSecrets([{ name: 'KEY', value }]);
+    const masked = (text: string) => withoutSecrets(inspect(Buffer.from(text)));
+    expect(masked(`x${value}`)).toBe('<Buffer 78 ${KEY}>');
+    expect(masked('x'.repeat(40) + value)).toBe(`<Buffer ${'78 '.repeat(40)}\${KEY}... 11 more bytes>`);
+    expect(masked('x')).toBe('<Buffer 78>');
+    const bytes = [...Buffer.from(value)];
+    expect(withoutSecrets(`[ ${bytes.join(', ')} ]`)).toBe('[ ${KEY} ]');
+    expect(() => JSON.parse(withoutSecrets(JSON.stringify(bytes, null, 2), 'structured'))).not.toThrow();
   });
 
   it('is masked if a diagram wraps it', () => {

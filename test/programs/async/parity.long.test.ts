@@ -1,8 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
+import { format } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../cli/binary.js';
-import { isSimulatedVersion, scenarioOf, simulate } from './simulate.js';
+import { isSimulatedVersion, scenarioOf, simulate, simulateBody } from './simulate.js';
 
 const directory = join(root, 'test/programs/async/parity');
 const resultsIn = (lines: readonly string[]) => new Map<string, object>(lines.map((line) => JSON.parse(line)));
@@ -20,6 +21,12 @@ describe('Node and the simulator give the same result', () => {
     expect(expected.size).toBeGreaterThanOrEqual(600);
     // A case that breaks in the same way on both sides would compare nothing.
     expect([...expected].filter(([, each]) => 'threw' in each || 'unfinished' in each)).toEqual([]);
+  });
+
+  it('for a printed Buffer', async () => {
+    const sizes = [0, 1, 50, 51, 60];
+    const { output } = await simulateBody(`for (const size of [${sizes}]) console.log(Buffer.alloc(size, 'x\\n'));`);
+    expect(output).toEqual(sizes.map((size) => format(Buffer.alloc(size, 'x\n'))));
   });
 
   it.runIf(isSimulatedVersion).each([...expected.keys()])('%s', (name) => {

@@ -1,3 +1,4 @@
+import { Buffer, inspectBuffer } from './buffer.js';
 import { current } from './state.js';
 
 const MAX_DEPTH = 3;
@@ -11,6 +12,7 @@ export function inspect(value: unknown, depth = 0): string {
   if (value instanceof Error) return `${value.name}: ${value.message}`;
   if (value instanceof Date) return value.toJSON() ?? 'Invalid Date';
   if (value instanceof RegExp || value instanceof URL) return String(value);
+  if (value instanceof Buffer) return inspectBuffer.call(value as Buffer);
   const isList = Array.isArray(value) || value instanceof Set || value instanceof Uint8Array;
   if (depth >= MAX_DEPTH) return isList ? '[Array]' : '[Object]';
   const items: readonly unknown[] = isList || value instanceof Map ? [...value] : Object.entries(value);
