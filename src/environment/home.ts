@@ -7,12 +7,18 @@ export function privateHome(): string | null {
   return /^\/[\w./ -]+$/.test(home) ? home : null;
 }
 
+/** A path in a URL, or in an HTTP request such as `GET /root/a`, is not a path on this machine. */
+const START_OF_WORD = String.raw`(?<![\w./~-]|\b(?:GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) )`;
+/** In JSON, the character before a path at the start of a line is the `n` of an escape. */
+const START_OF_PATH = String.raw`(?:${START_OF_WORD}|(?<=\\[nrt]|file://))`;
+
 export function withoutHome(text: string): string {
   const home = privateHome();
-  if (home === null || !text.includes(home)) return text;
-  // A path in a URL, or in an HTTP request such as `GET /root/a`, is not a path on this machine.
-  const start = String.raw`(?<![\w./~-]|[A-Z]{3} )`;
-  return text.replace(new RegExp(`${start}${home.replaceAll('.', '\\.')}(?=/)`, 'g'), '~');
+  if (home === null) return text;
+  // The class name of a JUnit case is a path with underscores for dots.
+  const masked = text.replaceAll(`classname="${home.replaceAll('.', '_')}/`, 'classname="~/');
+  if (!masked.includes(home)) return masked;
+  return masked.replace(new RegExp(`${START_OF_PATH}${home.replaceAll('.', '\\.')}(?=/)`, 'g'), '~');
 }
 
 /** Expands a path that `withoutHome` has shortened. */

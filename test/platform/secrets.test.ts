@@ -142,6 +142,16 @@ describe.skipIf(process.platform === 'win32')('a stored path', () => {
     expect(withHome('~/a.js')).toBe(`${homedir()}/a.js`);
   });
 
+  it.each([
+    [String.raw`"failed:\n/home/ann.lee/a.js"`, String.raw`"failed:\n~/a.js"`],
+    ['ERROR /home/ann.lee/a.js', 'ERROR ~/a.js'],
+    ['at file:///home/ann.lee/a.js', 'at file://~/a.js'],
+    ['<testcase classname="/home/ann_lee/a"', '<testcase classname="~/a"'],
+  ])('has ~ in %s', (text, expected) => {
+    stubEnv('HOME', '/home/ann.lee');
+    expect(withoutHome(text)).toBe(expected);
+  });
+
   it('shows only the part of PATH that the run used, and is whole again on the same machine', () => {
     const searchPath = '/home/ann/private/bin:/home/ann/tools/bin:/usr/bin';
     stubEnv('HOME', '/home/ann');
