@@ -99,6 +99,7 @@ describe.skipIf(missing !== null)('the report of a hunt', () => {
     expect(await accessibilityProblems(page)).toEqual([]);
     const file = (await page.textContent('.finding .commands'))!.split(' ').at(-1)!;
     expect(readFileSync(join(directory, file), 'utf8')).toContain('vote-durability');
+    const [, seed] = /Play opens seed (\d+) of the shrunk scenario/.exec((await page.textContent('.finding'))!)!;
     await button(page, 'Play vote-durability').first().click();
     await settled(page);
     await page.reload();
@@ -106,7 +107,8 @@ describe.skipIf(missing !== null)('the report of a hunt', () => {
     await ready();
     expect(await page.textContent('.caption strong')).toBe('Violated: vote-durability');
     const { stdout } = splitbrain(['run', file, '--reporter', 'json'], { directory });
-    expect(await page.textContent('.hash code')).toBe(JSON.parse(stdout).scenarios[0].runs[0].hash);
+    const hash = await page.textContent('.hash code');
+    expect(JSON.parse(stdout).scenarios[0].runs[0]).toMatchObject({ hash, seed: Number(seed) });
     await page.goBack();
     await report(page);
     expect(troubles).toEqual([]);

@@ -8,13 +8,15 @@ import { COLUMNS } from '../../../report/page/failure-page.js';
 import type { FindingPage, HuntPage } from '../../../report/page/hunt-page.js';
 import { plainPainter } from '../../../report/painter.js';
 import { forStoring, replayFileCommand } from '../../../text/commands.js';
-import type { HuntResult } from '../generate/result.js';
+import type { Finding, HuntResult } from '../generate/result.js';
 import { huntText, isArtifact, outcomeOf, stopName, summaryOf, titleOf } from '../report.js';
 
 export type PageOptions = Pick<SeedChoice, 'strict' | 'signal'>;
 
 interface Listed extends Omit<FindingPage, 'run' | 'command'> {
   readonly file: string | null;
+  /** Describes the saved scenario, whose seed may differ from the one that the hunt found. */
+  readonly saved?: string;
   /** A seed that has crashed or hung its worker would do the same to the page. */
   readonly isLost?: boolean;
 }
@@ -22,10 +24,12 @@ interface Listed extends Omit<FindingPage, 'run' | 'command'> {
 /** Builds the HTML report of a hunt. It embeds each saved scenario as `view` does. */
 export async function huntPage(result: HuntResult, options: PageOptions): Promise<HuntPage> {
   const findings: FindingPage[] = [];
-  for (const { file, isLost, ...listed } of listedIn(result)) {
+  for (const { file, isLost, saved, ...listed } of listedIn(result)) {
     const recorded = findings.filter(({ run }) => typeof run !== 'string' && run.recording !== undefined).length;
     const run = isLost ? 'This seed did not finish.' : await runOf(file, options, recorded < MOST_RECORDINGS);
-    findings.push({ ...listed, run, command: file && forStoring(() => replayFileCommand(file)) });
+    const played = typeof run === 'string' || saved === undefined ? [] : [`Play opens seed ${run.seed} of ${saved}`];
+    const facts = [...listed.facts, ...played];
+    findings.push({ ...listed, facts, run, command: file && forStoring(() => replayFileCommand(file)) });
   }
   const text = forStoring(() => huntText(result, plainPainter, COLUMNS));
   return { verdict: result.verdict, title: summaryOf(result), findings, text };
@@ -42,7 +46,8 @@ function listedIn(result: HuntResult): readonly Listed[] {
       const { property, cause, message, file } = finding;
       const isLost = property === 'lost-seed';
       const title = cause === undefined ? property : `${property}: ${cause}`;
-      return { title, verdict: isLost ? 'inconclusive' : 'fail', message, facts: factsOf(finding), file, isLost };
+      const verdict = isLost ? 'inconclusive' : 'fail';
+      return { title, verdict, message, facts: factsOf(finding), file, saved: savedScenarioOf(finding), isLost };
     });
     const stops = (search.stops ?? []).map((stop): Listed => {
       const { severity, message, file } = stop;
@@ -51,6 +56,7 @@ function listedIn(result: HuntResult): readonly Listed[] {
         verdict: severity === 'fail' ? 'fail' : null,
         message,
         facts: factsOf(stop),
+        saved: savedScenarioOf(stop),
         file,
       };
     });
@@ -68,6 +74,12 @@ function listedIn(result: HuntResult): readonly Listed[] {
       };
     });
   return [...found, ...kept];
+}
+
+function savedScenarioOf({ file, isShrunk, isKnown }: Pick<Finding, 'file' | 'isShrunk'> & Partial<Finding>): string {
+  if (isKnown) return 'a scenario that was saved earlier';
+  // An artifact holds the scenario as it was before shrinking.
+  return isShrunk && file !== null && !isArtifact(file) ? 'the shrunk scenario' : 'the saved scenario';
 }
 
 async function runOf(
