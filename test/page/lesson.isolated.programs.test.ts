@@ -258,6 +258,20 @@ describe.skipIf(missing !== null)("a student's work", () => {
 });
 
 describe.skipIf(missing !== null)('a link to a lesson', () => {
+  it('has an entry in the history for each step that was opened', async () => {
+    const { page, troubles } = await visit(pageWith(QUIZ), '#quiz/1');
+    for (const step of [2, 3]) await page.getByRole('button', { name: `Step ${step}:` }).click();
+    for (const [move, step] of [
+      ['goBack', 2],
+      ['goBack', 1],
+      ['goForward', 2],
+    ] as const) {
+      await page[move]();
+      await page.locator(`[aria-current=step][aria-label^="Step ${step}:"]`).waitFor();
+    }
+    expect(troubles).toEqual([]);
+  });
+
   it('says what it names that does not exist', async () => {
     const { page, troubles } = await visit(pageWith(QUIZ), '#quiz/1.5');
     await page.getByText("no step '1.5'").waitFor();

@@ -41,6 +41,12 @@ describe.skipIf(missing !== null)('a sweep in the playground', () => {
     expect(await accessibilityProblems(page)).toEqual([]);
 
     await button(page, 'Show seed 2').click();
+    await page.waitForURL(/seed=2/);
+    await page.goBack();
+    await page.waitForURL(/seed=3/);
+    expect(await page.textContent('.swept pre')).toContain(verdict);
+    await page.goForward();
+    await page.locator('.command', { hasText: '--seed 2' }).waitFor();
     await ready();
     expect(await page.textContent('.command')).toMatch(/--seed 2 .*local-reads/);
     await button(page, 'bug local-reads ×').click();

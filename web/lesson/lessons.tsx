@@ -1,10 +1,10 @@
 import { signal } from '@preact/signals';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { abstractOf, type Lesson } from '../../src/features/lessons/lesson.js';
 import { isBusy } from '../branch/branch.js';
 import { animation } from '../player/state.js';
 import { answersTo } from './answers.js';
-import { at, begin, beginnings, leave, lesson, step } from './course.js';
+import { at, begin, beginnings, leave, lesson, show, step } from './course.js';
 import { LessonText } from './lesson.js';
 import { PuzzleRun } from './puzzle.js';
 import { Run } from './run.js';
@@ -32,7 +32,8 @@ function fromAddress(lessons: readonly Lesson[]): void {
   const found = named?.steps.findIndex((_, index) => String(index + 1) === number) ?? -1;
   const index = Math.max(0, found);
   if (chosen === null) leave();
-  else if (lesson.value !== chosen || at.value !== index) begin(chosen, index);
+  else if (lesson.value !== chosen) begin(chosen, index);
+  else if (at.value !== index) show(index);
   let text: string | null = null;
   if (named === undefined && name !== '') text = `This page has no lesson '${name}'.`;
   else if (named !== undefined && found < 0 && number !== '')
@@ -65,9 +66,10 @@ export function Lessons({ lessons, title }: Course) {
   }, [lessons]);
   const taken = lesson.value;
   const index = at.value;
-  useEffect(() => {
+  useLayoutEffect(() => {
     document.title = taken?.title ?? title ?? 'Lessons';
-    if (taken !== null) history.replaceState(null, '', addressOfScreen());
+    // Each step is an entry of the browser's history. A step that the address has opened already has one.
+    if (taken !== null && location.hash !== addressOfScreen()) history.pushState(null, '', addressOfScreen());
   }, [taken, index, title]);
   if (taken === null) return <List lessons={lessons} title={title} />;
   const { puzzle } = step();

@@ -42,6 +42,8 @@ const WRITE_DELAY_MS = 300;
 
 /** Why the page does not show the scenario that the address named, or null. */
 export const linkProblem = signal<string | null>(null);
+/** True if the user has asked for the sweep's report. Each entry of the browser's history remembers this. */
+export const wantsReport = signal(false);
 /** True while the screen has not caught up with a new address. */
 const isReading = signal(true);
 
@@ -84,7 +86,22 @@ function playerParameters(ofRun: string): string {
 async function writeAddress(shelf: Shelf): Promise<void> {
   const replaced = location.href;
   const address = await linkToScreen(shelf);
-  if (location.href === replaced && !isReading.value) history.replaceState(null, '', address);
+  if (location.href === replaced && !isReading.value) history.replaceState(history.state, '', address);
+}
+
+export function showReport(isWanted: boolean): void {
+  wantsReport.value = isWanted;
+  history.replaceState({ wantsReport: isWanted }, '');
+}
+
+function readEntry(): void {
+  wantsReport.value = history.state?.wantsReport === true;
+}
+
+/** Adds an entry to the browser's history, so that Back returns to what is on the screen now. */
+export async function addEntry(shelf: Shelf): Promise<void> {
+  await writeAddress(shelf);
+  history.pushState(null, '');
 }
 
 /** Opens an example or a draft as a new entry of the browser's history. */
@@ -92,6 +109,7 @@ export async function navigate(shelf: Shelf, scenario: string, originName: strin
   await writeAddress(shelf);
   origin.value = shelf.examples.find(({ name }) => name === originName);
   history.pushState(null, '', `#${await parametersOf(shelf, scenario)}`);
+  readEntry();
   await readAddress(shelf);
 }
 
@@ -143,6 +161,7 @@ export function keepAddress(shelf: Shelf): () => void {
   recoverAddress();
   read();
   addEventListener('hashchange', read);
+  addEventListener('popstate', readEntry);
   const stop = effect(() => {
     if (isReading.value || (linkProblem.value !== null && !isEditedSinceRun.value)) return;
     const due = isLoading() ? linkToRequest() : linkToRun(shelf);
@@ -157,6 +176,7 @@ export function keepAddress(shelf: Shelf): () => void {
   });
   return () => {
     removeEventListener('hashchange', read);
+    removeEventListener('popstate', readEntry);
     stop();
   };
 }

@@ -1,4 +1,3 @@
-import { useSignal } from '@preact/signals';
 import { useCallback, useEffect } from 'preact/hooks';
 import type { Order, RunOpening } from '../../src/report/page/opening.js';
 import { Player } from '../player/player.js';
@@ -7,7 +6,7 @@ import { findProblems } from '../player/simulator.js';
 import * as state from '../player/state.js';
 import { useSweep } from '../player/use-sweep.js';
 import type { SweepOutcome } from '../simulation/sweep.js';
-import { keepAddress, linkProblem, linkToScreen } from './address.js';
+import { addEntry, keepAddress, linkProblem, linkToScreen, showReport, wantsReport } from './address.js';
 import {
   currentOrder,
   edit,
@@ -28,21 +27,18 @@ type Play = (choice?: Partial<Order>, around?: RunOpening['around']) => void;
 export function Playground({ shelf }: { readonly shelf: Shelf }) {
   useEffect(() => keepAddress(shelf), [shelf]);
   const { progress, outcome, start, stop } = useSweep(sweepRequest(shelf));
-  const wantsReport = useSignal(false);
   const play: Play = (choice, around) => {
-    wantsReport.value = false;
+    showReport(false);
     linkProblem.value = null;
     run(shelf, choice, around);
   };
   const sweep = () => {
     if (isEditedSinceRun.value) play();
-    wantsReport.value = true;
+    showReport(true);
     start();
   };
   const report = wantsReport.value ? outcome : null;
-  const toggleReport = () => {
-    wantsReport.value = report === null;
-  };
+  const toggleReport = () => showReport(report === null);
   // A new function tells the Share button that its link is out of date.
   const link = useCallback(() => linkToScreen(shelf), [shelf, text.value]);
   return (
@@ -94,7 +90,7 @@ export function Playground({ shelf }: { readonly shelf: Shelf }) {
       ) : (
         <SweepReport
           outcome={report}
-          onWatch={({ seed, variant, around }) => play({ seed, variant }, around)}
+          onWatch={({ seed, variant, around }) => addEntry(shelf).then(() => play({ seed, variant }, around))}
           onClose={toggleReport}
         />
       )}
