@@ -51,6 +51,14 @@ describe.skipIf(missing !== null).each(['player.html', 'playground.html'])('%s',
     expect(troubles).toEqual([]);
   });
 
+  it('keeps Details open through Share and a reload', async () => {
+    const { page } = await visit(join(site, name));
+    expect(await copied(page, 'Share')).toContain('&details');
+    await page.reload();
+    await settled(page);
+    expect(await page.locator('main.detailed').count()).toBe(1);
+  });
+
   it('keeps the logs in the editor through a reload, until the user cancels', async () => {
     const { page, troubles } = await visit(join(site, name), '', { details: false });
     const entry = page.getByLabel('Term of entry 5 on n2');
@@ -88,6 +96,19 @@ describe.skipIf(missing !== null)('the playground', () => {
     await settled(page);
     expect(await page.textContent('.cm-content')).toContain('# newer');
     expect(troubles).toEqual([]);
+  });
+});
+
+describe.skipIf(missing !== null)('the overview', () => {
+  it('does not highlight the names of the nodes at the start of a run', async () => {
+    const file = join(temporaryDirectory(), 'page.html');
+    expect(splitbrain(['view', 'heartbeat/intro', '-o', file]).code).toBe(0);
+    const { page } = await visit(file, '#at=0s');
+    // Only the highlight is drawn in the top row of pixels. The names end at x = 92.
+    const opacityAt = (x: number) =>
+      page.evaluate(`document.querySelector('.overview canvas').getContext('2d').getImageData(${x}, 0, 1, 1).data[3]`);
+    await expect.poll(() => opacityAt(96), { timeout: 30_000 }).toBeGreaterThan(0);
+    expect(await opacityAt(85)).toBe(0);
   });
 });
 

@@ -23,7 +23,6 @@ function fragmentOf(address: string, order: Order, own: Order | null): string {
     const usual = parametersOf(linkTo(own, null, null));
     for (const name of CHOICES) if (`${parameters.getAll(name)}` === `${usual.getAll(name)}`) parameters.delete(name);
   }
-  if (state.showsPanels.value) parameters.set('details', '');
   return `#${parameters}${draftSuffix()}`;
 }
 

@@ -4,7 +4,7 @@ import { DURATION, parseQuantity } from '../../src/scenario/fields/quantity.js';
 import type { Branch } from '../branch/steered.js';
 import type { LinkedPoint } from './decisions.js';
 import { EDITED_FILE, editedOrder } from './order.js';
-import { type Moment, welcome } from './state.js';
+import { type Moment, showsPanels, welcome } from './state.js';
 
 /**
  * The parameters in the URL fragment, which can select a time, a seed and overrides. `#at=2.1s` shows the page's own
@@ -81,6 +81,7 @@ export function linkTo(order: Order, moment: Moment | null, branch: Branch | nul
     fragment.set('ahead', String(branch.request.aheadMs ?? 0));
     fragment.set('then', asSeconds(timeUs));
   }
+  if (showsPanels.value) fragment.set('details', '');
   return `${location.href.split('#')[0]}#${fragment}`;
 }
 

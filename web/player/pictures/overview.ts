@@ -98,7 +98,9 @@ export function drawOverview(frame: Frame): void {
   const half = ((width - gutter - 6) * zoomUs.value) / shown.endUs / 2;
   pen.fillStyle = colours.accent;
   pen.globalAlpha = 0.14;
-  pen.fillRect(x - half, 0, half * 2, height - 12);
+  // The gutter has the names of the nodes.
+  const left = Math.max(gutter, x - half);
+  pen.fillRect(left, 0, x + half - left, height - 12);
   pen.globalAlpha = 1;
   pen.fillStyle = colours.ink;
   pen.fillRect(x - 1, 0, 2, height - 11);
