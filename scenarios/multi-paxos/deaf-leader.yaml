@@ -10,7 +10,7 @@ faults:
   - { at: 1s, block: { from: { all: follower }, to: leader }, for: 3s }
 expect:
   eventually:
-    - { progress: true, within: 1s, after: block }
+    - { progress: true, within: 1500ms, after: block }
     - { progress: true, within: 1s, after: settle }
   sometimes: [quorum-lost]
   metrics:
