@@ -16,7 +16,8 @@ it.each([
   runInNewContext(readFileSync(binary, 'utf8'), {
     process: { versions: { node }, argv: [] },
     console: { error: (text: string) => errors.push(text) },
-    require: () => ({ importBuilt: () => ({ main: () => {} }) }),
+    __dirname: 'bin',
+    require: () => ({ dirname: () => '.', changedSource: () => null, importBuilt: () => ({ main: () => {} }) }),
   });
   expect(errors).toEqual(isSupported ? [] : [expect.stringContaining(`this is Node ${node}`)]);
 });

@@ -45,11 +45,11 @@ async function watching(protocol: string, files: Record<string, string>) {
 it("follows a program's file that disappears, returns and is shadowed", async () => {
   const { save, remove } = await watching('{ main: ./main.js }', {
     'main.js': `const value = require('./lib/store'); ${CHECK}`,
-    'lib/store.js': GOOD,
+    'lib/store.ts': GOOD,
   });
-  expect(await remove('lib/store.js')).toContain('Could not resolve');
-  expect(await save('lib/store.js', GOOD)).toContain('PASS');
-  expect(await save('lib/store.ts', BAD)).toContain('FAIL');
+  expect(await remove('lib/store.ts')).toContain('Could not resolve');
+  expect(await save('lib/store.ts', GOOD)).toContain('PASS');
+  expect(await save('lib/store.js', BAD)).toContain('FAIL');
 }, 300_000);
 
 it('reloads a file that a protocol loads through createRequire', async () => {

@@ -273,7 +273,7 @@ it('run --baseline and compare agree in every report', () => {
   for (const stem of ['run', 'compare']) {
     expect(JSON.parse(read(`${stem}.json`)).verdict).toBe('fail');
     expect(JSON.parse(read(`${stem}.ndjson`).trim().split('\n').at(-1)!)).toMatchObject({ type: 'compare' });
-    expect(read(`${stem}.junit`)).toMatch(/name="small vs baseline: recovery-time" time="0">\s+<failure/);
+    expect(read(`${stem}.junit`)).toMatch(/name="small vs baseline: recovery-time" file="a.yaml" time="0">\s+<failure/);
     expect(read(`${stem}.markdown`)).toMatch(/^## splitbrain.*✖ fail[\s\S]*\| REGRESSION \|/);
     expect(read(`${stem}.junit`).match(/<failure/g)).toHaveLength(1);
     expect(read(`${stem}.github`)).toContain('::error file=a.yaml');

@@ -26,14 +26,19 @@ function projectOf(lines: readonly string[], others: Readonly<Record<string, str
 }
 
 it.each([
-  ['follower', 9, '– leader-completeness could not have failed', /leader-completeness" time="0">\s+<skipped/],
-  ['leader', 10, '✔ leader-completeness', /leader-completeness" time="0"\/>/],
+  [
+    'follower',
+    9,
+    '– leader-completeness could not have failed',
+    /leader-completeness" file="a.yaml" time="0">\s+<skipped/,
+  ],
+  ['leader', 10, '✔ leader-completeness', /leader-completeness" file="a.yaml" time="0"\/>/],
 ])('after a crash of the %s, every report shows %i safety properties as held', (target, count, verbose, junit) => {
   const { run, report } = projectOf(raft(target));
   expect(run('--deny-warnings')).toEqual({ code: 0, text: expect.stringContaining(`safety ✔ ${count} properties`) });
   expect(run('--reporter', 'verbose').text).toContain(verbose);
   expect(report('junit')).toMatch(junit);
-  expect(report('junit').match(/: always [\w-]+" time="0"\/>/g)).toHaveLength(count);
+  expect(report('junit').match(/: always [\w-]+" file="a.yaml" time="0"\/>/g)).toHaveLength(count);
   expect(report('markdown')).toContain(`Held: ${count} safety properties`);
 });
 
