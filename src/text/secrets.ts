@@ -28,6 +28,8 @@ const CUT = /(…|\.\.\. \d+ more bytes?)/;
 /** A console prints no more than this many bytes of an array. */
 const MOST_PRINTED_BYTES = 100;
 const PRINTED_BYTES = /^(?:[\da-f]{2}(?: [\da-f]{2})+|\d+(?:, \d+)+)$/;
+/** The pattern for a much longer value overflows the stack, so such a value is masked in pieces. */
+const LONGEST_PIECE = 1000;
 const OMITTED = '(omitted)';
 
 /** The name of each secret, by its value. */
@@ -36,20 +38,26 @@ const publicNames = new Set<string>();
 /** Compiled on first use after each change. */
 const cache: { matcher: Matcher | null } = { matcher: null };
 
-interface Matcher extends Readonly<Record<TextKind, RegExp>> {
-  /** In the order of the patterns' groups. */
-  readonly secrets: readonly Secret[];
-}
+/** Each secret with its patterns, the longest first. */
+type Matcher = readonly (Secret & Readonly<Record<TextKind, RegExp>>)[];
 
 export function addSecrets(secrets: readonly Secret[]): void {
   for (const { name, value } of secrets) {
     // A trace has one character for each byte, a cause has no numbers, and a program may log a key line by line.
     const bytes = Array.from(new TextEncoder().encode(value), (byte) => String.fromCharCode(byte)).join('');
-    for (const form of [value, bytes, withoutNumbers(value), ...value.split(/\r?\n/), ...printedBytesOf(value)]) {
+    const forms = [value, bytes, withoutNumbers(value), ...value.split(/\r?\n/), ...printedBytesOf(value)];
+    for (const form of forms.flatMap(piecesOf)) {
       if (form.length >= SHORTEST_SECRET && !names.has(form)) names.set(form, name);
     }
   }
   cache.matcher = null;
+}
+
+function piecesOf(text: string): readonly string[] {
+  const characters = [...text];
+  const count = Math.ceil(characters.length / LONGEST_PIECE);
+  const startOf = (piece: number) => Math.round((piece * characters.length) / count);
+  return Array.from({ length: count }, (_, piece) => characters.slice(startOf(piece), startOf(piece + 1)).join(''));
 }
 
 /** Returns the bytes of a value as a console prints them: in a `Buffer`, and in a `Uint8Array`. */
@@ -93,11 +101,14 @@ function maskedBytes(whole: string, key: string, literal: string): string {
 function withNames(text: string, kind: TextKind, show: (placeholder: string, found: string) => string): string {
   if (names.size === 0) return text;
   cache.matcher ??= createMatcher();
-  const { secrets, [kind]: pattern } = cache.matcher;
-  const masked = text.replace(pattern, (found, ...groups: readonly unknown[]) => {
-    const secret = secrets.find((_, index) => groups[index] !== undefined);
-    return secret === undefined ? found : show(placeholderOf(secret.name), found);
-  });
+  const secrets = cache.matcher;
+  const masked = secrets.reduce(
+    (rest, { name, [kind]: pattern }) =>
+      rest.replace(pattern, (found, secret?: string) =>
+        secret === undefined ? found : show(placeholderOf(name), found),
+      ),
+    text,
+  );
   return masked
     .split(CUT)
     .map((part, index, { length }) => secrets.reduce(withoutCutEnds(index > 0, index < length - 1, show), part))
@@ -127,14 +138,18 @@ function createMatcher(): Matcher {
     .filter(([value]) => !known.some((name) => name.includes(value)))
     .map(([value, name]) => ({ name, value }))
     .sort((a, b) => b.value.length - a.value.length);
-  const patternOf = (kind: TextKind) => {
-    // Printed bytes have no other spelling. With line breaks for spaces, they would match an array in indented JSON.
-    const spelled = (value: string) =>
-      PRINTED_BYTES.test(value) ? value : [...value].map((each) => spellingsOf(each, kind)).join('');
-    const groups = secrets.map(({ value }) => `(${spelled(value)})`);
-    return new RegExp([PLACEHOLDER, ...groups].join('|'), 'g');
-  };
-  return { secrets, plain: patternOf('plain'), structured: patternOf('structured') };
+  return secrets.map((secret) => ({
+    ...secret,
+    plain: patternOf(secret.value, 'plain'),
+    structured: patternOf(secret.value, 'structured'),
+  }));
+}
+
+/** Captures the value. It also matches a placeholder, so that nothing inside one is masked again. */
+function patternOf(value: string, kind: TextKind): RegExp {
+  // Printed bytes have no other spelling. With line breaks for spaces, they would match an array in indented JSON.
+  const spelled = PRINTED_BYTES.test(value) ? value : [...value].map((each) => spellingsOf(each, kind)).join('');
+  return new RegExp(`${PLACEHOLDER}|(${spelled})`, 'g');
 }
 
 const ESCAPES: Readonly<Record<string, string>> = { '\n': 'n', '\r': 'r', '\t': 't' };
