@@ -54,9 +54,6 @@ export class LeftoverWork implements Listener {
       const timers = simulation.pendingTimersOf(node).filter(({ about }) => ids.includes(about as number));
       return timers.map(({ about, deadline }) => ({ node, id: about as number, deadline }));
     });
-    // Likewise, a later request may be a poll that is still in flight.
-    const responsesOf = (node: NodeId) => progressOf(node)?.awaitedResponses ?? [];
-    const responses = tests.flatMap((node) => responsesOf(node).map((response) => ({ node, ...response })));
     const delaysUs = timeouts
       .map(({ deadline }) => deadline - simulation.now())
       .filter((each) => each <= LONGEST_TIMEOUT_US);
@@ -70,13 +67,8 @@ export class LeftoverWork implements Listener {
           ({ node, id, deadline }) => deadline >= atUs && progressOf(node)?.timeouts?.includes(id),
         );
         if (unfired !== undefined) this.facts = [unfiredTimeout(simulation.nameOf(unfired.node), unfired.deadline)];
-        const missing = responses.find(({ node, subject }) =>
-          responsesOf(node).some((each) => each.subject === subject),
-        );
-        if (missing !== undefined && unfired === undefined)
-          this.facts = [missingResponse(simulation.nameOf(missing.node), missing.name)];
         return tests
-          .filter((node) => node !== (unfired ?? missing)?.node && isBusy(node))
+          .filter((node) => node !== unfired?.node && isBusy(node))
           .slice(0, 1)
           .map((node) => {
             const message = `${simulation.nameOf(node)} had finished, but had not exited at ${instant(atUs)}. Its later callbacks did not run`;
@@ -85,13 +77,6 @@ export class LeftoverWork implements Listener {
       },
     };
   }
-}
-
-function missingResponse(name: string, request: string): SeedFact {
-  const message =
-    `${name} had finished, but got no response to ${request} in the extra time, so a check of it never ran. Await or ` +
-    "abort the request. If the program is no test, list the roles that are in 'run.tests'";
-  return { kind: 'test-in-doubt', property: TESTS, message };
 }
 
 function unfiredTimeout(name: string, deadlineUs: Microseconds): SeedFact {
