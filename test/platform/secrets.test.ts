@@ -161,3 +161,9 @@ describe.skipIf(process.platform === 'win32')('a stored path', () => {
     expect(restoredRecord(storedRecord(record))).toEqual(record);
   });
 });
+
+it('masks all of a value that is too long for one pattern', () => {
+  const value = Array.from({ length: 20_000 }, (_, index) => `w${index}`).join(' ');
+  addSecrets([{ name: 'LONG', value }]);
+  expect(withoutSecrets(`<${value}>`).replaceAll('${LONG}', '')).toBe('<>');
+});
