@@ -82,7 +82,7 @@ const PROTOCOL_FOLDERS = [
 ];
 
 /** The files of a protocol that declare, explain or deliberately break it. */
-const NOT_RULES = 'index|options|messages|bugs|examples|given*|obstacles|picture|narrator*|*reasons|interrupted';
+const NOT_RULES = 'index|options|messages|bugs|examples|given*|outage-causes|picture|narrator*|*reasons|interrupted';
 
 /** The nodes of the main protocols. */
 const protocols: Target = {

@@ -24,7 +24,7 @@ export interface MeasuredEpisode {
   /** True if only the clients' results can show whether the fault interrupted the service. */
   readonly mayDisrupt?: boolean;
   /** The nodes that the fault keeps from working, and the directed links that it cuts. */
-  readonly obstacle?: { readonly stopped: readonly NodeId[]; readonly cut: readonly (readonly [NodeId, NodeId])[] };
+  readonly impact?: { readonly stopped: readonly NodeId[]; readonly cut: readonly (readonly [NodeId, NodeId])[] };
   /** The cluster members when the fault started. */
   readonly members: readonly NodeId[];
   /**

@@ -74,7 +74,7 @@ export interface HostedRun {
   /** Returns null unless a program, or something that it asked for, has caused this exception. */
   describeError(error: unknown): ProgramFailure | null;
   /** Reports what the programs needed and the simulator lacks. Returns true if that could have caused the failure. */
-  excuses(failure: Pick<Violation, 'nodes' | 'message'>): boolean;
+  waives(failure: Pick<Violation, 'nodes' | 'message'>): boolean;
   /** Checks that the programs have started, and that the tests have finished. */
   checkPrograms(): void;
   /** Forgets what `checkPrograms` has reported, because the run has gone on. */

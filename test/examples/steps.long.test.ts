@@ -179,7 +179,7 @@ it('a takeover in the middle of a run is saved only if steps reproduce it', () =
   const fields = { protocol: 'raft', clients: 0, faults: [{ at: '600ms', crash: 'n1' }] };
   expect(takenOver(fields, ['crash n2'], 500_000).text).toContain('- crash n2');
   expect(takenOver(fields, ['crash n2'], 700_000)).toMatchObject({
-    obstacle: "the scenario's crash at 0.600 s precedes your first action",
+    whyNot: "the scenario's crash at 0.600 s precedes your first action",
   });
 });
 

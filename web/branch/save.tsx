@@ -38,7 +38,7 @@ function SaveSteps() {
     if ('text' in saved) download(`${steered.animation.title}-steps.yaml`, saved.text, 'application/yaml');
     else
       state.problems.value = [
-        `Steps cannot reproduce this run, because ${saved.obstacle}.\nSelect Save schedule, which keeps every event.`,
+        `Steps cannot reproduce this run, because ${saved.whyNot}.\nSelect Save schedule, which keeps every event.`,
       ];
   };
   return (

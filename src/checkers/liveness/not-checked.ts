@@ -1,5 +1,5 @@
 /**
- * Words every excuse from liveness, as in "converged was not checked for n3, because …".
+ * Words every waiver of a liveness check, as in "converged was not checked for n3, because …".
  *
  * @param part the nodes or operations that were left out, unless the whole property was
  */

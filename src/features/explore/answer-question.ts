@@ -30,8 +30,8 @@ export function* answerQuestion(scenario: Scenario, asked: Asked, mostStates = U
       yield turn;
     }
     const result = exploration.result();
-    const obstacle = result.found?.finding.message ?? 'A replay did not reproduce what the search found.';
-    return answerOf(result, scenario, null) ?? unanswered(obstacle);
+    const reason = result.found?.finding.message ?? 'A replay did not reproduce what the search found.';
+    return answerOf(result, scenario, null) ?? unanswered(reason);
   } catch (error) {
     if (!(error instanceof Unexplorable)) throw error;
     return unanswered(`${error.message}.`);

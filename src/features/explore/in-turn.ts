@@ -29,7 +29,7 @@ export function* searchInTurn(
       yield turn;
     }
   } catch (error) {
-    // The main search may still find a bug before it meets the same obstacle.
+    // The main search may still find a bug before it meets the same problem.
     if (error instanceof Unexplorable) return {};
     throw error;
   }

@@ -69,12 +69,12 @@ function ofStoredLogs(run: MeasuredRun, world: World) {
  * Whether a fault may have left a replica behind that needs the log. A primary that returns as a spare does not, and a
  * sample of 0 would claim that it caught up at once.
  */
-function hitsNeededReplica({ id, nodes, obstacle }: MeasuredEpisode, run: MeasuredRun, world: World): boolean {
+function hitsNeededReplica({ id, nodes, impact }: MeasuredEpisode, run: MeasuredRun, world: World): boolean {
   const replicas = run.replicasAfter?.get(id);
   if (replicas === undefined) return true;
   const isNeeded = (node: NodeId) => replicas.needed.includes(node);
   // A partition targets the nodes on all its sides, so only its links show whom it has cut off.
-  const cut = obstacle?.cut ?? [];
+  const cut = impact?.cut ?? [];
   if (cut.length === 0) return nodes.length === 0 || nodes.some(isNeeded);
   const isInUse = (node: NodeId) => world.servers.includes(node) && !replicas.spares.includes(node);
   return cut.some((link) => link.some(isNeeded) && link.every(isInUse));
@@ -146,7 +146,7 @@ class ReportedCatchUp extends AppliedIndexes implements Meter {
   /** A replica that was removed, or that a permanent fault has hit, is not expected to catch up. */
   private isLost({ node, timeUs }: Arrival, run: MeasuredRun): boolean {
     if (timeUs <= run.endUs) return false;
-    const isHit = run.episodes.some(({ obstacle, endUs, nodes }) => obstacle && endUs === null && nodes.includes(node));
+    const isHit = run.episodes.some(({ impact, endUs, nodes }) => impact && endUs === null && nodes.includes(node));
     return isHit || !this.world.members.includes(node);
   }
 }

@@ -14,7 +14,7 @@ export function episodesOf(
   const vacanciesByFault = groupBy(vacancies.keys(), (index) => vacancies[index]!.fault);
   const failuresByFault = groupBy(failures, ({ fault }) => fault);
   return timeline.faults.map((fault) => {
-    const { id, nodes, members, obstacle, mayDisrupt, fromUs, untilUs } = fault;
+    const { id, nodes, members, impact, mayDisrupt, fromUs, untilUs } = fault;
     const position = vacanciesByFault.get(fault)?.[0] ?? vacancies.length;
     const [vacancy, next] = vacancies.slice(position, position + 2);
     const leader = vacancy?.leader ?? leadingTermOf(stateAt(timeline, fromUs - 1));
@@ -24,7 +24,7 @@ export function episodesOf(
       nodes,
       members,
       mayDisrupt,
-      ...(obstacle && { obstacle }),
+      ...(impact && { impact }),
       startUs: fromUs,
       endUs: untilUs === NEVER ? null : untilUs,
       disrupts: fault.disrupts || disablesLeader,

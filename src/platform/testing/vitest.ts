@@ -41,7 +41,7 @@ export function simulation(name: string, setup: SimulationSetup, _body: Simulati
 
 /**
  * Defines one test per variant of a scenario. A failing test reports what `splitbrain run` prints, and a passing one logs
- * its warnings and what it has excused.
+ * its warnings and what it has waived.
  *
  * @param input a path from the working directory, a URL such as `new URL('lock.yaml', import.meta.url)`,
  *   `{ text: 'YAML' }`, or the fields of a scenario

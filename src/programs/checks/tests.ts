@@ -47,8 +47,8 @@ export function programEnds(
     }
     const { kind: guess, isFinished, isLoaded } = program.progress();
     // A server that has just restarted does not listen yet, and `always: []` allows programs to wait for ever.
-    const excuse = programs.servers.has(id) ? 'server' : expect.isUnchecked ? 'unknown' : null;
-    const kind = declared ?? (guess === 'test' && !isFinished ? (excuse ?? guess) : guess);
+    const otherKind = programs.servers.has(id) ? 'server' : expect.isUnchecked ? 'unknown' : null;
+    const kind = declared ?? (guess === 'test' && !isFinished ? (otherKind ?? guess) : guess);
     if (isFinished) return [{ ...names, kind, isFinished }];
     if (kind === 'server') return [];
     const end = { ...names, kind, isFinished, isLoaded, where: placeOf(program) };
@@ -86,7 +86,7 @@ export class LateFaults implements FaultWatcher {
     if (match === null && haveTestsEnded(this.scenario, this.simulation())) this.late.add(id);
   }
 
-  /** Marks the late faults of a run. A fault on a test's own node may start the test again, so it excuses the others. */
+  /** Marks the late faults of a run. A fault on a test's own node may start the test again, so it waives the others. */
   marked(faults: readonly FaultEpisode[], programs: readonly ProgramEnd[]): readonly FaultEpisode[] {
     const tests = programs.filter(({ kind }) => kind !== 'server').map(({ node }) => node);
     const mayRestart = faults.some(

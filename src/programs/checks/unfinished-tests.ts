@@ -4,7 +4,7 @@ import { TESTS } from '../../plugin/check-names.js';
 import { type Answer, promisedObligation } from '../../runner/extra-time/answer.js';
 import type { ExtraTime } from '../../runner/extra-time/extra-time.js';
 import { type Goal, pursue } from '../../runner/extra-time/goal.js';
-import { continuedUntil, excuseOf, explanationOf } from '../../runner/extra-time/stop-wording.js';
+import { continuedUntil, explanationOf, waiverOf } from '../../runner/extra-time/stop-wording.js';
 import type { ProgramEnd } from '../../runner/run-result.js';
 import type { Interruptible } from '../../runner/turns.js';
 import type { Stop } from '../../runner/verdict/obligation.js';
@@ -46,7 +46,7 @@ export function* awaitTests(run: ExtraTime, programs: readonly ProgramEnd[]): In
     return [{ obligation, outcome: { kind: 'recovered' }, message }];
   }
   const name = simulation.nameOf(hanging);
-  const isDeclared = run.excuses.coversNode('servers', hanging) || run.excuses.coversNode('clients', hanging);
+  const isDeclared = run.waivers.coversNode('servers', hanging) || run.waivers.coversNode('clients', hanging);
   const stop: Stop = { kind: 'stopped', isDeclared, tolerance: run.tolerance };
   const place = placeOf(simulation.programsOf(hanging)[0]!);
   const sentences = [
@@ -54,7 +54,7 @@ export function* awaitTests(run: ExtraTime, programs: readonly ProgramEnd[]): In
     'It finishes without the faults',
     ...explanationOf(run, obligation, stop, known.includes(hanging) ? [] : [{ servers: [name] }]),
   ];
-  const message = excuseOf(run, obligation, stop, name) ?? sentences.join('. ');
+  const message = waiverOf(run, obligation, stop, name) ?? sentences.join('. ');
   // The program's stack says what it waits for, which its last messages may not.
   return [{ obligation, outcome: stop, message, nodes: [hanging], awaitsNoMessage: true }];
 }

@@ -14,7 +14,7 @@ import { OperatorCommands } from './operator-commands.js';
 
 const SIGKILL = 9;
 const SIGTERM = 15;
-/** The mark that a node reaches when its restart policy excuses a failure. */
+/** The mark that a node reaches when its restart policy waives a failure. */
 const FAILED_AND_RESTARTED = 'restarted-after-failure';
 const FRAMES_SHOWN = 6;
 /** A program that continues within this time is probably computing, and may be in the middle of a line of its log. */

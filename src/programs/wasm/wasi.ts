@@ -69,7 +69,7 @@ export class Wasi {
   wait: Wait | null = null;
   hasReadInput = false;
   /**
-   * The missing features that the program has asked for. As for a native program, they excuse a failure until the
+   * The missing features that the program has asked for. As for a native program, they waive a failure until the
    * program sends data, which shows that it can do without them.
    */
   readonly refused = new Set<string>();

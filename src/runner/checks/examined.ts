@@ -51,7 +51,7 @@ export function examinedIn(
     if (!history.latestOperations.some(({ client }) => (scenario.nodes[client]?.role ?? 'node') === role))
       idle.push(idleFact('role', operationsOf(role), `the role ${role} reported no operation`));
   }
-  if (scenario.expect.mayStop !== undefined) idle.push(...liveness.excuses.unmatchedBy(history.latestOperations));
+  if (scenario.expect.mayStop !== undefined) idle.push(...liveness.waivers.unmatchedBy(history.latestOperations));
   const [first] = episodes;
   const isMeasured = scenario.expect.metrics.some(({ metric }) => [DECISION_TIME, QUORUM_TO_DECISION].includes(metric));
   if (isMeasured && first !== undefined && decision.atUs < first.startUs)

@@ -23,7 +23,7 @@ export function reportException(error: unknown, run: ObservedRun): void {
     checker.report({ kind: 'undecided', subject: 'run', property: STEPS, message: error.message.replace(/\.$/, '') });
   } else if (error instanceof ExampleError) {
     checker.record({ property: error.field, kind: 'safety', nodes: [], message: error.message, atUs: exception.atUs });
-  } else if (!hosted?.excuses(exception)) {
+  } else if (!hosted?.waives(exception)) {
     checker.record(exception);
     checker.cutShort('the run ended with an exception');
     return;
@@ -62,19 +62,19 @@ function unlistedCheck({ scenario: { protocol }, observers }: ObservedRun): stri
 }
 
 /** A server that has met a gap in the simulator is not to blame if it never serves. Returns true if that is the case. */
-export function excuseStall({ checker, hosted }: Observers, stall: Pick<Violation, 'nodes' | 'message'>): boolean {
-  if (!hosted?.excuses(stall)) return false;
+export function waiveStall({ checker, hosted }: Observers, stall: Pick<Violation, 'nodes' | 'message'>): boolean {
+  if (!hosted?.waives(stall)) return false;
   for (const overdue of [...checker.overdue]) checker.close(overdue);
   return true;
 }
 
-/** Excuses the missed deadlines of a run that has no other kind of failure. */
-export function excuseMissedDeadlines(observers: Observers): void {
+/** Waives the missed deadlines of a run that has no other kind of failure. */
+export function waiveMissedDeadlines(observers: Observers): void {
   const { standing, overdue } = observers.checker;
   if (overdue.length > 0 && standing.every(({ kind }) => kind === 'liveness'))
-    excuseStall(observers, overdue[0]!.violation);
+    waiveStall(observers, overdue[0]!.violation);
 }
 
-export function isExcusedByGap({ facts }: Observers['checker']): boolean {
+export function isWaivedByGap({ facts }: Observers['checker']): boolean {
   return facts.some((fact) => fact.property === NOT_SIMULATED && isUndecided(fact));
 }

@@ -37,7 +37,7 @@ function matches(text: string, failure: Failure, expect: Expectations): boolean 
   return withoutNumbers(cause).includes(withoutNumbers(text));
 }
 
-/** A name such as `progress` or `leader` is also a common word in exceptions, which it must not excuse. */
+/** A name such as `progress` or `leader` is also a common word in exceptions, which it must not match. */
 function isPropertyName(text: string, { always, eventually, violated }: Expectations): boolean {
   const isBuiltIn = [...genericProperties, ...livenessProperties].some(({ name }) => name === text);
   return (

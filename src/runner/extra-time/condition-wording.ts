@@ -7,7 +7,7 @@ import type { NodeId } from '../../sim/message.js';
 import type { Answer } from './answer.js';
 import type { Condition, Finding } from './condition-rules.js';
 import type { ExtraTime } from './extra-time.js';
-import { continuedUntil, excuseOf, explanationOf } from './stop-wording.js';
+import { continuedUntil, explanationOf, waiverOf } from './stop-wording.js';
 
 export function describeCondition(run: ExtraTime, condition: Condition, finding: Finding): Answer {
   const { obligation, definition } = condition;
@@ -18,14 +18,14 @@ export function describeCondition(run: ExtraTime, condition: Condition, finding:
   const { stop, miss } = finding;
   const { nodes, topics = {} } = miss;
   const { awaitsNoMessage } = definition;
-  const excuses = suggestedExcuses(run, condition, nodes);
-  const sentences = [`The run was ${continuedUntil(run)}`, ...explanationOf(run, obligation, stop, excuses)];
-  const message = excuseOf(run, obligation, stop) ?? `${miss.message} ${sentences.join('. ')}`;
+  const waivers = suggestedWaivers(run, condition, nodes);
+  const sentences = [`The run was ${continuedUntil(run)}`, ...explanationOf(run, obligation, stop, waivers)];
+  const message = waiverOf(run, obligation, stop) ?? `${miss.message} ${sentences.join('. ')}`;
   return { obligation, outcome: stop, message, nodes, topics, ...(awaitsNoMessage && { awaitsNoMessage }) };
 }
 
 /** Returns the entries of `mayStop` that would allow the stop of these nodes. */
-function suggestedExcuses(
+function suggestedWaivers(
   { simulation }: ExtraTime,
   { entry, definition }: Condition,
   nodes: readonly NodeId[],

@@ -1,5 +1,5 @@
 import { severityOf } from '../../verdicts/table.js';
-import { excuseStall } from '../checks/failures.js';
+import { waiveStall } from '../checks/failures.js';
 import type { Interruptible } from '../turns.js';
 import { kindOfOutcome } from '../verdict/obligation.js';
 import type { Answer } from './answer.js';
@@ -33,8 +33,8 @@ function reportAnswers({ observers }: ExtraTime, answers: readonly Answer[]): vo
       return;
     }
     // A real program is not to blame for a stop if it needed something that is not simulated.
-    const isExcused = severityOf(kind) === 'fail' && excuseStall(observers, { nodes: [], ...evidence });
-    if (!isExcused) checker.report({ kind, property: obligation.property, ...evidence });
+    const isWaived = severityOf(kind) === 'fail' && waiveStall(observers, { nodes: [], ...evidence });
+    if (!isWaived) checker.report({ kind, property: obligation.property, ...evidence });
   }
 }
 

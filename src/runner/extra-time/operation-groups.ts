@@ -28,16 +28,16 @@ export interface OperationGroup extends OperationFilter {
   /** The operation of the group that was invoked last before the run ended. */
   readonly latest: ClientOperation;
   /** The declaration that covers the group. */
-  readonly excuse: Partial<MayStop>;
+  readonly waiver: Partial<MayStop>;
 }
 
 /** How many groups are retried only because no client has tried them since the faults ended. */
 export const MOST_UNTRIED = 32;
 
-export function extentOf({ key, client, excuse }: OperationGroup): Extent {
+export function extentOf({ key, client, waiver }: OperationGroup): Extent {
   if (key !== undefined) return 'key';
   if (client !== undefined) return 'client';
-  return excuse.classes?.includes('all') ? 'everything' : 'type';
+  return waiver.classes?.includes('all') ? 'everything' : 'type';
 }
 
 export function includes(run: ExtraTime, group: OperationFilter, operation: ClientOperation): boolean {
@@ -112,18 +112,18 @@ function groupsOf(run: ExtraTime, isOnlyReads: boolean): readonly OperationGroup
   const types = typesOf(recent);
   const byType = latestOfEach(recent, ({ f }) => f).map((latest): OperationGroup => {
     const { f } = latest;
-    return { name: `'${f}' operations`, types: [f], needs: 'answer', latest, excuse: { operations: [f] } };
+    return { name: `'${f}' operations`, types: [f], needs: 'answer', latest, waiver: { operations: [f] } };
   });
   const byKey = latestOfEach(recent, ({ f, key }) => `${f} ${key}`).map((latest): OperationGroup => {
     const { f, key } = latest;
-    return { name: `'${f}' operations on ${key}`, types: [f], key, needs: 'answer', latest, excuse: { keys: [key] } };
+    return { name: `'${f}' operations on ${key}`, types: [f], key, needs: 'answer', latest, waiver: { keys: [key] } };
   });
   const ofClient = (latest: ClientOperation, thread?: string): OperationGroup => {
     const { client } = latest;
     const node = simulation.nameOf(client);
     const owner = thread === undefined ? node : `process ${thread} on ${node}`;
-    const excuse = { clients: [node] };
-    return { name: `the operations of ${owner}`, owner, types, client, thread, needs: 'response', latest, excuse };
+    const waiver = { clients: [node] };
+    return { name: `the operations of ${owner}`, owner, types, client, thread, needs: 'response', latest, waiver };
   };
   const byClient = latestOfEach(recent, ({ client }) => client).map((latest) => ofClient(latest));
   const reported = scenario.clients.from === undefined ? [] : observers.history.operations.reverse().filter(isChecked);
@@ -168,6 +168,6 @@ function asOneGroup(
     isOfUpdates: word === 'updates',
     needs,
     latest,
-    excuse: { classes: [word] },
+    waiver: { classes: [word] },
   }));
 }

@@ -88,13 +88,13 @@ export class Retries {
 
 /** Makes a client try an operation as soon as it is free. */
 export function retry(run: ExtraTime, client: NodeId, command: ClientCommand): void {
-  const { simulation, scenario, observers, excuses } = run;
+  const { simulation, scenario, observers, waivers } = run;
   const { recoveryPeriodUs } = run.limits;
   // An operation of the run itself must complete, unless it may rightly have stopped. No other may hold up its client.
   const isInTheWay = (operation: ClientOperation) =>
     operation.client === client &&
     operation.invokedUs + recoveryPeriodUs < simulation.now() &&
-    (operation.invokedUs > run.endUs || excuses.coversOperation(operation) || run.tolerance === 'unknown');
+    (operation.invokedUs > run.endUs || waivers.coversOperation(operation) || run.tolerance === 'unknown');
   const interrupts = !scenario.clients.isOpen && observers.history.inFlight.some(isInTheWay);
   run.tell(client, interrupts ? 'onCommand' : 'onRetry', command);
 }

@@ -30,42 +30,42 @@ export function* retryOperations(run: ExtraTime): Interruptible<readonly Answer[
   const isOnlyReads = obligation.property === readsConverge.name;
   const { open, omitted } = openGroups(run, isOnlyReads);
   const works = yield* recovery.check(open);
-  const excuse = isOnlyReads ? null : whyAllAreExcused(run, recovery.beyondTolerance);
-  if (excuse !== null) run.observers.liveness.checks.excuse(progress.name, excuse);
+  const waiver = isOnlyReads ? null : whyAllAreWaived(run, recovery.beyondTolerance);
+  if (waiver !== null) run.observers.liveness.checks.waive(progress.name, waiver);
   if (works && omitted.length > 0) reportOmitted(run, obligation, omitted);
   const silent = works && !isOnlyReads ? yield* checkSilentServers(run, obligation) : [];
   const hasFailed = recovery.answers.some(
     ({ outcome }) => outcome.kind === 'stopped' && isFailure(obligation, outcome),
   );
   if (run.simulation.now() > fromUs && run.canContinue && !hasFailed) reportUncheckedResults(run, open, fromUs);
-  const missed = checker.overdue.map((overdue) => explainMiss(run, obligation, overdue, recovery.unexcused));
+  const missed = checker.overdue.map((overdue) => explainMiss(run, obligation, overdue, recovery.unwaived));
   return [...missed, ...recovery.answers, ...silent];
 }
 
 /** Returns null if `progress` demands something of at least one operation. */
-function whyAllAreExcused(run: ExtraTime, stopped: readonly OperationGroup[]): string | null {
-  const { scenario, excuses, observers } = run;
+function whyAllAreWaived(run: ExtraTime, stopped: readonly OperationGroup[]): string | null {
+  const { scenario, waivers, observers } = run;
   const lastWhere = (matches: (operation: ClientOperation) => boolean) => observers.history.findLast(matches);
   if (lastWhere(() => true) === undefined) return null;
-  if (lastWhere((each) => !excuses.coversOperation(each)) === undefined)
+  if (lastWhere((each) => !waivers.coversOperation(each)) === undefined)
     return "'expect.mayStop' covers every operation";
-  // A stop at the end of the run does not excuse an earlier deadline.
+  // A stop at the end of the run does not waive an earlier deadline.
   const deadlines = scenario.expect.eventually.filter(({ property }) => property === progress.name);
   if (deadlines.some(({ after }) => after.kind !== 'settle')) return null;
   const isRequired = (each: ClientOperation) =>
-    !excuses.coversOperation(each) && !stopped.some((group) => includes(run, group, each));
+    !waivers.coversOperation(each) && !stopped.some((group) => includes(run, group, each));
   return lastWhere(isRequired) === undefined ? beyondTolerance(excessOf(run)) : null;
 }
 
 /** Answers a missed deadline of `progress` with what the retries have shown. */
 function explainMiss(
-  { excuses }: ExtraTime,
+  { waivers }: ExtraTime,
   obligation: Obligation,
   overdue: Overdue,
   stopped: readonly OperationGroup[],
 ): Answer {
   const hasLostOnlyKeys = stopped.length > 0 && stopped.every((group) => extentOf(group) === 'key');
-  const remedy = excuses.suggest(stopped.map(({ excuse }) => excuse));
+  const remedy = waivers.suggest(stopped.map(({ waiver }) => waiver));
   const message = [overdue.violation.message, remedy ?? []].flat().join(' ');
   return { obligation, outcome: { kind: 'missed', hasLostOnlyKeys }, overdue, message };
 }

@@ -2,13 +2,13 @@
 
 import type { NodeId } from '../../sim/message.js';
 import type { Interruptible } from '../turns.js';
-import { isExcused, type Obligation, type Stop } from '../verdict/obligation.js';
+import { isWaived, type Obligation, type Stop } from '../verdict/obligation.js';
 import type { Answer } from './answer.js';
 import type { ExtraTime } from './extra-time.js';
 import { pursue } from './goal.js';
 import { typesOf } from './operation-groups.js';
 import { retry } from './retries.js';
-import { continuedUntil, excuseOf, explanationOf } from './stop-wording.js';
+import { continuedUntil, explanationOf, waiverOf } from './stop-wording.js';
 
 /** Sends requests to each running server that has not responded since a request to it timed out. */
 export function* checkSilentServers(run: ExtraTime, obligation: Obligation): Interruptible<readonly Answer[]> {
@@ -17,16 +17,16 @@ export function* checkSilentServers(run: ExtraTime, obligation: Obligation): Int
   const answers: Answer[] = [];
   for (const server of runningAmong(run, contacts.silent)) {
     if ((yield* responds(run, server, recoveryPeriodUs)) || !run.canContinue) continue;
-    const isDeclared = run.excuses.coversNode('servers', server);
+    const isDeclared = run.waivers.coversNode('servers', server);
     const seen: Stop = {
       kind: 'stopped',
       isDeclared,
       tolerance: run.toleranceFor(obligation.property),
       isUnconfirmed: true,
     };
-    const isByDesign = !isExcused(obligation, seen) && (yield* hasRoleThatIgnoresClients(yield* run.control()));
+    const isByDesign = !isWaived(obligation, seen) && (yield* hasRoleThatIgnoresClients(yield* run.control()));
     const stop = { ...seen, isByDesign };
-    const furtherUs = isExcused(obligation, stop) ? 0 : giveUpUs - recoveryPeriodUs;
+    const furtherUs = isWaived(obligation, stop) ? 0 : giveUpUs - recoveryPeriodUs;
     if ((yield* responds(run, server, furtherUs)) || !run.canContinue) continue;
 
     const name = simulation.nameOf(server);
@@ -40,10 +40,10 @@ export function* checkSilentServers(run: ExtraTime, obligation: Obligation): Int
       obligation,
       outcome: stop,
       symptom: 'silent-server',
-      message: excuseOf(run, obligation, stop, name) ?? [account, ...explanation].join('. '),
+      message: waiverOf(run, obligation, stop, name) ?? [account, ...explanation].join('. '),
     });
-    // An excuse that is not declared applies to the other servers too.
-    if (isExcused(obligation, stop) && !isDeclared) break;
+    // A waiver that is not declared applies to the other servers too.
+    if (isWaived(obligation, stop) && !isDeclared) break;
   }
   return answers;
 }

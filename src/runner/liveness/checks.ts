@@ -31,7 +31,7 @@ export class Checks {
   private readonly exemptions = new Map<string, string>();
   /** Why each property could not have failed. The reason is null once a window could have. */
   private readonly unfailable = new Map<string, string | null>();
-  private readonly excused = new Map<string, string>();
+  private readonly waived = new Map<string, string>();
   private readonly copies = new Map<number, Window>();
   private windowCount = 0;
 
@@ -49,7 +49,7 @@ export class Checks {
     const exempted = [...this.exemptions].map(
       ([property, message]): SeedFact => ({ kind: 'may-stop', subject: 'role', property, message }),
     );
-    const unfailable = [...this.unfailable, ...this.excused].flatMap(([property, why]) =>
+    const unfailable = [...this.unfailable, ...this.waived].flatMap(([property, why]) =>
       why === null ? [] : idleFact('comparison', property, why),
     );
     return [...exempted, ...unfailable];
@@ -91,8 +91,8 @@ export class Checks {
   }
 
   /** Records that a property demands nothing in this run, whatever the outcomes of its windows are. */
-  excuse(property: string, why: string): void {
-    this.excused.set(property, why);
+  waive(property: string, why: string): void {
+    this.waived.set(property, why);
   }
 
   /** A monitor may change its window, or use it as a key, so it gets the same copy until the deadline moves. */

@@ -1,5 +1,5 @@
 import type { Microseconds } from '../../sim/message.js';
-import { excuseMissedDeadlines } from '../checks/failures.js';
+import { waiveMissedDeadlines } from '../checks/failures.js';
 import type { LiveRun } from '../live-run.js';
 
 /** Sets the clock to the end of the settle phase, and runs the checks that need the whole run. The nodes stay up. */
@@ -9,7 +9,7 @@ export function finish(run: LiveRun): void {
   if (!run.hasEndedEarly) observers.hosted?.checkPrograms();
   // A loss that is found after the end gets no further time for a repair.
   observers.checker.repairable = [];
-  if (!run.hasFailed) excuseMissedDeadlines(observers);
+  if (!run.hasFailed) waiveMissedDeadlines(observers);
   observers.hosted?.onFinished();
 }
 

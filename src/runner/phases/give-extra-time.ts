@@ -2,7 +2,7 @@
 // faults or random loss, for as long as a question is open.
 
 import { hostOf } from '../../plugin/host-of.js';
-import { isExcusedByGap } from '../checks/failures.js';
+import { isWaivedByGap } from '../checks/failures.js';
 import { RunawayGuard } from '../checks/runaway-guard.js';
 import { conditionsOf } from '../extra-time/conditions.js';
 import { runExperiments } from '../extra-time/experiments.js';
@@ -28,7 +28,7 @@ export function* giveExtraTime(run: LiveRun, control: Control, watch: ExtraTimeW
 /** Returns false if a finished run cannot be continued, or certainly need not be. */
 export function mayLeaveQuestions({ scenario, observers }: LiveRun): boolean {
   const { protocol, options } = scenario;
-  if (isExcusedByGap(observers.checker) || protocol.keepsRealTime?.(options)) return false;
+  if (isWaivedByGap(observers.checker) || protocol.keepsRealTime?.(options)) return false;
   // Many runs of Paxos or a detector are so short that setting up the extra time would show in their cost.
   const hasOperationsOrTests = observers.history.length > 0 || hostOf(protocol).hasTests;
   return hasOperationsOrTests || observers.checker.overdue.length > 0 || conditionsOf(scenario).length > 0;

@@ -1,6 +1,6 @@
 import { progress } from '../../checkers/liveness/progress.js';
 import type { MayStop, Scenario } from '../../scenario/scenario.js';
-import { declaredNames, lineFor, unionOf } from '../liveness/excuses.js';
+import { declaredNames, lineFor, unionOf } from '../liveness/waivers.js';
 import type { RunResult } from '../run-result.js';
 import type { Fact } from '../verdict/facts.js';
 import { isStop } from '../verdict/seed-facts.js';

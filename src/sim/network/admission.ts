@@ -43,7 +43,7 @@ export class Admission {
 
   /** On a FIFO link, a message must not overtake one that a fault is delaying. */
   private queueBehindDelayedMessage(event: SimulationEvent): Outcome {
-    if (!this.network.hasObstacles) return 'admitted';
+    if (!this.network.hasBlockedOrFifoLinks) return 'admitted';
     const heldUntil = this.network.touched(event.from, event.node)?.heldUntil ?? 0;
     return heldUntil > this.core.time ? this.requeue(event, heldUntil) : 'admitted';
   }

@@ -79,14 +79,14 @@ export class ServiceManager {
   }
 
   /** Notes that a program has survived its disk errors, so that they no longer explain an exit. */
-  endExitExcuse(node: NodeId): void {
-    this.core.machines[node]!.disk.health.excusesExit = false;
+  endExitWaiver(node: NodeId): void {
+    this.core.machines[node]!.disk.health.waivesExit = false;
   }
 
   /** Notes that a program may have survived its disk errors. */
-  doubtExitExcuse(node: NodeId): void {
+  doubtExitWaiver(node: NodeId): void {
     const { health } = this.core.machines[node]!.disk;
-    if (health.excusesExit) health.excusesExit = 'in doubt';
+    if (health.waivesExit) health.waivesExit = 'in doubt';
   }
 
   onSettle(): void {

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { Diagnostic, ExpectationResult, RunResult, Verdict } from '../../../src/runner/result.js';
 import { deniedWarnings, diagnosticOf, unmetVerdict } from '../../../src/runner/verdict/facts.js';
 import {
-  isExcused,
+  isWaived,
   kindOfOutcome,
   type Obligation,
   type Outcome,
@@ -159,7 +159,7 @@ it.each<[Obligation['source'], Partial<Stop>, string]>([
 ])('a stop of a %s property with %j is %s', (source, given, kind) => {
   const stop: Stop = { kind: 'stopped', isDeclared: false, tolerance: 'tolerated', ...given };
   expect(kindOfOutcome(obligationFrom(source), stop)).toBe(kind);
-  expect(isExcused(obligationFrom(source), stop)).toBe(kind === 'may-stop' || kind === 'same-in-control');
+  expect(isWaived(obligationFrom(source), stop)).toBe(kind === 'may-stop' || kind === 'same-in-control');
 });
 
 it.each<[Obligation['source'], Outcome, string | null]>([

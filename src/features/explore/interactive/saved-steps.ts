@@ -15,7 +15,7 @@ import { eventsOf, stepsOfSession } from './steps-of-session.js';
 const SECOND_US = 1_000_000;
 
 /** A scenario file, or the reason why no steps give the same run. */
-export type SavedSteps = { readonly text: string } | { readonly obstacle: string };
+export type SavedSteps = { readonly text: string } | { readonly whyNot: string };
 
 /**
  * Writes a hands-on session as a scenario with `steps`, and checks that its run has the same events.
@@ -24,21 +24,21 @@ export type SavedSteps = { readonly text: string } | { readonly obstacle: string
  */
 export function scenarioWithSteps(session: HandsOnSession, document: Document, registry: Registry): SavedSteps {
   const { takeover, steps: earlier } = session.origin;
-  if (takeover === undefined || earlier.length > 0) return { obstacle: 'it continues a saved schedule' };
+  if (takeover === undefined || earlier.length > 0) return { whyNot: 'it continues a saved schedule' };
   if (session.scenario.run.start.max > 0)
-    return { obstacle: "steps need all nodes to start at time 0, unlike 'run.start'" };
+    return { whyNot: "steps need all nodes to start at time 0, unlike 'run.start'" };
   const fault = session.trace.slice(0, session.rowsAtStart).find(({ kind }) => kind === 'fault');
   const hasTimedFaults = session.scenario.faults.length > 0 || session.scenario.nemesis !== null;
   if (fault !== undefined && hasTimedFaults)
-    return { obstacle: `the scenario's ${fault.verb} at ${instant(fault.timeUs)} precedes your first action` };
+    return { whyNot: `the scenario's ${fault.verb} at ${instant(fault.timeUs)} precedes your first action` };
   try {
     const text = textOf(session, takeover, document);
     const { scenarios, problems } = loadScenarios({ file: '', text, registry });
-    const obstacle = problems[0]?.message ?? differenceOf(session, scenarios[0]!, takeover);
-    return obstacle === null ? { text } : { obstacle };
+    const whyNot = problems[0]?.message ?? differenceOf(session, scenarios[0]!, takeover);
+    return whyNot === null ? { text } : { whyNot };
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
-    return { obstacle: 'they would give other events before your first action' };
+    return { whyNot: 'they would give other events before your first action' };
   }
 }
 

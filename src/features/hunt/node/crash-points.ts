@@ -318,7 +318,7 @@ class PointSearch {
     if (result.verdict === 'inconclusive') this.undecided ??= { document, result };
   }
 
-  /** The tally excuses a few runs without enough operations, but here each of them leaves a point unchecked. */
+  /** The tally allows a few runs without enough operations, but here each of them leaves a point unchecked. */
   private noteUnchecked({ faults }: Attempt, { result }: PointRun): void {
     if (this.facts.some(({ kind }) => kind === 'points-not-tried')) return;
     const remedy = result.inconclusive[0]?.why ?? 'The last fault did not fire. Try run --check-determinism';

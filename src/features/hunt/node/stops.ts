@@ -6,7 +6,7 @@ import type { HuntResult, StopFinding } from '../generate/result.js';
 import type { FirstStop } from '../generate/tally.js';
 import { type FindingsPlan, shrunkDraft, warn } from './findings.js';
 
-/** Saves the stops, and shrinks those without an excuse, the most severe first. */
+/** Saves the stops, and shrinks those without a waiver, the most severe first. */
 export async function stopFindingsOf(stops: Iterable<FirstStop>, plan: FindingsPlan): Promise<readonly StopFinding[]> {
   const ordered = [...stops].sort((a, b) => STOPS.indexOf(a.kind) - STOPS.indexOf(b.kind));
   const findings: StopFinding[] = [];
@@ -23,7 +23,7 @@ async function findingOfStop(stop: FirstStop, budgetMs: number, plan: FindingsPl
   const severity = severityOf(kind);
   const directory = plan.outputDir === null ? null : new Corpus(plan.outputDir, null);
   const shrinking = {
-    // The hunt passes despite an excused stop, so the time is better spent on new seeds.
+    // The hunt passes despite a waived stop, so the time is better spent on new seeds.
     budgetMs: severity === 'note' ? 0 : budgetMs,
     output: directory?.pathOf(`${name}.yaml`),
     stop: { kind, property },

@@ -24,7 +24,7 @@ export class FileErrors {
 
   private noteError(code: FileFault['code'], path: string): void {
     const fault = this.faultOn(code, { path, isVolatile: false });
-    if (fault?.mayExit) this.device.health.excusesExit = true;
+    if (fault?.mayExit) this.device.health.waivesExit = true;
     if (fault?.once) endErrors(this.device.health, fault.id);
     this.device.onError?.();
   }
@@ -35,7 +35,7 @@ export class FileErrors {
 
   /** A program may treat a short write as the error, or get ENOSPC when it writes the rest. */
   noteShortWrite(file: RegularFile): void {
-    if (this.faultOn('ENOSPC', file)?.mayExit) this.device.health.excusesExit = true;
+    if (this.faultOn('ENOSPC', file)?.mayExit) this.device.health.waivesExit = true;
     this.device.onError?.();
   }
 

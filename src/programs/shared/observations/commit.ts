@@ -45,7 +45,7 @@ class ReportedLedger extends Ledger {
 /** A program's timeouts and rollbacks are invisible, so it names them as the `cause` of an abort. */
 class ReportedAborts extends AbortValidity {
   override onTransactionDecided(node: NodeId, decided: Decided): void {
-    if ('cause' in decided) this.excuse(decided.transaction);
+    if ('cause' in decided) this.waive(decided.transaction);
     else super.onTransactionDecided(node, decided);
   }
 }

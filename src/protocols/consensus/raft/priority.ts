@@ -1,6 +1,6 @@
 import type { Reply } from '../../../models/client.js';
 import type { Microseconds, NodeId } from '../../../sim/message.js';
-import type { BlockedCluster, Obstacles } from '../../kit/obstacles.js';
+import type { BlockedCluster, OutageCauses } from '../../kit/outage-causes.js';
 import { DEFAULT_PRIORITY, NO_PRIORITY } from '../../kit/process-options.js';
 import { Feature } from './feature.js';
 import type { AppendEntriesReply, RaftMessage } from './messages.js';
@@ -121,7 +121,7 @@ export class LowPriority extends Feature {
 }
 
 /** What blocks Raft if some servers never lead. */
-export const priorityObstacles: Obstacles = { noSuccessor: (_marks, cluster) => noElectableServer(cluster) };
+export const priorityOutageCauses: OutageCauses = { noSuccessor: (_marks, cluster) => noElectableServer(cluster) };
 
 function noElectableServer(cluster: BlockedCluster): string | null {
   const running = cluster.members.filter((node) => cluster.isRunning(node));

@@ -105,11 +105,11 @@ it.each([
   ['fault ENOSPC; kill; write f x 5000', 'ok', 0, 1, undefined],
   ['fault EIO; write a x', 'ok', 0, 1, undefined],
   ['fault EIO f once may-exit; write f x; sync', 'ok', 1, 0, true],
-])('"%s" gives %s, reports %i errors, leaves %i faults, and excuses an exit: %s', (script, ...expected) => {
+])('"%s" gives %s, reports %i errors, leaves %i faults, and waives an exit: %s', (script, ...expected) => {
   const shell = shellAfter('');
   const code = codeOf(() => shell.run(script));
-  const { errors, excusesExit } = shell.disk.health;
-  expect([code, shell.reportedErrors, errors.length, excusesExit]).toEqual(expected);
+  const { errors, waivesExit } = shell.disk.health;
+  expect([code, shell.reportedErrors, errors.length, waivesExit]).toEqual(expected);
 });
 
 it.each([

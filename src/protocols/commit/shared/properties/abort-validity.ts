@@ -50,7 +50,7 @@ export class AbortValidity
     this.begun.set(transaction, { by, atUs: this.context.world.now() });
   }
 
-  protected excuse(transaction: TransactionId): void {
+  protected waive(transaction: TransactionId): void {
     this.begun.delete(transaction);
   }
 

@@ -29,7 +29,7 @@ export interface BlockedCluster {
   /** Whether any node reached this mark at any time of the run. */
   hasReached(mark: string): boolean;
   nameOf(node: NodeId): string;
-  /** Records that a setting explains the obstacle, and returns its name for the sentence. */
+  /** Records that a setting explains the cause, and returns its name for the sentence. */
   blame(setting: string): string;
   optionsOf(node: NodeId): Readonly<Record<string, unknown>>;
   /** A node's state at the end of the run. Returns null if the node is down then, or if a leader was elected after this time. */
@@ -48,22 +48,22 @@ export interface BlockedCluster {
   suspendedAmong(nodes: readonly NodeId[]): string | null;
 }
 
-/** Returns one sentence, or null if this obstacle was not present. */
-export type Obstacle = (cluster: BlockedCluster) => string | null;
+/** Returns one sentence, or null if this cause was not present. */
+export type OutageCause = (cluster: BlockedCluster) => string | null;
 
 /**
  * What can block a family of protocols. The runner tries the members in this order, between the causes that any protocol
  * can have, and reports the first sentence.
  */
-export interface Obstacles {
+export interface OutageCauses {
   /** Too few of the nodes that the protocol needs can work. A new leader would not help. */
-  readonly missingNodes?: Obstacle;
+  readonly missingNodes?: OutageCause;
   /** How long a successor must wait for the lease of a lost leader. */
   readonly leaseUs?: (cluster: BlockedCluster) => Microseconds;
   /** Why no node replaced a leader that was suspected, as a clause that follows "because". */
   readonly noSuccessor?: (marks: readonly AppointerMark[], cluster: BlockedCluster) => string | null;
   /** The leader works, but waits for a node that does not. */
-  readonly awaitedNode?: Obstacle;
+  readonly awaitedNode?: OutageCause;
   /** The nodes and the network work, but the protocol's own state blocks it. */
-  readonly stuckState?: Obstacle;
+  readonly stuckState?: OutageCause;
 }

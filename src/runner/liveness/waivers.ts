@@ -7,9 +7,9 @@ import { idleFact, type SeedFact } from '../verdict/seed-facts.js';
 
 const NOTHING: MayStop = { classes: [], operations: [], keys: [], clients: [], servers: [] };
 
-/** What a scenario's `expect.mayStop` excuses. */
-export class Excuses {
-  /** The declaration that would also cover the stops that were reported without an excuse. */
+/** What a scenario's `expect.mayStop` waives. */
+export class Waivers {
+  /** The declaration that would also cover the stops that were reported without a waiver. */
   suggested: MayStop | null = null;
   private readonly scenario: Scenario;
   private readonly world: World;
@@ -38,7 +38,7 @@ export class Excuses {
     return this.coversAll || this.declared[list].some((name) => names.includes(name));
   }
 
-  /** Records stops that have no excuse. Returns how to excuse all such stops of the run, or null if the user cannot. */
+  /** Records stops that have no waiver. Returns how to waive all such stops of the run, or null if the user cannot. */
   suggest(further: readonly Partial<MayStop>[]): string | null {
     if (further.length === 0 || this.scenario.expect.areFixed) return null;
     this.suggested = unionOf([this.suggested ?? this.declared, ...further]);

@@ -1,8 +1,8 @@
 import type { AppointerMark } from '../../../metrics/timeline/timeline.js';
-import type { BlockedCluster, Obstacles } from '../../kit/obstacles.js';
+import type { BlockedCluster, OutageCauses } from '../../kit/outage-causes.js';
 
 /** What blocks a protocol in which a view service appoints the leader. */
-export const viewObstacles: Obstacles = {
+export const viewOutageCauses: OutageCauses = {
   missingNodes: (cluster) => noViewService(cluster) ?? tooFewInSync(cluster),
   leaseUs: ({ options }) => Number(options.lease),
   noSuccessor,

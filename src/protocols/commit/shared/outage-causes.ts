@@ -1,10 +1,10 @@
-import type { BlockedCluster, Obstacles } from '../../kit/obstacles.js';
+import type { BlockedCluster, OutageCauses } from '../../kit/outage-causes.js';
 
 export const ABANDONED_DECISION: string =
   "the coordinator used up 'decisionRetries' and abandoned a decision, and a participant stayed in doubt until the end of the run";
 
 /** What blocks a protocol for atomic commit. */
-export const commitObstacles: Obstacles = { missingNodes: blockedCommit, stuckState: lastingDoubt };
+export const commitOutageCauses: OutageCauses = { missingNodes: blockedCommit, stuckState: lastingDoubt };
 
 function blockedCommit(cluster: BlockedCluster): string | null {
   const { protocol, members, timesInDoubt, outageThresholdUs } = cluster;

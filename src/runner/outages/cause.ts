@@ -1,5 +1,5 @@
 // Says in one sentence what kept a cluster from working at a given time, where the timeline shows it. This file
-// has the causes that any protocol can have, and `protocols/obstacles.ts` adds those of its family.
+// has the causes that any protocol can have, and `protocols/outage-causes.ts` adds those of its family.
 
 import { describeFault } from '../../faults/describe-fault.js';
 import { pause } from '../../faults/verbs/pause.js';
@@ -10,8 +10,8 @@ import { areLinked, hasQuorum } from '../../metrics/timeline/reach.js';
 import { type ClusterState, stateAt } from '../../metrics/timeline/timeline.js';
 import { isFailover, type Vacancy, vacanciesOf } from '../../metrics/timeline/vacancies.js';
 import { blockingTermination } from '../../protocols/commit/shared/properties/termination.js';
-import type { BlockedCluster, Obstacles } from '../../protocols/kit/obstacles.js';
-import { obstaclesOf } from '../../protocols/obstacles.js';
+import type { BlockedCluster, OutageCauses } from '../../protocols/kit/outage-causes.js';
+import { outageCausesOf } from '../../protocols/outage-causes.js';
 import { recoveryTimeoutsOf } from '../../scenario/recovery-allowance.js';
 import { optionsFor } from '../../scenario/server-plans.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
@@ -33,8 +33,8 @@ interface Moment extends ObservedRun {
   readonly explainedUs: Microseconds;
 }
 
-/** @param blamed receives the setting that explains the obstacle, if there is one */
-export function obstacleAt(
+/** @param blamed receives the setting that explains the cause, if there is one */
+export function causeAt(
   timeUs: Microseconds,
   stall: RunViolation | null,
   run: ObservedRun,
@@ -47,7 +47,7 @@ export function obstacleAt(
   const vacancies = vacanciesOf(timeline, run.scenario.expect.outageThresholdUs);
   const moment = { ...run, timeUs, stall, explainedUs, metrics, vacancies, state: stateAt(timeline, timeUs) };
   const cluster = clusterAt(moment, blamed);
-  const families = obstaclesOf(cluster);
+  const families = outageCausesOf(cluster);
   const own = (stage: 'missingNodes' | 'awaitedNode' | 'stuckState') =>
     families.map((family) => family[stage]?.(cluster)).find((sentence) => sentence != null);
   return (
@@ -139,7 +139,7 @@ function leaderAt({ observers, timeUs }: Moment): NodeId | undefined {
 }
 
 /** Says how long the steps of the failover took. The times are those of the vacancy, which the metrics measure too. */
-function lostLeader(moment: Moment, cluster: BlockedCluster, families: readonly Obstacles[]): string | null {
+function lostLeader(moment: Moment, cluster: BlockedCluster, families: readonly OutageCauses[]): string | null {
   const { observers, simulation, scenario, timeUs, vacancies } = moment;
   const { leader } = cluster;
   const trouble = leader === undefined ? null : troubleOf(leader, moment);

@@ -1,8 +1,8 @@
 import type { NodeId } from '../../../sim/message.js';
-import type { BlockedCluster, Obstacles } from '../../kit/obstacles.js';
+import type { BlockedCluster, OutageCauses } from '../../kit/outage-causes.js';
 
 /** What blocks a protocol that needs a quorum for an election or a ballot. */
-export const consensusObstacles: Obstacles = {
+export const consensusOutageCauses: OutageCauses = {
   missingNodes: (cluster) =>
     noFlexibleQuorum(cluster) ?? noMajority(cluster) ?? noProposer(cluster) ?? proposersCutOff(cluster),
 };

@@ -5,7 +5,7 @@ import type { Message, NodeId } from '../../sim/message.js';
 import type { Simulation } from '../../sim/simulation.js';
 import { isRead } from '../../workloads/workload.js';
 
-export function excusesExits({ faults, nemesis }: Scenario): boolean {
+export function waivesExits({ faults, nemesis }: Scenario): boolean {
   return [...faults, ...(nemesis?.entries ?? [])].some(({ modifiers }) => modifiers['may-exit'] === true);
 }
 
@@ -16,10 +16,10 @@ interface Update {
 }
 
 /**
- * Ends the excuse of `may-exit` once a program has completed an update that began after the disk error. Reads do not
+ * Ends the waiver of `may-exit` once a program has completed an update that began after the disk error. Reads do not
  * count, because other threads may serve them while a program shuts down.
  */
-export class ExitExcuses implements Listener {
+export class ExitWaivers implements Listener {
   private readonly simulation: () => Simulation;
   private readonly workload: Scenario['clients']['workload'];
   /** The updates in flight that began after the last disk error, by process. */
@@ -51,10 +51,10 @@ export class ExitExcuses implements Listener {
     if (update === undefined) return;
     this.updates.delete(process);
     const { serviceManager } = this.simulation();
-    serviceManager.endExitExcuse(client);
+    serviceManager.endExitWaiver(client);
     const servers = this.possibleServers(update);
-    if (servers.length === 1) serviceManager.endExitExcuse(servers[0]!);
-    else for (const server of servers) serviceManager.doubtExitExcuse(server);
+    if (servers.length === 1) serviceManager.endExitWaiver(servers[0]!);
+    else for (const server of servers) serviceManager.doubtExitWaiver(server);
   }
 
   onFail(_client: NodeId, { process }: Observations['fail']): void {
