@@ -107,8 +107,8 @@ export const glossary: Readonly<Record<string, string>> = {
   history: 'The invocations and responses of all client operations in a run.',
   observation: 'An event that a node reports to the checkers, such as becoming leader.',
   trace: 'All events of a run, in order. `splitbrain replay` prints it.',
-  account:
-    'The list of the checks that a scenario would usually have, and that got no verdict. A report prints it under `not checked`.',
+  unchecked:
+    'A check is unchecked if the scenario would usually have it, and it got no verdict. A report lists it under `not checked`.',
   artifact: 'A JSON file with the scenario, seed and overrides needed to replay a failure.',
   shrinking: 'Reducing a failing scenario while preserving the violation.',
   matrix: 'A list of values for each of several parameters. Each combination of values runs as a separate scenario.',
@@ -177,6 +177,7 @@ const related: Readonly<Record<string, readonly string[]>> = {
   leader: ['office', 'office holder', 'leadership'],
   'planted bug': ['mistake'],
   counterexample: ['story'],
+  unchecked: ['account'],
   'bundled scenario': ['gallery'],
   'generated scenario': ['world'],
   world: ['engine'],

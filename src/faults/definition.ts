@@ -9,7 +9,7 @@ import type { Simulation } from '../sim/simulation.js';
 import type { Episode } from './episode.js';
 import type { FaultEntry, SubjectKind } from './fault.js';
 import type { Hit } from './hit.js';
-import type { Cast } from './targets.js';
+import type { TargetContext } from './targets.js';
 
 /**
  * Modifier values that refer to a protocol option, a planted bug, a node or a process. These values can be resolved
@@ -196,7 +196,7 @@ export interface FaultDefinition<Kind extends SubjectKind = SubjectKind, M exten
    * Resolves the fault's targets. If this method returns null, the fault waits until a target exists. By default, the
    * targets come from the value that follows the verb.
    */
-  hit?(cast: Cast, entry: FaultEntry<Kind, Given<M>>): Hit | null;
+  hit?(context: TargetContext, entry: FaultEntry<Kind, Given<M>>): Hit | null;
   start?(simulation: Simulation, episode: Episode<Kind, Given<M>>): void;
   end?(simulation: Simulation, episode: Episode<Kind, Given<M>>): void;
   /**

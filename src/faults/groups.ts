@@ -1,7 +1,7 @@
 import type { NodeId } from '../sim/message.js';
 import { drawIndex, drawSome } from '../sim/random/random.js';
 import type { Groups } from './fault.js';
-import { type Cast, resolveGroups } from './targets.js';
+import { resolveGroups, type TargetContext } from './targets.js';
 
 /** A directed pair of nodes. */
 export type Pair = readonly [from: NodeId, to: NodeId];
@@ -9,18 +9,18 @@ export type Pair = readonly [from: NodeId, to: NodeId];
 interface Shape {
   readonly about: string;
   /** The links to cut. `shuffled` lists the members in random order. */
-  readonly cut: (cast: Cast, shuffled: readonly NodeId[]) => readonly Pair[];
+  readonly cut: (context: TargetContext, shuffled: readonly NodeId[]) => readonly Pair[];
 }
 
 /** Named partition shapes. Nodes are assigned to groups at random when the fault starts. */
 export const groupShapes = {
   halves: {
     about: 'two random groups of equal size, or as equal as possible',
-    cut: (cast, shuffled) => split(cast, shuffled, Math.floor(shuffled.length / 2)),
+    cut: (context, shuffled) => split(context, shuffled, Math.floor(shuffled.length / 2)),
   },
   'majority-minority': {
     about: 'a random majority on one side and the remaining nodes on the other',
-    cut: (cast, shuffled) => split(cast, shuffled, Math.floor((shuffled.length - 1) / 2)),
+    cut: (context, shuffled) => split(context, shuffled, Math.floor((shuffled.length - 1) / 2)),
   },
   'majorities-ring': {
     about: 'every node reaches a majority, and no two nodes reach the same majority',
@@ -35,16 +35,17 @@ export const groupShapes = {
   },
   random: {
     about: 'two random groups of any size',
-    cut: (cast, shuffled) => split(cast, shuffled, 1 + drawIndex(cast.random, Math.max(1, shuffled.length - 1))),
+    cut: (context, shuffled) =>
+      split(context, shuffled, 1 + drawIndex(context.random, Math.max(1, shuffled.length - 1))),
   },
   jepsen: {
     about:
       "one of Jepsen's four partitions, chosen at random: one node, less than a third of the nodes, `halves` or `majorities-ring`. A small cluster skips any partition that would cut no link",
-    cut: (cast, shuffled) => {
+    cut: (context, shuffled) => {
       const { length } = shuffled;
       const sizes = [1, Math.floor((length - 1) / 3), Math.floor(length / 2)].filter((each) => each > 0);
-      const size = sizes[drawIndex(cast.random, sizes.length + (length > 2 ? 1 : 0))];
-      if (size !== undefined) return split(cast, shuffled, size);
+      const size = sizes[drawIndex(context.random, sizes.length + (length > 2 ? 1 : 0))];
+      if (size !== undefined) return split(context, shuffled, size);
       // In Jepsen's ring of three, each node loses the messages of its successor.
       return length === 3 ? shuffled.map((node, index) => [shuffled[(index + 1) % 3]!, node]) : ring(shuffled);
     },
@@ -57,10 +58,10 @@ export const basicShapes = Object.keys(groupShapes).filter((name) => name !== 'j
 /**
  * Returns the links between the groups of a partition. The result is empty if a group names a role that no node holds.
  */
-export function cutBy(cast: Cast, groups: Groups): readonly Pair[] {
-  if (groups.kind === 'groups') return between(resolveGroups(cast, groups.groups) ?? []);
-  const { members, random } = cast;
-  return groupShapes[groups.shape].cut(cast, drawSome(random, members, members.length));
+export function cutBy(context: TargetContext, groups: Groups): readonly Pair[] {
+  if (groups.kind === 'groups') return between(resolveGroups(context, groups.groups) ?? []);
+  const { members, random } = context;
+  return groupShapes[groups.shape].cut(context, drawSome(random, members, members.length));
 }
 
 /** All links between nodes of different groups, in both directions. */
@@ -76,7 +77,7 @@ function between(groups: readonly (readonly NodeId[])[]): readonly Pair[] {
  * Servers that have a separate fixed role, such as a coordinator or view service, are assigned to a random side of the
  * partition.
  */
-function split({ others, random }: Cast, shuffled: readonly NodeId[], first: number): readonly Pair[] {
+function split({ others, random }: TargetContext, shuffled: readonly NodeId[], first: number): readonly Pair[] {
   const sides = [shuffled.slice(0, first), shuffled.slice(first)];
   const sideOf = new Map(others.map((node) => [node, drawIndex(random, sides.length)]));
   return between(sides.map((side, index) => [...side, ...others.filter((node) => sideOf.get(node) === index)]));

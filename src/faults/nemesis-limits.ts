@@ -3,7 +3,7 @@ import type { Episode } from './episode.js';
 import type { FaultEntry, NemesisEntry, NemesisPlan } from './fault.js';
 import type { Hit } from './hit.js';
 import { leavesMajority, mayDisable, mayStopOneOf } from './majority-guard.js';
-import type { Cast } from './targets.js';
+import type { TargetContext } from './targets.js';
 import { faultOf } from './traits.js';
 import { crash } from './verbs/crash.js';
 
@@ -33,18 +33,19 @@ export class NemesisLimits {
   }
 
   /** Returns true if a fault may start now. Otherwise it is skipped rather than postponed. */
-  allowStart(limits: NemesisEntry, cast: Cast, entry: FaultEntry, hit: Hit): boolean {
-    if (this.isSpared(cast, entry, hit) || this.isAtMost(limits) || this.isCoolingDown(limits, cast)) return false;
-    if (faultOf(entry).rolloutStep !== undefined) return this.allowRestart(limits, cast, entry, hit.nodes[0]!);
-    return this.keepsMajority(limits, cast, entry, hit);
+  allowStart(limits: NemesisEntry, context: TargetContext, entry: FaultEntry, hit: Hit): boolean {
+    if (this.isSpared(context, entry, hit) || this.isAtMost(limits) || this.isCoolingDown(limits, context))
+      return false;
+    if (faultOf(entry).rolloutStep !== undefined) return this.allowRestart(limits, context, entry, hit.nodes[0]!);
+    return this.keepsMajority(limits, context, entry, hit);
   }
 
   /** Returns true if a rollout may restart this node now. Each restart counts as a crash. */
-  allowRestart(limits: NemesisEntry, cast: Cast, entry: FaultEntry, node: NodeId): boolean {
-    return this.keepsMajority(limits, cast, { ...entry, verb: crash.verb }, { nodes: [node], cut: [] });
+  allowRestart(limits: NemesisEntry, context: TargetContext, entry: FaultEntry, node: NodeId): boolean {
+    return this.keepsMajority(limits, context, { ...entry, verb: crash.verb }, { nodes: [node], cut: [] });
   }
 
-  private keepsMajority(limits: NemesisEntry, { world, members }: Cast, entry: FaultEntry, hit: Hit): boolean {
+  private keepsMajority(limits: NemesisEntry, { world, members }: TargetContext, entry: FaultEntry, hit: Hit): boolean {
     if (!limits.keepMajority) return true;
     const { tolerates, mayBeTest } = this.plan;
     const hitsTest = () => mayBeTest !== undefined && hit.nodes.some(mayBeTest);
@@ -58,14 +59,14 @@ export class NemesisLimits {
     return most !== null && this.injected.active.filter(({ entry }) => entry.path === path).length >= most;
   }
 
-  private isCoolingDown({ path, cooldownUs }: NemesisEntry, { world }: Cast): boolean {
+  private isCoolingDown({ path, cooldownUs }: NemesisEntry, { world }: TargetContext): boolean {
     if (cooldownUs === undefined) return false;
     const latest = this.injected.episodes.findLast(({ entry }) => entry.path === path);
     return latest !== undefined && world.now() < latest.startUs + cooldownUs;
   }
 
   /** A named nemesis may cut the links of a test, but leaves its process and its disk alone. */
-  private isSpared({ world }: Cast, entry: FaultEntry, { nodes }: Hit): boolean {
+  private isSpared({ world }: TargetContext, entry: FaultEntry, { nodes }: Hit): boolean {
     const { nemesis, tests = [] } = this.plan;
     if (nemesis?.mix === undefined || !mayDisable(entry)) return false;
     const isTest = (node: NodeId) => tests.some((role) => world.plays(node, role));

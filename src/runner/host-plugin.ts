@@ -12,7 +12,7 @@ import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 import type { HostLoader } from '../scenario/host-loader.js';
 import type { Probe } from '../scenario/periods/probe.js';
 import type { Scenario } from '../scenario/scenario.js';
-import type { ServerPlan } from '../scenario/sections/cast.js';
+import type { ServerPlan } from '../scenario/sections/topology.js';
 import type { Listener } from '../sim/listening/listener.js';
 import type { NodeId } from '../sim/message.js';
 import type { Simulation } from '../sim/simulation.js';

@@ -4,7 +4,7 @@ import type { ClientsPlan } from '../workloads/workload.js';
 import { defaultOf } from './fields/leaf.js';
 import { CLIENT_FIELDS } from './fields/table.js';
 import type { Scenario } from './scenario.js';
-import type { ProtocolChoice } from './sections/cast.js';
+import type { ProtocolChoice } from './sections/topology.js';
 import { type Tree, valueAt } from './text/tree.js';
 
 /** A request needs one round trip to its server and up to two between servers. The fourth allows for variation. */

@@ -9,7 +9,7 @@ import { type Overridden, replacedChecks } from './layers/replaced-checks.js';
 import type { Variant } from './layers/variants.js';
 import { lengthForPeriods, type ProbedPeriods } from './periods/run-length.js';
 import type { Scenario } from './scenario.js';
-import type { Reading } from './sections/cast.js';
+import type { Reading } from './sections/topology.js';
 import { Problems } from './text/problem.js';
 import type { MapTree } from './text/tree.js';
 import type { Expanded } from './warnings/ignored-settings.js';

@@ -5,7 +5,7 @@ import { hasHost, hostOf, withHost } from '../plugin/host-of.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 import type { Programs } from './registry.js';
 import type { Scenario } from './scenario.js';
-import type { Cast, ProtocolChoice, Reading, ServerPlan } from './sections/cast.js';
+import type { ProtocolChoice, Reading, ServerPlan, Topology } from './sections/topology.js';
 import type { Problems } from './text/problem.js';
 import type { MapTree, Tree } from './text/tree.js';
 
@@ -25,7 +25,12 @@ export interface HostLoader extends HostCapabilities {
   // Reading the rest of a scenario.
 
   /** Reads the options that `options` or a deployment gives to some of the servers. */
-  readOptions?(options: MapTree, cast: Cast, servers: readonly ServerPlan[], reading: Reading): Scenario['options'];
+  readOptions?(
+    options: MapTree,
+    topology: Topology,
+    servers: readonly ServerPlan[],
+    reading: Reading,
+  ): Scenario['options'];
   /** Reads `run.tests`, and returns the roles that must finish. */
   readTests?(tests: Tree, choice: ProtocolChoice, problems: Problems): readonly string[];
   /** Reads `clients.from`, and returns the names of the nodes that report their own operations. */
@@ -36,7 +41,7 @@ export interface HostLoader extends HostCapabilities {
     problems: Problems,
   ): readonly string[];
   /** Whether a fault can kill one process of a node, or run a command beside it. */
-  runsNativePrograms?(cast: Cast, reading: Reading): boolean;
+  runsNativePrograms?(topology: Topology, reading: Reading): boolean;
   /** Lets a scenario that is derived from a loaded one name the same programs, without access to files. */
   programsOf?(scenario: Scenario): Programs;
   /** What to write instead of a fault that needs the cooperation of a node class. */

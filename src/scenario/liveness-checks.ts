@@ -8,7 +8,7 @@ import { someDecided } from '../checkers/liveness/some-decided.js';
 import { hasBuiltInNodes } from '../protocols/kit/built-in.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 import { namesFrom } from './answers.js';
-import type { Cast } from './sections/cast.js';
+import type { Topology } from './sections/topology.js';
 
 /** The names of a system's liveness properties, by the reason why they apply. No name is in two lists. */
 export interface LivenessChecks {
@@ -24,7 +24,7 @@ export interface LivenessChecks {
 
 /** @param listed the properties in the scenario's `expect.eventually` */
 export function livenessChecks(
-  { protocol, options, hasHistory }: Pick<Cast, 'protocol' | 'options' | 'hasHistory'>,
+  { protocol, options, hasHistory }: Pick<Topology, 'protocol' | 'options' | 'hasHistory'>,
   listed: readonly string[] = [],
 ): LivenessChecks {
   const taken = new Set<string>();

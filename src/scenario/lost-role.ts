@@ -1,16 +1,16 @@
 import type { FaultEntry, Target } from '../faults/fault.js';
 import { disrupts, faultOf } from '../faults/traits.js';
-import { type Cast, rolesPlayed } from './sections/cast.js';
+import { rolesPlayed, type Topology } from './sections/topology.js';
 
 /**
  * Returns true if faults permanently disable every node that has the given fixed role, such as a coordinator that has
  * no successor. Randomly chosen targets are ignored.
  */
-export function isRoleLost(cast: Cast, role: string | null, faults: readonly FaultEntry[]): boolean {
+export function isRoleLost(topology: Topology, role: string | null, faults: readonly FaultEntry[]): boolean {
   if (role === null) return false;
   // A `heal` also ends the faults that would otherwise last for ever.
   const heals = faults.filter((entry) => faultOf(entry).endsOthers);
-  const players = cast.servers.filter((server, index) => rolesPlayed(cast, server, index).includes(role));
+  const players = topology.servers.filter((server, index) => rolesPlayed(topology, server, index).includes(role));
   const names = players.map(({ name }) => name);
   const taken = faults.flatMap((entry) => {
     const { lasts, subject } = entry;
@@ -19,7 +19,7 @@ export function isRoleLost(cast: Cast, role: string | null, faults: readonly Fau
       subject.kind === 'target' &&
       disrupts(entry) &&
       !heals.some((heal) => surelyFollows(heal, entry));
-    return isTaken ? surelyHit(subject.target, role, names, cast.regions) : [];
+    return isTaken ? surelyHit(subject.target, role, names, topology.regions) : [];
   });
   return names.length > 0 && names.every((name) => taken.includes(name));
 }
@@ -34,7 +34,7 @@ function surelyHit(
   target: Target,
   role: string,
   players: readonly string[],
-  regions: Cast['regions'],
+  regions: Topology['regions'],
 ): readonly string[] {
   if (target.kind === 'list') return target.targets.flatMap((each) => surelyHit(each, role, players, regions));
   if (target.kind === 'node') return [target.name];

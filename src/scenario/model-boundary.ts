@@ -2,8 +2,8 @@ import type { FaultDefinition } from '../faults/definition.js';
 import { keepsDown, SILENCING_VERBS, verbOfSection } from '../faults/traits.js';
 import { namesFrom } from './answers.js';
 import type { Scenario } from './scenario.js';
-import type { Cast, Reading } from './sections/cast.js';
 import { unknownLie, type VerbPart } from './sections/faults/fault-entry.js';
+import type { Reading, Topology } from './sections/topology.js';
 import { asMap } from './text/section.js';
 import { type Tree, valueAt } from './text/tree.js';
 
@@ -21,10 +21,10 @@ function stopsForGood({ definition: { verb, altersDisks }, modifiers, isPermanen
 export function checkModel(
   verbs: readonly VerbPart[],
   expectTree: Tree | null,
-  cast: Cast | null,
+  topology: Topology | null,
   reading: Reading,
 ): boolean {
-  if (cast === null) return true;
+  if (topology === null) return true;
   const expect = asMap(expectTree, 'expect', reading.problems);
   const listsProperties =
     expect !== null && (valueAt(expect, 'always') !== null || valueAt(expect, 'violated') !== null);
@@ -36,11 +36,11 @@ export function checkModel(
     // The invalid modifier has already been reported. The kind of fault cannot be determined without a valid modifier.
     if (definition.needs !== undefined && Object.keys(modifiers).length === 0) continue;
     const worse = definition.noWorseThan?.(modifiers);
-    if (worse === null || isRefused(definition, modifiers, cast)) continue;
+    if (worse === null || isRefused(definition, modifiers, topology)) continue;
     const sufficient = [key, worse, ...(stopsForGood(verb) && !mayHeal ? SILENCING_VERBS : [])];
-    if (sufficient.some((each) => survives(cast, each))) continue;
+    if (sufficient.some((each) => survives(topology, each))) continue;
     isInModel = false;
-    const message = `outside the fault model: ${cast.protocol.name} is not designed to tolerate '${key}'`;
+    const message = `outside the fault model: ${topology.protocol.name} is not designed to tolerate '${key}'`;
     if (listsProperties) reading.problems.warning(keySpan, message, { isNote: true });
     else {
       reading.problems.error(keySpan, message, {
@@ -63,13 +63,16 @@ export function checkModel(
 /**
  * Returns true if the protocol does not support this fault. An unsupported fault has already been reported as an error.
  */
-function isRefused(definition: FaultDefinition, modifiers: VerbPart['modifiers'], { protocol }: Cast): boolean {
+function isRefused(definition: FaultDefinition, modifiers: VerbPart['modifiers'], { protocol }: Topology): boolean {
   const { verb, needsProtocol, lies } = definition;
   if (lies !== undefined) return unknownLie(protocol, definition, modifiers) !== undefined;
   return needsProtocol === true && !protocol.cooperates.includes(verb);
 }
 
-export function survives({ protocol, options }: Pick<Cast, 'protocol' | 'options'>, verb: string | undefined): boolean {
+export function survives(
+  { protocol, options }: Pick<Topology, 'protocol' | 'options'>,
+  verb: string | undefined,
+): boolean {
   const further = namesFrom('survivesToo', () => protocol.survivesToo?.(options)) ?? [];
   return verb !== undefined && [...protocol.survives, ...further].includes(verb);
 }
@@ -81,11 +84,11 @@ export function survives({ protocol, options }: Pick<Cast, 'protocol' | 'options
 export function checkClocks(
   tree: Tree | null,
   { offset, drift }: Scenario['clocks'],
-  cast: Cast | null,
+  topology: Topology | null,
   reading: Reading,
 ) {
   const isTrue = [offset, drift].every(({ min, max }) => min === 0 && max === 0);
-  if (tree === null || isTrue || cast === null || survives(cast, verbOfSection('clocks'))) return;
-  const message = `outside the fault model: ${cast.protocol.name} is not designed to tolerate clock skew`;
+  if (tree === null || isTrue || topology === null || survives(topology, verbOfSection('clocks'))) return;
+  const message = `outside the fault model: ${topology.protocol.name} is not designed to tolerate clock skew`;
   reading.problems.warning(tree.span, message, { isNote: true });
 }

@@ -6,8 +6,8 @@ import type { Microseconds } from '../sim/message.js';
 import { defaultOf } from './fields/leaf.js';
 import { RUN_FIELDS } from './fields/table.js';
 import { leastTimeoutUs, longestTimeoutUs, recoveryAllowanceUs, recoveryTimeoutsOf } from './recovery-allowance.js';
-import type { ProtocolChoice } from './sections/cast.js';
 import type { PlannedFault } from './sections/faults/schedule.js';
+import type { ProtocolChoice } from './sections/topology.js';
 
 export interface Phases {
   readonly forUs: Microseconds;

@@ -1,7 +1,7 @@
 import type { Microseconds } from '../sim/message.js';
 import type { Distribution } from '../sim/random/distribution.js';
 import { withinBounds } from '../sim/random/distributions.js';
-import type { ProtocolChoice } from './sections/cast.js';
+import type { ProtocolChoice } from './sections/topology.js';
 
 /**
  * The default recovery time allows for three timeouts: one to detect the failure, one for a failed attempt such as a

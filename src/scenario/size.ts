@@ -2,8 +2,8 @@ import { millions, withCommas } from '../text/quantities.js';
 import { answerOf } from './answers.js';
 import { offering } from './fixes/fix.js';
 import type { NemesisEntry, Scenario } from './scenario.js';
-import type { Reading } from './sections/cast.js';
 import { atStart } from './sections/protocol.js';
+import type { Reading } from './sections/topology.js';
 import { entryOf, type MapTree, type Span, valueAt } from './text/tree.js';
 
 /**

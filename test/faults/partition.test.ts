@@ -4,7 +4,7 @@ import type { Groups, Target } from '../../src/faults/fault.js';
 import { cutBy, type Pair } from '../../src/faults/groups.js';
 import { cutOff } from '../../src/faults/verbs/cuts.js';
 import type { NodeId } from '../../src/sim/message.js';
-import { followers, id, ids } from './cast.js';
+import { followers, id, ids } from './target-context.js';
 
 type Shape = Extract<Groups, { kind: 'shape' }>['shape'];
 
@@ -58,8 +58,8 @@ describe('partition shapes', () => {
     const sides = new Set<string>();
     for (const shape of ['halves', 'majority-minority', 'random'] as const) {
       for (let seed = 0; seed < 20; seed += 1) {
-        const cast = followers(4, `${shape} ${seed}`);
-        const cut = cutBy({ ...cast, members: ids(0, 1, 2), others: ids(3) }, { kind: 'shape', shape });
+        const context = followers(4, `${shape} ${seed}`);
+        const cut = cutBy({ ...context, members: ids(0, 1, 2), others: ids(3) }, { kind: 'shape', shape });
         const groups = groupsOf(reachable(4, cut));
         expect(groups).toHaveLength(2);
         sides.add(`${shape} ${groups.find((group) => group.includes('3'))!.split(',').length}`);

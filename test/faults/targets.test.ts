@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import type { Target } from '../../src/faults/fault.js';
 import { resolveTarget } from '../../src/faults/targets.js';
-import { castOf, followers, id, ids } from './cast.js';
+import { contextOf, followers, id, ids } from './target-context.js';
 
 const any = (count = 1, of: string | null = null): Target => ({ kind: 'any', count, of });
 const role = (name: string): Target => ({ kind: 'role', role: name });
 const node = (name: string): Target => ({ kind: 'node', name });
 
 /** Returns every resolution of a target over many random draws. */
-function outcomes(target: Target, cast = (seed: string) => followers(5, seed)): Set<string> {
+function outcomes(target: Target, context = (seed: string) => followers(5, seed)): Set<string> {
   const seen = new Set<string>();
-  for (let seed = 0; seed < 300; seed += 1) seen.add(String(resolveTarget(cast(`${seed}`), target)));
+  for (let seed = 0; seed < 300; seed += 1) seen.add(String(resolveTarget(context(`${seed}`), target)));
   return seen;
 }
 
@@ -23,31 +23,31 @@ describe('a target', () => {
 
   it('by the leader role is the live leader with the highest epoch', () => {
     const leader = (epoch: number, up = true) => ({ role: 'leader', epoch, up });
-    expect(resolveTarget(castOf([{}, leader(3), leader(5), leader(4)]), role('leader'))).toEqual(ids(2));
-    expect(resolveTarget(castOf([{}, leader(3), leader(5, false), leader(4)]), role('leader'))).toEqual(ids(3));
-    expect(resolveTarget(castOf([{}, leader(5, false)]), role('leader'))).toBeNull();
+    expect(resolveTarget(contextOf([{}, leader(3), leader(5), leader(4)]), role('leader'))).toEqual(ids(2));
+    expect(resolveTarget(contextOf([{}, leader(3), leader(5, false), leader(4)]), role('leader'))).toEqual(ids(3));
+    expect(resolveTarget(contextOf([{}, leader(5, false)]), role('leader'))).toBeNull();
   });
 
   it('by another role is one of its live holders', () => {
-    const cast = (seed: string) => castOf([{ role: 'leader' }, {}, {}, { up: false }], seed);
-    expect(outcomes(role('follower'), cast)).toEqual(new Set(['1', '2']));
+    const context = (seed: string) => contextOf([{ role: 'leader' }, {}, {}, { up: false }], seed);
+    expect(outcomes(role('follower'), context)).toEqual(new Set(['1', '2']));
     expect(resolveTarget(followers(3), role('candidate'))).toBeNull();
   });
 
   it('any selects distinct running nodes, in order', () => {
-    const cast = (seed: string) => castOf([{ up: false }, {}, {}, {}, { role: 'leader' }], seed);
-    expect(outcomes(any(), cast)).toEqual(new Set(['1', '2', '3', '4']));
-    expect(outcomes(any(2, 'follower'), cast)).toEqual(new Set(['1,2', '1,3', '2,3']));
-    expect(resolveTarget(cast('1'), any(9))).toEqual(ids(1, 2, 3, 4));
-    expect(resolveTarget(castOf([{ up: false }]), any())).toBeNull();
+    const context = (seed: string) => contextOf([{ up: false }, {}, {}, {}, { role: 'leader' }], seed);
+    expect(outcomes(any(), context)).toEqual(new Set(['1', '2', '3', '4']));
+    expect(outcomes(any(2, 'follower'), context)).toEqual(new Set(['1,2', '1,3', '2,3']));
+    expect(resolveTarget(context('1'), any(9))).toEqual(ids(1, 2, 3, 4));
+    expect(resolveTarget(contextOf([{ up: false }]), any())).toBeNull();
   });
 
   it('all selects every node, or every live holder of a role', () => {
-    const cast = castOf([{ up: false }, { role: 'leader' }, {}]);
-    expect(resolveTarget(cast, { kind: 'all', of: null })).toEqual(ids(0, 1, 2));
-    expect(resolveTarget(cast, { kind: 'all', of: 'follower' })).toEqual(ids(2));
-    expect(resolveTarget(cast, { kind: 'all', of: 'candidate' })).toBeNull();
-    const fixed = castOf([{ up: false, plays: 'participant' }, { plays: 'participant' }, { plays: 'coordinator' }]);
+    const context = contextOf([{ up: false }, { role: 'leader' }, {}]);
+    expect(resolveTarget(context, { kind: 'all', of: null })).toEqual(ids(0, 1, 2));
+    expect(resolveTarget(context, { kind: 'all', of: 'follower' })).toEqual(ids(2));
+    expect(resolveTarget(context, { kind: 'all', of: 'candidate' })).toBeNull();
+    const fixed = contextOf([{ up: false, plays: 'participant' }, { plays: 'participant' }, { plays: 'coordinator' }]);
     expect(resolveTarget(fixed, { kind: 'all', of: 'participant' })).toEqual(ids(0, 1));
   });
 
@@ -70,37 +70,41 @@ describe('a target', () => {
   });
 
   it('as a list selects each node once, in order, or none if any item is vacant', () => {
-    const cast = castOf([{}, { role: 'leader' }, {}]);
+    const context = contextOf([{}, { role: 'leader' }, {}]);
     const targets = [node('c1'), role('leader'), node('n2'), node('n1')];
-    expect(resolveTarget(cast, { kind: 'list', targets })).toEqual([id(0), id(1), id(3)]);
-    expect(resolveTarget(cast, { kind: 'list', targets: [...targets, role('candidate')] })).toBeNull();
+    expect(resolveTarget(context, { kind: 'list', targets })).toEqual([id(0), id(1), id(3)]);
+    expect(resolveTarget(context, { kind: 'list', targets: [...targets, role('candidate')] })).toBeNull();
   });
 
   it('as a list resolves random items last, among the remaining nodes', () => {
-    const cast = (seed: string) => castOf([{}, { role: 'leader' }, {}], seed);
+    const context = (seed: string) => contextOf([{}, { role: 'leader' }, {}], seed);
     const of = (...targets: Target[]): Target => ({ kind: 'list', targets });
-    expect(outcomes(of(any(), role('leader')), cast)).toEqual(new Set(['0,1', '1,2']));
-    expect(outcomes(of(role('follower'), role('follower')), cast)).toEqual(new Set(['0,2']));
-    expect(outcomes(of(any(), any(), any()), cast)).toEqual(new Set(['0,1,2']));
-    expect(resolveTarget(cast('1'), of(any(), any(), any(), any()))).toBeNull();
+    expect(outcomes(of(any(), role('leader')), context)).toEqual(new Set(['0,1', '1,2']));
+    expect(outcomes(of(role('follower'), role('follower')), context)).toEqual(new Set(['0,2']));
+    expect(outcomes(of(any(), any(), any()), context)).toEqual(new Set(['0,1,2']));
+    expect(resolveTarget(context('1'), of(any(), any(), any(), any()))).toBeNull();
   });
 
   it('by a fixed role matches regardless of the current role', () => {
-    const cast = castOf([{ role: 'primary', plays: 'replica' }, { plays: 'replica' }, { up: false, plays: 'replica' }]);
-    expect(resolveTarget(cast, { kind: 'all', of: 'replica' })).toEqual(ids(0, 1, 2));
-    expect(resolveTarget(cast, { kind: 'all', of: 'primary' })).toEqual(ids(0));
+    const context = contextOf([
+      { role: 'primary', plays: 'replica' },
+      { plays: 'replica' },
+      { up: false, plays: 'replica' },
+    ]);
+    expect(resolveTarget(context, { kind: 'all', of: 'replica' })).toEqual(ids(0, 1, 2));
+    expect(resolveTarget(context, { kind: 'all', of: 'primary' })).toEqual(ids(0));
   });
 
   it('by a role matches all servers, including non-members', () => {
-    const cast = { ...castOf([{}, {}, { role: 'coordinator' }, { role: 'coordinator' }]), members: ids(0, 1) };
-    expect(resolveTarget(cast, { kind: 'all', of: 'coordinator' })).toEqual(ids(2, 3));
-    expect(resolveTarget(cast, any(2, 'coordinator'))).toEqual(ids(2, 3));
+    const context = { ...contextOf([{}, {}, { role: 'coordinator' }, { role: 'coordinator' }]), members: ids(0, 1) };
+    expect(resolveTarget(context, { kind: 'all', of: 'coordinator' })).toEqual(ids(2, 3));
+    expect(resolveTarget(context, any(2, 'coordinator'))).toEqual(ids(2, 3));
   });
 
   it('draws only from members if some servers are not members', () => {
-    const cast = { ...followers(4), members: ids(0, 1) };
+    const context = { ...followers(4), members: ids(0, 1) };
     expect(outcomes(any(), (seed) => ({ ...followers(4, seed), members: ids(0, 1) }))).toEqual(new Set(['0', '1']));
-    expect(resolveTarget(cast, { kind: 'all', of: null })).toEqual(ids(0, 1));
-    expect(resolveTarget(cast, node('n4'))).toEqual(ids(3));
+    expect(resolveTarget(context, { kind: 'all', of: null })).toEqual(ids(0, 1));
+    expect(resolveTarget(context, node('n4'))).toEqual(ids(3));
   });
 });

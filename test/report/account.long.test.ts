@@ -117,13 +117,13 @@ describe('an override of a part of expect', () => {
 
   it('names a deadline that becomes none, but not the reverse', () => {
     const listing = (within: string) => `[{ progress: true, within: ${within}, after: settle }]`;
-    const accountOf = (before: string, after: string) =>
+    const uncheckedOf = (before: string, after: string) =>
       projectOf([...RAFT, CRASH, `expect: { eventually: ${listing(before)} }`]).account(
         '--set',
         `expect.eventually=${listing(after)}`,
       );
-    expect(accountOf('1s', 'forever')).toMatchObject([{ name: 'progress', part: 'within 1s' }]);
-    expect(accountOf('forever', '1s')).toEqual([]);
+    expect(uncheckedOf('1s', 'forever')).toMatchObject([{ name: 'progress', part: 'within 1s' }]);
+    expect(uncheckedOf('forever', '1s')).toEqual([]);
   });
 
   it('names a written deadline that the default replaces, but no other spelling of the same check', () => {

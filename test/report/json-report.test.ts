@@ -3,7 +3,7 @@ import schema from '../../schema/report.json' with { type: 'json' };
 import { jsonReport, reportDocument } from '../../src/report/index.js';
 import { jsonReportChunks } from '../../src/report/reporters/json.js';
 import type { RunResult, ScenarioResult } from '../../src/runner/result.js';
-import { CHECK_KINDS } from '../../src/verdicts/account.js';
+import { CHECK_KINDS } from '../../src/verdicts/unchecked.js';
 import { failed, leaderCrash, passed, resultOf, runOf } from './fixtures.js';
 import { violations } from './schema-check.js';
 

@@ -4,7 +4,7 @@ import { defineFault } from '../definition.js';
 import type { FaultEntry, Target } from '../fault.js';
 import { basicShapes, type Pair } from '../groups.js';
 import { type Hit, hitBy } from '../hit.js';
-import { allNodes, type Cast, regionsOf, resolveTarget } from '../targets.js';
+import { allNodes, regionsOf, resolveTarget, type TargetContext } from '../targets.js';
 
 /**
  * The definition shared by faults that cut links. Messages in flight are also dropped, because the link is checked
@@ -68,12 +68,14 @@ export const isolate = defineFault({
   usually: '{ isolate: any, every: 5s, for: 200ms..2s, keep: majority }',
   atWorst: ({ offices }) =>
     offices.map((leaderRole) => `{ isolate: ${leaderRole}, every: 3s, for: 100ms..1s, keep: majority, max: 1 }`),
-  hit(cast, { subject, modifiers }) {
-    const { servers, clients } = cast.world;
-    const target = hitBy(cast, subject);
+  hit(context, { subject, modifiers }) {
+    const { servers, clients } = context.world;
+    const target = hitBy(context, subject);
     const others = modifiers.clients === true ? allNodes({ servers, clients }) : servers;
     if (target === null) return null;
-    const regions = regionsIn(subject.target, cast, target.nodes).map((region) => resolveTarget(cast, region) ?? []);
+    const regions = regionsIn(subject.target, context, target.nodes).map(
+      (region) => resolveTarget(context, region) ?? [],
+    );
     const alone = target.nodes.filter((node) => !regions.some((region) => region.includes(node)));
     const borders = regions.flatMap((region) => cutAround(region, allNodes({ servers, clients })));
     return { ...target, cut: withoutCopies([...cutOff(alone, others), ...borders]) };
@@ -93,11 +95,11 @@ export const block = defineFault({
 });
 
 /** @param hit the nodes to which the target was resolved; resolving it again could draw other nodes */
-function regionsIn(target: Target, cast: Cast, hit: readonly NodeId[]): readonly Target[] {
-  if (target.kind === 'list') return target.targets.flatMap((each) => regionsIn(each, cast, hit));
+function regionsIn(target: Target, context: TargetContext, hit: readonly NodeId[]): readonly Target[] {
+  if (target.kind === 'list') return target.targets.flatMap((each) => regionsIn(each, context, hit));
   if (target.kind === 'region-of') {
-    return regionsOf(cast.world, target, hit).filter((region) =>
-      resolveTarget(cast, region)?.every((node) => hit.includes(node)),
+    return regionsOf(context.world, target, hit).filter((region) =>
+      resolveTarget(context, region)?.every((node) => hit.includes(node)),
     );
   }
   return target.kind === 'region' ? [target] : [];

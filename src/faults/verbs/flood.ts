@@ -12,7 +12,7 @@ export const flood = defineFault({
   degrades: true,
   momentary: false,
   needsTime: true,
-  hit: (cast, { subject }) => (cast.hasExtraLoad ? hitBy(cast, subject) : null),
+  hit: (context, { subject }) => (context.hasExtraLoad ? hitBy(context, subject) : null),
   tick(simulation, { nodes, entry, id, extraLoad }, count) {
     const client = simulation.clients[0]!;
     for (const node of nodes) {

@@ -3,7 +3,7 @@ import type { ServerView } from '../../protocols/kit/examples.js';
 import type { Verdict } from '../../runner/result.js';
 import type { Schedule } from '../../runner/steps/schedule.js';
 import type { ExplorePlan } from '../../scenario/scenario.js';
-import type { UncheckedProperty } from '../../verdicts/account.js';
+import type { UncheckedProperty } from '../../verdicts/unchecked.js';
 import type { PlayedRun } from './replay/play.js';
 import type { Finding } from './search/search.js';
 import type { Question } from './search/search-goal.js';

@@ -5,7 +5,7 @@ import type { StartUpPhase } from '../../runner/host-plugin.js';
 import type { ObservedRun } from '../../runner/observed-run.js';
 import type { SeedFact } from '../../runner/verdict/seed-facts.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { ServerPlan } from '../../scenario/sections/cast.js';
+import type { ServerPlan } from '../../scenario/sections/topology.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { NodeId } from '../../sim/message.js';
 import type { Simulation } from '../../sim/simulation.js';

@@ -10,7 +10,7 @@ export const externalPlugin: HostPlugin = {
   isSelectedBy: ({ runsPrograms }) => Boolean(runsPrograms),
   isNamedIn: namesProgram,
   readProtocol: (protocol, _root, reading) => readPrograms(protocol, reading),
-  readOptions: (options, cast, _servers, reading) => readProgramOptions(options, cast, reading),
+  readOptions: (options, topology, _servers, reading) => readProgramOptions(options, topology, reading),
   programsOf: checkedProgramsOf,
   causeOfDivergence: () => UNCONFINED_PROGRAM,
 };

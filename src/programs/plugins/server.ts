@@ -1,7 +1,7 @@
 import { withHost } from '../../plugin/host-of.js';
 import type { HostPlugin } from '../../runner/host-plugin.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { ProtocolChoice, Reading } from '../../scenario/sections/cast.js';
+import type { ProtocolChoice, Reading } from '../../scenario/sections/topology.js';
 import { type MapTree, textOf, valueAt } from '../../scenario/text/tree.js';
 import { startPlanOf } from '../checks/start-up.js';
 import { CANNOT_START } from '../scenario/commands.js';

@@ -2,7 +2,7 @@ import { progress } from '../../checkers/liveness/progress.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { ValuesOfShapes } from '../../scenario/fields/shape.js';
 import { findWorkload } from '../../scenario/registry.js';
-import type { ProtocolChoice, Reading } from '../../scenario/sections/cast.js';
+import type { ProtocolChoice, Reading } from '../../scenario/sections/topology.js';
 import type { Problems } from '../../scenario/text/problem.js';
 import { asMap, readGiven } from '../../scenario/text/section.js';
 import { dataOf, described, type MapTree, textOf, valueAt } from '../../scenario/text/tree.js';

@@ -1,8 +1,8 @@
 /** The fields that all scenarios with external programs share. */
 
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
-import type { Reading } from '../../scenario/sections/cast.js';
 import { readWords } from '../../scenario/sections/command-words.js';
+import type { Reading } from '../../scenario/sections/topology.js';
 import type { Problems } from '../../scenario/text/problem.js';
 import { asList, asMap, unknownName } from '../../scenario/text/section.js';
 import { described, type Tree, textOf } from '../../scenario/text/tree.js';

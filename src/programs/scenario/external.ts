@@ -1,7 +1,7 @@
 import { boundedStorage } from '../../checkers/bounded-storage.js';
 import type { GoBuild, ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { offering, removing } from '../../scenario/fixes/fix.js';
-import type { Cast, ProtocolChoice, Reading } from '../../scenario/sections/cast.js';
+import type { ProtocolChoice, Reading, Topology } from '../../scenario/sections/topology.js';
 import { listed, readGiven, readSection } from '../../scenario/text/section.js';
 import { described, entryOf, type MapTree, type Tree, textOf, valueAt } from '../../scenario/text/tree.js';
 import { CANNOT_START, nameOf, readCommand, readFaultModel } from './commands.js';
@@ -33,7 +33,7 @@ export function readPrograms(tree: MapTree, reading: Reading): ProtocolChoice | 
 /** Reads the options of single nodes, among which `run` selects a different program. */
 export function readProgramOptions(
   map: MapTree,
-  { protocol }: Cast,
+  { protocol }: Topology,
   reading: Reading,
 ): Readonly<Record<string, unknown>> {
   const run = valueAt(map, 'run');

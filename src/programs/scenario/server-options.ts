@@ -1,6 +1,6 @@
 /** Reads what `options` and `deploy` change for servers: their command, their variables and the settings of a system. */
 
-import type { Cast, Reading, ServerPlan } from '../../scenario/sections/cast.js';
+import type { Reading, ServerPlan, Topology } from '../../scenario/sections/topology.js';
 import { flattened } from '../../scenario/text/config-files.js';
 import { unknownField } from '../../scenario/text/section.js';
 import { described, type MapTree, type Tree, textOf, valueAt } from '../../scenario/text/tree.js';
@@ -18,12 +18,12 @@ const FIELDS = { ...SERVER_FIELDS, ...ROLE_FIELDS, ...SYSTEM_FIELDS };
 /** @param servers the nodes that may receive the options */
 export function readServerOptions(
   map: MapTree,
-  cast: Cast,
+  topology: Topology,
   servers: readonly ServerPlan[],
   reading: Reading,
 ): Readonly<Record<string, unknown>> {
   const { problems, registry } = reading;
-  const roles = servers.map(({ role }) => optionsOfRole(cast, role));
+  const roles = servers.map(({ role }) => optionsOfRole(topology, role));
   const systems = [...new Set(roles.map(({ system }) => system))].filter((each) => each instanceof NodeSettings);
   const declared = map.entries
     .filter((entry) => systems.some(({ system }) => isDeclaredBy(system.definition, entry)))
@@ -69,7 +69,7 @@ function loadVersion(bin: Tree, systems: readonly NodeSettings[], { problems, re
   }
 }
 
-export function runsNativePrograms({ options }: Cast, { registry }: Reading): boolean {
+export function runsNativePrograms({ options }: Topology, { registry }: Reading): boolean {
   const { run, target } = options as unknown as ServerOptions;
   const isNative = ([program]: Command) => registry.programs?.servers?.isNative?.(program!, target) ?? true;
   return (Array.isArray(run) ? [run] : Object.values(run)).some(isNative);

@@ -3,7 +3,7 @@
 import { electionSafety } from '../../checkers/election-safety.js';
 import { areMet } from '../../checkers/property.js';
 import { offering, removing } from '../../scenario/fixes/fix.js';
-import type { ProtocolChoice, Reading } from '../../scenario/sections/cast.js';
+import type { ProtocolChoice, Reading } from '../../scenario/sections/topology.js';
 import type { Problems } from '../../scenario/text/problem.js';
 import { asList, readGiven } from '../../scenario/text/section.js';
 import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../../scenario/text/tree.js';

@@ -7,8 +7,8 @@ import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { Expanded } from '../../scenario/host-loader.js';
 import { withDefaults } from '../../scenario/layers/merge.js';
 import { findWorkload, isProtocolFile } from '../../scenario/registry.js';
-import type { ProtocolChoice, Reading, SystemInUse } from '../../scenario/sections/cast.js';
 import { readNodes } from '../../scenario/sections/nodes.js';
+import type { ProtocolChoice, Reading, SystemInUse } from '../../scenario/sections/topology.js';
 import { flattened } from '../../scenario/text/config-files.js';
 import { Problems } from '../../scenario/text/problem.js';
 import { listed, unknownName } from '../../scenario/text/section.js';
@@ -77,9 +77,9 @@ export function expandSystems(root: MapTree, { problems, registry }: Reading): E
   const uses = entries.map(({ key, value }) => (namesSystem(value) ? useOf(key, value, support, problems) : null));
   if (problems.errors.length > before) return null;
   const counts = Object.fromEntries(entries.flatMap(({ key }, index) => countsOf(uses[index]!) ?? [[key, 1]]));
-  const cast = withHost({ roles: counts, countedRole: Object.keys(counts)[0] } as ProtocolDefinition, SERVERS);
+  const standIn = withHost({ roles: counts, countedRole: Object.keys(counts)[0] } as ProtocolDefinition, SERVERS);
   // The errors in `nodes` are reported when the scenario itself is read.
-  const servers = readNodes(valueAt(root, 'nodes'), { protocol: cast, options: {} }, new Problems());
+  const servers = readNodes(valueAt(root, 'nodes'), { protocol: standIn, options: {} }, new Problems());
   const used = uses.filter((use) => use !== null);
   const built = new Map(
     used.map((use) => [

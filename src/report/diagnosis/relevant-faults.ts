@@ -38,9 +38,9 @@ const ups: ReadonlySet<string> = new Set(['restart', 'resume']);
  */
 export function disturbancesAmong(steps: readonly Step[], chosen: ReadonlySet<Step>): readonly Disturbance[] {
   const first = Math.min(...[...chosen].map(({ index }) => index));
-  const cast = new Set([...chosen].flatMap(({ node }) => (node === null ? [] : [node])));
+  const involved = new Set([...chosen].flatMap(({ node }) => (node === null ? [] : [node])));
   const later = steps.filter(({ index }) => index > first);
-  return [...ofNodes(later, chosen, cast), ...ofTheWorld(steps, first, cast), ...ofMembers(steps, chosen)];
+  return [...ofNodes(later, chosen, involved), ...ofTheWorld(steps, first, involved), ...ofMembers(steps, chosen)];
 }
 
 /**
@@ -54,8 +54,8 @@ export function earlierCrashes(
   chosen: ReadonlySet<Step>,
   named: readonly string[],
 ): readonly Disturbance[] {
-  const cast = new Set([...named, ...[...chosen].flatMap(({ node }) => node ?? [])]);
-  return [...cast].flatMap((node) => {
+  const involved = new Set([...named, ...[...chosen].flatMap(({ node }) => node ?? [])]);
+  return [...involved].flatMap((node) => {
     const first = Math.min(...[...chosen].filter((step) => step.node === node).map(({ index }) => index));
     const own = steps.filter((step) => step.node === node && step.index <= first && isTurn(step));
     const restart = own.findLast((step) => triggerOf(step).kind === 'restart');
@@ -75,10 +75,10 @@ export function alteredAmong(
   chosen: ReadonlySet<Step>,
   senders: Senders,
 ): readonly Disturbance[] {
-  const cast = new Set([...chosen].map(({ node }) => node));
+  const involved = new Set([...chosen].map(({ node }) => node));
   const altered = steps.filter((step) => {
     const trigger = triggerOf(step);
-    return trigger.kind === 'deliver' && cast.has(step.node) && senders.sendOf(trigger)?.original !== undefined;
+    return trigger.kind === 'deliver' && involved.has(step.node) && senders.sendOf(trigger)?.original !== undefined;
   });
   return altered.slice(-ALTERED_AT_MOST).map((step) => ({ step, distance: KEPT }));
 }
@@ -112,8 +112,12 @@ function membersIn(step: Step): string | null {
  * Returns the crashes, pauses and recoveries of nodes. The most relevant of these events are the last ones before a
  * node takes its next step.
  */
-function ofNodes(later: readonly Step[], chosen: ReadonlySet<Step>, cast: ReadonlySet<string>): readonly Disturbance[] {
-  return [...cast].flatMap((node) => {
+function ofNodes(
+  later: readonly Step[],
+  chosen: ReadonlySet<Step>,
+  involved: ReadonlySet<string>,
+): readonly Disturbance[] {
+  return [...involved].flatMap((node) => {
     const acts = [...chosen].filter((step) => step.node === node).map(({ index }) => index);
     const own = later.filter((step) => step.node === node && isTurn(step));
     const near = acts.flatMap((act) => {
@@ -164,12 +168,12 @@ function isTurn(step: Step): boolean {
  * Returns the faults that were active at or after the first step and that affect a relevant node or a link between two
  * relevant nodes.
  */
-function ofTheWorld(steps: readonly Step[], first: number, cast: ReadonlySet<string>): readonly Disturbance[] {
+function ofTheWorld(steps: readonly Step[], first: number, involved: ReadonlySet<string>): readonly Disturbance[] {
   const open = new Map<unknown, Step>();
   const found: Disturbance[] = [];
   for (const step of steps) {
     const row = triggerOf(step);
-    if (row.kind !== 'fault' || stopsNodes(row) || !hits(row, cast)) continue;
+    if (row.kind !== 'fault' || stopsNodes(row) || !hits(row, involved)) continue;
     if (row.phase === 'start') open.set(row.fault, step);
     else if (step.index < first) open.delete(row.fault);
     // The end of an instantaneous fault is not worth showing.
@@ -226,24 +230,24 @@ function isStart(row: TraceRow, verb: string, nodes: readonly string[]): boolean
 }
 
 /** Returns the faults that are still active after the last step and that affect the given nodes. */
-export function openDisturbances(steps: readonly Step[], cast: ReadonlySet<string>): readonly Disturbance[] {
+export function openDisturbances(steps: readonly Step[], involved: ReadonlySet<string>): readonly Disturbance[] {
   const open = new Map<unknown, Step>();
   for (const step of steps) {
     const row = triggerOf(step);
-    const isFault = row.kind === 'fault' && !stopsNodes(row) && hits(row, cast);
+    const isFault = row.kind === 'fault' && !stopsNodes(row) && hits(row, involved);
     if (isFault && row.phase === 'start') open.set(row.fault, step);
     else if (isFault) open.delete(row.fault);
-    else if (step.node === null || !cast.has(step.node)) continue;
+    else if (step.node === null || !involved.has(step.node)) continue;
     else if (downs.has(row.kind)) open.set(step.node, step);
     else if (ups.has(row.kind)) open.delete(step.node);
   }
   return [...open.values()].map((step) => ({ step, distance: 0 }));
 }
 
-function hits({ nodes, cut, intercepted }: TraceRow, cast: ReadonlySet<string>): boolean {
+function hits({ nodes, cut, intercepted }: TraceRow, involved: ReadonlySet<string>): boolean {
   const message = intercepted as Intercepted | undefined;
-  if (message !== undefined) return cast.has(message.from) || cast.has(message.to);
+  if (message !== undefined) return involved.has(message.from) || involved.has(message.to);
   const pairs = Array.isArray(cut) ? (cut as readonly (readonly string[])[]) : [];
-  if (pairs.length > 0) return pairs.some(([from, to]) => cast.has(from!) && cast.has(to!));
-  return Array.isArray(nodes) && (nodes.length === 0 || nodes.some((node) => cast.has(node)));
+  if (pairs.length > 0) return pairs.some(([from, to]) => involved.has(from!) && involved.has(to!));
+  return Array.isArray(nodes) && (nodes.length === 0 || nodes.some((node) => involved.has(node)));
 }

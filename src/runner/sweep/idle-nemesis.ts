@@ -6,7 +6,7 @@ import { faultOf, stopsNodes } from '../../faults/traits.js';
 import { byzantine } from '../../faults/verbs/byzantine.js';
 import { hostOf } from '../../plugin/host-of.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { drawnFrom, type ServerPlan } from '../../scenario/sections/cast.js';
+import { drawnFrom, type ServerPlan } from '../../scenario/sections/topology.js';
 import type { Diagnostic } from '../result.js';
 import type { Fact } from '../verdict/facts.js';
 import type { FiredEntry } from './evidence.js';

@@ -1,9 +1,9 @@
 import type { Metric } from '../../metrics/metric.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { scenarioVerdict } from '../../verdicts/verdicts.js';
-import { accountOf } from '../account/account.js';
 import { checkExpectations } from '../checks/expectations.js';
 import type { Diagnostic, RunResult, ScenarioResult, Statistics } from '../result.js';
+import { uncheckedOf } from '../unchecked/unchecked.js';
 import { scopeOf } from '../verdict/scope.js';
 import type { Swept } from './control-variants.js';
 import { diagnosticsOf } from './diagnostics.js';
@@ -93,7 +93,7 @@ export class Sweep {
       failed: verdicts.fail.seeds,
       inconclusive: verdicts.inconclusive.seeds + unfinished,
     };
-    const unchecked = accountOf({ scenario, expectations, evidence });
+    const unchecked = uncheckedOf({ scenario, expectations, evidence });
     const totals = { scenario, seeds, expectations, unchecked, neverFired, evidence };
     const diagnostics = diagnosticsOf(totals, {
       scope,

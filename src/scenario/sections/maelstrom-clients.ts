@@ -6,7 +6,7 @@ import { offering } from '../fixes/fix.js';
 import type { Scenario } from '../scenario.js';
 import { asMap, listed, readSection } from '../text/section.js';
 import { entryOf, isNone, type MapTree } from '../text/tree.js';
-import type { Reading } from './cast.js';
+import type { Reading } from './topology.js';
 
 /** The fields of `clients` that still apply if `clients.maelstrom` is set. */
 const SHARED = ['count', 'workload', 'timeout', 'maelstrom'];

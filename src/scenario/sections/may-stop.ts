@@ -2,28 +2,28 @@ import type { MayStop } from '../scenario.js';
 import type { Problems } from '../text/problem.js';
 import { asList, checkKeys, unknownName } from '../text/section.js';
 import { described, isNothing, type Tree, valueAt } from '../text/tree.js';
-import type { Cast } from './cast.js';
+import type { Topology } from './topology.js';
 
 const CLASSES = ['all', 'reads', 'updates'];
 const LISTS = ['classes', 'operations', 'keys', 'clients', 'servers'] as const;
 const ENTRY = 'all, reads, updates, an operation, { keys: [x1] }, { clients: [c2] } or { servers: [n3] }';
 
 /** Reads `expect.mayStop`. Returns null if it lists nothing. */
-export function readMayStop(tree: Tree | null, cast: Cast | null, problems: Problems): MayStop | null {
+export function readMayStop(tree: Tree | null, topology: Topology | null, problems: Problems): MayStop | null {
   const items = itemsOf(tree, problems);
   if (items.length === 0) return null;
   const maps = items.filter((item) => item.kind === 'map');
   for (const map of maps) checkKeys(map, LISTS, 'mayStop', problems);
   const under = (field: (typeof LISTS)[number]) => maps.flatMap((map) => itemsOf(valueAt(map, field), problems));
   const words = items.filter((item) => item.kind !== 'map');
-  const own = Object.keys(cast?.workload?.model.operations ?? {});
+  const own = Object.keys(topology?.workload?.model.operations ?? {});
   // Programs that report operations without a workload may give them any name.
-  const operations = cast?.workload ? own : null;
+  const operations = topology?.workload ? own : null;
   const names = readNames(words, 'operation', operations && [...CLASSES, ...operations], problems);
   const alone = (field: keyof MayStop) => names.filter((name) => fieldOf(name, own) === field);
-  const servers = cast && [...new Set(cast.servers.flatMap(({ name, role }) => [name, role ?? name]))];
+  const servers = topology && [...new Set(topology.servers.flatMap(({ name, role }) => [name, role ?? name]))];
   // With `clients.from`, the clients are servers.
-  const clients = cast?.clients.length ? cast.clients : servers;
+  const clients = topology?.clients.length ? topology.clients : servers;
   return {
     classes: [...alone('classes'), ...readNames(under('classes'), 'class', CLASSES, problems)],
     operations: [...alone('operations'), ...readNames(under('operations'), 'operation', operations, problems)],

@@ -15,8 +15,8 @@ import { positionOf } from '../text/problem.js';
 import { asMap, listed } from '../text/section.js';
 import { described, type MapEntry, shortened, type Tree, textOf, valueAt } from '../text/tree.js';
 import { warnAboutBound } from '../warnings/bounds.js';
-import type { Cast, Reading } from './cast.js';
 import { nameMeant } from './metric-words.js';
+import type { Reading, Topology } from './topology.js';
 
 export const STATISTICS = ['min', 'mean', 'p50', 'p90', 'p99', 'max'] as const;
 /** Matches the name of any statistic, including any percentile. */
@@ -30,26 +30,26 @@ type Statistic = NonNullable<MetricExpectation['stat']>;
  */
 export function readMetrics(
   tree: Tree | null,
-  cast: Cast | null,
+  topology: Topology | null,
   run: Scenario['run'],
   reading: Reading,
 ): readonly MetricExpectation[] {
-  const parts = latencyPartsOf(cast?.workload, cast?.regions);
-  const known = [...reading.registry.metrics, ...parts, ...metricsIn(cast?.protocol.metrics ?? [])];
+  const parts = latencyPartsOf(topology?.workload, topology?.regions);
+  const known = [...reading.registry.metrics, ...parts, ...metricsIn(topology?.protocol.metrics ?? [])];
   const map = asMap(tree, 'metrics', reading.problems, undefined, asReported(tree));
-  return (map?.entries ?? []).flatMap((entry) => readMetric(entry, known, cast, run, reading) ?? []);
+  return (map?.entries ?? []).flatMap((entry) => readMetric(entry, known, topology, run, reading) ?? []);
 }
 
 function readMetric(
   entry: MapEntry,
   known: readonly Metric[],
-  cast: Cast | null,
+  topology: Topology | null,
   run: Scenario['run'],
   reading: Reading,
 ): MetricExpectation | null {
   const { problems } = reading;
   const name = entry.key;
-  const found = findMetric(entry, known, cast, reading);
+  const found = findMetric(entry, known, topology, reading);
   const map = asMap(
     entry.value,
     entry.key,
@@ -143,7 +143,7 @@ function alikeBound(key: string): string | null {
 function findMetric(
   { key, keySpan }: MapEntry,
   metrics: readonly Metric[],
-  cast: Cast | null,
+  topology: Topology | null,
   { problems, registry }: Reading,
 ): { metric: Metric; stat: Statistic | null } | null {
   // The protocol's own metrics come last, and may replace a common one.
@@ -153,7 +153,7 @@ function findMetric(
   const dot = /\.p\d+\.\d+$/.exec(key)?.index ?? key.lastIndexOf('.');
   const [name, last] = dot < 0 ? [key, null] : [key.slice(0, dot), key.slice(dot + 1)];
   const metric = named(name);
-  if (cast?.workload && name.startsWith(`${LATENCY}.`) && metric === undefined) {
+  if (topology?.workload && name.startsWith(`${LATENCY}.`) && metric === undefined) {
     const parts = metrics.map((each) => each.name).filter((each) => each.startsWith(`${LATENCY}.`));
     problems.error(keySpan, `unknown metric '${shortened(key)}'`, {
       choices: listed(parts),
@@ -164,11 +164,11 @@ function findMetric(
   if (metric === undefined) {
     // Metrics that are specific to the protocol come first, because a long list is truncated.
     const own =
-      cast === null
+      topology === null
         ? metrics
         : [
-            ...metrics.filter(({ appliesTo }) => appliesTo?.(cast.protocol)),
-            ...metricsIn(cast.protocol.metrics ?? []),
+            ...metrics.filter(({ appliesTo }) => appliesTo?.(topology.protocol)),
+            ...metricsIn(topology.protocol.metrics ?? []),
             ...metricsOf({}).filter(({ appliesTo }) => appliesTo === undefined),
           ];
     const names = [...new Set(own.map((entry) => entry.name))];
@@ -176,8 +176,8 @@ function findMetric(
     const isWhole = close !== null && last !== null && !new RegExp(`^${STATISTIC_PATTERN}$`).test(last);
     const fixes = close === null ? [] : [renamedTo(keySpan, isWhole ? key : name, close)];
     const elsewhere = expressedElsewhere(name);
-    const isBuiltIn = cast !== null && registry.protocols.some((each) => each.name === cast.protocol.name);
-    const list = `See: ${invocation.program} list metrics${isBuiltIn ? ` --protocol ${cast.protocol.name}` : ''}`;
+    const isBuiltIn = topology !== null && registry.protocols.some((each) => each.name === topology.protocol.name);
+    const list = `See: ${invocation.program} list metrics${isBuiltIn ? ` --protocol ${topology.protocol.name}` : ''}`;
     problems.error(keySpan, `unknown metric '${shortened(key)}'`, {
       choices: listed(names),
       fixes,

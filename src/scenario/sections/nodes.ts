@@ -5,7 +5,7 @@ import { readLeaf } from '../fields/leaf.js';
 import type { Problems } from '../text/problem.js';
 import { listed, unknownName } from '../text/section.js';
 import { described, type MapTree, type Tree } from '../text/tree.js';
-import type { ProtocolChoice, ServerPlan } from './cast.js';
+import type { ProtocolChoice, ServerPlan } from './topology.js';
 
 /** The maximum cluster size. Larger clusters would take too long to simulate. */
 const MOST_NODES = 1000;

@@ -4,8 +4,8 @@ import type { Preset } from '../../protocols/presets/preset.js';
 import { defaultOf, readLeaf, written } from '../fields/leaf.js';
 import { Problems } from '../text/problem.js';
 import type { MapTree, Span } from '../text/tree.js';
-import type { ProtocolChoice, Reading } from './cast.js';
 import { settingsOf } from './preset-settings.js';
+import type { ProtocolChoice, Reading } from './topology.js';
 
 type Values = Readonly<Record<string, unknown>>;
 type Computed = ReturnType<Preset['options']>;

@@ -4,8 +4,8 @@ import { readLeaf } from '../fields/leaf.js';
 import type { LinkRule } from '../scenario.js';
 import { asMap, unknownName } from '../text/section.js';
 import { described, type MapTree, type Tree } from '../text/tree.js';
-import type { Reading, Regions } from './cast.js';
 import { SELECTOR_NAMES } from './faults/target.js';
+import type { Reading, Regions } from './topology.js';
 
 /** The nodes and clients that can be assigned to a region. */
 export interface Inhabitants {

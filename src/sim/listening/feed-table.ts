@@ -28,13 +28,15 @@ class ObservationKind {
   count = 0;
   private readonly subscribers: readonly Subscriber[];
 
-  constructor(name: string, cast: ListenerIndex) {
+  constructor(name: string, listenerIndex: ListenerIndex) {
     if (!isObservationKind(name)) throw new Error(unknownKind(name));
     this.name = name;
     this.hash = hashName(name);
     const method = listenerMethod(name);
     this.callback = method;
-    this.subscribers = cast.implementers(method).map((listener) => ({ listener, callback: listener[method]! }));
+    this.subscribers = listenerIndex
+      .implementers(method)
+      .map((listener) => ({ listener, callback: listener[method]! }));
   }
 
   report(node: NodeId, observation: Observation): void {
@@ -67,7 +69,7 @@ export class FeedTable implements Feeds {
   private readonly stderr: readonly Required<Pick<Listener, 'onStderr'>>[];
   private readonly observation: readonly Required<Pick<Listener, 'onObservation'>>[];
   private readonly end: readonly Required<Pick<Listener, 'onEnd'>>[];
-  private readonly cast: ListenerIndex;
+  private readonly listenerIndex: ListenerIndex;
   private readonly counts = {
     onDeliver: 0,
     onDrop: 0,
@@ -83,25 +85,25 @@ export class FeedTable implements Feeds {
     onLate: 0,
     onSecondResponse: 0,
   };
-  private readonly kinds = new NameTable((name) => new ObservationKind(name, this.cast));
+  private readonly kinds = new NameTable((name) => new ObservationKind(name, this.listenerIndex));
 
   constructor(listeners: readonly Listener[]) {
-    const cast = new ListenerIndex(listeners);
-    this.cast = cast;
-    this.send = cast.implementers('onSend');
-    this.deliver = cast.implementers('onDeliver');
-    this.drop = cast.implementers('onDrop');
-    this.faultEffect = cast.implementers('onFaultEffect');
-    this.timeout = cast.implementers('onTimeout');
-    this.cell = cast.implementers('onCell');
-    this.append = cast.implementers('onAppend');
-    this.truncate = cast.implementers('onTruncate');
-    this.compact = cast.implementers('onCompact');
-    this.map = cast.implementers('onMap');
-    this.durable = cast.implementers('onDurable');
-    this.stderr = cast.implementers('onStderr');
-    this.observation = cast.implementers('onObservation');
-    this.end = cast.implementers('onEnd');
+    const listenerIndex = new ListenerIndex(listeners);
+    this.listenerIndex = listenerIndex;
+    this.send = listenerIndex.implementers('onSend');
+    this.deliver = listenerIndex.implementers('onDeliver');
+    this.drop = listenerIndex.implementers('onDrop');
+    this.faultEffect = listenerIndex.implementers('onFaultEffect');
+    this.timeout = listenerIndex.implementers('onTimeout');
+    this.cell = listenerIndex.implementers('onCell');
+    this.append = listenerIndex.implementers('onAppend');
+    this.truncate = listenerIndex.implementers('onTruncate');
+    this.compact = listenerIndex.implementers('onCompact');
+    this.map = listenerIndex.implementers('onMap');
+    this.durable = listenerIndex.implementers('onDurable');
+    this.stderr = listenerIndex.implementers('onStderr');
+    this.observation = listenerIndex.implementers('onObservation');
+    this.end = listenerIndex.implementers('onEnd');
   }
 
   get hasWriteListeners(): boolean {
@@ -184,13 +186,13 @@ export class FeedTable implements Feeds {
 
   onLate(client: NodeId, response: LateResponse): void {
     this.counts.onLate += 1;
-    const listeners: readonly Listener[] = this.cast.implementers('onLate');
+    const listeners: readonly Listener[] = this.listenerIndex.implementers('onLate');
     for (const listener of listeners) listener.onLate!(client, response);
   }
 
   onSecondResponse(client: NodeId, response: SecondResponse): void {
     this.counts.onSecondResponse += 1;
-    const listeners: readonly Listener[] = this.cast.implementers('onSecondResponse');
+    const listeners: readonly Listener[] = this.listenerIndex.implementers('onSecondResponse');
     for (const listener of listeners) listener.onSecondResponse!(client, response);
   }
 

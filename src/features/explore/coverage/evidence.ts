@@ -1,13 +1,13 @@
 import { entering } from '../../../runner/checks/running-property.js';
 import { isWrittenByUser, whyNothingIsChecked } from '../../../runner/sweep/missing-evidence.js';
 import { listenerMethod } from '../../../sim/listening/listener.js';
-import { accountOfSearch, type IdleProperty } from '../account.js';
 import { findingOf, type Progress } from '../passes/progress.js';
 import type { Setup } from '../passes/setup.js';
 import { Observers } from '../properties/property-listeners.js';
 import type { Coverage } from '../result.js';
 import type { BoundedSearch } from '../search/bounded-search.js';
 import { observationsOf } from '../search/observations.js';
+import { type IdleProperty, uncheckedInSearch } from '../unchecked-properties.js';
 
 export type EvidenceGaps = Required<Pick<Coverage, 'unchecked' | 'account' | 'warnings'>>;
 
@@ -33,7 +33,7 @@ export function evidenceGaps({ original, question }: Setup, progress: Progress):
       ...problems.filter(({ isDecisive }) => isDecisive).map(inWords),
       ...(hasCheck || expect.isUnchecked ? [] : [whyNothingIsChecked(original)]),
     ],
-    account: accountOfSearch(original, idle),
+    account: uncheckedInSearch(original, idle),
     warnings: [
       ...idle.filter(({ property }) => !isNamed(property) && isWrittenByUser(property, original)),
       ...problems.filter(({ isDecisive }) => !isDecisive),

@@ -5,7 +5,7 @@ import type { SCENARIO_FIELDS } from '../../fields/table.js';
 import { findWorkload } from '../../registry.js';
 import type { ExplorePlan, Scenario } from '../../scenario.js';
 import type { MapEntry, Span, Tree } from '../../text/tree.js';
-import type { ProtocolChoice, Reading } from '../cast.js';
+import type { ProtocolChoice, Reading } from '../topology.js';
 import { readGivenState } from './given.js';
 import { clientsIn, readSteps, requestsIn } from './steps.js';
 

@@ -1,7 +1,7 @@
 import type { GivenState, ServerState, StateFields } from '../../../protocols/kit/examples.js';
 import type { Scenario } from '../../scenario.js';
 import type { Tree } from '../../text/tree.js';
-import type { Reading } from '../cast.js';
+import type { Reading } from '../topology.js';
 import type { Answer } from './answer.js';
 import { stateTable } from './state-table.js';
 import { readStates } from './states.js';

@@ -4,7 +4,7 @@ import type { Scenario } from '../../scenario.js';
 import type { Problems } from '../../text/problem.js';
 import { unknownName } from '../../text/section.js';
 import { type Tree, textOf } from '../../text/tree.js';
-import type { ServerPlan } from '../cast.js';
+import type { ServerPlan } from '../topology.js';
 import { readStates } from './states.js';
 
 /** Reads `explore.reach`, which is a mark or a state in the vocabulary of `given`. */

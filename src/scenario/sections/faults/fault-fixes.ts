@@ -2,7 +2,7 @@ import { isInexact, suggestName } from '../../../options/synonyms.js';
 import { onOneLine } from '../../fixes/apply.js';
 import { type Fix, offering, removing, renamedTo, renaming, replacing, rewriting } from '../../fixes/fix.js';
 import { entryOf, type MapEntry, type MapTree, textOf, valueAt } from '../../text/tree.js';
-import { type Cast, rolesOf } from '../cast.js';
+import { rolesOf, type Topology } from '../topology.js';
 import { subjectsOf } from './trigger.js';
 
 // Candidate fixes that rewrite a fault entry.
@@ -26,29 +26,29 @@ export function lastingRestart({ key, keySpan }: MapEntry): readonly Fix[] {
 }
 
 /** `slow` multiplies processing times. A node that is slower by a duration has a delay on its links. */
-export function slowByDuration(map: MapTree, cast: Cast | null): readonly Fix[] {
+export function slowByDuration(map: MapTree, topology: Topology | null): readonly Fix[] {
   const [slow, by] = [entryOf(map, 'slow'), entryOf(map, 'by')];
   if (slow === null || by === null || !/\d\s*(us|ms|s)$/.test(textOf(by.value) ?? '')) return [];
-  const link = linkFrom(onOneLine(slow.value), cast);
+  const link = linkFrom(onOneLine(slow.value), topology);
   const edits = [rewriting(slow, [link]), renaming(by.keySpan, 'by', 'delay')];
   const words = `'${link}, delay: ${onOneLine(by.value)}'`;
   return [{ edits: slow.keySpan.start < by.keySpan.start ? edits.reverse() : edits, words, isGuess: true }];
 }
 
 /** The links from a target to every other server, unless the target already names both ends. */
-export function linkFrom(target: string, cast: Cast | null): string {
+export function linkFrom(target: string, topology: Topology | null): string {
   if (/^\{ (from|to):/.test(target)) return `link: ${target}`;
-  return `link: { from: ${endOfLink(target, cast)}, to: all }`;
+  return `link: { from: ${endOfLink(target, topology)}, to: all }`;
 }
 
 /** At the end of a link, a role that several nodes share gets a warning unless the selector says that it means one. */
-export function endOfLink(target: string, cast: Cast | null): string {
-  const isShared = cast !== null && rolesOf(cast).includes(target) && target !== cast.protocol.leaderRole;
+export function endOfLink(target: string, topology: Topology | null): string {
+  const isShared = topology !== null && rolesOf(topology).includes(target) && target !== topology.protocol.leaderRole;
   return isShared ? `{ any: 1, of: ${target} }` : target;
 }
 
 /** `after: prepare` names a message, and so means a trigger. */
-export function triggersFor(entry: MapEntry, cast: Cast | null): readonly Fix[] {
+export function triggersFor(entry: MapEntry, topology: Topology | null): readonly Fix[] {
   if (!/^(after|before|on|upon|during)$/.test(entry.key)) return [];
   const isAfter = entry.key === 'after';
   if (entry.value.kind === 'map') {
@@ -64,7 +64,7 @@ export function triggersFor(entry: MapEntry, cast: Cast | null): readonly Fix[] 
       : [];
   }
   const word = textOf(entry.value);
-  const type = word === null || cast === null ? null : suggestName(word, subjectsOf('send', cast).names);
+  const type = word === null || topology === null ? null : suggestName(word, subjectsOf('send', topology).names);
   if (type === null) return [];
   return [isAfter ? 'sent' : 'send', 'deliver'].map((event) => {
     const field = `when: { ${event}: ${type} }`;
@@ -81,15 +81,15 @@ export function asForever(entry: MapEntry): readonly Fix[] {
 }
 
 /** `crash: follower, count: 2` selects the number of nodes in the wrong place. */
-export function countInTarget(map: MapTree, verb: string, count: MapEntry, cast: Cast | null): readonly Fix[] {
+export function countInTarget(map: MapTree, verb: string, count: MapEntry, topology: Topology | null): readonly Fix[] {
   const target = valueAt(map, verb)!;
   const role = textOf(target) ?? '';
-  const isRole = cast !== null && rolesOf(cast).includes(role);
+  const isRole = topology !== null && rolesOf(topology).includes(role);
   if (!isRole && role !== 'any') return [];
   const selector = `{ any: ${onOneLine(count.value)}${isRole ? `, of: ${role}` : ''} }`;
   const edits = [removing(count), replacing(target.span, selector)];
   // If the fault can repeat, or its target is a single node, the count may be the number of times.
-  const isGuess = !hasAny(map, ['at']) || hasAny(map, ['repeatEvery']) || role === cast?.protocol.leaderRole;
+  const isGuess = !hasAny(map, ['at']) || hasAny(map, ['repeatEvery']) || role === topology?.protocol.leaderRole;
   return [
     {
       edits: target.span.start < count.keySpan.start ? edits : edits.reverse(),

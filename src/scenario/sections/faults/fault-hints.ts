@@ -4,7 +4,7 @@ import { onOneLine } from '../../fixes/apply.js';
 import { type Fix, removing, renaming, rewriting } from '../../fixes/fix.js';
 import type { Problems } from '../../text/problem.js';
 import { type MapEntry, type MapTree, type Span, textOf } from '../../text/tree.js';
-import type { Cast } from '../cast.js';
+import type { Topology } from '../topology.js';
 import { asRepeated, intoOtherList, linkFrom } from './fault-fixes.js';
 
 // Hints for fault entries that use Jepsen, Chaos Mesh or Toxiproxy syntax and cannot be fixed by renaming one word.
@@ -35,11 +35,11 @@ export function exampleFor(
   { entries }: MapTree,
   timing: readonly string[],
   verbs: readonly string[],
-  cast: Cast | null,
+  topology: Topology | null,
 ): { readonly span: Span; readonly message: string; readonly fixes: readonly Fix[] } | null {
   const others = entries.filter(({ key }) => !timing.includes(key));
   const named = entries.find(({ key }) => /^(target|node|selector|on)$/.test(key));
-  const someNode = cast?.protocol.leaderRole ?? cast?.servers[0]?.name ?? 'n1';
+  const someNode = topology?.protocol.leaderRole ?? topology?.servers[0]?.name ?? 'n1';
   /** Replaces one entry by the fields of a fault, and drops the entry that named its target. */
   const fix = (entry: MapEntry, fields: readonly string[], rank: number, isGuess: boolean): Fix => {
     const edits = [rewriting(entry, fields), ...(named === undefined ? [] : [removing(named)])];
@@ -50,7 +50,7 @@ export function exampleFor(
   const inForm = (entry: MapEntry, word: string, given: string | null): readonly Fix[] => {
     const [, verb, modifier, example] = formOf(word)!;
     const fields = (node: string, amount: string) => [
-      verb === 'link' ? linkFrom(node, cast) : `${verb}: ${node}`,
+      verb === 'link' ? linkFrom(node, topology) : `${verb}: ${node}`,
       ...(others.some((other) => other !== entry && other.key === modifier) ? [] : [`${modifier}: ${amount}`]),
     ];
     // A network fault without a target applies to the whole network.
@@ -81,7 +81,7 @@ export function exampleFor(
     const verb = verbs.includes(word) ? word : synonymOf(word, verbs);
     const target = named === undefined ? null : onOneLine(named.value);
     const subject = { partition: 'halves', heal: 'all' }[verb ?? ''] ?? target;
-    const field = verb === 'link' ? linkFrom(target ?? someNode, cast) : `${verb ?? verbs[0]}: ${subject ?? 'any'}`;
+    const field = verb === 'link' ? linkFrom(target ?? someNode, topology) : `${verb ?? verbs[0]}: ${subject ?? 'any'}`;
     return {
       span: typed.keySpan,
       message: `there is no field '${typed.key}': write the fault's name as the key and its target as the value`,

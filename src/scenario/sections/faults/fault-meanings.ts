@@ -8,7 +8,7 @@ import { onOneLine } from '../../fixes/apply.js';
 import { type Fix, removing, rewriting } from '../../fixes/fix.js';
 import type { Problems } from '../../text/problem.js';
 import { type MapEntry, type MapTree, textOf, valueAt } from '../../text/tree.js';
-import type { Cast } from '../cast.js';
+import type { Topology } from '../topology.js';
 import { endOfLink, linkFrom } from './fault-fixes.js';
 
 // Recognises an invalid fault entry by what its words mean, wherever they stand. For example, `wipeDisk: n1`,
@@ -21,7 +21,7 @@ interface Request {
   readonly others: readonly MapEntry[];
   /** The words of the keys, and of the values other than the target, each between spaces. */
   readonly words: string;
-  readonly cast: Cast | null;
+  readonly topology: Topology | null;
 }
 
 interface Meaning {
@@ -51,7 +51,7 @@ const oneWayCut: Meaning = {
   message: `a cut in one direction is the fault '${block.verb}'`,
   exact:
     /^( (partition|isolate|cut|block|drop|direction|one ?way|asymmetric|(in|out)(bound)?|incoming|outgoing|true))+ $/,
-  faults({ subject: { value }, words, cast }) {
+  faults({ subject: { value }, words, topology }) {
     const isInbound = has(words, 'in|inbound|incoming|ingress|deaf');
     const isOutbound = has(words, 'out|outbound|outgoing|egress|mute');
     const isOneWay = has(words, 'false')
@@ -61,7 +61,7 @@ const oneWayCut: Meaning = {
     if (!isOneWay || !isCut || has(words, '\\d+\\w*')) return [];
     if (value.kind === 'map' && valueAt(value, 'from') !== null) return [[`block: ${onOneLine(value)}`]];
     const isPair = value.kind === 'list' && value.items.length === 2 && !has(words, isolate.verb);
-    const [own, rest] = isPair ? value.items.map(onOneLine) : [endOfLink(onOneLine(value), cast), 'all'];
+    const [own, rest] = isPair ? value.items.map(onOneLine) : [endOfLink(onOneLine(value), topology), 'all'];
     return [
       ...(isOutbound ? [] : [[`block: { from: ${rest}, to: ${own} }`]]),
       ...(isInbound ? [] : [[`block: { from: ${own}, to: ${rest} }`]]),
@@ -72,11 +72,11 @@ const oneWayCut: Meaning = {
 const slowLink: Meaning = {
   message: `a slow network is the fault '${link.verb}'`,
   exact: /^ slow (link|net|network) (by|delay|latency) /,
-  faults({ subject, others: [amount], words, cast }) {
+  faults({ subject, others: [amount], words, topology }) {
     const isSlow = has(` ${wordsOf(subject.key).join(' ')} `, 'slow\\w*|laggy|delayed|degrade\\w*|congest\\w*');
     const isNetwork = has(words, 'link|net|network|latency|delay|lag') && !has(words, 'disk|io|f?sync|cpu|clock');
     if (!isSlow || !isNetwork || !/\d\s*(us|ms|s)$/.test(textOf(amount?.value ?? null) ?? '')) return [];
-    return [[linkFrom(onOneLine(subject.value), cast), `delay: ${onOneLine(amount!.value)}`]];
+    return [[linkFrom(onOneLine(subject.value), topology), `delay: ${onOneLine(amount!.value)}`]];
   },
 };
 
@@ -89,7 +89,7 @@ export function reportMeantFault(
   map: MapTree,
   verb: MapEntry | undefined,
   timing: readonly string[],
-  cast: Cast | null,
+  topology: Topology | null,
   problems: Problems,
 ): boolean {
   const fields = map.entries.filter(({ key }) => !timing.includes(key));
@@ -101,7 +101,7 @@ export function reportMeantFault(
     subject.key,
     ...others.flatMap(({ key, value }) => [key, value.kind === 'scalar' ? value.text : '']),
   ];
-  const request = { subject, others, cast, words: ` ${wordsOf(written.join(' ')).join(' ')} ` };
+  const request = { subject, others, topology, words: ` ${wordsOf(written.join(' ')).join(' ')} ` };
   for (const { message, exact, faults } of [lostDisk, oneWayCut, slowLink]) {
     const doubt = exact.test(request.words) ? {} : ({ isGuess: true, isPartial: true } as const);
     const fixes = faults(request).map((meant) => ({ ...replacement(request, meant), ...doubt }));

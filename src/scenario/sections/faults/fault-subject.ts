@@ -6,7 +6,7 @@ import { onOneLine } from '../../fixes/apply.js';
 import { offering, replacing, rewriting } from '../../fixes/fix.js';
 import { asMap, checkKeys, unknownName } from '../../text/section.js';
 import { described, type MapEntry, type Tree, valueAt } from '../../text/tree.js';
-import { rolesOf } from '../cast.js';
+import { rolesOf } from '../topology.js';
 import { readGroups } from './groups.js';
 import { readTarget, SOME_TARGET, type TargetContext } from './target.js';
 
@@ -92,7 +92,7 @@ function readMembership(fault: MapEntry, context: TargetContext): FaultSubject {
     problems.error(entry.keySpan, "'expected: refused' cannot be used with 'addLearner'", {
       expected: 'add or remove',
     });
-  if (change !== 'add' && context.cast !== null && rolesOf(context.cast).includes(node))
+  if (change !== 'add' && context.topology !== null && rolesOf(context.topology).includes(node))
     return { kind: 'membership', change, node, target: readTarget(entry.value, context) };
   if (entry.key === 'promote') checkLearner(node, entry, context);
   else if (change === 'add') checkAdded(node, entry.value, fault, context);
@@ -102,13 +102,13 @@ function readMembership(fault: MapEntry, context: TargetContext): FaultSubject {
 
 /** Checks that a node being added is either new to the cluster or removed by another fault entry. */
 function checkAdded(node: string, { span }: Tree, fault: MapEntry, context: TargetContext): void {
-  const { problems, cast, leaving, isRefused } = context;
-  if (cast?.servers.some(({ name }) => name === node)) {
+  const { problems, topology, leaving, isRefused } = context;
+  if (topology?.servers.some(({ name }) => name === node)) {
     if (leaving.includes(node) || isRefused === true) return;
     const words = "Add 'expected: refused' if the protocol should reject this change.";
     const edit = rewriting(fault, [`${fault.key}: ${onOneLine(fault.value)}`, 'expected: refused']);
     problems.error(span, `'${node}' is already a member`, { fixes: [offering(words, edit)] });
-  } else if (cast?.clients.includes(node)) {
+  } else if (topology?.clients.includes(node)) {
     problems.error(span, `'${node}' is a client`, { expected: 'a name such as n6' });
   } else if (!/^[a-z]+[1-9]\d{0,3}$/.test(node)) {
     problems.error(span, `'${node}' is not a valid name for a new node`, { expected: 'a name such as n6' });
@@ -123,9 +123,9 @@ function checkLearner(node: string, { keySpan, value }: MapEntry, { problems, le
   });
 }
 
-function checkMember(node: string, { span }: Tree, { problems, cast, joining }: TargetContext): void {
-  if (cast === null) return;
-  const servers = cast.servers.map(({ name }) => name);
+function checkMember(node: string, { span }: Tree, { problems, topology, joining }: TargetContext): void {
+  if (topology === null) return;
+  const servers = topology.servers.map(({ name }) => name);
   if (![...servers, ...joining].includes(node)) unknownName('node', node, span, servers, problems);
 }
 

@@ -50,16 +50,16 @@ export function readGroups(tree: Tree, context: TargetContext): Groups {
 }
 
 /** Returns the fault to write instead if the value of a partition has a direction, and otherwise null. */
-function oneWayAdvice(tree: Tree, { cast }: TargetContext): string | null {
+function oneWayAdvice(tree: Tree, { topology }: TargetContext): string | null {
   const keys = tree.kind === 'map' ? tree.entries.map(({ key }) => key) : [];
   const written = [textOf(tree) ?? '', ...keys].map((each) => wordsOf(each).join(''));
   if (!written.some((each) => DIRECTED.includes(each))) return null;
   const end = (key: string, example: string) => {
     const value = tree.kind === 'map' ? valueAt(tree, key) : null;
     const target = value === null ? example : onOneLine(value);
-    return (cast && wholeRoleFor(target, cast)) ?? target;
+    return (topology && wholeRoleFor(target, topology)) ?? target;
   };
-  const link = `{ from: ${end('from', 'all')}, to: ${end('to', cast?.servers[0]?.name ?? 'n1')} }`;
+  const link = `{ from: ${end('from', 'all')}, to: ${end('to', topology?.servers[0]?.name ?? 'n1')} }`;
   return `To cut one direction, write '${block.verb}: ${link}'.`;
 }
 
@@ -73,23 +73,23 @@ function readGroup(tree: Tree, context: TargetContext): readonly Target[] {
  * Warns about `[n1, n2]`, which looks like one group but defines two single-node groups. All other nodes can still
  * reach both nodes.
  */
-function warnOfLoners(tree: ListTree, { problems, cast }: TargetContext): void {
+function warnOfLoners(tree: ListTree, { problems, topology }: TargetContext): void {
   const names = tree.items.flatMap((item) => (item.kind === 'scalar' && /\d$/.test(item.text) ? item.text : []));
-  if (names.length < tree.items.length || cast === null || cast.servers.length <= names.length) return;
+  if (names.length < tree.items.length || topology === null || topology.servers.length <= names.length) return;
   const message = 'these nodes are partitioned only from each other, because unlisted nodes stay connected';
   const suggestion = `To partition them from all other nodes, write [[${names.join(', ')}], [all]].`;
   problems.warning(tree.span, message, { suggestion });
 }
 
 /** Warns if `all` looks like the rest of the cluster, but leaves a server such as a view service in no group. */
-function warnOfLeftOut(tree: ListTree, targets: readonly Target[], { problems, cast }: TargetContext): void {
+function warnOfLeftOut(tree: ListTree, targets: readonly Target[], { problems, topology }: TargetContext): void {
   const among = targets.flatMap((target) => (target.kind === 'all' && target.among) || [])[0];
-  if (cast === null || among === undefined) return;
+  if (topology === null || among === undefined) return;
   const isListed = (name: string) => {
-    const { role } = cast.servers.find((server) => server.name === name)!;
+    const { role } = topology.servers.find((server) => server.name === name)!;
     return targets.some((target) => {
       if (target.kind === 'node') return target.name === name;
-      if (target.kind === 'region') return cast.regions[target.region]!.includes(name);
+      if (target.kind === 'region') return topology.regions[target.region]!.includes(name);
       if (target.kind === 'all' || target.kind === 'any') return target.of === role || 'isEveryServer' in target;
       return target.kind === 'party' || (target.kind === 'role' && target.role === role);
     });

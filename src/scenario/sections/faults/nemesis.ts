@@ -23,7 +23,7 @@ import {
   valueAt,
 } from '../../text/tree.js';
 import { parseYaml } from '../../text/yaml.js';
-import type { Cast } from '../cast.js';
+import type { Topology } from '../topology.js';
 import { type EntryContext, readDuration, readVerb, type VerbPart } from './fault-entry.js';
 import { NEMESIS_FIELDS, NEMESIS_NETWORK_FIELDS } from './fault-table.js';
 import { mixes, mixNamed } from './mixes.js';
@@ -73,10 +73,10 @@ function readRandomFaults(tree: MapTree, swarm: boolean, context: EntryContext):
 }
 
 function readWorseNetwork(entry: MapEntry, context: EntryContext): { network: WorseNetwork; verb: VerbPart } {
-  const { cast, joining, problems, registry } = context;
+  const { topology, joining, problems, registry } = context;
   const atMost = readSection(asMap(entry.value, 'network', problems), NEMESIS_NETWORK_FIELDS, 'network', problems);
   const key = verbOfSection('network');
-  const names = [...(cast?.servers ?? []).map(({ name }) => name), ...joining, ...(cast?.clients ?? [])];
+  const names = [...(topology?.servers ?? []).map(({ name }) => name), ...joining, ...(topology?.clients ?? [])];
   const all = { kind: 'list', targets: [...new Set(names)].map((name): Target => ({ kind: 'node', name })) } as const;
   const subject = { kind: 'link', from: all, to: all } as const;
   const definition = findFault(registry, key)!;
@@ -88,18 +88,18 @@ function readWorseNetwork(entry: MapEntry, context: EntryContext): { network: Wo
 /** Expands the name of a fault mix into its entries. Returns null if the value is not such a name. */
 function readMix(
   tree: Tree,
-  { cast, problems, registry }: EntryContext,
+  { topology, problems, registry }: EntryContext,
 ): { readonly name: string; readonly swarm: boolean; readonly entries: readonly Tree[] } | null {
   const mix = tree.kind === 'scalar' ? mixNamed(tree.text) : undefined;
   if (mix === undefined) return null;
   const { span } = tree;
-  const entries = cast === null ? [] : mix.entries(withoutEmptyRoles(cast), registry.faults);
+  const entries = topology === null ? [] : mix.entries(withoutEmptyRoles(topology), registry.faults);
   const trees = entries.map((entry) => parseYaml(sourceOf(span.source.file, entry, span.source.flag), problems));
   return { name: textOf(tree)!, swarm: mix.swarm, entries: trees.flatMap((each) => each ?? []) };
 }
 
 /** A role that has no node in this scenario cannot be a target. */
-function withoutEmptyRoles({ protocol, servers }: Cast): ProtocolDefinition {
+function withoutEmptyRoles({ protocol, servers }: Topology): ProtocolDefinition {
   const roles = Object.entries(protocol.roles ?? {}).filter(([role]) => servers.some((each) => each.role === role));
   return protocol.roles === undefined ? protocol : { ...protocol, roles: Object.fromEntries(roles) };
 }

@@ -4,9 +4,9 @@ import { findPreset } from '../../../protocols/presets/index.js';
 import { loaderOf } from '../../host-loader.js';
 import { asMap, readGiven, unknownName } from '../../text/section.js';
 import { described, type MapEntry, type Tree, textOf } from '../../text/tree.js';
-import type { Cast, Reading } from '../cast.js';
 import { readWords } from '../command-words.js';
 import { readBug } from '../protocol.js';
+import type { Reading, Topology } from '../topology.js';
 
 type Special = Extract<Modifier, { readonly kind: 'special' }>['special'];
 
@@ -17,27 +17,27 @@ type Special = Extract<Modifier, { readonly kind: 'special' }>['special'];
 export function readPart(
   tree: Tree,
   special: Special,
-  context: Reading & { readonly cast: Cast | null },
+  context: Reading & { readonly topology: Topology | null },
 ): NamedParts[Special] | null {
-  const { cast, problems } = context;
-  if (cast === null) return null;
+  const { topology, problems } = context;
+  if (topology === null) return null;
   switch (special) {
     case 'options':
-      return withDerived(readOptions(tree, cast, context), tree, cast);
+      return withDerived(readOptions(tree, topology, context), tree, topology);
     case 'bug':
-      return readBug(tree, cast, context);
+      return readBug(tree, topology, context);
     case 'node':
-      return readNode(tree, cast, context);
+      return readNode(tree, topology, context);
     case 'process':
-      return readProcess(tree, cast, context);
+      return readProcess(tree, topology, context);
     case 'command':
-      return readOperatorCommand(tree, cast, context);
+      return readOperatorCommand(tree, topology, context);
     case 'addresses': {
       const entries = asMap(tree, 'addresses', problems, 'a map such as { n2: n4 }')?.entries ?? [];
-      for (const { key, keySpan } of entries) checkNode(key, keySpan, cast, context);
+      for (const { key, keySpan } of entries) checkNode(key, keySpan, topology, context);
       return Object.fromEntries(
         entries.flatMap(({ key, value }) => {
-          const node = readNode(value, cast, context);
+          const node = readNode(value, topology, context);
           return node === null ? [] : [[key, node]];
         }),
       );
@@ -48,26 +48,26 @@ export function readPart(
 function withDerived<Options extends Readonly<Record<string, unknown>> | null>(
   options: Options,
   { span }: Tree,
-  cast: Cast,
+  topology: Topology,
 ): Options {
-  return options && { ...cast.derivedFrom?.(options, span), ...options };
+  return options && { ...topology.derivedFrom?.(options, span), ...options };
 }
 
 /** Reads protocol options without applying defaults. */
 function readOptions(
   tree: Tree,
-  cast: Cast,
+  topology: Topology,
   reading: Reading,
-  servers = cast.servers,
+  servers = topology.servers,
 ): Readonly<Record<string, unknown>> | null {
-  const { protocol } = cast;
+  const { protocol } = topology;
   const { problems } = reading;
   const map = asMap(tree, 'options', problems, `options of ${protocol.name}, as in { name: value }`);
   if (map === null) return null;
-  const own = loaderOf(protocol).readOptions?.(map, cast, servers, reading);
+  const own = loaderOf(protocol).readOptions?.(map, topology, servers, reading);
   if (own != null) return own;
-  const preset = findPreset(cast.preset ?? '');
-  if (preset === null || cast.optionsOfSettings === undefined)
+  const preset = findPreset(topology.preset ?? '');
+  if (preset === null || topology.optionsOfSettings === undefined)
     return readGiven(map, protocol.options, protocol.name, problems);
 
   // ZooKeeper's settings have the names of Zab's options, but are plain numbers.
@@ -78,13 +78,13 @@ function readOptions(
   const others = { ...map, entries: map.entries.filter((entry) => !isSetting(entry)) };
   const options = readGiven(others, protocol.options, protocol.name, problems);
   if (settings.length === 0) return options;
-  for (const { key, keySpan } of servers.length < cast.servers.length ? settings : []) {
+  for (const { key, keySpan } of servers.length < topology.servers.length ? settings : []) {
     if (!preset.clusterWide?.test(key)) continue;
     problems.error(keySpan, `${preset.name} has one value of '${key}' for the whole cluster`, {
       suggestion: "Set it under 'protocol', or change it with 'deploy: all'.",
     });
   }
-  return { ...cast.optionsOfSettings({ ...map, entries: settings }, options), ...options };
+  return { ...topology.optionsOfSettings({ ...map, entries: settings }, options), ...options };
 }
 
 /**
@@ -93,26 +93,26 @@ function readOptions(
  */
 export function readNodeOptions(
   tree: Tree | null,
-  cast: Cast,
+  topology: Topology,
   groups: Readonly<Record<string, readonly string[]>>,
   reading: Reading,
 ): Readonly<Record<string, Readonly<Record<string, unknown>>>> {
   const { problems } = reading;
-  const names = cast.servers.map(({ name }) => name);
+  const names = topology.servers.map(({ name }) => name);
   const nodes: Record<string, Readonly<Record<string, unknown>>> = {};
   for (const { key, keySpan, value } of asMap(tree, 'options', problems)?.entries ?? []) {
-    if (Object.hasOwn(cast.protocol.options, key) && !names.includes(key)) {
+    if (Object.hasOwn(topology.protocol.options, key) && !names.includes(key)) {
       const expected =
         `a node name, as in '${names[0]}: { ${key}: … }'; ` +
         `to set the option for all nodes, put it under 'protocol'`;
       const edits = [{ kind: 'move', at: keySpan.start, path: ['protocol', key] } as const];
       const fixes = [{ edits, words: "It belongs under 'protocol'.", shows: 'protocol', isPartial: true as const }];
-      problems.error(keySpan, `'${key}' is an option of ${cast.protocol.name}`, { choices: expected, fixes });
+      problems.error(keySpan, `'${key}' is an option of ${topology.protocol.name}`, { choices: expected, fixes });
       continue;
     }
     const members = names.includes(key) ? [key] : (groups[key]?.filter((name) => names.includes(name)) ?? []);
     const option =
-      members.length === 0 && value.kind === 'scalar' ? suggestName(key, Object.keys(cast.protocol.options)) : null;
+      members.length === 0 && value.kind === 'scalar' ? suggestName(key, Object.keys(topology.protocol.options)) : null;
     if (option !== null) {
       const edits = [{ kind: 'move', at: keySpan.start, path: ['protocol', key] } as const];
       problems.error(keySpan, `'${key}' is not a node, and 'options' sets options for single nodes`, {
@@ -123,24 +123,26 @@ export function readNodeOptions(
     if (members.length === 0) unknownName('node', key, keySpan, [...names, ...Object.keys(groups)], problems);
     const options = readOptions(
       value,
-      cast,
+      topology,
       reading,
-      cast.servers.filter(({ name }) => members.includes(name)),
+      topology.servers.filter(({ name }) => members.includes(name)),
     );
     for (const name of members) nodes[name] = { ...nodes[name], ...options };
   }
-  return Object.fromEntries(Object.entries(nodes).map(([name, options]) => [name, withDerived(options, tree!, cast)]));
+  return Object.fromEntries(
+    Object.entries(nodes).map(([name, options]) => [name, withDerived(options, tree!, topology)]),
+  );
 }
 
-function readNode(tree: Tree, cast: Cast, reading: Reading): string | null {
+function readNode(tree: Tree, topology: Topology, reading: Reading): string | null {
   if (tree.kind !== 'scalar' || typeof tree.value !== 'string') {
     reading.problems.error(tree.span, `${described(tree)} is not a node name`, { expected: 'a node such as n2' });
     return null;
   }
-  return checkNode(tree.text, tree.span, cast, reading) ? tree.text : null;
+  return checkNode(tree.text, tree.span, topology, reading) ? tree.text : null;
 }
 
-function readProcess(tree: Tree, cast: Cast, reading: Reading): string | null {
+function readProcess(tree: Tree, topology: Topology, reading: Reading): string | null {
   const { problems } = reading;
   const name = textOf(tree);
   if (!name || name.includes('/')) {
@@ -149,16 +151,16 @@ function readProcess(tree: Tree, cast: Cast, reading: Reading): string | null {
     });
     return null;
   }
-  if (!loaderOf(cast.protocol).runsNativePrograms?.(cast, reading))
+  if (!loaderOf(topology.protocol).runsNativePrograms?.(topology, reading))
     problems.error(tree.span, "'process' applies only to native programs, and this scenario runs none", {
       suggestion: "Remove 'process' to kill the whole node.",
     });
   return name;
 }
 
-function readOperatorCommand(tree: Tree, cast: Cast, reading: Reading): NamedParts['command'] {
+function readOperatorCommand(tree: Tree, topology: Topology, reading: Reading): NamedParts['command'] {
   const { problems } = reading;
-  if (!loaderOf(cast.protocol).runsNativePrograms?.(cast, reading))
+  if (!loaderOf(topology.protocol).runsNativePrograms?.(topology, reading))
     problems.error(tree.span, 'a command can run only beside a native program, and this scenario runs none', {
       expected: "a protocol with 'system', or with 'speaks: sockets' and a Linux executable",
     });
@@ -166,7 +168,7 @@ function readOperatorCommand(tree: Tree, cast: Cast, reading: Reading): NamedPar
   return isScript ? tree.text.trim() : readWords(tree, tree, problems);
 }
 
-function checkNode(name: string, span: Tree['span'], { servers }: Cast, { problems }: Reading): boolean {
+function checkNode(name: string, span: Tree['span'], { servers }: Topology, { problems }: Reading): boolean {
   const names = servers.map((server) => server.name);
   if (names.includes(name)) return true;
   unknownName('node', name, span, names, problems);

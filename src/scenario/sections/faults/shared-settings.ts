@@ -1,16 +1,16 @@
 import type { FaultSubject } from '../../../faults/fault.js';
 import { findPreset } from '../../../protocols/presets/index.js';
 import { type MapEntry, type MapTree, textOf, valueAt } from '../../text/tree.js';
-import type { Cast, Reading } from '../cast.js';
+import type { Reading, Topology } from '../topology.js';
 
 /** A setting that a whole cluster shares must also reach the service that models its store, so `all` includes that service. */
 export function withSharedSettings(
   subject: FaultSubject,
   { value }: MapEntry,
   entry: MapTree,
-  { cast, problems }: Reading & { readonly cast: Cast | null },
+  { topology, problems }: Reading & { readonly topology: Topology | null },
 ): FaultSubject {
-  const preset = findPreset(cast?.preset ?? '');
+  const preset = findPreset(topology?.preset ?? '');
   const set = valueAt(entry, 'set');
   if (preset === null || set?.kind !== 'map') return subject;
   const shared = set.entries.find(({ key }) => Object.hasOwn(preset.settings, key) && preset.clusterWide?.test(key));

@@ -6,7 +6,7 @@ import { type Fix, renamedTo, renames, replacing } from '../../fixes/fix.js';
 import type { Problems } from '../../text/problem.js';
 import { checkKeys, listed, unknownName } from '../../text/section.js';
 import { described, type MapTree, type ScalarTree, shortened, type Tree, valueAt } from '../../text/tree.js';
-import { type Cast, drawnFrom, kindsOf, rolesOf, rolesPlayed } from '../cast.js';
+import { drawnFrom, kindsOf, rolesOf, rolesPlayed, type Topology } from '../topology.js';
 
 /**
  * Static information about a trigger event: whether it is a message that a fault can still change, and whether its
@@ -21,7 +21,7 @@ export interface EventParties {
 /** The context that determines which targets are valid. */
 export interface TargetContext {
   /** The scenario's participants, or null if the protocol is unknown, in which case any name is accepted. */
-  readonly cast: Cast | null;
+  readonly topology: Topology | null;
   readonly problems: Problems;
   /** The name of the fault, used in error messages. */
   readonly verb: string;
@@ -71,42 +71,45 @@ export function readTarget(tree: Tree, context: TargetContext): Target {
 const WANTED = 'a node, a role, a region, any, all, all-servers, minority, majority, { any: 2 }, or a list of these';
 
 function readWord(tree: ScalarTree, context: TargetContext): Target {
-  const { cast, problems, parties, joining } = context;
+  const { topology, problems, parties, joining } = context;
   const word = tree.text;
   if (typeof tree.value !== 'string') {
     problems.error(tree.span, `${described(tree)} is not a valid target`, { expected: WANTED });
     return SOME_TARGET;
   }
   // Without a trigger, `sender` and `receiver` can only be roles of the protocol.
-  const isRole = parties === null && cast !== null && rolesOf(cast).includes(word);
+  const isRole = parties === null && topology !== null && rolesOf(topology).includes(word);
   if ((word === 'sender' || word === 'receiver') && !isRole) return readParty(tree, word, context);
-  if (joining.includes(word) || cast === null || cast.servers.some(({ name }) => name === word)) {
+  if (joining.includes(word) || topology === null || topology.servers.some(({ name }) => name === word)) {
     return Object.hasOwn(SELECTORS, word) ? SELECTORS[word]! : { kind: 'node', name: word };
   }
   // Roles and regions named `all-servers` are older than the selector.
-  if (Object.hasOwn(SELECTORS, word) && !(word === 'all-servers' && kindsOf(cast).includes(word))) {
-    if (word === 'minority' && joining.length === 0 && drawnFrom(cast).length < 3) {
-      problems.warning(tree.span, `a minority of ${drawnFrom(cast).length} nodes is empty, so this fault never fires`);
+  if (Object.hasOwn(SELECTORS, word) && !(word === 'all-servers' && kindsOf(topology).includes(word))) {
+    if (word === 'minority' && joining.length === 0 && drawnFrom(topology).length < 3) {
+      problems.warning(
+        tree.span,
+        `a minority of ${drawnFrom(topology).length} nodes is empty, so this fault never fires`,
+      );
     }
     if (word === 'any' && context.isEnd) {
       const message =
         "'any' selects one random node here, although in 'when' and 'network.links' it matches every node";
       problems.warning(tree.span, message, { suggestion: "Write '{ any: 1 }' for one node, or 'all' for every node." });
     }
-    const target = narrowed(SELECTORS[word]!, cast);
+    const target = narrowed(SELECTORS[word]!, topology);
     // A node with a bad network also has bad links to a coordinator or a view service.
     return word === 'all' && context.isEnd && 'among' in target ? SELECTORS['all-servers']! : target;
   }
   warnOfReplacedRole(tree, context);
-  if (rolesOf(cast).includes(word))
-    return { kind: 'role', role: word, ...(context.verb !== 'when' && isShared(word, cast) && { isShared: true }) };
-  if (Object.hasOwn(cast.regions, word)) return { kind: 'region', region: word, clients: context.clients };
-  if (cast.clients.includes(word)) return readClient(tree, context);
+  if (rolesOf(topology).includes(word))
+    return { kind: 'role', role: word, ...(context.verb !== 'when' && isShared(word, topology) && { isShared: true }) };
+  if (Object.hasOwn(topology.regions, word)) return { kind: 'region', region: word, clients: context.clients };
+  if (topology.clients.includes(word)) return readClient(tree, context);
   // In a partition, this selector leaves out the servers of the other groups.
   if (context.isInGroup && REMAINDER.includes(word)) return SELECTORS['all-servers']!;
-  const names = [...cast.servers.map(({ name }) => name), ...kindsOf(cast), ...SELECTOR_NAMES];
+  const names = [...topology.servers.map(({ name }) => name), ...kindsOf(topology), ...SELECTOR_NAMES];
   const every = parties !== null ? [...names, 'sender', 'receiver'] : names;
-  unknownTarget(tree, context.clients ? [...every, ...cast.clients] : every, cast, context);
+  unknownTarget(tree, context.clients ? [...every, ...topology.clients] : every, topology, context);
   return SOME_TARGET;
 }
 
@@ -114,9 +117,10 @@ function readWord(tree: ScalarTree, context: TargetContext): Target {
  * Programs start in the role `node` only if they have no named role. This is not an error, because a program can still
  * announce that role, and because stored scenarios of hunts name it.
  */
-function warnOfReplacedRole({ text, span }: ScalarTree, { cast, parties, problems }: TargetContext): void {
-  if (text !== 'node' || cast === null || hostOf(cast.protocol).isDeclared || !rolesOf(cast).includes(text)) return;
-  const roles = new Set(cast.servers.map(({ role }) => role ?? text));
+function warnOfReplacedRole({ text, span }: ScalarTree, { topology, parties, problems }: TargetContext): void {
+  if (text !== 'node' || topology === null || hostOf(topology.protocol).isDeclared || !rolesOf(topology).includes(text))
+    return;
+  const roles = new Set(topology.servers.map(({ role }) => role ?? text));
   if (roles.has(text)) return;
   const other = parties === null ? "'any' for a random node" : "'sender' for the node that triggers the fault";
   problems.warning(span, "no node has the role 'node', because this scenario names its roles", {
@@ -125,30 +129,32 @@ function warnOfReplacedRole({ text, span }: ScalarTree, { cast, parties, problem
 }
 
 /** Records which servers a selector leaves out, such as a coordinator, so that reports can say so. */
-function narrowed(target: Target, cast: Cast | null): Target {
+function narrowed(target: Target, topology: Topology | null): Target {
   const isOpen = (target.kind === 'any' || (target.kind === 'all' && !target.isEveryServer)) && target.of === null;
-  if (cast === null || !isOpen) return target;
-  const members = drawnFrom(cast);
-  const without = cast.servers.filter((server) => !members.includes(server)).map(({ name }) => name);
-  return without.length === 0 ? target : { ...target, among: { role: cast.protocol.countedRole!, without } };
+  if (topology === null || !isOpen) return target;
+  const members = drawnFrom(topology);
+  const without = topology.servers.filter((server) => !members.includes(server)).map(({ name }) => name);
+  return without.length === 0 ? target : { ...target, among: { role: topology.protocol.countedRole!, without } };
 }
 
 /** Whether several nodes can hold a role at the same time. */
-function isShared(role: string, cast: Cast): boolean {
-  if (role === cast.protocol.leaderRole) return false;
-  const holders = cast.servers.filter((server, index) => rolesPlayed(cast, server, index).includes(role)).length;
+function isShared(role: string, topology: Topology): boolean {
+  if (role === topology.protocol.leaderRole) return false;
+  const holders = topology.servers.filter((server, index) =>
+    rolesPlayed(topology, server, index).includes(role),
+  ).length;
   // A role that is not fixed can be held by every node except the leader.
-  return (holders || drawnFrom(cast).length - (cast.protocol.leaderRole === null ? 0 : 1)) > 1;
+  return (holders || drawnFrom(topology).length - (topology.protocol.leaderRole === null ? 0 : 1)) > 1;
 }
 
 const NUMBERS: readonly string[] = ['one', 'two', 'three', 'four', 'five'];
 
 /** Returns the selector for a phrase such as `2 followers` or `the leader's region`, or null. */
-function selectorFor(phrase: string, names: readonly string[], cast: Cast): string | null {
+function selectorFor(phrase: string, names: readonly string[], topology: Topology): string | null {
   const [, amount = '', noun] = /^(\w+)[ -]+(\S+)$/.exec(phrase) ?? [];
   const count = /^\d+$/.test(amount) ? Number(amount) : NUMBERS.indexOf(amount) + 1;
   if (noun !== undefined && count > 0) {
-    const role = roleMeant(noun, cast);
+    const role = roleMeant(noun, topology);
     return `{ any: ${count}${role === null ? '' : `, of: ${role}`} }`;
   }
   const words = wordsOf(phrase);
@@ -165,27 +171,27 @@ function saysAllOf(selector: string, phrase: string): boolean {
 }
 
 /** Returns the role or region that a word means, in the singular or the plural. */
-function roleMeant(word: string, cast: Cast): string | null {
-  return suggestName(word, kindsOf(cast)) ?? suggestName(word.replace(/s$/, ''), kindsOf(cast));
+function roleMeant(word: string, topology: Topology): string | null {
+  return suggestName(word, kindsOf(topology)) ?? suggestName(word.replace(/s$/, ''), kindsOf(topology));
 }
 
 /**
  * Returns the selector for `followers` or `every follower`, or null. The role alone is closer in spelling, but selects
  * only one of its nodes.
  */
-export function wholeRoleFor(phrase: string, cast: Cast): string | null {
+export function wholeRoleFor(phrase: string, topology: Topology): string | null {
   const [, quantifier, noun = ''] = /^(?:(all|every|each|both)[ _-]*)?(.*)$/.exec(phrase) ?? [];
-  const role = roleMeant(noun, cast);
-  if (role === null || !rolesOf(cast).includes(role) || !isShared(role, cast)) return null;
+  const role = roleMeant(noun, topology);
+  if (role === null || !rolesOf(topology).includes(role) || !isShared(role, topology)) return null;
   const isPlural = noun.endsWith(role.endsWith('s') ? 'es' : 's');
   return isPlural || quantifier !== undefined ? `{ all: ${role} }` : null;
 }
 
-function unknownTarget(tree: ScalarTree, names: readonly string[], cast: Cast, context: TargetContext): void {
+function unknownTarget(tree: ScalarTree, names: readonly string[], topology: Topology, context: TargetContext): void {
   const { problems, verb } = context;
   // In a trigger, a role already matches all of its nodes.
-  const wholeRole = verb === 'when' ? null : wholeRoleFor(tree.text, cast);
-  const selector = selectorFor(tree.text, names, cast) ?? wholeRole;
+  const wholeRole = verb === 'when' ? null : wholeRoleFor(tree.text, topology);
+  const selector = selectorFor(tree.text, names, topology) ?? wholeRole;
   if (selector !== null) {
     const fix = { edits: [replacing(tree.span, selector)], words: `'${selector}'` };
     // A plural may also mean only some of the nodes.
@@ -200,8 +206,8 @@ function unknownTarget(tree: ScalarTree, names: readonly string[], cast: Cast, c
     unknownName('node or role', tree.text, tree.span, names, problems);
     return;
   }
-  const servers = cast.servers.map(({ name }) => name);
-  const expected = `one of ${kindsOf(cast).join(', ')} or a node: ${rangeOf(servers)}`;
+  const servers = topology.servers.map(({ name }) => name);
+  const expected = `one of ${kindsOf(topology).join(', ')} or a node: ${rangeOf(servers)}`;
   const fixes = close !== null && !/\d$/.test(close) ? [renamedTo(tree.span, tree.text, close)] : [];
   problems.error(tree.span, `unknown node '${shortened(tree.text)}'`, { expected, fixes });
 }
@@ -238,7 +244,7 @@ function readSelectorMap(map: MapTree, context: TargetContext): Target {
     checkKeys(map, ['any', 'of'], 'this target', problems);
     const of = valueAt(map, 'of');
     const role = of === null ? null : readRole(of, context);
-    return narrowed({ kind: 'any', count: readAnyCount(any, role, context), of: role }, context.cast);
+    return narrowed({ kind: 'any', count: readAnyCount(any, role, context), of: role }, context.topology);
   }
   if (all !== null && any === null) {
     checkKeys(map, ['all'], 'this target', problems);
@@ -252,10 +258,10 @@ function readSelectorMap(map: MapTree, context: TargetContext): Target {
 }
 
 function readRegionOf(map: MapTree, inside: Tree, context: TargetContext): Target {
-  const { cast, clients, problems } = context;
+  const { topology, clients, problems } = context;
   checkKeys(map, ['regionOf'], 'this target', problems);
-  const regions = Object.keys(cast?.regions ?? {});
-  if (cast !== null && regions.length === 0) {
+  const regions = Object.keys(topology?.regions ?? {});
+  if (topology !== null && regions.length === 0) {
     problems.error(map.span, 'this scenario has no regions', {
       expected: "a field such as 'regions: { east: [n1, n2], west: [n3] }'",
     });
@@ -263,23 +269,23 @@ function readRegionOf(map: MapTree, inside: Tree, context: TargetContext): Targe
   return { kind: 'region-of', of: readTarget(inside, context), regions, clients };
 }
 
-function readAnyCount(tree: Tree, role: string | null, { cast, problems }: TargetContext): number {
+function readAnyCount(tree: Tree, role: string | null, { topology, problems }: TargetContext): number {
   const count = readLeaf(tree, { kind: 'count', about: '', default: null, atLeast: 1 }, problems);
   if (typeof count !== 'number') return 1;
-  const most = cast === null ? Number.POSITIVE_INFINITY : drawnFrom(cast).length;
+  const most = topology === null ? Number.POSITIVE_INFINITY : drawnFrom(topology).length;
   if (role === null && count > most) problems.error(tree.span, `there are only ${most} nodes to choose from`);
   return count;
 }
 
 function readRole(tree: Tree, context: TargetContext): string | null {
-  const { cast, problems } = context;
+  const { topology, problems } = context;
   if (tree.kind !== 'scalar' || typeof tree.value !== 'string') {
-    const expected = cast === null ? 'a role' : listed(kindsOf(cast));
+    const expected = topology === null ? 'a role' : listed(kindsOf(topology));
     problems.error(tree.span, `${described(tree)} is not a role`, { expected });
     return null;
   }
-  if (cast !== null && !kindsOf(cast).includes(tree.text)) {
-    unknownName('role', tree.text, tree.span, kindsOf(cast), problems);
+  if (topology !== null && !kindsOf(topology).includes(tree.text)) {
+    unknownName('role', tree.text, tree.span, kindsOf(topology), problems);
   }
   warnOfReplacedRole(tree, context);
   return tree.text;

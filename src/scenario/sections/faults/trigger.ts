@@ -5,7 +5,7 @@ import { renames, rewriting } from '../../fixes/fix.js';
 import type { Problems } from '../../text/problem.js';
 import { asMap, listed, readSection, unknownName } from '../../text/section.js';
 import { described, type MapEntry, type MapTree, type Tree, textOf, valueAt } from '../../text/tree.js';
-import type { Cast } from '../cast.js';
+import type { Topology } from '../topology.js';
 import { MATCH_FIELDS, TRIGGER_EVENTS, TRIGGER_FIELDS } from './fault-table.js';
 import { type EventParties, readTarget, type TargetContext } from './target.js';
 
@@ -37,7 +37,7 @@ export const OBSERVATION_KINDS = [
 export function readTrigger(tree: Tree, entry: Omit<TargetContext, 'verb' | 'clients' | 'parties'>): Trigger | null {
   const context: TargetContext = { ...entry, verb: 'when', clients: true, parties: null };
   const { problems } = context;
-  const [message = 'Request'] = Object.keys(context.cast?.protocol.receives ?? {});
+  const [message = 'Request'] = Object.keys(context.topology?.protocol.receives ?? {});
   const map = asMap(tree, 'when', problems, `an event, as in 'when: { deliver: ${message} }'`);
   const event = map === null ? null : eventOf(map, problems);
   if (map === null || event === null) return null;
@@ -53,7 +53,7 @@ export function readTrigger(tree: Tree, entry: Omit<TargetContext, 'verb' | 'cli
   if (everyNth) problems.error(everyNth.keySpan, "'nth' and 'every' are mutually exclusive");
   const who = (party: Tree | null | undefined): Target | null => (party == null ? null : readParty(party, context));
   const subject = isOutcome(event, context) ? '' : readSubject(event.key, event.value, context);
-  const isKey = namesKey(event.key, context) && !context.cast!.protocol.disk.includes(subject);
+  const isKey = namesKey(event.key, context) && !context.topology!.protocol.disk.includes(subject);
   return {
     event: event.key,
     subject,
@@ -71,8 +71,8 @@ export function readTrigger(tree: Tree, entry: Omit<TargetContext, 'verb' | 'cli
 }
 
 /** A program does not declare cells or logs. It has one store, so a trigger may name any key of that store. */
-function namesKey(event: EventName, { cast }: Pick<TargetContext, 'cast'>): boolean {
-  return (event === 'write' || event === 'durable') && cast !== null && !hostOf(cast.protocol).isDeclared;
+function namesKey(event: EventName, { topology }: Pick<TargetContext, 'topology'>): boolean {
+  return (event === 'write' || event === 'durable') && topology !== null && !hostOf(topology.protocol).isDeclared;
 }
 
 function readWhere(tree: Tree, problems: Problems): Readonly<Record<string, unknown>> {
@@ -88,10 +88,10 @@ function readWhere(tree: Tree, problems: Problems): Readonly<Record<string, unkn
 }
 
 /** Textbooks name the messages Commit and Abort, which the commit protocols send as one type. Reports such a name. */
-function isOutcome(event: MapEntry, { cast, problems }: TargetContext): boolean {
+function isOutcome(event: MapEntry, { topology, problems }: TargetContext): boolean {
   const name = textOf(event.value) ?? '';
   const outcome = /^(?:global|do)?[-_]?(commit|abort)$/i.exec(name)?.[1]?.toLowerCase();
-  const receives = cast?.protocol.transactions === undefined ? {} : cast.protocol.receives;
+  const receives = topology?.protocol.transactions === undefined ? {} : topology.protocol.receives;
   if (outcome === undefined || !(event.key in MESSAGE_EVENTS) || !('Decision' in receives) || name in receives)
     return false;
   const fields = [`${event.key}: Decision`, `where: { outcome: ${outcome} }`];
@@ -148,25 +148,25 @@ function eventOf(map: MapTree, problems: Problems): (MapEntry & { readonly key: 
   return events[0] ?? null;
 }
 
-function readSubject(event: EventName, tree: Tree, { cast, problems }: TargetContext): string {
+function readSubject(event: EventName, tree: Tree, { topology, problems }: TargetContext): string {
   if (tree.kind !== 'scalar' || typeof tree.value !== 'string') {
     problems.error(tree.span, `${described(tree)} is not a name that '${event}' can match`);
     return '';
   }
   if (PATH_EVENTS.includes(event)) {
-    if (cast !== null && hostOf(cast.protocol).files === 'never')
+    if (topology !== null && hostOf(topology.protocol).files === 'never')
       problems.error(
         tree.span,
         `only programs have files that '${event}' can match. For a cell, log or map, use 'write'`,
       );
     return tree.text;
   }
-  if (namesKey(event, { cast })) return tree.text;
-  const known = cast === null ? null : subjectsOf(event, cast);
-  const own = hostOf(cast?.protocol ?? {}).runsExecutables
-    ? event !== 'observe' || cast!.protocol.observes?.includes(tree.text)
+  if (namesKey(event, { topology })) return tree.text;
+  const known = topology === null ? null : subjectsOf(event, topology);
+  const own = hostOf(topology?.protocol ?? {}).runsExecutables
+    ? event !== 'observe' || topology!.protocol.observes?.includes(tree.text)
     : event === 'observe' && tree.text.includes(':');
-  if (known !== null && !own && !isUndeclared(event, cast!) && !known.names.includes(tree.text)) {
+  if (known !== null && !own && !isUndeclared(event, topology!) && !known.names.includes(tree.text)) {
     unknownName(known.kind, tree.text, tree.span, known.names, problems);
   }
   return tree.text;
@@ -176,14 +176,14 @@ function readSubject(event: EventName, tree: Tree, { cast, problems }: TargetCon
  * Returns true if the names that this event can match cannot be validated. Programs do not declare their message
  * types, and they do not have to declare their coverage marks.
  */
-function isUndeclared(event: EventName, { protocol }: Cast): boolean {
+function isUndeclared(event: EventName, { protocol }: Topology): boolean {
   const isOpen = event in MESSAGE_EVENTS || (event === 'mark' && Object.keys(protocol.marks).length === 0);
   return !hostOf(protocol).isDeclared && isOpen;
 }
 
 export function subjectsOf(
   event: EventName,
-  { protocol }: Pick<Cast, 'protocol'>,
+  { protocol }: Pick<Topology, 'protocol'>,
 ): { readonly kind: string; readonly names: readonly string[] } {
   if (event in MESSAGE_EVENTS) {
     return { kind: 'message type', names: [...new Set([...Object.keys(protocol.receives), 'Request', 'Reply'])] };

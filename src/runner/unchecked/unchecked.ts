@@ -1,11 +1,11 @@
-// Computes the account of what was not checked. It subtracts, so a check cannot vanish without an entry.
+// Finds what was not checked. It subtracts, so a check cannot vanish without an entry.
 import { progress } from '../../checkers/liveness/progress.js';
 import { findLiveness } from '../../checkers/liveness/registry.js';
 import { areMet } from '../../checkers/property.js';
 import { hostOf } from '../../plugin/host-of.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { UsualCheck } from '../../scenario/usual-checks.js';
-import type { UncheckedProperty } from '../../verdicts/account.js';
+import type { UncheckedProperty } from '../../verdicts/unchecked.js';
 import type { ExpectationResult, ScenarioResult } from '../result.js';
 import { isWrittenByUser } from '../sweep/missing-evidence.js';
 import { whichSeeds } from '../sweep/wording.js';
@@ -20,7 +20,7 @@ const OF_SYSTEM: readonly UncheckedProperty['cause'][] = ['options', 'lost-role'
 const NOTHING_TO_EXAMINE = 'the runs had nothing to examine';
 
 /** Returns the checks that the scenario has or would usually have, and that got no verdict. */
-export function accountOf(totals: Totals): readonly UncheckedProperty[] {
+export function uncheckedOf(totals: Totals): readonly UncheckedProperty[] {
   const { scenario, evidence } = totals;
   // The reader of a lab's report cannot change the checks.
   if (evidence.runs === 0 || scenario.expect.areFixed) return [];

@@ -1,4 +1,4 @@
-// The account of a result lists the checks that got no verdict. Every report words it with these functions.
+// A result lists the checks that got no verdict. Every report words them with these functions.
 import { groupBy } from '../collections/maps.js';
 import { plural } from '../text/quantities.js';
 
@@ -33,25 +33,25 @@ export interface UncheckedProperty {
 }
 
 /** The checks that are missing for one reason. */
-export type AccountLine = readonly UncheckedProperty[];
+export type UncheckedGroup = readonly UncheckedProperty[];
 
 const NAMED_IN_BRIEF = 2;
 
 /** Groups the entries that a report prints. */
-export function accountLinesOf(account: readonly UncheckedProperty[]): readonly AccountLine[] {
-  const printed = account.filter(({ hasOwnNote }) => !hasOwnNote);
+export function groupedByReason(unchecked: readonly UncheckedProperty[]): readonly UncheckedGroup[] {
+  const printed = unchecked.filter(({ hasOwnNote }) => !hasOwnNote);
   // A brief line counts the properties of one kind.
   const keyOf = ({ kind, cause, reason }: UncheckedProperty) => (cause === 'violated' ? kind + reason : reason);
   return [...groupBy(printed, keyOf).values()];
 }
 
 /** Formats a line, as in `progress, because no coordinator is left`. */
-export function lineText(line: AccountLine): string {
+export function lineText(line: UncheckedGroup): string {
   return `${line.map(titleOf).join(', ')}, because ${line[0]!.reason}`;
 }
 
 /** Like `lineText`, but shortens a line that the author chose with a list in `expect`. */
-export function briefLineText(line: AccountLine): string {
+export function briefLineText(line: UncheckedGroup): string {
   const { kind, cause, reason } = line[0]!;
   if (cause !== 'list' && cause !== 'violated') return lineText(line);
   const named = line.slice(0, NAMED_IN_BRIEF).map(titleOf).join(' and ');

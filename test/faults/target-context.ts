@@ -1,4 +1,4 @@
-import type { Cast } from '../../src/faults/targets.js';
+import type { TargetContext } from '../../src/faults/targets.js';
 import type { NodeId } from '../../src/sim/message.js';
 import { randomStream } from '../../src/sim/random/random.js';
 import type { World } from '../../src/sim/world.js';
@@ -19,7 +19,7 @@ export function ids(...nodes: readonly number[]): NodeId[] {
 }
 
 /** Builds servers n1, n2, … and clients c1 and c2. Targets are drawn from all servers. */
-export function castOf(members: readonly Member[], seed = '1'): Cast {
+export function contextOf(members: readonly Member[], seed = '1'): TargetContext {
   const servers = members.map((_, index) => id(index));
   const clients = [id(members.length), id(members.length + 1)];
   const member = (node: NodeId) => members[node] ?? {};
@@ -46,8 +46,8 @@ export function castOf(members: readonly Member[], seed = '1'): Cast {
 }
 
 /** Builds a cluster of running followers. */
-export function followers(count: number, seed = '1'): Cast {
-  return castOf(
+export function followers(count: number, seed = '1'): TargetContext {
+  return contextOf(
     Array.from({ length: count }, () => ({})),
     seed,
   );

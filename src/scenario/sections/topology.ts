@@ -57,8 +57,8 @@ export interface ServerPlan {
   readonly joins?: boolean;
 }
 
-/** The participants of a scenario, which faults and expectations can refer to. */
-export interface Cast extends Pick<ProtocolChoice, 'roleOptions' | 'preset'> {
+/** The servers, clients, roles and regions of a scenario, which faults and expectations can refer to. */
+export interface Topology extends Pick<ProtocolChoice, 'roleOptions' | 'preset'> {
   /** @internal */
   readonly optionsOfSettings?: ProtocolChoice['optionsOfSettings'];
   /** @internal */
@@ -79,7 +79,7 @@ export type Regions = Readonly<Record<string, readonly string[]>>;
 
 /** Returns a server's permanent roles: its fixed role, or the roles that the protocol assigns to its index. */
 export function rolesPlayed(
-  { protocol, options }: Pick<Cast, 'protocol' | 'options'>,
+  { protocol, options }: Pick<Topology, 'protocol' | 'options'>,
   { role }: ServerPlan,
   index: number,
 ): readonly string[] {
@@ -87,12 +87,12 @@ export function rolesPlayed(
 }
 
 /** Returns the names of all roles and regions. */
-export function kindsOf(cast: Cast): readonly string[] {
-  return [...rolesOf(cast), ...Object.keys(cast.regions)];
+export function kindsOf(topology: Topology): readonly string[] {
+  return [...rolesOf(topology), ...Object.keys(topology.regions)];
 }
 
 /** Returns the roles that a target can name, both temporary and fixed. */
-export function rolesOf({ protocol, servers }: Cast): readonly string[] {
+export function rolesOf({ protocol, servers }: Topology): readonly string[] {
   const fixed = servers.flatMap(({ role }) => (role === null ? [] : [role]));
   return [...new Set([...protocol.heldRoles, ...fixed])];
 }
@@ -101,7 +101,7 @@ export function rolesOf({ protocol, servers }: Cast): readonly string[] {
  * Returns the servers that `any`, `all`, `minority` and `majority` choose from. This excludes a single coordinator or
  * view service.
  */
-export function drawnFrom({ protocol, servers }: Pick<Cast, 'protocol' | 'servers'>): readonly ServerPlan[] {
+export function drawnFrom({ protocol, servers }: Pick<Topology, 'protocol' | 'servers'>): readonly ServerPlan[] {
   const { countedRole } = protocol;
   return countedRole === undefined ? servers : servers.filter(({ role }) => role === null || role === countedRole);
 }

@@ -1,10 +1,10 @@
-// The account of a search: the usual checks, less those that it has watched.
+// What a search has not checked: the usual checks, less those that it has watched.
 
-import { entryFor, expectedChecks, isExempt } from '../../runner/account/account.js';
-import { whyOmitted } from '../../runner/account/reasons.js';
 import { isWrittenByUser } from '../../runner/sweep/missing-evidence.js';
+import { whyOmitted } from '../../runner/unchecked/reasons.js';
+import { entryFor, expectedChecks, isExempt } from '../../runner/unchecked/unchecked.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { UncheckedProperty } from '../../verdicts/account.js';
+import type { UncheckedProperty } from '../../verdicts/unchecked.js';
 import { timedProperties } from './explored-scenario.js';
 
 const NO_TIME = { cause: 'no-time', reason: 'explore does not model time' } as const;
@@ -15,7 +15,7 @@ export interface IdleProperty {
 }
 
 /** What the scenario lists has a note of its own, which also makes the search inconclusive. */
-export function accountOfSearch(scenario: Scenario, idle: readonly IdleProperty[]): readonly UncheckedProperty[] {
+export function uncheckedInSearch(scenario: Scenario, idle: readonly IdleProperty[]): readonly UncheckedProperty[] {
   const { always, eventually, violated } = scenario.expect;
   const expected = expectedChecks(scenario).filter((check) => !isExempt(check, scenario, []));
   return expected.flatMap((check) => {

@@ -1,14 +1,14 @@
-// Prints the account of what was not checked.
+// Prints the checks that got no verdict.
 import { groupBy } from '../../collections/maps.js';
 import type { ExpectationResult, ScenarioResult } from '../../runner/result.js';
-import { accountLinesOf, briefLineText } from '../../verdicts/account.js';
+import { briefLineText, groupedByReason } from '../../verdicts/unchecked.js';
 import { labelOf } from '../label.js';
 import type { Painter } from '../painter.js';
 import { headingWidth, printable, section, wrap } from './text.js';
 
 const INDENT = '  ';
 
-/** Formats the lines of an account under one heading. */
+/** Formats the lines about such checks under one heading. */
 export function uncheckedLines(texts: readonly string[], painter: Painter, columns: number): readonly string[] {
   const lines = texts.flatMap((text) => {
     const [first = '', ...rest] = wrap(printable(text), columns - headingWidth - INDENT.length);
@@ -18,13 +18,13 @@ export function uncheckedLines(texts: readonly string[], painter: Painter, colum
 }
 
 /** Formats each distinct line of several scenarios once, with the scenarios that have it. */
-export function sharedAccountLines(
+export function sharedUncheckedLines(
   results: readonly ScenarioResult[],
   all: readonly ScenarioResult[],
   painter: Painter,
   columns: number,
 ): readonly string[] {
-  const lines = results.flatMap((result) => accountLinesOf(result.unchecked ?? []).map((line) => ({ line, result })));
+  const lines = results.flatMap((result) => groupedByReason(result.unchecked ?? []).map((line) => ({ line, result })));
   const texts = [...groupBy(lines, ({ line }) => briefLineText(line))].map(([text, alike]) => {
     const affected = alike.map(({ result }) => result);
     return all.length === 1 ? text : `${text} (in ${labelsOf(affected, all).join(', ')})`;
@@ -41,12 +41,12 @@ function labelsOf(affected: readonly ScenarioResult[], all: readonly ScenarioRes
   });
 }
 
-/** Leaves out the notes of the account, for a report that prints the account itself. */
-export function withoutAccount(result: ScenarioResult): ScenarioResult {
+/** Leaves out the notes about unchecked properties, for a report that lists them itself. */
+export function withoutUnchecked(result: ScenarioResult): ScenarioResult {
   return { ...result, diagnostics: result.diagnostics.filter(({ kind }) => kind !== 'not-checked') };
 }
 
-/** Returns the kinds of property of which one is in the account, and none has been checked. */
+/** Returns the kinds of property of which one got no verdict, and none has been checked. */
 export function uncheckedKinds({ unchecked = [], expectations, scenario }: ScenarioResult): readonly string[] {
   const whole = unchecked.filter(({ part }) => part === undefined);
   const isLiveness = ({ name }: ExpectationResult) => scenario.expect.eventually.some((each) => each.property === name);
