@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { ReplayOptions } from '../../src/platform/index.js';
+import type { ReplayOptions } from '../../src/entries/node.js';
 import { library } from '../platform/built.js';
 import { sized } from '../size.js';
 import { root, splitbrain } from './binary.js';

@@ -64,7 +64,7 @@ function describeExport({ name, file }: Export): { readonly kind: string; readon
 
 const entryPoints = {
   splitbrain: 'api/index.ts',
-  'splitbrain/node': 'platform/index.ts',
+  'splitbrain/node': 'entries/node.ts',
   'splitbrain/check': 'platform/testing/check.ts',
   'splitbrain/node-test': 'platform/testing/node-test.ts',
   'splitbrain/postgres': 'platform/testing/postgres.ts',

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { root, temporaryDirectory } from '../cli/binary.js';
 
 /** `splitbrain/node` as built. Node itself has to load it, because Vitest's loader would intercept protocol files. */
-export const library: typeof import('../../src/platform/index.js') = createRequire(import.meta.url)(
+export const library: typeof import('../../src/entries/node.js') = createRequire(import.meta.url)(
   join(root, 'dist', 'node.js'),
 );
 

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { checkHistory, merge, run, validate, WorkerPool } from '../../src/platform/index.js';
+import { checkHistory, merge, run, validate, WorkerPool } from '../../src/entries/node.js';
 import { check } from '../../src/platform/testing/check.js';
 import { splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { writeLock } from './locks.js';

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { hunt, reloadProtocols, WorkerPool } from '../../src/platform/index.js';
+import { hunt, reloadProtocols, WorkerPool } from '../../src/entries/node.js';
 import { temporaryDirectory } from '../cli/binary.js';
 import { writeLock } from './locks.js';
 

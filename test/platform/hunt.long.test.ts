@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { type HuntReport, hunt, replay, run, validate, WorkerPool } from '../../src/entries/node.js';
 import { huntReport } from '../../src/features/hunt/report.js';
-import { type HuntReport, hunt, replay, run, validate, WorkerPool } from '../../src/platform/index.js';
 import { plainPainter, reporters } from '../../src/report/index.js';
 import { temporaryDirectory } from '../cli/binary.js';
 import { writeLock } from './locks.js';

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { reloadProtocols } from '../../src/platform/index.js';
+import { reloadProtocols } from '../../src/entries/node.js';
 import { root } from '../cli/binary.js';
 
 /** Statements that run before n1 handles a request for its lock. */

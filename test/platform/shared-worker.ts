@@ -1,5 +1,5 @@
 import { afterAll } from 'vitest';
-import type { HuntOptions, RunOptions, WorkerPool } from '../../src/platform/index.js';
+import type { HuntOptions, RunOptions, WorkerPool } from '../../src/entries/node.js';
 import type { RunResult } from '../../src/runner/result.js';
 import { library } from './built.js';
 

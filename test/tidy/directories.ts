@@ -112,12 +112,10 @@ export const table: Readonly<Record<string, Permissions>> = {
     types: [],
     packages: ['commander', 'esbuild', 'marked', 'valibot', 'yaml'],
   },
+  entries: { directories: [...withPlatform, 'features'], types: [], packages: [] },
   cli: { directories: [...withPlatform, 'cli-kit', 'features'], types: [], packages: ['commander', 'yaml'] },
   '': { directories: [], types: [], packages: [] },
 };
-
-/** The only files that import upwards: they list the tools for the export `splitbrain/node` and for the workers. */
-const TOOL_REGISTRIES = ['src/platform/index.ts', 'src/platform/functions.ts', 'src/platform/pool/jobs.ts'];
 
 /** Whether the row of a directory precedes that of another. */
 export function isBelow(directory: string, other: string): boolean {
@@ -193,7 +191,6 @@ function importsOf(text: string): readonly Import[] {
 }
 
 function adviseFile(path: string, target: string, typeOnly: boolean, permissions: Permissions): string | null {
-  if (TOOL_REGISTRIES.includes(path) && directoryOf(target) === 'features') return adviseLayer(path, target);
   return (
     adviseDirectory(directoryOf(path), directoryOf(target), typeOnly, permissions) ??
     adviseFeature(path, target) ??

@@ -1,7 +1,12 @@
 import { layerOf } from './source.js';
 
 /** The features on which another feature builds. */
-const featureBases: Readonly<Record<string, readonly string[]>> = { labs: ['explore'], lessons: ['explore'] };
+const featureBases: Readonly<Record<string, readonly string[]>> = {
+  hunt: ['replay'],
+  labs: ['explore'],
+  lessons: ['explore'],
+  replay: ['explore'],
+};
 
 const featureOf = (path: string) => /^src\/features\/(\w+)\//.exec(path)?.[1];
 

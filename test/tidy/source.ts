@@ -42,7 +42,7 @@ export function directoryOf(path: string): string {
 /** Returns where a file may run: anywhere, only in Node, or only in the command line. */
 export function layerOf(path: string): 'portable' | 'node' | 'cli' {
   if (/^src\/(cli|cli-kit|features\/\w+\/cli)\//.test(path)) return 'cli';
-  return /^src\/(environment|platform|(features|programs)\/\w+\/node)\//.test(path) ? 'node' : 'portable';
+  return /^src\/(environment|platform|entries|(features|programs)\/\w+\/node)\//.test(path) ? 'node' : 'portable';
 }
 
 export function lineAt(text: string, offset: number): number {

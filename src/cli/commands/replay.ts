@@ -6,18 +6,18 @@ import { createPainter } from '../../cli-kit/painter.js';
 import { elapsed, whileShown } from '../../cli-kit/progress.js';
 import { columnsOf, print, warn } from '../../cli-kit/terminal.js';
 import { playedReport } from '../../features/explore/report.js';
+import {
+  inspectChosen,
+  inspectChosenWindows,
+  type ReplayOptions,
+  recordRun,
+} from '../../features/replay/node/index.js';
 import { hasStacks } from '../../jobs/programs/inspect.js';
 import { UsageError } from '../../options/usage-error.js';
 import { parseDuration, parseMoment } from '../../platform/duration.js';
 import { compareWithArtifact } from '../../platform/formats/artifact-match.js';
 import { isTraceFile, readTrace, settingOfTrace } from '../../platform/formats/trace-file.js';
 import { traceFormat } from '../../platform/formats/trace-formats.js';
-import {
-  inspectChosen,
-  inspectChosenWindows,
-  type ReplayOptions,
-  recordRun,
-} from '../../platform/operations/replay.js';
 import { fileWindowsIn } from '../../programs/report/find-windows.js';
 import { formatCores, formatExport, formatStacks } from '../../programs/report/inspection.js';
 import { notationOf } from '../../report/counterexample/notation.js';

@@ -75,7 +75,7 @@ function describeChoice({ subject: { scenario }, seed, artifact }: OneRun, optio
 }
 
 async function record(chosen: OneRun, options: ViewOptions): Promise<SeedRun> {
-  const { recordChosen } = await import('../../platform/operations/replay.js');
+  const { recordChosen } = await import('../../features/replay/node/index.js');
   const work = recordChosen(chosen, { ...(await commonOptions(options)), isForPage: true });
   const { ran, lost } = await whileShown((ms) => `recording · ${elapsed(ms)}`, work);
   if (ran === null) throw new UsageError(`Cannot record seed ${chosen.seed}: ${lost ?? 'interrupted'}.`);

@@ -1,5 +1,6 @@
 // A shrunk scenario names exact nodes and times, so a harmless change to the code can make it miss its bug. A corpus
 // therefore also keeps the original scenario, whose random faults and triggers adapt to the new timing.
+
 import type { FailureRate } from '../../jobs/shrink/failure-rate-job.js';
 import type { Subject } from '../../jobs/subject.js';
 import type { RunResult } from '../../runner/result.js';
@@ -7,6 +8,7 @@ import { workOf } from '../../runner/work.js';
 import type { Document } from '../../scenario/text/document.js';
 import { writeRegression } from '../formats/regression-file.js';
 import { movedTo, type SmallestScenario } from '../operations/shrink.js';
+import { basicJobs } from '../pool/jobs.js';
 import type { RerunPlan } from './rerun.js';
 
 /** The limits on the number of seeds of an original scenario. */
@@ -72,6 +74,6 @@ async function measure({ subject, shrunk }: Original, mostSeeds: number, plan: R
     // A failure that is too rare to occur in these runs gets the most seeds anyway.
     maxRuns: Math.ceil(mostSeeds / EXPECTED_FAILURES),
   };
-  const end = await plan.pool.run('failure-rate', subject, input, { signal: plan.stop.signal });
+  const end = await plan.pool.run(basicJobs.failureRate, subject, input, { signal: plan.stop.signal });
   return end.kind === 'done' ? end.result : NOT_MEASURED;
 }

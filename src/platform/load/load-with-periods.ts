@@ -1,6 +1,7 @@
 import type { Changes, ScenarioSource, Subject } from '../../jobs/subject.js';
 import { lengthForPeriods, needsProbe, type ProbedPeriods } from '../../scenario/periods/run-length.js';
 import type { CommonOptions } from '../operations/options.js';
+import { basicJobs } from '../pool/jobs.js';
 import { type Loaded, loadSource } from './load.js';
 
 export type PeriodOptions = Pick<CommonOptions, 'painter' | 'pool' | 'signal'>;
@@ -25,7 +26,7 @@ async function periodsOf(subjects: readonly Subject[], { pool: given, signal }: 
   return withPool(given, { size: 1 }, async (pool) => {
     const periods: Record<string, number> = {};
     for (const subject of subjects) {
-      const end = await pool.run('longest-period', subject, null, { signal });
+      const end = await pool.run(basicJobs.longestPeriod, subject, null, { signal });
       // The first seed will meet the same hang, and report it.
       if (end.kind !== 'done') break;
       periods[subject.scenario.variant ?? ''] = end.result;

@@ -12,6 +12,7 @@ import type { Document } from '../../scenario/text/document.js';
 import { writeRegression } from '../formats/regression-file.js';
 import { chooseRun, type OneRun, type SeedChoice } from '../load/failing-seed.js';
 import type { ScenarioInput } from '../load/select.js';
+import { basicJobs } from '../pool/jobs.js';
 import { type WorkerPool, withPool } from '../pool/pool.js';
 import { Stop, type StopReason } from '../pool/stop.js';
 import { nothingToShrink } from './nothing-to-shrink.js';
@@ -93,7 +94,7 @@ export async function shrinkRun(
   const { best, stopped, lost } = await search({ subject, seed, strict }, pool, options);
   if (best === null) return { name, seed, strict, shrunk: null, stopped, lost };
   // This job needs no abort signal, because it is a single run of a scenario that is known to finish.
-  const end = await pool.run('describe-shrunk', subject, { shrunk: best, strict, drawnBy });
+  const end = await pool.run(basicJobs.describeShrunk, subject, { shrunk: best, strict, drawnBy });
   const comment = end.kind === 'done' ? end.result : shrunkComment(subject.scenario, best, [], { strict, drawnBy });
   const document = shrunkDocument(name, best);
   const text = writeRegression(
@@ -124,7 +125,7 @@ async function search(
   };
   try {
     const input = { seed, strict, maxRuns, isBudgeted, stop: wanted };
-    const end = await pool.run('shrink', subject, input, { signal: stop.signal, onUpdate });
+    const end = await pool.run(basicJobs.shrink, subject, input, { signal: stop.signal, onUpdate });
     if (end.kind === 'done') {
       const { found, unshrinkable } = end.result;
       if (unshrinkable !== null) throw nothingToShrink(subject.scenario, seed, unshrinkable);

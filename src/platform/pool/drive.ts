@@ -1,19 +1,19 @@
 import { hasRoom, tuneEngine } from '../../environment/engine.js';
-import type { Job, JobEnd, StopCause } from '../../jobs/job.js';
+import type { JobEnd, StopCause } from '../../jobs/job.js';
 import type { Subject } from '../../jobs/subject.js';
 import type { Turn } from '../../runner/turns.js';
-import { type JobName, jobs, type UpdateOf } from './jobs.js';
+import type { AnyJob, NamedJob, UpdateOf } from './named-job.js';
 
 /** The maximum time for which a job delays signals, timers and messages, provided that the job yields frequently. */
 const SLICE_MS = 20;
 
 /** Options for running a job, either in the calling thread or on a worker. */
-export interface JobOptions<Name extends JobName> {
+export interface JobOptions<Named extends NamedJob> {
   /** @internal Puts the job ahead of those that are waiting. */
   readonly isUrgent?: boolean;
   readonly signal?: AbortSignal | undefined;
   /** Called with each update, and with the worker's resident memory in bytes (0 if unknown). */
-  readonly onUpdate?: (update: UpdateOf<Name>, bytes: number) => void;
+  readonly onUpdate?: (update: UpdateOf<Named>, bytes: number) => void;
   /**
    * Stops the job with the cause `memory` when its process uses this many bytes, or when the heap is nearly full. If
    * this limit is omitted, a worker may use its whole heap, and is lost if it runs out of memory. A job in the calling
@@ -23,11 +23,6 @@ export interface JobOptions<Name extends JobName> {
   /** How long a worker may take to react to `signal` before it is killed. Default: one second. */
   readonly graceMs?: number;
 }
-
-/** A `Job`, or an asynchronous variant of a `Job` that reads files. */
-type AnyJob = (
-  ...args: Parameters<Job<unknown, object, unknown, Subject | null>>
-) => Generator<Turn | object, unknown> | AsyncGenerator<Turn | object, unknown>;
 
 export interface Driver {
   readonly isAborted: () => boolean;
@@ -41,12 +36,12 @@ export interface Driver {
  * function.
  */
 export async function drive(
-  name: JobName,
+  { load }: NamedJob,
   subject: Subject | null,
   input: unknown,
   { isAborted, maxBytes, onTurn, onUpdate }: Driver,
 ): Promise<JobEnd<unknown>> {
-  const job = (await jobs[name](subject, input)) as AnyJob;
+  const job = (await load(subject, input)) as AnyJob;
   if (isAborted()) return { kind: 'stopped', cause: 'aborted', started: false };
   tuneEngine();
   const control = {

@@ -1,6 +1,5 @@
 import type { JobEnd } from '../../jobs/job.js';
 import type { SubjectOrigin } from '../../jobs/subject.js';
-import type { JobName } from './jobs.js';
 
 /** A subject to load. `revision` changes when protocol files must be read again. */
 export interface LoadRequest {
@@ -16,7 +15,7 @@ export interface LoadRequest {
 export type Request =
   | {
       readonly kind: 'run';
-      readonly job: JobName;
+      readonly job: string;
       readonly subject: LoadRequest | null;
       readonly input: unknown;
       readonly maxBytes: number | undefined;

@@ -1,5 +1,3 @@
-/** The entry point of a worker process. A worker runs one job at a time in its main thread. */
-
 import { allowEngineFlags } from '../../environment/engine.js';
 import { userCode } from '../../environment/load-settings.js';
 import type { Subject } from '../../jobs/subject.js';
@@ -10,34 +8,40 @@ import { type Loaded, loadSource } from '../load/load.js';
 import { drive } from './drive.js';
 import { type Phase, startHeartbeat } from './heartbeat.js';
 import type { LoadRequest, Request, Response } from './messages.js';
+import type { NamedJob } from './named-job.js';
 import { containUserCode, StrayWork } from './user-code-guard.js';
 
-// Ctrl-C reaches the whole process group, but the pool decides when a worker stops.
-for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => {});
-process.on('disconnect', () => process.exit());
-allowEngineFlags('worker');
-containUserCode((reason) => void send({ kind: 'end', end: { kind: 'lost', reason, isRepeatable: true } }));
-
-const beat = startHeartbeat();
-userCode.onProgress = () => beat('events');
-userCode.onNotice = (text) => void send({ kind: 'notice', text });
+let beat: ReturnType<typeof startHeartbeat>;
 let isAborted = false;
 /** Consecutive jobs nearly always use the same scenario source, so only the most recently loaded source is cached. */
 let cached: { readonly key: string; readonly loaded: Promise<Loaded> } | null = null;
 let coverage: ReturnType<typeof recordCoverage> | null = null;
 
-process.on('message', (request: Request) => {
-  if (request.kind === 'stop') isAborted = true;
-  // Any load error is reported later by the job that needs the scenario.
-  else if (request.kind === 'preload') load(request.subject).catch(() => {});
-  else if (request.kind === 'start-coverage')
-    coverage = import('../coverage/recorder.js').then((recorder) => recorder.recordCoverage());
-  else if (request.kind === 'take-coverage') void takeCoverage().catch(failure).then(send);
-  else {
-    isAborted = false;
-    void run(request).catch(failure).then(send);
-  }
-});
+/** Makes this process a worker, which runs one of the given jobs at a time in its main thread. */
+export function serveJobs(jobs: Readonly<Record<string, NamedJob>>): void {
+  // Ctrl-C reaches the whole process group, but the pool decides when a worker stops.
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => {});
+  process.on('disconnect', () => process.exit());
+  allowEngineFlags('worker');
+  containUserCode((reason) => void send({ kind: 'end', end: { kind: 'lost', reason, isRepeatable: true } }));
+
+  beat = startHeartbeat();
+  userCode.onProgress = () => beat('events');
+  userCode.onNotice = (text) => void send({ kind: 'notice', text });
+
+  process.on('message', (request: Request) => {
+    if (request.kind === 'stop') isAborted = true;
+    // Any load error is reported later by the job that needs the scenario.
+    else if (request.kind === 'preload') load(request.subject).catch(() => {});
+    else if (request.kind === 'start-coverage')
+      coverage = import('../coverage/recorder.js').then((recorder) => recorder.recordCoverage());
+    else if (request.kind === 'take-coverage') void takeCoverage().catch(failure).then(send);
+    else {
+      isAborted = false;
+      void run(jobs[request.job]!, request).catch(failure).then(send);
+    }
+  });
+}
 
 async function load({ origin: { source, changes, index }, revision, goBuilds }: LoadRequest): Promise<Subject> {
   if (coverage !== null) await coverage;
@@ -51,7 +55,10 @@ async function load({ origin: { source, changes, index }, revision, goBuilds }: 
   return subject;
 }
 
-async function run({ job, subject: wanted, input, maxBytes }: Extract<Request, { kind: 'run' }>): Promise<Response> {
+async function run(
+  job: NamedJob,
+  { subject: wanted, input, maxBytes }: Extract<Request, { kind: 'run' }>,
+): Promise<Response> {
   const subject = wanted && (await load(wanted));
   const strayWork = subject?.isUserCode ? new StrayWork() : null;
   let phase: Phase = 'idle';

@@ -5,6 +5,7 @@ import { seedsToWatch } from '../../report/page/sweep-page.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { recordingOf } from '../formats/recording.js';
 import type { OnWarning } from '../operations/options.js';
+import { basicJobs } from '../pool/jobs.js';
 import { withPool } from '../pool/pool.js';
 
 /** Each recording costs a rerun and adds to the size of the report. */
@@ -37,7 +38,12 @@ export async function recordForReport(
       }
       const subject = subjects.find((each) => each.scenario === scenario)!;
       try {
-        const end = await pool.run('record', subject, { seed, strict, isForPage: true }, { signal, graceMs: 0 });
+        const end = await pool.run(
+          basicJobs.record,
+          subject,
+          { seed, strict, isForPage: true },
+          { signal, graceMs: 0 },
+        );
         if (end.kind !== 'done')
           skip(`The rerun of that seed did not finish${end.kind === 'lost' ? `: ${end.reason}` : ''}.`);
         else if (end.result.result.hash !== hashOf(result, seed))

@@ -8,6 +8,7 @@ import type { Subject } from '../../jobs/subject.js';
 import type { RunRecord, RunResult } from '../../runner/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { nextTurn } from '../pool/drive.js';
+import { basicJobs } from '../pool/jobs.js';
 import { type WorkerPool, withPool } from '../pool/pool.js';
 import { runInThread } from '../pool/run-job.js';
 import { Stop } from '../pool/stop.js';
@@ -125,7 +126,7 @@ class SweepRun {
       if (batch === null) return;
       const { job } = batch;
       const { subject, scenario } = this.sweeps[job]!;
-      const end = await runInThread('seeds', subject, this.inputOf(batch), {
+      const end = await runInThread(basicJobs.seeds, subject, this.inputOf(batch), {
         signal: this.plan.stop.signal,
         onUpdate: (outcome) => {
           done.seeds += 1;

@@ -2,6 +2,7 @@ import type { JobEnd } from '../../jobs/job.js';
 import type { SeedOutcome } from '../../jobs/seeds/run-one.js';
 import type { EarlyWarning, SeedsInput } from '../../jobs/seeds/seeds-job.js';
 import type { Subject } from '../../jobs/subject.js';
+import { basicJobs } from '../pool/jobs.js';
 import type { WorkerPool } from '../pool/pool.js';
 
 export const MAX_BATCH = 16;
@@ -21,5 +22,6 @@ export interface SeedSource {
 /** Runs every seed in the subject's own scenario. */
 export const writtenSeeds: SeedSource = {
   batches: { unit: 1, first: MAX_BATCH, largest: MAX_BATCH },
-  submit: (pool, subject, input, options) => pool.run('seeds', subject, { ...input, warnsEarly: true }, options),
+  submit: (pool, subject, input, options) =>
+    pool.run(basicJobs.seeds, subject, { ...input, warnsEarly: true }, options),
 };

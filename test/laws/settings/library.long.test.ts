@@ -2,7 +2,7 @@
 
 import { afterAll, describe, expect, it } from 'vitest';
 import * as core from '../../../src/api/index.js';
-import * as commands from '../../../src/platform/index.js';
+import * as commands from '../../../src/entries/node.js';
 import { passing, root } from '../../cli/binary.js';
 import { PublicTypes } from '../../types/public-types.js';
 

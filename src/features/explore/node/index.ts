@@ -31,6 +31,7 @@ import type { ExploreEnd, ExploreState } from '../job.js';
 import { type Explored, exploredHeadline, exploredReport } from '../report.js';
 import type { FoundRun, Outcome, SearchedOutcomes } from '../result.js';
 import { AN_OUTCOME, type Question, THE_STATE, twoLeaders } from '../search/search-goal.js';
+import { exploreJobs } from './jobs.js';
 
 /** The progress of an exploration. */
 export interface ExploreProgress {
@@ -133,7 +134,7 @@ async function search(
   { onProgress }: ExploreOptions,
 ): Promise<Searched> {
   let latest = null as ExploreState | null;
-  const end = await pool.run('explore', subject, question, {
+  const end = await pool.run(exploreJobs.explore, subject, question, {
     signal: stop.signal,
     graceMs: GRACE_MS,
     maxBytes,

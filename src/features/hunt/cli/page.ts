@@ -2,12 +2,12 @@ import { existsSync } from 'node:fs';
 import { UsageError } from '../../../options/usage-error.js';
 import { chooseRun, type SeedChoice } from '../../../platform/load/failing-seed.js';
 import { pageOrder } from '../../../platform/load/page-request.js';
-import { recordChosen } from '../../../platform/operations/replay.js';
 import { MOST_RECORDINGS } from '../../../platform/sweeps/record-for-report.js';
 import { COLUMNS } from '../../../report/page/failure-page.js';
 import type { FindingPage, HuntPage } from '../../../report/page/hunt-page.js';
 import { plainPainter } from '../../../report/painter.js';
 import { forStoring, replayFileCommand } from '../../../text/commands.js';
+import { recordChosen } from '../../replay/node/index.js';
 import type { Finding, HuntResult } from '../generate/result.js';
 import { huntText, isArtifact, outcomeOf, stopName, summaryOf, titleOf } from '../report.js';
 

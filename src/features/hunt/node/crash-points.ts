@@ -30,6 +30,7 @@ import {
   timeUntil,
   withReplay,
 } from './hunt-subject.js';
+import { huntJobs } from './jobs.js';
 import { type HuntOptions, maxFailuresOf } from './options.js';
 import { type PointFailure, pointFindingsOf, savePointRun } from './point-findings.js';
 
@@ -164,7 +165,7 @@ class PointSearch {
     const { subject, stop } = this;
     const { pool, strict } = this.plan;
     try {
-      const end = await pool.run('survey-points', subject, { strict }, { signal: stop.signal });
+      const end = await pool.run(huntJobs.surveyPoints, subject, { strict }, { signal: stop.signal });
       if (end.kind === 'lost') this.noteLost('without added faults', end.reason);
       if (end.kind === 'done') await this.search(end.result);
       this.stopped = stop.reason;
@@ -248,7 +249,7 @@ class PointSearch {
   private knownStatesFor({ scratch }: Setup): KnownStates {
     return new KnownStates(async (input) => {
       const end = await this.plan.pool.run(
-        'crash-states',
+        huntJobs.crashStates,
         this.subject,
         { ...input, scratch, search: this.id },
         { signal: this.stop.signal },
@@ -274,7 +275,7 @@ class PointSearch {
       expectsExit: this.exits.get(errorSiteOf(attempt)) ?? false,
     };
     const ending = pool
-      .run('attempt-point', this.subject, input, { signal: this.stop.signal })
+      .run(huntJobs.attemptPoint, this.subject, input, { signal: this.stop.signal })
       .then(async (end) =>
         end.kind === 'done' ? { ...end, result: await this.reduced(end.result, attempt, setup) } : end,
       );
@@ -293,7 +294,10 @@ class PointSearch {
     if (result.verdict !== 'fail' || this.options.isExhaustive) return run;
     const { pool, strict } = this.plan;
     const input = { document, result, attempt, randomNames: setup?.randomNames ?? [], strict };
-    const end = await pool.run('reduce-point', this.subject, input, { signal: this.reductions.signal, isUrgent: true });
+    const end = await pool.run(huntJobs.reducePoint, this.subject, input, {
+      signal: this.reductions.signal,
+      isUrgent: true,
+    });
     return end.kind === 'done' ? { ...run, ...end.result } : run;
   }
 

@@ -32,6 +32,7 @@ import { calibrationFacts, timeoutOf } from './calibration.js';
 import { EarlyFindings } from './early-findings.js';
 import { type FindingsPlan, findingsOf, type SavingPlan, saveArtifact, worthShrinking } from './findings.js';
 import { readPosition, START, savePosition } from './hunt-state.js';
+import { huntJobs } from './jobs.js';
 import { omittedFaultFacts } from './omitted-faults.js';
 import { generatorFlagsOf, type HuntLimits, type HuntOptions, positionKeyOf } from './options.js';
 import { SeedBudget } from './seed-budget.js';
@@ -240,14 +241,14 @@ function generatedSeeds({ scenario }: Subject, settings: GeneratorSettings): See
     // The first batches are small, because a batch reports its failures only when it ends. A seed that has a scenario
     // of its own is slow, so it also gets its own batch.
     batches: { unit, first: unit, largest: unit === 1 ? 1 : MAX_BATCH },
-    submit: (pool, subject, input, options) => pool.run('hunt', subject, { ...input, settings }, options),
+    submit: (pool, subject, input, options) => pool.run(huntJobs.hunt, subject, { ...input, settings }, options),
   };
 }
 
 /** The probe checks no property, so the code that it executes must not count as covered. */
 function probe(subject: Subject, pool: WorkerPool, signal: AbortSignal) {
   return withPool(pool.measuresCoverage ? undefined : pool, { size: 1 }, (each) =>
-    each.run('probe', subject, null, { signal }),
+    each.run(huntJobs.probe, subject, null, { signal }),
   );
 }
 

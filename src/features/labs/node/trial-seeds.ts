@@ -4,6 +4,7 @@ import { eachSeed, selectSeeds } from '../../../jobs/seeds/seeds.js';
 import type { Subject } from '../../../jobs/subject.js';
 import { recordingOf } from '../../../platform/formats/recording.js';
 import { pageOrder } from '../../../platform/load/page-request.js';
+import { basicJobs } from '../../../platform/pool/jobs.js';
 import { runInThread } from '../../../platform/pool/run-job.js';
 import { strayErrorText } from '../../../platform/pool/user-code-guard.js';
 import { discardingStore } from '../../../platform/sweeps/run-spool.js';
@@ -43,7 +44,7 @@ export async function runSeeds(grading: Grading, given: string | undefined): Pro
     await send({ kind: 'running', seed, reproduction });
     const input = { seeds: [seed], strict: false, record: false, reruns: {} };
     const strayError = await strayErrorIn(grading, seed, async () => {
-      const end = await runInThread('seeds', { ...trial.ordinary, scenario }, input, {
+      const end = await runInThread(basicJobs.seeds, { ...trial.ordinary, scenario }, input, {
         onUpdate: (each) => collector.take(0, each),
       });
       if (end.kind !== 'done') endOutOfMemory();
@@ -144,7 +145,7 @@ function whyDifferent(shared: readonly string[]): string {
 }
 
 async function record(subject: Subject, seed: number): Promise<SeedRun> {
-  const end = await runInThread('record', subject, { seed, strict: false });
+  const end = await runInThread(basicJobs.record, subject, { seed, strict: false });
   if (end.kind !== 'done') endOutOfMemory();
   return end.result;
 }
@@ -177,7 +178,7 @@ async function explain(
     if (!findsFault) controller.abort();
   };
   await runInThread(
-    'explain',
+    basicJobs.explain,
     subject,
     { ...failureOf(result), strict: false },
     { onUpdate, signal: controller.signal },

@@ -1,18 +1,20 @@
-import type { InspectInput } from '../../jobs/programs/inspect.js';
-import { formatTimeline } from '../../report/counterexample/format-timeline.js';
-import { notationOf } from '../../report/counterexample/notation.js';
-import { plainPainter } from '../../report/painter.js';
-import type { FileWindow } from '../../report/processes/file-windows.js';
-import type { Inspection } from '../../report/results/inspection.js';
-import type { RunRecord, RunResult } from '../../runner/result.js';
-import type { SeedRun } from '../../runner/run.js';
-import { chooseRun, type OneRun, type SeedChoice } from '../load/failing-seed.js';
-import type { ScenarioInput } from '../load/select.js';
-import { withPool } from '../pool/pool.js';
-import { runJob } from '../pool/run-job.js';
-import { Stop, type StopReason } from '../pool/stop.js';
-import { NO_ROOM } from '../sweeps/run-scenarios.js';
-import { budgetMsOf, type TimeBudget } from './options.js';
+import type { InspectInput } from '../../../jobs/programs/inspect.js';
+import { chooseRun, type OneRun, type SeedChoice } from '../../../platform/load/failing-seed.js';
+import type { ScenarioInput } from '../../../platform/load/select.js';
+import { budgetMsOf, type TimeBudget } from '../../../platform/operations/options.js';
+import { basicJobs } from '../../../platform/pool/jobs.js';
+import { withPool } from '../../../platform/pool/pool.js';
+import { runJob } from '../../../platform/pool/run-job.js';
+import { Stop, type StopReason } from '../../../platform/pool/stop.js';
+import { NO_ROOM } from '../../../platform/sweeps/run-scenarios.js';
+import { formatTimeline } from '../../../report/counterexample/format-timeline.js';
+import { notationOf } from '../../../report/counterexample/notation.js';
+import { plainPainter } from '../../../report/painter.js';
+import type { FileWindow } from '../../../report/processes/file-windows.js';
+import type { Inspection } from '../../../report/results/inspection.js';
+import type { RunRecord, RunResult } from '../../../runner/result.js';
+import type { SeedRun } from '../../../runner/run.js';
+import { exploreJobs } from '../../explore/node/jobs.js';
 
 /** Options of `replay`. */
 export interface ReplayOptions extends SeedChoice {
@@ -78,7 +80,9 @@ export function inspectChosen(
   return withPool(given, { size: 1 }, async (pool) => {
     const stop = new Stop(signal, undefined);
     const how = { pool, signal: stop.signal, maxBytes: Number.POSITIVE_INFINITY };
-    const end = await runJob('inspect', subject, { seed, strict, ...wanted }, how).finally(() => stop.release());
+    const end = await runJob(basicJobs.inspect, subject, { seed, strict, ...wanted }, how).finally(() =>
+      stop.release(),
+    );
     return end.kind === 'done' ? end.result : null;
   });
 }
@@ -91,7 +95,7 @@ export async function inspectChosenWindows(
 ): Promise<readonly FileWindow[]> {
   if (windows.length === 0) return windows;
   const end = await withPool(given, { size: 1 }, (pool) =>
-    pool.run('windows', subject, { seed, strict, windows }, signal && { signal }),
+    pool.run(basicJobs.windows, subject, { seed, strict, windows }, signal && { signal }),
   );
   return end.kind === 'done' ? end.result : windows;
 }
@@ -106,8 +110,8 @@ export async function recordChosen(
   const how = { pool, signal: stop.signal, maxBytes: Number.POSITIVE_INFINITY };
   const schedule = artifact?.schedule;
   const running = schedule
-    ? runJob('play', subject, schedule, how)
-    : runJob('record', subject, { seed, strict, isForPage }, how);
+    ? runJob(exploreJobs.play, subject, schedule, how)
+    : runJob(basicJobs.record, subject, { seed, strict, isForPage }, how);
   const end = await running.finally(() => stop.release());
   if (end.kind === 'done') return { ran: end.result, stopped: null, lost: null };
   const lost = end.kind === 'lost' ? end.reason : end.cause === 'memory' ? NO_ROOM : null;
