@@ -10,6 +10,10 @@ const executablePath = (process.env.PATH ?? '')
   .map((directory) => join(directory, 'firefox-esr'))
   .find((file) => existsSync(file));
 
+const DRAFT = ['scenario: mine', 'protocol: paxos', 'run: { for: 1s, seeds: 2 }'];
+/** Playwright's default of 30 s depends on the speed of the machine. */
+const WAIT_MS = 180_000;
+
 it.skipIf(executablePath === undefined && process.env.CI === undefined)(
   "Firefox plays the command line's run from a file, and keeps a draft and an answer",
   async () => {
@@ -21,13 +25,18 @@ it.skipIf(executablePath === undefined && process.env.CI === undefined)(
     const browser = await firefox.launch({ channel: 'moz-firefox', executablePath: executablePath! });
     onTestFinished(() => browser.close());
     const page = await browser.newPage();
+    page.setDefaultTimeout(WAIT_MS);
     const errors: string[] = [];
     page.on('pageerror', ({ message }) => errors.push(message));
     const site = pathToFileURL(directory);
 
     await page.goto(`${site}/playground.html#scenario=paxos/happy-path&seed=3&details`);
     expect(stdout).toContain(`"${await page.locator('.hash code').textContent()}"`);
-    await page.locator('.cm-content').fill('scenario: mine\nprotocol: paxos\nrun: { for: 1s, seeds: 2 }');
+    // In Firefox, `fill` selects and edits the DOM in two steps, between which the editor can reset the selection.
+    await page.locator('.cm-content').click();
+    await page.keyboard.press('Control+a');
+    await page.keyboard.type(DRAFT.join('\n'));
+    expect(await page.locator('.cm-line').allTextContents()).toEqual(DRAFT);
     await page.getByRole('button', { name: 'Run all seeds' }).click();
     await page.getByRole('heading', { name: 'PASS 2 of 2 seeds' }).waitFor();
     await page.reload();
