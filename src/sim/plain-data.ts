@@ -1,19 +1,13 @@
+import { haveEqualParts } from '../collections/equality.js';
+
 /** Returns true if two plain values (numbers, strings, arrays, plain objects and so on) are deeply equal. */
 export function isEqual(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true;
-  return typeof a === 'object' && typeof b === 'object' && a !== null && b !== null && holdTheSame(a, b);
-}
-
-function holdTheSame(a: object, b: object): boolean {
-  if (Array.isArray(a) !== Array.isArray(b)) return false;
-  const keys = Object.keys(a);
-  if (keys.length !== Object.keys(b).length) return false;
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   // The contents of a Map, Set or Date are not stored in enumerable properties.
-  if (keys.length === 0 && !(isPlain(a) && isPlain(b)))
+  if (!(isPlain(a) && isPlain(b)) && Object.keys(a).length + Object.keys(b).length === 0)
     return isCollection(a) && isCollection(b) && isEqual([...a], [...b]);
-  return keys.every(
-    (key) => Object.hasOwn(b, key) && isEqual((a as Record<string, unknown>)[key], (b as Record<string, unknown>)[key]),
-  );
+  return haveEqualParts(a, b, isEqual);
 }
 
 function isCollection(value: object): value is Map<unknown, unknown> | Set<unknown> {

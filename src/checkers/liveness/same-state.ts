@@ -1,3 +1,5 @@
+import { haveEqualParts } from '../../collections/equality.js';
+
 /** A failure of the user's `convergesOn`. Reports show only the message, because the current event is not the cause. */
 export class ConvergesOnError extends Error {}
 
@@ -10,20 +12,18 @@ export class ConvergesOnError extends Error {}
 export function isSameState(left: unknown, right: unknown): boolean {
   if (typeof left === 'function') refuse('a function');
   if (typeof left !== 'object' || typeof right !== 'object' || left === null || right === null) return left === right;
-  if (Array.isArray(left) || Array.isArray(right))
-    return Array.isArray(left) && Array.isArray(right) && isSameList(left, right);
+  if (Array.isArray(left) || Array.isArray(right)) return haveEqualParts(left, right, isSameState);
   if (left.constructor !== Object || right.constructor !== Object) {
     if ((left.constructor?.name ?? 'Object') !== (right.constructor?.name ?? 'Object')) return false;
     if (left instanceof Map || left instanceof Set) return isSameCollection([...left], [...(right as typeof left)]);
     // Compare dates, and other objects whose `valueOf` returns a number, by that number.
     if (typeof left.valueOf?.() === 'number') return left.valueOf() === right.valueOf();
-    if (Symbol.iterator in left) return isSameList([...(left as Iterable<unknown>)], [...(right as Iterable<unknown>)]);
+    if (Symbol.iterator in left)
+      return isSameState([...(left as Iterable<unknown>)], [...(right as Iterable<unknown>)]);
     if (left.constructor !== undefined && Object.keys(left).length + Object.keys(right).length === 0)
       refuse(`an instance of ${left.constructor.name} without public fields`);
   }
-  const fields = Object.keys(left) as (keyof typeof left)[];
-  if (fields.length !== Object.keys(right).length) return false;
-  return fields.every((field) => Object.hasOwn(right, field) && isSameState(left[field], right[field]));
+  return haveEqualParts(left, right, isSameState);
 }
 
 /** Returns true if a state holds no value at all, so that comparing it shows nothing. */
@@ -44,13 +44,6 @@ export function undefinedField(states: readonly unknown[]): string | null {
     if (nested !== null) return `${field}.${nested}`;
   }
   return null;
-}
-
-function isSameList(left: readonly unknown[], right: readonly unknown[]): boolean {
-  if (left.length !== right.length) return false;
-  // Compare from the end, where logs and queues usually differ.
-  for (let index = left.length - 1; index >= 0; index -= 1) if (!isSameState(left[index], right[index])) return false;
-  return true;
 }
 
 function isSameCollection(left: readonly unknown[], right: unknown[]): boolean {

@@ -5,7 +5,7 @@
 import type { Decoded, WireDecoder } from '../../plugin/wire-decoder.js';
 import type { Message, NodeId } from '../../sim/message.js';
 import { asText } from '../../text/bytes.js';
-import { HTTP_START, http } from './http.js';
+import { http, isHttpStart } from './http.js';
 import { isPostgresStart, postgres } from './postgres.js';
 import { REDIS_START, redis } from './redis.js';
 import { type Parser, type Protocol, Stream, UnknownBytes } from './stream.js';
@@ -49,7 +49,7 @@ export class Conversation {
 }
 
 function protocolOf(start: string): Protocol | null {
-  if (HTTP_START.test(start)) return http;
+  if (isHttpStart(start)) return http;
   if (REDIS_START.test(start)) return redis;
   return isPostgresStart(start) ? postgres : null;
 }

@@ -1,9 +1,15 @@
 // HTTP/1.1 (RFC 9112).
 import { asText, oneLine, PREVIEW_BYTES } from '../../text/bytes.js';
+import { isInterim, parseRequestLine, parseStatusLine, requestLineAtStart } from '../../text/http-lines.js';
 import { type Parser, type Protocol, type Stream, UnknownBytes } from './stream.js';
 import { webSocketFrames } from './websocket.js';
 
-export const HTTP_START = /^[A-Z-]{3,12} (\S+ HTTP\/1\.[01]\r\n|\/\S{1000})/;
+/** A request whose target is so long that its first line may not fit into one segment. */
+const LONG_REQUEST = /^[A-Z-]{3,12} \/\S{1000}/;
+
+export function isHttpStart(start: string): boolean {
+  return requestLineAtStart(start) !== null || LONG_REQUEST.test(start);
+}
 
 type Headers = ReadonlyMap<string, string>;
 
@@ -14,7 +20,7 @@ export const http: Protocol = (client, server) => {
 
   function* requests(): Parser {
     for (yield* client.wait(); upgrade === null; yield* client.wait()) {
-      const [, method, target] = /^([A-Z-]+) (\S+) HTTP\/1\.[01]$/.exec(yield* client.line()) ?? [];
+      const [method, target] = parseRequestLine(yield* client.line()) ?? [];
       if (method === undefined) throw new UnknownBytes();
       const [request, headers] = [oneLine(`${method} ${target}`, 200), yield* headersOf(client)];
       unanswered.push(request);
@@ -25,10 +31,10 @@ export const http: Protocol = (client, server) => {
 
   function* responses(): Parser {
     while (upgrade === null) {
-      const status = Number(/^HTTP\/1\.[01] (\d{3})( |$)/.exec(yield* server.line())?.[1]);
+      const status = Number(parseStatusLine(yield* server.line())?.[1]);
       if (Number.isNaN(status)) throw new UnknownBytes();
       const headers = yield* headersOf(server);
-      const request = (status < 200 && status !== 101 ? unanswered[0] : unanswered.shift()) ?? 'HTTP';
+      const request = (isInterim(status) ? unanswered[0] : unanswered.shift()) ?? 'HTTP';
       const report = (start: string) => server.message(`${request} → ${status}${start}`, status >= 500);
       if (status === 101 || (request.startsWith('CONNECT ') && status === 200)) upgrade = headers.get('upgrade') ?? '';
       if (upgrade !== null || status < 200 || status === 204 || status === 304 || request.startsWith('HEAD '))

@@ -1,7 +1,6 @@
+import { isInterim, parseStatusLine, requestLineAtStart } from '../../../text/http-lines.js';
 import type { Labeller } from './tcp-interfaces.js';
 
-const REQUEST_LINE = /^([A-Z-]{3,12}) (\S+) HTTP\/1\.[01]\r\n/;
-const STATUS_LINE = /^HTTP\/1\.[01] (\d{3})[ \r]/;
 /** How much of a segment is searched for the start of a message and of its body. */
 const HEAD_BYTES = 1460;
 const BODY_CHARACTERS = 100;
@@ -15,18 +14,17 @@ export class HttpLabeller implements Labeller {
   readonly #requests: string[] = [];
 
   received(bytes: Uint8Array): void {
-    const [, method, target] = REQUEST_LINE.exec(startOf(bytes)) ?? [];
+    const [method, target] = requestLineAtStart(startOf(bytes)) ?? [];
     if (method !== undefined) this.#requests.push(`${method} ${target}`);
   }
 
   label(bytes: Uint8Array): ReturnType<Labeller['label']> {
     const text = startOf(bytes);
-    const [, method, target] = REQUEST_LINE.exec(text) ?? [];
+    const [method, target] = requestLineAtStart(text) ?? [];
     if (method !== undefined) return { type: 'HttpRequest', summary: `${method} ${target}${bodyOf(text)}` };
-    const [, status] = STATUS_LINE.exec(text) ?? [];
+    const [, status] = parseStatusLine(text.split(/[\r\n]/, 1)[0]!) ?? [];
     if (status === undefined || this.#requests.length === 0) return null;
-    const isInterim = status.startsWith('1') && status !== '101';
-    const request = isInterim ? this.#requests[0] : this.#requests.shift();
+    const request = isInterim(Number(status)) ? this.#requests[0] : this.#requests.shift();
     return { type: 'HttpResponse', summary: `${request} → ${status}${bodyOf(text)}` };
   }
 }

@@ -1,3 +1,4 @@
+import { parseRequestLine, parseStatusLine } from '../../../../text/http-lines.js';
 import { Buffer } from '../buffer.js';
 
 export interface Head {
@@ -18,8 +19,6 @@ export interface ParserListener {
   onError(code: string): void;
 }
 
-const REQUEST = /^([A-Z-]+) (\S+) HTTP\/(1\.[01])$/;
-const RESPONSE = /^HTTP\/(1\.[01]) (\d{3})(?: (.*))?$/;
 const FIELD = /^([\w!#$%&'*+.^`|~-]+):[ \t]*(.*?)[ \t]*$/s;
 
 /** An incremental HTTP/1.1 parser (RFC 9112), shared by `node:http` and `fetch`. */
@@ -92,9 +91,9 @@ export class HttpParser {
   #head(text: string): boolean {
     const isResponse = this.#kind === 'response';
     const [first, ...lines] = text.replace(/^(\r\n)+/, '').split('\r\n');
-    const [, a, b, c = ''] = (isResponse ? RESPONSE : REQUEST).exec(first!) ?? [];
-    if (a === undefined) return this.#fail(isResponse ? 'HPE_INVALID_CONSTANT' : 'HPE_INVALID_METHOD');
-    const fields = lines.map((line) => FIELD.exec(line)?.slice(1) ?? []);
+    const line = isResponse ? parseStatusLine(first!) : parseRequestLine(first!);
+    if (line === null) return this.#fail(isResponse ? 'HPE_INVALID_CONSTANT' : 'HPE_INVALID_METHOD');
+    const fields = lines.map((field) => FIELD.exec(field)?.slice(1) ?? []);
     if (fields.some(({ length }) => length === 0)) return this.#fail('HPE_INVALID_HEADER_TOKEN');
     const valuesOf = (name: string) =>
       fields.filter(([each]) => each!.toLowerCase() === name).map(([, value]) => value!);
@@ -103,12 +102,12 @@ export class HttpParser {
     // A message states its length once, either with chunks or with one Content-Length.
     const isAmbiguous = lengths.length > (isChunked ? 0 : 1);
     if (isAmbiguous || lengths.some((length) => !/^\d+$/.test(length))) return this.#fail('HPE_INVALID_CONTENT_LENGTH');
-    const kind = this.#listener.onHead({ line: [a, b!, c], raw: fields.flat() });
+    const kind = this.#listener.onHead({ line, raw: fields.flat() });
     this.#left = Number(lengths[0] ?? (isResponse ? Number.POSITIVE_INFINITY : 0));
     if (kind === 'upgrade') {
       this.#state = 'stopped';
       this.#listener.onUpgrade?.(this.#take(this.#input.length));
-    } else if (kind === 'empty' || (isResponse && /^(1..|204|304)$/.test(b!))) this.#end();
+    } else if (kind === 'empty' || (isResponse && /^(1..|204|304)$/.test(line[1]))) this.#end();
     else if (isChunked) this.#state = 'size';
     else if (this.#left === 0) this.#end();
     else this.#state = 'body';
