@@ -17,7 +17,7 @@ const verdicts: Target = {
     'src/runner/checks/expectations.ts',
     'src/runner/checks/expectation-outcome.ts',
     'src/runner/checks/eventually.ts',
-    'src/runner/liveness/deadline.ts',
+    'src/runner/liveness/{deadline,judge,ledger,ledger-totals}.ts',
     'src/features/compare/*.ts',
     'src/report/baseline/dictated-time.ts',
     'src/metrics/availability/*.ts',

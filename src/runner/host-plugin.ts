@@ -20,7 +20,7 @@ import type { NodePlan } from '../sim/simulation-plan.js';
 import type { World } from '../sim/world.js';
 import type { PropertyChecker } from './checks/property-checker.js';
 import type { RunawayGuard } from './checks/runaway-guard.js';
-import type { Experiment } from './extra-time/conduct.js';
+import type { Experiment } from './extra-time/experiment.js';
 import type { ObservedRun } from './observed-run.js';
 import type { RunResult } from './run-result.js';
 

@@ -45,7 +45,7 @@ export class SteppedRun extends LiveRun {
   /** The results that the properties have reported so far. This is much cheaper than `result`. */
   get checks(): Pick<PropertyChecker, 'violations' | 'facts'> {
     const { checker } = this.observers;
-    return checker.overdue.length === 0 ? checker : { violations: [...checker.standing], facts: checker.facts };
+    return checker.ledger.overdue.length === 0 ? checker : { violations: [...checker.standing], facts: checker.facts };
   }
 
   result(): RunResult {

@@ -55,7 +55,7 @@ describe('the selection of tests', () => {
   });
 
   it.each([
-    ['runner/verdict/obligation', 'laws/verdicts.long'],
+    ['runner/liveness/judge', 'laws/verdicts.long'],
     ['checkers/liveness/eventual-strong-accuracy', 'laws/verdicts.long'],
     ['verdicts/table', 'laws/verdicts.long'],
     ['programs/os/fs/file-system', 'laws/durability.programs'],

@@ -1,13 +1,13 @@
 // A test that is still running at the end of a run may need more time, or may hang because of a fault.
 
 import { TESTS } from '../../plugin/check-names.js';
-import { type Answer, promisedObligation } from '../../runner/extra-time/answer.js';
 import type { ExtraTime } from '../../runner/extra-time/extra-time.js';
 import { type Goal, pursue } from '../../runner/extra-time/goal.js';
 import { continuedUntil, explanationOf, waiverOf } from '../../runner/extra-time/stop-wording.js';
+import type { Answer } from '../../runner/liveness/ledger.js';
+import { promisedObligation, type Stop } from '../../runner/liveness/obligation.js';
 import type { ProgramEnd } from '../../runner/run-result.js';
 import type { Interruptible } from '../../runner/turns.js';
-import type { Stop } from '../../runner/verdict/obligation.js';
 import type { NodeId } from '../../sim/message.js';
 import { instant } from '../../text/quantities.js';
 import { hasFinished, placeOf } from './tests.js';
@@ -43,20 +43,21 @@ export function* awaitTests(run: ExtraTime, programs: readonly ProgramEnd[]): In
     if ([...known, ...owed].some(isRunning)) return [];
     const now = instant(simulation.now());
     const message = `the tests finished only at about ${now}, after the run had ended. Metrics do not cover that time`;
-    return [{ obligation, outcome: { kind: 'recovered' }, message }];
+    return [{ obligation, evidence: [{ kind: 'recovered' }], report: { message } }];
   }
   const name = simulation.nameOf(hanging);
   const isDeclared = run.waivers.coversNode('servers', hanging) || run.waivers.coversNode('clients', hanging);
   const stop: Stop = { kind: 'stopped', isDeclared, tolerance: run.tolerance };
+  const record = { obligation, evidence: [stop] };
   const place = placeOf(simulation.programsOf(hanging)[0]!);
   const sentences = [
     `${name} hangs: it was still waiting ${place}, although the run was ${continuedUntil(run)}`,
     'It finishes without the faults',
-    ...explanationOf(run, obligation, stop, known.includes(hanging) ? [] : [{ servers: [name] }]),
+    ...explanationOf(run, record, known.includes(hanging) ? [] : [{ servers: [name] }]),
   ];
-  const message = waiverOf(run, obligation, stop, name) ?? sentences.join('. ');
+  const message = waiverOf(run, record, name) ?? sentences.join('. ');
   // The program's stack says what it waits for, which its last messages may not.
-  return [{ obligation, outcome: stop, message, nodes: [hanging], awaitsNoMessage: true }];
+  return [{ ...record, report: { message, nodes: [hanging], awaitsNoMessage: true } }];
 }
 
 function finishing({ simulation }: ExtraTime, tests: readonly NodeId[]): Goal {

@@ -1,7 +1,7 @@
-// What the checks of one run have reported: violations, overdue checks and other facts.
+// What the checks of one run have reported: violations and other facts.
 import type { Moment, Violation } from '../../checkers/property.js';
 import { rethrowIfInternal } from '../../internal-errors/assert.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
+import type { NodeId } from '../../sim/message.js';
 import { presentable } from '../../sim/plain-data.js';
 import type { PendingTimer } from '../../sim/time/timers.js';
 import type { Status, World } from '../../sim/world.js';
@@ -22,15 +22,6 @@ export interface RecordedViolation extends Omit<Violation, 'evidence'> {
   readonly order: number;
 }
 
-/** A check that did not hold in the run. It is a violation unless the extra time gives it another answer. */
-export interface Overdue {
-  readonly violation: RecordedViolation;
-  /** The time by which the check must hold. A default deadline may lie after the end of the run. */
-  readonly dueUs: Microseconds;
-  /** The position of a liveness property in `expect.eventually`. */
-  readonly expectation?: number;
-}
-
 /** The nodes and the evidence are used if the fact fails the seed. */
 export interface ReportedFact extends SeedFact, Pick<Violation, 'topics' | 'evidence' | 'awaitsNoMessage'> {
   readonly nodes?: readonly NodeId[];
@@ -41,7 +32,6 @@ export type TimersOf = (node: NodeId) => readonly PendingTimer[];
 /** Keeps the first violation of each finding, and every other fact. */
 export class CheckLog {
   readonly violations: RecordedViolation[] = [];
-  readonly overdue: Overdue[] = [];
   /** Everything that has been reported, except for the violations. */
   readonly facts: SeedFact[] = [];
   private recorded = 0;
@@ -53,15 +43,6 @@ export class CheckLog {
     this.world = world;
     this.isRecorded = isRecorded;
     this.timersOf = timersOf;
-  }
-
-  /** The violations that the run has if it ends now. */
-  get standing(): readonly RecordedViolation[] {
-    const standing = [...this.violations];
-    for (const { violation } of this.overdue) {
-      if (!standing.some((each) => isSameFinding(each, violation))) standing.push(violation);
-    }
-    return standing;
   }
 
   /** The checks that cannot be completed. */
@@ -84,24 +65,8 @@ export class CheckLog {
     this.record({ ...fact, kind: 'liveness', nodes, topics, evidence, awaitsNoMessage, atUs: this.world.now() });
   }
 
-  /** Keeps the first miss of each expectation for the extra time. */
-  defer(violation: Violation, due: Omit<Overdue, 'violation'>): void {
-    const isSame = (each: Overdue) => each.expectation === due.expectation && isSameFinding(each.violation, violation);
-    if (!this.overdue.some(isSame)) this.overdue.push({ violation: this.withState(violation), ...due });
-  }
-
-  /** Notes that an overdue check has been answered. */
-  close(overdue: Overdue): void {
-    remove(this.overdue, (each) => each === overdue);
-  }
-
-  /** Records an overdue check as a violation, whose message may say more than was known at its deadline. */
-  confirm({ violation }: Overdue, message: string): void {
-    this.violations.push(message === violation.message ? violation : { ...violation, message });
-  }
-
   withdrawFacts(isOutdated: (fact: SeedFact) => boolean): void {
-    remove(this.facts, isOutdated);
+    this.facts.splice(0, this.facts.length, ...this.facts.filter((fact) => !isOutdated(fact)));
   }
 
   /** Returns what `check` reports to an empty log, and leaves this one as it was. */
@@ -115,7 +80,8 @@ export class CheckLog {
     return reported;
   }
 
-  private withState(violation: Violation): RecordedViolation {
+  /** Adds the state that the servers have now. */
+  withState(violation: Violation): RecordedViolation {
     const status = this.world.servers.map((node) => ({ name: this.world.nameOf(node), status: this.statusOf(node) }));
     const evidence = this.isRecorded ? (violation.evidence?.() ?? []) : [];
     this.recorded += 1;
@@ -138,8 +104,4 @@ export class CheckLog {
       return { status: `failed: ${String(error)}` };
     }
   }
-}
-
-function remove<Report>(reports: Report[], isOutdated: (report: Report) => boolean): void {
-  reports.splice(0, reports.length, ...reports.filter((report) => !isOutdated(report)));
 }

@@ -4,6 +4,7 @@ import { DECISION_TIME, QUORUM_TO_DECISION } from '../../metrics/protocol/ballot
 import type { Scenario } from '../../scenario/scenario.js';
 import { listenerMethod } from '../../sim/listening/listener.js';
 import type { Simulation } from '../../sim/simulation.js';
+import { timesOf } from '../liveness/ledger-totals.js';
 import type { Counts, RunResult } from '../run-result.js';
 import { idleFact, type SeedFact } from '../verdict/seed-facts.js';
 import { ballotsUnder } from './decision-watch.js';
@@ -63,7 +64,9 @@ export function examinedIn(
     const why = `it waited for ${describeAwaited(entry, scenario.protocol.leaderRole)}, but there was none from then on`;
     idle.push(idleFact('fault', targetOf(entry.path), why));
   }
-  const impliedOutcomes = liveness.results.outcomes.slice(scenario.expect.eventually.length);
+  const impliedOutcomes = liveness.checks.all
+    .slice(scenario.expect.eventually.length)
+    .map(({ index }) => timesOf(checker.ledger, index));
   const hasImplied = impliedOutcomes.some((outcomes) => outcomes.length > 0);
   const needed = (scenario.expect.usual ?? []).flatMap(({ needs = [] }) => needs.flat());
   const observed = [...new Set(needed)].filter((kind) => events.get(listenerMethod(kind)));

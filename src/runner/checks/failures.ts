@@ -64,13 +64,14 @@ function unlistedCheck({ scenario: { protocol }, observers }: ObservedRun): stri
 /** A server that has met a gap in the simulator is not to blame if it never serves. Returns true if that is the case. */
 export function waiveStall({ checker, hosted }: Observers, stall: Pick<Violation, 'nodes' | 'message'>): boolean {
   if (!hosted?.waives(stall)) return false;
-  for (const overdue of [...checker.overdue]) checker.close(overdue);
+  for (const { record } of checker.ledger.overdue) checker.ledger.append(record, { kind: 'not-simulated' });
   return true;
 }
 
 /** Waives the missed deadlines of a run that has no other kind of failure. */
 export function waiveMissedDeadlines(observers: Observers): void {
-  const { standing, overdue } = observers.checker;
+  const { standing } = observers.checker;
+  const { overdue } = observers.checker.ledger;
   if (overdue.length > 0 && standing.every(({ kind }) => kind === 'liveness'))
     waiveStall(observers, overdue[0]!.violation);
 }

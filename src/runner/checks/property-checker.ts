@@ -1,11 +1,14 @@
-import { isBuiltIn, type PropertyContext, type PropertyDefinition } from '../../checkers/property.js';
+import { isBuiltIn, type PropertyContext, type PropertyDefinition, type Violation } from '../../checkers/property.js';
 import { rethrowIfInternal } from '../../internal-errors/assert.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { World } from '../../sim/world.js';
 import type { FactKind } from '../../verdicts/table.js';
+import { Ledger } from '../liveness/ledger.js';
+import { promisedObligation } from '../liveness/obligation.js';
 import { stackWithinRun } from '../stack.js';
 import { isUndecided } from '../verdict/seed-facts.js';
-import { CheckLog } from './check-log.js';
+import { CheckLog, type RecordedViolation } from './check-log.js';
+import { isSameFinding } from './findings.js';
 import { contextOf, type Watched } from './property-context.js';
 import { RunningProperty } from './running-property.js';
 import { checkListenerMethods, UserListener } from './user-listener.js';
@@ -16,6 +19,7 @@ const REPORTED_BY_PROPERTIES: readonly FactKind[] = ['undecided', 'not-covered']
 /** Runs the safety properties of one run. They report to its log, as all other checks do. */
 export class PropertyChecker extends CheckLog {
   readonly properties: readonly RunningProperty[];
+  readonly ledger: Ledger = new Ledger(this);
   /** The safety properties that a later repair can satisfy, so that they are at first only overdue. */
   repairable: readonly string[] = [];
   isCutShort = false;
@@ -30,6 +34,23 @@ export class PropertyChecker extends CheckLog {
       if (!isBuiltIn(property)) running.user = new UserListener(running.listener, base.inspections ?? (() => 0));
       return running;
     });
+  }
+
+  /** The violations that the run has if it ends now. */
+  get standing(): readonly RecordedViolation[] {
+    const standing = [...this.violations];
+    for (const { violation } of this.ledger.overdue) {
+      if (!standing.some((each) => isSameFinding(each, violation))) standing.push(violation);
+    }
+    return standing;
+  }
+
+  /** Records the violation of a safety property, or enters it in the ledger if a later repair can satisfy that. */
+  violate(violation: Violation): void {
+    if (this.repairable.includes(violation.property)) {
+      const record = this.ledger.open(promisedObligation(violation.property), { kind: 'missed' });
+      this.ledger.reportMiss(record, violation, violation.atUs);
+    } else this.record(violation);
   }
 
   /** The listeners to which events are sent, with the shared ones first. */

@@ -61,8 +61,8 @@ export interface Watched extends Pick<PropertyContext, 'world' | 'model' | 'lead
 }
 
 /** Where a property's reports go. */
-interface Reports extends Pick<CheckLog, 'record' | 'defer' | 'report'>, Pick<PropertyContext, 'shared'> {
-  readonly repairable: readonly string[];
+interface Reports extends Pick<CheckLog, 'record' | 'report'>, Pick<PropertyContext, 'shared'> {
+  violate(violation: Violation): void;
 }
 
 export function contextOf(running: RunningProperty, base: Watched, reports: Reports): PropertyContext {
@@ -93,8 +93,7 @@ export function contextOf(running: RunningProperty, base: Watched, reports: Repo
       evidence,
       logIndex,
     };
-    if (reports.repairable.includes(name)) reports.defer(violation, { dueUs: atUs });
-    else reports.record(violation);
+    reports.violate(violation);
   };
   const reportUndecided = (text: Pick<SeedFact, 'message' | 'finding'>, isVacuous?: boolean) => {
     if (isVacuous === true && base.hasFixedRequests) running.lacksRequests = true;

@@ -1,41 +1,26 @@
-import { severityOf } from '../../verdicts/table.js';
 import { waiveStall } from '../checks/failures.js';
+import { isFailure } from '../liveness/judge.js';
+import type { Answer } from '../liveness/ledger.js';
 import type { Interruptible } from '../turns.js';
-import { kindOfOutcome } from '../verdict/obligation.js';
-import type { Answer } from './answer.js';
 import { hasNewFinalReads, OF_FINAL_READS } from './convergence.js';
+import type { Experiment } from './experiment.js';
 import type { ExtraTime } from './extra-time.js';
 
-export interface Experiment {
-  /** Lets time pass, and returns evidence. `verdict/obligation.ts` decides what that evidence means. */
-  perform(run: ExtraTime): Interruptible<readonly Answer[]>;
-  /** True if it completes what the scenario describes, so that its last reads are final even if they follow updates. */
-  readonly completesScenario?: boolean;
-}
-
-/** Performs an experiment and reports its answers. If time has passed, it also checks the longer history. */
+/** Performs an experiment and enters its answers in the ledger. If time has passed, it also checks the longer history. */
 export function* conduct(run: ExtraTime, experiment: Experiment): Interruptible<void> {
   const fromUs = run.simulation.now();
-  const answers = yield* experiment.perform(run);
-  reportAnswers(run, answers);
+  for (const answer of yield* experiment.perform(run)) {
+    // After a missed deadline, the other answers would describe the same stop again.
+    if (run.ledger.enter(withGap(run, answer)) === 'late') break;
+  }
   if (run.simulation.now() > fromUs) repeatFinalChecks(run, experiment);
 }
 
-function reportAnswers({ observers }: ExtraTime, answers: readonly Answer[]): void {
-  const checker = observers.checker;
-  for (const { obligation, outcome, overdue, ...evidence } of answers) {
-    const kind = kindOfOutcome(obligation, outcome);
-    if (overdue !== undefined) checker.close(overdue);
-    if (kind === null) continue;
-    if (kind === 'late') {
-      checker.confirm(overdue!, evidence.message);
-      // The other answers would describe the same stop again.
-      return;
-    }
-    // A real program is not to blame for a stop if it needed something that is not simulated.
-    const isWaived = severityOf(kind) === 'fail' && waiveStall(observers, { nodes: [], ...evidence });
-    if (!isWaived) checker.report({ kind, property: obligation.property, ...evidence });
-  }
+/** A real program is not to blame for a stop if it needed something that is not simulated. */
+function withGap({ observers }: ExtraTime, answer: Answer): Answer {
+  if ('overdue' in answer || !isFailure(answer)) return answer;
+  const hasGap = waiveStall(observers, { nodes: [], ...answer.report! });
+  return hasGap ? { ...answer, evidence: [...answer.evidence, { kind: 'not-simulated' }] } : answer;
 }
 
 function repeatFinalChecks(run: ExtraTime, { completesScenario }: Experiment): void {

@@ -5,8 +5,8 @@ import { readsConverge } from '../../checkers/liveness/reads-converge.js';
 import { nothingLost } from '../../checkers/nothing-lost.js';
 import { nothingSkipped } from '../../checkers/nothing-skipped.js';
 import { instant } from '../../text/quantities.js';
+import type { Answer } from '../liveness/ledger.js';
 import type { Interruptible } from '../turns.js';
-import { type Answer, promisedObligation } from './answer.js';
 import type { ExtraTime } from './extra-time.js';
 import type { Wait } from './goal.js';
 
@@ -39,7 +39,7 @@ export function hasNewFinalReads(run: ExtraTime): boolean {
 export function* awaitRepairs(run: ExtraTime): Interruptible<readonly Answer[]> {
   const { scenario, simulation, endUs } = run;
   const { checker, liveness } = run.observers;
-  const names = checker.overdue.map(({ violation }) => violation.property);
+  const names = run.ledger.overdue.map(({ violation }) => violation.property);
   if (names.length === 0 || !names.every((name) => CURABLE.includes(name))) return [];
   const { recoveryPeriodUs, waitUs } = run.limits;
   yield* run.continueFor(waitUs);
@@ -51,11 +51,11 @@ export function* awaitRepairs(run: ExtraTime): Interruptible<readonly Answer[]> 
   const endWindows = liveness.extra.openTrialWindows(names, lengthUs);
   yield* run.continueFor(lengthUs);
   if (!run.canContinue || endWindows().some(({ kind }) => kind !== 'met') || !checker.wouldHold(names)) return [];
-  return checker.overdue.map((overdue) => {
+  return run.ledger.overdue.map((overdue) => {
     const { property } = overdue.violation;
     const message =
       `slow convergence: ${property} did not hold when the run ended at ${instant(endUs)}, but held at ` +
       `${instant(simulation.now())}. To make such a delay fail, set run.settle`;
-    return { obligation: promisedObligation(property), outcome: { kind: 'repaired' }, overdue, message };
+    return { overdue, evidence: [{ kind: 'recovered' }], report: { message } };
   });
 }

@@ -1,7 +1,7 @@
 import type { Microseconds } from '../../sim/message.js';
 import type { Interruptible } from '../turns.js';
 import type { SeedFact } from '../verdict/seed-facts.js';
-import type { Experiment } from './conduct.js';
+import type { Experiment } from './experiment.js';
 import type { ExtraTime } from './extra-time.js';
 
 /** Something that the extra time waits for. */

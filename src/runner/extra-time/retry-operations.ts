@@ -2,15 +2,15 @@ import { beyondTolerance } from '../../checkers/liveness/not-checked.js';
 import { progress } from '../../checkers/liveness/progress.js';
 import { readsConverge } from '../../checkers/liveness/reads-converge.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
-import type { Overdue } from '../checks/check-log.js';
+import { isFailure } from '../liveness/judge.js';
+import type { Answer, Overdue } from '../liveness/ledger.js';
+import { type Obligation, obligationOf } from '../liveness/obligation.js';
 import { excessOf } from '../liveness/permanent-faults.js';
 import type { Interruptible } from '../turns.js';
-import { isFailure, type Obligation } from '../verdict/obligation.js';
-import { type Answer, obligationOf } from './answer.js';
 import type { ExtraTime } from './extra-time.js';
 import { extentOf, includes, MOST_UNTRIED, type OperationGroup, openGroups } from './operation-groups.js';
 import { Recovery } from './recovery.js';
-import { reportUncheckedResults } from './retry-results.js';
+import { uncheckedResults } from './retry-results.js';
 import { checkSilentServers } from './silent-servers.js';
 
 /** The property that asks whether operations work again, if the scenario has one. */
@@ -32,14 +32,12 @@ export function* retryOperations(run: ExtraTime): Interruptible<readonly Answer[
   const works = yield* recovery.check(open);
   const waiver = isOnlyReads ? null : whyAllAreWaived(run, recovery.beyondTolerance);
   if (waiver !== null) run.observers.liveness.checks.waive(progress.name, waiver);
-  if (works && omitted.length > 0) reportOmitted(run, obligation, omitted);
+  const untried = works && omitted.length > 0 ? [answerOmitted(obligation, omitted)] : [];
   const silent = works && !isOnlyReads ? yield* checkSilentServers(run, obligation) : [];
-  const hasFailed = recovery.answers.some(
-    ({ outcome }) => outcome.kind === 'stopped' && isFailure(obligation, outcome),
-  );
-  if (run.simulation.now() > fromUs && run.canContinue && !hasFailed) reportUncheckedResults(run, open, fromUs);
-  const missed = checker.overdue.map((overdue) => explainMiss(run, obligation, overdue, recovery.unwaived));
-  return [...missed, ...recovery.answers, ...silent];
+  const hasNewResults = run.simulation.now() > fromUs && run.canContinue && !recovery.answers.some(isFailure);
+  const unchecked = hasNewResults ? uncheckedResults(run, open, fromUs) : [];
+  const missed = run.ledger.overdue.map((overdue) => explainMiss(run, overdue, recovery.unwaived));
+  return [...untried, ...unchecked, ...missed, ...recovery.answers, ...silent];
 }
 
 /** Returns null if `progress` demands something of at least one operation. */
@@ -58,21 +56,16 @@ function whyAllAreWaived(run: ExtraTime, stopped: readonly OperationGroup[]): st
 }
 
 /** Answers a missed deadline of `progress` with what the retries have shown. */
-function explainMiss(
-  { waivers }: ExtraTime,
-  obligation: Obligation,
-  overdue: Overdue,
-  stopped: readonly OperationGroup[],
-): Answer {
+function explainMiss({ waivers }: ExtraTime, overdue: Overdue, stopped: readonly OperationGroup[]): Answer {
   const hasLostOnlyKeys = stopped.length > 0 && stopped.every((group) => extentOf(group) === 'key');
   const remedy = waivers.suggest(stopped.map(({ waiver }) => waiver));
   const message = [overdue.violation.message, remedy ?? []].flat().join(' ');
-  return { obligation, outcome: { kind: 'missed', hasLostOnlyKeys }, overdue, message };
+  return { overdue, evidence: [{ kind: 'retried', hasLostOnlyKeys }], report: { message } };
 }
 
-function reportOmitted(run: ExtraTime, { property }: Obligation, omitted: readonly OperationGroup[]): void {
+function answerOmitted(obligation: Obligation, omitted: readonly OperationGroup[]): Answer {
   const message =
-    `${property} retries at most ${MOST_UNTRIED} groups of operations that no client has tried since the faults. ` +
+    `${obligation.property} retries at most ${MOST_UNTRIED} groups of operations that no client has tried since the faults. ` +
     `It left out ${omitted.length}, such as ${omitted[0]!.name}. To check them, use fewer keys or increase 'run.settle'`;
-  run.observers.checker.report({ kind: 'not-covered', property, message, hasTooManyKeys: true });
+  return { obligation, evidence: [{ kind: 'left-out' }], report: { message, hasTooManyKeys: true } };
 }

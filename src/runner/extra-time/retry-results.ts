@@ -1,23 +1,29 @@
 import type { Microseconds } from '../../sim/message.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
+import type { Answer } from '../liveness/ledger.js';
+import { promisedObligation } from '../liveness/obligation.js';
 import { hasLaterUpdates, OF_FINAL_READS } from './convergence.js';
 import type { ExtraTime } from './extra-time.js';
 import { endOfFaults, isSuccess, type OperationGroup } from './operation-groups.js';
 
 /** Names the final checks that cannot be repeated after the retries that began at `fromUs`. */
-export function reportUncheckedResults(run: ExtraTime, retried: readonly OperationGroup[], fromUs: Microseconds): void {
+export function uncheckedResults(
+  run: ExtraTime,
+  retried: readonly OperationGroup[],
+  fromUs: Microseconds,
+): readonly Answer[] {
   const { checker } = run.observers;
   const finalChecks = checker.properties.filter(
     ({ name, user, listener }) => listener.onEnd !== undefined && (user !== null || OF_FINAL_READS.includes(name)),
   );
-  if (finalChecks.length === 0 || !hasRecoveredSince(run, retried, fromUs)) return;
-  for (const { name, user } of finalChecks) {
-    if (user === null && !hasLaterUpdates(run)) continue;
+  if (finalChecks.length === 0 || !hasRecoveredSince(run, retried, fromUs)) return [];
+  const outdated = finalChecks.filter(({ user }) => user !== null || hasLaterUpdates(run));
+  return outdated.map(({ name }) => {
     const message =
       `the final check of ${name} did not see the operations that were retried after the end of the run. ` +
       "To include them, increase 'run.settle'";
-    checker.report({ kind: 'not-covered', property: name, message });
-  }
+    return { obligation: promisedObligation(name), evidence: [{ kind: 'left-out' }], report: { message } };
+  });
 }
 
 /** Returns false if the extra time has only completed the operations that a healthy system had in flight. */

@@ -1,9 +1,10 @@
 // Clients that retry on another server hide a server that has stopped responding.
 
 import type { NodeId } from '../../sim/message.js';
+import { isWaived } from '../liveness/judge.js';
+import type { Answer } from '../liveness/ledger.js';
+import type { Evidence, Obligation } from '../liveness/obligation.js';
 import type { Interruptible } from '../turns.js';
-import { isWaived, type Obligation, type Stop } from '../verdict/obligation.js';
-import type { Answer } from './answer.js';
 import type { ExtraTime } from './extra-time.js';
 import { pursue } from './goal.js';
 import { typesOf } from './operation-groups.js';
@@ -18,15 +19,12 @@ export function* checkSilentServers(run: ExtraTime, obligation: Obligation): Int
   for (const server of runningAmong(run, contacts.silent)) {
     if ((yield* responds(run, server, recoveryPeriodUs)) || !run.canContinue) continue;
     const isDeclared = run.waivers.coversNode('servers', server);
-    const seen: Stop = {
-      kind: 'stopped',
-      isDeclared,
-      tolerance: run.toleranceFor(obligation.property),
-      isUnconfirmed: true,
-    };
-    const isByDesign = !isWaived(obligation, seen) && (yield* hasRoleThatIgnoresClients(yield* run.control()));
-    const stop = { ...seen, isByDesign };
-    const furtherUs = isWaived(obligation, stop) ? 0 : giveUpUs - recoveryPeriodUs;
+    const tolerance = run.toleranceFor(obligation.property);
+    const evidence: Evidence[] = [{ kind: 'stopped', isDeclared, tolerance, isUnconfirmed: true }];
+    const record = { obligation, evidence };
+    if (!isWaived(record) && (yield* hasRoleThatIgnoresClients(yield* run.control())))
+      evidence.push({ kind: 'control-ignores-clients' });
+    const furtherUs = isWaived(record) ? 0 : giveUpUs - recoveryPeriodUs;
     if ((yield* responds(run, server, furtherUs)) || !run.canContinue) continue;
 
     const name = simulation.nameOf(server);
@@ -35,15 +33,12 @@ export function* checkSilentServers(run: ExtraTime, obligation: Obligation): Int
     const duty = onlyRedirects ? `redirect clients to the ${leaderRole}` : 'respond to clients';
     const account = `${name} is running but does not ${duty}, although the run was ${continuedUntil(run)}`;
     // Declaring `progress` would not make this a failure, so an implied one gets the usual remedy.
-    const explanation = explanationOf(run, { ...obligation, source: 'promised' }, stop, [{ servers: [name] }]);
-    answers.push({
-      obligation,
-      outcome: stop,
-      symptom: 'silent-server',
-      message: waiverOf(run, obligation, stop, name) ?? [account, ...explanation].join('. '),
-    });
+    const promised: Obligation = { ...obligation, source: 'promised' };
+    const explanation = explanationOf(run, { obligation: promised, evidence }, [{ servers: [name] }]);
+    const message = waiverOf(run, record, name) ?? [account, ...explanation].join('. ');
+    answers.push({ ...record, report: { symptom: 'silent-server', message } });
     // A waiver that is not declared applies to the other servers too.
-    if (isWaived(obligation, stop) && !isDeclared) break;
+    if (isWaived(record) && !isDeclared) break;
   }
   return answers;
 }

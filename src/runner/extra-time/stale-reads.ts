@@ -1,10 +1,11 @@
 // The default clients keep to the server that last answered them, so they may never read from a follower.
+
 import { linearizable } from '../../checkers/linearizable.js';
 import type { NodeId } from '../../sim/message.js';
 import type { ClientCommand } from '../../workloads/client.js';
 import { finalReadOf } from '../../workloads/workload.js';
+import type { Answer } from '../liveness/ledger.js';
 import type { Interruptible } from '../turns.js';
-import type { Answer } from './answer.js';
 import type { ExtraTime } from './extra-time.js';
 
 /** A follower may by chance have heard of a write before the read arrives. */

@@ -1,10 +1,9 @@
-// Waits in the extra time for one liveness property, which is given by its position in `allLiveness`.
+// Waits in the extra time for one liveness property.
 
 import type { WindowOutcome } from '../../checkers/liveness/monitor.js';
-import { findLiveness } from '../../checkers/liveness/registry.js';
-import { allLiveness } from '../../scenario/sections/eventually.js';
 import type { Microseconds } from '../../sim/message.js';
 import { duration } from '../../text/quantities.js';
+import type { Check } from '../liveness/checks.js';
 import type { Interruptible } from '../turns.js';
 import type { ExtraTime } from './extra-time.js';
 import { pursue } from './goal.js';
@@ -17,19 +16,17 @@ import { endOfFaults } from './operation-groups.js';
  */
 export function* outcomeAfter(
   run: ExtraTime,
-  index: number,
+  check: Check,
   mostUs: Microseconds,
   earlier?: WindowOutcome,
 ): Interruptible<WindowOutcome> {
-  const { scenario, observers, limits } = run;
-  const property = findLiveness(allLiveness(scenario.expect)[index]!.property, scenario.protocol)!;
-  if (!property.isState) return yield* inGrowingWindows(run, index, limits.recoveryPeriodUs, mostUs, earlier);
+  if (!check.property.isState) return yield* inGrowingWindows(run, check, run.limits.recoveryPeriodUs, mostUs, earlier);
   const state = (): WindowOutcome => {
-    const current = outcomeNow(run, index);
+    const current = outcomeNow(run, check);
     if (current.kind !== 'met') return current;
     // A deadline needs a leader at one instant, even if that instant lies in the extra time.
-    const isOverdue = observers.checker.overdue.some(({ expectation }) => expectation === index);
-    return isOverdue ? current : (briefLeadership(run, index) ?? current);
+    const isOverdue = run.ledger.overdue.some(({ record }) => record.obligation.index === check.index);
+    return isOverdue ? current : (briefLeadership(run, check) ?? current);
   };
   return yield* awaitState(run, state, mostUs);
 }
@@ -49,10 +46,10 @@ export function* awaitState(
 }
 
 /** The leader may change, but there must have been exactly one for half of the last recovery period, after the faults. */
-function briefLeadership(run: ExtraTime, index: number): WindowOutcome | null {
+function briefLeadership(run: ExtraTime, check: Check): WindowOutcome | null {
   const { recoveryPeriodUs } = run.limits;
   const sinceUs = Math.max(endOfFaults(run), run.simulation.now() - recoveryPeriodUs);
-  const heldUs = run.observers.liveness.extra.heldFor(index, sinceUs);
+  const heldUs = run.observers.liveness.extra.heldFor(check, sinceUs);
   if (heldUs === null || 2 * heldUs >= recoveryPeriodUs) return null;
   const message = `there was exactly one leader for only ${duration(heldUs)} of the last ${duration(recoveryPeriodUs)}.`;
   return { kind: 'late', nodes: [], message };
@@ -64,7 +61,7 @@ function briefLeadership(run: ExtraTime, index: number): WindowOutcome | null {
  */
 export function* inGrowingWindows(
   run: ExtraTime,
-  index: number,
+  check: Check,
   firstUs: Microseconds,
   mostUs: Microseconds,
   earlier?: WindowOutcome,
@@ -72,34 +69,34 @@ export function* inGrowingWindows(
   const { simulation, observers } = run;
   const untilUs = simulation.now() + mostUs;
   let lengthUs = firstUs;
-  let outcome = earlier ?? (yield* closeWindow(run, index));
+  let outcome = earlier ?? (yield* closeWindow(run, check));
   while (outcome.kind === 'late' && run.canContinue && simulation.now() < untilUs) {
-    run.guarded(() => observers.liveness.extra.beginAttempt(index, lengthUs));
+    run.guarded(() => observers.liveness.extra.beginAttempt(check, lengthUs));
     yield* run.continueFor(lengthUs);
-    outcome = yield* closeWindow(run, index);
+    outcome = yield* closeWindow(run, check);
     lengthUs *= 2;
   }
   return outcome;
 }
 
 /** Gives a monitor the further time that it asks for, within the budget. */
-function* closeWindow(run: ExtraTime, index: number): Interruptible<WindowOutcome> {
+function* closeWindow(run: ExtraTime, check: Check): Interruptible<WindowOutcome> {
   const limitUs = run.simulation.now() + run.limits.waitUs;
-  let outcome = outcomeNow(run, index);
+  let outcome = outcomeNow(run, check);
   while (outcome.kind === 'pending' && outcome.untilUs <= limitUs && run.canContinue) {
     yield* run.continueFor(outcome.untilUs - run.simulation.now());
-    outcome = outcomeNow(run, index);
+    outcome = outcomeNow(run, check);
   }
   return outcome;
 }
 
 /** Ends the property's open window, or else an empty one. */
-export function outcomeNow(run: ExtraTime, index: number): WindowOutcome {
+export function outcomeNow(run: ExtraTime, check: Check): WindowOutcome {
   const { liveness } = run.observers;
   let outcome: WindowOutcome = { kind: 'idle' };
   run.guarded(() => {
-    liveness.extra.beginAttempt(index, 0);
-    outcome = liveness.extra.endAttempt(index);
+    liveness.extra.beginAttempt(check, 0);
+    outcome = liveness.extra.endAttempt(check);
   });
   return outcome;
 }

@@ -5,9 +5,10 @@ import { entryOf } from '../../collections/maps.js';
 import type { EventuallyExpectation } from '../../scenario/scenario.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
-import type { PropertyChecker } from '../checks/property-checker.js';
+import type { CheckLog } from '../checks/check-log.js';
 import { idleFact, type SeedFact } from '../verdict/seed-facts.js';
 import { leftOutBy } from './left-out.js';
+import type { Obligation } from './obligation.js';
 
 /** An entry of `eventually`, with the property that it names and the monitor that checks it in this run. */
 export interface Check {
@@ -16,6 +17,7 @@ export interface Check {
   readonly entry: EventuallyExpectation;
   readonly property: LivenessProperty;
   readonly monitor: LivenessMonitor;
+  readonly obligation: Obligation;
 }
 
 export type Late = Extract<WindowOutcome, { kind: 'late' }>;
@@ -26,7 +28,7 @@ export class Checks {
   /** The entry whose monitor is being called. It stays set if that monitor throws. */
   active: EventuallyExpectation | null = null;
   private readonly world: World;
-  private readonly checker: PropertyChecker;
+  private readonly checker: CheckLog;
   /** The first exemption that each property has made. */
   private readonly exemptions = new Map<string, string>();
   /** Why each property could not have failed. The reason is null once a window could have. */
@@ -35,7 +37,7 @@ export class Checks {
   private readonly copies = new Map<number, Window>();
   private windowCount = 0;
 
-  constructor(all: readonly Check[], world: World, checker: PropertyChecker) {
+  constructor(all: readonly Check[], world: World, checker: CheckLog) {
     this.all = all;
     this.world = world;
     this.checker = checker;

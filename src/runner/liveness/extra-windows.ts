@@ -1,12 +1,11 @@
 import type { Window, WindowOutcome } from '../../checkers/liveness/monitor.js';
 import { OneLeader } from '../../checkers/liveness/one-leader.js';
-import { Progress } from '../../checkers/liveness/progress.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
-import type { Checks } from './checks.js';
+import type { Check, Checks } from './checks.js';
 
 /**
- * The windows that have no deadline. The experiments end them, and judge the outcomes themselves.
+ * The windows that have no deadline. The experiments end them, and return the outcomes as evidence.
  *
  * - An *attempt* asks whether an entry has held yet. If not, another attempt may follow.
  * - A *trial* asks whether some properties hold if they are given more time.
@@ -14,8 +13,8 @@ import type { Checks } from './checks.js';
 export class ExtraWindows {
   private readonly checks: Checks;
   private readonly world: World;
-  /** The open attempt of each check, by its index. */
-  private readonly attempts = new Map<number, Window>();
+  /** The open attempt of each check. */
+  private readonly attempts = new Map<Check, Window>();
 
   constructor(checks: Checks, world: World) {
     this.checks = checks;
@@ -31,24 +30,23 @@ export class ExtraWindows {
   }
 
   /** Opens a window for a check, unless it has one that is still open. */
-  beginAttempt(index: number, lengthUs: Microseconds): void {
-    if (this.attempts.has(index)) return;
+  beginAttempt(check: Check, lengthUs: Microseconds): void {
+    if (this.attempts.has(check)) return;
     const window = this.newWindow(this.world.now(), lengthUs);
-    this.attempts.set(index, window);
-    this.checks.begin(this.checks.all[index]!, window);
+    this.attempts.set(check, window);
+    this.checks.begin(check, window);
   }
 
   /** Ends that window now. It stays open if the outcome is `pending`. */
-  endAttempt(index: number): WindowOutcome {
-    const window = { ...this.attempts.get(index)!, toUs: this.world.now() };
-    const outcome = this.checks.outcomeOf(this.checks.all[index]!, window);
-    if (outcome.kind !== 'pending') this.attempts.delete(index);
+  endAttempt(check: Check): WindowOutcome {
+    const window = { ...this.attempts.get(check)!, toUs: this.world.now() };
+    const outcome = this.checks.outcomeOf(check, window);
+    if (outcome.kind !== 'pending') this.attempts.delete(check);
     return outcome;
   }
 
   /** Checks that a condition that holds now has not lapsed since the given time. Returns null if its monitor cannot tell. */
-  heldSince(index: number, sinceUs: Microseconds): WindowOutcome | null {
-    const check = this.checks.all[index]!;
+  heldSince(check: Check, sinceUs: Microseconds): WindowOutcome | null {
     if (check.monitor.stillHolds === undefined) return null;
     const window = this.newWindow(sinceUs, 0);
     this.checks.begin(check, window);
@@ -56,15 +54,8 @@ export class ExtraWindows {
   }
 
   /** The time for which `leader` has held since the given time, or null for any other property. */
-  heldFor(index: number, sinceUs: Microseconds): Microseconds | null {
-    const { monitor } = this.checks.all[index]!;
+  heldFor({ monitor }: Check, sinceUs: Microseconds): Microseconds | null {
     return monitor instanceof OneLeader ? monitor.heldFor(sinceUs) : null;
-  }
-
-  /** @internal The monitor of the built-in `progress`, or null for any other property. */
-  progressMonitorOf(index: number): Progress | null {
-    const { monitor } = this.checks.all[index]!;
-    return monitor instanceof Progress ? monitor : null;
   }
 
   private newWindow(fromUs: Microseconds, lengthUs: Microseconds): Window {

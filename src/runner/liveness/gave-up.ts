@@ -9,14 +9,14 @@ import { type ClientOperation, isAnswered } from '../../workloads/history-record
 import type { ObservedRun } from '../observed-run.js';
 import type { RunViolation } from '../result.js';
 import type { SeedFact } from '../verdict/seed-facts.js';
-import type { Miss } from './deadline-results.js';
+import type { Miss } from './ended-deadlines.js';
 import { toleranceOf } from './permanent-faults.js';
 
 export function gaveUpFacts(run: ObservedRun, violations: readonly RunViolation[]): readonly SeedFact[] {
   const { scenario, simulation, observers } = run;
   const property = progress.name;
   if (!violations.some((each) => each.property === property && !each.expected)) return [];
-  const misses = observers.liveness.results.misses.filter(({ violation }) => violation.property === property);
+  const misses = observers.liveness.ended.misses.filter(({ violation }) => violation.property === property);
   // If the faults exceed the protocol's tolerance, asking again would not have helped.
   if (misses.length === 0 || toleranceOf(run) === 'exceeded') return [];
   const { operations } = observers.history;

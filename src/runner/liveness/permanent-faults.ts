@@ -9,9 +9,7 @@ import type { NodeId } from '../../sim/message.js';
 import type { ObservedRun } from '../observed-run.js';
 import { replicasOf } from '../replicas.js';
 import { cutBy } from './lost-nodes.js';
-
-/** How the permanent faults of a run compare with what the protocol declares. A run without any is `tolerated`. */
-export type Tolerance = 'tolerated' | 'exceeded' | 'unknown';
+import type { Tolerance } from './obligation.js';
 
 /** Whether the effect of a fault outlasts the run. */
 function isPermanent(entry: FaultEntry | NemesisEntry, isEndless: boolean): boolean {

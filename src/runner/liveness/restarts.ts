@@ -65,8 +65,8 @@ export class Restarts {
     if (kind === 'met' || kind === 'idle') for (const id of repeats) this.unmet.delete(id);
   }
 
-  /** Whether a restarted deadline still stands for one that was not met. */
-  isNeeded({ repeats = [] }: Deadline): boolean {
-    return repeats.some((id) => this.unmet.has(id));
+  /** Whether this is a restarted deadline, and all those that it repeats have been met in the meantime. */
+  isSuperseded({ repeats }: Deadline): boolean {
+    return repeats?.every((id) => !this.unmet.has(id)) ?? false;
   }
 }

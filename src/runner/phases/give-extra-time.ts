@@ -11,7 +11,7 @@ import type { LiveRun } from '../live-run.js';
 import type { Control } from '../reruns/control.js';
 import type { Interruptible } from '../turns.js';
 
-/** Continues a run whose figures are sealed. The experiments report what they find to `run.observers.checker`. */
+/** Continues a run whose figures are sealed. What the experiments find is entered in the ledger. */
 export function* giveExtraTime(run: LiveRun, control: Control, watch: ExtraTimeWatch): Interruptible<void> {
   run.extraTime = new ExtraTime(run, control, watch);
   // The extra time has its own allowance of events.
@@ -31,5 +31,9 @@ export function mayLeaveQuestions({ scenario, observers }: LiveRun): boolean {
   if (isWaivedByGap(observers.checker) || protocol.keepsRealTime?.(options)) return false;
   // Many runs of Paxos or a detector are so short that setting up the extra time would show in their cost.
   const hasOperationsOrTests = observers.history.length > 0 || hostOf(protocol).hasTests;
-  return hasOperationsOrTests || observers.checker.overdue.length > 0 || conditionsOf(scenario).length > 0;
+  return (
+    hasOperationsOrTests ||
+    observers.checker.ledger.overdue.length > 0 ||
+    conditionsOf(observers.liveness.checks).length > 0
+  );
 }

@@ -1,6 +1,6 @@
 import { isRequested } from '../../faults/requests.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { ExtraTime } from '../extra-time/extra-time.js';
+import { type ControlSource, ExtraTime } from '../extra-time/extra-time.js';
 import { LiveRun } from '../live-run.js';
 import type { Interruptible } from '../turns.js';
 
@@ -10,7 +10,7 @@ type Phases = (run: LiveRun) => Interruptible<void>;
  * The same seed without faults. It shows what the system is meant to do: whether a program finishes, an operation is
  * supported, or a server responds to clients. It runs only if an experiment asks for it.
  */
-export class Control {
+export class Control implements ControlSource {
   private readonly original: LiveRun;
   private readonly runToEnd: Phases;
   private run: LiveRun | null = null;
@@ -21,7 +21,6 @@ export class Control {
     this.runToEnd = runToEnd;
   }
 
-  /** Returns the control after its end, or null if it would equal the original run. */
   *continued(): Interruptible<ExtraTime | null> {
     const { scenario, seed, episodes } = this.original;
     // A test requests its own faults again in a control.

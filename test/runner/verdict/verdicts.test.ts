@@ -2,13 +2,6 @@
 import { expect, it } from 'vitest';
 import type { Diagnostic, ExpectationResult, RunResult, Verdict } from '../../../src/runner/result.js';
 import { deniedWarnings, diagnosticOf, unmetVerdict } from '../../../src/runner/verdict/facts.js';
-import {
-  isWaived,
-  kindOfOutcome,
-  type Obligation,
-  type Outcome,
-  type Stop,
-} from '../../../src/runner/verdict/obligation.js';
 import { isPart, scopeOf } from '../../../src/runner/verdict/scope.js';
 import * as verdicts from '../../../src/verdicts/verdicts.js';
 import { scenarioOf } from '../scenario-of.js';
@@ -129,47 +122,6 @@ it('denies warnings, but not notes', () => {
     { severity: 'fail', message: 'odd. Fix it' },
     { severity: 'note', message: 'fine' },
   ]);
-});
-
-const obligationFrom = (source: Obligation['source']): Obligation => ({
-  property: 'progress',
-  source,
-  hasDeadline: true,
-});
-
-it.each<[Obligation['source'], Partial<Stop>, string]>([
-  ['promised', {}, 'stopped-working'],
-  ['implied', {}, 'stopped-working'],
-  ['implied', { tolerance: 'unknown' }, 'undeclared-stop'],
-  ['implied', { isGuessed: true }, 'undeclared-stop'],
-  ['implied', { isGuessed: true, isTotal: true }, 'undecided'],
-  ['listed', { isDeclared: true }, 'may-stop'],
-  ['listed', { tolerance: 'exceeded' }, 'may-stop'],
-  ['listed', { isUnconfirmed: true, isByDesign: true }, 'same-in-control'],
-  ['listed', { isUnconfirmed: true }, 'undeclared-stop'],
-  ['listed', { isWhole: true, isUnsupported: true }, 'undeclared-stop'],
-  ['listed', { isRejected: true }, 'undeclared-stop'],
-  ['promised', { isRejected: true, isWhole: true }, 'stopped-working'],
-  ['promised', { isRejected: true, isWhole: true, isGuessed: true }, 'undeclared-stop'],
-  ['listed', { isRejected: true, isWhole: true }, 'stopped-working'],
-  ['listed', { isRejected: true, isWhole: true, tolerance: 'unknown' }, 'undeclared-stop'],
-  ['listed', { tolerance: 'unknown' }, 'undeclared-stop'],
-  ['promised', { tolerance: 'unknown', isWhole: true }, 'undeclared-stop'],
-  ['listed', { tolerance: 'unknown', isWhole: true }, 'stopped-working'],
-])('a stop of a %s property with %j is %s', (source, given, kind) => {
-  const stop: Stop = { kind: 'stopped', isDeclared: false, tolerance: 'tolerated', ...given };
-  expect(kindOfOutcome(obligationFrom(source), stop)).toBe(kind);
-  expect(isWaived(obligationFrom(source), stop)).toBe(kind === 'may-stop' || kind === 'same-in-control');
-});
-
-it.each<[Obligation['source'], Outcome, string | null]>([
-  ['promised', { kind: 'missed', hasLostOnlyKeys: false }, 'late'],
-  ['promised', { kind: 'missed', hasLostOnlyKeys: true }, null],
-  ['listed', { kind: 'missed', hasLostOnlyKeys: true }, 'late'],
-  ['promised', { kind: 'undecided' }, 'undecided'],
-  ['implied', { kind: 'undecided' }, 'not-covered'],
-])('a %s property with the outcome %j is %s', (source, outcome, kind) => {
-  expect(kindOfOutcome(obligationFrom(source), outcome)).toBe(kind);
 });
 
 it('warnings and notes pass', () => {

@@ -1,18 +1,45 @@
-// What a seed reports about a deadline that it has not met.
+// What a seed reports about the deadlines that it has not met.
 
 import { isBuiltIn, type Violation } from '../../checkers/property.js';
+import { groupBy } from '../../collections/maps.js';
 import { describeFault } from '../../faults/describe-fault.js';
 import type { Microseconds } from '../../sim/message.js';
 import { duration, instant } from '../../text/quantities.js';
-import type { SeedFact } from '../verdict/seed-facts.js';
-import type { Late } from './checks.js';
-import { type Deadline, isPostponed } from './deadline.js';
+import { idleFact, type SeedFact } from '../verdict/seed-facts.js';
+import { type Deadline, type EndedDeadline, isPostponed, isTrial, type Missed } from './deadline.js';
+import { judge, type Result } from './judge.js';
+import { hasEvidence } from './obligation.js';
 
-export function violationOf(
-  { check: { entry, property }, window }: Deadline,
-  late: Late,
-  atUs: Microseconds,
-): Violation {
+/** @param hasViolation a seed that has found a violation, even an expected one, needs no advice on how to find more */
+export function deadlineFacts(ended: readonly EndedDeadline[], hasViolation: boolean): readonly SeedFact[] {
+  const judgedAs = (result: Result) => ended.filter(({ record }) => judge(record) === result);
+  const withinSteps = ended.filter(({ deadline, isWithinSteps }) => isWithinSteps && !isTrial(deadline));
+  // A deadline within the steps has a warning, and the other fault may have started only after it.
+  const waived = judgedAs('waived').filter(({ isWithinSteps }) => !isWithinSteps);
+  const unreached = hasViolation ? [] : judgedAs('unreached').filter(needsLongerSettle);
+  return [
+    ...judgedAs('undecided').map(({ deadline }) =>
+      deadline.isProbe ? missingAfterFact(deadline) : missedAgainFact(deadline),
+    ),
+    ...firstOfEach(withinSteps, 'index').map(inStepsFact),
+    ...firstOfEach(waived, 'property').map(waivedFact),
+    ...firstOfEach(unreached, 'index').map(unreachedFact),
+  ];
+}
+
+function firstOfEach(ended: readonly EndedDeadline[], key: 'index' | 'property'): readonly EndedDeadline[] {
+  return [...groupBy(ended, ({ record }) => record.obligation[key]).values()].map(([first]) => first!);
+}
+
+function needsLongerSettle({ deadline, atUs }: EndedDeadline): boolean {
+  const { withinUs, after } = deadline.check.entry;
+  // The wait of a request that was sent only just before the end suggests nothing.
+  const isRecent = isPostponed(deadline) && deadline.window.toUs - atUs > withinUs / 2;
+  // No settle phase is long enough for the last window of `anytime`.
+  return !isRecent && after.kind !== 'anytime';
+}
+
+export function violationOf({ check: { entry, property }, window }: Deadline, { late, atUs }: Missed): Violation {
   const { withinUs, after } = entry;
   const { name, awaitsNoMessage } = property;
   const event = after.kind !== 'fault' ? after.kind : `the ${after.edge} of ${after.verb}`;
@@ -31,7 +58,8 @@ export function violationOf(
   };
 }
 
-export function waivedFact({ check, window, episode, interruptedBy }: Deadline, result: string): SeedFact {
+function waivedFact({ deadline: { check, window, episode, interruptedBy }, record }: EndedDeadline): SeedFact {
+  const result = hasEvidence(record, 'missed') ? 'did not hold' : 'was not checked';
   const { property, withinUs, after } = check.entry;
   const edge = after.kind === 'fault' && after.edge === 'end' ? 'end of the ' : '';
   const deadline = `${duration(withinUs)} after the ${edge}${describeFault(episode!.entry)} at ${instant(window.fromUs)}`;
@@ -40,7 +68,7 @@ export function waivedFact({ check, window, episode, interruptedBy }: Deadline, 
   return { kind: 'waived-deadline', property, message };
 }
 
-export function unreachedFact(deadline: Deadline): SeedFact {
+function unreachedFact({ deadline }: EndedDeadline): SeedFact {
   const { property } = deadline.check.entry;
   // The last fault of a nemesis or of a repetition is late in a run of any length.
   const timing = deadline.episode?.entry.timing;
@@ -52,14 +80,14 @@ export function unreachedFact(deadline: Deadline): SeedFact {
 
 export const AFTER_THE_STEPS = "End the steps before the deadline, or replace them with 'faults'";
 
-export function inStepsFact({ check, window }: Deadline): SeedFact {
+function inStepsFact({ deadline: { check, window } }: EndedDeadline): SeedFact {
   const { property } = check.entry;
   const message = `${property} was not checked on time, because its deadline at ${instant(window.toUs)} fell within 'steps'`;
   return { kind: 'deadline-in-steps', property, message: `${message}. ${AFTER_THE_STEPS}` };
 }
 
 /** Either fault may be to blame for the miss. */
-export function missedAgainFact({ check: { entry }, window, episode }: Deadline): SeedFact {
+function missedAgainFact({ check: { entry }, window, episode }: Deadline): SeedFact {
   const { property } = entry;
   const message =
     `another fault interrupted the deadline after the ${describeFault(episode!.entry)}, and ${property} still did not hold at ` +
@@ -67,7 +95,7 @@ export function missedAgainFact({ check: { entry }, window, episode }: Deadline)
   return { kind: 'undecided', property, message };
 }
 
-export function missingAfterFact({ check: { entry }, episode }: Deadline): SeedFact {
+function missingAfterFact({ check: { entry }, episode }: Deadline): SeedFact {
   const { property, withinUs } = entry;
   const message =
     `${property} did not hold ${duration(withinUs)} after the ${describeFault(episode!.entry)}, and its entry does not say ` +
@@ -78,4 +106,8 @@ export function missingAfterFact({ check: { entry }, episode }: Deadline): SeedF
 export function sharedWindowFact(property: string, faults: number, atUs: Microseconds): SeedFact {
   const message = `the heal at ${instant(atUs)} ended ${faults} faults, and ${property} was checked once for them all`;
   return { kind: 'not-covered', subject: 'fault', property, message };
+}
+
+export function unwatchedFact(property: string): SeedFact {
+  return idleFact('lasting', property, 'a later fault or restart cancelled the rule to keep holding');
 }

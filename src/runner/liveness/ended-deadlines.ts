@@ -1,0 +1,105 @@
+import { StrongCompleteness } from '../../checkers/liveness/strong-completeness.js';
+import type { Violation } from '../../checkers/property.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { Microseconds, NodeId } from '../../sim/message.js';
+import type { World } from '../../sim/world.js';
+import type { Checks } from './checks.js';
+import { type Deadline, type EndedDeadline, type Ending, isTrial, type Missed } from './deadline.js';
+import { violationOf } from './deadline-facts.js';
+import { isFailure, judge } from './judge.js';
+import type { Ledger } from './ledger.js';
+import type { RecentFaults } from './recent-faults.js';
+
+/** A deadline that was met, and whose property must continue to hold. */
+interface LastingDeadline extends EndedDeadline {
+  /** The servers that were down at the deadline. */
+  readonly down: readonly NodeId[];
+}
+
+export interface Miss {
+  readonly violation: Violation;
+  readonly fromUs: Microseconds;
+  /** The time by which the property must hold. A default deadline may go on in the extra time. */
+  readonly dueUs: Microseconds;
+}
+
+interface Setting {
+  readonly checks: Checks;
+  readonly recentFaults: RecentFaults;
+  readonly world: World;
+  readonly scenario: Scenario;
+  readonly ledger: Ledger;
+}
+
+/** Gives each deadline that ends its record in the ledger. */
+export class EndedDeadlines {
+  readonly all: EndedDeadline[] = [];
+  readonly misses: Miss[] = [];
+  /** The properties that met a deadline and must last, but were not checked at the end of the run. */
+  readonly unwatched = new Set<string>();
+  private readonly setting: Setting;
+  private readonly lasting: LastingDeadline[] = [];
+
+  constructor(setting: Setting) {
+    this.setting = setting;
+  }
+
+  add(deadline: Deadline, ending: Ending): void {
+    const { ledger, scenario, world, recentFaults } = this.setting;
+    const { check, window, interruptedBy } = deadline;
+    const obligation = isTrial(deadline) ? { ...check.obligation, isTrial: true, index: undefined } : check.obligation;
+    const record =
+      interruptedBy === null
+        ? ledger.open(obligation, ending)
+        : ledger.open(obligation, { kind: 'interrupted' }, ending);
+    // Steps do not pause at a deadline, so the clock has passed it by the time that it ends.
+    const isWithinSteps = Boolean(scenario.steps?.length) && world.now() > window.toUs;
+    const ended = { deadline, record, atUs: world.now(), isWithinSteps };
+    this.all.push(ended);
+    if (ending.kind === 'met' && !isTrial(deadline)) this.watchIfMustLast(ended);
+    if (ending.kind === 'missed' && isFailure(record)) {
+      const message = ending.late.message + recentFaults.lateRestart(deadline, ending.late.nodes);
+      this.reportMiss(ended, { ...ending, late: { ...ending.late, message } });
+    }
+  }
+
+  /** At the end of the run, appends a miss to each met deadline whose property had to last, and did not. */
+  checkLasting(): void {
+    const { checks, recentFaults, world, ledger } = this.setting;
+    const nowUs = world.now();
+    for (const ended of this.lasting) {
+      const { deadline, record, down } = ended;
+      const sinceUs = recentFaults.mustHoldSince(deadline, down);
+      if (sinceUs === null) continue;
+      const { check } = deadline;
+      const dueUs = recentFaults.detectionsDue(deadline);
+      if ([...dueUs.values()].every((atUs) => atUs <= nowUs)) this.unwatched.delete(check.entry.property);
+      const window = { ...deadline.window, toUs: sinceUs };
+      const current =
+        check.monitor instanceof StrongCompleteness
+          ? check.monitor.stillHolds(window, dueUs)
+          : checks.outcomeOf(check, window, 'stillHolds');
+      if (current.kind !== 'late') continue;
+      const missed: Missed = { kind: 'missed', late: current, atUs: nowUs, dueUs: nowUs };
+      ledger.append(record, missed);
+      this.reportMiss(ended, missed);
+    }
+  }
+
+  private watchIfMustLast(ended: EndedDeadline): void {
+    const { entry, property, monitor } = ended.deadline.check;
+    const isOfSettle = entry.after.kind === 'settle';
+    if (monitor.stillHolds === undefined || !(isOfSettle || property.mustLast)) return;
+    if (!isOfSettle) this.unwatched.add(entry.property);
+    if (judge(ended.record) !== 'met') return;
+    const { world } = this.setting;
+    this.lasting.push({ ...ended, down: world.servers.filter((node) => world.isDown(node)) });
+  }
+
+  private reportMiss({ deadline, record }: EndedDeadline, missed: Missed): void {
+    const violation = violationOf(deadline, missed);
+    const dueUs = missed.dueUs + (deadline.check.entry.graceUs ?? 0);
+    this.misses.push({ violation, fromUs: deadline.window.fromUs, dueUs });
+    this.setting.ledger.reportMiss(record, violation, dueUs);
+  }
+}

@@ -1,0 +1,83 @@
+// The rule for liveness. The rows are those of the table in docs/reference/liveness.md.
+
+import { type FactKind, severityOf } from '../../verdicts/table.js';
+import { type Evidence, evidenceOf, hasEvidence, type ObligationRecord } from './obligation.js';
+
+/** The results that are no fact of their own. The counts of deadlines, or another fact, show them. */
+const SILENT_RESULTS = [
+  'met',
+  'met-despite-fault',
+  'idle',
+  'waived',
+  'unreached',
+  // The seed fails, unless further evidence follows.
+  'overdue',
+  'lost-keys',
+  'simulator-gap',
+] as const;
+
+/** Any other result is a kind of fact, and `verdicts/table.ts` has its severity. */
+export type Result = (typeof SILENT_RESULTS)[number] | FactKind;
+
+/** Returns what the evidence so far means. The first row that applies decides. */
+export function judge(record: ObligationRecord): Result {
+  const { source, hasDeadline, isExpected, isTrial } = record.obligation;
+  const has = (kind: Evidence['kind']): boolean => hasEvidence(record, kind);
+
+  // Rows 1 and 2: nothing can be concluded about the system.
+  if (has('not-simulated')) return 'simulator-gap';
+  if (has('idle')) return 'idle';
+
+  // Rows 3 to 5: a deadline that cannot fail the seed. Meeting one that the scenario did not set shows nothing.
+  if (isTrial) return has('missed') && !has('interrupted') ? 'undecided' : 'idle';
+  if (has('interrupted')) return has('met') ? 'met-despite-fault' : 'waived';
+  if (has('unreached')) return 'unreached';
+
+  // Rows 6 to 8: it did not hold in the run.
+  if (has('recovered')) return 'needed-more-time';
+  const retries = evidenceOf(record, 'retried');
+  // The lost keys are reported as a stop, which says more than a missed default deadline.
+  if (retries?.hasLostOnlyKeys && source !== 'listed') return 'lost-keys';
+  if (has('missed')) return isExpected || retries !== undefined ? 'late' : 'overdue';
+
+  // Rows 9 to 12: the extra time has not seen it stop.
+  if (has('unfinished')) return source === 'implied' ? 'not-covered' : 'undecided';
+  if (has('left-out')) return 'not-covered';
+  if (has('wrong-much-later')) return 'probable-mistake';
+  const stop = evidenceOf(record, 'stopped');
+  if (stop === undefined) return 'met';
+
+  // Rows 13 to 15: the stop is allowed, or may be harmless.
+  if (stop.isDeclared || stop.tolerance === 'exceeded') return 'may-stop';
+  if (has('control-ignores-clients')) return 'same-in-control';
+  if (stop.isUnconfirmed || has('control-never-works')) return 'undeclared-stop';
+
+  // Row 16: nothing shows that the system should work. If every request hangs, that may be a deadlock or an empty queue.
+  const isGuessed = stop.isGuessed || has('control-no-better');
+  if (isGuessed && source === 'implied') return stop.isTotal ? 'undecided' : 'undeclared-stop';
+  if (isGuessed && source === 'promised' && stop.isRejected) return 'undeclared-stop';
+
+  // Row 17: rejecting requests is a right response to a permanent fault, unless the protocol claims to tolerate it.
+  const isTolerated = stop.tolerance === 'tolerated';
+  if (stop.isRejected) return stop.isWhole && isTolerated ? 'stopped-working' : 'undeclared-stop';
+
+  // Row 18. Total silence misses a default deadline, even if a late request has moved that past the end of the run.
+  const isAskedFor = source === 'listed' ? stop.isWhole : source === 'promised' && hasDeadline && stop.isTotal;
+  return isTolerated || isAskedFor ? 'stopped-working' : 'undeclared-stop';
+}
+
+export function isFact(result: Result): result is FactKind {
+  return !SILENT_RESULTS.some((silent) => silent === result);
+}
+
+/** Whether a record gives only a note, so that waiting longer could not change the verdict. */
+export function isWaived(record: ObligationRecord): boolean {
+  const result = judge(record);
+  return isFact(result) && severityOf(result) === 'note';
+}
+
+/** Whether a record fails the seed if no further evidence follows. */
+export function isFailure(record: ObligationRecord): boolean {
+  const result = judge(record);
+  return isFact(result) ? severityOf(result) === 'fail' : result === 'overdue';
+}

@@ -1,0 +1,78 @@
+import type { Violation } from '../../checkers/property.js';
+import type { Microseconds } from '../../sim/message.js';
+import type { CheckLog, RecordedViolation, ReportedFact } from '../checks/check-log.js';
+import { isSameFinding } from '../checks/findings.js';
+import { isFact, judge, type Result } from './judge.js';
+import type { Evidence, Obligation, ObligationRecord } from './obligation.js';
+
+/** A record in the ledger. Only the ledger appends to it. */
+export interface LedgerRecord extends ObligationRecord {
+  readonly evidence: Evidence[];
+}
+
+/** A miss that the extra time may still answer. Otherwise, its violation fails the seed. */
+export interface Overdue {
+  readonly record: LedgerRecord;
+  readonly violation: RecordedViolation;
+  /** The time by which the check must hold. A default deadline may lie after the end of the run. */
+  readonly dueUs: Microseconds;
+}
+
+/** What an experiment returns: evidence about a new obligation or an overdue one. It has no severity. */
+export type Answer = ({ readonly obligation: Obligation } | { readonly overdue: Overdue }) & {
+  readonly evidence: readonly Evidence[];
+  /** What to report if the result is a fact. */
+  readonly report?: Omit<ReportedFact, 'kind' | 'property'>;
+};
+
+/** Holds one record for each obligation of a run, and passes what `judge` makes of them to the run's log. */
+export class Ledger {
+  readonly records: LedgerRecord[] = [];
+  /** The first miss of each entry, for as long as it is overdue. It stands for the entry's later misses too. */
+  overdue: readonly Overdue[] = [];
+  private readonly log: CheckLog;
+
+  constructor(log: CheckLog) {
+    this.log = log;
+  }
+
+  open(obligation: Obligation, ...evidence: readonly Evidence[]): LedgerRecord {
+    const record = { obligation, evidence: [...evidence] };
+    this.records.push(record);
+    return record;
+  }
+
+  append(record: LedgerRecord, ...evidence: readonly Evidence[]): void {
+    record.evidence.push(...evidence);
+    this.overdue = this.overdue.filter((each) => judge(each.record) === 'overdue');
+  }
+
+  /** Keeps the violation of a record that has just become a failure, with the state of the servers at this moment. */
+  reportMiss(record: LedgerRecord, violation: Violation, dueUs: Microseconds): void {
+    const isSame = (each: Overdue) =>
+      each.record.obligation.index === record.obligation.index && isSameFinding(each.violation, violation);
+    if (judge(record) === 'late') this.log.record(violation);
+    else if (!this.overdue.some(isSame))
+      this.overdue = [...this.overdue, { record, violation: this.log.withState(violation), dueUs }];
+  }
+
+  /** Appends the evidence of an experiment, and reports the result. */
+  enter(answer: Answer): Result {
+    const { evidence, report } = answer;
+    const record = 'overdue' in answer ? answer.overdue.record : this.open(answer.obligation);
+    this.append(record, ...evidence);
+    const result = judge(record);
+    if (report === undefined || !isFact(result)) return result;
+    if (result === 'late' && 'overdue' in answer) this.confirm(answer.overdue, report.message);
+    else this.log.report({ kind: result, property: record.obligation.property, ...report });
+    return result;
+  }
+
+  /**
+   * The violation keeps the time and the state of its deadline. It counts as a finding of the extra time only if its
+   * message says more than was known then.
+   */
+  private confirm({ violation }: Overdue, message: string): void {
+    this.log.violations.push(message === violation.message ? violation : { ...violation, message });
+  }
+}
