@@ -1,10 +1,17 @@
 // Masks the secrets of the loaded scenarios in text that is about to leave the process. Runs never see masked text.
+import { entryOf } from '../collections/maps.js';
+import { type Anchored, AnchorIndex } from './anchors.js';
 import { withoutNumbers } from './causes.js';
 
 /** A value that outputs show as `${name}`. */
 export interface Secret {
   readonly name: string;
   readonly value: string;
+  /**
+   * Set if splitbrain writes the same text itself, for example as a key or a status. Masking it there would damage the
+   * report and reveal the value, so it is masked only where it is certain to be the user's.
+   */
+  readonly isOwnText?: boolean;
 }
 
 /** A shorter value would also match ordinary words. */
@@ -27,30 +34,64 @@ const BYTES = /("\$bytes":)("[^"\\]*(?:\\.[^"\\]*)*")/g;
 const CUT = /(…|\.\.\. \d+ more bytes?)/;
 /** A console prints no more than this many bytes of an array. */
 const MOST_PRINTED_BYTES = 100;
-const PRINTED_BYTES = /^(?:[\da-f]{2}(?: [\da-f]{2})+|\d+(?:, \d+)+)$/;
+/** What separates a name from its value in YAML, a flag, JSON or a stored override. */
+const ASSIGNS = String.raw`(?:[\\"' :=]|${ENTITY}|,\\*"value\b){1,20}`;
 /** The pattern for a much longer value overflows the stack, so such a value is masked in pieces. */
 const LONGEST_PIECE = 1000;
 const OMITTED = '(omitted)';
+const ASTERISK = String('*'.charCodeAt(0));
 
-/** The name of each secret, by its value. */
-const names = new Map<string, string>();
+/** One way in which a secret can appear: as text, as bytes that a console has printed, or as bytes in JSON. */
+interface Form extends Secret, Anchored {
+  readonly encoding: 'text' | 'printed' | 'json';
+  /** Each is compiled on first use. */
+  readonly patterns: Partial<Record<Place, RegExp>>;
+}
+
+/** A `segment` has only what a program has sent. */
+type Place = TextKind | 'segment';
+
+interface Matcher {
+  readonly index: AnchorIndex<Form>;
+  /** Returns the forms that contain the characters beside a cut, the longest first. */
+  formsWith(edge: string): readonly Form[];
+}
+
+const formsByValue = new Map<string, Form>();
 const publicNames = new Set<string>();
-/** Compiled on first use after each change. */
+/** Built on first use after each change. */
 const cache: { matcher: Matcher | null } = { matcher: null };
 
-/** Each secret with its patterns, the longest first. */
-type Matcher = readonly (Secret & Readonly<Record<TextKind, RegExp>>)[];
-
 export function addSecrets(secrets: readonly Secret[]): void {
-  for (const { name, value } of secrets) {
-    // A trace has one character for each byte, a cause has no numbers, and a program may log a key line by line.
-    const bytes = Array.from(new TextEncoder().encode(value), (byte) => String.fromCharCode(byte)).join('');
-    const forms = [value, bytes, withoutNumbers(value), ...value.split(/\r?\n/), ...printedBytesOf(value)];
-    for (const form of forms.flatMap(piecesOf)) {
-      if (form.length >= SHORTEST_SECRET && !names.has(form)) names.set(form, name);
-    }
+  for (const form of secrets.flatMap(formsOf)) {
+    if (form.value.length >= SHORTEST_SECRET && !formsByValue.has(form.value)) formsByValue.set(form.value, form);
   }
   cache.matcher = null;
+}
+
+function formsOf(secret: Secret): readonly Form[] {
+  const { value } = secret;
+  if (value.length < SHORTEST_SECRET) return [];
+  const form = (encoding: Form['encoding'], text: string): Form => {
+    const anchor = encoding === 'text' ? longestWordIn(text) : text;
+    return { ...secret, value: text, encoding, anchor, patterns: {} };
+  };
+  const bytes = [...new TextEncoder().encode(value)];
+  const printed = bytes.slice(0, MOST_PRINTED_BYTES);
+  // A trace has one character for each byte, a cause has no numbers, and a program may log a key line by line.
+  const inTrace = bytes.map((byte) => String.fromCharCode(byte)).join('');
+  const texts = new Set([value, inTrace, withoutNumbers(value), ...value.split(/\r?\n/)]);
+  return [
+    ...[...texts].flatMap(piecesOf).map((text) => form('text', text)),
+    form('printed', printed.map((byte) => byte.toString(16).padStart(2, '0')).join(' ')),
+    form('printed', printed.join(', ')),
+    form('json', bytes.join(',')),
+  ];
+}
+
+/** Letters and digits are the same in every spelling. */
+function longestWordIn(text: string): string {
+  return text.split(/[^A-Za-z\d]+/).reduce((longest, word) => (word.length >= longest.length ? word : longest));
 }
 
 function piecesOf(text: string): readonly string[] {
@@ -58,13 +99,6 @@ function piecesOf(text: string): readonly string[] {
   const count = Math.ceil(characters.length / LONGEST_PIECE);
   const startOf = (piece: number) => Math.round((piece * characters.length) / count);
   return Array.from({ length: count }, (_, piece) => characters.slice(startOf(piece), startOf(piece + 1)).join(''));
-}
-
-/** Returns the bytes of a value as a console prints them: in a `Buffer`, and in a `Uint8Array`. */
-function printedBytesOf(value: string): readonly string[] {
-  if (value.length < SHORTEST_SECRET) return [];
-  const bytes = [...new TextEncoder().encode(value).subarray(0, MOST_PRINTED_BYTES)];
-  return [bytes.map((byte) => byte.toString(16).padStart(2, '0')).join(' '), bytes.join(', ')];
 }
 
 /** Declares names by which reports identify things. A value that is part of such a name is never masked. */
@@ -91,40 +125,62 @@ function maskedBytes(whole: string, key: string, literal: string): string {
   }
   const fitted = (placeholder: string, { length }: string) =>
     (placeholder.length <= length ? placeholder : '').padEnd(length, '*');
-  const masked = withNames(bytes, 'plain', fitted).replace(
+  const masked = withNames(bytes, 'segment', fitted).replace(
     HEADER,
     (_, start: string, value: string) => start + '*'.repeat(value.length),
   );
   return masked === bytes ? whole : key + JSON.stringify(masked);
 }
 
-function withNames(text: string, kind: TextKind, show: (placeholder: string, found: string) => string): string {
-  if (names.size === 0) return text;
+/** Returns what replaces the text that was found. */
+type Show = (placeholder: string, found: string) => string;
+
+function withNames(text: string, place: Place, show: Show): string {
+  if (formsByValue.size === 0) return text;
   cache.matcher ??= createMatcher();
-  const secrets = cache.matcher;
-  const masked = secrets.reduce(
-    (rest, { name, [kind]: pattern }) =>
-      rest.replace(pattern, (found, secret?: string) =>
-        secret === undefined ? found : show(placeholderOf(name), found),
-      ),
-    text,
-  );
-  return masked
+  const { matcher } = cache;
+  return matcher.index
+    .foundIn(text)
+    .toSorted(longestFirst)
+    .reduce((rest, form) => withoutForm(rest, form, place, show), text)
     .split(CUT)
-    .map((part, index, { length }) => secrets.reduce(withoutCutEnds(index > 0, index < length - 1, show), part))
+    .map((part, position, { length }) => {
+      const rest = position > 0 ? withoutCutStart(part, matcher, show) : part;
+      return position < length - 1 ? withoutCutEnd(rest, matcher, show) : rest;
+    })
     .join('');
 }
 
-/** Reports shorten long texts, which can leave the start of a secret before an ellipsis, or its end after one. */
-function withoutCutEnds(isStartCut: boolean, isEndCut: boolean, show: (placeholder: string, found: string) => string) {
-  return (part: string, { name, value }: Secret): string => {
-    for (let length = value.length - 1; length >= SHORTEST_SECRET && (isStartCut || isEndCut); length--) {
-      const [start, end] = [value.slice(0, length), value.slice(-length)];
-      if (isEndCut && part.endsWith(start)) return part.slice(0, -length) + show(placeholderOf(name), start);
-      if (isStartCut && part.startsWith(end)) return show(placeholderOf(name), end) + part.slice(length);
+function withoutForm(text: string, form: Form, place: Place, show: Show): string {
+  const { name, value, encoding, patterns } = form;
+  const shown = (found: string) => show(placeholderOf(name), found);
+  // These bytes may be an array of the document itself, which must remain an array of numbers.
+  if (encoding === 'json' && place === 'structured') return text.replaceAll(value, value.replace(/\d+/g, ASTERISK));
+  if (encoding !== 'text') return text.replaceAll(value, shown);
+  patterns[place] ??= patternOf(form, place);
+  return text.replace(patterns[place], (found, secret?: string) => (secret === undefined ? found : shown(found)));
+}
+
+/** Reports shorten long texts, which can leave the start of a secret before an ellipsis. */
+function withoutCutEnd(part: string, matcher: Matcher, show: Show): string {
+  for (const { name, value } of matcher.formsWith(part.slice(-SHORTEST_SECRET))) {
+    for (let length = value.length - 1; length >= SHORTEST_SECRET; length--) {
+      const start = value.slice(0, length);
+      if (part.endsWith(start)) return part.slice(0, -length) + show(placeholderOf(name), start);
     }
-    return part;
-  };
+  }
+  return part;
+}
+
+/** Likewise, the end of a secret can follow an ellipsis. */
+function withoutCutStart(part: string, matcher: Matcher, show: Show): string {
+  for (const { name, value } of matcher.formsWith(part.slice(0, SHORTEST_SECRET))) {
+    for (let length = value.length - 1; length >= SHORTEST_SECRET; length--) {
+      const end = value.slice(-length);
+      if (part.startsWith(end)) return show(placeholderOf(name), end) + part.slice(length);
+    }
+  }
+  return part;
 }
 
 export function placeholderOf(name: string): string {
@@ -133,23 +189,26 @@ export function placeholderOf(name: string): string {
 
 function createMatcher(): Matcher {
   const known = [...publicNames];
-  // The longest comes first, because one secret may contain another.
-  const secrets = [...names]
-    .filter(([value]) => !known.some((name) => name.includes(value)))
-    .map(([value, name]) => ({ name, value }))
-    .sort((a, b) => b.value.length - a.value.length);
-  return secrets.map((secret) => ({
-    ...secret,
-    plain: patternOf(secret.value, 'plain'),
-    structured: patternOf(secret.value, 'structured'),
-  }));
+  const forms = [...formsByValue.values()]
+    .filter(({ value }) => !known.some((name) => name.includes(value)))
+    .sort(longestFirst);
+  const byEdge = new Map<string, readonly Form[]>();
+  const formsWith = (edge: string) =>
+    edge.length < SHORTEST_SECRET ? [] : entryOf(byEdge, edge, () => forms.filter(({ value }) => value.includes(edge)));
+  return { index: new AnchorIndex(forms), formsWith };
+}
+
+/** One secret may contain another. */
+function longestFirst(a: Form, b: Form): number {
+  return b.value.length - a.value.length;
 }
 
 /** Captures the value. It also matches a placeholder, so that nothing inside one is masked again. */
-function patternOf(value: string, kind: TextKind): RegExp {
-  // Printed bytes have no other spelling. With line breaks for spaces, they would match an array in indented JSON.
-  const spelled = PRINTED_BYTES.test(value) ? value : [...value].map((each) => spellingsOf(each, kind)).join('');
-  return new RegExp(`${PLACEHOLDER}|(${spelled})`, 'g');
+function patternOf({ name, value, isOwnText }: Form, place: Place): RegExp {
+  const spelled = (text: string) => [...text].map((each) => spellingsOf(each, place)).join('');
+  const anywhere = spelled(value);
+  const asUsers = `(?<=${spelled(name)}${ASSIGNS})${anywhere}|(?<=:)${anywhere}(?=@)`;
+  return new RegExp(`${PLACEHOLDER}|(${isOwnText && place !== 'segment' ? asUsers : anywhere})`, 'g');
 }
 
 const ESCAPES: Readonly<Record<string, string>> = { '\n': 'n', '\r': 'r', '\t': 't' };
@@ -157,7 +216,7 @@ const ESCAPES: Readonly<Record<string, string>> = { '\n': 'n', '\r': 'r', '\t': 
 const BACKSLASHES = String.raw`\\{1,7}`;
 
 /** Returns a pattern for a character as it is, and as URLs, JSON, Markdown and XML escape it. */
-function spellingsOf(character: string, kind: TextKind): string {
+function spellingsOf(character: string, place: Place): string {
   if (/[A-Za-z\d]/.test(character)) return character;
   const hex = (number: number, digits: number) => number.toString(16).padStart(digits, '0');
   const units = character.split('').map((unit) => hex(unit.charCodeAt(0), 4));
@@ -170,6 +229,6 @@ function spellingsOf(character: string, kind: TextKind): string {
     url.replace(/[a-f]/g, (digit) => `[${digit}${digit.toUpperCase()}]`),
     // A paragraph or a comment may be wrapped at a space.
     ...(character === ' ' ? [String.raw`\+`, String.raw`(?:\n|\\n)#? *`] : []),
-    ...(character === '"' && kind === 'structured' ? [] : [itself]),
+    ...(character === '"' && place === 'structured' ? [] : [itself]),
   ].join('|')})`;
 }

@@ -7,7 +7,7 @@ import { reporters } from '../../src/report/reporters/registry.js';
 import { coldSplitbrain, directoryWith } from '../cli/binary.js';
 
 /** Every planted secret starts with this word, so that a part of one is found too. */
-const PLANTED = /FAKE/;
+const PLANTED = new RegExp(`FAKE|${[...Buffer.from('FAKE')]}`);
 const FLAG = ['--set', 'protocol.env.OF_FLAG=FAKE-flag-1'];
 
 const PROGRAMS = {
@@ -19,7 +19,7 @@ const PROGRAMS = {
   'client.mjs': `import { readFileSync } from 'node:fs';
     const [, key, long] = /'(.*)'\\nLONG=(.*)/.exec(readFileSync('.env', 'utf8'));
     const { OF_FILE, OF_FLAG, DATABASE_URL } = process.env;
-    console.log(key, OF_FILE, OF_FLAG, new URL(DATABASE_URL).password);
+    console.log(JSON.stringify(Buffer.from(OF_FILE)), key, OF_FILE, OF_FLAG, new URL(DATABASE_URL).password);
     const headers = { authorization: 'Bearer FAKE-header-4' };
     await fetch('http://api:3000/?key=' + encodeURIComponent(key), { method: 'POST', headers, body: long });
     throw new Error(JSON.stringify({ key, OF_FILE, OF_FLAG }));`,
@@ -123,6 +123,21 @@ describe('no output contains a secret', () => {
     expect(leaks()).toEqual([]);
   }, 600_000);
 
+  it("of a lab's scenario", () => {
+    const { run, leaks } = projectWith({
+      'lab/lab.yaml':
+        'lab: mine\nabout: A lab.\nlanguages: { javascript: { submit: [a.mjs] } }\nstages: { one: { app: 1 } }',
+      'lab/languages/javascript/a.mjs': '',
+      'lab/scenarios/app.yaml':
+        'scenario: app\nprotocol: { main: ../a.mjs, env: { KEY: FAKE-lab-1 } }\nrun: { for: 1s, seeds: 1 }',
+      'work/a.mjs': 'throw new Error(process.env.KEY);',
+    });
+    const graded = run(['grade', 'work', '--lab', './lab', '--reporter', 'gradescope=out/results.json']);
+    expect(graded).toMatchObject({ code: 1, text: expect.stringContaining('${KEY}') });
+    // The hidden folder is an exact copy of the lab, with which the printed commands run.
+    expect(leaks().filter((leak) => !/[\\/]\.lab[\\/]/.test(leak))).toEqual([]);
+  }, 600_000);
+
   it('of a preset, whose artifact needs no other file', () => {
     const { directory, run, leaks } = projectWith({ 'pasted.yaml': PRESET });
     const artifact = 'splitbrain-failures/pasted-1.json';
@@ -136,3 +151,24 @@ describe('no output contains a secret', () => {
     expect(leaks()).toEqual([]);
   }, 600_000);
 });
+
+it("a password that is one of splitbrain's own words leaves the reports readable", () => {
+  const words = ['inconclusive', 'splitbrain', 'linearizable', 'violations', 'scenarios', 'failures', 'function'];
+  const { read, run } = projectWith({
+    '.env': `NODE_ENV=production\n${words.map((word, index) => `PASSWORD_${index}=${word}\n`).join('')}`,
+    'main.mjs': "throw new Error('broken');",
+    'app.yaml': `scenario: app
+protocol: { main: ./main.mjs, env: { DB_PASSWORD: property } }
+run: { for: 1s, seeds: 1 }`,
+  });
+  const sweep = ['run', 'app.yaml', '--jobs', '1', '--set', 'protocol.env.API_KEY=timeouts'];
+  const withFlag = { API_KEY: 'timeouts' };
+  expect(run([...sweep, ...everyReporter('run')]).code).toBe(1);
+  expect(run([...sweep, '--shard', '1/1', '--reporter', 'json=out/shard.json']).code).toBe(1);
+  const artifact = 'splitbrain-failures/app-1.json';
+  const written = [artifact, 'out/shard.json', ...everyReporter('run').flatMap((flag) => flag.split('=').slice(1))];
+  for (const file of written) expect(read(file), file).not.toMatch(/\$\{PASSWORD_|PASSWORD: property|KEY\W+timeouts/);
+  for (const report of ['out/shard.json', 'out/run-json.json']) expect(run(['merge', report], withFlag).code).toBe(1);
+  expect(run(['replay', artifact], withFlag).text).toContain('This run matches the artifact');
+  expect(run([...sweep, '--baseline', 'out/run-baseline.json']).text).toMatch(/also\s+failed\s+in\s+the\s+baseline/);
+}, 600_000);

@@ -47,6 +47,20 @@ describe('a secret', () => {
     expect(secretsOf(source, []).map(({ name }) => name)).toEqual(['DB_PASSWORD', 'OWNER']);
   });
 
+  it('is masked in the JSON of a Buffer, which remains valid', () => {
+    const value = 'FAKE-as-json';
+    addSecrets([{ name: 'KEY', value }]);
+    const json = JSON.stringify(Buffer.from(value));
+    expect(withoutSecrets(json)).toBe('{"type":"Buffer","data":[${KEY}]}');
+    expect(String(Buffer.from(JSON.parse(withoutSecrets(json, 'structured'))))).toBe('*'.repeat(value.length));
+  });
+
+  it('is found among many variables, as is a word that reports use', () => {
+    const many = Array.from({ length: 26 }, (_, index) => `V${index}=FAKE-many-${String.fromCharCode(97 + index)}`);
+    hideSecretsOf(sourceWith('protocol: { main: ./a.js }', [...many, 'SUITE=testsuites'].join('\n')), []);
+    expect(withoutSecrets('<testsuites FAKE-many-a FAKE-many-z>')).toBe('<testsuites ${V0} ${V25}>');
+  });
+
   it('is masked in printed bytes, also if the console omits its end', () => {
     const value = 'FAKE-printed-as-bytes';
     addSecrets([{ name: 'KEY', value }]);
@@ -77,6 +91,7 @@ describe('a secret', () => {
   it('is masked in part if a report has shortened it', () => {
     addSecrets([{ name: 'KEY', value: 'abcdefgh-ijklmnop-qrstuvwx' }]);
     expect(withoutSecrets('sent abcdefgh-ij…op-qrstuvwx and abc…')).toBe('sent ${KEY}…${KEY} and abc…');
+    expect(withoutSecrets('…op-qrstuvwx and abcdefgh-ij…')).toBe('…${KEY} and ${KEY}…');
   });
 
   it('keeps its length in the bytes of a segment', () => {
@@ -145,6 +160,9 @@ describe.skipIf(process.platform === 'win32')('a stored path', () => {
   it.each([
     [String.raw`"failed:\n/home/ann.lee/a.js"`, String.raw`"failed:\n~/a.js"`],
     ['ERROR /home/ann.lee/a.js', 'ERROR ~/a.js'],
+    ['{"cwd":"/home/ann.lee"}', '{"cwd":"~"}'],
+    ['in /home/ann.lee. Not /home/ann.lee.b or /home/ann.leeds', 'in ~. Not /home/ann.lee.b or /home/ann.leeds'],
+    ['HOME=/home/ann.lee', 'HOME=~'],
     ['at file:///home/ann.lee/a.js', 'at file://~/a.js'],
     ['<testcase classname="/home/ann_lee/a"', '<testcase classname="~/a"'],
   ])('has ~ in %s', (text, expected) => {

@@ -6,7 +6,7 @@ import { textsOf } from '../../scenario/text/scenario-text.js';
 import { textOf } from '../../scenario/text/tree.js';
 import { addPublicNames, addSecrets, type Secret, SHORTEST_SECRET } from '../../text/secrets.js';
 import { dotenvVariables } from './dotenv-files.js';
-import { isInPlayer, isOwnWord } from './own-text.js';
+import { ownTextsAmong } from './own-text.js';
 import { type Layer, stringsIn, valuesIn } from './written-values.js';
 
 const VARIABLE = /(?:^|\.)env\.(\w+)$/;
@@ -35,13 +35,18 @@ export function hideSecretsOf(source: ScenarioSource, overrides: readonly Overri
   const strings = stringsIn(layers);
   addPublicNames(namesOf(source, strings));
   const secrets = secretsOf(source, overrides);
-  addSecrets(secrets);
-  addSecrets(layers.flatMap((layer) => spellingsIn(layer, secrets)));
-  addSecrets(layers.flatMap(variablesInMistake).filter(({ value }) => canBeSecret(value)));
+  hide(secrets);
+  hide(layers.flatMap((layer) => spellingsIn(layer, secrets)));
+  hide(layers.flatMap(variablesInMistake).filter(({ value }) => canBeSecret(value)));
   // The line that an error message quotes may also have a password for the product.
   if (!strings.some(({ path }) => path.endsWith('protocol.preset'))) return;
   const passwords = strings.map(({ path, value }) => ({ name: path.replace(/^.*\./, ''), value }));
-  addSecrets(passwords.filter(({ name, value }) => /password|secret|token/i.test(name) && canBeSecret(value)));
+  hide(passwords.filter(({ name, value }) => /password|secret|token/i.test(name) && canBeSecret(value)));
+}
+
+function hide(secrets: readonly Secret[]): void {
+  const own = ownTextsAmong(secrets.map(({ value }) => value));
+  addSecrets(secrets.map((secret) => ({ ...secret, isOwnText: own.has(secret.value) })));
 }
 
 /** Pages and error messages quote a scenario's text, in which YAML may escape or fold a secret. */
@@ -88,14 +93,13 @@ export function secretsOf(source: ScenarioSource, overrides: readonly Override[]
   const strings = stringsIn(layersOf(source, overrides));
   const names = namesOf(source, strings);
   const elsewhere = strings.filter(({ path }) => !VARIABLE.test(path) && path !== 'about');
-  const isPublic = ({ name, value }: Secret) =>
-    names.some((each) => each.includes(value)) ||
-    (ORDINARY.test(value) &&
-      !SENSITIVE_NAME.test(name) &&
-      (elsewhere.some((each) => each.value.includes(value)) || isOwnWord(value)));
-  return variablesOf(source, overrides)
+  const variables = variablesOf(source, overrides)
     .flatMap(withPassword)
-    .filter((each) => canBeSecret(each.value) && !isPublic(each));
+    .filter(({ value }) => canBeSecret(value) && !names.some((each) => each.includes(value)));
+  const own = ownTextsAmong(variables.map(({ value }) => value));
+  const isOrdinary = (value: string) =>
+    own.has(value) || (ORDINARY.test(value) && elsewhere.some((each) => each.value.includes(value)));
+  return variables.filter(({ name, value }) => SENSITIVE_NAME.test(name) || !isOrdinary(value));
 }
 
 export function withPassword(variable: Secret): readonly Secret[] {
@@ -110,5 +114,5 @@ function namesOf({ file }: ScenarioSource, strings: readonly Layer[]): readonly 
 }
 
 function canBeSecret(value: string): boolean {
-  return value.length >= SHORTEST_SECRET && !NUMBERS.test(value) && !isInPlayer(value);
+  return value.length >= SHORTEST_SECRET && !NUMBERS.test(value);
 }

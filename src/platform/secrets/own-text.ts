@@ -2,25 +2,31 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { packageRoot } from '../../environment/package-root.js';
+import { AnchorIndex } from '../../text/anchors.js';
 
-const WORD = /^[a-z_-]+$/;
+/** What a key, a status or the name of a metric looks like, such as `failures` in JUnit's XML. */
+const NAME = /^[A-Za-z_. -]*[A-Za-z]\d{0,3}$/;
+/** Up to this number of values, one search for each is faster than one pass for all. */
+const FEW_VALUES = 20;
 
-/** Each part is read on first use. */
-const built: { player?: Buffer; code?: readonly Buffer[] } = {};
+const answers = new Map<string, boolean>();
 
-/** Every HTML report contains the player. */
-export function isInPlayer(value: string): boolean {
-  const file = join(packageRoot(), 'dist/web/player.html');
-  built.player ??= existsSync(file) ? readFileSync(file) : Buffer.alloc(0);
-  return built.player.includes(value);
+/** Returns the values that occur in the player, which every HTML report contains, or as a name in splitbrain's code. */
+export function ownTextsAmong(values: readonly string[]): ReadonlySet<string> {
+  const unknown = [...new Set(values)].filter((value) => !answers.has(value));
+  const names = unknown.filter((value) => NAME.test(value));
+  const found = new Set([...foundIn('dist/web', 'player.html', unknown), ...foundIn('dist/chunks', '.js', names)]);
+  for (const value of unknown) answers.set(value, found.has(value));
+  return new Set(values.filter((value) => answers.get(value)));
 }
 
-/** Such a word may be the name of a metric or of a field in a report, as `failures` is in JUnit's XML. */
-export function isOwnWord(value: string): boolean {
-  if (!WORD.test(value)) return false;
-  const directory = join(packageRoot(), 'dist/chunks');
-  built.code ??= (existsSync(directory) ? readdirSync(directory) : [])
-    .filter((name) => name.endsWith('.js'))
+function foundIn(folder: string, ending: string, values: readonly string[]): readonly string[] {
+  const directory = join(packageRoot(), folder);
+  if (values.length === 0 || !existsSync(directory)) return [];
+  const files = readdirSync(directory)
+    .filter((name) => name.endsWith(ending))
     .map((name) => readFileSync(join(directory, name)));
-  return built.code.some((code) => code.includes(value));
+  if (values.length <= FEW_VALUES) return values.filter((value) => files.some((file) => file.includes(value)));
+  const index = new AnchorIndex(values.map((anchor) => ({ anchor })));
+  return files.flatMap((file) => index.foundIn(file.toString())).map(({ anchor }) => anchor);
 }

@@ -80,7 +80,10 @@ export function valueOfLabel(label: string, known: readonly Secret[], file: stri
 }
 
 function valuesOf(name: string, variables: readonly Secret[]): readonly string[] {
-  const named = variables.flatMap(withPassword).filter((each) => each.name === name);
+  const named = variables
+    .filter((each) => name.startsWith(each.name))
+    .flatMap(withPassword)
+    .filter((each) => each.name === name);
   return [...new Set(named.map(({ value }) => value))];
 }
 

@@ -3,11 +3,15 @@ import { tmpdir } from 'node:os';
 import { join, posix, sep } from 'node:path';
 import { makeDirectory, writeFileAtomically } from '../../../environment/sink.js';
 import { OutputError } from '../../../environment/write-all.js';
+import { UsageError } from '../../../options/usage-error.js';
 import { parseDuration } from '../../../platform/duration.js';
+import { readSources } from '../../../platform/load/load.js';
 import { playerPage } from '../../../platform/load/player.js';
 import type { CommonOptions } from '../../../platform/operations/options.js';
+import { hideSecretsOf } from '../../../platform/secrets/find-secrets.js';
 import { pageOf } from '../../../report/page/opening.js';
 import { quoted } from '../../../report/reproduce.js';
+import { withoutSecrets } from '../../../text/secrets.js';
 import type { ScenarioGrade, StageGrade, SubmissionGrade } from '../report/grades.js';
 import { GraderProcess, type GraderSettings, KilledError } from './grader-process.js';
 import { type Lab, labFiles, stagesOf } from './lab.js';
@@ -127,7 +131,7 @@ async function writeFeedback(
     if (output === null) return null;
     const write = (path: string) => {
       makeDirectory(output);
-      return writeFileAtomically(path, [text()]);
+      return writeFileAtomically(path, [withoutSecrets(text(), 'structured')]);
     };
     return await written(join(output, `${scenario}-${seed ?? 'explored'}${extension}`), write, plan);
   };
@@ -159,12 +163,20 @@ async function runSubmission(
   const grader = new GraderProcess({ ...plan, workspace, env: environmentFor(language), timeoutMs });
   try {
     copyFiles(files, workspace);
+    hideSecretsIn(workspace, plan.lab, language);
     if (command !== undefined) await build(workspace, command, plan.signal);
     return await runStages(grader, language, plan);
   } finally {
     await grader.close();
     rmSync(workspace, { recursive: true, force: true });
   }
+}
+
+/** Only the grader process loads the scenarios, but this process writes what their programs have said. */
+function hideSecretsIn(workspace: string, lab: Lab, language: string): void {
+  const names = stagesOf(lab, language).flatMap(([, worth]) => Object.keys(worth));
+  for (const { source } of readSources(names.map((name) => join(workspace, fileOf(name)))))
+    if (!(source instanceof UsageError)) hideSecretsOf(source, []);
 }
 
 /** Grades every stage. A failure in one stage does not affect the other stages. */
