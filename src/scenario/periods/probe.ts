@@ -1,7 +1,7 @@
 // The user's code does not declare its periods, so short runs without clients or faults find them.
 
 import { entryOf } from '../../collections/maps.js';
-import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
+import type { AsyncPrograms, ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { Microseconds } from '../../sim/message.js';
 import { constant, uniform } from '../../sim/random/distributions.js';
 import type { TimerPhase } from '../../sim/time/timer-phase.js';
@@ -32,6 +32,18 @@ const PERIODS_TO_START = 2;
 /** A whole period puts the timers in step again, and this fraction of it does not. */
 const OUT_OF_STEP = 0.41;
 
+/** `ServerTimers` as JSON data. */
+interface PlainTimers {
+  readonly periods: readonly (readonly [name: string, periodUs: Microseconds])[];
+  readonly phase: { readonly longestLeadUs: Microseconds; readonly isShared: boolean } | null;
+}
+
+/** Returns what an earlier command has found for the same servers, or searches. */
+type TimerCache = (servers: string, search: () => readonly PlainTimers[]) => readonly PlainTimers[];
+
+/** A loader adds the programs whose inputs it knows. */
+export const timerCaches = new WeakMap<AsyncPrograms, TimerCache>();
+
 const ofProtocol = new WeakMap<ProtocolDefinition, Map<string, readonly ServerTimers[]>>();
 
 /** The result is cached, because reruns, hunts and the shrinker make many scenarios that differ only in what a probe ignores. */
@@ -39,9 +51,23 @@ export function probedTimers(scenario: Scenario, probe: Probe): readonly ServerT
   const { protocol, bug, nodes, regions, clients, options, roleOptions, nodeOptions } = scenario;
   const { run, startsFirst, startsAfter } = scenario;
   if (!ofProtocol.has(protocol)) ofProtocol.set(protocol, new Map());
-  const servers = [bug?.name, nodes, regions, clients.workload?.name, clients.from, options, roleOptions, nodeOptions];
+  const clientsAsSeen = [clients.workload?.name, clients.from, clients.maelstrom !== undefined];
+  const servers = [bug?.name, nodes, regions, clientsAsSeen, options, roleOptions, nodeOptions];
   const key = JSON.stringify([servers, run.startRole, run.tests, startsFirst, startsAfter]);
-  return entryOf(ofProtocol.get(protocol)!, key, () => probing.run(() => new TimerSearch(scenario, probe).timers()));
+  return entryOf(ofProtocol.get(protocol)!, key, () => {
+    const search = () => probing.run(() => new TimerSearch(scenario, probe).timers());
+    const cache = protocol.asyncPrograms && timerCaches.get(protocol.asyncPrograms);
+    return (cache?.(key, search) ?? search()).map((timers) => serverTimersOf(timers, probe));
+  });
+}
+
+function serverTimersOf(timers: PlainTimers, { origin }: Probe): ServerTimers {
+  const { phase } = timers;
+  const periods = new Map(timers.periods);
+  return {
+    longestUs: longestOf(periods),
+    phase: phase && { origin, lead: uniform(1, phase.longestLeadUs), periods, isShared: phase.isShared },
+  };
 }
 
 /** Finds the periods, and how long before time 0 the servers can start without harm. */
@@ -63,9 +89,15 @@ class TimerSearch {
     });
   }
 
-  timers(): readonly ServerTimers[] {
+  timers(): readonly PlainTimers[] {
     const phases = this.choosePhases();
-    return this.periods.map((own, server) => ({ longestUs: longestOf(own), phase: phases[server] ?? null }));
+    return this.periods.map((own, server) => {
+      const phase = phases[server] ?? null;
+      return {
+        periods: [...own],
+        phase: phase && { longestLeadUs: phase.lead.max, isShared: phase.isShared === true },
+      };
+    });
   }
 
   /**

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { reloadProtocols } from '../../../src/environment/load-settings.js';
 import { BaseScenario } from '../../../src/features/hunt/generate/base-scenario.js';
 import { probe } from '../../../src/features/hunt/generate/probe.js';
 import { DEFAULT_PROFILE } from '../../../src/features/hunt/generate/profile.js';
@@ -8,9 +9,11 @@ import { ScenarioGenerator } from '../../../src/features/hunt/generate/scenario-
 import { probeCacheOf } from '../../../src/features/hunt/node/probe-cache.js';
 import { findWeakestCrash } from '../../../src/jobs/programs/weakest-crash.js';
 import { ShrinkSearch } from '../../../src/jobs/shrink/shrink.js';
+import { pluginOf } from '../../../src/runner/host-plugin.js';
 import { runSeed } from '../../../src/runner/run.js';
 import { withoutPause } from '../../../src/runner/turns.js';
 import { isCostly } from '../../../src/runner/work.js';
+import { probedTimers, probing } from '../../../src/scenario/periods/probe.js';
 import { load, program, project } from './simulate.js';
 
 /** An empty loop counts as work, but takes almost no time. */
@@ -66,6 +69,30 @@ it('reuses the probe of a costly program until its code or a file that it read h
   expect([await probesSoFar(), await probesSoFar()]).toEqual([2, 2]);
   writeFileSync(join(directory, 'main.ts'), server(2));
   expect(await probesSoFar()).toBe(3);
+});
+
+it('reuses the periods of a program until its code, a variable or a file that it read has changed', async () => {
+  const ticking = (factor: number) => `import { readFileSync } from 'node:fs';
+    import { createServer } from 'node:net';
+    createServer().listen(7000);
+    setInterval(() => {}, ${factor} * readFileSync('period.txt', 'utf8') * process.env.FACTOR);`;
+  const directory = project({ 'main.ts': ticking(1), 'period.txt': '100' });
+  const probes = vi.spyOn(probing, 'run');
+  onTestFinished(() => probes.mockRestore());
+  const timersWith = async (FACTOR: string) => {
+    const { scenario } = await subjectIn(directory, { nodes: 1, protocol: { main: './main.ts', env: { FACTOR } } });
+    return probedTimers(scenario, pluginOf(scenario.protocol).probe!)[0]!;
+  };
+  const first = await timersWith('1');
+  expect(first.phase?.lead.max).toBe(100_000);
+  expect(await timersWith('1')).toEqual(first);
+  expect(probes).toHaveBeenCalledTimes(1);
+  expect((await timersWith('2')).longestUs).toBe(200_000);
+  writeFileSync(join(directory, 'period.txt'), '300');
+  expect((await timersWith('1')).longestUs).toBe(300_000);
+  writeFileSync(join(directory, 'main.ts'), ticking(2));
+  reloadProtocols();
+  expect((await timersWith('1')).longestUs).toBe(600_000);
 });
 
 describe('a program that loses a file in a power failure', () => {

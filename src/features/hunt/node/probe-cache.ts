@@ -1,37 +1,20 @@
-/**
- * Keeps the profiles of costly nodes on disk, because a probe costs as much as several seeds. A profile is used only if the
- * scenario, its programs and every real file that they looked at are as they were.
- */
+// Keeps the profiles of costly nodes on disk, because a probe costs as much as several seeds.
 import { release } from 'node:os';
 import { resolve } from 'node:path';
-import { buildIdentity } from '../../../environment/build-identity.js';
-import { readCached, writeCached } from '../../../environment/cache.js';
+import { cachedProbe, type ProbeInputs } from '../../../environment/probe-results.js';
 import type { Subject } from '../../../jobs/subject.js';
 import { identityOf } from '../../../platform/formats/identity.js';
-import { ProgramInputs, type ProjectAnswers, programsByNode } from '../../../programs/async/node/inputs.js';
+import { ProgramInputs, programsByNode } from '../../../programs/async/node/inputs.js';
 import {
   type InstalledSoftware,
   type Observations,
   processorModel,
   softwareByNode,
 } from '../../../programs/native/node/installed-software.js';
-import type { AsyncPrograms, ProtocolDefinition } from '../../../protocols/kit/definition.js';
+import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import { customProtocolPath } from '../../../scenario/load.js';
 import type { ProbeCache } from '../generate/probe.js';
-import type { Profile } from '../generate/profile.js';
 import { hasCostlySeeds } from '../generate/programs/cost.js';
-
-interface Entry {
-  readonly profile: Profile;
-  readonly observations: readonly unknown[];
-}
-
-/** The code of the nodes, and the real files that they look at. */
-interface Inputs {
-  readonly identity: readonly string[];
-  startObserving(): () => Entry['observations'];
-  isUnchanged(observations: Entry['observations']): boolean;
-}
 
 /** Returns null if the nodes can read something that splitbrain does not see. */
 export async function probeCacheOf(subject: Subject): Promise<ProbeCache | null> {
@@ -39,36 +22,19 @@ export async function probeCacheOf(subject: Subject): Promise<ProbeCache | null>
   if (customProtocolPath(subject.source, subject.changes.overrides) !== null) return null;
   const { protocol } = subject.scenario;
   const inputs = inputsOf(protocol);
-  const build = buildIdentity();
-  if (inputs === null || build === null) return null;
-  const identity = [build, inputs.identity, resolve(subject.source.file), await identityOf(subject)];
-  return function* (probe) {
-    const key = JSON.stringify(identity);
-    const stored = readCached(key, 'probes');
-    const kept: Entry | null = stored && JSON.parse(stored.toString());
-    if (kept !== null && inputs.isUnchanged(kept.observations)) return kept.profile;
-    const stop = inputs.startObserving();
-    let profile: Profile;
-    let observations: Entry['observations'];
-    try {
-      profile = yield* probe();
-    } finally {
-      observations = stop();
-    }
-    if (hasCostlySeeds(protocol, profile))
-      writeCached(key, JSON.stringify({ profile, observations } satisfies Entry), 'probes');
-    return profile;
-  };
+  if (inputs === null) return null;
+  const question = [resolve(subject.source.file), await identityOf(subject)];
+  return (probe) => cachedProbe(question, inputs, probe, (profile) => hasCostlySeeds(protocol, profile));
 }
 
-function inputsOf({ node, asyncPrograms }: ProtocolDefinition): Inputs | null {
+function inputsOf({ node, asyncPrograms }: ProtocolDefinition): ProbeInputs | null {
   const software = softwareByNode.get(node)?.();
-  if (software === undefined) return asyncPrograms ? inputsOfAsyncPrograms(asyncPrograms) : null;
-  const parts = [inputsOfServers(software), ...programsByNode.get(node)!().map(inputsOfAsyncPrograms)];
+  if (software === undefined) return asyncPrograms ? ProgramInputs.of(asyncPrograms) : null;
+  const parts = [inputsOfServers(software), ...programsByNode.get(node)!().map(ProgramInputs.of)];
   return parts.every((part) => part !== null) ? combined(parts) : null;
 }
 
-function combined(parts: readonly Inputs[]): Inputs {
+function combined(parts: readonly ProbeInputs[]): ProbeInputs {
   return {
     identity: parts.flatMap(({ identity }) => identity),
     startObserving() {
@@ -76,11 +42,11 @@ function combined(parts: readonly Inputs[]): Inputs {
       return () => stops.map((stop) => stop());
     },
     isUnchanged: (observations) =>
-      parts.every((part, index) => part.isUnchanged(observations[index] as Entry['observations'])),
+      parts.every((part, index) => part.isUnchanged(observations[index] as readonly unknown[])),
   };
 }
 
-function inputsOfServers(software: InstalledSoftware): Inputs {
+function inputsOfServers(software: InstalledSoftware): ProbeInputs {
   return {
     identity: [processorModel(), release(), software.searchPath],
     startObserving() {
@@ -88,15 +54,5 @@ function inputsOfServers(software: InstalledSoftware): Inputs {
       return () => stop([]);
     },
     isUnchanged: (observations) => software.isUnchanged(observations as Observations),
-  };
-}
-
-function inputsOfAsyncPrograms(asyncPrograms: AsyncPrograms): Inputs | null {
-  const programs = ProgramInputs.of(asyncPrograms);
-  if (programs === null) return null;
-  return {
-    identity: [process.version, programs.codeDigest],
-    startObserving: () => programs.startObserving(),
-    isUnchanged: (observations) => programs.isUnchanged(observations as ProjectAnswers),
   };
 }

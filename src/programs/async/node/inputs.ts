@@ -1,12 +1,14 @@
 // What the runs of async programs depend on, so that a cached result is used only while it is valid.
 import { createHash } from 'node:crypto';
+import type { ProbeInputs } from '../../../environment/probe-results.js';
 import type { AsyncPrograms } from '../../../protocols/kit/definition.js';
 import type { LinkedPrograms } from '../define.js';
 import type { Project } from '../port.js';
+import { runtimeCode } from './realms.js';
 
 type Question = 'read' | 'kindOf';
 /** What programs have learnt about the project's files. */
-export type ProjectAnswers = readonly (readonly [Question, path: string, digest: string])[];
+type ProjectAnswers = readonly (readonly [Question, path: string, digest: string])[];
 
 /** The bundled code of linked programs. Programs that use PostgreSQL are missing, because it is not in the bundle. */
 export const bundledCode = new WeakMap<AsyncPrograms, readonly string[]>();
@@ -14,13 +16,13 @@ export const bundledCode = new WeakMap<AsyncPrograms, readonly string[]>();
 /** The async programs that run beside a protocol's servers. The key is the node class, because scenarios copy the definition. */
 export const programsByNode = new WeakMap<object, () => readonly AsyncPrograms[]>();
 
-export class ProgramInputs {
-  readonly codeDigest: string;
+export class ProgramInputs implements ProbeInputs {
+  readonly identity: readonly string[];
   private readonly programs: LinkedPrograms;
   private readonly project: Project;
 
   private constructor(programs: LinkedPrograms, code: readonly string[]) {
-    this.codeDigest = digestOf(code);
+    this.identity = [process.version, ...[runtimeCode(), ...code].map(digestOfText)];
     this.programs = programs;
     this.project = programs.project!;
   }
@@ -31,16 +33,14 @@ export class ProgramInputs {
     return code === undefined ? null : new ProgramInputs(programs as LinkedPrograms, code);
   }
 
-  /** Returns a function that ends the recording. */
   startObserving(): () => ProjectAnswers {
     const { programs, project } = this;
     const asked = { read: new Set<string>(), kindOf: new Set<string>() };
     programs.project = {
       ...project,
       read(path) {
-        const contents = project.read(path);
         asked.read.add(path);
-        return contents;
+        return project.read(path);
       },
       kindOf(path) {
         asked.kindOf.add(path);
@@ -50,16 +50,29 @@ export class ProgramInputs {
     return () => {
       programs.project = project;
       return (['kindOf', 'read'] as const).flatMap((question) =>
-        [...asked[question]].map((path) => [question, path, digestOf(project[question](path))] as const),
+        [...asked[question]].map((path) => [question, path, this.answerTo(question, path)] as const),
       );
     };
   }
 
   isUnchanged(answers: ProjectAnswers): boolean {
-    return answers.every(([question, path, digest]) => digestOf(this.project[question](path)) === digest);
+    return answers.every(([question, path, digest]) => this.answerTo(question, path) === digest);
+  }
+
+  /** A failure is an answer too, for example that a file is too large. */
+  private answerTo(question: Question, path: string): string {
+    try {
+      return digestOf(this.project[question](path));
+    } catch (error) {
+      return String(error);
+    }
   }
 }
 
 function digestOf(value: unknown): string {
-  return createHash('sha256').update(JSON.stringify(value)).digest('hex');
+  return digestOfText(JSON.stringify(value));
+}
+
+function digestOfText(text: string): string {
+  return createHash('sha256').update(text).digest('hex');
 }

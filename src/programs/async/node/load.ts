@@ -2,16 +2,19 @@ import { realpathSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { CustomProtocolError } from '../../../environment/custom-protocol-error.js';
 import { userCode } from '../../../environment/load-settings.js';
+import { cachedProbe } from '../../../environment/probe-results.js';
 import { UsageError } from '../../../options/usage-error.js';
 import { ProtocolSourceError } from '../../../protocols/kit/check-source.js';
 import type { AsyncPrograms, ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { CarriedModules } from '../../../report/page/opening.js';
+import { withoutPause } from '../../../runner/turns.js';
+import { timerCaches } from '../../../scenario/periods/probe.js';
 import { NotSimulatedError } from '../../shared/errors.js';
 import { defineAsync, type LinkedPrograms, sourceWithoutFile } from '../define.js';
 import { PROGRAM_SCRIPT, type Project } from '../port.js';
 import { type Bundle, bundleProgram } from './bundle.js';
 import { bundleCoverage } from './bundle-coverage.js';
-import { bundledCode } from './inputs.js';
+import { bundledCode, ProgramInputs } from './inputs.js';
 import { POSTGRES } from './modules.js';
 import { bootPostgres, findPglite } from './postgres.js';
 import { projectRoot, readableProject } from './project.js';
@@ -82,11 +85,29 @@ export async function loadWithoutDefinition(programs: AsyncPrograms, scenario: s
   try {
     const definition = defineAsync(sourceWithoutFile(programs));
     await linkPrograms(definition.asyncPrograms!, scenario);
+    cacheTimersOf(definition.asyncPrograms!, resolve(scenario));
     return definition;
   } catch (error) {
     if (error instanceof ProtocolSourceError) throw new CustomProtocolError('main', error.problems.join('; '));
     throw error;
   }
+}
+
+/**
+ * Spares later commands the probe for periods, which starts every program at least once in each worker. This is not
+ * possible with a definition file, because that runs in Node itself, where it can read any file or variable.
+ */
+function cacheTimersOf(programs: AsyncPrograms, scenario: string): void {
+  timerCaches.set(programs, (servers, search) => {
+    const inputs = ProgramInputs.of(programs);
+    if (inputs === null) return search();
+    const question = [dirname(scenario), programs.main, servers];
+    // biome-ignore lint/correctness/useYield: this probe never pauses
+    const probe = function* () {
+      return search();
+    };
+    return withoutPause(cachedProbe(question, inputs, probe));
+  });
 }
 
 /**
