@@ -18,6 +18,8 @@ export interface Episode<Kind extends SubjectKind = SubjectKind, Modifiers = Rea
   readonly waitedUs: Microseconds;
   /** The 1-based number of the trigger match that fired the fault, or null if the fault has no trigger. */
   readonly match: number | null;
+  /** What preceded the trigger on the node where it matched, or null if the fault has no trigger. */
+  readonly beforeTrigger: DiskPosition | null;
   /** The random stream that belongs to this fault entry. */
   readonly random: RandomStream;
   /** The leader role, or null if the protocol has no leader. */
@@ -31,3 +33,9 @@ export interface Episode<Kind extends SubjectKind = SubjectKind, Modifiers = Rea
  * number.
  */
 export type ExtraLoad = (episode: number, count: number) => Message;
+
+/** A number of records in the journal of a node's disk. */
+export interface DiskPosition {
+  readonly node: NodeId;
+  readonly records: number;
+}

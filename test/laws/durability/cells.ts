@@ -64,11 +64,8 @@ export function losesOrder({ server, sync, replies, timing, state }: Cell): bool
 
 /** Returns the limit, as the manual states it, that makes the simulator differ from a real machine in this cell. */
 export function limitOf(cell: Cell): string | null {
-  const { server, sync, replies, timing, state } = cell;
-  if (replies === 'last') return null;
-  if (server.isSentTooEarly && !losesOrder(cell)) return 'an unconnected UDP socket sends at once';
-  const completesSync = server.kind === 'async' && sync === 'blocking' && timing === 'delayed' && state !== 'plain';
-  return completesSync ? 'a triggered crash completes a synchronous sync' : null;
+  const isEarly = cell.replies !== 'last' && cell.server.isSentTooEarly && !losesOrder(cell);
+  return isEarly ? 'an unconnected UDP socket sends at once' : null;
 }
 
 export function seedsOf({ replies, timing, state }: Cell): number {

@@ -105,3 +105,20 @@ describe('a reply between two syncs', () => {
 it('a reply after both syncs passes', async () => {
   expect(await outcomeOf(REPLY_LAST)).toEqual({ verdict: 'pass', isNamed: false });
 });
+
+describe.each([
+  ['a delay after a write', { change: 'state.tmp', uptime: '100ms', delay: '5ms' }],
+  ['a delay after a rename', { rename: 'state', delay: '5ms' }],
+  ['the end of a handler', { write: 'files', nth: 2 }],
+])('a crash that is triggered by %s', (_, when) => {
+  const faults = [{ when, crash: 'server', unsynced: 'lost', for: '50ms' }];
+
+  it('exposes a reply before the syncs', async () => {
+    const violation = expect.stringContaining('confirmed and is lost');
+    expect(await outcomeOf(['reply', 'file', 'rename', 'directory'], { faults })).toMatchObject({ violation });
+  });
+
+  it('passes a reply after the syncs', async () => {
+    expect(await outcomeOf(REPLY_LAST, { faults })).toEqual({ verdict: 'pass', isNamed: false });
+  });
+});
