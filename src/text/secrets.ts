@@ -41,9 +41,9 @@ const LONGEST_PIECE = 1000;
 const OMITTED = '(omitted)';
 const ASTERISK = String('*'.charCodeAt(0));
 
-/** One way in which a secret can appear: as text, as bytes that a console has printed, or as bytes in JSON. */
+/** One way in which a secret can appear: as text, as bytes that a console has printed, or as an array of bytes in JSON. */
 interface Form extends Secret, Anchored {
-  readonly encoding: 'text' | 'printed' | 'json';
+  readonly encoding: 'text' | 'printed' | 'array';
   /** Each is compiled on first use. */
   readonly patterns: Partial<Record<Place, RegExp>>;
 }
@@ -85,7 +85,7 @@ function formsOf(secret: Secret): readonly Form[] {
     ...[...texts].flatMap(piecesOf).map((text) => form('text', text)),
     form('printed', printed.map((byte) => byte.toString(16).padStart(2, '0')).join(' ')),
     form('printed', printed.join(', ')),
-    form('json', bytes.join(',')),
+    form('array', bytes.join(',')),
   ];
 }
 
@@ -155,7 +155,7 @@ function withoutForm(text: string, form: Form, place: Place, show: Show): string
   const { name, value, encoding, patterns } = form;
   const shown = (found: string) => show(placeholderOf(name), found);
   // These bytes may be an array of the document itself, which must remain an array of numbers.
-  if (encoding === 'json' && place === 'structured') return text.replaceAll(value, value.replace(/\d+/g, ASTERISK));
+  if (encoding === 'array' && place === 'structured') return text.replaceAll(value, value.replace(/\d+/g, ASTERISK));
   if (encoding !== 'text') return text.replaceAll(value, shown);
   patterns[place] ??= patternOf(form, place);
   return text.replace(patterns[place], (found, secret?: string) => (secret === undefined ? found : shown(found)));

@@ -1,7 +1,7 @@
 // The user's code does not declare its periods, so short runs without clients or faults find them.
 
 import { entryOf } from '../../collections/maps.js';
-import type { AsyncPrograms, ProtocolDefinition } from '../../protocols/kit/definition.js';
+import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { Microseconds } from '../../sim/message.js';
 import { constant, uniform } from '../../sim/random/distributions.js';
 import type { TimerPhase } from '../../sim/time/timer-phase.js';
@@ -41,8 +41,8 @@ interface PlainTimers {
 /** Returns what an earlier command has found for the same servers, or searches. */
 type TimerCache = (servers: string, search: () => readonly PlainTimers[]) => readonly PlainTimers[];
 
-/** A loader adds the programs whose inputs it knows. */
-export const timerCaches = new WeakMap<AsyncPrograms, TimerCache>();
+/** A loader adds the programs whose inputs it knows. The key is the node class, because scenarios copy the definition. */
+export const timerCaches = new WeakMap<ProtocolDefinition['node'], TimerCache>();
 
 const ofProtocol = new WeakMap<ProtocolDefinition, Map<string, readonly ServerTimers[]>>();
 
@@ -56,7 +56,7 @@ export function probedTimers(scenario: Scenario, probe: Probe): readonly ServerT
   const key = JSON.stringify([servers, run.startRole, run.tests, startsFirst, startsAfter]);
   return entryOf(ofProtocol.get(protocol)!, key, () => {
     const search = () => probing.run(() => new TimerSearch(scenario, probe).timers());
-    const cache = protocol.asyncPrograms && timerCaches.get(protocol.asyncPrograms);
+    const cache = timerCaches.get(protocol.node);
     return (cache?.(key, search) ?? search()).map((timers) => serverTimersOf(timers, probe));
   });
 }

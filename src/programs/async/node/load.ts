@@ -85,7 +85,7 @@ export async function loadWithoutDefinition(programs: AsyncPrograms, scenario: s
   try {
     const definition = defineAsync(sourceWithoutFile(programs));
     await linkPrograms(definition.asyncPrograms!, scenario);
-    cacheTimersOf(definition.asyncPrograms!, resolve(scenario));
+    cacheTimersOf(definition, resolve(scenario));
     return definition;
   } catch (error) {
     if (error instanceof ProtocolSourceError) throw new CustomProtocolError('main', error.problems.join('; '));
@@ -97,8 +97,9 @@ export async function loadWithoutDefinition(programs: AsyncPrograms, scenario: s
  * Spares later commands the probe for periods, which starts every program at least once in each worker. This is not
  * possible with a definition file, because that runs in Node itself, where it can read any file or variable.
  */
-function cacheTimersOf(programs: AsyncPrograms, scenario: string): void {
-  timerCaches.set(programs, (servers, search) => {
+function cacheTimersOf({ node, asyncPrograms }: ProtocolDefinition, scenario: string): void {
+  const programs = asyncPrograms!;
+  timerCaches.set(node, (servers, search) => {
     const inputs = ProgramInputs.of(programs);
     if (inputs === null) return search();
     const question = [dirname(scenario), programs.main, servers];
