@@ -13,7 +13,10 @@ import { instant } from '../../text/quantities.js';
 /** A program whose intervals send nothing for this long is not polling for a result. */
 const QUIET_US = 10_000_000;
 /** `fetch` gives up after five minutes, and only then shows whether anything was waiting for its response. */
-const LONGEST_TIMEOUT_US = 301_000_000;
+const USUAL_TIMEOUT_US = 301_000_000;
+/** The run goes on for a later timeout only while that is cheap, because intervals can fill the time with events. */
+const LONGEST_TIMEOUT_US = 3_600_000_000;
+const MOST_EVENTS_FOR_LATE_TIMEOUT = 10_000;
 
 /** Gives the timers and requests that the tests of one run have left behind the extra time. */
 export class LeftoverWork implements Listener {
@@ -37,7 +40,7 @@ export class LeftoverWork implements Listener {
     return isQuiet && simulation.programsOf(node)[0]?.progress().hasOnlyIntervals === true;
   }
 
-  wait({ scenario, simulation, limits }: ExtraTime, programs: readonly ProgramEnd[]): Wait {
+  wait({ scenario, simulation, limits, episodes }: ExtraTime, programs: readonly ProgramEnd[]): Wait {
     // A script that uses only callbacks is of unknown kind until it ends. If there are clients, it is probably a worker.
     const mayCheck = ({ kind, isFinished, hasReported }: ProgramEnd) =>
       kind === 'test' ? isFinished : kind === 'unknown' && !hasReported && scenario.clients.count === 0;
@@ -54,21 +57,35 @@ export class LeftoverWork implements Listener {
       const timers = simulation.pendingTimersOf(node).filter(({ about }) => ids.includes(about as number));
       return timers.map(({ about, deadline }) => ({ node, id: about as number, deadline }));
     });
-    const delaysUs = timeouts
-      .map(({ deadline }) => deadline - simulation.now())
-      .filter((each) => each <= LONGEST_TIMEOUT_US);
-    const longestUs = delaysUs.reduce((most, each) => Math.max(most, each), 0);
-    return {
+    // Likewise, a later request may be a poll that is still in flight.
+    const responsesOf = (node: NodeId) => progressOf(node)?.awaitedResponses ?? [];
+    // A fault can lose a request or its response, also one on a server's own connections, and a correct test may give up on it.
+    const responses = (episodes.length === 0 ? tests : []).flatMap((node) =>
+      responsesOf(node).map((response) => ({ node, ...response })),
+    );
+    const limitFor = (longestUs: Microseconds) => {
+      const delaysUs = timeouts.map(({ deadline }) => deadline - simulation.now()).filter((each) => each <= longestUs);
       // The callback of the last timeout may start a check.
-      limitUs: Math.max(limits.giveUpUs, longestUs + limits.recoveryPeriodUs),
-      isReached: () => !nodes.some(isBusy),
+      return delaysUs.reduce((most, each) => Math.max(most, each + limits.recoveryPeriodUs), limits.giveUpUs);
+    };
+    const usualEndUs = simulation.now() + limitFor(USUAL_TIMEOUT_US);
+    const mostEvents = simulation.events + MOST_EVENTS_FOR_LATE_TIMEOUT;
+    const isTooCostly = () => simulation.now() > usualEndUs && simulation.events > mostEvents;
+    return {
+      limitUs: limitFor(LONGEST_TIMEOUT_US),
+      isReached: () => !nodes.some(isBusy) || isTooCostly(),
       facts: (_, atUs) => {
         const unfired = timeouts.find(
           ({ node, id, deadline }) => deadline >= atUs && progressOf(node)?.timeouts?.includes(id),
         );
         if (unfired !== undefined) this.facts = [unfiredTimeout(simulation.nameOf(unfired.node), unfired.deadline)];
+        const missing = responses.find(({ node, subject }) =>
+          responsesOf(node).some((each) => each.subject === subject),
+        );
+        if (missing !== undefined && unfired === undefined)
+          this.facts = [missingResponse(simulation.nameOf(missing.node), missing.name)];
         return tests
-          .filter((node) => node !== unfired?.node && isBusy(node))
+          .filter((node) => node !== (unfired ?? missing)?.node && isBusy(node))
           .slice(0, 1)
           .map((node) => {
             const message = `${simulation.nameOf(node)} had finished, but had not exited at ${instant(atUs)}. Its later callbacks did not run`;
@@ -77,6 +94,13 @@ export class LeftoverWork implements Listener {
       },
     };
   }
+}
+
+function missingResponse(name: string, request: string): SeedFact {
+  const message =
+    `${name} had finished, but got no response to ${request} in the extra time, so a check of it never ran. Await or ` +
+    "abort the request. If the program is no test, list the roles that are in 'run.tests'";
+  return { kind: 'test-in-doubt', property: TESTS, message };
 }
 
 function unfiredTimeout(name: string, deadlineUs: Microseconds): SeedFact {

@@ -68,7 +68,26 @@ const CALLBACKS = {
   waits: 'setTimeout(() => keepsWrite().then(assert), 5000);',
 };
 
-const directory = registerWith(oneOf({ ...FINAL, ...LATE, ...EXITING, ...LEFTOVERS, worker: WORKER }));
+/** The server never answers if it forgets. */
+const PATH = "(process.env.FORGETS ? 'silent' : '')";
+const SOCKET = `
+  const { hostname, port } = new URL(url);
+  const socket = (await import('node:net')).connect(port || 80, hostname);
+  const ask = (path) => socket.write('GET /' + path + ' HTTP/1.1\\r\\nHost: a\\r\\n\\r\\n');`;
+const UNAWAITED = {
+  http: `await keepsWrite(); http.get(url + ${PATH}, (response) => response.resume());`,
+  'a new socket': `${SOCKET} socket.on('data', assert); ask(${PATH});`,
+  'a used socket': `${SOCKET} ask(''); await once(socket, 'data');
+    await new Promise((resolve) => setTimeout(resolve, 100));
+    socket.once('data', assert); ask(${PATH});`,
+};
+
+const LATE_CHECK = 'const isKept = await keepsWrite(); setTimeout(() => assert(isKept), 600_000);';
+const IDLE = `${SOCKET} socket.on('data', assert); ask(''); await once(socket, 'data');`;
+
+const directory = registerWith(
+  oneOf({ idle: IDLE, late: LATE_CHECK, ...UNAWAITED, ...FINAL, ...LATE, ...EXITING, ...LEFTOVERS, worker: WORKER }),
+);
 const ofCallbacks = registerWith(oneOf(CALLBACKS).replaceAll('keepsWrite()', 'startCheck()') + START_CHECK);
 const sweep = (name: string, settings?: Settings) => sweepCase(directory, name, settings);
 
@@ -119,6 +138,26 @@ describe('an exit code that may still change', () => {
       remarks: expect.not.stringContaining('exitCode'),
     });
   });
+});
+
+it.each(Object.keys(UNAWAITED))('a finished test is inconclusive if its response on %s never arrives', async (name) => {
+  const remarks = expect.stringContaining('got no response to');
+  expect(await sweep(name, { forgets: true })).toMatchObject({ verdict: 'inconclusive', remarks });
+  expect(await sweep(name)).toMatchObject({ verdict: 'pass' });
+});
+
+it('a finished test passes without its response if a fault may have lost that', async () => {
+  const faults = [{ at: '900ms', pause: 'server', for: '10ms' }];
+  expect(await sweep('http', { forgets: true, faults })).toMatchObject({ verdict: 'pass' });
+});
+
+it('a check in a timeout of ten minutes runs', async () => {
+  expect(await sweep('late', { forgets: true })).toMatchObject({ verdict: 'fail' });
+  expect(await sweep('late')).toMatchObject({ verdict: 'pass' });
+});
+
+it('a finished test passes if its leftover socket has had its response', async () => {
+  expect(await sweep('idle')).toEqual(PLAIN_PASS);
 });
 
 it.each([

@@ -73,7 +73,10 @@ describe('an unfinished test', () => {
   });
 });
 
-it('a timeout that a test leaves behind gets five minutes, and is inconclusive after that', async () => {
-  expect((await run(SERVE, 'setTimeout(() => {}, 301_000);')).found).toEqual([]);
-  expect((await run(SERVE, 'setTimeout(() => {}, 305_000);')).found).toEqual(['test-in-doubt']);
+it.each([
+  ['ten minutes', 'setTimeout(() => {}, 600_000);', []],
+  ['two hours', 'setTimeout(() => {}, 7_200_000);', ['test-in-doubt']],
+  ['an hour of busy nodes', 'setTimeout(() => {}, 3_600_000); setInterval(() => {}, 100).unref();', ['test-in-doubt']],
+])('a timeout that a test leaves behind is awaited while that is cheap: %s', async (_, test, found) => {
+  expect((await run(SERVE, test)).found).toEqual(found);
 });

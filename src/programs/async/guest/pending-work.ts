@@ -1,4 +1,6 @@
 // The work that the body of a simulation has started and that has not ended.
+import type { ClientRequest } from 'node:http';
+import type { Socket } from 'node:net';
 import type { ProgramInfo } from '../port.js';
 import { chainsOfCalls } from './async-call.js';
 import { ownPlaceOf, placesOf } from './failure.js';
@@ -6,8 +8,10 @@ import { isOpenEnded } from './progress.js';
 import type { ProcessState } from './state.js';
 import type { System } from './system.js';
 
+const RESPONSE_EVENTS = ['response', 'upgrade', 'connect'];
+
 export interface PendingWork {
-  /** The request, timer or promise. It identifies the work for as long as that makes no progress. */
+  /** The request, listener, timer or promise. It identifies the work for as long as that makes no progress. */
   readonly subject: object;
   readonly name: string;
   /** False for an interval or a loop, which has no end, and for work whose checks are in other work. */
@@ -22,6 +26,28 @@ export function openRequests(requests: System['pendingRequests']): readonly Pend
       // A request of `http` has listeners, whereas only a `then` or an `await` can check the result of `fetch`.
       .map(([subject, name]) => ({ subject, name, mustEnd: 'socket' in subject }))
   );
+}
+
+/** Returns the requests of `http` that have no response, although a listener waits for one. */
+export function awaitedRequests(requests: System['pendingRequests']): readonly PendingWork[] {
+  const isAwaited = (request: ClientRequest) => RESPONSE_EVENTS.some((event) => request.listenerCount(event) > 0);
+  return openRequests(requests).filter(({ subject, mustEnd }) => mustEnd && isAwaited(subject as ClientRequest));
+}
+
+/**
+ * Returns the client sockets that have sent data and wait for a response: those that listen but have received nothing,
+ * and those with a `once` listener. Any other listener may belong to an idle connection.
+ */
+export function awaitedSockets(state: ProcessState, requests: System['pendingRequests']): readonly PendingWork[] {
+  const ofHttp = new Set<unknown>([...requests.keys()].map(({ socket }) => socket));
+  return [...state.handles].flatMap((handle) => {
+    const socket = handle as Socket & { readonly server?: object | null };
+    if (socket.server !== null || state.unreferenced.has(socket) || ofHttp.has(socket)) return [];
+    if (socket.bytesWritten === 0 || socket.readableEnded) return [];
+    const listeners = [...socket.rawListeners('data'), ...socket.rawListeners('readable')];
+    const subject = listeners.find((each) => socket.bytesRead === 0 || 'listener' in each);
+    return subject === undefined ? [] : [{ subject, name: 'a request on a socket', mustEnd: true }];
+  });
 }
 
 /** Returns the timers, the results of `then` that nothing waits for, and the awaits in the program's own code. */
