@@ -71,13 +71,26 @@ async function expectYamlToGiveTheRun(page: Page, directory: string): Promise<vo
   expect(hashInTerminal(['copied.yaml'], directory)).toBe(await hashOf(page));
 }
 
-/** The schedule holds the events of the stage, which `replay` confirms by their hash. */
+const EXIT_CODES = { pass: 0, fail: 1, inconclusive: 3 };
+
+async function verdictOf(page: Page) {
+  return (await page.getAttribute('header .verdict', 'class'))!.split(' ')[1] as keyof typeof EXIT_CODES;
+}
+
+/** The schedule holds the events of the stage, which `replay` confirms by their hash. Both files give the page's verdict. */
 async function expectStepsToGiveTheSchedule(page: Page): Promise<void> {
+  const verdict = await verdictOf(page);
   const schedule = await downloaded(page, 'Save schedule');
-  expect(splitbrain(['replay', schedule]).stdout).toContain('This run matches the artifact');
+  const { stdout, code } = splitbrain(['replay', schedule]);
+  expect(stdout).toContain('This run matches the artifact');
+  expect(stdout).toContain(` ${verdict.toUpperCase()}  `);
+  expect(code).toBe(EXIT_CODES[verdict]);
   const watched = eventsIn(schedule);
   expect(watched.length).toBeGreaterThan(0);
-  expect(eventsIn(await downloaded(page, 'Save steps')).slice(0, watched.length)).toEqual(watched);
+  const steps = await downloaded(page, 'Save steps');
+  expect(eventsIn(steps).slice(0, watched.length)).toEqual(watched);
+  // A scenario also checks liveness, which can decide what the page could not.
+  if (verdict !== 'inconclusive') expect(splitbrain(['replay', steps]).code).toBe(code);
 }
 
 async function expectLinkToShowTheSame(page: Page): Promise<void> {
@@ -134,6 +147,7 @@ describe.skipIf(missing !== null)('a first page', () => {
       await button(page, 'Close the comparison').click();
       const [, , , ...words] = (await page.textContent('.command'))!.split(' ');
       expect(hashInTerminal(words, directory)).toBe(await hashOf(page));
+      expect(splitbrain(['replay', ...words], { directory }).code).toBe(EXIT_CODES[await verdictOf(page)]);
       await expectYamlToGiveTheRun(page, directory);
       await expectLinkToShowTheSame(page);
 
@@ -152,6 +166,18 @@ describe.skipIf(missing !== null)('a first page', () => {
 });
 
 describe.skipIf(missing !== null)('the player', () => {
+  it('saves a violation that the user has not stepped to', async () => {
+    const { page } = await opened(intro('raft'));
+    await page.getByLabel('planted bug').selectOption('quorum-too-small');
+    await settled(page);
+    await page.click('[data-node=n3]', { button: 'right' });
+    await page.click('.menu [data-command="fire n3 Election"]');
+    await page.waitForURL(/do=fire/);
+    expect(await verdictOf(page)).toBe('fail');
+    expect(await page.textContent('.caption')).not.toContain('Violated');
+    await expectStepsToGiveTheSchedule(page);
+  });
+
   it('says why steps cannot reproduce a run, and names the schedule', async () => {
     const { page } = await opened(passing, '--around', '1200ms');
     await page

@@ -5,7 +5,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { missing, visit } from './browser.js';
-import { button, copied, downloaded, press, settled } from './controls.js';
+import { button, copied, press, settled } from './controls.js';
 
 const site = mkdtempSync(join(tmpdir(), 'splitbrain-kept-work-'));
 beforeAll(() => {
@@ -28,6 +28,8 @@ describe.skipIf(missing !== null).each(['player.html', 'playground.html'])('%s',
       await page.waitForURL(new RegExp(`seed=${seed}`));
     }
     expect(await page.locator('.node.down').count()).toBe(0);
+    await page.reload();
+    await settled(page);
 
     await button(page, 'Undo').click();
     await page.waitForURL(/do=crash/);
@@ -36,6 +38,50 @@ describe.skipIf(missing !== null).each(['player.html', 'playground.html'])('%s',
     await page.locator('.node.down').waitFor({ state: 'detached' });
     expect(await button(page, 'Undo').isDisabled()).toBe(true);
     expect(troubles).toEqual([]);
+  });
+
+  it('undoes one action at a time after a reload', async () => {
+    const { page, troubles } = await visit(join(site, name));
+    const screens = [];
+    for (const node of ['n1', 'n2', 'n3']) {
+      screens.unshift(await Promise.all([page.textContent('output'), page.locator('.node.down').count()]));
+      await page.click(`[data-node=${node}]`);
+      await settled(page);
+      await press(page, 'ArrowRight', 'ArrowRight');
+    }
+    await page.reload();
+    await page.locator('main[aria-busy=false] .node.down').first().waitFor();
+    for (const screen of screens) {
+      await press(page, 'u');
+      expect([await page.textContent('output'), await page.locator('.node.down').count()]).toEqual(screen);
+    }
+    expect(troubles).toEqual([]);
+  });
+
+  it('keeps a branch through a reload while a changed field is simulated', async () => {
+    const { page } = await visit(join(site, name));
+    await page.click('[data-node=n1]');
+    await settled(page);
+    await page.evaluate('Worker.prototype.postMessage = () => {}');
+    await page.getByPlaceholder('change').fill('network.loss=1%');
+    await page.keyboard.press('Enter');
+    await page.reload();
+    await page.locator('main[aria-busy=false] .change').waitFor();
+    await button(page, 'Undo').click();
+    await page.locator('.node.down').waitFor();
+  });
+
+  it('leaves the address alone once a reload has begun, until the user acts again', async () => {
+    const { page } = await visit(join(site, name));
+    await page.waitForURL(/details/);
+    await page.clock.install();
+    await page.evaluate(`dispatchEvent(new Event('beforeunload'))`);
+    await page.locator('[data-node=n1]').dispatchEvent('click');
+    await page.locator('.node.down').waitFor();
+    await page.clock.runFor(1_000);
+    expect(await page.evaluate('location.hash')).not.toContain('crash');
+    await press(page, 'ArrowRight');
+    await page.waitForURL(/do=crash/);
   });
 
   it('keeps a click that is still being simulated through a reload', async () => {
@@ -71,6 +117,8 @@ describe.skipIf(missing !== null).each(['player.html', 'playground.html'])('%s',
     expect(await entry.inputValue()).toBe('2');
     expect(await page.getByLabel('Current term of n3').inputValue()).toBe('4');
     expect(await page.getByLabel('n5 is down').isChecked()).toBe(true);
+    for (const name of ['Clear', 'Undo', 'Cancel', 'Edit', 'Undo']) await button(page, name).click();
+    expect(await entry.inputValue()).toBe('2');
     await button(page, 'Can this occur?').click();
     await page.getByRole('heading', { name: 'Reason' }).waitFor();
 
@@ -81,6 +129,44 @@ describe.skipIf(missing !== null).each(['player.html', 'playground.html'])('%s',
 });
 
 describe.skipIf(missing !== null)('the playground', () => {
+  it('keeps both the actions and a later edit, through a reload and in a link', async () => {
+    const { page, troubles } = await visit(join(site, 'playground.html'));
+    await page.click('[data-node=n1]');
+    await settled(page);
+    await page.locator('.cm-content').fill('scenario: edited\nprotocol: paxos');
+    await page.reload();
+    await page.locator('.node.down').waitFor();
+    const { hash } = new URL(await copied(page, 'Share'));
+    const { page: other } = await visit(join(site, 'playground.html'), hash);
+    for (const each of [page, other]) {
+      await each.locator('.node.down').waitFor();
+      expect(await each.textContent('.cm-content')).toContain('scenario: edited');
+      expect(await each.textContent('.desk')).toContain('before your edit');
+    }
+    expect(troubles).toEqual([]);
+  });
+
+  it('keeps a draft and its report through a reload right after Run all seeds, and goes Back to the run', async () => {
+    const { page, troubles } = await visit(join(site, 'playground.html'));
+    await page.locator('.cm-content').fill('scenario: mine\nprotocol: paxos\nrun: { for: 1s, seeds: 2 }');
+    await button(page, 'Run all seeds').click();
+    await page.waitForFunction('history.state?.wantsReport');
+    await page.reload();
+    await page.getByRole('heading', { name: 'PASS 2 of 2 seeds' }).waitFor();
+    await page.goBack();
+    await page.locator('main.player h1', { hasText: 'mine' }).waitFor();
+    expect(await page.locator('option', { hasText: 'draft mine' }).count()).toBe(1);
+    expect(troubles).toEqual([]);
+  });
+
+  it('tells apart drafts of one name and one time', async () => {
+    const { page } = await visit(join(site, 'playground.html'));
+    await page.clock.setFixedTime(0);
+    for (const letter of 'ab') await page.locator('.cm-content').fill(`scenario: mine\nabout: ${letter.repeat(60)}`);
+    const labels = await page.locator('option', { hasText: 'draft mine' }).allTextContents();
+    expect(new Set(labels).size).toBe(2);
+  });
+
   it.each(['reloads', 'leaves'])('keeps the text if the user %s before the address has it', async (move) => {
     const { page, troubles } = await visit(join(site, 'playground.html'));
     await page.waitForURL(/seed=/);
@@ -109,22 +195,5 @@ describe.skipIf(missing !== null)('the overview', () => {
       page.evaluate(`document.querySelector('.overview canvas').getContext('2d').getImageData(${x}, 0, 1, 1).data[3]`);
     await expect.poll(() => opacityAt(96), { timeout: 30_000 }).toBeGreaterThan(0);
     expect(await opacityAt(85)).toBe(0);
-  });
-});
-
-describe.skipIf(missing !== null)('the replay of a saved schedule', () => {
-  it.each([
-    ['heartbeat', true],
-    ['paxos', false],
-  ])('says whether nothing was checked in %s, as the page does', async (protocol, isUnchecked) => {
-    const file = join(temporaryDirectory(), 'page.html');
-    expect(splitbrain(['view', `${protocol}/intro`, '-o', file]).code).toBe(0);
-    const { page } = await visit(file);
-    await page.click('[data-node=n1]');
-    await settled(page);
-    await press(page, 'ArrowRight', 'ArrowRight', 'ArrowRight');
-    const { stdout } = splitbrain(['replay', await downloaded(page, 'Save schedule')]);
-    const texts = [(await page.textContent('header'))!, stdout.replace(/\s+/g, ' ')];
-    for (const text of texts) expect(text.includes('no safety property had anything to check')).toBe(isUnchecked);
   });
 });

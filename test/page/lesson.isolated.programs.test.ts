@@ -47,6 +47,22 @@ describe.skipIf(missing !== null)('a lesson in a page', () => {
   });
 });
 
+describe.skipIf(missing !== null)("a lesson's table on a phone", () => {
+  it('shows the row that the step is about', async () => {
+    const file = join(temporaryDirectory(), 'lesson.html');
+    splitbrain(['learn', 'in-doubt', '--html', '-o', file]);
+    const { page, ready } = await visit(file, '#in-doubt/2');
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.reload();
+    await ready();
+    await page.getByRole('button', { name: 'Abort', exact: true }).click();
+    await page.locator('.options .right').waitFor();
+    const row = (await page.getByRole('row', { name: /^T3/ }).boundingBox())!;
+    const panel = (await page.locator('.facts').boundingBox())!;
+    expect([row.y >= panel.y, row.y + row.height <= panel.y + panel.height]).toEqual([true, true]);
+  });
+});
+
 describe.skipIf(missing !== null)('a presentation remote', () => {
   it('shows the answer, and moves between the steps', async () => {
     const file = join(temporaryDirectory(), 'lessons.html');
@@ -253,6 +269,30 @@ describe.skipIf(missing !== null)("a student's work", () => {
     await button(page, 'Start again').click();
     await page.getByRole('button', { name: 'Deliver Request' }).waitFor();
     expect(await setback.count()).toBe(0);
+    await button(page, 'Undo').click();
+    await setback.waitFor();
+    expect(troubles).toEqual([]);
+  });
+
+  it('on an exercise has the run of its value after a reload, or names the value of the run', async () => {
+    const file = join(temporaryDirectory(), 'lesson.html');
+    splitbrain(['learn', 'raft-basics', '--html', '-o', file]);
+    const { page, troubles, ready } = await visit(file, '#raft-basics/6');
+    const line = page.locator('.exercise input');
+    const elections = async () => {
+      await ready();
+      await page.getByLabel('Time', { exact: true }).press('End');
+      return page.locator('.time-bar .election').count();
+    };
+    await line.fill('50ms');
+    await line.press('Enter');
+    await page.locator('.mark.pass').waitFor();
+    expect(await elections()).toBe(1);
+    await line.fill('500ms');
+    expect(await page.textContent('.shown-value')).toContain('the run for 50ms');
+    await page.reload();
+    expect(await elections()).toBeGreaterThan(1);
+    expect([await line.inputValue(), await page.locator('.shown-value').count()]).toEqual(['500ms', 0]);
     expect(troubles).toEqual([]);
   });
 });

@@ -5,9 +5,9 @@ import * as state from '../player/state.js';
 import { requestAt } from './branch.js';
 import type { Steered } from './steered.js';
 
-/** Plays the run up to the current moment, without changing the stage. */
-export function preview({ savesSteps = false } = {}): Promise<Steered | null> {
-  return askToSteer({ ...requestAt(state.moment.value), isPreview: true, savesSteps });
+/** Plays the run up to a moment, without changing the stage. */
+export function preview({ savesSteps = false, at = state.moment.value } = {}): Promise<Steered | null> {
+  return askToSteer({ ...requestAt(at), isPreview: true, savesSteps });
 }
 
 /** Returns what the user can do at the current moment, or null while the run plays or the worker is finding out. */

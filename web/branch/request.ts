@@ -1,6 +1,12 @@
 import type { Order } from '../../src/report/page/opening.js';
 import { LONGEST_PLAY_MS } from '../../src/runner/steps/play-command.js';
-import type { Branch, SteerRequest, TracePoint } from './steered.js';
+import type { ActionPlace, Branch, SteerRequest, TracePoint } from './steered.js';
+
+export function actionsOf({ request, steered }: Branch): readonly ActionPlace[] {
+  const { actions = [], action, commands } = request;
+  if (action === undefined) return actions.filter(({ at }) => at < steered.played.length);
+  return [...actions, { from: commands.length, at: steered.played.lastIndexOf(action) }];
+}
 
 /**
  * Returns the request that reproduces a run, or a branch of it, up to a point. The commands after that point are left
@@ -21,6 +27,7 @@ export function requestUpTo(order: Order, branch: Branch | null, { rows, atUs }:
     setup,
     takesSteps,
     commands: played.slice(0, count),
+    actions: actionsOf(branch).filter(({ at }) => at < count),
     interrupted: command === null ? undefined : { command, rows, atUs },
     syncsAutomatically: position.syncsAutomatically,
   };

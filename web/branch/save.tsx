@@ -1,8 +1,22 @@
 import { download } from '../player/download.js';
 import * as state from '../player/state.js';
+import { lastMoment } from './branch.js';
 import { preview } from './preview.js';
+import type { Steered } from './steered.js';
 
-/** The buttons that save a branch up to the current moment. */
+/**
+ * Plays the part of the branch that is saved. It ends at the current moment, unless the page's verdict depends on later
+ * events, such as a violation that the user has not stepped to yet.
+ */
+async function partToSave({ savesSteps = false } = {}): Promise<Steered | null> {
+  state.playing.value = false;
+  const shown = state.animation.value!;
+  const part = await preview({ savesSteps });
+  if (part === null || part.animation.verdict === shown.verdict || state.animation.value !== shown) return part;
+  return preview({ savesSteps, at: lastMoment() });
+}
+
+/** The buttons that save a branch. */
 export function SaveBranch() {
   if (state.branch.value === null) return null;
   return (
@@ -17,8 +31,7 @@ export function SaveBranch() {
 /** Downloads an artifact that `splitbrain replay` plays. */
 export function SaveSchedule() {
   const save = async () => {
-    state.playing.value = false;
-    const steered = await preview();
+    const steered = await partToSave();
     if (steered !== null) download(`${steered.animation.title}-by-hand.json`, steered.artifact!, 'application/json');
   };
   return (
@@ -31,8 +44,7 @@ export function SaveSchedule() {
 /** Downloads a scenario with `steps`. */
 function SaveSteps() {
   const save = async () => {
-    state.playing.value = false;
-    const steered = await preview({ savesSteps: true });
+    const steered = await partToSave({ savesSteps: true });
     if (steered === null) return;
     const saved = steered.saved!;
     if ('text' in saved) download(`${steered.animation.title}-steps.yaml`, saved.text, 'application/yaml');
@@ -42,7 +54,11 @@ function SaveSteps() {
       ];
   };
   return (
-    <button type="button" title="Save a scenario that takes these steps" onClick={save}>
+    <button
+      type="button"
+      title="Save a scenario that takes these steps. Its run continues after them, and also checks liveness."
+      onClick={save}
+    >
       Save steps
     </button>
   );

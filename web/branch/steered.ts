@@ -11,6 +11,13 @@ export interface TracePoint {
   readonly atUs: number;
 }
 
+/** The place of one of the user's actions among a branch's commands. The others only lead to the moment of an action. */
+export interface ActionPlace {
+  /** The index of the first command that leads to the action. */
+  readonly from: number;
+  readonly at: number;
+}
+
 /** Asks the worker for a branch: the run up to the point at which the user first acted, and then the user's commands. */
 export interface SteerRequest {
   readonly order: Order;
@@ -21,6 +28,8 @@ export interface SteerRequest {
   /** True for a puzzle, which begins after the scenario's own steps. */
   readonly takesSteps?: boolean;
   readonly commands: readonly string[];
+  /** The user's actions among those commands. */
+  readonly actions?: readonly ActionPlace[];
   /** A further command, which the user has watched only up to a point. */
   readonly interrupted?: (TracePoint & { readonly command: string }) | undefined;
   /** Whether syncs are automatic at that point, if the user has chosen. */

@@ -18,6 +18,8 @@ export const MOST_SERVERS = 9;
 
 /** The logs in the editor, or null while it is closed. */
 export const draft = signal<readonly DraftServer[] | null>(null);
+/** The drafts that edits have replaced. They outlast the editor, so that Cancel can be undone too. */
+export const earlierDrafts = signal<readonly (readonly DraftServer[])[]>([]);
 /** The question that is being answered, and the answer to the last one. Any edit discards both. */
 export const pending = signal<Asked | null>(null);
 export const answered = signal<Answered['answer'] | null>(null);
@@ -49,6 +51,19 @@ function lastTermOf({ log }: Actor, row: number): number {
 
 /** Replaces the draft, or closes the editor. */
 export function change(servers: readonly DraftServer[] | null): void {
+  const replaced = draft.value;
+  if (replaced !== null) earlierDrafts.value = [...earlierDrafts.value, replaced];
+  show(servers);
+}
+
+export function undoChange(): void {
+  const previous = earlierDrafts.value.at(-1);
+  if (previous === undefined) return;
+  earlierDrafts.value = earlierDrafts.value.slice(0, -1);
+  show(previous);
+}
+
+function show(servers: readonly DraftServer[] | null): void {
   if (pending.value !== null) stopWorker();
   batch(() => {
     draft.value = servers;

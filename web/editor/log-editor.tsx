@@ -4,7 +4,17 @@ import { EDITED_FILE, editedOrder } from '../player/order.js';
 import { open } from '../player/simulator.js';
 import * as state from '../player/state.js';
 import { presenting } from '../player/viewport.js';
-import { answered, ask, change, type DraftServer, draft, MOST_SERVERS, pending } from './draft.js';
+import {
+  answered,
+  ask,
+  change,
+  type DraftServer,
+  draft,
+  earlierDrafts,
+  MOST_SERVERS,
+  pending,
+  undoChange,
+} from './draft.js';
 import { LogGrid } from './grid.js';
 
 const EMPTY: DraftServer = { cells: [], term: '', isDown: false };
@@ -49,6 +59,9 @@ export function LogEditor() {
           </button>
           <button type="button" onClick={() => change(servers.map(() => EMPTY))}>
             Clear
+          </button>
+          <button type="button" disabled={earlierDrafts.value.length === 0} onClick={undoChange}>
+            Undo
           </button>
         </p>
       </section>

@@ -1,6 +1,6 @@
 import { batch, signal } from '@preact/signals';
 import { momentsIn } from '../../src/features/lessons/blocks.js';
-import { type Lesson, overridesOf, type Step, solved } from '../../src/features/lessons/lesson.js';
+import { type Exercise, type Lesson, overridesOf, type Step, solved } from '../../src/features/lessons/lesson.js';
 import type { Animation } from '../animation.js';
 import { beginPuzzle, forgetBranch } from '../branch/branch.js';
 import { orderOf, seedIn } from '../player/order.js';
@@ -28,7 +28,13 @@ function keep(answer: number | string): void {
 }
 
 /** Returns what the student last entered in the current exercise or puzzle, or null. */
-export const attempt = (): string | null => storedAttempt(lesson.value!, step());
+const attempt = (): string | null => storedAttempt(lesson.value!, step());
+
+/** Returns the value with which the field of an exercise opens, and the player too. */
+export function enteredValue(exercise: Exercise): string {
+  const solution = answers.value[at.value];
+  return attempt() ?? (typeof solution === 'string' ? solution : exercise.value);
+}
 
 export function keepAttempt(text: string): void {
   storeAttempt(lesson.value!, step(), text);
@@ -69,11 +75,6 @@ export function restartLesson(): void {
   begin(lesson.value!, 0);
 }
 
-export function restartPuzzle(): void {
-  keepAttempt('');
-  show(at.value);
-}
-
 export function leave(): void {
   abandonRun();
   batch(() => {
@@ -102,11 +103,8 @@ export function show(index: number): void {
     readAnswers();
   });
   const { run, exercise, puzzle } = step();
-  const kept = answers.value[index];
   if (exercise !== null) {
-    whole = null;
-    state.animation.value = null;
-    showSeed(solved(exercise, typeof kept === 'string' ? kept : exercise.value));
+    showValue(enteredValue(exercise));
     return;
   }
   if (run === null) return;
@@ -241,8 +239,18 @@ function playAnswer(): void {
   });
 }
 
-/** Shows one seed of an exercise, starting just before its first fault or violation. */
-export function showSeed(text: string, seed = seedIn(text), variant: string | null = null): void {
+/** The value of the exercise whose run the player shows. */
+export const shownValue = signal('');
+
+/** Shows one seed of the exercise with a value, starting just before its first fault or violation. */
+export function showValue(value: string, chosenSeed: number | null = null, variant: string | null = null): void {
+  const text = solved(step().exercise!, value);
+  const seed = chosenSeed ?? seedIn(text);
+  whole = null;
+  batch(() => {
+    state.animation.value = null;
+    shownValue.value = value;
+  });
   runFor({ ...orderOf(text, seed, [], ownProtocol()), variant }, (animation) => {
     whole = { animation, text: `${seed} ${text}` };
     reveal(Number.POSITIVE_INFINITY);

@@ -1,21 +1,23 @@
 import { useSignal } from '@preact/signals';
-import { useEffect } from 'preact/hooks';
+import { useLayoutEffect } from 'preact/hooks';
 import { type Exercise, solved } from '../../src/features/lessons/lesson.js';
 import { orderOf } from '../player/order.js';
 import { useSweep } from '../player/use-sweep.js';
 import { Preformatted } from '../preformatted.js';
 import type { SweepOutcome } from '../simulation/sweep.js';
-import { attempt, keepAttempt, ownProtocol, showSeed, solve } from './course.js';
+import { enteredValue, keepAttempt, ownProtocol, shownValue, showValue, solve } from './course.js';
 
 /** The line that the student edits, and the result for its current value. */
 export function ExerciseTask({ exercise }: { readonly exercise: Exercise }) {
-  const value = useSignal(attempt() ?? exercise.value);
+  const value = useSignal(enteredValue(exercise));
   const text = solved(exercise, value.value);
   const { progress, outcome, start, stop } = useSweep(orderOf(text, 1, [], ownProtocol()));
-  useEffect(() => {
-    if (outcome === null || !('mark' in outcome) || !outcome.mark.isSolved) return;
-    solve(value.value);
-    showSeed(text);
+  // A layout effect stores the solution before the student sees the mark, and so before any reload.
+  useLayoutEffect(() => {
+    if (outcome === null || !('mark' in outcome)) return;
+    const { isSolved, seed, variant } = outcome.mark;
+    if (isSolved) solve(value.value);
+    showValue(value.value, seed, variant);
   }, [outcome]);
   return (
     <form
@@ -45,7 +47,14 @@ export function ExerciseTask({ exercise }: { readonly exercise: Exercise }) {
           Stop
         </button>
       )}
-      <div role="status">{outcome !== null && <Result outcome={outcome} text={text} />}</div>
+      <div role="status">
+        {outcome !== null && <Result outcome={outcome} value={value.value} />}
+        {shownValue.value !== value.value && (
+          <p class="shown-value">
+            The player shows the run for <code>{shownValue.value}</code>.
+          </p>
+        )}
+      </div>
       <Preformatted>
         {text.split('\n').map((line, index) => (
           <div key={index} class={index === exercise.open ? 'open' : ''}>
@@ -57,7 +66,7 @@ export function ExerciseTask({ exercise }: { readonly exercise: Exercise }) {
   );
 }
 
-function Result({ outcome, text }: { readonly outcome: SweepOutcome; readonly text: string }) {
+function Result({ outcome, value }: { readonly outcome: SweepOutcome; readonly value: string }) {
   if ('problems' in outcome) return <p class="mark fail">✖ {outcome.firstProblem}</p>;
   const { isSolved, feedback, seed, variant } = outcome.mark;
   if (isSolved) return <p class="mark pass">✔ Solved. {feedback}</p>;
@@ -65,7 +74,7 @@ function Result({ outcome, text }: { readonly outcome: SweepOutcome; readonly te
     <p class="mark fail">
       ✖ Not yet: {feedback}
       {seed !== null && (
-        <button type="button" onClick={() => showSeed(text, seed, variant)}>
+        <button type="button" onClick={() => showValue(value, seed, variant)}>
           Show seed {seed}
         </button>
       )}

@@ -1,6 +1,7 @@
-import { useEffect } from 'preact/hooks';
+import { useLayoutEffect } from 'preact/hooks';
 import type { Puzzle } from '../../src/features/lessons/lesson.js';
 import { plural } from '../../src/report/terminal/text.js';
+import { restartPuzzle } from '../branch/branch.js';
 import { SteeringPanel } from '../branch/panel.js';
 import { SaveSchedule } from '../branch/save.js';
 import { Stage } from '../branch/stage.js';
@@ -10,7 +11,7 @@ import { Stepping, Undo } from '../player/controls.js';
 import { hasPanels, Panels } from '../player/panels.js';
 import { branch, problems } from '../player/state.js';
 import { TimeBar } from '../player/time-bar.js';
-import { keepAttempt, restartPuzzle, solve } from './course.js';
+import { keepAttempt, solve } from './course.js';
 
 function solves({ animation, isReached }: Steered, { verb, target }: Puzzle['goal']): boolean {
   return verb === 'reach' ? isReached : animation.violations.some(({ property }) => property === target);
@@ -23,10 +24,11 @@ export function PuzzleTask({ puzzle: { goal, hint } }: { readonly puzzle: Puzzle
   const isSolved = steered !== undefined && solves(steered, goal);
   const done = verb === 'reach' ? 'reached' : 'violated';
   const commands = steered?.played ?? [];
-  useEffect(() => {
+  // Layout effects store the work before the student sees it, and so before any reload.
+  useLayoutEffect(() => {
     if (isSolved) solve(commands.join('\n'));
   }, [isSolved]);
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (steered !== undefined) keepAttempt(commands.join('\n'));
   }, [steered]);
   return (

@@ -4,7 +4,7 @@ import type { Order } from '../../src/report/page/opening.js';
 import { isBusy } from '../branch/branch.js';
 import { draftSuffix } from '../editor/linked-draft.js';
 import { link, linkTo } from './link.js';
-import { forgetNextAddress, linkToRequest, noteNextAddress } from './next-address.js';
+import { forgetNextAddress, linkToRequest, noteNextAddress, replaceAddress } from './next-address.js';
 import * as state from './state.js';
 
 /** Browsers limit how often a page may change its address, and dragging the time bar would exceed that. */
@@ -53,7 +53,7 @@ export function keepAddress(own: Order | null): () => void {
     const { hash } = location;
     const timer = setTimeout(() => {
       // The user may have entered another address in the meantime.
-      if (location.hash === hash) history.replaceState(history.state, '', fragment);
+      if (location.hash === hash) replaceAddress(fragment);
     }, DELAY_MS);
     return () => clearTimeout(timer);
   });

@@ -77,8 +77,10 @@ function Verdict() {
       <span class="verdict">{state.progress.value === null ? `stopped at ${span(untilUs)}` : 'not checked yet'}</span>
     );
   }
+  const isSchedule = state.branch.value !== null || state.order.value?.schedule !== undefined;
+  const holds = isSchedule ? '✔ safety holds' : '✔ holds';
   const word = {
-    pass: violations.length > 0 ? '✔ violated, as expected' : '✔ holds',
+    pass: violations.length > 0 ? '✔ violated, as expected' : holds,
     fail: '✖ violated',
     inconclusive: '◌ inconclusive',
   };

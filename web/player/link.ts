@@ -1,7 +1,8 @@
 import { parseOverride } from '../../src/platform/load/changes.js';
 import { isEditable, type Order } from '../../src/report/page/opening.js';
 import { DURATION, parseQuantity } from '../../src/scenario/fields/quantity.js';
-import type { Branch } from '../branch/steered.js';
+import { actionsOf } from '../branch/request.js';
+import type { ActionPlace, Branch } from '../branch/steered.js';
 import type { LinkedPoint } from './decisions.js';
 import { EDITED_FILE, editedOrder } from './order.js';
 import { type Moment, showsPanels, welcome } from './state.js';
@@ -78,11 +79,19 @@ export function linkTo(order: Order, moment: Moment | null, branch: Branch | nul
   if (branch !== null) {
     fragment.set('events', String(branch.steered.takeover.events));
     for (const command of branch.steered.played) fragment.append('do', command);
+    const places = actionsOf(branch).map(({ from, at }) => `${from}-${at}`);
+    if (places.length > 0) fragment.set('actions', places.join('_'));
     fragment.set('ahead', String(branch.request.aheadMs ?? 0));
     fragment.set('then', asSeconds(timeUs));
   }
   if (showsPanels.value) fragment.set('details', '');
   return `${location.href.split('#')[0]}#${fragment}`;
+}
+
+/** Reads the parameter `actions`, such as `0-0_1-3`. */
+export function linkedActions(parameters: URLSearchParams): readonly ActionPlace[] {
+  const matches = [...(parameters.get('actions') ?? '').matchAll(/(\d+)-(\d+)/g)];
+  return matches.map(([, from, at]) => ({ from: Number(from), at: Number(at) }));
 }
 
 export function linkedPoint(name: 'at' | 'then'): LinkedPoint | null {

@@ -1,6 +1,7 @@
 import { render } from 'preact';
 import type { Lesson } from '../../src/features/lessons/lesson.js';
 import type { Opening } from '../../src/report/page/opening.js';
+import { keepUndo } from '../branch/kept-undo.js';
 import { change as editLogs } from '../editor/draft.js';
 import { linkedDraft } from '../editor/linked-draft.js';
 import { Histories } from '../histories/histories.js';
@@ -47,6 +48,7 @@ function followLink(): void {
 state.hasReport.value = 'sweep' in opening || 'hunt' in opening;
 recoverAddress();
 followLink();
+if ('order' in opening || state.hasReport.value) keepUndo();
 // Pasting a link to this page into the address bar does not reload the page, so follow the link here.
 addEventListener('hashchange', followLink);
 render(<Page />, document.getElementById('app')!);

@@ -19,12 +19,37 @@ export function forgetNextAddress(): void {
   saveInTab(KEY, null);
 }
 
-/** Moves to the address that was due when the user reloaded or left the page. A link is opened as it is written. */
+/** True from the start of a reload or of another navigation, until the user acts on this page again. */
+let isLeaving = false;
+addEventListener('beforeunload', () => {
+  isLeaving = true;
+});
+for (const type of ['pageshow', 'pointerdown', 'keydown']) {
+  const stay = () => {
+    isLeaving = false;
+  };
+  addEventListener(type, stay, { capture: true });
+}
+
+/**
+ * Writes the address that is due. A page keeps running while the browser reloads it. A write at that time could cancel
+ * the reload, or make the stored address refer to another one than the browser loads.
+ */
+export function replaceAddress(address: string): void {
+  if (!isLeaving && new URL(address, location.href).href !== location.href)
+    history.replaceState(history.state, '', address);
+}
+
+/** True if the user has reloaded the page or has come back to it. A link is opened as it is written. */
+export function isReturning(): boolean {
+  const [arrival] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  return arrival?.type !== 'navigate';
+}
+
+/** Moves to the address that was due when the user reloaded or left the page. */
 export function recoverAddress(): void {
   const next = loadInTab(KEY) as NextAddress | null;
-  const [arrival] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-  if (next?.current === location.href && arrival?.type !== 'navigate')
-    history.replaceState(history.state, '', next.fragment);
+  if (next?.current === location.href && isReturning()) replaceAddress(next.fragment);
 }
 
 /** Returns the link to the action or the run that the user is waiting for, or null if there is none. */

@@ -1,10 +1,18 @@
 // Keeps the address and the screen alike, so that Back, reload and a copied address all show what the user saw.
 import { batch, effect, signal } from '@preact/signals';
 import { forgetBranch, isBusy } from '../branch/branch.js';
+import { keepUndo } from '../branch/kept-undo.js';
 import { draft, change as editLogs } from '../editor/draft.js';
 import { draftSuffix, linkedDraft } from '../editor/linked-draft.js';
 import { link, linkTo } from '../player/link.js';
-import { forgetNextAddress, linkToRequest, noteNextAddress, recoverAddress } from '../player/next-address.js';
+import {
+  forgetNextAddress,
+  linkToRequest,
+  noteNextAddress,
+  recoverAddress,
+  replaceAddress,
+} from '../player/next-address.js';
+import { EDITED_FILE } from '../player/order.js';
 import { close, open } from '../player/simulator.js';
 import * as state from '../player/state.js';
 import { presenting } from '../player/viewport.js';
@@ -16,6 +24,7 @@ import {
   origin,
   type Shelf,
   text,
+  textOfRun,
   writtenOrder,
 } from './desk.js';
 import { pack, unpack } from './packed.js';
@@ -44,6 +53,8 @@ const WRITE_DELAY_MS = 300;
 export const linkProblem = signal<string | null>(null);
 /** True if the user has asked for the sweep's report. Each entry of the browser's history remembers this. */
 export const wantsReport = signal(false);
+/** Counts the addresses that the screen has followed. */
+export const addressesRead = signal(0);
 /** True while the screen has not caught up with a new address. */
 const isReading = signal(true);
 
@@ -56,40 +67,76 @@ function plainParametersOf(shelf: Shelf, scenario: string): URLSearchParams {
   return new URLSearchParams({ ...(needsOrigin && { scenario: from.name }), plain: scenario });
 }
 
-async function parametersOf(shelf: Shelf, scenario: string): Promise<URLSearchParams> {
-  const parameters = plainParametersOf(shelf, scenario);
-  if (parameters.has('plain')) {
-    parameters.delete('plain');
-    parameters.set('text', await pack(scenario));
+/** The parameters that contain a text as it is written, and those that contain it packed. */
+const PACKED_NAMES = { plain: 'text', 'plain-ran': 'ran' };
+
+async function packed(plain: URLSearchParams): Promise<URLSearchParams> {
+  const parameters = new URLSearchParams(plain);
+  for (const [name, packedName] of Object.entries(PACKED_NAMES)) {
+    const scenario = plain.get(name);
+    parameters.delete(name);
+    if (scenario !== null) parameters.set(packedName, await pack(scenario));
   }
   return parameters;
 }
 
-/** The link has the editor's text. It has the moment and the user's actions only if the player shows a run of that text. */
-export async function linkToScreen(shelf: Shelf): Promise<string> {
-  const ofPlayer = playerParameters(linkToRun(shelf));
-  return `${location.href.split('#')[0]}#${await parametersOf(shelf, text.value)}&${ofPlayer}`;
+/** True if the player has work of the user that a run of the edited text would not have. */
+function isSteered(): boolean {
+  if (state.progress.value !== null && state.linkedBranch.value?.has('events')) return true;
+  const hasRun = state.animation.value !== null || state.progress.value !== null;
+  return state.branch.value !== null || isBusy.value || (hasRun && state.order.value?.file === EDITED_FILE);
+}
+
+/** After an edit, the address describes a run of the new text, unless that would lose the user's actions. */
+const describesPlayer = () => !isEditedSinceRun.value || isSteered();
+
+/** Until a run is ready, the player's moment and actions are not yet those that the address asks for. */
+function isLoading(): boolean {
+  return describesPlayer() && (state.progress.value !== null || state.linkedBranch.value !== null || isBusy.value);
+}
+
+/** Returns the parameters with the editor's text, and with the earlier text on whose run the user has acted. */
+function textParameters(shelf: Shelf): URLSearchParams {
+  const parameters = plainParametersOf(shelf, text.value);
+  if (isEditedSinceRun.value && isSteered()) parameters.set('plain-ran', textOfRun.value);
+  return parameters;
+}
+
+function playerParameters(shelf: Shelf): string {
+  const ofRun = isLoading() ? linkToRequest() : linkToRun(shelf);
+  if (ofRun !== null) return `${ofRun.split('#')[1]}${presenting.value ? '&present' : ''}${draftSuffix()}`;
+  // The player is still following the address.
+  const parameters = link();
+  for (const name of ['scenario', ...Object.entries(PACKED_NAMES).flat()]) parameters.delete(name);
+  return `${parameters}`;
 }
 
 function linkToRun(shelf: Shelf): string {
-  const hasRun = state.animation.value !== null && !isEditedSinceRun.value;
-  return hasRun
+  return state.animation.value !== null && describesPlayer()
     ? linkTo(state.order.value!, state.moment.peek(), state.branch.value)
     : linkTo(currentOrder(shelf), null, null);
 }
 
-function playerParameters(ofRun: string): string {
-  const present = presenting.value ? '&present' : '';
-  return `${ofRun.split('#')[1]}${present}${draftSuffix()}`;
+export async function linkToScreen(shelf: Shelf): Promise<string> {
+  const ofPlayer = playerParameters(shelf);
+  return `${location.href.split('#')[0]}#${await packed(textParameters(shelf))}&${ofPlayer}`;
 }
 
 async function writeAddress(shelf: Shelf): Promise<void> {
   const replaced = location.href;
   const address = await linkToScreen(shelf);
-  if (location.href === replaced && !isReading.value) history.replaceState(history.state, '', address);
+  if (location.href !== replaced || isReading.value) return;
+  replaceAddress(address);
+  // The user may have typed while the text was being packed.
+  noteScreen(shelf);
+}
+
+function noteScreen(shelf: Shelf): void {
+  noteNextAddress(`#${textParameters(shelf)}&${playerParameters(shelf)}`);
 }
 
 export function showReport(isWanted: boolean): void {
+  if (wantsReport.value === isWanted) return;
   wantsReport.value = isWanted;
   history.replaceState({ wantsReport: isWanted }, '');
 }
@@ -102,13 +149,14 @@ function readEntry(): void {
 export async function addEntry(shelf: Shelf): Promise<void> {
   await writeAddress(shelf);
   history.pushState(null, '');
+  readEntry();
 }
 
 /** Opens an example or a draft as a new entry of the browser's history. */
 export async function navigate(shelf: Shelf, scenario: string, originName: string | undefined): Promise<void> {
   await writeAddress(shelf);
   origin.value = shelf.examples.find(({ name }) => name === originName);
-  history.pushState(null, '', `#${await parametersOf(shelf, scenario)}`);
+  history.pushState(null, '', `#${await packed(plainParametersOf(shelf, scenario))}`);
   readEntry();
   await readAddress(shelf);
 }
@@ -118,18 +166,20 @@ async function readAddress(shelf: Shelf): Promise<void> {
   forgetNextAddress();
   const address = location.href;
   const { examples } = shelf;
-  const { scenario: name, text: packed, plain } = Object.fromEntries(link());
+  const { scenario: name, text: packedText, plain, ran: packedRan, 'plain-ran': plainRan } = Object.fromEntries(link());
   const named = examples.find((example) => example.name === name);
   // A lecturer's own site opens with one of its scenarios.
   const isBundled = examples.some((example) => example.name === 'raft/leader-crash');
   const example = named ?? (isBundled ? undefined : examples[0]);
   let linked = plain ?? example?.text ?? FIRST_SCENARIO;
+  let ran = plainRan;
   let problem = name !== undefined && named === undefined ? `This site has no example '${name}'.` : null;
   try {
-    if (packed !== undefined) {
-      linked = await unpack(packed);
+    if (packedText !== undefined) {
+      linked = await unpack(packedText);
       problem = null;
     }
+    if (packedRan !== undefined) ran = await unpack(packedRan);
   } catch (error) {
     problem = error instanceof RangeError ? error.message : 'The scenario in this link is damaged or cut short.';
   }
@@ -140,32 +190,28 @@ async function readAddress(shelf: Shelf): Promise<void> {
     editLogs(problem === null ? linkedDraft() : null);
     origin.value = example;
     text.value = linked;
-    lastRun.value = linked;
+    lastRun.value = ran ?? linked;
     presenting.value = problem === null && link().has('present');
     linkProblem.value = problem && `${problem} Another scenario is shown instead.`;
     // The link's seed, changes and time mean nothing for another scenario.
-    open({ order: writtenOrder(shelf), around: null }, problem === null);
+    open({ order: writtenOrder(shelf, lastRun.value), around: null }, problem === null);
     isReading.value = false;
+    if (addressesRead.value === 0) keepUndo();
+    addressesRead.value += 1;
   });
-}
-
-/** Until a run is ready, the player's moment and actions are not yet those that the address asks for. */
-function isLoading(): boolean {
-  if (isEditedSinceRun.value) return false;
-  return state.progress.value !== null || state.linkedBranch.value !== null || isBusy.value;
 }
 
 /** Returns a function that ends the synchronisation. */
 export function keepAddress(shelf: Shelf): () => void {
   const read = () => void readAddress(shelf);
   recoverAddress();
+  readEntry();
   read();
   addEventListener('hashchange', read);
   addEventListener('popstate', readEntry);
   const stop = effect(() => {
     if (isReading.value || (linkProblem.value !== null && !isEditedSinceRun.value)) return;
-    const due = isLoading() ? linkToRequest() : linkToRun(shelf);
-    if (due !== null) noteNextAddress(`#${plainParametersOf(shelf, text.value)}&${playerParameters(due)}`);
+    noteScreen(shelf);
     if (isLoading()) return;
     // The effect runs again after any of these has changed. During playback, the moment changes with every frame.
     void [text.value, state.order.value, state.branch.value, presenting.value, draft.value];

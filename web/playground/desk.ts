@@ -19,11 +19,15 @@ export const origin = signal<Example | undefined>(undefined);
 /** The editor's text when the player last ran it. A run of edited logs has another text, which derives from this one. */
 export const lastRun = signal('');
 
-/** True if the player shows a run of an earlier text. */
-export const isEditedSinceRun = computed(() => {
+/** The text from which the player's run derives. */
+export const textOfRun = computed(() => {
   const order = state.order.value;
-  return order !== null && (order.file === EDITED_FILE ? lastRun.value : order.text) !== text.value;
+  if (order === null) return text.value;
+  return order.file === EDITED_FILE ? lastRun.value : order.text;
 });
+
+/** True if the player shows a run of an earlier text. */
+export const isEditedSinceRun = computed(() => textOfRun.value !== text.value);
 
 export function exampleWith({ examples }: Shelf, scenario: string): Example | undefined {
   return [origin.value, ...examples].find((example) => example?.text === scenario);
@@ -54,16 +58,16 @@ export function protocolOf(shelf: Shelf, scenario: string): Order['protocol'] {
 
 const firstSeedOf = (source: ScenarioText) => seedIn(textsOf(source).join('\n'));
 
-/** Requests the editor's text as it is written. An example keeps its file name, so that the displayed command works. */
-export function writtenOrder(shelf: Shelf): Order {
-  const source = sourceOf(shelf, text.value);
-  const order = { ...orderOf(text.value, firstSeedOf(source), [], protocolOf(shelf, text.value)), ...source };
-  return { ...order, file: exampleWith(shelf, text.value)?.file ?? order.file };
+/** Requests a text as it is written. An example keeps its file name, so that the displayed command works. */
+export function writtenOrder(shelf: Shelf, scenario: string): Order {
+  const source = sourceOf(shelf, scenario);
+  const order = { ...orderOf(scenario, firstSeedOf(source), [], protocolOf(shelf, scenario)), ...source };
+  return { ...order, file: exampleWith(shelf, scenario)?.file ?? order.file };
 }
 
 /** Requests the editor's text with the settings that the user has chosen in the player. */
 export function currentOrder(shelf: Shelf): Order {
-  const written = writtenOrder(shelf);
+  const written = writtenOrder(shelf, text.value);
   const shown = state.order.value;
   if (shown === null || shown.file === EDITED_FILE) return written;
   return {

@@ -22,8 +22,8 @@ export function drafts(): readonly Draft[] {
 /** Stores an edited text. It replaces the draft from which it was made, unless little of that draft is left. */
 export function saveDraft(text: string, before: string, origin: string | undefined): void {
   if (text.trim() === '') return;
-  if (continues(text, before)) deleteDraft(before);
   save(keyOf(PREFIX, text), { text, origin, savedMs: Date.now() });
+  if (continues(text, before)) deleteDraft(before);
 }
 
 export function deleteDraft(text: string): void {

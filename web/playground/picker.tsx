@@ -27,7 +27,7 @@ export function Picker({ shelf }: { readonly shelf: Shelf }) {
           <optgroup label="your drafts">
             {stored.map((each) => (
               <option key={each.key} value={each.key}>
-                {labelOf(each)}
+                {labelOf(each, stored)}
               </option>
             ))}
           </optgroup>
@@ -53,8 +53,13 @@ export function Picker({ shelf }: { readonly shelf: Shelf }) {
   );
 }
 
-function labelOf({ text, savedMs }: Draft): string {
-  const name = /^scenario: *(\S+)/m.exec(text)?.[1] ?? 'unnamed';
-  if (savedMs === undefined) return `draft ${name}`;
-  return `draft ${name}, ${new Date(savedMs).toLocaleString(undefined, { dateStyle: 'short', timeStyle: 'short' })}`;
+const nameOf = ({ text }: Draft) => /^scenario: *(\S+)/m.exec(text)?.[1] ?? 'unnamed';
+
+/** Drafts with one name are numbered from the oldest, because they can have the same time too. */
+function labelOf(draft: Draft, newestFirst: readonly Draft[]): string {
+  const namesakes = newestFirst.filter((each) => nameOf(each) === nameOf(draft));
+  const number = namesakes.length > 1 ? ` (${namesakes.length - namesakes.indexOf(draft)})` : '';
+  const label = `draft ${nameOf(draft)}${number}`;
+  if (draft.savedMs === undefined) return label;
+  return `${label}, ${new Date(draft.savedMs).toLocaleString(undefined, { dateStyle: 'short', timeStyle: 'short' })}`;
 }

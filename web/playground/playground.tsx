@@ -6,7 +6,7 @@ import { findProblems } from '../player/simulator.js';
 import * as state from '../player/state.js';
 import { useSweep } from '../player/use-sweep.js';
 import type { SweepOutcome } from '../simulation/sweep.js';
-import { addEntry, keepAddress, linkProblem, linkToScreen, showReport, wantsReport } from './address.js';
+import { addEntry, addressesRead, keepAddress, linkProblem, linkToScreen, showReport, wantsReport } from './address.js';
 import {
   currentOrder,
   edit,
@@ -32,13 +32,26 @@ export function Playground({ shelf }: { readonly shelf: Shelf }) {
     linkProblem.value = null;
     run(shelf, choice, around);
   };
-  const sweep = () => {
+  // An entry of the browser's history remembers that it showed the report, but not the report itself.
+  useEffect(() => {
+    if (addressesRead.value > 0 && wantsReport.value && outcome === null) start();
+  }, [addressesRead.value]);
+  const sweep = async () => {
+    if (!wantsReport.value) await addEntry(shelf);
     if (isEditedSinceRun.value) play();
     showReport(true);
     start();
   };
   const report = wantsReport.value ? outcome : null;
-  const toggleReport = () => showReport(report === null);
+  const openReport = () => addEntry(shelf).then(() => showReport(true));
+  const stopSweep = () => {
+    stop();
+    showReport(false);
+  };
+  const onEdit = (edited: string) => {
+    edit(shelf, edited);
+    showReport(false);
+  };
   // A new function tells the Share button that its link is out of date.
   const link = useCallback(() => linkToScreen(shelf), [shelf, text.value]);
   return (
@@ -59,7 +72,7 @@ export function Playground({ shelf }: { readonly shelf: Shelf }) {
           text={text}
           schema={shelf.schema}
           findProblems={(edited) => findProblems(sourceOf(shelf, edited), protocolOf(shelf, edited))}
-          onEdit={(edited) => edit(shelf, edited)}
+          onEdit={onEdit}
           onRun={play}
         />
         <div class="do">
@@ -72,13 +85,13 @@ export function Playground({ shelf }: { readonly shelf: Shelf }) {
               Run all seeds
             </button>
           ) : (
-            <button type="button" onClick={stop}>
+            <button type="button" onClick={stopSweep}>
               Stop at {Math.round(progress * 100)} %
             </button>
           )}
           {!isEditedSinceRun.value && <VariantPicker play={play} />}
           <div role="status">
-            {outcome !== null && <Verdict outcome={outcome} onOpen={report === null ? toggleReport : null} />}
+            {outcome !== null && <Verdict outcome={outcome} onOpen={report === null ? openReport : null} />}
             {isEditedSinceRun.value && report === null && <p>The player shows a run of the text before your edit.</p>}
           </div>
         </div>
@@ -91,7 +104,7 @@ export function Playground({ shelf }: { readonly shelf: Shelf }) {
         <SweepReport
           outcome={report}
           onWatch={({ seed, variant, around }) => addEntry(shelf).then(() => play({ seed, variant }, around))}
-          onClose={toggleReport}
+          onClose={() => showReport(false)}
         />
       )}
     </div>

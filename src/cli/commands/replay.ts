@@ -28,6 +28,7 @@ import { logsAsText } from '../../report/figures/log-text.js';
 import { defaultReport, diagnose, formatTimeline } from '../../report/index.js';
 import { type ShownPeriod, shownPeriodsOf } from '../../report/measured-periods.js';
 import { formatSummary } from '../../report/narration/summary.js';
+import { outcomeOfSchedule } from '../../report/page/outcome.js';
 import type { Inspection } from '../../report/results/inspection.js';
 import type { TracePart } from '../../report/traces/trace-format.js';
 import { isWorkedExample, type TraceSetting } from '../../report/traces/trace-setting.js';
@@ -119,16 +120,16 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
     const part = stall ? partOf(result.violations, stall.timeUs, AFTER_STALL_US) : partOf(result.violations, momentUs);
     await present(record?.trace ?? [], scenario, part, options, periods);
   }
-  // Print nothing more if the trace was exported to standard output.
-  if (options.trace === STANDARD_OUTPUT)
-    return exitCodeOf(artifact?.schedule ? result : resultOfSeed(scenario, result));
   const schedule = artifact?.schedule;
+  const checked = resultOfSeed(scenario, result);
+  const code = exitCodeOf(schedule === undefined ? checked : outcomeOfSchedule(result, checked));
+  // Print nothing more if the trace was exported to standard output.
+  if (options.trace === STANDARD_OUTPUT) return code;
   if (schedule !== undefined) {
     print(`\n${playedReport({ scenario, schedule, result }, painter, columns)}`);
     print(`\n${compareWithArtifact(artifact!, result)}`);
-    return exitCodeOf(result);
+    return code;
   }
-  const checked = resultOfSeed(scenario, result);
   const first = checked.evidence.firstFailure?.violation;
   // The whole timeline replaces the diagram, but it does not show the messages that repeat during a stall.
   const diagnosis = first?.kind === 'liveness' ? (explained ?? explain(first)) : null;
@@ -140,7 +141,7 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
   const failureOf = () => ({ ...detail, timeline: [], argument, decisive: null, artifact: null });
   print(`\n${defaultReport([checked], { painter, columns, quiet: true, failureOf })}`);
   if (artifact !== null) print(`\n${compareWithArtifact(artifact, result)}`);
-  return exitCodeOf(checked);
+  return code;
 }
 
 /** Prints the selected part of a run, or exports it if `--trace` is given. */

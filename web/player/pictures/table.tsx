@@ -1,4 +1,5 @@
 import { useComputed } from '@preact/signals';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { ClusterPicture, PictureText } from '../../../src/protocols/kit/picture.js';
 import { type Animation, valueAt } from '../../animation.js';
 import { animation, type Moment, moment } from '../state.js';
@@ -14,10 +15,19 @@ export function ClusterTable() {
   // Depend on the JSON instead of the time, so that the table is rendered only when it changes.
   const json = useComputed(() => valueAt(animation.value?.picture?.cluster, rowOfTable(moment.value)) ?? '{}');
   const { table }: ClusterPicture = JSON.parse(json.value);
+  const panel = useRef<HTMLElement>(null);
+  const earlierRows = useRef<readonly string[]>([]);
+  // A small panel has no room for all rows, and the caption is about the row that has changed.
+  useLayoutEffect(() => {
+    const rows = table?.rows.map((row) => JSON.stringify(row)) ?? [];
+    const changed = rows.findLastIndex((row) => !earlierRows.current.includes(row));
+    earlierRows.current = rows;
+    if (changed >= 0) scrollToRow(panel.current!, changed);
+  }, [json.value]);
   if (table === undefined) return null;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable with the keyboard
-    <section class="facts" aria-label={table.title} tabIndex={0}>
+    <section ref={panel} class="facts" aria-label={table.title} tabIndex={0}>
       <h2>
         {table.title} <small>{table.legend}</small>
       </h2>
@@ -52,6 +62,13 @@ export function ClusterTable() {
       )}
     </section>
   );
+}
+
+/** Scrolls as little as shows the row. Unlike `scrollIntoView`, this leaves the page where it is. */
+function scrollToRow(panel: HTMLElement, index: number): void {
+  panel.scrollTop = 0;
+  const row = panel.querySelectorAll('tbody tr')[index]!;
+  panel.scrollTop = Math.ceil(row.getBoundingClientRect().bottom - panel.getBoundingClientRect().bottom);
 }
 
 function Cell({ content }: { readonly content: string | PictureText }) {
