@@ -57,7 +57,7 @@ describe.skipIf(missing !== null)("a lesson's table on a phone", () => {
     await ready();
     await page.getByRole('button', { name: 'Abort', exact: true }).click();
     await page.locator('.options .right').waitFor();
-    const row = (await page.getByRole('row', { name: /^T3/ }).boundingBox())!;
+    const row = (await page.getByRole('row', { name: /^T3 / }).boundingBox())!;
     const panel = (await page.locator('.facts').boundingBox())!;
     expect([row.y >= panel.y, row.y + row.height <= panel.y + panel.height]).toEqual([true, true]);
   });
@@ -230,6 +230,7 @@ describe.skipIf(missing !== null)("a student's work", () => {
     await button(page, 'Stop').click();
     expect(await button(page, 'Try it').isEnabled()).toBe(true);
     await page.reload();
+    await button(page, 'Stop the run').click();
     await ready();
     expect(await box.inputValue()).toBe('20h');
     expect(troubles).toEqual([]);

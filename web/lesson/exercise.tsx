@@ -2,6 +2,7 @@ import { useSignal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
 import { type Exercise, solved } from '../../src/features/lessons/lesson.js';
 import { orderOf } from '../player/order.js';
+import { animation } from '../player/state.js';
 import { useSweep } from '../player/use-sweep.js';
 import { Preformatted } from '../preformatted.js';
 import type { SweepOutcome } from '../simulation/sweep.js';
@@ -49,7 +50,7 @@ export function ExerciseTask({ exercise }: { readonly exercise: Exercise }) {
       )}
       <div role="status">
         {outcome !== null && <Result outcome={outcome} value={value.value} />}
-        {shownValue.value !== value.value && (
+        {animation.value !== null && shownValue.value !== value.value && (
           <p class="shown-value">
             The player shows the run for <code>{shownValue.value}</code>.
           </p>

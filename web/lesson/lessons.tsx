@@ -2,7 +2,7 @@ import { signal } from '@preact/signals';
 import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { abstractOf, type Lesson } from '../../src/features/lessons/lesson.js';
 import { isBusy } from '../branch/branch.js';
-import { animation } from '../player/state.js';
+import { progress } from '../player/state.js';
 import { answersTo } from './answers.js';
 import { at, begin, beginnings, leave, lesson, show, step } from './course.js';
 import { LessonText } from './lesson.js';
@@ -77,7 +77,7 @@ export function Lessons({ lessons, title }: Course) {
     location.hash = '';
   };
   return (
-    <main class="lesson" aria-busy={animation.value === null || isBusy.value}>
+    <main class="lesson" aria-busy={progress.value !== null || isBusy.value}>
       <LessonText key={beginnings.value} onLeave={lessons.length > 1 ? onLeave : null}>
         <LinkProblem />
       </LessonText>

@@ -9,6 +9,7 @@ import { Picture } from '../player/pictures/canvas.js';
 import { drawLanes } from '../player/pictures/lanes.js';
 import { hasTable } from '../player/pictures/table.js';
 import { pickEvent, zoom } from '../player/pointing.js';
+import { stop } from '../player/simulator.js';
 import * as state from '../player/state.js';
 import { TimeBar } from '../player/time-bar.js';
 import { step } from './course.js';
@@ -18,10 +19,28 @@ const { animation, playing } = state;
 /** The student's choice, which overrides that of each step. */
 const wantsTimelines = signal<boolean | null>(null);
 
+/** A student's value can make the run very long, so its simulation can be stopped. */
+function NoRun() {
+  if (state.progress.value === null)
+    return <section class="run empty">{state.problems.value.join('\n') || 'No run is shown.'}</section>;
+  return (
+    <section class="run empty">
+      <p>
+        Simulating …{' '}
+        {step().exercise !== null && (
+          <button type="button" onClick={stop}>
+            Stop the run
+          </button>
+        )}
+      </p>
+    </section>
+  );
+}
+
 /** Shows the run next to the lesson text. */
 export function Run() {
   const shown = animation.value;
-  if (shown === null) return <section class="run empty">{state.problems.value.join('\n') || 'Simulating …'}</section>;
+  if (shown === null) return <NoRun />;
   // Hide the logs if they hold no more than a new leader's no-op, to leave more room for the other panels.
   const last = countUpTo(shown.time, state.lessonTimesUs.value?.at(-1) ?? shown.endUs);
   const entries = shown.actors.flatMap(
