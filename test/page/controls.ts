@@ -1,6 +1,7 @@
 // What a user does on a page, for the tests in a browser.
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
+import { expect } from 'vitest';
 import { temporaryDirectory } from '../cli/binary.js';
 
 export const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -27,5 +28,7 @@ export async function downloaded(page: Page, name: string): Promise<string> {
 export async function copied(page: Page, name: string): Promise<string> {
   await page.evaluate('globalThis.copied = null; navigator.clipboard.writeText = async (text) => { copied = text; }');
   await button(page, name).click();
-  return (await page.waitForFunction('copied')).jsonValue() as Promise<string>;
+  // The page's content security policy refuses the polling of `waitForFunction`.
+  await expect.poll(() => page.evaluate('copied'), { timeout: 30_000 }).not.toBeNull();
+  return page.evaluate<string>('copied');
 }

@@ -150,7 +150,7 @@ describe.skipIf(missing !== null)('the playground', () => {
     const { page, troubles } = await visit(join(site, 'playground.html'));
     await page.locator('.cm-content').fill('scenario: mine\nprotocol: paxos\nrun: { for: 1s, seeds: 2 }');
     await button(page, 'Run all seeds').click();
-    await page.waitForFunction('history.state?.wantsReport');
+    await expect.poll(() => page.evaluate('history.state?.wantsReport'), { timeout: 30_000 }).toBe(true);
     await page.reload();
     await page.getByRole('heading', { name: 'PASS 2 of 2 seeds' }).waitFor();
     await page.goBack();
@@ -177,6 +177,7 @@ describe.skipIf(missing !== null)('the playground', () => {
     if (move === 'reloads') await page.reload();
     else {
       await page.getByRole('link', { name: 'Lessons' }).click();
+      await page.locator('main.lesson').waitFor();
       await page.goBack();
     }
     await settled(page);

@@ -4,7 +4,8 @@ import { loadInTab, saveInTab } from '../storage.js';
 import { linkTo } from './link.js';
 import * as state from './state.js';
 
-const KEY = 'splitbrain-next-address';
+/** Each page has its own key, so that a visit to the lessons does not erase the playground's address. */
+const KEY = `splitbrain-next-address ${location.pathname}`;
 
 interface NextAddress {
   readonly current: string;
