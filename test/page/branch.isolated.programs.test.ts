@@ -78,7 +78,9 @@ describe.skipIf(missing !== null)('the stage', () => {
     const { code, stdout } = await replayed(page);
     expect(code).toBe(0);
     expect(stdout).toMatch(new RegExp(`${leader} +✖ crashes.*${told.at(-1)!.slice(0, 2)} +★ leader`, 's'));
-    await button(page, 'Undo').click();
+    await press(page, 'u');
+    expect(await page.locator('.node.down').count()).toBe(1);
+    await press(page, 'u');
     expect(await page.textContent('output')).toBe(fresh[0]);
     expect(await page.locator('.node.down').count()).toBe(0);
     expect(troubles).toEqual([]);
@@ -213,7 +215,7 @@ describe.skipIf(missing !== null)('the stage', () => {
     expect(troubles).toEqual([]);
   });
 
-  it('opens the counterexample of a search at its violation, and saves a branch that avoids it', async () => {
+  it('opens the counterexample of a search at its violation, and saves a branch that only postpones it', async () => {
     const directory = temporaryDirectory();
     writeFileSync(join(directory, 'a.yaml'), '{ scenario: a, protocol: raft, nodes: 3, bug: vote-not-persisted }');
     const [, schedule] = /replay (\S+\.json)/.exec(splitbrain(['explore', 'a.yaml'], { directory }).stdout)!;
@@ -224,7 +226,8 @@ describe.skipIf(missing !== null)('the stage', () => {
     await button(page, 'Steer').click();
     for (const command of ['drop', 'restart n1']) await perform(page, command);
     await expectLinkToShowTheSame(page);
-    expect((await replayed(page)).code).toBe(0);
+    expect(await page.textContent('.verdict')).toBe('✖ violated');
+    expect(await replayed(page)).toMatchObject({ code: 1, stdout: expect.stringMatching(/n1 +✖ crashes/) });
     expect(troubles).toEqual([]);
   });
 
