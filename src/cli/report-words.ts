@@ -1,7 +1,8 @@
 // What `explain` knows about the lines of a report: their headings, diagnostics and symbols.
 
 import { symbols } from '../report/symbols.js';
-import { type Row, type Scope, type Severity, table } from '../verdicts/table.js';
+import { allKinds } from '../runner/diagnostics/registry.js';
+import type { Row, Scope, Severity } from '../verdicts/table.js';
 import type { Entry, Named } from './catalogue.js';
 import { reportLines } from './report-lines.js';
 
@@ -23,7 +24,7 @@ const SCOPES: Readonly<Record<Scope, string>> = {
 /** Other forms of the symbols in the table. */
 const SYMBOL_FORMS: Readonly<Record<string, string>> = { '█': '▁▂▃▄▅▆▇', '▶': '◀├┤┼─' };
 
-const rows: readonly (readonly [string, Row])[] = Object.entries(table);
+const rows: readonly (readonly [string, Row])[] = Object.entries(allKinds);
 
 const headings = Object.entries(reportLines).map(([name, about]) => entry(name, 'line of a report', about, []));
 

@@ -58,7 +58,7 @@ const SUCCESSORS: ReadonlyMap<unknown, Stored> = new Map([
   ['silent-server', { kind: 'undeclared-stop', symptom: 'silent-server' }],
 ]);
 
-/** The kinds of warning and note that 2.0.0 has merged into others. */
+/** The kinds of warning and note that 2.0.0 has renamed, or merged into others. */
 const MERGED_KINDS: ReadonlyMap<unknown, FactKind> = new Map([
   ['always-rejected', 'undeclared-stop'],
   ['clients-gave-up', 'beside-failure'],
@@ -66,6 +66,8 @@ const MERGED_KINDS: ReadonlyMap<unknown, FactKind> = new Map([
   ['gap-elsewhere', 'beside-failure'],
   ['interrupted-deadline', 'waived-deadline'],
   ['postponed-deadline', 'waived-deadline'],
+  // The only remark that a run stored was about a redirect.
+  ['remark', 'redirected'],
   ['slow-convergence', 'needed-more-time'],
 ]);
 

@@ -6,7 +6,7 @@ import { listCommand } from '../../src/cli/commands/list.js';
 import { glossaryTerms } from '../../src/cli/glossary.js';
 import { print } from '../../src/cli-kit/terminal.js';
 import type { UsageError } from '../../src/options/usage-error.js';
-import { type Row, table } from '../../src/verdicts/table.js';
+import { allKinds } from '../../src/runner/diagnostics/registry.js';
 import { swept } from '../report/swept.js';
 
 vi.mock('../../src/cli-kit/terminal.js', async (original) => ({ ...(await original<object>()), print: vi.fn() }));
@@ -109,7 +109,7 @@ describe('a line of a report', () => {
     ['a permanent isolation', 'faults: [{ at: 1s, isolate: n1, for: forever }]\nexpect: { implied: [converged] }'],
     ['a property that could not fail', 'expect: { always: [all, lease-exclusive] }'],
   ])('about %s leads to its diagnostic', async (_, text) => {
-    const diagnostics = swept(`protocol: raft\n${text}`).diagnostics.filter(({ kind }) => kind !== 'remark');
+    const { diagnostics } = swept(`protocol: raft\n${text}`);
     expect(diagnostics).not.toHaveLength(0);
     for (const { kind, message } of diagnostics) expect(await explain(`◌ ${message}`)).toContain(`${kind}  diagnostic`);
   });
@@ -117,10 +117,11 @@ describe('a line of a report', () => {
   it('has each phrase under which a diagnostic is listed', () => {
     const files = readdirSync('src', { recursive: true, encoding: 'utf8' });
     const source = files
-      .filter((file) => file.endsWith('.ts') && !file.startsWith('verdicts'))
+      .filter((file) => file.endsWith('.ts'))
       .map((file) => readFileSync(`src/${file}`, 'utf8'))
-      .join('');
-    const phrases = Object.values<Row>(table).flatMap(({ says = [] }) => says);
+      .join('')
+      .replace(/says: \[.*?\],\n/gs, '');
+    const phrases = Object.values(allKinds).flatMap(({ says = [] }) => says);
     expect(phrases.filter((phrase) => !source.includes(phrase))).toEqual([]);
   });
 

@@ -10,8 +10,9 @@ import { KINDS } from '../../src/programs/shared/observations/kinds.js';
 import { reportedLiveness, reportedSafety } from '../../src/programs/shared/observations/properties.js';
 import type { BugDefinition, ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { symbols } from '../../src/report/symbols.js';
+import { allKinds } from '../../src/runner/diagnostics/registry.js';
 import { withKind } from '../../src/text/names.js';
-import { table as facts, type Row, type Scope, type Severity } from '../../src/verdicts/table.js';
+import type { Row, Scope, Severity } from '../../src/verdicts/table.js';
 
 /** Generated Markdown, keyed by the name of the marker that it belongs to. */
 export type Blocks = Readonly<Record<string, string>>;
@@ -89,7 +90,7 @@ export function verdictBlocks(): Blocks {
       })
       .join('; ');
   const sections = Object.entries(SEVERITY_HEADINGS).map(([severity, heading]) => {
-    const rows = Object.entries<Row>(facts)
+    const rows = Object.entries(allKinds)
       .filter(([, row]) => row.severity === severity)
       .map(([kind, row]) => [list(row.says ?? []), row.when, code(kind), exceptionsOf(row)]);
     return `## ${heading}\n\n${table(['The report says', 'Meaning', 'Kind', 'Exceptions'], rows)}`;

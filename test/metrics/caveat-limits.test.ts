@@ -3,7 +3,6 @@ import { expect, it } from 'vitest';
 import type { Caveat, CaveatKind } from '../../src/metrics/caveats/caveat.js';
 import { caveatsOf } from '../../src/metrics/caveats/caveats.js';
 import { runSeed } from '../../src/runner/run.js';
-import { caveatFacts } from '../../src/runner/sweep/caveats/facts.js';
 import { Sweep } from '../../src/runner/sweep/sweep.js';
 import { scenariosOf } from '../runner/scenario-of.js';
 import { runOfHistory } from './histories.js';
@@ -75,7 +74,7 @@ it.each<[kind: CaveatKind, constant: string, recoveryMs: number, below: Caveats,
     const sweep = new Sweep(scenario, { seedsArePartial: false });
     for (let seed = 1; seed <= SEEDS; seed += 1)
       sweep.add({ ...result, seed, metrics, caveats: seed <= seeds ? [caveat] : [] });
-    return caveatFacts(sweep.finish()).length > 0;
+    return sweep.finish().diagnostics.some(({ topic }) => topic?.endsWith(`has the caveats ${kind}`) ?? false);
   };
   expect([below, above].map(isReported)).toEqual([false, true]);
 });

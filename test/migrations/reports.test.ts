@@ -45,6 +45,13 @@ describe('a stored report', () => {
     expect(severityOf(kind)).toBe('warning');
   });
 
+  it("gets a kind for a run's remark, which is still a note", () => {
+    const fact = { property: 'clients.ask', message: 'after a redirect' };
+    const { facts } = upgradedRun({ facts: [{ ...fact, kind: 'remark' }] });
+    expect(facts).toEqual([{ ...fact, kind: 'redirected' }]);
+    expect(severityOf(facts[0]!.kind)).toBe('note');
+  });
+
   it('gets the kind of the answer of a search, and of no other note', () => {
     const diagnostics = [{ severity: 'note' }, { severity: 'note' }];
     expect(upgradeReport({ scenarios: [{ threshold: {}, diagnostics }, { diagnostics }] }).scenarios).toEqual([

@@ -1,5 +1,8 @@
 import type { Unit } from '../../src/metrics/statistics/statistics.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
+import { rules } from '../../src/runner/diagnostics/registry.js';
+import { RuleSet } from '../../src/runner/diagnostics/rule-set.js';
+import { totalsOf } from '../../src/runner/diagnostics/totals.js';
 import type {
   ExpectationResult,
   RunResult,
@@ -8,7 +11,6 @@ import type {
   ScenarioResult,
   TraceRow,
 } from '../../src/runner/result.js';
-import { diagnosticsOf } from '../../src/runner/sweep/diagnostics.js';
 import { Evidence } from '../../src/runner/sweep/evidence.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import type { Distribution } from '../../src/sim/random/distribution.js';
@@ -244,14 +246,10 @@ export function resultOf(runs: readonly RunResult[], changes: Partial<ScenarioRe
     evidence: evidenceOf(runs),
     ...changes,
   };
-  const circumstances = {
-    scope: 'whole' as const,
-    swept: [],
-    fewerWillDo: result.verdict === 'pass',
-    denyWarnings: false,
-    reported: [],
-  };
-  return { diagnostics: diagnosticsOf(result, circumstances), ...result };
+  const applied = new RuleSet(rules, result.scenario);
+  for (const run of runs) applied.add(run);
+  const totals = totalsOf({ ...result, scope: 'whole', swept: [], fewerWillDo: result.verdict === 'pass' });
+  return { diagnostics: applied.finish(totals), ...result };
 }
 
 function evidenceOf(runs: readonly RunResult[]): Evidence {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runSeed } from '../../src/runner/run.js';
-import { Overlaps } from '../../src/runner/sweep/caveats/overlaps.js';
+import { Overlaps } from '../../src/runner/sweep/overlaps.js';
 import { scenariosOf } from './scenario-of.js';
 
 interface Delay {

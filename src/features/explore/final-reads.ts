@@ -1,6 +1,6 @@
 import { nothingLost } from '../../checkers/nothing-lost.js';
 import { nothingSkipped, nothingSkippedSoFar } from '../../checkers/nothing-skipped.js';
-import { isWrittenByUser } from '../../runner/sweep/missing-evidence.js';
+import { isWrittenByUser } from '../../runner/checks/check-traits.js';
 import type { Scenario } from '../../scenario/scenario.js';
 
 const GAPS: ReadonlyMap<string, string> = new Map([

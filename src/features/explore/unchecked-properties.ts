@@ -1,6 +1,6 @@
 // What a search has not checked: the usual checks, less those that it has watched.
 
-import { isWrittenByUser } from '../../runner/sweep/missing-evidence.js';
+import { isWrittenByUser } from '../../runner/checks/check-traits.js';
 import { whyOmitted } from '../../runner/unchecked/reasons.js';
 import { entryFor, expectedChecks, isExempt } from '../../runner/unchecked/unchecked.js';
 import type { Scenario } from '../../scenario/scenario.js';

@@ -23,7 +23,7 @@ export async function lookAgain(saved: Subject, plan: RerunPlan): Promise<Second
     const subject = subjects.find(({ scenario }) => scenario === result.scenario)!;
     const where = subject === saved ? '' : ' of the original scenario';
     const message = `${origin}. Its seed no longer fails, but seed ${seed}${where} does`;
-    return { failure: { subject, seed, result }, note: diagnosticOf({ kind: 'remark', message }) };
+    return { failure: { subject, seed, result }, note: diagnosticOf({ kind: 'other-seeds-tried', message }) };
   }
   const attempt = attempts.get(result);
   if (attempt === undefined) {
@@ -33,5 +33,5 @@ export async function lookAgain(saved: Subject, plan: RerunPlan): Promise<Second
   }
   const message = `${origin}, so other seeds were tried too: ${attemptText(attempt)}`;
   const remedy = `If the bug is fixed, write 'savedBy: ${version}' to run only the saved seed, with this release's names and defaults`;
-  return { failure: null, note: diagnosticOf({ kind: 'remark', message, remedy }) };
+  return { failure: null, note: diagnosticOf({ kind: 'other-seeds-tried', message, remedy }) };
 }

@@ -195,7 +195,7 @@ class RegressionCheck implements Rerun {
     shown.add(run);
     const where = subject.scenario === saved.scenario ? '' : ' of the original scenario';
     const message = `the saved seed ${saved.scenario.run.seeds[0]!.first} ${saved.verdict === 'pass' ? 'passes' : 'is undecided'} now, but seed ${run.seed}${where} fails`;
-    shown.report(diagnosticOf({ kind: 'remark', message }));
+    shown.report(diagnosticOf({ kind: 'other-seeds-tried', message }));
     return shown.finish();
   }
 }
@@ -209,7 +209,10 @@ function isFinal(result: ScenarioResult): boolean {
 
 /** An undecided seed is not reported as a pass, so the result of its regression leaves it out. */
 function withoutSeeds({ scenario }: ScenarioResult): ScenarioResult {
-  const note = diagnosticOf({ kind: 'remark', message: 'the saved seed could not be checked, and other seeds passed' });
+  const note = diagnosticOf({
+    kind: 'other-seeds-tried',
+    message: 'the saved seed could not be checked, and other seeds passed',
+  });
   return { ...new Sweep(scenario, { seedsArePartial: true }).finish(), verdict: 'pass', diagnostics: [note] };
 }
 

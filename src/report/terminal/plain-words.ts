@@ -172,9 +172,11 @@ export function suspicionsInWords(result: ScenarioResult): string | null {
   const isCut = scenario.faults.some(
     (entry) => entry.lasts === 'forever' && faultOf(entry).cutsLinks && evidence.fired.has(entry.path),
   );
-  const isExcused = hasPassed && isCut && scenario.network.loss === 0 && Boolean(metrics[MISTAKE_DURATION]?.censored);
-  const excuse = isExcused ? '. Not all suspicions ended, but the accuracy check exempts nodes whose link is cut' : '';
-  return `a running node was suspected in ${count} of ${plural(seeds.run, 'seed')}: ${pairs}${excuse}`;
+  const isExempt = hasPassed && isCut && scenario.network.loss === 0 && Boolean(metrics[MISTAKE_DURATION]?.censored);
+  const exemption = isExempt
+    ? '. Not all suspicions ended, but the accuracy check exempts nodes whose link is cut'
+    : '';
+  return `a running node was suspected in ${count} of ${plural(seeds.run, 'seed')}: ${pairs}${exemption}`;
 }
 
 /** `mayStop` names operations, so it lifts only a deadline that clients have missed. */
@@ -182,7 +184,7 @@ function howToAccept({ scenario, evidence, seeds }: ScenarioResult): string {
   const { property, nodes, topics } = evidence.firstFailure!.violation;
   const blamesClient = nodes.some((name) => scenario.nodes.every((server) => server.name !== name));
   if (blamesClient) return "If that is intended, write this under 'expect': mayStop: [all]";
-  // If every seed were excused, nothing might remain to check, and the result would be inconclusive.
+  // If every seed were waived, nothing might remain to check, and the result would be inconclusive.
   if (seeds.failed === seeds.run) {
     const { always } = scenario.expect;
     const losesSafety = always.length > 0 && always.every(({ position }) => position === null);

@@ -9,8 +9,6 @@ import { withoutNumbers } from '../../text/causes.js';
 import { findingOf } from '../../verdicts/verdicts.js';
 import type { RunResult, RunViolation } from '../result.js';
 import { SeedTally } from '../sweep/seed-tally.js';
-import { whichSeeds } from '../sweep/wording.js';
-import type { Fact } from '../verdict/facts.js';
 
 type Failure = { readonly property: string; readonly cause?: string | undefined; readonly window?: string | undefined };
 
@@ -64,11 +62,10 @@ export class Findings {
   /** The findings that fail their seeds, by name. */
   readonly unknown = new Map<string, SeedTally & Failure>();
   readonly known = new Map<string, SeedTally & Failure>();
-  private runs = 0;
-  private endedEarly = 0;
+  /** @internal The number of runs that a known exception has ended. */
+  endedEarly = 0;
 
   add(run: RunResult): void {
-    this.runs += 1;
     if (endsAtKnownFinding(run)) this.endedEarly += 1;
     for (const violation of run.violations) {
       if (violation.known) count(this.known, violation, run.seed);
@@ -82,20 +79,10 @@ export class Findings {
     return isIn(this.known) && !isIn(this.unknown);
   }
 
-  /**
-   * @internal
-   * @param isPartial true if other seeds may still meet a known finding, or run to their end
-   */
-  facts(expect: Expectations, isPartial: boolean, whichRuns = whichSeeds): readonly Fact[] {
-    const note = (message: string, line?: number): Fact => ({ kind: 'known-finding', message, line });
-    const met = [...this.known].map(([name, tally]) => note(`known finding in ${whichRuns(tally)}: ${name}`));
-    if (isPartial || this.runs === 0) return met;
-    const absent = (expect.known ?? [])
-      .filter(({ text }) => ![...this.known.values()].some((failure) => matches(text, failure, expect)))
-      .map(({ text, position }) => note(`no seed met the known finding '${text}'`, position?.line));
-    if (this.endedEarly < this.runs) return [...met, ...absent];
-    const message = 'every seed ended at a known finding, so no property was checked to the end';
-    return [...met, ...absent, { kind: 'only-known-findings', message, remedy: 'Remove the fault that causes it' }];
+  /** @internal Returns the entries of `expect.known` that match no failure. */
+  unmetEntriesOf(expect: Expectations): NonNullable<Expectations['known']> {
+    const met = [...this.known.values()];
+    return (expect.known ?? []).filter(({ text }) => !met.some((failure) => matches(text, failure, expect)));
   }
 }
 

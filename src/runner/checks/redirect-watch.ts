@@ -41,6 +41,6 @@ export class RedirectWatch implements Listener {
     const message =
       "after a redirect, clients began their operations at a server that 'clients.ask' does not list. " +
       `To begin every operation at a listed server, write 'ask: { any: [${this.listed.join(', ')}] }'`;
-    return [{ kind: 'remark', property: 'clients.ask', message }];
+    return [{ kind: 'redirected', property: 'clients.ask', message }];
   }
 }

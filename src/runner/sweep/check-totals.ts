@@ -4,7 +4,6 @@ import type { RunResult } from '../run-result.js';
 import { isUndecided } from '../verdict/seed-facts.js';
 import { ExaminedTotals } from './examined-totals.js';
 import { byName, type FactTally, FactTotals } from './fact-totals.js';
-import { StopTotals } from './stop-totals.js';
 
 /** What the checks have examined and found in some runs. Sweeps and hunts both count their runs with this class. */
 export class CheckTotals {
@@ -12,8 +11,6 @@ export class CheckTotals {
   readonly examined: ExaminedTotals;
   /** @internal */
   readonly seedFacts = new FactTotals();
-  /** @internal */
-  readonly stops = new StopTotals();
 
   constructor(model: Model | undefined) {
     this.examined = new ExaminedTotals(model, this.seedFacts);
@@ -23,7 +20,6 @@ export class CheckTotals {
     this.findings.add(run);
     this.examined.add(run);
     this.seedFacts.add(run);
-    this.stops.add(run);
   }
 
   /** For each property, the seeds in which the check was inconclusive, and the reason given by the first such seed. */

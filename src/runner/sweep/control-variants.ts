@@ -2,7 +2,7 @@
 import type { FaultEntry } from '../../faults/fault.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { zeroField } from '../../scenario/warnings/faults.js';
-import { type Fired, hadEffect } from './idle-nemesis.js';
+import { type Fired, hadEffect } from './fired.js';
 
 /** A scenario whose seeds have all run. */
 export interface Swept {

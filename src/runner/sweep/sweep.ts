@@ -2,13 +2,17 @@ import type { Metric } from '../../metrics/metric.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { scenarioVerdict } from '../../verdicts/verdicts.js';
 import { checkExpectations } from '../checks/expectations.js';
+import { rules } from '../diagnostics/registry.js';
+import type { Totals } from '../diagnostics/rule.js';
+import { RuleSet } from '../diagnostics/rule-set.js';
+import { totalsOf } from '../diagnostics/totals.js';
 import type { Diagnostic, RunResult, ScenarioResult, Statistics } from '../result.js';
 import { uncheckedOf } from '../unchecked/unchecked.js';
+import { deniedWarnings } from '../verdict/facts.js';
 import { scopeOf } from '../verdict/scope.js';
 import type { Swept } from './control-variants.js';
-import { diagnosticsOf } from './diagnostics.js';
 import { Evidence } from './evidence.js';
-import { silentEntries } from './idle-faults.js';
+import { silentEntries } from './fired.js';
 
 /**
  * Stores the runs of a sweep for reports that list every run. An implementation may keep them in memory, write them to
@@ -47,6 +51,7 @@ export class Sweep {
   private readonly scenario: Scenario;
   private readonly options: SweepSettings;
   private readonly store: RunStore;
+  private readonly rules: RuleSet<Totals>;
   private readonly reported: Diagnostic[] = [];
 
   constructor(scenario: Scenario, options: SweepSettings) {
@@ -58,10 +63,12 @@ export class Sweep {
     this.options = options;
     this.store = options.store ?? new MemoryStore();
     this.evidence = new Evidence(this.scenario, options.storedMetrics);
+    this.rules = new RuleSet(rules, scenario);
   }
 
   add(result: RunResult): void {
     this.evidence.add(result);
+    this.rules.add(result);
     this.store.add(result);
   }
 
@@ -95,13 +102,9 @@ export class Sweep {
     };
     const unchecked = uncheckedOf({ scenario, expectations, evidence });
     const totals = { scenario, seeds, expectations, unchecked, neverFired, evidence };
-    const diagnostics = diagnosticsOf(totals, {
-      scope,
-      swept: plan?.swept ?? [],
-      fewerWillDo: plan?.fewerWillDo ?? false,
-      denyWarnings: this.options.denyWarnings ?? false,
-      reported: this.reported,
-    });
+    const conditions = { scope, swept: plan?.swept ?? [], fewerWillDo: plan?.fewerWillDo ?? false };
+    const found = [...this.reported, ...this.rules.finish(totalsOf({ ...totals, ...conditions }))];
+    const diagnostics = this.options.denyWarnings ? deniedWarnings(found) : found;
     const verdict = scenarioVerdict({ seeds, expectations, diagnostics });
     const results = unfinished === 0 ? this.store : mapped(this.store, (run) => tests.revised(run, scenario));
     return { ...totals, verdict, diagnostics, metrics, marks: countMarks(evidence), runs: results };

@@ -3,15 +3,20 @@ import { TESTS } from '../../plugin/check-names.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { whyUnfinished } from '../checks/unfinished-test.js';
 import type { ProgramEnd, RunResult } from '../run-result.js';
-import { type Fact, IN_REASON } from '../verdict/facts.js';
 import { withFacts } from '../verdict/seed-facts.js';
 import { SeedTally } from './seed-tally.js';
-import { whichSeeds } from './wording.js';
 
 /** Passing seeds in which the same nodes were still waiting, with the programs of the first such seed. */
 export interface WaitingSeeds {
   readonly tally: SeedTally;
   readonly waiting: readonly ProgramEnd[];
+}
+
+export interface UnfinishedSeeds {
+  readonly seeds: number;
+  readonly lowest: number;
+  /** A test that was waiting in the lowest of these seeds. */
+  readonly test: ProgramEnd;
 }
 
 /**
@@ -39,21 +44,12 @@ export class TestTotals {
   }
 
   /** The seeds that passed by themselves although a test was waiting, or null if there are none. */
-  get unfinished(): { readonly seeds: number; readonly lowest: number; readonly test: ProgramEnd } | null {
+  get unfinished(): UnfinishedSeeds | null {
     const groups = [...this.groups.values()].filter(({ waiting }) => this.testIn(waiting) !== undefined);
     const [first] = groups.sort((a, b) => a.tally.lowest! - b.tally.lowest!);
     if (first === undefined) return null;
     const seeds = groups.reduce((sum, { tally }) => sum + tally.seeds, 0);
     return { seeds, lowest: first.tally.lowest!, test: this.testIn(first.waiting)! };
-  }
-
-  /** @internal Reports the seeds in `unfinished`. */
-  facts(scenario: Scenario): readonly Fact[] {
-    const { unfinished } = this;
-    if (unfinished === null) return [];
-    const { test } = unfinished;
-    const message = `${test.role} finished in other seeds, but not in ${whichSeeds(unfinished)}: ${whyUnfinished(test, scenario)}`;
-    return [{ kind: 'test-unfinished', message, remedy: IN_REASON }];
   }
 
   /** For each role that never finished and is not known to be a server, one of its programs. */

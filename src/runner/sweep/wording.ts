@@ -1,3 +1,5 @@
+import { describeFault } from '../../faults/describe-fault.js';
+import type { FaultEntry, NemesisEntry } from '../../faults/fault.js';
 import { plural } from '../../text/quantities.js';
 
 export function seedCount(seeds: number): string {
@@ -7,4 +9,9 @@ export function seedCount(seeds: number): string {
 /** Returns `seed 3`, or `7 seeds, first in seed 3`. */
 export function whichSeeds({ seeds, lowest }: { readonly seeds: number; readonly lowest: number | null }): string {
   return seeds === 1 ? `seed ${lowest}` : `${seedCount(seeds)}, first in seed ${lowest}`;
+}
+
+/** Such as `faults[0] (crash leader)`. */
+export function entryInWords(entry: FaultEntry | NemesisEntry): string {
+  return `${entry.path} (${describeFault(entry)})`;
 }

@@ -45,7 +45,7 @@ function factsOf(threshold: Threshold, scenario: Scenario): readonly Fact[] {
   if (!isMonotonic) {
     const beyond = goal === 'smallest' ? 'larger' : 'smaller';
     const message = `the results are not monotonic: some ${beyond} values of ${path} fail, and a better one may lie between those tried`;
-    facts.push({ kind: 'remark', message });
+    facts.push({ kind: 'not-monotonic', message });
   }
   if (!hasCriterion(scenario)) {
     const message = 'this search has no bound, so a value passes even if the system barely works';

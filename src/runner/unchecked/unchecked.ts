@@ -6,8 +6,8 @@ import { hostOf } from '../../plugin/host-of.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { UsualCheck } from '../../scenario/usual-checks.js';
 import type { UncheckedProperty } from '../../verdicts/unchecked.js';
+import { isWrittenByUser } from '../checks/check-traits.js';
 import type { ExpectationResult, ScenarioResult } from '../result.js';
-import { isWrittenByUser } from '../sweep/missing-evidence.js';
 import { whichSeeds } from '../sweep/wording.js';
 import { type Why, whyOmitted, withoutLoad } from './reasons.js';
 
@@ -34,8 +34,8 @@ function entriesOf(totals: Totals): readonly UncheckedProperty[] {
   return expected.flatMap((check) => {
     const results = totals.expectations.filter(({ name }) => name === check.name);
     if (check.part !== undefined) return isReversed(check, results) ? [] : entryFor(check, whyOmitted(check, scenario));
-    const excuse = whyExcused(results, totals);
-    if (excuse !== null) return entryFor(check, excuse);
+    const waiver = whyWaived(results, totals);
+    if (waiver !== null) return entryFor(check, waiver);
     if (results.some((each) => hasVerdict(each, totals))) return missingParts(check, totals);
     if (results.length > 0) return entryFor(check, whyIdle(results[0]!, totals));
     return whyAbsent(check, totals).map((why) => entryFor(check, why));
@@ -49,7 +49,7 @@ function isReversed(check: UsualCheck, results: readonly ExpectationResult[]): b
 }
 
 /** A liveness property also passes if it demands nothing of any node or operation. */
-function whyExcused(results: readonly ExpectationResult[], { evidence }: Totals): Why | null {
+function whyWaived(results: readonly ExpectationResult[], { evidence }: Totals): Why | null {
   const passed = results.find(({ kind, verdict }) => kind === 'eventually' && verdict === 'pass');
   if (passed === undefined) return null;
   const reason = evidence.examined.whyIdle(passed.name, 'comparison');
@@ -127,7 +127,7 @@ function whyAbsent(check: UsualCheck, { scenario, evidence }: Totals): readonly 
   );
   if (runs) return [{ cause: 'idle', reason: evidence.examined.whyIdle(check.name) ?? NOTHING_TO_EXAMINE }];
   // An implied property is watched, so the runs show whether listing it would have made a difference. They do not
-  // for `progress`, whose deadline can fail although a stop is excused.
+  // for `progress`, whose deadline can fail although a stop is waived.
   const reason = check.name === progress.name ? null : evidence.examined.whyIdle(check.name, 'comparison');
   return [reason === null ? whyOmitted(check, scenario) : { cause: 'idle', reason }];
 }

@@ -13,7 +13,7 @@ import { runSeed } from '../../../src/runner/run.js';
 import { resultOfSeed } from '../../../src/runner/sweep/sweep.js';
 import { loadScenarios } from '../../../src/scenario/index.js';
 import { Node } from '../../../src/sim/node.js';
-import { EXCUSES, STOPS, severityOf } from '../../../src/verdicts/table.js';
+import { STOPS, severityOf, WAIVERS } from '../../../src/verdicts/table.js';
 import { sized } from '../../size.js';
 import { type Cell, cellsOf, documentsOf } from './table.js';
 
@@ -51,7 +51,7 @@ function severityWith(cell: Cell, fields: object): string {
   const warnings = STOPS.filter((kind) => severityOf(kind) === 'warning');
   if (warnings.some((kind) => evidence.seedFacts.of({ kind, property: cell.check }))) return 'warning';
   const isIdle = expectations.some(({ name, examined }) => name === cell.check && examined?.windows === 0);
-  const hasExcuse = EXCUSES.some((kind) => evidence.seedFacts.of({ kind, property: cell.check }));
+  const hasExcuse = WAIVERS.some((kind) => evidence.seedFacts.of({ kind, property: cell.check }));
   return isIdle && !hasExcuse && verdict === 'pass' ? UNEXAMINED : verdict;
 }
 

@@ -117,7 +117,7 @@ it.each([
 
 it('denies warnings, but not notes', () => {
   const warning = diagnosticOf({ kind: 'probable-mistake', message: 'odd', remedy: 'Fix it' });
-  const note = diagnosticOf({ kind: 'remark', message: 'fine' });
+  const note = diagnosticOf({ kind: 'redirected', message: 'fine' });
   expect(deniedWarnings([warning, note])).toMatchObject([
     { severity: 'fail', message: 'odd. Fix it' },
     { severity: 'note', message: 'fine' },

@@ -1,5 +1,6 @@
+import { isWrittenByUser } from '../../../runner/checks/check-traits.js';
 import { entering } from '../../../runner/checks/running-property.js';
-import { isWrittenByUser, whyNothingIsChecked } from '../../../runner/sweep/missing-evidence.js';
+import { whyNothingIsChecked } from '../../../runner/diagnostics/checks/missing-evidence.js';
 import { listenerMethod } from '../../../sim/listening/listener.js';
 import { findingOf, type Progress } from '../passes/progress.js';
 import type { Setup } from '../passes/setup.js';

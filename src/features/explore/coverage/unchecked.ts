@@ -1,5 +1,5 @@
 import { isUpdate } from '../../../models/model.js';
-import { needsHistory } from '../../../runner/sweep/missing-evidence.js';
+import { needsHistory } from '../../../runner/checks/check-traits.js';
 import { hasCommands } from '../../../workloads/workload.js';
 import { gapsWithoutFinalReads } from '../final-reads.js';
 import { ignoredFaults, outOfScope, unwalkedProperties } from '../out-of-scope.js';

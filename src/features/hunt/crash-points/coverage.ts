@@ -47,7 +47,10 @@ export function* limitsOfSurvey(
   scenario: Scenario,
 ): Generator<Fact> {
   if (result.verdict !== 'pass') {
-    yield { kind: 'remark', message: 'no point was tried, because the scenario does not pass without added faults' };
+    yield {
+      kind: 'faults-omitted',
+      message: 'no point was tried, because the scenario does not pass without added faults',
+    };
     return;
   }
   if (points.length === 0) {
@@ -71,7 +74,7 @@ export function* limitsOfSurvey(
   }
   if (spared.length > 0)
     yield { kind: 'not-covered', message: `the files of tests and clients got no faults: ${spared.join(', ')}` };
-  if (scenario.nemesis !== null) yield { kind: 'remark', message: 'the nemesis was turned off' };
+  if (scenario.nemesis !== null) yield { kind: 'faults-omitted', message: 'the nemesis was turned off' };
 }
 
 function uncoveredStores(files: string, isWatched: boolean): Fact {

@@ -25,7 +25,7 @@ export class FailingPoints {
       const more = places.size > PLACES_NAMED ? `, and ${places.size - PLACES_NAMED} more` : '';
       const remedy =
         "To accept only some of them, remove it from 'expect.known', and copy entries from the next report";
-      return { kind: 'remark', message: `faults at ${named.join(', ')}${more} led to ${finding}`, remedy };
+      return { kind: 'known-points', message: `faults at ${named.join(', ')}${more} led to ${finding}`, remedy };
     });
   }
 }

@@ -27,7 +27,7 @@ export function calibrationFacts(subject: Subject, profile: Profile): readonly F
     ? `The hunt therefore assumed a timeout of ${duration(profile.timeoutUs)}, and its faults may be too short to have an effect`
     : 'The system had recovered from an earlier crash, so this may be a bug that no seed has exposed';
   const message = `in the probe, ${SYMPTOMS[profile.missing]}. ${consequence}`;
-  if (isIntended(profile.missing, BaseScenario.of(subject))) return [{ kind: 'remark', message }];
+  if (isIntended(profile.missing, BaseScenario.of(subject))) return [{ kind: 'intended-in-probe', message }];
   const experiment = profile.missing === 'start' ? 'without faults' : 'with that crash';
   const remedy = `Run a scenario ${experiment} to see why. If it is intended, write this under 'expect': implied: []`;
   // The operations of clients are evidence even if the faults are short.

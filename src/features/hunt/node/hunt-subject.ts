@@ -12,8 +12,9 @@ import { discardingStore } from '../../../platform/sweeps/run-spool.js';
 import { MAX_BATCH, type SeedSource } from '../../../platform/sweeps/seed-source.js';
 import { quoted } from '../../../report/reproduce.js';
 import { knownEntryOf } from '../../../runner/checks/findings.js';
+import { RuleSet } from '../../../runner/diagnostics/rule-set.js';
+import { presetCaveats } from '../../../runner/diagnostics/setup/preset-caveats.js';
 import type { Diagnostic } from '../../../runner/result.js';
-import { presetNotes } from '../../../runner/sweep/caveats/presets.js';
 import { diagnosticOf } from '../../../runner/verdict/facts.js';
 import { isCostly } from '../../../runner/work.js';
 import { inBothForms, invocation } from '../../../text/commands.js';
@@ -106,7 +107,11 @@ export async function huntSubject(
   // A failure ends the search early, and shows that the faults had an effect.
   const omitted = omittedFaultFacts(BaseScenario.of(subject), tally.droppedKinds);
   const gaps = seeds.failed > 0 ? [] : [...calibrationFacts(subject, settings.profile), ...checks.facts, ...omitted];
-  const ofPreset = presetNotes({ scenario: subject.scenario, evidence: { marks: new Set(marks) } });
+  const ofPreset = new RuleSet([presetCaveats], subject.scenario).finish({
+    scenario: subject.scenario,
+    scope: 'whole',
+    evidence: { marks: new Set(marks) },
+  });
   // A hunt of several scenarios reports this itself, and a failure is reason enough to end early.
   const isCutShort = stopped === 'budget' && options.seeds !== undefined && !plan.sources && failures.length === 0;
   const message = `the time budget ran out, so ${withCommas(planned - tried)} of ${plural(planned, 'seed')} did not run`;
@@ -114,9 +119,12 @@ export async function huntSubject(
     gaps.push({ kind: 'budget-spent', message, remedy: 'Raise or omit --time-budget' });
   if (stopped === 'interrupt' && !plan.sources && tried < planned)
     gaps.push({ kind: 'seeds-not-run', ...interruptionAfter(seeds.run) });
-  const remarks = [...gaps, ...ofPreset, ...droppedExpectations(plan.sources ?? [], tally.marks)].map((fact) =>
-    diagnosticOf(fact),
-  );
+  const dropped = droppedExpectations(plan.sources ?? [], tally.marks);
+  const remarks = [
+    ...gaps.map((fact) => diagnosticOf(fact)),
+    ...ofPreset,
+    ...dropped.map((fact) => diagnosticOf(fact)),
+  ];
   const diagnostics = withReplay([...reported, ...tally.diagnostics, ...remarks], undecided);
   const own = scenarioVerdict({ seeds: { ...seeds, planned: tried }, expectations: [], diagnostics });
   const { verdict, isUnreliable } = commandVerdict([{ verdict: own, diagnostics }]);

@@ -7,10 +7,10 @@ const REMEDY = 'To search further, also hunt the scenario without its faults';
 export function omittedFaultFacts(base: BaseScenario, droppedKinds: ReadonlySet<string>): readonly Fact[] {
   const { limits, scenario } = base;
   const facts: Fact[] = [];
-  const add = (message: string) => facts.push({ kind: 'remark', message, remedy: REMEDY });
+  const add = (message: string) => facts.push({ kind: 'faults-omitted', message, remedy: REMEDY });
   if (droppedKinds.has('one-off'))
     facts.push({
-      kind: 'remark',
+      kind: 'faults-omitted',
       message: 'some seeds ran the scenario as written, because no generated fault fitted it',
     });
   if (limits === null) return facts;

@@ -53,7 +53,7 @@ export function droppedExpectations(sources: readonly Subject[], reached: Readon
   const marks = [...groupBy(ambiguous, ({ mark }) => mark)].map(
     ([mark, entries]): Fact => ({
       // The mark may describe only its own scenario, so it must not fail a gate that denies warnings.
-      kind: 'remark',
+      kind: 'expectation-omitted',
       check: `never ${mark}`,
       message: `the hunt reached the mark '${mark}', which is forbidden by the scenario ${entries.map(({ label }) => label).join(', ')}`,
       remedy:
@@ -63,7 +63,7 @@ export function droppedExpectations(sources: readonly Subject[], reached: Readon
   );
   const stops = scenarios.filter(dropsMayStop).map(
     (scenario): Fact => ({
-      kind: 'remark',
+      kind: 'expectation-omitted',
       message: `the 'mayStop' of ${labelOf(scenario)} was removed together with its permanent faults`,
     }),
   );

@@ -26,5 +26,7 @@ export function uncheckedWarning(
 export function omittedFaults({ protocol }: Scenario, profile: Profile | null): readonly Fact[] {
   if (!profile?.programs?.writers.length || survivesDiskErrors(protocol)) return [];
   const message = 'the hunt generated no disk errors (ENOSPC, EIO)';
-  return [{ kind: 'remark', message, remedy: "To test them, list disk in 'survives', beside the other faults" }];
+  return [
+    { kind: 'faults-omitted', message, remedy: "To test them, list disk in 'survives', beside the other faults" },
+  ];
 }

@@ -1,0 +1,28 @@
+import { findLiveness } from '../../../checkers/liveness/registry.js';
+import { losesAtRandom } from '../../../scenario/loses-messages.js';
+import { hasDeadline } from '../../../scenario/sections/eventually.js';
+import type { Finding, Rule, Totals } from '../rule.js';
+
+interface Found extends Finding<'needed-more-time'> {
+  readonly property: string;
+  readonly seed: number;
+}
+
+/** A property without a deadline may never hold on the scenario's own network, and still pass in the extra time. */
+export const heldWithoutLoss: Rule<Found> = {
+  start: () => ({ finish }),
+  word: ({ property, seed }) => ({
+    message: `in seed ${seed}, ${property} held only after the run was given extra time without random loss`,
+  }),
+};
+
+function finish({ scenario, seeds, evidence }: Totals): readonly Found[] {
+  if (seeds.failed > 0 || !losesAtRandom(scenario)) return [];
+  return scenario.expect.eventually.flatMap((entry, index) => {
+    const { slowest } = evidence.windows[index]!;
+    // A property that must prevail is always watched for a while after the end, and has its own note.
+    if (hasDeadline(entry) || findLiveness(entry.property, scenario.protocol)?.mustPrevail) return [];
+    if (slowest === null || slowest.tookUs <= scenario.run.settleUs) return [];
+    return [{ kind: 'needed-more-time', property: entry.property, seed: slowest.seed }];
+  });
+}

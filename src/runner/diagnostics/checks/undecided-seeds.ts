@@ -1,0 +1,31 @@
+import { groupBy } from '../../../collections/maps.js';
+import type { FactTally } from '../../sweep/fact-totals.js';
+import { whichSeeds } from '../../sweep/wording.js';
+import { IN_REASON } from '../../verdict/facts.js';
+import { isUndecided } from '../../verdict/seed-facts.js';
+import type { Finding, Rule, Totals } from '../rule.js';
+
+interface Found extends Finding {
+  /** These checks are undecided in the same seeds, and for the same reason. */
+  readonly checks: readonly FactTally[];
+}
+
+/** Has one finding per reason rather than per property, because a single exception makes every property inconclusive. */
+export const undecidedSeeds: Rule<Found> = {
+  start: () => ({ finish }),
+  word: ({ checks }) => ({
+    message: `${whatIsUndecided(checks)} in ${whichSeeds(checks[0]!)}: ${checks[0]!.why}`,
+    remedy: IN_REASON,
+  }),
+};
+
+function finish({ evidence }: Totals): readonly Found[] {
+  const alike = groupBy(evidence.seedFacts.where(isUndecided), ({ seeds, lowest, why }) => `${seeds} ${lowest} ${why}`);
+  return [...alike.values()].map((checks) => ({ kind: checks[0]!.kind, code: 'undecided', checks }));
+}
+
+function whatIsUndecided(checks: readonly FactTally[]): string {
+  if (checks.every(({ subject }) => subject === 'run')) return 'the run is incomplete';
+  if (checks.every(({ kind }) => kind === 'test-unfinished')) return 'tests did not finish';
+  return `${checks.map(({ property }) => property).join(', ')} not checked`;
+}

@@ -1,0 +1,14 @@
+import type { CheckTotals } from '../../sweep/check-totals.js';
+import type { Finding, Rule } from '../rule.js';
+
+interface Found extends Finding<'probable-mistake'> {
+  readonly warning: string;
+}
+
+/** Repeats the runs' warnings about the user's code. */
+export const codeWarnings: Rule<Found, { readonly evidence: CheckTotals }> = {
+  start: () => ({
+    finish: ({ evidence }) => evidence.seedFacts.warnings.map((warning) => ({ kind: 'probable-mistake', warning })),
+  }),
+  word: ({ warning }) => ({ message: warning }),
+};

@@ -1,0 +1,39 @@
+// Derives what several rules need to know about the checks of a sweep.
+import { progress } from '../../checkers/liveness/progress.js';
+import { total } from '../checks/examined.js';
+import type { ExpectationResult } from '../result.js';
+import { isPart } from '../verdict/scope.js';
+import type { Totals } from './rule.js';
+
+type Checked = Omit<Totals, 'hasVerdict' | 'idleDefaults'>;
+
+export function totalsOf(checked: Checked): Totals {
+  const hasVerdict = checked.expectations.some((expectation) => isJudged(expectation, checked));
+  return { ...checked, hasVerdict, idleDefaults: idleDefaultsOf(checked) };
+}
+
+function isJudged(expectation: ExpectationResult, checked: Checked): boolean {
+  const { kind, name, verdict } = expectation;
+  const isLeftToOtherSeeds = isPart(checked.scope) && kind !== 'always' && kind !== 'eventually';
+  const isQualified = checked.evidence.seedFacts.qualifies(name) && !isOnlyWaived(expectation, checked);
+  return verdict !== 'not-judged' || isLeftToOtherSeeds || isQualified;
+}
+
+/**
+ * A waived property that never held is no evidence for a pass. However, `mayStop` may waive just a part of a property,
+ * and the evidence for `progress` is the clients' history.
+ */
+function isOnlyWaived({ name, examined }: ExpectationResult, { scenario, evidence }: Checked): boolean {
+  const { mayStop } = scenario.expect;
+  const isPartlyWaived = mayStop !== undefined && !mayStop.classes.includes('all');
+  if (isPartlyWaived || name === progress.name) return false;
+  return evidence.seedFacts.has({ kind: 'may-stop', property: name }) && total(examined) === 0;
+}
+
+function idleDefaultsOf({ expectations, evidence }: Checked): Totals['idleDefaults'] {
+  return expectations
+    .filter(({ verdict, line }) => verdict === 'not-judged' && line === null)
+    .filter(({ name }) => !evidence.seedFacts.has({ kind: 'violated-when-shifted', property: name }))
+    .filter(({ name }) => !evidence.findings.known.has(name))
+    .map(({ name, detail }) => [name, detail]);
+}
