@@ -1,8 +1,8 @@
 import type { Field, ValuesOf } from '../options/fields.js';
 import type { Microseconds } from '../sim/message.js';
 import type { Interception } from '../sim/network/message-types.js';
+import type { DeployedVersion } from '../sim/process/deployed-version.js';
 import type { OperatorCommand } from '../sim/process/programs.js';
-import type { Release } from '../sim/process/release.js';
 import type { Draws } from '../sim/random/draws.js';
 import type { RandomStream } from '../sim/random/random.js';
 import type { Simulation } from '../sim/simulation.js';
@@ -18,7 +18,7 @@ import type { TargetContext } from './targets.js';
 export interface NamedParts {
   /** The parsed values of the protocol options that the fault entry sets. */
   readonly options: Readonly<Record<string, unknown>>;
-  readonly bug: { readonly node: NonNullable<Release['program']> };
+  readonly bug: { readonly node: NonNullable<DeployedVersion['program']> };
   readonly node: string;
   readonly process: string;
   readonly command: OperatorCommand;
@@ -73,7 +73,7 @@ export interface WeakPoints {
    * The name of the leader role, and the names of fixed roles (such as coordinator) that are never selected as random
    * targets.
    */
-  readonly offices: readonly string[];
+  readonly leaderRoles: readonly string[];
   /** The names of the cells, logs and maps on disk. */
   readonly files: readonly string[];
   /** The Byzantine behaviours that the protocol defines. */

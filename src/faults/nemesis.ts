@@ -34,7 +34,7 @@ function alternating(entry: NemesisEntry, gap: Distribution, pace: number, rando
 }
 
 /** A nemesis fault that fires on events. */
-export interface Ambush {
+export interface TriggeredFault {
   readonly entry: NemesisEntry;
   readonly trigger: Trigger;
   /** Decides at random whether the fault fires on a matching event. */
@@ -42,7 +42,7 @@ export interface Ambush {
 }
 
 /** The nemesis entries that fire on events in this run. */
-export function drawAmbushes(plan: NemesisPlan | null, seed: string): readonly Ambush[] {
+export function drawTriggeredFaults(plan: NemesisPlan | null, seed: string): readonly TriggeredFault[] {
   return entriesOf(plan, seed).flatMap(({ entry, pace }) => {
     const { often, between } = entry;
     if (often.kind !== 'when') return [];

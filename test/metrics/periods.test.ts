@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { LongestDegradedPeriod } from '../../src/metrics/timeline/degraded-period.js';
 import { clipped, coverageOf, lengthOf, merged, type Period, totalOf } from '../../src/metrics/timeline/periods.js';
-import { LongestSpell } from '../../src/metrics/timeline/spell.js';
 
 const period = fc
   .tuple(fc.nat(100), fc.integer({ min: 1, max: 12 }))
@@ -22,14 +22,14 @@ it('merged periods cover each instant of the original ones exactly once', () => 
   fc.assert(property, { seed: 1 });
 });
 
-it('the longest spell is the one that a search of all starts and ends finds', () => {
+it('the longest degraded period is the one that a search of all starts and ends finds', () => {
   const property = fc.property(sortedPeriods.map(merged), (stalls) => {
-    const spell = new LongestSpell(0);
-    for (const stall of stalls) spell.add(stall);
+    const degraded = new LongestDegradedPeriod(0);
+    for (const stall of stalls) degraded.add(stall);
     const halfFilled = [0, ...stalls.map(({ fromUs }) => fromUs)]
       .flatMap((fromUs) => stalls.map(({ untilUs }) => ({ fromUs, untilUs })))
       .filter((each) => 2 * covered(stalls, each) >= lengthOf(each));
-    expect(lengthOf(spell.longest)).toBe(Math.max(0, ...halfFilled.map(lengthOf)));
+    expect(lengthOf(degraded.longest)).toBe(Math.max(0, ...halfFilled.map(lengthOf)));
   });
   fc.assert(property, { seed: 1 });
 });

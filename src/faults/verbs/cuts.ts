@@ -66,8 +66,8 @@ export const isolate = defineFault({
   modifiers: { clients: { kind: 'flag', about: 'also cuts the links to clients', default: false } },
   drawn: { timed: 2, aimed: 4, entry: (_draws, { target }) => ({ isolate: target }) },
   usually: '{ isolate: any, every: 5s, for: 200ms..2s, keep: majority }',
-  atWorst: ({ offices }) =>
-    offices.map((leaderRole) => `{ isolate: ${leaderRole}, every: 3s, for: 100ms..1s, keep: majority, max: 1 }`),
+  atWorst: ({ leaderRoles }) =>
+    leaderRoles.map((leaderRole) => `{ isolate: ${leaderRole}, every: 3s, for: 100ms..1s, keep: majority, max: 1 }`),
   hit(context, { subject, modifiers }) {
     const { servers, clients } = context.world;
     const target = hitBy(context, subject);

@@ -61,10 +61,10 @@ function extend(incident: OpenIncident, step: Step): void {
   const symptoms = symptomsOf(step, incident);
   addStep(incident, symptoms);
 
-  // The recovery reads `incident.spell`, which `addStep` has just extended.
+  // The recovery reads `incident.degraded`, which `addStep` has just extended.
   const wait = waitForFirstAnswer(symptoms);
   if (wait.unaskedUs !== undefined) incident.unaskedByEnd.set(wait.untilUs, wait.unaskedUs);
-  incident.recovery = withDegradation(longestInterruption(wait, symptoms), incident.spell);
+  incident.recovery = withDegradation(longestInterruption(wait, symptoms), incident.degraded);
 
   // The longest stall comes last, because it reads the new recovery and the outages of this step.
   incident.longestStall = longestStallAfter(symptoms, incident);

@@ -8,7 +8,7 @@ import { SELECTOR_NAMES } from './faults/target.js';
 import type { Reading, Regions } from './topology.js';
 
 /** The nodes and clients that can be assigned to a region. */
-export interface Inhabitants {
+export interface RegionCandidates {
   readonly names: readonly string[];
   /** The members of each fixed role. */
   readonly roles: Readonly<Record<string, readonly string[]>>;
@@ -17,12 +17,12 @@ export interface Inhabitants {
 }
 
 /** Reads the field `regions`: `{ east: [n1, n2], west: [n3, c1] }`. */
-export function readRegions(tree: Tree | null, inhabitants: Inhabitants | null, reading: Reading): Regions {
+export function readRegions(tree: Tree | null, candidates: RegionCandidates | null, reading: Reading): Regions {
   const { problems } = reading;
   const regions = new Map<string, readonly string[]>();
   const homes = new Map<string, string>();
   for (const { key, keySpan, value } of asMap(tree, 'regions', problems)?.entries ?? []) {
-    const taken = [...(inhabitants === null ? [] : [...inhabitants.names, ...inhabitants.taken]), ...SELECTOR_NAMES];
+    const taken = [...(candidates === null ? [] : [...candidates.names, ...candidates.taken]), ...SELECTOR_NAMES];
     if (!/^[a-z][\w-]*$/i.test(key)) {
       problems.error(keySpan, `'${key}' is not a valid region name`, { expected: 'a name such as east or eu-west-1' });
     } else if (taken.includes(key) || key === 'sender' || key === 'receiver') {
@@ -32,7 +32,7 @@ export function readRegions(tree: Tree | null, inhabitants: Inhabitants | null, 
     const items = value.kind === 'list' ? value.items : [value];
     if (items.length === 0)
       problems.error(value.span, `region ${key} is empty`, { expected: 'a list such as [n1, n2, c1]' });
-    const members = items.flatMap((item) => readInhabitant(item, inhabitants, reading).map((name) => ({ name, item })));
+    const members = items.flatMap((item) => readMember(item, candidates, reading).map((name) => ({ name, item })));
     for (const { name, item } of members) {
       const home = homes.get(name);
       if (home !== undefined)
@@ -44,21 +44,21 @@ export function readRegions(tree: Tree | null, inhabitants: Inhabitants | null, 
   return Object.fromEntries(regions);
 }
 
-function readInhabitant(tree: Tree, inhabitants: Inhabitants | null, { problems }: Reading): readonly string[] {
+function readMember(tree: Tree, candidates: RegionCandidates | null, { problems }: Reading): readonly string[] {
   if (tree.kind !== 'scalar' || typeof tree.value !== 'string') {
     problems.error(tree.span, `${described(tree)} is not a node name`, {
       expected: 'a node such as n1, or a client such as c1',
     });
     return [];
   }
-  if (inhabitants === null || inhabitants.names.includes(tree.text)) return [tree.text];
-  if (Object.hasOwn(inhabitants.roles, tree.text)) return inhabitants.roles[tree.text]!;
-  unknownName('node', tree.text, tree.span, [...inhabitants.names, ...Object.keys(inhabitants.roles)], problems);
+  if (candidates === null || candidates.names.includes(tree.text)) return [tree.text];
+  if (Object.hasOwn(candidates.roles, tree.text)) return candidates.roles[tree.text]!;
+  unknownName('node', tree.text, tree.span, [...candidates.names, ...Object.keys(candidates.roles)], problems);
   return [];
 }
 
 /** Adds the clients that no region names to the regions in turn, and such servers to the first region. */
-export function withEverybody(regions: Regions, { names }: Inhabitants, clients: readonly string[]): Regions {
+export function withEverybody(regions: Regions, { names }: RegionCandidates, clients: readonly string[]): Regions {
   const placed = Object.values(regions).flat();
   const unplaced = names.filter((name) => !placed.includes(name));
   const turns = unplaced.filter((name) => clients.includes(name));

@@ -6,7 +6,7 @@ import type { Machine } from './machine.js';
 
 /** Creates the host for a node's next process. */
 export function createHost(machine: Machine, simulation: Simulation, core: Core): LocalHost {
-  const isWrong = machine.releases.some(({ identity, addresses }) => identity !== null || addresses.size > 0);
+  const isWrong = machine.versions.some(({ identity, addresses }) => identity !== null || addresses.size > 0);
   return new (isWrong ? MisconfiguredHost : LocalHost)(machine, simulation, core);
 }
 
@@ -15,9 +15,9 @@ class MisconfiguredHost extends LocalHost {
   private readonly addresses: ReadonlyMap<NodeId, NodeId>;
 
   constructor(machine: Machine, simulation: Simulation, core: Core) {
-    const { id, releases } = machine;
-    super(machine, simulation, core, releases.findLast(({ identity }) => identity !== null)?.identity ?? id);
-    this.addresses = new Map(releases.flatMap(({ addresses }) => [...addresses]));
+    const { id, versions } = machine;
+    super(machine, simulation, core, versions.findLast(({ identity }) => identity !== null)?.identity ?? id);
+    this.addresses = new Map(versions.flatMap(({ addresses }) => [...addresses]));
   }
 
   override send(to: NodeId, message: Message): void {

@@ -1,8 +1,8 @@
 // The recovery is an incident's longest interruption, which need not be the wait for the first answer. `../incidents.ts`
 // states what the histories in the comments have in common.
 
+import type { LongestDegradedPeriod } from '../degraded-period.js';
 import { lengthOf, longestOf, merged, overlapping, type Period, partOf } from '../periods.js';
-import type { LongestSpell } from '../spell.js';
 import type { Symptoms } from './symptoms.js';
 
 /** Returns periods in which the service was interrupted. None of them may start before `recoverySoFar` does. */
@@ -67,9 +67,9 @@ function handoversOfRollout({ step, stalls, recoverySoFar }: Symptoms): readonly
 
 /**
  * A lossy link lets the first write pass, and stalls others from 2 s to 2.2 s and from 2.3 s to 2.5 s. The recovery is
- * the longest *spell* that such stalls fill by half or more, here 500 ms. A spell includes times at which the service
+ * the longest period that such stalls fill by half or more, here 500 ms. That period includes times at which the service
  * works, so it is compared with the interruptions, and not joined to them.
  */
-export function withDegradation(interruption: Period, spell: LongestSpell): Period {
-  return lengthOf(spell.longest) > lengthOf(interruption) ? spell.longest : interruption;
+export function withDegradation(interruption: Period, degraded: LongestDegradedPeriod): Period {
+  return lengthOf(degraded.longest) > lengthOf(interruption) ? degraded.longest : interruption;
 }

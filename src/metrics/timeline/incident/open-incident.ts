@@ -1,8 +1,8 @@
 import type { Microseconds } from '../../../sim/message.js';
 import type { Service } from '../../availability/service.js';
+import { LongestDegradedPeriod } from '../degraded-period.js';
 import type { Disturbances } from '../disturbances.js';
 import { clipped, type Period } from '../periods.js';
-import { LongestSpell } from '../spell.js';
 import type { Step } from './steps.js';
 import type { Symptoms } from './symptoms.js';
 
@@ -13,7 +13,7 @@ export interface OpenIncident {
   readonly steps: Step[];
   readonly outages: Period[];
   /** Receives the abnormal stalls that begin while the service is degraded. */
-  readonly spell: LongestSpell;
+  readonly degraded: LongestDegradedPeriod;
   /** For the end of each wait, the time that it leaves out. This matters only if the recovery has the same end. */
   readonly unaskedByEnd: Map<Microseconds, Microseconds>;
   /** The basis of the sample. Through `lastsUntil`, it also decides which later faults join the incident. */
@@ -32,7 +32,7 @@ export function openIncident(fromUs: Microseconds, service: Service, disturbance
     disturbances,
     steps: [],
     outages: [],
-    spell: new LongestSpell(fromUs),
+    degraded: new LongestDegradedPeriod(fromUs),
     unaskedByEnd: new Map(),
     recovery: empty,
     longestStall: empty,
@@ -44,7 +44,7 @@ export function openIncident(fromUs: Microseconds, service: Service, disturbance
 export function addStep(incident: OpenIncident, { step, abnormal, outages, stalledUntilUs }: Symptoms): void {
   incident.steps.push(step);
   for (const part of clipped(outages, step.fromUs, step.untilUs)) incident.outages.push(part);
-  for (const stall of abnormal) if (stall.fromUs < step.degradedUntilUs) incident.spell.add(stall);
+  for (const stall of abnormal) if (stall.fromUs < step.degradedUntilUs) incident.degraded.add(stall);
   incident.stalledUntilUs = stalledUntilUs;
   incident.downUntilUs = outages.at(-1)?.untilUs ?? incident.downUntilUs;
 }

@@ -40,8 +40,12 @@ export function worst(protocol: ProtocolDefinition, faults: readonly FaultDefini
   const { disk, leaderRole = null, roles = {}, countedRole, lies = {} } = protocol;
   // Random selectors skip auxiliary fixed roles, such as a coordinator or view service.
   const spared = countedRole === undefined ? [] : Object.keys(roles).filter((role) => role !== countedRole);
-  const offices = [...new Set([...(leaderRole === null ? [] : [leaderRole]), ...spared])];
-  const weakPoints = { offices: offices.map(quoted), files: disk.map(quoted), lies: Object.keys(lies).map(quoted) };
+  const leaderRoles = [...new Set([...(leaderRole === null ? [] : [leaderRole]), ...spared])];
+  const weakPoints = {
+    leaderRoles: leaderRoles.map(quoted),
+    files: disk.map(quoted),
+    lies: Object.keys(lies).map(quoted),
+  };
   return survived(protocol, faults).flatMap(({ atWorst }) => atWorst?.(weakPoints) ?? []);
 }
 

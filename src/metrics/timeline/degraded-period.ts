@@ -8,7 +8,7 @@ import { lengthOf, type Period } from './periods.js';
  * The *balance* at a time is the stalled time so far minus all other time. A period qualifies if the balance at its end is
  * at least that at its start, so only starts with a new lowest balance matter.
  */
-export class LongestSpell {
+export class LongestDegradedPeriod {
   longest: Period;
   private readonly starts: { readonly timeUs: Microseconds; readonly balanceUs: number }[];
   private balanceUs = 0;
@@ -29,7 +29,7 @@ export class LongestSpell {
     this.balanceUs += stall.untilUs - fromUs;
     this.reachedUs = stall.untilUs;
     const earliest = firstIndex(starts.length, (index) => starts[index]!.balanceUs <= this.balanceUs);
-    const spell = { fromUs: starts[earliest]!.timeUs, untilUs: stall.untilUs };
-    if (lengthOf(spell) > lengthOf(this.longest)) this.longest = spell;
+    const degraded = { fromUs: starts[earliest]!.timeUs, untilUs: stall.untilUs };
+    if (lengthOf(degraded) > lengthOf(this.longest)) this.longest = degraded;
   }
 }

@@ -2,13 +2,13 @@ import type { NodeId } from '../message.js';
 import type { Program } from '../simulation-plan.js';
 
 /**
- * A deployment that overrides a node's original code or configuration. The release takes effect the next time the
+ * A deployment that overrides a node's original code or configuration. The version takes effect the next time the
  * process starts.
  */
-export interface Release {
-  /** The ID used to roll back this release. */
+export interface DeployedVersion {
+  /** The ID used to roll back this version. */
   readonly deployment: number;
-  /** The protocol options that this release overrides. */
+  /** The protocol options that this version overrides. */
   readonly options: Readonly<Record<string, unknown>>;
   /**
    * The node class with a planted bug (one per fixed role, if the protocol has roles), or null to keep the current
@@ -24,14 +24,14 @@ export interface Release {
 /** Returns the class to instantiate for the next process. */
 export function programOf(
   { node, role }: { readonly node: Program; readonly role: string },
-  releases: readonly Release[],
+  versions: readonly DeployedVersion[],
 ) {
-  const own = releases.findLast(({ program }) => program !== null)?.program ?? node;
+  const own = versions.findLast(({ program }) => program !== null)?.program ?? node;
   return typeof own === 'function' ? own : (own[role] ?? node);
 }
 
-/** Returns the options for the next process. Later releases override earlier ones. */
-export function optionsOf(planned: unknown, releases: readonly Release[]): unknown {
-  if (releases.length === 0) return planned;
-  return Object.assign({}, planned, ...releases.map(({ options }) => options));
+/** Returns the options for the next process. Later versions override earlier ones. */
+export function optionsOf(planned: unknown, versions: readonly DeployedVersion[]): unknown {
+  if (versions.length === 0) return planned;
+  return Object.assign({}, planned, ...versions.map(({ options }) => options));
 }
