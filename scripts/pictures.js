@@ -46,8 +46,8 @@ const pictures = {
   ],
 };
 
-/** The report is not part of the site. This height ends the picture below its figures. */
-const REPORT_WINDOW = { width: 1280, height: 650 };
+/** The report is not part of the site. This height ends the picture below its chart of responses. */
+const REPORT_WINDOW = { width: 1280, height: 544 };
 
 async function pictureOfReport(browser, directory) {
   const file = join(directory, 'report.html');
