@@ -1,6 +1,6 @@
-import { loaderOf } from '../scenario/host-loader.js';
 import type { Override } from '../scenario/load.js';
 import type { ProbedPeriods } from '../scenario/periods/run-length.js';
+import { loaderOf } from '../scenario/plugin-loader.js';
 import type { Registry } from '../scenario/registry.js';
 import { registryWith } from '../scenario/registry-with.js';
 import type { Scenario } from '../scenario/scenario.js';
@@ -58,8 +58,11 @@ export interface Subject extends SubjectOrigin {
 
 export function subjectOf(scenario: Scenario, { source, changes, index }: SubjectOrigin, isUserCode: boolean): Subject {
   const { protocol, variant } = scenario;
-  const host = loaderOf(protocol);
-  const registry = { ...registryWith([protocol], protocol, undefined, host.programsOf?.(scenario)), plugins: [host] };
+  const plugin = loaderOf(protocol);
+  const registry = {
+    ...registryWith([protocol], protocol, undefined, plugin.programsOf?.(scenario)),
+    plugins: [plugin],
+  };
   let document: Document | null = null;
   return {
     source,

@@ -1,5 +1,5 @@
-/** What the nodes of a host can do. The simulator asks for one of these, and never for the kind of a host. */
-export interface HostCapabilities {
+/** What the nodes of a plugin can do. The simulator asks for one of these, and never for the kind of a plugin. */
+export interface Capabilities {
   /** The definition describes the algorithm: it lists the messages, timers, marks and disk keys, and clients know how its nodes answer. */
   readonly isDeclared: boolean;
   /**
@@ -31,7 +31,7 @@ export interface HostCapabilities {
 }
 
 /** The capabilities of node classes. */
-export const NODE_CLASSES: HostCapabilities = {
+export const NODE_CLASSES: Capabilities = {
   isDeclared: true,
   hasProcesses: false,
   runsExecutables: false,

@@ -1,4 +1,4 @@
-// The names under which results list the checks of a host. They apply even if a scenario checks no properties.
+// The names under which results list the checks of a plugin. They apply even if a scenario checks no properties.
 
 /** A program has called a feature that is not simulated. */
 export const NOT_SIMULATED = 'program';

@@ -1,5 +1,5 @@
-import { hostOf } from '../plugin/host-of.js';
-import type { HostPlugin } from '../runner/host-plugin.js';
+import { capabilitiesOf } from '../plugin/capabilities-of.js';
+import type { Plugin } from '../runner/plugin.js';
 import type { ExpectationResult } from '../runner/result.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { printable } from '../text/display.js';
@@ -17,6 +17,6 @@ export function isAssertionResult({ kind, name }: Pick<ExpectationResult, 'kind'
 
 /** Returns a label for the code that the nodes run, which is normally the protocol's name. */
 export function codeLabelOf(protocol: Scenario['protocol']): string {
-  const host: HostPlugin = hostOf(protocol);
-  return host.labelOf?.(protocol) ?? protocol.name;
+  const plugin: Plugin = capabilitiesOf(protocol);
+  return plugin.labelOf?.(protocol) ?? protocol.name;
 }

@@ -1,4 +1,4 @@
-import { hostOf } from '../plugin/host-of.js';
+import { capabilitiesOf } from '../plugin/capabilities-of.js';
 import { clientNames } from '../scenario/client-names.js';
 import { timerPhasesOf } from '../scenario/periods/periods.js';
 import type { LinkRule, Scenario } from '../scenario/scenario.js';
@@ -16,7 +16,7 @@ import { Client, type Contacts } from '../workloads/client.js';
 import { CommandClient } from '../workloads/command-client.js';
 import { MaelstromClient, scheduleOf } from '../workloads/maelstrom/client.js';
 import { OpenClient } from '../workloads/open-client.js';
-import { pluginOf } from './host-plugin.js';
+import { pluginOf } from './plugin.js';
 import { StepClient } from './steps/step-client.js';
 
 /** Builds the simulation of one run: its servers, clients and links. */
@@ -98,7 +98,7 @@ function clientPlans(
     role: 'client',
     plays: regionsOf(scenario, name),
     sendsTimestamps: isDated,
-    isNeverDuplicated: hostOf(protocol).usesDrivers,
+    isNeverDuplicated: capabilitiesOf(protocol).usesDrivers,
     node: index < (clients.stepClients ?? 0) ? StepClient : usual,
     options: {
       ...{ plan: clients, workload, choices, answers, isDated, index, gap, schedule, contacts },

@@ -1,7 +1,7 @@
 // Searches count simulated work instead of time, so that they give the same result on every machine. The unit is one
 // event of a node class, which takes about two microseconds.
 
-import { hostOf } from '../plugin/host-of.js';
+import { capabilitiesOf } from '../plugin/capabilities-of.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 import type { Simulation } from '../sim/simulation.js';
 import type { RunResult } from './result.js';
@@ -18,7 +18,7 @@ const CHEAP_WORK = 150_000;
 /** Returns the work that a simulation has done so far. */
 export function workSoFar({ events, programs }: Simulation, protocol: ProtocolDefinition): number {
   const computed = programs.jobs * JOB_WORK + Math.floor(programs.iterations / ITERATIONS_PER_UNIT);
-  const { start, event } = hostOf(protocol).work;
+  const { start, event } = capabilitiesOf(protocol).work;
   return start + events * event + computed;
 }
 

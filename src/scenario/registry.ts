@@ -2,7 +2,7 @@ import type { FaultDefinition } from '../faults/definition.js';
 import type { Metric } from '../metrics/metric.js';
 import type { GoBuild, ProtocolDefinition } from '../protocols/kit/definition.js';
 import type { WorkloadDefinition } from '../workloads/workload.js';
-import type { HostLoader } from './host-loader.js';
+import type { PluginLoader } from './plugin-loader.js';
 
 /** Information about the file from which a protocol was loaded. */
 export interface CustomFile {
@@ -33,11 +33,11 @@ export interface Registry {
    * started.
    */
   readonly programs?: Programs | undefined;
-  /** @internal The hosts of real programs. Without them, only scenarios of node classes can be loaded. */
-  readonly plugins?: readonly HostLoader[];
+  /** @internal The plugins of real programs. Without them, only scenarios of node classes can be loaded. */
+  readonly plugins?: readonly PluginLoader[];
 }
 
-/** The information needed to validate a scenario that runs external programs. The host of servers adds a field. */
+/** The information needed to validate a scenario that runs external programs. The plugin of servers adds a field. */
 export interface Programs {
   readonly protocol: ProtocolDefinition;
   /** Returns the definition to use instead of `protocol` if the nodes run this command, or null. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { defaultRegistry, defineAsync, defineProtocol, loadScenarios, Node, runSeed } from '../../src/api/index.js';
-import { hostOf } from '../../src/plugin/host-of.js';
+import { capabilitiesOf } from '../../src/plugin/capabilities-of.js';
 import { asyncPlugin } from '../../src/programs/plugins/async.js';
 import { externalPlugin } from '../../src/programs/plugins/external.js';
 import { serverPlugin } from '../../src/programs/plugins/server.js';
@@ -34,7 +34,7 @@ it.each([
   ['defineAsync', defineAsync({ name: 'store', about: 'A store.', main: './store.js' }), asyncPlugin],
 ])('a definition selects its host with %s, and a copy keeps that host', (_, custom, plugin) => {
   const { protocol } = load('{ use: ./a.js }', { custom }).scenarios[0]!;
-  expect(hostOf({ ...protocol, name: 'copy' })).toBe(plugin);
+  expect(capabilitiesOf({ ...protocol, name: 'copy' })).toBe(plugin);
 });
 
 it.each([
@@ -43,7 +43,7 @@ it.each([
 ])("'speaks: %s' selects the host of a definition without goBuild", (speaks, plugin) => {
   const programs = programsWith({ ...idle, runsPrograms: true });
   const { protocol } = load(`{ run: ./server, speaks: ${speaks} }`, { programs }).scenarios[0]!;
-  expect(hostOf(protocol)).toBe(plugin);
+  expect(capabilitiesOf(protocol)).toBe(plugin);
 });
 
 it.each([

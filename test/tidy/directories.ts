@@ -139,23 +139,23 @@ export function checkImports({ path, text }: Source): readonly Finding[] {
   return findings;
 }
 
-/** The released fields with which a definition selects its host, except where they are declared and validated. */
-const HOST_FIELD = /\b(runsPrograms|goBuild|asyncPrograms)\b(?!\?: |: rules\.)/g;
-/** The only constant for a host that the simulator can import. */
-const HOST_CONSTANT = /\bNODE_CLASSES\b/g;
+/** The released fields with which a definition selects its plugin, except where they are declared and validated. */
+const PLUGIN_FIELD = /\b(runsPrograms|goBuild|asyncPrograms)\b(?!\?: |: rules\.)/g;
+/** The only constant for a plugin that the simulator can import. */
+const PLUGIN_CONSTANT = /\bNODE_CLASSES\b/g;
 
-/** Reports code in the simulator that finds out which host it has. A host has no name, so these are the only ways. */
-export function checkHostKinds({ path, text }: Source): readonly Finding[] {
+/** Reports code in the simulator that finds out which plugin it has. A plugin has no name, so these are the only ways. */
+export function checkPluginKinds({ path, text }: Source): readonly Finding[] {
   const directory = directoryOf(path);
   if (!simulator.includes(directory)) return [];
   const code = blank(text, { strings: 'keep' });
-  const patterns = directory === 'plugin' ? [HOST_FIELD] : [HOST_FIELD, HOST_CONSTANT];
+  const patterns = directory === 'plugin' ? [PLUGIN_FIELD] : [PLUGIN_FIELD, PLUGIN_CONSTANT];
   return patterns
     .flatMap((pattern) => [...code.matchAll(pattern)])
     .map((match) => ({
       path,
       line: lineAt(text, match.index),
-      advice: `instead of ${match[0]}, use a capability or a method of the host (src/runner/host-plugin.ts)`,
+      advice: `instead of ${match[0]}, use a capability or a method of the plugin (src/runner/plugin.ts)`,
     }));
 }
 

@@ -65,7 +65,7 @@ export function advisePrograms(path: string, target: string, typeOnly: boolean):
   return `${from}/ must not import ${to}/: move what both need further down`;
 }
 
-/** Whether a file belongs to a host, which may name faults as a protocol does. */
-export function isHostCode(path: string): boolean {
+/** Whether a file belongs to a plugin, which may name faults as a protocol does. */
+export function isPluginCode(path: string): boolean {
   return directoryOf(path) === 'programs' && !/^programs\/(scenario|checks|plugins|report)$/.test(folderOf(path));
 }

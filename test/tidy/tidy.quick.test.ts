@@ -7,7 +7,7 @@ import { metricsOf } from '../../src/metrics/registry.js';
 import { reporters } from '../../src/report/index.js';
 import { version } from '../../src/version.js';
 import { checkBans, checkLength, checkModuleState, checkNodeImports } from './bans.js';
-import { checkHostKinds, checkImports, isBelow, table } from './directories.js';
+import { checkImports, checkPluginKinds, isBelow, table } from './directories.js';
 import { checkNames, type Vocabulary } from './names.js';
 import { checkPhrases } from './phrases.js';
 import { checkQuantities } from './quantities.js';
@@ -69,7 +69,7 @@ const metricNames: Vocabulary = {
 describe('the sources', () => {
   it.each<[string, Rule]>([
     ['import only what stands below them', checkImports],
-    ['do not ask for the kind of a host in the simulator', checkHostKinds],
+    ['do not ask for the kind of a plugin in the simulator', checkPluginKinds],
     ['use no banned name', checkBans],
     ['do not read their own messages', checkPhrases],
     ['format quantities only in src/text', checkQuantities],
@@ -280,11 +280,11 @@ describe('the rule about the kinds of host', () => {
     ['src/runner/a.ts', "if (protocol.goBuild === 'sockets') return;", 1],
     ['src/metrics/a.ts', 'const { runsPrograms: isProgram } = protocol;', 1],
     ['src/report/a.ts', "if ('asyncPrograms' in protocol) return;", 1],
-    ['src/scenario/a.ts', 'if (hostOf(protocol) === NODE_CLASSES) return;', 1],
+    ['src/scenario/a.ts', 'if (capabilitiesOf(protocol) === NODE_CLASSES) return;', 1],
     ['src/protocols/kit/a.ts', 'interface A { readonly runsPrograms?: boolean }', 0],
     ['src/programs/plugins/a.ts', 'if (protocol.runsPrograms) return;', 0],
   ])('in %s: %s has %i findings', (path, text, count) => {
-    expect(checkHostKinds({ path, text })).toHaveLength(count);
+    expect(checkPluginKinds({ path, text })).toHaveLength(count);
   });
 });
 

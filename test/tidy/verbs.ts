@@ -1,5 +1,5 @@
 import { faults } from '../../src/faults/registry.js';
-import { isHostCode } from './programs.js';
+import { isPluginCode } from './programs.js';
 import { blank, directoryOf, type Finding, lineAt, type Source } from './source.js';
 
 /** The files that describe observations of nodes. */
@@ -53,7 +53,8 @@ const homonyms: Readonly<Record<string, readonly string[]>> = {
  * treatment. Protocols are exempt, because they list the faults that they tolerate.
  */
 export function checkVerbs({ path, text }: Source): readonly Finding[] {
-  if (['faults', 'protocols'].includes(directoryOf(path)) || isHostCode(path) || suggestions.includes(path)) return [];
+  if (['faults', 'protocols'].includes(directoryOf(path)) || isPluginCode(path) || suggestions.includes(path))
+    return [];
   const code = blank(text, { strings: 'keep' });
   const lines = code.split('\n');
   return faults.flatMap(({ verb }) =>

@@ -13,7 +13,7 @@ import { programs } from '../../programs/external/index.js';
 import { type Language, languages } from '../../programs/external/node/languages.js';
 import { problemWithPlatform as problemWithExternalPrograms } from '../../programs/external/node/programs.js';
 import { problemWithPlatform as problemWithNativePrograms } from '../../programs/native/node/native-programs.js';
-import { hosted } from '../../programs/plugins/index.js';
+import { withOwnPlugin } from '../../programs/plugins/index.js';
 import type { SystemDefinition } from '../../programs/systems/definition.js';
 import { bundledFolder, bundledSystems, readSystemFolder } from '../../programs/systems/node/folders.js';
 import { quoted } from '../../report/index.js';
@@ -109,7 +109,7 @@ function newProgram(name: string, language: string, directory: string): ExitCode
           /^scenario: .*/,
           `scenario: ${name}`,
         )
-      : starterScenario(name, hosted(programs(startsNone)), chosen.run, editorSchema(scenario));
+      : starterScenario(name, withOwnPlugin(programs(startsNone)), chosen.run, editorSchema(scenario));
   writeNewFile(scenario, starter);
   if (chosen !== TYPESCRIPT) warnOfPlatform(problemWithExternalPrograms());
   const steps = [

@@ -34,7 +34,7 @@ import type { TracePart } from '../../report/traces/trace-format.js';
 import { isWorkedExample, type TraceSetting } from '../../report/traces/trace-setting.js';
 import type { RunViolation, TraceRow } from '../../runner/result.js';
 import { resultOfSeed } from '../../runner/sweep/sweep.js';
-import { loaderOf } from '../../scenario/host-loader.js';
+import { loaderOf } from '../../scenario/plugin-loader.js';
 import type { Scenario } from '../../scenario/scenario.js';
 
 interface ReplayFlags extends ReplayOptions, GlobalFlags {
@@ -205,12 +205,12 @@ function inspectionFlagOf(flags: ReplayFlags): string | undefined {
 }
 
 function checkInspection({ stacks, export: files, core }: ReplayFlags, scenario: Scenario): void {
-  const host = loaderOf(scenario.protocol);
+  const plugin = loaderOf(scenario.protocol);
   if (stacks && !hasStacks(scenario))
     throw new UsageError("--stacks needs a protocol with 'main' or 'speaks: sockets'.");
-  if (files !== undefined && host.files === 'never')
+  if (files !== undefined && plugin.files === 'never')
     throw new UsageError("--export needs a protocol with 'main' or 'run', because only programs have files.");
-  if (core !== undefined && host.runsNativePrograms === undefined)
+  if (core !== undefined && plugin.runsNativePrograms === undefined)
     throw new UsageError('--core needs a scenario with native programs.');
 }
 

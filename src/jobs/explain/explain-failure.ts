@@ -1,4 +1,4 @@
-import { hostOf } from '../../plugin/host-of.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import { fileWindowsIn } from '../../programs/report/find-windows.js';
 import { notationOf } from '../../report/counterexample/notation.js';
 import { diagnose } from '../../report/index.js';
@@ -41,7 +41,7 @@ export const explainJob: Job<Failure & { readonly strict: boolean }, Explanation
   // A test that fails when a timer expires may have given up on a deadlocked server.
   const mayHaveTimedOut =
     kind === 'error' &&
-    hostOf(scenario.protocol).runsExecutables &&
+    capabilitiesOf(scenario.protocol).runsExecutables &&
     trace.some((row) => row.kind === 'timeout' && row.timeUs === atUs && first.violation.nodes.includes(row.node!));
   const needsStacks = (kind === 'liveness' || mayHaveTimedOut) && hasStacks(scenario);
   const all = needsStacks ? yield* stacksAt(scenario, first.seed, strict, atUs) : undefined;

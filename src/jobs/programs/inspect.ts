@@ -1,4 +1,4 @@
-import { hostOf } from '../../plugin/host-of.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import type { Inspection, NodeStacks } from '../../report/results/inspection.js';
 import { SteppedRun } from '../../runner/stepped-run.js';
 import type { Interruptible } from '../../runner/turns.js';
@@ -46,7 +46,7 @@ export function inspectJob(write: WriteEntries): Job<InspectInput, never, Inspec
 
 /** Whether a scenario has programs that can say where they wait. */
 export function hasStacks({ protocol }: Scenario): boolean {
-  return hostOf(protocol).hasTests;
+  return capabilitiesOf(protocol).hasTests;
 }
 
 /** Runs one seed up to a time, and returns where its programs wait. */

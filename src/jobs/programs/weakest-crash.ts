@@ -2,7 +2,7 @@
 import { faultNamed } from '../../faults/traits.js';
 import { crash, restart } from '../../faults/verbs/crash.js';
 import { kill } from '../../faults/verbs/terminate.js';
-import { hostOf } from '../../plugin/host-of.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import { PROCESS_OPTION, type ProcessOptions } from '../../programs/shared/process-options.js';
 import { fileRecordOf } from '../../report/processes/file-records.js';
 import type { WeakestCrash } from '../../report/results/shrinking.js';
@@ -36,7 +36,8 @@ export function* findWeakestCrash(
   const trace = record?.trace ?? [];
   const hasFiles = trace.some(({ name, entry }) => fileRecordOf(name, entry) !== null);
   // A costly program is usually a third party's, which may keep its state in memory by design.
-  if (wanted === undefined || hostOf(protocol).files !== 'always' || (!hasFiles && isCheap(result))) return null;
+  if (wanted === undefined || capabilitiesOf(protocol).files !== 'always' || (!hasFiles && isCheap(result)))
+    return null;
   if (!result.faults.some(({ verb, startUs }) => POWER_FAILURES.includes(verb) && startUs <= wanted.atUs)) return null;
   const trial = new Trial({ wanted, strict, registry, file });
   function* rerun(candidate: Document): Interruptible<Rerun> {

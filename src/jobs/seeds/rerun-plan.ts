@@ -1,5 +1,5 @@
 // Some checks repeat a seed. They are too slow for every seed, so they cover the first positions of a sweep.
-import { hostOf } from '../../plugin/host-of.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import { coversPhases, SHIFTS, shiftsOfOneSeed } from '../../runner/reruns/shift.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
@@ -64,7 +64,7 @@ function defaultDeterminismCheck({ scenario, seeds, isUserCode }: PlannedSweep):
   // Runs in real time are not expected to be deterministic, and confined programs always are.
   if (protocol.keepsRealTime?.(options) || protocol.confinesPrograms?.()) return [];
   // External programs often depend on the wall clock, threads or hash order. Other code rarely diverges.
-  if (hostOf(protocol).reachesRealWorld) return [{ kind: 'determinism', isRequired: true }];
+  if (capabilitiesOf(protocol).reachesRealWorld) return [{ kind: 'determinism', isRequired: true }];
   const isLong = countSeeds(seeds.whole ?? seeds.ranges) >= SEEDS_FOR_A_SPOT_CHECK;
   return isUserCode && isLong ? [{ kind: 'determinism', isRequired: false }] : [];
 }

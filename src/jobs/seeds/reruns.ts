@@ -1,5 +1,5 @@
 import { type Divergence, findDivergenceInTurns } from '../../runner/checks/determinism.js';
-import { pluginOf } from '../../runner/host-plugin.js';
+import { pluginOf } from '../../runner/plugin.js';
 import { runShifted } from '../../runner/reruns/shift.js';
 import type { RunResult, RunViolation } from '../../runner/result.js';
 import { runSeedInterruptibly } from '../../runner/run.js';

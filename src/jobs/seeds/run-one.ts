@@ -1,4 +1,4 @@
-import { hostOf } from '../../plugin/host-of.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import { runSeedInterruptibly, type SeedRun } from '../../runner/run.js';
 import type { Interruptible } from '../../runner/turns.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -28,7 +28,9 @@ export function* runOne(
   warn?: (message: string) => void,
 ): Interruptible<SeedOutcome> {
   const observer =
-    warn && hostOf(scenario.protocol).runsExecutables ? (world: World) => new ChatterWatch(world, warn) : undefined;
+    warn && capabilitiesOf(scenario.protocol).runsExecutables
+      ? (world: World) => new ChatterWatch(world, warn)
+      : undefined;
   const options = { strict, hashPayloads: strict, record, withoutMetrics, awaitsRepairs, observer };
   const { result: ran, record: recorded } = yield* runSeedInterruptibly(scenario, seed, options);
   const result = { ...ran, violations: ran.violations.map((violation) => ({ ...violation, status: {} })) };

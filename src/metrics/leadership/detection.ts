@@ -1,4 +1,4 @@
-import { hostOf } from '../../plugin/host-of.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import type { Microseconds } from '../../sim/message.js';
 import { defineMetrics, type MeasuredRun, type MetricsContext, type Sample, timeSample } from '../metric.js';
 import { detectorsOf, mayBeDetector } from '../protocol/is-detector.js';
@@ -22,7 +22,7 @@ export const detection = defineMetrics(
       revision: 5,
       words: ['detection', 'detect', 'suspicion', 'mttd'],
       appliesTo: (protocol) =>
-        (protocol.leaderRole !== null && hostOf(protocol).isDeclared) ||
+        (protocol.leaderRole !== null && capabilitiesOf(protocol).isDeclared) ||
         mayBeDetector(protocol) ||
         protocol.observes?.includes('role') === true,
       afterFault: { about: () => 'failure noticed', ifCensored: UNDETECTED },

@@ -1,5 +1,5 @@
 // The roles of real servers come from patterns for their logs, which another version of the product may not match.
-import { hostOf } from '../../plugin/host-of.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import type { MeasuredProtocol, MeasuredRun } from '../metric.js';
 import { overlapping } from '../timeline/periods.js';
 import { firstAnswerAmong } from '../timeline/probes.js';
@@ -8,7 +8,7 @@ import type { Vacancy } from '../timeline/vacancies.js';
 
 /** The vacancies without a reported successor in which a write began and succeeded while the leader was not running. */
 export function unloggedFailovers(run: MeasuredRun, protocol: MeasuredProtocol): readonly Vacancy[] {
-  if (!hostOf(protocol).readsLogs) return [];
+  if (!capabilitiesOf(protocol).readsLogs) return [];
   const { vacancies, timeline, service } = run;
   const writes = service.answered.filter((each) => each.outcome === 'ok' && service.rule.isWrite(each));
   const leaders = [...new Set(vacancies.map(({ leader }) => leader.node))];

@@ -1,4 +1,4 @@
-import { hostOf } from '../../plugin/host-of.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { Message, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
@@ -68,7 +68,7 @@ export class MessageCount implements Listener {
     const { isHeartbeat, blocksInSyncs } = protocol;
     this.servers = world.servers.length;
     this.isHeartbeat = isHeartbeat ?? null;
-    this.countsEverySync = hostOf(protocol).requestsSyncs || blocksInSyncs === true;
+    this.countsEverySync = capabilitiesOf(protocol).requestsSyncs || blocksInSyncs === true;
   }
 
   onSend(from: NodeId, to: NodeId, message: Message, type = message.type): void {

@@ -1,13 +1,16 @@
 import { canonicalText, isArray } from '../../models/json.js';
 import type { Json } from '../../models/model.js';
-import { hostOf } from '../../plugin/host-of.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { Observations } from '../../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 import { defineMetrics, type MeasuredProtocol, type MetricsContext } from '../metric.js';
 
-const forPrograms = { appliesTo: (protocol: MeasuredProtocol) => hostOf(protocol).runsExecutables, isDetail: true };
+const forPrograms = {
+  appliesTo: (protocol: MeasuredProtocol) => capabilitiesOf(protocol).runsExecutables,
+  isDetail: true,
+};
 
 export const maelstromNames = { messages: 'msgs-per-op', stableLatency: 'stable-latency', okFraction: 'ok-fraction' };
 

@@ -7,7 +7,7 @@ import { OutputError } from '../../environment/write-all.js';
 import type { Subject } from '../../jobs/subject.js';
 import { storedNamesOf } from '../../migrations/names.js';
 import { UsageError } from '../../options/usage-error.js';
-import { hostOf } from '../../plugin/host-of.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import type { Document } from '../../scenario/text/document.js';
 import { commandVerdict } from '../../verdicts/verdicts.js';
@@ -60,7 +60,7 @@ export class Corpus {
 
   /** The output directory gets only the artifacts of executables, because an artifact also identifies their versions. */
   accepts({ scenario, source }: Subject): boolean {
-    return this.isRequested || !hostOf(scenario.protocol).runsExecutables || this.holds(source.file);
+    return this.isRequested || !capabilitiesOf(scenario.protocol).runsExecutables || this.holds(source.file);
   }
 
   pathOf(name: string): string {

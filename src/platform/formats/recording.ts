@@ -2,7 +2,7 @@ import { gzipSync } from 'node:zlib';
 import { withoutHome } from '../../environment/home.js';
 import { SHORTEN_RUN, tooLongForPage } from '../../jobs/record.js';
 import { UsageError } from '../../options/usage-error.js';
-import { hostOf } from '../../plugin/host-of.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import { shownPeriodsOf } from '../../report/measured-periods.js';
 import type { Order, ScheduleFile } from '../../report/page/opening.js';
 import { outcomeOfSchedule, outcomeOfSeed } from '../../report/page/outcome.js';
@@ -34,7 +34,7 @@ export function recordingOf(
   schedule?: ScheduleFile,
 ): string {
   const { name, leaderRole, isDetector, replicatedLog, marks } = scenario.protocol;
-  const { runsExecutables } = hostOf(scenario.protocol);
+  const { runsExecutables } = capabilitiesOf(scenario.protocol);
   const checked = resultOfSeed(scenario, result);
   const run: RecordedRun = {
     setting: {
@@ -56,7 +56,7 @@ export function recordingOf(
     regions: scenario.regions ?? {},
     endUs: Math.max(result.virtualTimeUs, record!.trace.at(-1)?.timeUs ?? 0),
   };
-  // In real time, the host polls each program every millisecond. Omit these polls, because they are not events of the
+  // In real time, the plugin polls each program every millisecond. Omit these polls, because they are not events of the
   // program.
   const trace = record!.trace.filter(({ kind, timer }) => !(runsExecutables && kind === 'timeout' && timer === 'Look'));
   return pack(run, trace, SHORTEN_RUN);

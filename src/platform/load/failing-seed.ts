@@ -3,7 +3,7 @@ import { dirname, resolve } from 'node:path';
 import { parseSeed } from '../../jobs/seeds/seeds.js';
 import type { Changes, Subject } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
-import { hostOf } from '../../plugin/host-of.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import { restoredRecord, reusableSearchPath } from '../../programs/native/node/recorded-path.js';
 import { changedBinaries, changedMachine } from '../../programs/wasm/node/binaries.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -90,7 +90,7 @@ async function runOfArtifact(file: string, options: SeedChoice, command: string)
   };
   const subject = onlySubject(await selectScenarios(source, stored, options), command);
   const { protocol } = subject.scenario;
-  if (hostOf(protocol).runsExecutables && !existsSync(source.file))
+  if (capabilitiesOf(protocol).runsExecutables && !existsSync(source.file))
     options.onWarning?.(
       `note: ${resolve(source.file)} does not exist, so its programs may be missing too. ` +
         `Run this command in the directory that has ${artifact.source.file}.`,

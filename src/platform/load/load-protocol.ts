@@ -29,7 +29,7 @@ async function load(path: string, scenario: string): Promise<ProtocolDefinition>
   try {
     const definition = await loadCustomProtocol(path, scenario);
     return definesPrograms(definition)
-      ? (await import('../../programs/plugins/index.js')).hosted(definition)
+      ? (await import('../../programs/plugins/index.js')).withOwnPlugin(definition)
       : definition;
   } catch (error) {
     if (error instanceof CustomProtocolError) throw new UsageError(error.message);

@@ -3,7 +3,7 @@ import { forwardSlashes } from '../../environment/files.js';
 import { atLeastOne } from '../../jobs/seeds/seeds.js';
 import { shrunkDocument } from '../../jobs/shrink/shrink-job.js';
 import type { Subject } from '../../jobs/subject.js';
-import { hostOf } from '../../plugin/host-of.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import { asyncProgramsOf } from '../../programs/scenario/named-programs.js';
 import { shrunkComment, shrunkLines } from '../../report/counterexample/shrunk.js';
 import type { Shrunk, StopName } from '../../report/results/shrinking.js';
@@ -112,7 +112,9 @@ async function search(
   pool: WorkerPool,
   { maxRuns: given, timeBudget, signal, onProgress, isBudgeted, stop: wanted }: ShrinkRunOptions,
 ): Promise<Pick<ShrinkResult, 'stopped' | 'lost'> & { readonly best: Shrunk | null }> {
-  const usual = hostOf(subject.scenario.protocol).runsExecutables ? DEFAULT_RUNS.programs : DEFAULT_RUNS.inProcess;
+  const usual = capabilitiesOf(subject.scenario.protocol).runsExecutables
+    ? DEFAULT_RUNS.programs
+    : DEFAULT_RUNS.inProcess;
   const maxRuns = atLeastOne(String(given ?? usual), '--max-runs');
   const budgetMs = budgetMsOf(timeBudget);
   const budget = new Stop(undefined, budgetMs);
@@ -151,7 +153,7 @@ export function movedTo(output: string, document: Document, { source, scenario }
     const path = forwardSlashes(relative(dirname(resolve(output)), resolve(dirname(source.file), file)));
     return /^\.\.?(\/|$)/.test(path) ? path : `./${path}`;
   };
-  if (hostOf(scenario.protocol).runsExecutables) {
+  if (capabilitiesOf(scenario.protocol).runsExecutables) {
     const { directory: before = '.', ...fields } = document;
     const directory = moved(String(before));
     return directory === './' ? fields : { scenario: fields.scenario, directory, ...fields };

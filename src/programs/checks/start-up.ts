@@ -1,8 +1,8 @@
 // The start-up precedes time 0. It lasts until every node that starts first has reached the mark `ready`.
 
 import type { RunawayGuard } from '../../runner/checks/runaway-guard.js';
-import type { StartUpPhase } from '../../runner/host-plugin.js';
 import type { ObservedRun } from '../../runner/observed-run.js';
+import type { StartUpPhase } from '../../runner/plugin.js';
 import type { SeedFact } from '../../runner/verdict/seed-facts.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { ServerPlan } from '../../scenario/sections/topology.js';

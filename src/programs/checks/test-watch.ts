@@ -1,7 +1,7 @@
+import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import { TESTS } from '../../plugin/check-names.js';
-import { hostOf } from '../../plugin/host-of.js';
 import { whyUnfinished } from '../../runner/checks/unfinished-test.js';
-import type { RunContext } from '../../runner/host-plugin.js';
+import type { RunContext } from '../../runner/plugin.js';
 import type { ProgramEnd, RunResult } from '../../runner/run-result.js';
 import { gapIn } from './gaps.js';
 import { LeftoverWork } from './leftover-work.js';
@@ -28,7 +28,7 @@ export class TestWatch {
     const { scenario, checker } = this.context;
     const simulation = this.context.simulation();
     for (const why of simulation.serviceManager.describeStuck()) checker.report(incompleteRun(why));
-    if (hostOf(scenario.protocol).hasTests) reportSilentSdks(simulation);
+    if (capabilitiesOf(scenario.protocol).hasTests) reportSilentSdks(simulation);
     const ticking = simulation.servers
       .filter((id) => this.leftovers.isOnlyTicking(id))
       .map((id) => simulation.nameOf(id));

@@ -1,9 +1,9 @@
-// A seed passes only if its tests finished. Hosts say how far each program has got, and this file decides what follows.
+// A seed passes only if its tests finished. Plugins say how far each program has got, and this file decides what follows.
 
 import type { Episode } from '../../faults/episode.js';
 import type { FaultWatcher } from '../../faults/injector.js';
 import { faultOf } from '../../faults/traits.js';
-import { hostOf } from '../../plugin/host-of.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import type { FaultEpisode, ProgramEnd } from '../../runner/run-result.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Listener } from '../../sim/listening/listener.js';
@@ -64,7 +64,7 @@ export function isReplacedByPeer({ role, endedBy }: ProgramEnd, all: readonly Pr
 /** Without `run.tests`, a program may be a test until it accepts requests. */
 export function mayBeTest({ nodes, run, protocol }: Scenario, simulation: Simulation, id: NodeId): boolean {
   if (run.tests) return run.tests.includes(nodes[id]?.role ?? 'node');
-  const { hasTests, runsExecutables } = hostOf(protocol);
+  const { hasTests, runsExecutables } = capabilitiesOf(protocol);
   if (!hasTests || simulation.programs.servers.has(id)) return false;
   // Only an executable can report its progress inside a handler, where a trigger fires.
   return !runsExecutables || simulation.programsOf(id)[0]?.progress().kind !== 'server';

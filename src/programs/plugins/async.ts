@@ -1,5 +1,5 @@
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
-import type { HostPlugin } from '../../runner/host-plugin.js';
+import type { Plugin } from '../../runner/plugin.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { serverPlans } from '../../scenario/server-plans.js';
 import type { NodePlan } from '../../sim/simulation-plan.js';
@@ -12,8 +12,8 @@ import { readTests } from '../scenario/roles.js';
 import { ASYNC_PROGRAMS } from '../shared/capabilities.js';
 import { forAllPrograms } from './common.js';
 
-/** The host of `protocol: { main }` and of `defineAsync`. */
-export const asyncPlugin: HostPlugin = {
+/** The plugin of `protocol: { main }` and of `defineAsync`. */
+export const asyncPlugin: Plugin = {
   ...ASYNC_PROGRAMS,
   ...forAllPrograms,
   isSelectedBy: ({ asyncPrograms, runsPrograms }) => asyncPrograms !== undefined && !runsPrograms,

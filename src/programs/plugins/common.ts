@@ -1,5 +1,5 @@
 // What the plugins of several kinds of program have in common.
-import type { HostPlugin } from '../../runner/host-plugin.js';
+import type { Plugin } from '../../runner/plugin.js';
 import type { Programs } from '../../scenario/registry.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { ProgramRun } from '../checks/program-run.js';
@@ -14,7 +14,7 @@ export const forAllPrograms = {
     const lines = protocol.observes === undefined ? null : linesForMetric(metric);
     return lines === null ? usual : `${usual}; ${lines}`;
   },
-} satisfies Partial<HostPlugin>;
+} satisfies Partial<Plugin>;
 
 export const UNCONFINED_PROGRAM =
   'The program depends on something besides its messages and its seed, such as a clock, threads, ' +

@@ -1,10 +1,10 @@
-import type { HostPlugin } from '../../runner/host-plugin.js';
+import type { Plugin } from '../../runner/plugin.js';
 import { namesProgram, readProgramOptions, readPrograms } from '../scenario/external.js';
 import { EXTERNAL_PROGRAMS } from '../shared/capabilities.js';
 import { checkedProgramsOf, forAllPrograms, UNCONFINED_PROGRAM } from './common.js';
 
-/** The host of `speaks: maelstrom`. It also reports a `speaks` that is missing or unknown. */
-export const externalPlugin: HostPlugin = {
+/** The plugin of `speaks: maelstrom`. It also reports a `speaks` that is missing or unknown. */
+export const externalPlugin: Plugin = {
   ...EXTERNAL_PROGRAMS,
   ...forAllPrograms,
   isSelectedBy: ({ runsPrograms }) => Boolean(runsPrograms),

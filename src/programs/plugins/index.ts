@@ -1,20 +1,20 @@
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
-import type { HostPlugin } from '../../runner/host-plugin.js';
-import { withSelectedHost } from '../../scenario/host-loader.js';
+import type { Plugin } from '../../runner/plugin.js';
+import { withSelectedPlugin } from '../../scenario/plugin-loader.js';
 import type { Registry } from '../../scenario/registry.js';
 import { asyncPlugin } from './async.js';
 import { externalPlugin } from './external.js';
 import { serverPlugin } from './server.js';
 
 /** The first plugin that accepts a section `protocol` or a definition gets it. */
-const plugins: readonly HostPlugin[] = [asyncPlugin, serverPlugin, externalPlugin];
+const plugins: readonly Plugin[] = [asyncPlugin, serverPlugin, externalPlugin];
 
 /** Lets a registry load the scenarios of real programs. */
 export function withPlugins(registry: Registry): Registry {
   return { ...registry, plugins };
 }
 
-/** Gives a definition its host, for use outside a loaded scenario. */
-export function hosted(definition: ProtocolDefinition): ProtocolDefinition {
-  return withSelectedHost(definition, plugins);
+/** Gives a definition its plugin, for use outside a loaded scenario. */
+export function withOwnPlugin(definition: ProtocolDefinition): ProtocolDefinition {
+  return withSelectedPlugin(definition, plugins);
 }

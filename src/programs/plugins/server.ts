@@ -1,5 +1,5 @@
-import { withHost } from '../../plugin/host-of.js';
-import type { HostPlugin } from '../../runner/host-plugin.js';
+import { withPlugin } from '../../plugin/capabilities-of.js';
+import type { Plugin } from '../../runner/plugin.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { ProtocolChoice, Reading } from '../../scenario/sections/topology.js';
 import { type MapTree, textOf, valueAt } from '../../scenario/text/tree.js';
@@ -17,8 +17,8 @@ const UNCONFINED_NATIVE_PROGRAM =
   'A native program may have executed RDRAND or RDSEED, which splitbrain cannot intercept. ' +
   'Make it use getrandom or /dev/urandom instead. A real file that changed between the runs has the same effect.';
 
-/** The host of `speaks: sockets` and of `system`: native programs, Go servers, and the async programs beside them. */
-export const serverPlugin: HostPlugin = {
+/** The plugin of `speaks: sockets` and of `system`: native programs, Go servers, and the async programs beside them. */
+export const serverPlugin: Plugin = {
   ...SERVERS,
   ...forAllPrograms,
   // Only a definition that a user has written by hand relies on these released fields.
@@ -45,7 +45,7 @@ function readProtocol(protocol: MapTree, root: MapTree, reading: Reading): Proto
   }
   const choice = readServers(protocol, root, support, reading);
   // A user's own `ServerSupport` may define node classes that stand in for the servers.
-  return choice?.protocol.runsPrograms ? { ...choice, protocol: withHost(choice.protocol, serverPlugin) } : choice;
+  return choice?.protocol.runsPrograms ? { ...choice, protocol: withPlugin(choice.protocol, serverPlugin) } : choice;
 }
 
 function howToGetSamples(metric: string, scenario: Scenario, usual: string): string {

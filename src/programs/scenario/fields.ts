@@ -196,7 +196,7 @@ export const ASYNC_FIELDS = {
   },
 } as const satisfies Shapes;
 
-/** The host of external programs adds its own options to these fields. */
+/** The plugin of external programs adds its own options to these fields. */
 export const MAELSTROM_PROGRAM_FIELDS = {
   speaks,
   run: { ...NODE_FIELDS.run, about: 'an executable or a Go package that speaks Maelstrom, and its arguments' },

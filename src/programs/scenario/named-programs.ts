@@ -1,5 +1,5 @@
 // Finds the programs that a scenario names, which must be loaded before the scenario can be validated. Every scenario is
-// searched, so this file imports no host.
+// searched, so this file imports no plugin.
 import type { AsyncPrograms, ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { type Override, rootField } from '../../scenario/load.js';
 import { Problems } from '../../scenario/text/problem.js';

@@ -12,7 +12,7 @@ export interface ServerSupport {
   problemWithProgram(path: string, target?: GoTarget): string | null;
   problemWithFile(path: string): string | null;
   problemWithMount?(path: string): string | null;
-  /** Whether a program that has been loaded runs on the native host. */
+  /** Whether a program that has been loaded runs on the native plugin. */
   isNative?(path: string, target?: GoTarget): boolean;
   /** Whether a program that has been loaded is a Go package. */
   isGoPackage?(path: string): boolean;

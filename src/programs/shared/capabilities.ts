@@ -1,12 +1,12 @@
 // What each kind of program can do, as it differs from node classes.
-import { type HostCapabilities, NODE_CLASSES } from '../../plugin/capabilities.js';
+import { type Capabilities, NODE_CLASSES } from '../../plugin/capabilities.js';
 
-const PROGRAMS: HostCapabilities = { ...NODE_CLASSES, isDeclared: false, hasProcesses: true };
+const PROGRAMS: Capabilities = { ...NODE_CLASSES, isDeclared: false, hasProcesses: true };
 
 /** An executable makes system calls, and computes without anything counting its steps. */
-const EXECUTABLES: HostCapabilities = { ...PROGRAMS, runsExecutables: true, work: { start: 150_000, event: 70 } };
+const EXECUTABLES: Capabilities = { ...PROGRAMS, runsExecutables: true, work: { start: 150_000, event: 70 } };
 
-export const ASYNC_PROGRAMS: HostCapabilities = {
+export const ASYNC_PROGRAMS: Capabilities = {
   ...PROGRAMS,
   files: 'always',
   requestsSyncs: true,
@@ -15,9 +15,9 @@ export const ASYNC_PROGRAMS: HostCapabilities = {
 };
 
 /** Only Go packages that run as WebAssembly have simulated files. */
-export const EXTERNAL_PROGRAMS: HostCapabilities = { ...EXECUTABLES, reachesRealWorld: true, files: 'in some builds' };
+export const EXTERNAL_PROGRAMS: Capabilities = { ...EXECUTABLES, reachesRealWorld: true, files: 'in some builds' };
 
-export const SERVERS: HostCapabilities = {
+export const SERVERS: Capabilities = {
   ...EXECUTABLES,
   files: 'always',
   hasTests: true,

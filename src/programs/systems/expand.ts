@@ -2,10 +2,10 @@
 
 import { nothingLost } from '../../checkers/nothing-lost.js';
 import { appliesByDefault } from '../../checkers/property.js';
-import { withHost } from '../../plugin/host-of.js';
+import { withPlugin } from '../../plugin/capabilities-of.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
-import type { Expanded } from '../../scenario/host-loader.js';
 import { withDefaults } from '../../scenario/layers/merge.js';
+import type { Expanded } from '../../scenario/plugin-loader.js';
 import { findWorkload, isProtocolFile } from '../../scenario/registry.js';
 import { readNodes } from '../../scenario/sections/nodes.js';
 import type { ProtocolChoice, Reading, SystemInUse } from '../../scenario/sections/topology.js';
@@ -77,7 +77,7 @@ export function expandSystems(root: MapTree, { problems, registry }: Reading): E
   const uses = entries.map(({ key, value }) => (namesSystem(value) ? useOf(key, value, support, problems) : null));
   if (problems.errors.length > before) return null;
   const counts = Object.fromEntries(entries.flatMap(({ key }, index) => countsOf(uses[index]!) ?? [[key, 1]]));
-  const standIn = withHost({ roles: counts, countedRole: Object.keys(counts)[0] } as ProtocolDefinition, SERVERS);
+  const standIn = withPlugin({ roles: counts, countedRole: Object.keys(counts)[0] } as ProtocolDefinition, SERVERS);
   // The errors in `nodes` are reported when the scenario itself is read.
   const servers = readNodes(valueAt(root, 'nodes'), { protocol: standIn, options: {} }, new Problems());
   const used = uses.filter((use) => use !== null);

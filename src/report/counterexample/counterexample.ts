@@ -217,7 +217,7 @@ class TraceDescriber {
     const starts = before === undefined && row.timeUs === (this.startedUs.get(row.node) ?? 0);
     if (before === role || starts) return { weight: 'detail' };
     const trigger = this.context.triggerOf(row);
-    const isOwnTimer = trigger?.kind === 'timeout' && !this.words.notation?.hasHostTimers;
+    const isOwnTimer = trigger?.kind === 'timeout' && !this.words.notation?.hasPluginTimers;
     const why = isOwnTimer ? `${timerInWords(valueInWords(trigger.timer))} expired` : null;
     if (before === this.words.leaderRole)
       return { text: `steps down: ${text}`, tone: 'warn', note: why, stepsDown: true };

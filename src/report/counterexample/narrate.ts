@@ -88,7 +88,7 @@ const narrators: Readonly<Record<string, Narrator>> = {
     return say('↛', 'warn', `${messageInWords(row)} from ${word(row.from)} to ${word(row.to)} ${fateOf(row)}`);
   },
   timeout: (row, { notation }) => {
-    const isScheduling = notation?.hasHostTimers && (row.timer === 'Wake' || row.timer === 'Resume');
+    const isScheduling = notation?.hasPluginTimers && (row.timer === 'Wake' || row.timer === 'Resume');
     return say('◷', 'dim', isScheduling ? 'continues to run' : `${timerInWords(word(row.timer))} expires`);
   },
   cell: (row) => say('·', 'dim', `writes ${word(row.name)} = ${word(row.value)}`),

@@ -1,4 +1,4 @@
-import { hostOf } from '../../plugin/host-of.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import type { PicturedEvent, PicturedMessage } from '../../protocols/kit/picture.js';
 import type { TraceRow } from '../../runner/result.js';
 import { type Reasons, reasonsOf } from '../narration/reasons.js';
@@ -8,8 +8,8 @@ import { attempt } from './attempt.js';
 /** A protocol's own way of writing epochs and values, from its `picture`. */
 export interface Notation {
   readonly epochName: string | undefined;
-  /** @internal True if the timers in the trace belong to the host of an executable, and not to the program. */
-  readonly hasHostTimers?: boolean;
+  /** @internal True if the timers in the trace belong to the plugin of an executable, and not to the program. */
+  readonly hasPluginTimers?: boolean;
   epoch(epoch: number): string | undefined;
   /** Replaces the objects that have their own notation, such as ballots, with strings, at any depth. */
   value(value: unknown): unknown;
@@ -38,7 +38,7 @@ export function notationOf(setting: TraceSetting): Notation {
   };
   return {
     epochName: picture?.epochName,
-    hasHostTimers: hostOf(protocol).runsExecutables,
+    hasPluginTimers: capabilitiesOf(protocol).runsExecutables,
     epoch: (epoch) => textOf(() => picture?.formatEpoch?.(epoch, context)),
     value,
     reasons: (trace) => reasonsOf(trace, setting),

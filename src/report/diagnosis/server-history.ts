@@ -221,7 +221,7 @@ export class ServerHistory {
 
   private causeOf(step: Step): string | null {
     const trigger = triggerOf(step);
-    if (trigger.kind === 'timeout' && !this.words.notation?.hasHostTimers)
+    if (trigger.kind === 'timeout' && !this.words.notation?.hasPluginTimers)
       return `on its ${timerInWords(String(trigger.timer))}`;
     if (trigger.kind === 'durable') return 'when a disk sync ends';
     if (trigger.kind !== 'deliver') return null;

@@ -149,14 +149,14 @@ function routineAmong(steps: readonly Step[], fromUs: number, untilUs: number): 
   return new Set(later.filter(({ rows }) => rows.every(({ row }) => row.kind !== 'role')));
 }
 
-/** Leaves out the steps of the network, the disk and a program's host, and a node's own messages that have no effect. */
+/** Leaves out the steps of the network, the disk and a program's plugin, and a node's own messages that have no effect. */
 function isHandler(step: Step, { words, senders }: Case): boolean {
   const trigger = triggerOf(step);
   if (trigger.kind === 'drop' || trigger.kind === 'crash') return false;
   if (trigger.from === step.node && trigger.kind === 'deliver' && step.rows.length === 1) return false;
   if (step.rows.some(({ weight }) => weight !== 'detail')) return true;
   if (trigger.kind === 'durable' && senders.sentBy(step).length === 0) return false;
-  return !isTransport(trigger) && !words.notation?.hasHostTimers;
+  return !isTransport(trigger) && !words.notation?.hasPluginTimers;
 }
 
 /** Two steps are of one kind if they differ only in their peers and values. */

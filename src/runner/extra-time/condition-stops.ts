@@ -3,7 +3,7 @@
 import { oneLeader } from '../../checkers/liveness/one-leader.js';
 import type { LivenessProperty } from '../../checkers/liveness/property.js';
 import { isBuiltIn } from '../../checkers/property.js';
-import { hostOf } from '../../plugin/host-of.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import { livenessChecks } from '../../scenario/liveness-checks.js';
 import type { MayStop, Scenario } from '../../scenario/scenario.js';
 import type { NodeId } from '../../sim/message.js';
@@ -31,7 +31,9 @@ function isGuessed({ scenario }: ExtraTime, property: LivenessProperty, nodes: r
   if (!isBuiltIn(property) && isOnlyListedEarly(scenario, property)) return true;
   if (livenessChecks({ protocol, options, hasHistory: true }).promised.includes(property.name)) return false;
   // The role of a program is not declared. If there are clients, `progress` shows whether a leader is needed.
-  return property !== oneLeader || nodes.length > 0 || !hostOf(protocol).isDeclared || scenario.clients.count > 0;
+  return (
+    property !== oneLeader || nodes.length > 0 || !capabilitiesOf(protocol).isDeclared || scenario.clients.count > 0
+  );
 }
 
 /** A scenario that lists a property only with another `after` than `settle` has not asked about the end of the run. */

@@ -1,7 +1,7 @@
 // A run ends at a fixed time, which may be just before something would have worked. It therefore goes on, without new
 // faults or random loss, for as long as a question is open.
 
-import { hostOf } from '../../plugin/host-of.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import { isWaivedByGap } from '../checks/failures.js';
 import { RunawayGuard } from '../checks/runaway-guard.js';
 import { conditionsOf } from '../extra-time/conditions.js';
@@ -22,7 +22,7 @@ export function* giveExtraTime(run: LiveRun, control: Control, watch: ExtraTimeW
     run.workOfControl = control.work;
     control.stop();
   }
-  run.observers.hosted?.onExperimentsEnded();
+  run.observers.pluginRun?.onExperimentsEnded();
 }
 
 /** Returns false if a finished run cannot be continued, or certainly need not be. */
@@ -30,7 +30,7 @@ export function mayLeaveQuestions({ scenario, observers }: LiveRun): boolean {
   const { protocol, options } = scenario;
   if (isWaivedByGap(observers.checker) || protocol.keepsRealTime?.(options)) return false;
   // Many runs of Paxos or a detector are so short that setting up the extra time would show in their cost.
-  const hasOperationsOrTests = observers.history.length > 0 || hostOf(protocol).hasTests;
+  const hasOperationsOrTests = observers.history.length > 0 || capabilitiesOf(protocol).hasTests;
   return (
     hasOperationsOrTests ||
     observers.checker.ledger.overdue.length > 0 ||

@@ -5,7 +5,7 @@ import { announceTimeZero } from './start.js';
 
 /** Executes one event of the start-up, or ends the start-up. Returns false if it has taken too long. */
 export function continueStartUp(run: LiveRun): boolean {
-  const state = run.observers.hosted!.startUp!.step(run, run.runawayGuard);
+  const state = run.observers.pluginRun!.startUp!.step(run, run.runawayGuard);
   if (state === 'timed-out') run.hasFailed = true;
   if (state === 'complete') {
     run.faults.prepare();

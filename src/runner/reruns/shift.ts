@@ -7,7 +7,7 @@ import { metricNamed } from '../../metrics/metric.js';
 import { metricsOf, REACTION_TIMES } from '../../metrics/registry.js';
 import { isOnlyShown } from '../../metrics/statistics/bounds.js';
 import { SampleCounts } from '../../metrics/statistics/sample-counts.js';
-import { hostOf } from '../../plugin/host-of.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import { hasBuiltInNodes } from '../../protocols/kit/built-in.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Microseconds } from '../../sim/message.js';
@@ -36,7 +36,7 @@ export function coversPhases(protocol: Scenario['protocol']): boolean {
 /** Elections have random timeouts, which hide the phase. Programs declare no timeouts, and are too slow to rerun unasked. */
 function mayDependOnPhase({ preset, protocol }: Scenario): boolean {
   if (preset !== undefined || protocol.isDetector) return true;
-  return protocol.leaderRole !== null && protocol.elections === undefined && hostOf(protocol).isDeclared;
+  return protocol.leaderRole !== null && protocol.elections === undefined && capabilitiesOf(protocol).isDeclared;
 }
 
 /** The metrics that the reruns measure. The default report shows the reaction times, so these need no bound. */

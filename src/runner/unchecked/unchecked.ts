@@ -2,7 +2,7 @@
 import { progress } from '../../checkers/liveness/progress.js';
 import { findLiveness } from '../../checkers/liveness/registry.js';
 import { areMet } from '../../checkers/property.js';
-import { hostOf } from '../../plugin/host-of.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { UsualCheck } from '../../scenario/usual-checks.js';
 import type { UncheckedProperty } from '../../verdicts/unchecked.js';
@@ -92,7 +92,7 @@ export function isExempt(
   if (needs === undefined) return isOptional && own.length > 0;
   const isAskedFor = kind === 'safety' && !isOptional;
   // A log pattern asks for the property, even if no line matches it.
-  if (isAskedFor && hostOf(protocol).readsLogs) return false;
+  if (isAskedFor && capabilitiesOf(protocol).readsLogs) return false;
   return observed === null ? !isAskedFor || own.length > 0 : !areMet(needs, observed);
 }
 

@@ -1,4 +1,4 @@
-import { hostOf } from '../../plugin/host-of.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import { ignoredResponses, isOptional } from '../checks/examined.js';
 import { endsAtKnownFinding } from '../checks/findings.js';
 import { ignoredVerdicts } from '../checks/property-mistakes.js';
@@ -54,7 +54,7 @@ function endedBeforeUse(
 ): boolean {
   return (
     checker.isCutShort &&
-    (hostOf(protocol).hasOptionalChecks || isOptional(name, protocol)) &&
+    (capabilitiesOf(protocol).hasOptionalChecks || isOptional(name, protocol)) &&
     idle.some(({ subject, property }) => subject === 'property' && property === name) &&
     checker.properties.some((each) => each.name === name && each.user === null)
   );

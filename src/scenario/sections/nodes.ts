@@ -1,4 +1,4 @@
-import { hostOf } from '../../plugin/host-of.js';
+import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { PRESET_NODES } from '../../protocols/presets/preset.js';
 import { readLeaf } from '../fields/leaf.js';
@@ -23,7 +23,7 @@ export function readNodes(
   { protocol, preset, options, listedNodes = PRESET_NODES }: ProtocolChoice,
   problems: Problems,
 ): readonly ServerPlan[] {
-  const first = hostOf(protocol).runsExecutables && options['firstNode'] === 'n0' ? 0 : 1;
+  const first = capabilitiesOf(protocol).runsExecutables && options['firstNode'] === 'n0' ? 0 : 1;
   const usual = usualNodes(protocol, preset === undefined ? protocol.nodes : Math.min(listedNodes, MOST_NODES), first);
   if (tree === null) return usual;
   if (tree.kind === 'map') {
@@ -95,7 +95,7 @@ function named(counts: Counts, protocol: ProtocolDefinition): readonly ServerPla
 /** Replicas are named `n1`, a view service is `view1`, and other nodes are named after their role. */
 function nodeName(role: string, protocol: ProtocolDefinition): string {
   // The first node of the program s3 is s3-1, because the names of programs and their roles are also host names.
-  if (!hostOf(protocol).isDeclared && /\d$/.test(role)) return `${role}-`;
+  if (!capabilitiesOf(protocol).isDeclared && /\d$/.test(role)) return `${role}-`;
   return role === 'replica' ? 'n' : role.replace(/-service$/, '');
 }
 
@@ -106,7 +106,7 @@ export function checkNodeNames(
   servers: readonly ServerPlan[],
   problems: Problems,
 ): void {
-  if (hostOf(protocol).isDeclared) return;
+  if (capabilitiesOf(protocol).isDeclared) return;
   for (const { name, role } of servers.filter(({ name }) => Object.hasOwn(protocol.roles ?? {}, name)))
     problems.error(tree.span, `'${name}' is both a role and a node of the role ${role}`, {
       suggestion: 'Rename one of the roles.',

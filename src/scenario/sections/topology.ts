@@ -43,7 +43,7 @@ export type ProtocolChoice = Pick<
   ) => Readonly<Record<string, unknown>>;
 };
 
-/** A real product as one scenario has configured it. Its host adds the fields that only the host reads. */
+/** A real product as one scenario has configured it. Its plugin adds the fields that only the plugin reads. */
 export interface SystemInUse {
   /** Whether the system is the first role, which the scenario's clients contact. */
   readonly hasClients: boolean;

@@ -9,7 +9,7 @@ import { ScenarioGenerator } from '../../../src/features/hunt/generate/scenario-
 import { probeCacheOf } from '../../../src/features/hunt/node/probe-cache.js';
 import { findWeakestCrash } from '../../../src/jobs/programs/weakest-crash.js';
 import { ShrinkSearch } from '../../../src/jobs/shrink/shrink.js';
-import { pluginOf } from '../../../src/runner/host-plugin.js';
+import { pluginOf } from '../../../src/runner/plugin.js';
 import { runSeed } from '../../../src/runner/run.js';
 import { withoutPause } from '../../../src/runner/turns.js';
 import { isCostly } from '../../../src/runner/work.js';

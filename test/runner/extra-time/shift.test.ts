@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { PropertyContext } from '../../../src/checkers/property.js';
-import { withHost } from '../../../src/plugin/host-of.js';
+import { withPlugin } from '../../../src/plugin/capabilities-of.js';
 import { EXTERNAL_PROGRAMS } from '../../../src/programs/shared/capabilities.js';
 import { runShifted, shiftedMetrics } from '../../../src/runner/reruns/shift.js';
 import type { RunResult } from '../../../src/runner/result.js';
@@ -14,7 +14,7 @@ it.each<[string, object, object, string[], boolean]>([
   ['raft', {}, { isDetector: true }, [], true],
   ['primary-backup', {}, {}, ['throughput'], true],
   ['primary-backup', {}, { leaderRole: null }, [], false],
-  ['primary-backup', {}, withHost({}, EXTERNAL_PROGRAMS), [], false],
+  ['primary-backup', {}, withPlugin({}, EXTERNAL_PROGRAMS), [], false],
   ['primary-backup', { variant: 'a' }, {}, [], true],
   ['primary-backup', { variant: 'a' }, {}, ['throughput'], true],
 ])('%s with %j, %j and bounds on %j has its reaction times rerun: %s', (name, fields, traits, listed, isRerun) => {

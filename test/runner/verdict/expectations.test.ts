@@ -1,8 +1,8 @@
 // Checks expectations against hand-made runs. The rules are in docs/scenarios/verdicts.md.
 
 import { describe, expect, it } from 'vitest';
+import { withPlugin } from '../../../src/plugin/capabilities-of.js';
 import { NOT_SIMULATED } from '../../../src/plugin/check-names.js';
-import { withHost } from '../../../src/plugin/host-of.js';
 import { serverPlugin } from '../../../src/programs/plugins/server.js';
 import { checkExpectations } from '../../../src/runner/checks/expectations.js';
 import type { RunResult } from '../../../src/runner/result.js';
@@ -259,7 +259,7 @@ describe('a bound', () => {
     [metric, true, 0, /need clients/],
     ['failover-time', true, 1, /gives a sample; .*role/],
   ])('on %s without samples (programs: %s, clients: %i) says %s', (name, runsPrograms, count, remedy) => {
-    const protocol = runsPrograms ? withHost({ observes: [] }, serverPlugin) : {};
+    const protocol = runsPrograms ? withPlugin({ observes: [] }, serverPlugin) : {};
     const setting = { protocol, clients: { count } };
     expect(textOf(bound({ metric: name, atMost: 1 }), [{}], setting)).toMatch(remedy);
   });

@@ -16,7 +16,7 @@ import { onlySubject, type ScenarioInput, selectScenarios } from '../../../platf
 import { budgetMsOf, type CommonOptions, type TimeBudget } from '../../../platform/operations/options.js';
 import { type WorkerPool, withPool } from '../../../platform/pool/pool.js';
 import { Stop, type StopReason } from '../../../platform/pool/stop.js';
-import { hostOf } from '../../../plugin/host-of.js';
+import { capabilitiesOf } from '../../../plugin/capabilities-of.js';
 import { labelOf } from '../../../report/label.js';
 import { plainPainter } from '../../../report/painter.js';
 import type { Answer } from '../../../scenario/sections/examples/answer.js';
@@ -294,7 +294,7 @@ function refuseUnexplorable({ scenario, source }: Subject, { goal }: Question): 
       `Search with random faults instead: ${invocation.program} hunt ${source.file}`,
     );
   }
-  if (hostOf(scenario.protocol).runsExecutables) {
+  if (capabilitiesOf(scenario.protocol).runsExecutables) {
     throw new UsageError(
       'Programs cannot be explored, because their state cannot be saved and restored.',
       `Run seeds instead: ${invocation.program} run ${source.file}, or ${invocation.program} hunt ${source.file}`,

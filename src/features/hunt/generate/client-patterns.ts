@@ -1,5 +1,5 @@
 // Clients whose histories reveal errors and can be checked quickly. Durations are multiples of the protocol's timeout.
-import { hostOf } from '../../../plugin/host-of.js';
+import { capabilitiesOf } from '../../../plugin/capabilities-of.js';
 import type { Document } from '../../../scenario/index.js';
 import { findWorkload } from '../../../scenario/registry.js';
 import type { Draws } from '../../../sim/random/draws.js';
@@ -46,7 +46,7 @@ export const steadyClients: ClientPattern = (context) => ({
 export const readingClients: ClientPattern = (context) => {
   const { draws, time } = context;
   const workload = randomWorkload(context, preferringFirst(context));
-  const mayGiveUp = toleratesUnknownOutcomes(workload) && hostOf(context.base.scenario.protocol).isDeclared;
+  const mayGiveUp = toleratesUnknownOutcomes(workload) && capabilitiesOf(context.base.scenario.protocol).isDeclared;
   return {
     ...common(context, workload, 0.3, 1),
     ...withMoreReads(context, workload, [2, 4]),
@@ -91,9 +91,9 @@ export const persistentClients: ClientPattern = (context) => {
   return {
     ...common(context, workload, 0.4, 0.6),
     count: draws.pick([1, 2, 3]),
-    rate: time.rate(hostOf(context.base.scenario.protocol).isDeclared ? 1 : 3, 12),
+    rate: time.rate(capabilitiesOf(context.base.scenario.protocol).isDeclared ? 1 : 3, 12),
     keys: keysOf(draws, workload, draws.pick([1, 2, 4])),
-    ask: hostOf(context.base.scenario.protocol).isDeclared ? draws.pick(['sticky', 'any']) : 'sticky',
+    ask: capabilitiesOf(context.base.scenario.protocol).isDeclared ? draws.pick(['sticky', 'any']) : 'sticky',
   };
 };
 
@@ -191,7 +191,7 @@ function common(
   high: number,
 ): Document {
   // A client that does not retry loses the outcome of every operation that times out.
-  const least = (hostOf(base.scenario.protocol).isDeclared ? 1.5 : 3) * response;
+  const least = (capabilitiesOf(base.scenario.protocol).isDeclared ? 1.5 : 3) * response;
   return {
     workload: workload.name,
     timeout: time.random(Math.max(low, least), Math.max(high, least)),
@@ -225,7 +225,7 @@ function randomWorkload({ base, draws }: ClientContext, weightOf: (workload: Wor
   const { protocol, clients } = base.scenario;
   // Keep the scenario's workload if the user has set it, or has set a mix, which belongs to one workload. Also keep it
   // for an external program, which may not implement the other workloads in `protocol.workloads`.
-  if (hostOf(protocol).runsExecutables || base.sets('clients', 'workload') || base.sets('clients', 'mix'))
+  if (capabilitiesOf(protocol).runsExecutables || base.sets('clients', 'workload') || base.sets('clients', 'mix'))
     return clients.workload!;
   const workloads = protocol.workloads.map((name) => findWorkload(base.registry, name)!);
   return draws.weighted(workloads.map((workload) => [workload, weightOf(workload)] as const));

@@ -3,7 +3,7 @@
 import { converged } from '../../../checkers/liveness/converged.js';
 import { progress } from '../../../checkers/liveness/progress.js';
 import { findLiveness } from '../../../checkers/liveness/registry.js';
-import { hostOf } from '../../../plugin/host-of.js';
+import { capabilitiesOf } from '../../../plugin/capabilities-of.js';
 import type { Document } from '../../../scenario/index.js';
 import type { EventuallyExpectation, Scenario } from '../../../scenario/scenario.js';
 import { hasDeadline } from '../../../scenario/sections/eventually.js';
@@ -73,7 +73,7 @@ export function withLongSettle(
  */
 export function withTimeForTests(document: Document, { timeoutUs }: Profile, base: BaseScenario): Document | null {
   const { protocol, clients, run } = base.scenario;
-  if (!hostOf(protocol).hasTests || clients.count > 0 || run.tests?.length === 0) return null;
+  if (!capabilitiesOf(protocol).hasTests || clients.count > 0 || run.tests?.length === 0) return null;
   if (base.fixedRun.settleUs !== null) return null;
   const settleUs = Math.max(run.forUs + run.settleUs, LONG_SETTLE * timeoutUs);
   if (base.load(document).scenarios[0]!.run.settleUs >= settleUs) return null;

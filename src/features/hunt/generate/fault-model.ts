@@ -1,6 +1,6 @@
 // Decides whether a generated scenario stays within the protocol's definition, and is worth running.
 
-import { hostOf } from '../../../plugin/host-of.js';
+import { capabilitiesOf } from '../../../plugin/capabilities-of.js';
 import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Draws } from '../../../sim/random/draws.js';
@@ -53,7 +53,7 @@ export function missesFinalReads(base: BaseScenario, { clients, network }: Scena
  */
 export function resendsUnasked(base: BaseScenario, scenario: Scenario): boolean {
   const resends = ({ clients }: Scenario) => clients.retry.attempts > 1 || clients.hedgeUs != null;
-  return !hostOf(scenario.protocol).isDeclared && resends(scenario) && !resends(base.scenario);
+  return !capabilitiesOf(scenario.protocol).isDeclared && resends(scenario) && !resends(base.scenario);
 }
 
 /**

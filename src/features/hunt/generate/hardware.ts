@@ -1,4 +1,4 @@
-import { hostOf } from '../../../plugin/host-of.js';
+import { capabilitiesOf } from '../../../plugin/capabilities-of.js';
 import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { Document } from '../../../scenario/index.js';
 import type { Draws } from '../../../sim/random/draws.js';
@@ -14,7 +14,7 @@ const BUDGETED_RESTART_TIMEOUTS = 3;
 /** Limits the time of a sync, in timeouts. PostgreSQL, for example, syncs a thousand files after a crash. */
 function tolerable(sync: number, protocol: ProtocolDefinition, { restartSyncs, programs }: Profile): number {
   const timeouts = programs === undefined ? RESTART_TIMEOUTS : BUDGETED_RESTART_TIMEOUTS;
-  return hostOf(protocol).runsExecutables ? Math.min(sync, timeouts / restartSyncs) : sync;
+  return capabilitiesOf(protocol).runsExecutables ? Math.min(sync, timeouts / restartSyncs) : sync;
 }
 
 export interface Hardware {

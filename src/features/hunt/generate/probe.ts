@@ -1,7 +1,7 @@
 import { CONTENDING_ROLES } from '../../../checkers/liveness/one-leader.js';
 import { currentLeader } from '../../../faults/targets.js';
 import type { Job } from '../../../jobs/job.js';
-import { hostOf } from '../../../plugin/host-of.js';
+import { capabilitiesOf } from '../../../plugin/capabilities-of.js';
 import { isReported } from '../../../programs/shared/observations/kinds.js';
 import type { PersistentFault } from '../../../protocols/kit/definition.js';
 import { outageRuleOf } from '../../../runner/recording/outage-rule.js';
@@ -55,7 +55,7 @@ export function probeJob(cache: ProbeCache | null): Job<null, never, Profile> {
 /** Observes one run in which servers crash and links are cut, one at a time. The result is deterministic. */
 export function* probe(base: BaseScenario): Interruptible<Profile> {
   // The scenarios of executables already have a budget.
-  const measuresCost = !hostOf(base.scenario.protocol).runsExecutables;
+  const measuresCost = !capabilitiesOf(base.scenario.protocol).runsExecutables;
   const usual = yield* observe(base, CLIENTS, measuresCost);
   if (usual.cost === undefined) return usual;
   const light = yield* observe(base, LIGHT_CLIENTS, false);
@@ -79,7 +79,7 @@ function* observe(base: BaseScenario, load: Document, stopsIfCostly: boolean): I
     expect: { always: [], eventually: [] },
   }).scenarios;
   if (scenario === undefined) return DEFAULT_PROFILE;
-  const { isDeclared, hasTests, usesDrivers, runsExecutables } = hostOf(protocol);
+  const { isDeclared, hasTests, usesDrivers, runsExecutables } = capabilitiesOf(protocol);
   const { run } = base.scenario;
   const watch = !isDeclared ? new ProgramWatch({ nodes: scenario.nodes, run }) : null;
   const observed = new Probe(scenario, watch, watch !== null && hasTests ? run.forUs + run.settleUs : null);
@@ -253,7 +253,7 @@ class Probe {
         else if (isDetector && !this.hasClients) this.missing = 'suspicion';
       }
       // An executable restarts in any case, so that its syncs are counted.
-      if (recovers || hostOf(this.scenario.protocol).runsExecutables) {
+      if (recovers || capabilitiesOf(this.scenario.protocol).runsExecutables) {
         this.restart(target);
         yield* this.wait(Math.max(reactionUs, startupUs, DEFAULT_PROFILE.startupUs));
       }
@@ -377,11 +377,11 @@ class Probe {
   private *waitUntil(condition: () => boolean, limitUs = LONGEST_WAIT_US): Interruptible<boolean> {
     const { simulation } = this;
     const untilUs = simulation.now() + limitUs;
-    const most = MOST_EVENTS[hostOf(this.scenario.protocol).reachesRealWorld ? 'external' : 'other'];
+    const most = MOST_EVENTS[capabilitiesOf(this.scenario.protocol).reachesRealWorld ? 'external' : 'other'];
     for (let events = 1; this.isRunning && events <= most && simulation.now() < untilUs; events += 1) {
       if (condition()) return true;
       this.isRunning = this.run.advance() && !this.costWatch?.isCostlyAt(simulation.now(), this.run.work);
-      if (!hostOf(this.scenario.protocol).runsExecutables || events % EVENTS_A_TURN === 0) this.sampleTimers();
+      if (!capabilitiesOf(this.scenario.protocol).runsExecutables || events % EVENTS_A_TURN === 0) this.sampleTimers();
       if (events % EVENTS_A_TURN === 0) yield 'events';
     }
     return false;
@@ -451,7 +451,10 @@ class Probe {
       },
       // An external program stores all its keys in one map. Keys that contain a number are too specific for a trigger.
       onMap: (node, name, key) =>
-        onWrite(node, hostOf(this.scenario.protocol).runsExecutables && !/\d/.test(String(key)) ? String(key) : name),
+        onWrite(
+          node,
+          capabilitiesOf(this.scenario.protocol).runsExecutables && !/\d/.test(String(key)) ? String(key) : name,
+        ),
       onDurable: (node) => {
         if (node === this.restarted?.node) this.restartSyncs = Math.max(this.restartSyncs, ++this.restarted.syncs);
       },

@@ -1,5 +1,5 @@
 import type { Field } from '../../../options/fields.js';
-import { hostOf } from '../../../plugin/host-of.js';
+import { capabilitiesOf } from '../../../plugin/capabilities-of.js';
 import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { Document } from '../../../scenario/index.js';
 import type { Draws } from '../../../sim/random/draws.js';
@@ -29,7 +29,7 @@ export function randomOptions(
   checksLiveness: boolean,
   mayScale = !checksLiveness,
 ): Readonly<Record<string, unknown>> {
-  if (hostOf(protocol).runsExecutables) return {};
+  if (capabilitiesOf(protocol).runsExecutables) return {};
   const { options, isDetector } = protocol;
   const pace = mayScale && draws.chance(PACED) ? draws.logBetween(...PACES) : 1;
   const chosen = Object.entries(options).flatMap(([name, field]) => {

@@ -5,7 +5,7 @@ import { GENERATED, type Subject, subjectOf } from '../../../jobs/subject.js';
 import { equalJson } from '../../../models/json.js';
 import type { Json } from '../../../models/model.js';
 import type { Selection } from '../../../platform/load/select.js';
-import { hostOf } from '../../../plugin/host-of.js';
+import { capabilitiesOf } from '../../../plugin/capabilities-of.js';
 import { labelOf } from '../../../report/label.js';
 import { type Document, loadScenarios } from '../../../scenario/index.js';
 import { isProtocolFile } from '../../../scenario/registry.js';
@@ -87,7 +87,7 @@ function whyNotHunted({ scenario, changes }: Subject, huntsBugs: boolean): strin
 function configurationOf({ document, scenario }: Subject): Document {
   // Only the scenario says how long its test programs take.
   const { protocol, clients } = scenario;
-  const runsTests = hostOf(protocol).hasTests && (clients.count === 0 || clients.from !== undefined);
+  const runsTests = capabilitiesOf(protocol).hasTests && (clients.count === 0 || clients.from !== undefined);
   // An empty list turns liveness off, so it is a part of the configuration.
   const listsLiveness = scenario.expect.eventually.length > 0;
   const dropped = [...(listsLiveness ? ['eventually'] : []), ...(dropsMayStop(scenario) ? ['mayStop'] : [])];
@@ -108,7 +108,7 @@ function keyOf(document: Document, { scenario, source, isUserCode }: Subject): J
   const code =
     typeof use === 'string' && isProtocolFile(use)
       ? { use: resolve(directory, use) }
-      : isUserCode && hostOf(scenario.protocol).hasProcesses && { directory };
+      : isUserCode && capabilitiesOf(scenario.protocol).hasProcesses && { directory };
   return { ...document, protocol: { ...protocol, ...code } } as Json;
 }
 

@@ -5,7 +5,7 @@ import { UsageError } from '../../../options/usage-error.js';
 import { budgetMsOf } from '../../../platform/operations/options.js';
 import { Stop } from '../../../platform/pool/stop.js';
 import { shardOf } from '../../../platform/sweeps/shard.js';
-import { hostOf } from '../../../plugin/host-of.js';
+import { capabilitiesOf } from '../../../plugin/capabilities-of.js';
 import { plural } from '../../../report/terminal/text.js';
 import type { Diagnostic } from '../../../runner/result.js';
 import type { RunFact } from '../../../runner/run-result.js';
@@ -80,7 +80,7 @@ export async function huntCrashPoints(subject: Subject, plan: HuntPlan, options:
 
 function requireFiles({ scenario }: Subject): void {
   const { protocol, options } = scenario;
-  if (hostOf(protocol).files === 'never' || protocol.keepsRealTime?.(options))
+  if (capabilitiesOf(protocol).files === 'never' || protocol.keepsRealTime?.(options))
     throw new UsageError(
       `--crash-points needs programs with simulated files, and ${protocol.name} has none.`,
       'Without the flag, hunt also crashes nodes at their disk writes.',

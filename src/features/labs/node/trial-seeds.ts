@@ -8,7 +8,7 @@ import { basicJobs } from '../../../platform/pool/jobs.js';
 import { runInThread } from '../../../platform/pool/run-job.js';
 import { strayErrorText } from '../../../platform/pool/user-code-guard.js';
 import { discardingStore } from '../../../platform/sweeps/run-spool.js';
-import { hostOf } from '../../../plugin/host-of.js';
+import { capabilitiesOf } from '../../../plugin/capabilities-of.js';
 import { Topics } from '../../../report/diagnosis/topics.js';
 import { violationBlocks } from '../../../report/failure.js';
 import type { Order } from '../../../report/page/opening.js';
@@ -110,7 +110,7 @@ function reproductionOf(command: 'run' | 'replay', subject: Subject, seed: numbe
  */
 async function sendFeedback({ submission, trial, send }: Grading, result: ScenarioResult, seed: number): Promise<void> {
   const graded = await record(trial.graded, seed);
-  const { runsExecutables } = hostOf(trial.graded.scenario.protocol);
+  const { runsExecutables } = capabilitiesOf(trial.graded.scenario.protocol);
   const ordinary =
     trial.ordinary === trial.graded ? graded : await submission.asOrdinary(() => record(trial.ordinary, seed));
   const { violation } = result.evidence.firstFailure!;

@@ -1,5 +1,5 @@
 import { stopsNodes } from '../../../faults/traits.js';
-import { hostOf } from '../../../plugin/host-of.js';
+import { capabilitiesOf } from '../../../plugin/capabilities-of.js';
 import { losesMessages } from '../../../scenario/loses-messages.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { needsHistory } from '../../checks/check-traits.js';
@@ -122,7 +122,7 @@ export function whyNothingIsChecked(
 ): string {
   // A property of programs that this one never reports on is no gap that the scenario could close.
   const reasons = idle.filter(([name]) => !isOptional(name, protocol)).slice(0, MOST_REASONS);
-  const { hasTests } = hostOf(protocol);
+  const { hasTests } = capabilitiesOf(protocol);
   const cause = hasTests ? 'no test finished, and ' : '';
   if (reasons.length === 0 || hasTests) return `${cause}no property examined anything. ${WITHOUT_CHECKS}`;
   const advice = protocol.isDetector ? [detectorAdvice] : [];

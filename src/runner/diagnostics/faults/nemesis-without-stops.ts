@@ -1,5 +1,5 @@
 import { stopsNodes } from '../../../faults/traits.js';
-import { hostOf } from '../../../plugin/host-of.js';
+import { capabilitiesOf } from '../../../plugin/capabilities-of.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { NO_REMEDY } from '../../verdict/facts.js';
 import type { Finding, Rule } from '../rule.js';
@@ -50,7 +50,7 @@ function finish(firings: Firings): readonly Found[] {
   // A protocol that tolerates no failure at this size has promised nothing that the nemesis leaves untested.
   if (stopping.some((entry) => isForbidden(scenario, entry)))
     return [{ kind: 'weak-nemesis', verbs, cause: 'forbidden' }];
-  const mayBeTests = hostOf(protocol).hasTests && run.tests === undefined && memberNames(scenario).length <= 2;
+  const mayBeTests = capabilitiesOf(protocol).hasTests && run.tests === undefined && memberNames(scenario).length <= 2;
   if (seeds.run < ENOUGH_SEEDS && !mayBeTests)
     return byChance({ code: 'never-fired', verbs, cause: 'chance' }, firings);
   const kind = seeds.run < ENOUGH_SEEDS ? 'weak-nemesis' : 'idle-fault';

@@ -1,5 +1,5 @@
 import { progress } from '../../../checkers/liveness/progress.js';
-import { hostOf } from '../../../plugin/host-of.js';
+import { capabilitiesOf } from '../../../plugin/capabilities-of.js';
 import type { ValuesOfShapes } from '../../fields/shape.js';
 import type { SCENARIO_FIELDS } from '../../fields/table.js';
 import { findWorkload } from '../../registry.js';
@@ -25,7 +25,7 @@ export function readExample(written: Sections, choice: ProtocolChoice | null, re
   const span = (written.given ?? written.steps)?.span;
   const unchanged: Example = { sections: written, addTo: (scenario) => scenario };
   if (span === undefined || choice === null) return unchanged;
-  if (hostOf(choice.protocol).hasProcesses) {
+  if (capabilitiesOf(choice.protocol).hasProcesses) {
     problems.error(span, "'given' and 'steps' apply only to protocols whose nodes are classes", {
       suggestion: "Use 'faults' to steer a program.",
     });

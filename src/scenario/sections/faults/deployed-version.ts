@@ -1,7 +1,7 @@
 import type { Modifier, NamedParts } from '../../../faults/definition.js';
 import { suggestName } from '../../../options/synonyms.js';
 import { findPreset } from '../../../protocols/presets/index.js';
-import { loaderOf } from '../../host-loader.js';
+import { loaderOf } from '../../plugin-loader.js';
 import { asMap, readGiven, unknownName } from '../../text/section.js';
 import { described, type MapEntry, type Tree, textOf } from '../../text/tree.js';
 import { readWords } from '../command-words.js';

@@ -1,6 +1,6 @@
 import type { Target } from '../../../faults/fault.js';
 import { suggestName, synonymOf, wordsOf } from '../../../options/synonyms.js';
-import { hostOf } from '../../../plugin/host-of.js';
+import { capabilitiesOf } from '../../../plugin/capabilities-of.js';
 import { readLeaf } from '../../fields/leaf.js';
 import { type Fix, renamedTo, renames, replacing } from '../../fixes/fix.js';
 import type { Problems } from '../../text/problem.js';
@@ -118,7 +118,12 @@ function readWord(tree: ScalarTree, context: TargetContext): Target {
  * announce that role, and because stored scenarios of hunts name it.
  */
 function warnOfReplacedRole({ text, span }: ScalarTree, { topology, parties, problems }: TargetContext): void {
-  if (text !== 'node' || topology === null || hostOf(topology.protocol).isDeclared || !rolesOf(topology).includes(text))
+  if (
+    text !== 'node' ||
+    topology === null ||
+    capabilitiesOf(topology.protocol).isDeclared ||
+    !rolesOf(topology).includes(text)
+  )
     return;
   const roles = new Set(topology.servers.map(({ role }) => role ?? text));
   if (roles.has(text)) return;

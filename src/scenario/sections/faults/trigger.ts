@@ -1,6 +1,6 @@
 import type { Target, Trigger } from '../../../faults/fault.js';
 import { MESSAGE_EVENTS, PATH_EVENTS } from '../../../faults/trigger-watch.js';
-import { hostOf } from '../../../plugin/host-of.js';
+import { capabilitiesOf } from '../../../plugin/capabilities-of.js';
 import { renames, rewriting } from '../../fixes/fix.js';
 import type { Problems } from '../../text/problem.js';
 import { asMap, listed, readSection, unknownName } from '../../text/section.js';
@@ -72,7 +72,9 @@ export function readTrigger(tree: Tree, entry: Omit<TargetContext, 'verb' | 'cli
 
 /** A program does not declare cells or logs. It has one store, so a trigger may name any key of that store. */
 function namesKey(event: EventName, { topology }: Pick<TargetContext, 'topology'>): boolean {
-  return (event === 'write' || event === 'durable') && topology !== null && !hostOf(topology.protocol).isDeclared;
+  return (
+    (event === 'write' || event === 'durable') && topology !== null && !capabilitiesOf(topology.protocol).isDeclared
+  );
 }
 
 function readWhere(tree: Tree, problems: Problems): Readonly<Record<string, unknown>> {
@@ -154,7 +156,7 @@ function readSubject(event: EventName, tree: Tree, { topology, problems }: Targe
     return '';
   }
   if (PATH_EVENTS.includes(event)) {
-    if (topology !== null && hostOf(topology.protocol).files === 'never')
+    if (topology !== null && capabilitiesOf(topology.protocol).files === 'never')
       problems.error(
         tree.span,
         `only programs have files that '${event}' can match. For a cell, log or map, use 'write'`,
@@ -163,7 +165,7 @@ function readSubject(event: EventName, tree: Tree, { topology, problems }: Targe
   }
   if (namesKey(event, { topology })) return tree.text;
   const known = topology === null ? null : subjectsOf(event, topology);
-  const own = hostOf(topology?.protocol ?? {}).runsExecutables
+  const own = capabilitiesOf(topology?.protocol ?? {}).runsExecutables
     ? event !== 'observe' || topology!.protocol.observes?.includes(tree.text)
     : event === 'observe' && tree.text.includes(':');
   if (known !== null && !own && !isUndeclared(event, topology!) && !known.names.includes(tree.text)) {
@@ -178,7 +180,7 @@ function readSubject(event: EventName, tree: Tree, { topology, problems }: Targe
  */
 function isUndeclared(event: EventName, { protocol }: Topology): boolean {
   const isOpen = event in MESSAGE_EVENTS || (event === 'mark' && Object.keys(protocol.marks).length === 0);
-  return !hostOf(protocol).isDeclared && isOpen;
+  return !capabilitiesOf(protocol).isDeclared && isOpen;
 }
 
 export function subjectsOf(

@@ -1,6 +1,6 @@
 // A published library can cost as much as a real server. Its load is limited by the work that the probe counted.
 
-import { hostOf } from '../../../../plugin/host-of.js';
+import { capabilitiesOf } from '../../../../plugin/capabilities-of.js';
 import type { ProtocolDefinition } from '../../../../protocols/kit/definition.js';
 import { COSTLY_WORK } from '../../../../runner/work.js';
 import type { Document } from '../../../../scenario/index.js';
@@ -40,7 +40,7 @@ export class CostWatch {
 
 /** Whether a seed takes about a second or more. The start of an executable is costly even if it has few events. */
 export function hasCostlySeeds(protocol: ProtocolDefinition, profile: Pick<Profile, 'cost'> | null): boolean {
-  return hostOf(protocol).runsExecutables || profile?.cost !== undefined;
+  return capabilitiesOf(protocol).runsExecutables || profile?.cost !== undefined;
 }
 
 /** Lowers the generated rate of the clients until the fault phase is affordable. */

@@ -1,5 +1,5 @@
 // Tells the user what a hunt of programs cannot find.
-import { hostOf } from '../../../../plugin/host-of.js';
+import { capabilitiesOf } from '../../../../plugin/capabilities-of.js';
 import type { Fact } from '../../../../runner/verdict/facts.js';
 import type { Scenario } from '../../../../scenario/scenario.js';
 import type { Profile } from '../profile.js';
@@ -10,7 +10,7 @@ export function uncheckedWarning(
   { name, protocol, expect, clients, run }: Scenario,
   profile: Profile | null = null,
 ): string | null {
-  const { runsExecutables, hasTests } = hostOf(protocol);
+  const { runsExecutables, hasTests } = capabilitiesOf(protocol);
   const mayHaveTest = hasTests && (run.tests === undefined ? clients.count === 0 : run.tests.length > 0);
   const hasProperty = expect.always.some(
     ({ property, position }) => position !== null || !protocol.checkedIfReported?.includes(property),

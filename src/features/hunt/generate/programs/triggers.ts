@@ -5,7 +5,7 @@ import { faultOfEntry, isTolerated } from '../fault-entries.js';
 import { outageLength, type PatternContext } from '../pattern.js';
 import type { Profile } from '../profile.js';
 
-/** A host declares every role and every kind of storage that any of its programs might use. */
+/** A plugin declares every role and every kind of storage that any of its programs might use. */
 export function asObserved(protocol: ProtocolDefinition, { programs, writes, hasLeader }: Profile): ProtocolDefinition {
   if (programs === undefined) return protocol;
   const disk = protocol.disk.filter((name) => [...writes.frequent, ...writes.rare].includes(name));

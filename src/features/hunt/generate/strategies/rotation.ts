@@ -1,6 +1,6 @@
 // The kinds of scenario take turns, so that even a short hunt tries all of them. The first kind is the cheapest to run.
 
-import { hostOf } from '../../../../plugin/host-of.js';
+import { capabilitiesOf } from '../../../../plugin/capabilities-of.js';
 import type { ProtocolDefinition } from '../../../../protocols/kit/definition.js';
 import type { Draws } from '../../../../sim/random/draws.js';
 import { isAsynchronousByzantine } from '../fault-entries.js';
@@ -99,7 +99,7 @@ export function isTurnOfFiles(
 ) {
   // For these programs, `turnForPrograms` decides.
   if (programs !== undefined) return false;
-  const hasFiles = hostOf(protocol).files !== 'never';
+  const hasFiles = capabilitiesOf(protocol).files !== 'never';
   return hasFiles && [...writes.frequent, ...writes.rare].includes('files') && index % (isAlone ? 3 : 7) === 2;
 }
 
@@ -128,7 +128,7 @@ export function rotated(
 }
 
 function insteadOfOneOff(round: number, protocol: ProtocolDefinition): strategies.Strategy | null {
-  if (hostOf(protocol).runsExecutables) return FOR_PROGRAMS[round] ?? null;
+  if (capabilitiesOf(protocol).runsExecutables) return FOR_PROGRAMS[round] ?? null;
   // For Byzantine protocols, half of the one-off scenarios are replaced by lossy ones, because honest nodes outvote a
   // lie unless some of their messages are lost.
   return isAsynchronousByzantine(protocol) && round % 2 === 0 ? strategies.lossy : null;

@@ -1,16 +1,16 @@
-// What the runner and the reports ask of the host of real programs. `programs/plugins/` implements it once for each kind
-// of program. It extends `scenario/host-loader.ts`, which extends `plugin/capabilities.ts`.
+// What the runner and the reports ask of the plugin of real programs. `programs/plugins/` implements it once for each kind
+// of program. It extends `scenario/plugin-loader.ts`, which extends `plugin/capabilities.ts`.
 //
 // The simulator imports nothing from `programs/`, but this is not all that it knows about programs. It also starts and
 // restarts them, has faults for them, and words their sockets, files, logs and tests. docs/internals/programs.md lists
 // that code.
 import type { Violation } from '../checkers/property.js';
 import type { FaultWatcher } from '../faults/injector.js';
-import { hostOf } from '../plugin/host-of.js';
+import { capabilitiesOf } from '../plugin/capabilities-of.js';
 import type { WireDecoder } from '../plugin/wire-decoder.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
-import type { HostLoader } from '../scenario/host-loader.js';
 import type { Probe } from '../scenario/periods/probe.js';
+import type { PluginLoader } from '../scenario/plugin-loader.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { ServerPlan } from '../scenario/sections/topology.js';
 import type { Listener } from '../sim/listening/listener.js';
@@ -25,7 +25,7 @@ import type { ObservedRun } from './observed-run.js';
 import type { RunResult } from './run-result.js';
 
 /** Runs one kind of program as nodes. */
-export interface HostPlugin extends HostLoader {
+export interface Plugin extends PluginLoader {
   // Running a seed.
 
   /** When a server starts, if it may have to wait for others. */
@@ -33,7 +33,7 @@ export interface HostPlugin extends HostLoader {
   /** Finds the periodic timers of the programs, so that each seed can draw their phases. */
   readonly probe?: Probe;
   /** Called once for each run, while its simulation is being built. */
-  createRun?(context: RunContext): HostedRun;
+  createRun?(context: RunContext): PluginRun;
   /** Called for each trace that is recorded. */
   createDecoder?(): WireDecoder;
 
@@ -47,9 +47,9 @@ export interface HostPlugin extends HostLoader {
   causeOfDivergence?(protocol: ProtocolDefinition): string;
 }
 
-/** Returns the host of a protocol's nodes, with the methods that run them. Node classes have none of these methods. */
-export function pluginOf(protocol: ProtocolDefinition): HostPlugin {
-  return hostOf(protocol);
+/** Returns the plugin of a protocol's nodes, with the methods that run them. Node classes have none of these methods. */
+export function pluginOf(protocol: ProtocolDefinition): Plugin {
+  return capabilitiesOf(protocol);
 }
 
 export interface RunContext {
@@ -60,8 +60,8 @@ export interface RunContext {
   readonly simulation: () => Simulation;
 }
 
-/** The host's part in one run, in the order in which the runner uses it. It reports its facts to the context's `checker`. */
-export interface HostedRun {
+/** The plugin's part in one run, in the order in which the runner uses it. It reports its facts to the context's `checker`. */
+export interface PluginRun {
   /** Listeners that only observe. They follow the checkers and the metrics. */
   readonly observers: readonly Listener[];
   /** Listeners that may change the run. They precede only the injector of faults. */

@@ -1,7 +1,7 @@
-// What the loader asks of the host of real programs. `runner/host-plugin.ts` adds what a run needs.
+// What the loader asks of the plugin of real programs. `runner/plugin.ts` adds what a run needs.
 
-import type { HostCapabilities } from '../plugin/capabilities.js';
-import { hasHost, hostOf, withHost } from '../plugin/host-of.js';
+import type { Capabilities } from '../plugin/capabilities.js';
+import { capabilitiesOf, hasPlugin, withPlugin } from '../plugin/capabilities-of.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 import type { Programs } from './registry.js';
 import type { Scenario } from './scenario.js';
@@ -9,13 +9,13 @@ import type { ProtocolChoice, Reading, ServerPlan, Topology } from './sections/t
 import type { Problems } from './text/problem.js';
 import type { MapTree, Tree } from './text/tree.js';
 
-/** Reads the scenarios of one kind of program. If a host lacks a method that reads a field, the loader refuses that field. */
-export interface HostLoader extends HostCapabilities {
-  // Choosing the host. The loader asks each plugin of its registry in turn.
+/** Reads the scenarios of one kind of program. If a plugin lacks a method that reads a field, the loader refuses that field. */
+export interface PluginLoader extends Capabilities {
+  // Choosing the plugin. The loader asks each plugin of its registry in turn.
 
-  /** Whether a definition that has no host yet, such as a user's, asks for this one. */
+  /** Whether a definition that has no plugin yet, such as a user's, asks for this one. */
   isSelectedBy?(definition: ProtocolDefinition): boolean;
-  /** Rewrites this host's shorthands, if the file has any, before it is read. Returns null if a problem was reported. */
+  /** Rewrites this plugin's shorthands, if the file has any, before it is read. Returns null if a problem was reported. */
   expand?(root: MapTree, reading: Reading): Expanded | null | undefined;
   /** Whether the section `protocol` names programs of this kind instead of a definition. */
   isNamedIn?(protocol: MapTree): boolean;
@@ -54,17 +54,17 @@ export interface Expanded {
   refine(choice: ProtocolChoice): ProtocolChoice;
 }
 
-/** Returns the host of a protocol's nodes, with the methods that read a scenario. Node classes have none of these methods. */
-export function loaderOf(protocol: ProtocolDefinition): HostLoader {
-  return hostOf(protocol);
+/** Returns the plugin of a protocol's nodes, with the methods that read a scenario. Node classes have none of these methods. */
+export function loaderOf(protocol: ProtocolDefinition): PluginLoader {
+  return capabilitiesOf(protocol);
 }
 
-/** Gives a definition the host that it asks for. Returns the same object if it has a host already, or asks for none. */
-export function withSelectedHost(
+/** Gives a definition the plugin that it asks for. Returns the same object if it has a plugin already, or asks for none. */
+export function withSelectedPlugin(
   definition: ProtocolDefinition,
-  plugins: readonly HostLoader[] = [],
+  plugins: readonly PluginLoader[] = [],
 ): ProtocolDefinition {
-  if (hasHost(definition)) return definition;
-  const host = plugins.find((plugin) => plugin.isSelectedBy?.(definition));
-  return host === undefined ? definition : withHost(definition, host);
+  if (hasPlugin(definition)) return definition;
+  const plugin = plugins.find((plugin) => plugin.isSelectedBy?.(definition));
+  return plugin === undefined ? definition : withPlugin(definition, plugin);
 }
