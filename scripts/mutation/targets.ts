@@ -14,6 +14,7 @@ const verdicts: Target = {
     'src/runner/phases/give-extra-time.ts',
     'src/programs/checks/restarts.ts',
     'src/programs/checks/unfinished-tests.ts',
+    'src/runner/checks/compare-with-bound.ts',
     'src/runner/checks/expectations.ts',
     'src/runner/checks/expectation-outcome.ts',
     'src/runner/checks/eventually.ts',

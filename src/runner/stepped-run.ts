@@ -5,8 +5,8 @@ import { finish } from './phases/finish.js';
 import { resultOfRun } from './phases/result-of-run.js';
 import { start } from './phases/start.js';
 import { recordOf } from './recording/run-record.js';
-import type { RunRecord, RunResult } from './result.js';
 import { runAfterEnd, runToEnd } from './run.js';
+import type { RunRecord, RunResult } from './run-result.js';
 import { EVENTS_A_TURN, type Interruptible } from './turns.js';
 
 /**

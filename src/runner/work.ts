@@ -4,7 +4,7 @@
 import { capabilitiesOf } from '../plugin/capabilities-of.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 import type { Simulation } from '../sim/simulation.js';
-import type { RunResult } from './result.js';
+import type { RunResult } from './run-result.js';
 
 /** A promise job or a tick of an async program, with the program's own code that it runs. */
 const JOB_WORK = 4;

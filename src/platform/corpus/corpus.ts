@@ -14,7 +14,8 @@ import { commandVerdict } from '../../verdicts/verdicts.js';
 import { originalPathOf } from '../formats/regression-file.js';
 import { withMigratedRegression } from '../formats/stored-scenario.js';
 import { type Original, originalText } from './original.js';
-import { type Rerun, type RerunPlan, rerun } from './rerun.js';
+import { type Rerun, rerun } from './rerun.js';
+import type { RerunPlan } from './rerun-plan.js';
 import { hasSameSettings, isSameKind, signatureOf } from './signature.js';
 
 /** A failing scenario that may be added to a corpus. */

@@ -10,7 +10,8 @@ import { artifactNames } from '../formats/artifact.js';
 import type { OnWarning } from '../operations/options.js';
 import { shrinkRun } from '../operations/shrink.js';
 import type { Corpus } from './corpus.js';
-import { attemptText, type Rerun, type RerunPlan } from './rerun.js';
+import { attemptText, type Rerun } from './rerun.js';
+import type { RerunPlan } from './rerun-plan.js';
 
 const SHRINK_BUDGET = '30s';
 const STEP_DOES_NOT_APPLY = 'a step no longer applies; if the bug is fixed, update or delete this file';

@@ -3,7 +3,8 @@ import type { Subject } from '../../jobs/subject.js';
 import type { Diagnostic, ScenarioResult } from '../../runner/result.js';
 import { diagnosticOf } from '../../runner/verdict/facts.js';
 import { version } from '../../version.js';
-import { attemptText, type RerunPlan, rerunLoaded } from './rerun.js';
+import { attemptText, rerunLoaded } from './rerun.js';
+import type { RerunPlan } from './rerun-plan.js';
 
 /** The outcome of looking for the failure of a regression that passes. */
 export interface SecondLook {

@@ -9,7 +9,7 @@ import type { Document } from '../../scenario/text/document.js';
 import { writeRegression } from '../formats/regression-file.js';
 import { movedTo, type SmallestScenario } from '../operations/shrink.js';
 import { basicJobs } from '../pool/jobs.js';
-import type { RerunPlan } from './rerun.js';
+import type { RerunPlan } from './rerun-plan.js';
 
 /** The limits on the number of seeds of an original scenario. */
 const SEEDS = { least: 20, most: 500 } as const;

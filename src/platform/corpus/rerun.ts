@@ -18,19 +18,12 @@ import { commandVerdict, hasCounterexample } from '../../verdicts/verdicts.js';
 import { originalPathOf } from '../formats/regression-file.js';
 import { parseChanges } from '../load/changes.js';
 import { selectScenarios } from '../load/select.js';
-import type { WorkerPool } from '../pool/pool.js';
-import type { Stop } from '../pool/stop.js';
 import { explainFailures } from '../sweeps/explain-failures.js';
 import { runScenarios, type SubjectSeeds } from '../sweeps/run-scenarios.js';
 import { MOST_WORK, wouldHaveFailed } from './original.js';
 import { outdatedResult } from './outdated.js';
+import type { RerunPlan } from './rerun-plan.js';
 import { stretched } from './stretched.js';
-
-export interface RerunPlan {
-  readonly pool: WorkerPool;
-  readonly strict: boolean;
-  readonly stop: Stop;
-}
 
 /** The results of saved scenarios. */
 export interface Rerun {

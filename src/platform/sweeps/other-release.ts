@@ -3,7 +3,7 @@ import type { Diagnostic, ScenarioResult } from '../../runner/result.js';
 import { scenarioVerdict, worstVerdict } from '../../verdicts/verdicts.js';
 import { version } from '../../version.js';
 import type { SecondLook } from '../corpus/look-again.js';
-import type { RerunPlan } from '../corpus/rerun.js';
+import type { RerunPlan } from '../corpus/rerun-plan.js';
 
 export function isOfOtherRelease({ scenario: { savedBy = version } }: Subject): boolean {
   return savedBy !== version;

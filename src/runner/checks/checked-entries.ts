@@ -2,7 +2,7 @@ import { findLiveness } from '../../checkers/liveness/registry.js';
 import type { EventuallyExpectation, Scenario } from '../../scenario/scenario.js';
 import { hasDeadline } from '../../scenario/sections/eventually.js';
 import { duration } from '../../text/quantities.js';
-import type { ExpectationResult } from '../result.js';
+import type { ExpectationResult } from '../expectation-result.js';
 
 export interface CheckedEntry {
   /** Its position in `expect.eventually`. */

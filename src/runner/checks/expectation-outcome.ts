@@ -1,7 +1,8 @@
+import type { Statistics } from '../../metrics/statistics/statistics.js';
 import { NOT_SIMULATED } from '../../plugin/check-names.js';
 import type { Position, Scenario } from '../../scenario/scenario.js';
 import type { Scope } from '../../verdicts/table.js';
-import type { PercentileInterval, Statistics } from '../result.js';
+import type { PercentileInterval } from '../expectation-result.js';
 import { STEPS } from '../steps/example-error.js';
 import type { Evidence } from '../sweep/evidence.js';
 import { seedCount } from '../sweep/wording.js';

@@ -7,7 +7,7 @@ import { TESTS } from '../../plugin/check-names.js';
 import type { Expectations } from '../../scenario/scenario.js';
 import { withoutNumbers } from '../../text/causes.js';
 import { findingOf } from '../../verdicts/verdicts.js';
-import type { RunResult, RunViolation } from '../result.js';
+import type { RunResult, RunViolation } from '../run-result.js';
 import { SeedTally } from '../sweep/seed-tally.js';
 
 type Failure = { readonly property: string; readonly cause?: string | undefined; readonly window?: string | undefined };

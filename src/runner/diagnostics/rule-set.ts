@@ -1,7 +1,8 @@
 import { assert } from '../../internal-errors/assert.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { type Row, type Scope, table } from '../../verdicts/table.js';
-import type { Diagnostic, RunResult } from '../result.js';
+import type { Diagnostic } from '../diagnostic.js';
+import type { RunResult } from '../run-result.js';
 import { whichSeeds } from '../sweep/wording.js';
 import { diagnosticWith } from '../verdict/facts.js';
 import type { AnyRule, Finding, Tally } from './rule.js';

@@ -1,10 +1,12 @@
 // A rule finds one kind of doubt about a result. It first states its findings as data, and words them separately.
 import type { Scenario } from '../../scenario/scenario.js';
+import type { InconclusiveKind } from '../../verdicts/kinds.js';
 import type { FactKind, Row, Scope } from '../../verdicts/table.js';
-import type { RunResult, ScenarioResult } from '../result.js';
+import type { ScenarioResult } from '../result.js';
+import type { RunResult } from '../run-result.js';
 import type { Swept } from '../sweep/control-variants.js';
 import type { whichSeeds } from '../sweep/wording.js';
-import type { FactDetails, InconclusiveKind } from '../verdict/facts.js';
+import type { FactDetails } from '../verdict/facts.js';
 
 /** What a sweep knows once its seeds have run and its expectations have been checked. */
 export interface Totals

@@ -1,7 +1,7 @@
 // Derives what several rules need to know about the checks of a sweep.
 import { progress } from '../../checkers/liveness/progress.js';
 import { total } from '../checks/examined.js';
-import type { ExpectationResult } from '../result.js';
+import type { ExpectationResult } from '../expectation-result.js';
 import { isPart } from '../verdict/scope.js';
 import type { Totals } from './rule.js';
 

@@ -7,7 +7,7 @@ import type { Microseconds, NodeId } from '../../sim/message.js';
 import { instant } from '../../text/quantities.js';
 import { type ClientOperation, isAnswered } from '../../workloads/history-recorder.js';
 import type { ObservedRun } from '../observed-run.js';
-import type { RunViolation } from '../result.js';
+import type { RunViolation } from '../run-result.js';
 import type { SeedFact } from '../verdict/seed-facts.js';
 import type { Miss } from './ended-deadlines.js';
 import { toleranceOf } from './permanent-faults.js';

@@ -8,7 +8,7 @@ import type { Message, Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 import { faultsDuring, isHarmful, periodOf } from '../active-faults.js';
 import type { ObservedRun } from '../observed-run.js';
-import type { SealedResult } from '../phases/seal.js';
+import type { SealedResult } from '../sealed-result.js';
 
 /** Records when the network loses a client's request or response at random. */
 export class LostClientMessages implements Listener {

@@ -17,9 +17,9 @@ import { optionsFor } from '../../scenario/server-plans.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import { duration, span } from '../../text/quantities.js';
 import type { ObservedRun } from '../observed-run.js';
-import type { SealedResult } from '../phases/seal.js';
 import { replicasOf } from '../replicas.js';
 import type { RunViolation } from '../run-result.js';
+import type { SealedResult } from '../sealed-result.js';
 import { roundTripsIn } from './round-trips.js';
 
 interface Moment extends ObservedRun {

@@ -8,8 +8,8 @@ import { stateAt, type Timeline } from '../../metrics/timeline/timeline.js';
 import { plural } from '../../text/quantities.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
 import type { ObservedRun } from '../observed-run.js';
-import type { SealedResult } from '../phases/seal.js';
 import { outageRuleOf } from '../recording/outage-rule.js';
+import type { SealedResult } from '../sealed-result.js';
 
 export interface JoinedOutage {
   /** The longest of the interruptions. */

@@ -7,15 +7,11 @@ import { figuresOf } from '../recording/figures.js';
 import { latenciesOf } from '../recording/latencies.js';
 import { measuredRunOf } from '../recording/measured-run.js';
 import { outageRuleOf } from '../recording/outage-rule.js';
-import type { FaultEpisode, RunResult } from '../result.js';
+import type { FaultEpisode, RunResult } from '../run-result.js';
+import type { SealedResult } from '../sealed-result.js';
 
 /** The number of time slices in which completed operations are counted. */
 const SLICES = 60;
-
-type Judged = 'verdict' | 'violations' | 'inconclusive' | 'eventually' | 'marks';
-
-/** The part of a result that is fixed when the run ends, whatever the experiments show. */
-export type SealedResult = Omit<RunResult, Judged>;
 
 /** Fixes the trace hash and the metrics, so that time can pass without changing them. A second call does nothing. */
 export function sealFigures(run: LiveRun): void {

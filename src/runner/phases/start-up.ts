@@ -1,15 +1,23 @@
 // Real programs may need time to start. They get it before time 0, without faults or deadlines. Node classes skip this.
 
-import type { LiveRun } from '../live-run.js';
-import { announceTimeZero } from './start.js';
+import type { Injector } from '../../faults/injector.js';
+import type { Observers } from '../checks/observers.js';
+import type { RunawayGuard } from '../checks/runaway-guard.js';
+import type { ObservedRun } from '../observed-run.js';
 
 /** Executes one event of the start-up, or ends the start-up. Returns false if it has taken too long. */
-export function continueStartUp(run: LiveRun): boolean {
-  const state = run.observers.pluginRun!.startUp!.step(run, run.runawayGuard);
-  if (state === 'timed-out') run.hasFailed = true;
+export function continueStartUp(run: ObservedRun, faults: Injector, guard: RunawayGuard): boolean {
+  const state = run.observers.pluginRun!.startUp!.step(run, guard);
   if (state === 'complete') {
-    run.faults.prepare();
+    faults.prepare();
     announceTimeZero(run.observers);
   }
-  return !run.hasFailed;
+  return state !== 'timed-out';
+}
+
+/** Tells the observers that the scenario's time begins. */
+export function announceTimeZero({ liveness, recorder }: Observers): void {
+  liveness.runStarts();
+  // An initial leader enters its role before the other nodes are up.
+  recorder?.noteState();
 }

@@ -1,8 +1,8 @@
-import type { Observers } from '../checks/observers.js';
 import type { LiveRun } from '../live-run.js';
 import { enterGiven, writeGiven } from '../steps/given.js';
 import { Script } from '../steps/script.js';
 import { unguardedRun } from '../steps/steering.js';
+import { announceTimeZero } from './start-up.js';
 
 /** Starts every node. The calls for `given` and `steps` do nothing unless the scenario is a worked example. */
 export function start(run: LiveRun): void {
@@ -14,11 +14,4 @@ export function start(run: LiveRun): void {
     enterGiven(scenario, faults);
     if (scenario.steps?.length) run.script = new Script(scenario, unguardedRun(simulation, faults), simulation.core);
   });
-}
-
-/** Tells the observers that the scenario's time begins. */
-export function announceTimeZero({ liveness, recorder }: Observers): void {
-  liveness.runStarts();
-  // An initial leader enters its role before the other nodes are up.
-  recorder?.noteState();
 }

@@ -6,7 +6,7 @@ import type { MeasuredRun } from '../../metrics/metric.js';
 import { omissionsFor } from '../../metrics/omissions.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { ObservedRun } from '../observed-run.js';
-import type { RunResult } from '../result.js';
+import type { RunResult } from '../run-result.js';
 import { leadersIn } from './leaders.js';
 
 type Figures = Pick<RunResult, 'metrics' | 'omitted' | 'caveats' | 'requests' | 'leaders'>;

@@ -3,7 +3,7 @@ import { dividedLatencies, latencyPartsOf } from '../../metrics/availability/lat
 import { rangeOf, timedOperationsOf } from '../../metrics/availability/operation-latency.js';
 import type { MeasuredRun } from '../../metrics/metric.js';
 import type { ObservedRun } from '../observed-run.js';
-import type { RunResult } from '../result.js';
+import type { RunResult } from '../run-result.js';
 
 type Latencies = Pick<RunResult, 'latencies' | 'latencyRange' | 'partLatencies' | 'partRanges'>;
 

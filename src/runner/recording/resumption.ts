@@ -1,7 +1,7 @@
 import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
 import { NEVER } from '../../metrics/timeline/periods.js';
 import type { ObservedRun } from '../observed-run.js';
-import type { SealedResult } from '../phases/seal.js';
+import type { SealedResult } from '../sealed-result.js';
 import { outageRuleOf } from './outage-rule.js';
 
 /** If a run ended during a recovery, returns the time of the first answer in its extra time, and otherwise null. */

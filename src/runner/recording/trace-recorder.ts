@@ -7,7 +7,7 @@ import type { Observation } from '../../sim/listening/observation.js';
 import type { Message, Microseconds, NodeId } from '../../sim/message.js';
 import type { Interception } from '../../sim/network/message-types.js';
 import type { World } from '../../sim/world.js';
-import type { Intercepted, TraceRow } from '../result.js';
+import type { Intercepted, TraceRow } from '../run-result.js';
 import { MessageNumbers } from './message-numbers.js';
 import { NodeNames } from './node-names.js';
 

@@ -15,7 +15,7 @@ import type { Distribution } from '../../sim/random/distribution.js';
 import { replayCommand } from '../../text/commands.js';
 import { duration } from '../../text/quantities.js';
 import { asMilliseconds } from '../../text/written-durations.js';
-import { compareWithBound } from '../checks/expectations.js';
+import { compareWithBound } from '../checks/compare-with-bound.js';
 import { runSeedInterruptibly } from '../run.js';
 import type { RunResult, RunViolation } from '../run-result.js';
 import type { Interruptible } from '../turns.js';

@@ -5,7 +5,7 @@ import { appliesToSamples } from '../../metrics/statistics/bounds.js';
 import { SeedSizes } from '../../metrics/statistics/percentile-interval.js';
 import { SampleCounts } from '../../metrics/statistics/sample-counts.js';
 import type { MetricExpectation } from '../../scenario/scenario.js';
-import { compareWithBound } from '../checks/expectations.js';
+import { compareWithBound } from '../checks/compare-with-bound.js';
 import type { FaultEpisode, RunResult } from '../run-result.js';
 
 /**

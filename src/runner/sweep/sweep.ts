@@ -1,12 +1,15 @@
 import type { Metric } from '../../metrics/metric.js';
+import type { Statistics } from '../../metrics/statistics/statistics.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { scenarioVerdict } from '../../verdicts/verdicts.js';
 import { checkExpectations } from '../checks/expectations.js';
+import type { Diagnostic } from '../diagnostic.js';
 import { rules } from '../diagnostics/registry.js';
 import type { Totals } from '../diagnostics/rule.js';
 import { RuleSet } from '../diagnostics/rule-set.js';
 import { totalsOf } from '../diagnostics/totals.js';
-import type { Diagnostic, RunResult, ScenarioResult, Statistics } from '../result.js';
+import type { ScenarioResult } from '../result.js';
+import type { RunResult } from '../run-result.js';
 import { uncheckedOf } from '../unchecked/unchecked.js';
 import { deniedWarnings } from '../verdict/facts.js';
 import { scopeOf } from '../verdict/scope.js';

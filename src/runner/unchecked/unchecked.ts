@@ -7,7 +7,8 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { UsualCheck } from '../../scenario/usual-checks.js';
 import type { UncheckedProperty } from '../../verdicts/unchecked.js';
 import { isWrittenByUser } from '../checks/check-traits.js';
-import type { ExpectationResult, ScenarioResult } from '../result.js';
+import type { ExpectationResult } from '../expectation-result.js';
+import type { ScenarioResult } from '../result.js';
 import { whichSeeds } from '../sweep/wording.js';
 import { type Why, whyOmitted, withoutLoad } from './reasons.js';
 

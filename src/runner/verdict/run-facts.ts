@@ -6,7 +6,7 @@ import { allowedMisses } from '../liveness/allowed-misses.js';
 import { gaveUpFacts } from '../liveness/gave-up.js';
 import { waitsAcrossWindows } from '../liveness/long-waits.js';
 import type { ObservedRun } from '../observed-run.js';
-import type { RunViolation } from '../result.js';
+import type { RunViolation } from '../run-result.js';
 import { codeWarning, isUndecided, type SeedFact } from './seed-facts.js';
 
 /**

@@ -4,7 +4,7 @@ import { isExpected, isKnown } from '../checks/findings.js';
 import type { PropertyChecker } from '../checks/property-checker.js';
 import type { ObservedRun } from '../observed-run.js';
 import { NodeNames } from '../recording/node-names.js';
-import type { RunViolation } from '../result.js';
+import type { RunViolation } from '../run-result.js';
 
 /** Returns the violations, including the checks that are still overdue, in order of time and with the nodes' names. */
 export function violationsOf(run: ObservedRun): readonly RunViolation[] {

@@ -3,7 +3,7 @@ import { lostSeedsDiagnostic } from '../../../jobs/seeds/collector.js';
 import type { Subject } from '../../../jobs/subject.js';
 import { UsageError } from '../../../options/usage-error.js';
 import { Corpus } from '../../../platform/corpus/corpus.js';
-import type { RerunPlan } from '../../../platform/corpus/rerun.js';
+import type { RerunPlan } from '../../../platform/corpus/rerun-plan.js';
 import { outputDirOf } from '../../../platform/formats/artifact.js';
 import { type WorkerPool, withPool } from '../../../platform/pool/pool.js';
 import { Stop, type StopReason } from '../../../platform/pool/stop.js';

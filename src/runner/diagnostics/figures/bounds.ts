@@ -3,7 +3,7 @@ import { metricNamed } from '../../../metrics/metric.js';
 import type { SampleCounts } from '../../../metrics/statistics/sample-counts.js';
 import type { MetricExpectation } from '../../../scenario/scenario.js';
 import type { Scope } from '../../../verdicts/table.js';
-import { compareWithBound } from '../../checks/expectations.js';
+import { compareWithBound } from '../../checks/compare-with-bound.js';
 import type { Finding, Totals } from '../rule.js';
 
 export type Doubt = Finding<'bound-in-doubt' | 'bound-misleads' | 'bound-untested' | 'figure-misleads'>;

@@ -7,7 +7,7 @@ import type { Unit } from '../../../metrics/statistics/statistics.js';
 import type { MetricExpectation, Scenario } from '../../../scenario/scenario.js';
 import { displayLabel } from '../../../text/names.js';
 import { figure } from '../../../text/quantities.js';
-import { compareWithBound } from '../../checks/expectations.js';
+import { compareWithBound } from '../../checks/compare-with-bound.js';
 import type { Rule, Totals } from '../rule.js';
 import { type Doubt, doubtsIn } from './bounds.js';
 

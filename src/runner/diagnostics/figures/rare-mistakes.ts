@@ -1,7 +1,7 @@
 import { EVENTS_FOR_CONFIDENCE, MISTAKES } from '../../../metrics/protocol/detectors.js';
 import type { MetricExpectation } from '../../../scenario/scenario.js';
 import { limit } from '../../../text/quantities.js';
-import { compareWithBound } from '../../checks/expectations.js';
+import { compareWithBound } from '../../checks/compare-with-bound.js';
 import type { Rule, Totals } from '../rule.js';
 import { type Doubt, doubtsIn } from './bounds.js';
 

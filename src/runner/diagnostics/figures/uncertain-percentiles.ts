@@ -2,7 +2,7 @@ import { metricNamed } from '../../../metrics/metric.js';
 import type { Unit } from '../../../metrics/statistics/statistics.js';
 import type { MetricExpectation } from '../../../scenario/scenario.js';
 import { displayLabel } from '../../../text/names.js';
-import type { PercentileInterval } from '../../result.js';
+import type { PercentileInterval } from '../../expectation-result.js';
 import { howToDecide, possibleValues, tooFewSeeds } from '../../sweep/uncertainty.js';
 import { isPart } from '../../verdict/scope.js';
 import type { Finding, Rule, Totals } from '../rule.js';
