@@ -82,11 +82,11 @@ export class WorldMarks implements Listener, FaultWatcher {
     this.names.add('asked-in-vain');
   }
 
-  faultStarts({ entry }: Episode): void {
+  beforeFaultStart({ entry }: Episode): void {
     if (faultOf(entry).endsOthers === true && this.going > 0) this.names.add('faults-healed');
   }
 
-  faultStarted({ entry }: Episode): void {
+  afterFaultStart({ entry }: Episode): void {
     if (hasDuration(entry)) this.going += 1;
   }
 

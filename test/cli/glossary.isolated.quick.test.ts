@@ -120,7 +120,7 @@ describe('a line of a report', () => {
       .filter((file) => file.endsWith('.ts'))
       .map((file) => readFileSync(`src/${file}`, 'utf8'))
       .join('')
-      .replace(/says: \[.*?\],\n/gs, '');
+      .replace(/says: \[.*?\],/gs, '');
     const phrases = Object.values(allKinds).flatMap(({ says = [] }) => says);
     expect(phrases.filter((phrase) => !source.includes(phrase))).toEqual([]);
   });

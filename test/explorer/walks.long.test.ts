@@ -5,7 +5,7 @@ import { failureOf, sampleSchedules, WalkTally, withWalks } from '../../src/feat
 import { Unexplorable } from '../../src/features/explore/unexplorable.js';
 import type { Reply, Request } from '../../src/models/client.js';
 import { protocols } from '../../src/protocols/registry.js';
-import { explorationVerdict } from '../../src/verdicts/verdicts.js';
+import { explorationVerdict } from '../../src/verdicts/exploration.js';
 import { scenarioOf, scenariosOf } from '../runner/scenario-of.js';
 import { sized } from '../size.js';
 import { bySteps, explore, exploreWithWalks } from './explore.js';

@@ -2,7 +2,7 @@ import type { Unit } from '../../src/metrics/statistics/statistics.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { rules } from '../../src/runner/diagnostics/registry.js';
 import { RuleSet } from '../../src/runner/diagnostics/rule-set.js';
-import { totalsOf } from '../../src/runner/diagnostics/totals.js';
+import { sweepTotalsOf } from '../../src/runner/diagnostics/totals.js';
 import type {
   ExpectationResult,
   RunResult,
@@ -248,7 +248,7 @@ export function resultOf(runs: readonly RunResult[], changes: Partial<ScenarioRe
   };
   const applied = new RuleSet(rules, result.scenario);
   for (const run of runs) applied.add(run);
-  const totals = totalsOf({ ...result, scope: 'whole', swept: [], fewerWillDo: result.verdict === 'pass' });
+  const totals = sweepTotalsOf({ ...result, scope: 'whole', swept: [], fewerWillDo: result.verdict === 'pass' });
   return { diagnostics: applied.finish(totals), ...result };
 }
 

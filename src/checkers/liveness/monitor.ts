@@ -41,6 +41,10 @@ interface Exemption {
 /**
  * A monitor that checks a bounded liveness property. The monitor is queried for an outcome at the end of each time
  * window.
+ *
+ * A built-in monitor must allow windows that overlap, and further faults within a window. A user's monitor may assume
+ * that a window has only one fault, so the runner treats it differently (see the calls of `isBuiltIn`). It waives an
+ * interrupted deadline instead of checking or restarting it, and does not test a deadline that omits `after`.
  */
 export interface LivenessMonitor extends Listener {
   begin(window: Window): void;

@@ -1,7 +1,7 @@
 import { OutputError } from '../../environment/write-all.js';
 import type { RunResult, ScenarioResult } from '../../runner/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { findingOf } from '../../verdicts/verdicts.js';
+import { findingName } from '../../verdicts/verdicts.js';
 import type { Selection } from '../load/select.js';
 import type { OnWarning } from '../operations/options.js';
 import { artifactNames, artifactOf, artifactPath, type OutputOptions, outputDirOf, writeArtifact } from './artifact.js';
@@ -34,8 +34,8 @@ export class ArtifactKeeper {
   take(scenario: Scenario, run: RunResult): void {
     if (run.verdict !== 'fail') return;
     const kept = this.failures.get(scenario) ?? [];
-    const seen = kept.flatMap(({ violations }) => violations.map(findingOf));
-    const isNew = run.violations.some((violation) => !violation.expected && !seen.includes(findingOf(violation)));
+    const seen = kept.flatMap(({ violations }) => violations.map(findingName));
+    const isNew = run.violations.some((violation) => !violation.expected && !seen.includes(findingName(violation)));
     if (kept.length < (isNew ? KEPT_MOST.withNewFindings : KEPT_MOST.seeds))
       this.failures.set(scenario, [...kept, run]);
   }

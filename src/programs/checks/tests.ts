@@ -81,7 +81,7 @@ export class LateFaults implements FaultWatcher {
     this.simulation = simulation;
   }
 
-  faultStarts({ id, match }: Episode): void {
+  beforeFaultStart({ id, match }: Episode): void {
     // A trigger fires inside a handler, where a program cannot report its progress.
     if (match === null && haveTestsEnded(this.scenario, this.simulation())) this.late.add(id);
   }

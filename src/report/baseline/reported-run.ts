@@ -1,7 +1,7 @@
 import { groupBy } from '../../collections/maps.js';
 import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import { mean } from '../../metrics/statistics/difference.js';
-import { findingOf } from '../../verdicts/verdicts.js';
+import { findingName } from '../../verdicts/verdicts.js';
 import type { ReportedRun, SampleSummary } from '../results/reported-scenario.js';
 
 type Nullish = number | null | undefined;
@@ -32,9 +32,9 @@ export function reportedRun({ seed, hash, violations, metrics, latency, faults }
     seed,
     hash,
     violated: violations.filter(({ expected }) => !expected).map(({ property }) => property),
-    findings: violations.filter(({ expected, known }) => known || !expected).map(findingOf),
+    findings: violations.filter(({ expected, known }) => known || !expected).map(findingName),
     causes: violations.flatMap(({ cause, ...rest }) => (cause === undefined ? [] : { ...rest, cause })),
-    known: violations.filter(({ known }) => known).map(findingOf),
+    known: violations.filter(({ known }) => known).map(findingName),
     samples: Object.fromEntries([...samples, ...means]),
     faultVerbs: faults.map(({ verb }) => verb),
     faultLengths: (metric, sample) => {

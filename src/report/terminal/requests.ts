@@ -11,7 +11,7 @@ interface Totals {
   readonly share: string;
 }
 
-function totalsOf({ evidence }: ScenarioResult, entries: Iterable<string>): Totals | null {
+function requestTotalsOf({ evidence }: ScenarioResult, entries: Iterable<string>): Totals | null {
   const counts = [...entries].flatMap((entry) => evidence.requests.get(entry) ?? []);
   const sumOf = (key: 'answered' | 'failed' | 'timeUs') => counts.reduce((sum, each) => sum + each[key], 0);
   const [answered, failed, timeUs] = [sumOf('answered'), sumOf('failed'), sumOf('timeUs')];
@@ -26,9 +26,9 @@ function inWords({ answered, failed, rate, share }: Totals): string {
 
 /** What became of the requests during some faults and their recoveries in all seeds, and of those without faults. */
 export function requestSentences(result: ScenarioResult, entries: ReadonlySet<string>): readonly string[] {
-  const own = totalsOf(result, entries);
+  const own = requestTotalsOf(result, entries);
   if (own === null) return [];
-  const usual = totalsOf(result, [NO_FAULT]);
+  const usual = requestTotalsOf(result, [NO_FAULT]);
   if (usual === null || usual.answered + usual.failed === 0) return [`requests ${inWords(own)}`];
   const failures = own.failed + usual.failed > 0 ? `, ${usual.share}` : '';
   return [`requests ${inWords(own)}; without faults ${usual.rate}${failures}`];
@@ -36,6 +36,6 @@ export function requestSentences(result: ScenarioResult, entries: ReadonlySet<st
 
 /** Without a fault, no table would say that requests have failed. */
 export function faultlessRequestsInWords(result: ScenarioResult): string | null {
-  const totals = totalsOf(result, [NO_FAULT]);
+  const totals = requestTotalsOf(result, [NO_FAULT]);
   return result.evidence.fired.size === 0 && totals?.failed ? inWords(totals) : null;
 }

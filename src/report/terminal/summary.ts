@@ -5,7 +5,7 @@ import type { Painter } from '../painter.js';
 import { summaryFiguresOf } from '../summary-figures.js';
 import { tableLines } from './table.js';
 import { cut, left, printable, widest } from './text.js';
-import { badge, causeCell, seedsCell, totalsOf, verdictLine } from './verdict.js';
+import { badge, causeCell, seedsCell, totalsInWords, verdictLine } from './verdict.js';
 
 /**
  * The minimum width of the scenario name column. Other columns are dropped to keep the name column at least this wide.
@@ -73,5 +73,5 @@ export function totalsWithUnmatched(
   unmatched: readonly string[] = [],
 ): string {
   const gaps = unmatched.map((argument) => `no scenario file in ${printable(argument)}`);
-  return [totalsOf(results, skipped), ...gaps].join('; ');
+  return [totalsInWords(results, skipped), ...gaps].join('; ');
 }

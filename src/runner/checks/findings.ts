@@ -6,7 +6,7 @@ import { entryOf } from '../../collections/maps.js';
 import { TESTS } from '../../plugin/check-names.js';
 import type { Expectations } from '../../scenario/scenario.js';
 import { withoutNumbers } from '../../text/causes.js';
-import { findingOf } from '../../verdicts/verdicts.js';
+import { findingName } from '../../verdicts/verdicts.js';
 import type { RunResult, RunViolation } from '../run-result.js';
 import { SeedTally } from '../sweep/seed-tally.js';
 
@@ -20,7 +20,7 @@ export function isSameFinding(one: Failure, other: Failure): boolean {
 
 /** Returns the entry of `expect.known` that accepts this failure, and as few others as possible. */
 export function knownEntryOf(failure: Failure): string {
-  return failure.window === undefined ? findingOf(failure) : `${findingOf(failure)} after ${failure.window}`;
+  return failure.window === undefined ? findingName(failure) : `${findingName(failure)} after ${failure.window}`;
 }
 
 /**

@@ -26,7 +26,7 @@ export class FormationWatch implements Listener, FaultWatcher {
     this.latestLeaderUs = this.world.now();
   }
 
-  faultStarts(episode: Episode): void {
+  beforeFaultStart(episode: Episode): void {
     const { timing } = episode.entry;
     // A fault at time 0, a trigger and a nemesis may all be meant to disturb the start.
     if (episode.id > 0 || timing.kind !== 'at' || timing.at.max === 0) return;

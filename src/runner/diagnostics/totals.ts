@@ -5,17 +5,17 @@ import type { ExpectationResult } from '../expectation-result.js';
 import { isPart } from '../verdict/scope.js';
 import type { Totals } from './rule.js';
 
-type Checked = Omit<Totals, 'hasVerdict' | 'idleDefaults'>;
+type GivenTotals = Omit<Totals, 'hasVerdict' | 'idleDefaults'>;
 
-export function totalsOf(checked: Checked): Totals {
-  const hasVerdict = checked.expectations.some((expectation) => isJudged(expectation, checked));
-  return { ...checked, hasVerdict, idleDefaults: idleDefaultsOf(checked) };
+export function sweepTotalsOf(given: GivenTotals): Totals {
+  const hasVerdict = given.expectations.some((expectation) => isJudged(expectation, given));
+  return { ...given, hasVerdict, idleDefaults: idleDefaultsOf(given) };
 }
 
-function isJudged(expectation: ExpectationResult, checked: Checked): boolean {
+function isJudged(expectation: ExpectationResult, given: GivenTotals): boolean {
   const { kind, name, verdict } = expectation;
-  const isLeftToOtherSeeds = isPart(checked.scope) && kind !== 'always' && kind !== 'eventually';
-  const isQualified = checked.evidence.seedFacts.qualifies(name) && !isOnlyWaived(expectation, checked);
+  const isLeftToOtherSeeds = isPart(given.scope) && kind !== 'always' && kind !== 'eventually';
+  const isQualified = given.evidence.seedFacts.qualifies(name) && !isOnlyWaived(expectation, given);
   return verdict !== 'not-judged' || isLeftToOtherSeeds || isQualified;
 }
 
@@ -23,14 +23,14 @@ function isJudged(expectation: ExpectationResult, checked: Checked): boolean {
  * A waived property that never held is no evidence for a pass. However, `mayStop` may waive just a part of a property,
  * and the evidence for `progress` is the clients' history.
  */
-function isOnlyWaived({ name, examined }: ExpectationResult, { scenario, evidence }: Checked): boolean {
+function isOnlyWaived({ name, examined }: ExpectationResult, { scenario, evidence }: GivenTotals): boolean {
   const { mayStop } = scenario.expect;
   const isPartlyWaived = mayStop !== undefined && !mayStop.classes.includes('all');
   if (isPartlyWaived || name === progress.name) return false;
   return evidence.seedFacts.has({ kind: 'may-stop', property: name }) && total(examined) === 0;
 }
 
-function idleDefaultsOf({ expectations, evidence }: Checked): Totals['idleDefaults'] {
+function idleDefaultsOf({ expectations, evidence }: GivenTotals): Totals['idleDefaults'] {
   return expectations
     .filter(({ verdict, line }) => verdict === 'not-judged' && line === null)
     .filter(({ name }) => !evidence.seedFacts.has({ kind: 'violated-when-shifted', property: name }))

@@ -1,9 +1,9 @@
 // Clients that retry on another server hide a server that has stopped responding.
 
 import type { NodeId } from '../../sim/message.js';
-import { isWaived } from '../liveness/judge.js';
+import { givesOnlyNote } from '../liveness/judge.js';
 import type { Answer } from '../liveness/ledger.js';
-import type { Evidence, Obligation } from '../liveness/obligation.js';
+import type { Obligation, ObligationEvidence } from '../liveness/obligation.js';
 import type { Interruptible } from '../turns.js';
 import type { ExtraTime } from './extra-time.js';
 import { pursue } from './goal.js';
@@ -20,11 +20,11 @@ export function* checkSilentServers(run: ExtraTime, obligation: Obligation): Int
     if ((yield* responds(run, server, recoveryPeriodUs)) || !run.canContinue) continue;
     const isDeclared = run.waivers.coversNode('servers', server);
     const tolerance = run.toleranceFor(obligation.property);
-    const evidence: Evidence[] = [{ kind: 'stopped', isDeclared, tolerance, isUnconfirmed: true }];
+    const evidence: ObligationEvidence[] = [{ kind: 'stopped', isDeclared, tolerance, isUnconfirmed: true }];
     const record = { obligation, evidence };
-    if (!isWaived(record) && (yield* hasRoleThatIgnoresClients(yield* run.control())))
+    if (!givesOnlyNote(record) && (yield* hasRoleThatIgnoresClients(yield* run.control())))
       evidence.push({ kind: 'control-ignores-clients' });
-    const furtherUs = isWaived(record) ? 0 : giveUpUs - recoveryPeriodUs;
+    const furtherUs = givesOnlyNote(record) ? 0 : giveUpUs - recoveryPeriodUs;
     if ((yield* responds(run, server, furtherUs)) || !run.canContinue) continue;
 
     const name = simulation.nameOf(server);
@@ -38,7 +38,7 @@ export function* checkSilentServers(run: ExtraTime, obligation: Obligation): Int
     const message = waiverOf(run, record, name) ?? [account, ...explanation].join('. ');
     answers.push({ ...record, report: { symptom: 'silent-server', message } });
     // A waiver that is not declared applies to the other servers too.
-    if (isWaived(record) && !isDeclared) break;
+    if (givesOnlyNote(record) && !isDeclared) break;
   }
   return answers;
 }

@@ -13,7 +13,7 @@ const ROUNDS = 3;
 /** How often the wait for a read checks whether that has ended, in one timeout of the clients. */
 const CHECKS_PER_TIMEOUT = 50;
 
-/** Writes through the usual server, and at once reads from each server. `conduct` then checks the longer history. */
+/** Writes through the usual server, and at once reads from each server. `runExperiment` then checks the longer history. */
 export function* readFromEveryServer(run: ExtraTime): Interruptible<readonly Answer[]> {
   const { remaining } = run.observers;
   const [client] = remaining.clients;

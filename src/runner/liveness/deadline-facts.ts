@@ -19,7 +19,7 @@ export function deadlineFacts(ended: readonly EndedDeadline[], hasViolation: boo
   const unreached = hasViolation ? [] : judgedAs('unreached').filter(needsLongerSettle);
   return [
     ...judgedAs('undecided').map(({ deadline }) =>
-      deadline.isProbe ? missingAfterFact(deadline) : missedAgainFact(deadline),
+      deadline.testsOmittedAfter ? missingAfterFact(deadline) : missedAgainFact(deadline),
     ),
     ...firstOfEach(withinSteps, 'index').map(inStepsFact),
     ...firstOfEach(waived, 'property').map(waivedFact),

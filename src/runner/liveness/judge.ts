@@ -1,7 +1,7 @@
 // The rule for liveness. The rows are those of the table in docs/reference/liveness.md.
 
 import { type FactKind, severityOf } from '../../verdicts/table.js';
-import { type Evidence, evidenceOf, hasEvidence, type ObligationRecord } from './obligation.js';
+import { evidenceOf, hasEvidence, type ObligationEvidence, type ObligationRecord } from './obligation.js';
 
 /** The results that are no fact of their own. The counts of deadlines, or another fact, show them. */
 const SILENT_RESULTS = [
@@ -22,7 +22,7 @@ export type Result = (typeof SILENT_RESULTS)[number] | FactKind;
 /** Returns what the evidence so far means. The first row that applies decides. */
 export function judge(record: ObligationRecord): Result {
   const { source, hasDeadline, isExpected, isTrial } = record.obligation;
-  const has = (kind: Evidence['kind']): boolean => hasEvidence(record, kind);
+  const has = (kind: ObligationEvidence['kind']): boolean => hasEvidence(record, kind);
 
   // Rows 1 and 2: nothing can be concluded about the system.
   if (has('not-simulated')) return 'simulator-gap';
@@ -71,7 +71,7 @@ export function isFact(result: Result): result is FactKind {
 }
 
 /** Whether a record gives only a note, so that waiting longer could not change the verdict. */
-export function isWaived(record: ObligationRecord): boolean {
+export function givesOnlyNote(record: ObligationRecord): boolean {
   const result = judge(record);
   return isFact(result) && severityOf(result) === 'note';
 }

@@ -24,7 +24,7 @@ function hasNotHeld(record: ObligationRecord): boolean {
   return hasEvidence(record, 'missed') || (hasEvidence(record, 'stopped') && record.obligation.source === 'implied');
 }
 
-export function totalsOf(
+export function ledgerTotalsOf(
   ledger: Ledger,
   { expect: { eventually } }: Scenario,
   violations: readonly RunViolation[],

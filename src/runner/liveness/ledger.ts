@@ -3,11 +3,11 @@ import type { Microseconds } from '../../sim/message.js';
 import type { CheckLog, RecordedViolation, ReportedFact } from '../checks/check-log.js';
 import { isSameFinding } from '../checks/findings.js';
 import { isFact, judge, type Result } from './judge.js';
-import type { Evidence, Obligation, ObligationRecord } from './obligation.js';
+import type { Obligation, ObligationEvidence, ObligationRecord } from './obligation.js';
 
 /** A record in the ledger. Only the ledger appends to it. */
 export interface LedgerRecord extends ObligationRecord {
-  readonly evidence: Evidence[];
+  readonly evidence: ObligationEvidence[];
 }
 
 /** A miss that the extra time may still answer. Otherwise, its violation fails the seed. */
@@ -20,7 +20,7 @@ export interface Overdue {
 
 /** What an experiment returns: evidence about a new obligation or an overdue one. It has no severity. */
 export type Answer = ({ readonly obligation: Obligation } | { readonly overdue: Overdue }) & {
-  readonly evidence: readonly Evidence[];
+  readonly evidence: readonly ObligationEvidence[];
   /** What to report if the result is a fact. */
   readonly report?: Omit<ReportedFact, 'kind' | 'property'>;
 };
@@ -36,13 +36,13 @@ export class Ledger {
     this.log = log;
   }
 
-  open(obligation: Obligation, ...evidence: readonly Evidence[]): LedgerRecord {
+  open(obligation: Obligation, ...evidence: readonly ObligationEvidence[]): LedgerRecord {
     const record = { obligation, evidence: [...evidence] };
     this.records.push(record);
     return record;
   }
 
-  append(record: LedgerRecord, ...evidence: readonly Evidence[]): void {
+  append(record: LedgerRecord, ...evidence: readonly ObligationEvidence[]): void {
     record.evidence.push(...evidence);
     this.overdue = this.overdue.filter((each) => judge(each.record) === 'overdue');
   }

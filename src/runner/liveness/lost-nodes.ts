@@ -22,7 +22,7 @@ export class LostNodes implements FaultWatcher {
     return this.nodes.has(node);
   }
 
-  faultStarted(episode: Episode): void {
+  afterFaultStart(episode: Episode): void {
     if (episode.entry.lasts !== 'forever') return;
     this.permanent.add(episode);
     this.update();

@@ -22,10 +22,10 @@ export interface Obligation {
 export interface ObligationRecord {
   readonly obligation: Obligation;
   /** In the order in which it was gathered. Nothing is ever changed or removed. */
-  readonly evidence: readonly Evidence[];
+  readonly evidence: readonly ObligationEvidence[];
 }
 
-export type Evidence = DeadlineEvidence | ExtraTimeEvidence | ControlEvidence;
+export type ObligationEvidence = DeadlineEvidence | ExtraTimeEvidence | ControlEvidence;
 
 type DeadlineEvidence =
   /** Another fault started before the deadline. */
@@ -84,14 +84,14 @@ export interface Stop {
   readonly isUnconfirmed?: boolean;
 }
 
-export function evidenceOf<Kind extends Evidence['kind']>(
+export function evidenceOf<Kind extends ObligationEvidence['kind']>(
   { evidence }: ObligationRecord,
   kind: Kind,
-): Extract<Evidence, { kind: Kind }> | undefined {
-  return evidence.find((each): each is Extract<Evidence, { kind: Kind }> => each.kind === kind);
+): Extract<ObligationEvidence, { kind: Kind }> | undefined {
+  return evidence.find((each): each is Extract<ObligationEvidence, { kind: Kind }> => each.kind === kind);
 }
 
-export function hasEvidence(record: ObligationRecord, kind: Evidence['kind']): boolean {
+export function hasEvidence(record: ObligationRecord, kind: ObligationEvidence['kind']): boolean {
   return evidenceOf(record, kind) !== undefined;
 }
 

@@ -34,9 +34,9 @@ export class Restarts {
   }
 
   noteInterruption(fault: Episode, deadlines: readonly Deadline[]): void {
-    for (const { check, window, episode, repeats, isProbe } of deadlines) {
+    for (const { check, window, episode, repeats, testsOmittedAfter } of deadlines) {
       // A user's monitor may assume that its window has only one fault.
-      if (isProbe || !isBuiltIn(check.property)) continue;
+      if (testsOmittedAfter || !isBuiltIn(check.property)) continue;
       if (repeats === undefined) this.unmet.add(window.id);
       const suspension = entryOf(this.suspended, check, () => ({ episode, windows: [], faults: new Set<Episode>() }));
       suspension.windows.push(...(repeats ?? [window.id]));

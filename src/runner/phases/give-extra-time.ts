@@ -26,7 +26,7 @@ export function* giveExtraTime(run: LiveRun, control: Control, watch: ExtraTimeW
 }
 
 /** Returns false if a finished run cannot be continued, or certainly need not be. */
-export function mayLeaveQuestions({ scenario, observers }: LiveRun): boolean {
+export function mayNeedExtraTime({ scenario, observers }: LiveRun): boolean {
   const { protocol, options } = scenario;
   if (isWaivedByGap(observers.checker) || protocol.keepsRealTime?.(options)) return false;
   // Many runs of Paxos or a detector are so short that setting up the extra time would show in their cost.

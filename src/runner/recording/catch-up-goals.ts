@@ -19,10 +19,10 @@ export function catchUpGoals(logs: ReplicatedLogs, world: World, lost: LostNodes
   };
   return {
     aimAfter,
-    faultStarts({ id }) {
+    beforeFaultStart({ id }) {
       active.add(id);
     },
-    faultStarted({ entry }) {
+    afterFaultStart({ entry }) {
       if (entry.lasts === 'forever') logs.reviseGoals();
     },
     faultEnded: ({ id }) => aimAfter(id),

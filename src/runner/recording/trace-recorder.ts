@@ -256,7 +256,7 @@ export class TraceRecorder implements Listener, FaultWatcher {
     this.keepRow({ timeUs: this.world.now(), kind: 'console:output', node: name, text, stream: 'stderr' });
   }
 
-  faultStarts(episode: Episode): void {
+  beforeFaultStart(episode: Episode): void {
     this.addFault('start', episode);
   }
 

@@ -22,7 +22,7 @@ export function firedInVain(fired: Fired, path: string): boolean {
  * Returns the paths of the fault entries that never fired. Nemesis entries fire at random, so they are included only if
  * none of them fired.
  */
-export function silentEntries({ faults, nemesis }: Scenario, fired: Fired): readonly string[] {
+export function neverFiredEntries({ faults, nemesis }: Scenario, fired: Fired): readonly string[] {
   const scripted = faults.map(({ path }) => path).filter((path) => !fired.has(path));
   const random = nemesis?.entries.map(({ path }) => path) ?? [];
   return random.some((path) => fired.has(path)) ? scripted : [...scripted, ...random];

@@ -7,7 +7,7 @@ import type { Diagnostic } from '../diagnostic.js';
 import { rules } from '../diagnostics/registry.js';
 import type { Totals } from '../diagnostics/rule.js';
 import { RuleSet } from '../diagnostics/rule-set.js';
-import { totalsOf } from '../diagnostics/totals.js';
+import { sweepTotalsOf } from '../diagnostics/totals.js';
 import type { ScenarioResult } from '../result.js';
 import type { RunResult } from '../run-result.js';
 import { uncheckedOf } from '../unchecked/unchecked.js';
@@ -15,7 +15,7 @@ import { deniedWarnings } from '../verdict/facts.js';
 import { scopeOf } from '../verdict/scope.js';
 import type { Swept } from './control-variants.js';
 import { Evidence } from './evidence.js';
-import { silentEntries } from './fired.js';
+import { neverFiredEntries } from './fired.js';
 
 /**
  * Stores the runs of a sweep for reports that list every run. An implementation may keep them in memory, write them to
@@ -90,7 +90,7 @@ export class Sweep {
     const { runs, verdicts } = evidence;
     const metrics = statisticsByMetric(evidence);
     // If no seed ran, there is nothing to report about faults and expectations.
-    const neverFired = runs === 0 ? [] : silentEntries(scenario, evidence.fired);
+    const neverFired = runs === 0 ? [] : neverFiredEntries(scenario, evidence.fired);
     const scope = scopeOf(scenario, { isPartial: seedsArePartial, limitedBy: plan?.limitedBy });
     const expectations = runs === 0 ? [] : checkExpectations({ scenario, evidence, metrics, scope });
     const planned = plan?.planned ?? runs;
@@ -106,7 +106,7 @@ export class Sweep {
     const unchecked = uncheckedOf({ scenario, expectations, evidence });
     const totals = { scenario, seeds, expectations, unchecked, neverFired, evidence };
     const conditions = { scope, swept: plan?.swept ?? [], fewerWillDo: plan?.fewerWillDo ?? false };
-    const found = [...this.reported, ...this.rules.finish(totalsOf({ ...totals, ...conditions }))];
+    const found = [...this.reported, ...this.rules.finish(sweepTotalsOf({ ...totals, ...conditions }))];
     const diagnostics = this.options.denyWarnings ? deniedWarnings(found) : found;
     const verdict = scenarioVerdict({ seeds, expectations, diagnostics });
     const results = unfinished === 0 ? this.store : mapped(this.store, (run) => tests.revised(run, scenario));

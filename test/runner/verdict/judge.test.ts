@@ -1,7 +1,7 @@
 // The expected values are the rows of the table in docs/reference/liveness.md.
 import { expect, it } from 'vitest';
-import { isFailure, isWaived, judge, type Result } from '../../../src/runner/liveness/judge.js';
-import type { Evidence, Obligation, Stop } from '../../../src/runner/liveness/obligation.js';
+import { givesOnlyNote, isFailure, judge, type Result } from '../../../src/runner/liveness/judge.js';
+import type { Obligation, ObligationEvidence, Stop } from '../../../src/runner/liveness/obligation.js';
 
 const promised: Obligation = { property: 'progress', source: 'promised', hasDeadline: true };
 const OBLIGATIONS = {
@@ -13,11 +13,11 @@ const OBLIGATIONS = {
   trial: { ...promised, isTrial: true },
 } satisfies Record<string, Obligation>;
 
-/** Evidence without details is given by its kind. */
-type Given = Evidence | Exclude<Evidence['kind'], 'met' | 'retried' | 'stopped'>;
+/** ObligationEvidence without details is given by its kind. */
+type Given = ObligationEvidence | Exclude<ObligationEvidence['kind'], 'met' | 'retried' | 'stopped'>;
 
-const met: Evidence = { kind: 'met', tookUs: 1 };
-const retried = (hasLostOnlyKeys: boolean): Evidence => ({ kind: 'retried', hasLostOnlyKeys });
+const met: ObligationEvidence = { kind: 'met', tookUs: 1 };
+const retried = (hasLostOnlyKeys: boolean): ObligationEvidence => ({ kind: 'retried', hasLostOnlyKeys });
 const stop = (given: Partial<Stop> = {}): Stop => ({
   kind: 'stopped',
   isDeclared: false,
@@ -70,9 +70,11 @@ it.each<[row: number, keyof typeof OBLIGATIONS, readonly Given[], Result]>([
   [18, 'promised', [stop({ tolerance: 'unknown', isTotal: true })], 'stopped-working'],
   [18, 'untimed', [stop({ tolerance: 'unknown', isTotal: true })], 'undeclared-stop'],
 ])('row %i: an obligation (%s) with the evidence %j is %s', (_row, name, given, result) => {
-  const evidence = given.map((each): Evidence => (typeof each === 'string' ? { kind: each } : each));
+  const evidence = given.map((each): ObligationEvidence => (typeof each === 'string' ? { kind: each } : each));
   const record = { obligation: OBLIGATIONS[name], evidence };
   expect(judge(record)).toBe(result);
   expect(isFailure(record)).toBe(['overdue', 'late', 'stopped-working'].includes(result));
-  expect(isWaived(record)).toBe(['may-stop', 'same-in-control', 'needed-more-time', 'not-covered'].includes(result));
+  expect(givesOnlyNote(record)).toBe(
+    ['may-stop', 'same-in-control', 'needed-more-time', 'not-covered'].includes(result),
+  );
 });

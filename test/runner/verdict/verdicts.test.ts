@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import type { Diagnostic, ExpectationResult, RunResult, Verdict } from '../../../src/runner/result.js';
 import { deniedWarnings, diagnosticOf, unmetVerdict } from '../../../src/runner/verdict/facts.js';
 import { isPart, scopeOf } from '../../../src/runner/verdict/scope.js';
+import { explorationVerdict } from '../../../src/verdicts/exploration.js';
 import * as verdicts from '../../../src/verdicts/verdicts.js';
 import { scenarioOf } from '../scenario-of.js';
 
@@ -76,7 +77,7 @@ it.each([
     unconfirmed: null,
     ...given,
   };
-  expect(verdicts.explorationVerdict(explored)).toBe(expected);
+  expect(explorationVerdict(explored)).toBe(expected);
 });
 
 it.each([

@@ -1,5 +1,6 @@
 import type { Verdict } from '../../../runner/result.js';
-import { explorationVerdict, verdictOfFact } from '../../../verdicts/verdicts.js';
+import { explorationVerdict } from '../../../verdicts/exploration.js';
+import { verdictOfFact } from '../../../verdicts/verdicts.js';
 import type { ExplorationResult } from '../result.js';
 import { AN_OUTCOME } from '../search/search-goal.js';
 

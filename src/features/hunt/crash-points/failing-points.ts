@@ -1,7 +1,7 @@
 import { entryOf } from '../../../collections/maps.js';
 import type { RunResult } from '../../../runner/result.js';
 import type { Fact } from '../../../runner/verdict/facts.js';
-import { findingOf } from '../../../verdicts/verdicts.js';
+import { findingName } from '../../../verdicts/verdicts.js';
 import type { Attempt } from './plan.js';
 
 const PLACES_NAMED = 12;
@@ -14,7 +14,7 @@ export class FailingPoints {
   add({ name, point }: Attempt, { violations }: RunResult): void {
     const place = `${point.isStore ? 'store' : point.call} ${point.file}`;
     for (const violation of violations.filter(({ known, window }) => known && window === undefined)) {
-      const places = entryOf(this.faults, findingOf(violation), () => new Map());
+      const places = entryOf(this.faults, findingName(violation), () => new Map());
       entryOf(places, place, () => new Set()).add(name);
     }
   }

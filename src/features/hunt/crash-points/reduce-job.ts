@@ -3,7 +3,7 @@ import { isKnown, isSameFinding } from '../../../runner/checks/findings.js';
 import type { RunResult, RunViolation } from '../../../runner/result.js';
 import type { Interruptible } from '../../../runner/turns.js';
 import type { Document } from '../../../scenario/index.js';
-import { findingOf } from '../../../verdicts/verdicts.js';
+import { findingName } from '../../../verdicts/verdicts.js';
 import { FileNames, type RandomName } from './file-names.js';
 import { FileTrial } from './file-trial.js';
 import { observedRun, type PointRun } from './observed-run.js';
@@ -71,5 +71,5 @@ function withWindows(result: RunResult, named: readonly RunViolation[]): RunResu
 
 function accepting(violation: RunViolation, document: Document): Document {
   const expect = document.expect as Document;
-  return { ...document, expect: { ...expect, known: [expect.known, findingOf(violation)].flat() } };
+  return { ...document, expect: { ...expect, known: [expect.known, findingName(violation)].flat() } };
 }

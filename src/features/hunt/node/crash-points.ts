@@ -10,7 +10,7 @@ import { plural } from '../../../report/terminal/text.js';
 import type { Diagnostic } from '../../../runner/result.js';
 import type { RunFact } from '../../../runner/run-result.js';
 import { diagnosticOf, type Fact } from '../../../runner/verdict/facts.js';
-import { commandVerdict, findingOf, scenarioVerdict } from '../../../verdicts/verdicts.js';
+import { commandVerdict, findingName, scenarioVerdict } from '../../../verdicts/verdicts.js';
 import type { AttemptRun } from '../crash-points/attempt-job.js';
 import { limitsOfSurvey, omissionsOf, shortcutsOf } from '../crash-points/coverage.js';
 import { FailingPoints } from '../crash-points/failing-points.js';
@@ -261,7 +261,7 @@ class PointSearch {
   /** The default limit on failures counts causes, so that one frequent failure does not end the search. */
   private get isAtLimit(): boolean {
     const { failures, lost, options } = this;
-    const found = options.maxFailures === undefined ? new Set(failures.map(findingOf)).size : this.tally.seeds.failed;
+    const found = options.maxFailures === undefined ? new Set(failures.map(findingName)).size : this.tally.seeds.failed;
     return this.tally.seeds.run + lost >= this.mostRuns || found + lost >= this.mostFailures;
   }
 

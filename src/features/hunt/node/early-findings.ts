@@ -1,5 +1,5 @@
 import { rmSync } from 'node:fs';
-import { findingOf } from '../../../verdicts/verdicts.js';
+import { findingName } from '../../../verdicts/verdicts.js';
 import type { Failure } from '../generate/tally.js';
 import { type GeneratingPlan, unshrunkText, warn } from './findings.js';
 
@@ -11,8 +11,8 @@ export class EarlyFindings {
   /** Writes the file synchronously, so that it exists when the failure is announced. */
   save(failure: Failure, plan: GeneratingPlan): void {
     const { corpus, subject } = plan;
-    if (corpus === null || this.kinds.has(findingOf(failure))) return;
-    this.kinds.add(findingOf(failure));
+    if (corpus === null || this.kinds.has(findingName(failure))) return;
+    this.kinds.add(findingName(failure));
     const name = `${subject.scenario.name}-${failure.property}-seed-${failure.seed}`;
     const text = unshrunkText(failure, corpus.pathOf(`${name}.yaml`), plan);
     try {

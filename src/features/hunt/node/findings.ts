@@ -18,7 +18,7 @@ import type { StopName } from '../../../report/results/shrinking.js';
 import type { RunResult } from '../../../runner/result.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Document } from '../../../scenario/text/document.js';
-import { findingOf } from '../../../verdicts/verdicts.js';
+import { findingName } from '../../../verdicts/verdicts.js';
 import { generatorOf } from '../generate/hunt-job.js';
 import type { Finding } from '../generate/result.js';
 import type { GeneratorSettings } from '../generate/scenario-generator.js';
@@ -92,8 +92,8 @@ export function worthShrinking<Each extends Failure>(failures: readonly Each[]):
   const counts = new Map<string, number>();
   return failures
     .map((failure) => {
-      const turn = counts.get(findingOf(failure)) ?? 0;
-      counts.set(findingOf(failure), turn + 1);
+      const turn = counts.get(findingName(failure)) ?? 0;
+      counts.set(findingName(failure), turn + 1);
       return { failure, turn };
     })
     .filter(({ failure, turn }) => turn < (failure.run === null ? 1 : PER_PROPERTY))
@@ -125,7 +125,7 @@ export async function saveDrafts(drafts: readonly Draft[], plan: SavingPlan): Pr
   const findings: Finding[] = [];
   let areSaved = true;
   for (const draft of distinctFindings(drafts)) {
-    const isSmallest = !findings.some((each) => findingOf(each) === findingOf(draft));
+    const isSmallest = !findings.some((each) => findingName(each) === findingName(draft));
     const finding = await save(draft, isSmallest || draft.describe !== undefined, plan);
     findings.push(finding);
     if (plan.corpus?.isRequested && finding.file === draft.artifact) areSaved = false;

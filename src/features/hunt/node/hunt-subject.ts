@@ -19,7 +19,7 @@ import { diagnosticOf } from '../../../runner/verdict/facts.js';
 import { isCostly } from '../../../runner/work.js';
 import { inBothForms, invocation } from '../../../text/commands.js';
 import { plural, withCommas } from '../../../text/quantities.js';
-import { commandVerdict, findingOf, scenarioVerdict } from '../../../verdicts/verdicts.js';
+import { commandVerdict, findingName, scenarioVerdict } from '../../../verdicts/verdicts.js';
 import { BaseScenario } from '../generate/base-scenario.js';
 import { ExercisedChecks } from '../generate/checks/exercised.js';
 import { DEFAULT_PROFILE } from '../generate/profile.js';
@@ -86,7 +86,7 @@ export async function huntSubject(
   const failures = [...tally.failures, ...lost];
   // If runs are costly, the time suffices only for one failure of each kind.
   const chosen = worthShrinking(failures).filter((failure, index, all) => {
-    const isFirst = all.findIndex((other) => findingOf(other) === findingOf(failure)) === index;
+    const isFirst = all.findIndex((other) => findingName(other) === findingName(failure)) === index;
     return isFirst || failure.run === null || !isCostly(failure.run);
   });
   const soonMs = performance.now() + SHRINKING.leastMs;

@@ -11,7 +11,7 @@ import type { Finding, HuntResult, StopFinding } from '../generate/result.js';
 import { huntText } from '../report.js';
 import { distinctFindings } from './distinct-findings.js';
 import { distinctStops, stopsField } from './stops.js';
-import { totalsOf } from './totals.js';
+import { huntTotalsOf } from './totals.js';
 
 type HuntShard = ReturnType<typeof readHuntShard>;
 
@@ -37,7 +37,7 @@ function merged(shards: readonly HuntResult[], interrupted: readonly Diagnostic[
   const configurations = shards[0]!.configurations?.map((_, index) =>
     merged(shards.flatMap((shard) => shard.configurations?.[index] ?? [])),
   );
-  const totals = totalsOf(shards);
+  const totals = huntTotalsOf(shards);
   const diagnostics = [...shards.flatMap((shard) => shard.diagnostics), ...interrupted];
   const regressions = shards.flatMap((shard) => shard.regressions);
   return {

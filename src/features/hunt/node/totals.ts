@@ -2,7 +2,7 @@ import { worstVerdict } from '../../../verdicts/verdicts.js';
 import type { CrashPointKind, HuntEvidence, HuntResult } from '../generate/result.js';
 
 /** Adds up the counts of several hunts, which may be shards or configurations. */
-export function totalsOf(parts: readonly HuntResult[]) {
+export function huntTotalsOf(parts: readonly HuntResult[]) {
   const seeds = (key: keyof HuntResult['seeds']) => sum(parts.map((part) => part.seeds[key]));
   const causes = sumByName(parts.map((part) => part.causes ?? {}));
   const windows = sumByName(parts.map((part) => part.windows ?? {}));

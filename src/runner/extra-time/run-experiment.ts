@@ -7,7 +7,7 @@ import type { Experiment } from './experiment.js';
 import type { ExtraTime } from './extra-time.js';
 
 /** Performs an experiment and enters its answers in the ledger. If time has passed, it also checks the longer history. */
-export function* conduct(run: ExtraTime, experiment: Experiment): Interruptible<void> {
+export function* runExperiment(run: ExtraTime, experiment: Experiment): Interruptible<void> {
   const fromUs = run.simulation.now();
   for (const answer of yield* experiment.perform(run)) {
     // After a missed deadline, the other answers would describe the same stop again.
