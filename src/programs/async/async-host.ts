@@ -100,6 +100,7 @@ export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unkn
 
   private dispatch(event: ProcessEvent): void {
     this.#files?.storage.beginEvent();
+    this.#files?.storage.mergedSyncs.noteEvent(event[0] === 'network' || event[0] === 'message');
     this.#earlyStart.before(event[0], event[1]);
     const failure = this.#guest!.run(event);
     if (failure === null) return;

@@ -47,6 +47,37 @@ const CLIENT = `import assert from 'node:assert';
   const [exists] = await once(net.connect(7001, 'server'), 'data');
   assert(!isConfirmed || String(exists) === 'true', 'the value was confirmed and is lost');`;
 
+/** Appends each request to a log, in the steps that its environment lists. */
+const LOG_SERVER = `import fs from 'node:fs';
+  import net from 'node:net';
+  const log = fs.openSync('log', 'a');
+  fs.fsyncSync(fs.openSync('.', 'r'));
+  function append(socket, entry) {
+    for (const step of process.env.STEPS.split(' ')) {
+      if (step === 'write') fs.writeSync(log, entry);
+      if (step === 'file') fs.fsyncSync(log);
+      if (step === 'reply') socket.write('ok');
+    }
+  }
+  net.createServer((socket) => socket.on('error', () => {}).on('data', (entry) => append(socket, entry))).listen(7000);
+  net.createServer((socket) => socket.end('log: ' + fs.readFileSync('log'))).listen(7001);`;
+
+/** A is synced from 103 ms to 143 ms. B and C arrive meanwhile, so their syncs end together at 223 ms. */
+const LOG_CLIENT = `import assert from 'node:assert';
+  import { once } from 'node:events';
+  import net from 'node:net';
+  import { setTimeout as sleep } from 'node:timers/promises';
+  const confirmed = [];
+  await sleep(100);
+  for (const entry of 'ABC') {
+    const socket = net.connect(7000, 'server').on('error', () => {}).unref();
+    socket.on('data', () => confirmed.push(entry)).write(entry);
+    await sleep(5);
+  }
+  await sleep(500);
+  const [log] = await once(net.connect(7001, 'server'), 'data');
+  assert(confirmed.every((entry) => log.includes(entry)), 'an entry was confirmed and is lost');`;
+
 function scenarioWith(steps: Steps): object {
   return {
     scenario: 'merged',
@@ -66,6 +97,8 @@ beforeAll(() => {
   directory = mkdtempSync(join(tmpdir(), 'splitbrain-'));
   writeFileSync(join(directory, 'server.mjs'), SERVER);
   writeFileSync(join(directory, 'client.mjs'), CLIENT);
+  writeFileSync(join(directory, 'log-server.mjs'), LOG_SERVER);
+  writeFileSync(join(directory, 'log-client.mjs'), LOG_CLIENT);
 });
 
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
@@ -121,4 +154,25 @@ describe.each([
   it('passes a reply after the syncs', async () => {
     expect(await outcomeOf(REPLY_LAST, { faults })).toEqual({ verdict: 'pass', isNamed: false });
   });
+});
+
+describe.each([
+  ['a timed crash', { at: '200ms' }],
+  ['a delayed crash', { when: { change: 'log', uptime: '100ms', delay: '97ms' } }],
+])('%s during the syncs of concurrent requests', (_, start) => {
+  const main = { server: './log-server.mjs', client: './log-client.mjs' };
+  const faults = [{ ...start, crash: 'server', unsynced: 'lost', for: '50ms' }];
+  const outcomeOfLog = (STEPS: string) => outcomeOf([], { protocol: { main, env: { STEPS } }, faults });
+
+  it.each(['write file reply', 'write file file reply'])('passes the steps %s', async (steps) => {
+    expect(await outcomeOfLog(steps)).toEqual({ verdict: 'pass', isNamed: false });
+  });
+
+  it.each(['write reply file', 'reply write file', 'file write reply', 'file reply write file'])(
+    'does not pass the steps %s',
+    async (steps) => {
+      const { isNamed, violation } = await outcomeOfLog(steps);
+      expect(isNamed || violation?.includes('confirmed and is lost')).toBe(true);
+    },
+  );
 });
