@@ -5,6 +5,7 @@ import type { ExtraTime } from '../../runner/extra-time/extra-time.js';
 import type { Wait } from '../../runner/extra-time/goal.js';
 import type { ProgramEnd } from '../../runner/run-result.js';
 import type { SeedFact } from '../../runner/verdict/seed-facts.js';
+import type { Scenario } from '../../scenario/scenario.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { Simulation } from '../../sim/simulation.js';
@@ -71,19 +72,31 @@ export class LeftoverWork implements Listener {
     const usualEndUs = simulation.now() + limitFor(USUAL_TIMEOUT_US);
     const mostEvents = simulation.events + MOST_EVENTS_FOR_LATE_TIMEOUT;
     const isTooCostly = () => simulation.now() > usualEndUs && simulation.events > mostEvents;
+    const timeoutsLimitUs = limitFor(LONGEST_TIMEOUT_US);
+    const timeoutsEndUs = simulation.now() + timeoutsLimitUs;
+    const missingResponse = () =>
+      responses.find(({ node, subject }) => responsesOf(node).some((each) => each.subject === subject));
+    // A server may hold a long poll, so a response gets as long as `fetch` would give it. Its callback may start a check.
+    const responsesLimitUs = responses.length === 0 ? 0 : USUAL_TIMEOUT_US + limits.recoveryPeriodUs;
+    const responsesDueUs = simulation.now() + USUAL_TIMEOUT_US;
+    let responsesEndUs = 0;
+    const hasWaitedEnough = () => {
+      const nowUs = simulation.now();
+      if (nowUs <= responsesDueUs && missingResponse() !== undefined) responsesEndUs = nowUs + limits.recoveryPeriodUs;
+      return nowUs >= responsesEndUs && (nowUs >= timeoutsEndUs || isTooCostly());
+    };
     return {
-      limitUs: limitFor(LONGEST_TIMEOUT_US),
-      isReached: () => !nodes.some(isBusy) || isTooCostly(),
+      limitUs: Math.max(timeoutsLimitUs, responsesLimitUs),
+      isReached: () => !nodes.some(isBusy) || hasWaitedEnough(),
       facts: (_, atUs) => {
         const unfired = timeouts.find(
           ({ node, id, deadline }) => deadline >= atUs && progressOf(node)?.timeouts?.includes(id),
         );
-        if (unfired !== undefined) this.facts = [unfiredTimeout(simulation.nameOf(unfired.node), unfired.deadline)];
-        const missing = responses.find(({ node, subject }) =>
-          responsesOf(node).some((each) => each.subject === subject),
-        );
-        if (missing !== undefined && unfired === undefined)
-          this.facts = [missingResponse(simulation.nameOf(missing.node), missing.name)];
+        const missing = missingResponse();
+        if (unfired !== undefined)
+          this.facts = [doubt(scenario, describeTimeout(simulation.nameOf(unfired.node), unfired.deadline))];
+        else if (missing !== undefined)
+          this.facts = [doubt(scenario, describeRequest(simulation.nameOf(missing.node), missing.name))];
         return tests
           .filter((node) => node !== (unfired ?? missing)?.node && isBusy(node))
           .slice(0, 1)
@@ -96,16 +109,22 @@ export class LeftoverWork implements Listener {
   }
 }
 
-function missingResponse(name: string, request: string): SeedFact {
-  const message =
-    `${name} had finished, but got no response to ${request} in the extra time, so a check of it never ran. Await or ` +
-    "abort the request. If the program is no test, list the roles that are in 'run.tests'";
-  return { kind: 'test-in-doubt', property: TESTS, message };
+function describeRequest(name: string, request: string): string {
+  return (
+    `${name} had finished, but got no response to ${request} in the extra time, so its callback never ran. ` +
+    'Await or abort the request, or call unref() on its socket'
+  );
 }
 
-function unfiredTimeout(name: string, deadlineUs: Microseconds): SeedFact {
-  const message =
-    `${name} left a timeout that is due at ${instant(deadlineUs)}, so a check in it never ran. Increase 'run.settle', ` +
-    "or clear the timeout. If the program is no test, list the roles that are in 'run.tests'";
-  return { kind: 'test-in-doubt', property: TESTS, message };
+function describeTimeout(name: string, deadlineUs: Microseconds): string {
+  return (
+    `${name} left a timeout that is due at ${instant(deadlineUs)}, so its callback never ran. ` +
+    "If the callback checks something, increase 'run.settle'. Otherwise, clear the timeout or call unref() on it"
+  );
+}
+
+/** Without `run.tests`, it is only a guess that the program is a test. */
+function doubt({ run }: Scenario, problem: string): SeedFact {
+  const advice = run.tests ? '' : ". If the program is not a test, list the roles of the tests in 'run.tests'";
+  return { kind: 'test-in-doubt', property: TESTS, message: problem + advice };
 }

@@ -85,8 +85,26 @@ const UNAWAITED = {
 const LATE_CHECK = 'const isKept = await keepsWrite(); setTimeout(() => assert(isKept), 600_000);';
 const IDLE = `${SOCKET} socket.on('data', assert); ask(''); await once(socket, 'data');`;
 
+const SILENT = "http.get(url + 'silent', { agent }, assert.fail)";
+const UNREF = ".on('socket', (socket) => socket.unref())";
+const AGENT = 'await keepsWrite(); const agent = new http.Agent({ keepAlive: true, maxSockets: 1 });';
+/** Node exits with code 0 although these are left. */
+const UNREFERENCED = {
+  'a request': `${AGENT} ${SILENT}${UNREF};`,
+  'a request on a reused socket': `${AGENT} http.get(url, { agent }, (response) => response.resume()); ${SILENT}${UNREF};`,
+  'a request with another in its queue': `${AGENT} ${SILENT}${UNREF}; ${SILENT};`,
+  'a plain socket': `${SOCKET} socket.on('data', assert.fail).unref(); ask('silent');`,
+  'a server': 'await keepsWrite(); http.createServer().listen(9000).unref();',
+  'a timeout': 'await keepsWrite(); setTimeout(assert.fail, 86_400_000).unref();',
+};
+const POLL = `const isKept = await keepsWrite();
+  const poll = () => http.get(url + 'held', (response) => response.resume().on('end', () => (assert(isKept), poll())));
+  poll();`;
+const DAY = 'await keepsWrite(); setTimeout(() => {}, 86_400_000);';
+const SINGLE = { idle: IDLE, late: LATE_CHECK, poll: POLL, day: DAY, worker: WORKER };
+
 const directory = registerWith(
-  oneOf({ idle: IDLE, late: LATE_CHECK, ...UNAWAITED, ...FINAL, ...LATE, ...EXITING, ...LEFTOVERS, worker: WORKER }),
+  oneOf({ ...SINGLE, ...UNAWAITED, ...UNREFERENCED, ...FINAL, ...LATE, ...EXITING, ...LEFTOVERS }),
 );
 const ofCallbacks = registerWith(oneOf(CALLBACKS).replaceAll('keepsWrite()', 'startCheck()') + START_CHECK);
 const sweep = (name: string, settings?: Settings) => sweepCase(directory, name, settings);
@@ -150,6 +168,26 @@ it('a finished test passes without its response if a fault may have lost that', 
   const faults = [{ at: '900ms', pause: 'server', for: '10ms' }];
   expect(await sweep('http', { forgets: true, faults })).toMatchObject({ verdict: 'pass' });
 });
+
+it.each(Object.keys(UNREFERENCED))('a finished test passes if it has called unref() on %s', async (name) => {
+  expect(await sweep(name, { run: { tests: ['check'] } })).toEqual(PLAIN_PASS);
+});
+
+it('the callback of a long poll runs, and the poll may then repeat', async () => {
+  expect(await sweep('poll', { forgets: true })).toMatchObject({ verdict: 'fail' });
+  expect(await sweep('poll')).toMatchObject({ verdict: 'pass' });
+});
+
+it.each(['day', 'http'])(
+  "the report on the leftover of '%s' advises 'run.tests' only if that is not set",
+  async (name) => {
+    const guessed = await sweep(name, { forgets: true });
+    const declared = await sweep(name, { forgets: true, run: { tests: ['check'] } });
+    expect(guessed.remarks).toContain('run.tests');
+    expect(declared.remarks).toContain('its callback never ran');
+    expect(declared.remarks).not.toContain('run.tests');
+  },
+);
 
 it('a check in a timeout of ten minutes runs', async () => {
   expect(await sweep('late', { forgets: true })).toMatchObject({ verdict: 'fail' });

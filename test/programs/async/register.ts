@@ -14,6 +14,7 @@ const SERVER = `
   let value = 'null';
   async function respond(request, response) {
     if (request.url === '/silent') return;
+    if (request.url === '/held') return setTimeout(() => response.end(), 30_000);
     if (request.url === '/reset') return request.socket.destroy();
     if (request.url === '/feed') return setInterval(() => response.write(value), 300);
     const body = await text(request);

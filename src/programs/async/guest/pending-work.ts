@@ -14,24 +14,28 @@ export interface PendingWork {
   /** The request, listener, timer or promise. It identifies the work for as long as that makes no progress. */
   readonly subject: object;
   readonly name: string;
-  /** False for an interval or a loop, which has no end, and for work whose checks are in other work. */
+  /** False for an interval or a loop, for work that Node does not wait for, and for work whose checks are in other work. */
   readonly mustEnd: boolean;
 }
 
+/** Whether a request is one of the module `http`, and not of `fetch`. */
+export const isOfHttp = (request: object): boolean => 'socket' in request;
+
 /** A request learns only later that its socket has been destroyed. */
-export function openRequests(requests: System['pendingRequests']): readonly PendingWork[] {
+export function openRequests(state: ProcessState, requests: System['pendingRequests']): readonly PendingWork[] {
+  const isUnreferenced = (socket?: object | null) => socket != null && state.unreferenced.has(socket);
   return (
     [...requests]
       .filter(([{ socket }]) => !socket?.destroyed)
       // A request of `http` has listeners, whereas only a `then` or an `await` can check the result of `fetch`.
-      .map(([subject, name]) => ({ subject, name, mustEnd: 'socket' in subject }))
+      .map(([subject, name]) => ({ subject, name, mustEnd: isOfHttp(subject) && !isUnreferenced(subject.socket) }))
   );
 }
 
 /** Returns the requests of `http` that have no response, although a listener waits for one. */
-export function awaitedRequests(requests: System['pendingRequests']): readonly PendingWork[] {
+export function awaitedRequests(open: readonly PendingWork[]): readonly PendingWork[] {
   const isAwaited = (request: ClientRequest) => RESPONSE_EVENTS.some((event) => request.listenerCount(event) > 0);
-  return openRequests(requests).filter(({ subject, mustEnd }) => mustEnd && isAwaited(subject as ClientRequest));
+  return open.filter(({ subject, mustEnd }) => mustEnd && isAwaited(subject as ClientRequest));
 }
 
 /**
