@@ -45,6 +45,7 @@ describe.skipIf(missing !== null)('the diagram of a history', () => {
         { who: 'process 2', text: 'read → 1', isOnScreen: true },
       ]);
     }
+    expect(await page.locator('pre.narrow').evaluate((text) => text.scrollWidth - text.clientWidth)).toBe(0);
     expect(await page.getByLabel('Legend').textContent()).toMatch(/fails the check.*conflict.*no response/);
     expect(await page.getByRole('button', { name: 'Show conflict' }).count()).toBe(1);
     expect([...troubles, ...(await accessibilityProblems(page))]).toEqual([]);

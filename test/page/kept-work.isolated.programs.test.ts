@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { splitbrain, temporaryDirectory } from '../cli/binary.js';
+import { layoutProblems } from './audit.js';
 import { missing, visit } from './browser.js';
 import { button, copied, press, settled } from './controls.js';
 
@@ -109,7 +110,7 @@ describe.skipIf(missing !== null).each(['player.html', 'playground.html'])('%s',
     const { page, troubles } = await visit(join(site, name), '', { details: false });
     const entry = page.getByLabel('Term of entry 5 on n2');
     await button(page, 'Edit').click();
-    await entry.fill('2');
+    await page.getByLabel('Term of entry 1 on n2').fill('1 1 1 1 2');
     await page.getByLabel('Current term of n3').fill('4');
     await page.getByLabel('n5 is down').check();
     await page.waitForURL(/_down/);
@@ -182,6 +183,73 @@ describe.skipIf(missing !== null)('the playground', () => {
     }
     await settled(page);
     expect(await page.textContent('.cm-content')).toContain('# newer');
+    expect(troubles).toEqual([]);
+  });
+});
+
+describe.skipIf(missing !== null)('the log editor', () => {
+  const LOGS =
+    'scenario: q\nprotocol: raft\nnodes: 3\ngiven: { n1: { log: [1, 1] }, n2: { log: [1, 1] }, n3: { log: [1] } }\n';
+  const write = (page: Page, text: string) => page.locator('.cm-content').fill(text);
+
+  async function answerTo(page: Page, question: string): Promise<string | null> {
+    await button(page, question).click();
+    await page.locator('main[aria-busy=false] .grounds h2').waitFor({ timeout: 60_000 });
+    return page.textContent('.caption strong');
+  }
+
+  async function editorOfLogs() {
+    const visited = await visit(join(site, 'playground.html'), `#${new URLSearchParams({ plain: LOGS })}`, {
+      details: false,
+    });
+    await button(visited.page, 'Edit').click();
+    return visited;
+  }
+
+  it("keeps no answer through another text or run, and keeps only the user's own logs", async () => {
+    const { page, troubles } = await editorOfLogs();
+    const reasons = page.locator('.grounds h2');
+    expect(await answerTo(page, 'Who can win?')).toContain('n3 cannot');
+    await write(page, LOGS.replace('log: [1] }', 'log: [1, 1, 1] }'));
+    await reasons.waitFor({ state: 'detached' });
+    await button(page, 'Run').click();
+    await settled(page);
+    await button(page, 'Edit').click();
+    const entry = page.getByLabel('Term of entry 3 on n3');
+    expect(await entry.inputValue()).toBe('1');
+
+    await entry.fill('');
+    await page.getByLabel('Term of entry 2 on n3').fill('');
+    await write(page, `${LOGS}bug: grants-any-log`);
+    expect(await answerTo(page, 'Who can win?')).toContain('n3 cannot');
+    await button(page, 'Run').click();
+    await reasons.waitFor({ state: 'detached' });
+    expect(await page.textContent('.caption')).toContain('keeps your own logs');
+    expect(await entry.inputValue()).toBe('');
+    expect(await answerTo(page, 'Who can win?')).not.toContain('cannot');
+
+    await page.getByLabel('n1 is down').check();
+    await write(page, `${LOGS}bug: unknown`);
+    await button(page, 'Run').click();
+    await page.locator('.editing .problems').waitFor();
+    expect(troubles).toEqual([]);
+  });
+
+  it('neither judges nor runs a log with a gap or an invalid term, and shows every column', async () => {
+    const { page, troubles } = await editorOfLogs();
+    const entry = (index: number) => page.getByLabel(`Term of entry ${index} on n1`);
+    await entry(4).fill('2');
+    for (const question of ['Can this occur?', 'Who can win?', 'Run from here', 'Save as scenario'])
+      expect(await answerTo(page, question)).toBe('A log cannot have a gap.');
+    expect(await page.textContent('.grounds li')).toContain('n1 has entry 4, but entry 3 is empty');
+    await entry(3).fill('0');
+    expect(await answerTo(page, 'Run from here')).toBe('These logs are not valid.');
+    await entry(3).fill('1');
+    expect(await answerTo(page, 'Can this occur?')).toContain('can occur');
+    for (const width of [1280, 1024]) {
+      await page.setViewportSize({ width, height: 800 });
+      expect(await layoutProblems(page)).toEqual([]);
+    }
     expect(troubles).toEqual([]);
   });
 });

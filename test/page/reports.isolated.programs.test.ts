@@ -19,6 +19,14 @@ variants:
   the-second-variant: { network.latency: 2ms }
 `;
 const FORGETFUL = 'scenario: a\nprotocol: raft\nnodes: 3\nrun: { for: 500ms, settle: 1s, seeds: 1 }\n';
+const TWO_LEADERS = `scenario: a
+protocol: raft
+nodes: 3
+clients: 1
+faults: [{ at: 1s, isolate: leader, for: 1s }]
+run: { for: 2s, settle: 1s, seeds: 4 }
+expect: { metrics: { recovery-time: { atMost: 1ms } } }
+`;
 const PHONE = { width: 390, height: 800 };
 
 const seedOf = async (page: Page) => Number(await page.getByRole('spinbutton').inputValue());
@@ -62,6 +70,57 @@ describe.skipIf(missing !== null)('the report of a sweep', () => {
     await page.locator('.family').getByRole('button', { name: 'more columns ›' }).click();
     await page.locator('.family').getByRole('button', { name: '‹ more columns' }).waitFor();
     expect(await accessibilityProblems(page)).toEqual([]);
+    expect(troubles).toEqual([]);
+  });
+
+  it('opens the runs that a check and a sentence name, and Back abandons a branch that is being restored', async () => {
+    const directory = directoryWith({ 'a.yaml': TWO_LEADERS });
+    const { stdout } = splitbrain(['run', 'a.yaml', '--reporter', 'html=a.html', '--reporter', 'json'], { directory });
+    const longestOf = (run: { metrics: Record<string, { valueMs: number }[]> }) =>
+      Math.max(0, ...(run.metrics['split-brain-time'] ?? []).map(({ valueMs }) => valueMs));
+    const [worst] = JSON.parse(stdout).scenarios[0].runs.toSorted((a: never, b: never) => longestOf(b) - longestOf(a));
+    const { page, troubles, ready } = await visit(join(directory, 'a.html'));
+    const check = page.locator('.panel .checks').getByRole('button', { name: 'worst in seed' });
+    const [, seed] = /seed (\d+)/.exec((await check.textContent())!)!;
+    await check.click();
+    await settled(page);
+    await ready();
+    expect(await seedOf(page)).toBe(Number(seed));
+    await page.goBack();
+    await page.getByRole('button', { name: 'split-brain-time up to' }).click();
+    await settled(page);
+    expect(await seedOf(page)).toBe(worst.seed);
+
+    await page.click('[data-node=n1]');
+    await page.waitForURL(/do=crash/);
+    // The request for the branch is held until the test releases it. Its promise waits for the worker's answer or end.
+    await page.addInitScript(`{
+      const { postMessage, terminate } = Worker.prototype;
+      Worker.prototype.terminate = function () {
+        this.isEnded = true;
+        terminate.call(this);
+      };
+      Worker.prototype.postMessage = function (message) {
+        if (!message.steer) return postMessage.call(this, message);
+        globalThis.release = () => new Promise((done) => {
+          if (this.isEnded) done();
+          this.addEventListener('message', ({ data }) => data.kind === 'steered' && requestAnimationFrame(done));
+          postMessage.call(this, message);
+        });
+      };
+    }`);
+    await page.reload();
+    await expect.poll(() => page.evaluate('typeof release'), { timeout: 60_000 }).toBe('function');
+    await page.goBack();
+    await report(page);
+    await page.evaluate('release()');
+    expect([await page.locator('main.report').count(), await page.evaluate('location.hash')]).toEqual([1, '']);
+
+    await page.evaluate('Worker.prototype.postMessage = () => {}');
+    await check.click();
+    await button(page, 'Stop').click();
+    await report(page);
+    expect(await page.evaluate('location.hash')).toBe('');
     expect(troubles).toEqual([]);
   });
 

@@ -1,12 +1,12 @@
-import { batch, signal } from '@preact/signals';
+import { batch, computed, signal } from '@preact/signals';
 import type { Asked } from '../../src/features/explore/answer-question.js';
 import type { EditedServer } from '../../src/features/explore/interactive/edited-logs.js';
 import { type Actor, type Answer, valueAt } from '../animation.js';
 import { address } from '../player/simulator.js';
 import * as state from '../player/state.js';
-import type { Answered } from '../simulation/answer.js';
+import type { Answered, LogsQuestion } from '../simulation/answer.js';
 
-/** A server as the user is typing it. A log may have empty cells, which are ignored. */
+/** A server as the user is typing it. Its log ends at the last cell that is not empty. */
 export interface DraftServer {
   readonly cells: readonly string[];
   readonly term: string;
@@ -20,28 +20,61 @@ export const MOST_SERVERS = 9;
 export const draft = signal<readonly DraftServer[] | null>(null);
 /** The drafts that edits have replaced. They outlast the editor, so that Cancel can be undone too. */
 export const earlierDrafts = signal<readonly (readonly DraftServer[])[]>([]);
-/** The question that is being answered, and the answer to the last one. Any edit discards both. */
+/** The question that is being answered, and the answer to the last one. Other logs or another run discard both. */
 export const pending = signal<Asked | null>(null);
 export const answered = signal<Answered['answer'] | null>(null);
+/** True if the user has started a run since the last edit, and the editor has stayed open to keep that edit. */
+export const hidesNewRun = signal(false);
 
 /** The search has its own worker, so that an edit can end it. */
 let worker: Promise<Worker> | null = null;
 
-/** Opens the editor with the beginning of the logs on the stage. */
+/** The run and the logs to which an answer applies, or null while the editor is closed. */
+const subject = computed((): Omit<LogsQuestion, 'asked'> | null => {
+  const [servers, order] = [draft.value, state.order.value];
+  if (servers === null || order === null) return null;
+  return { order, servers: servers.map(asEdited) };
+});
+const subjectKey = computed(() => JSON.stringify([subject.value, draft.value]));
+subjectKey.subscribe(forgetAnswer);
+
+export function forgetAnswer(): void {
+  if (pending.peek() !== null) stopWorker();
+  batch(() => {
+    pending.value = null;
+    answered.value = null;
+  });
+}
+
 export function editLogs(): void {
+  state.playing.value = false;
+  change(logsOnStage());
+}
+
+/** Closes the editor so that the stage can show a new run, unless the editor has the user's own logs. */
+export function makeRoomForRun(): void {
+  if (draft.value === null) return;
+  const isUnedited = state.animation.value !== null && textOf(draft.value) === textOf(logsOnStage());
+  if (isUnedited) change(null);
+  else hidesNewRun.value = true;
+}
+
+function textOf(servers: readonly DraftServer[]): string {
+  return JSON.stringify(servers.map((server) => ({ ...server, cells: usedCells(server) })));
+}
+
+/** Returns the beginning of each server's log. */
+function logsOnStage(): readonly DraftServer[] {
   const { row } = state.moment.value;
   const servers = state.animation.value!.actors.filter(({ isServer }) => isServer).slice(0, MOST_SERVERS);
-  state.playing.value = false;
-  change(
-    servers.map(({ log, up, status }) => {
-      const cells = log?.cells.slice(0, Math.min(MOST_ENTRIES, valueAt(log.length, row) ?? 0)) ?? [];
-      const terms = cells.map((cell) => log!.entries[valueAt(cell ?? undefined, row) ?? -1]?.text ?? '');
-      // A term that the log implies is left open, so that it does not constrain the user's own entries.
-      const term = Number(valueAt(status.term, row) ?? 0);
-      const isImplied = term <= Math.max(0, ...servers.map((each) => lastTermOf(each, row)));
-      return { cells: terms, term: isImplied ? '' : String(term), isDown: valueAt(up, row) === 'down' };
-    }),
-  );
+  return servers.map(({ log, up, status }) => {
+    const cells = log?.cells.slice(0, Math.min(MOST_ENTRIES, valueAt(log.length, row) ?? 0)) ?? [];
+    const terms = cells.map((cell) => log!.entries[valueAt(cell ?? undefined, row) ?? -1]?.text ?? '');
+    // A term that the log implies is left open, so that it does not constrain the user's own entries.
+    const term = Number(valueAt(status.term, row) ?? 0);
+    const isImplied = term <= Math.max(0, ...servers.map((each) => lastTermOf(each, row)));
+    return { cells: terms, term: isImplied ? '' : String(term), isDown: valueAt(up, row) === 'down' };
+  });
 }
 
 function lastTermOf({ log }: Actor, row: number): number {
@@ -64,11 +97,9 @@ export function undoChange(): void {
 }
 
 function show(servers: readonly DraftServer[] | null): void {
-  if (pending.value !== null) stopWorker();
   batch(() => {
     draft.value = servers;
-    pending.value = null;
-    answered.value = null;
+    hidesNewRun.value = false;
   });
 }
 
@@ -77,18 +108,50 @@ function stopWorker(): void {
   worker = null;
 }
 
-function asEdited({ cells, term, isDown }: DraftServer): EditedServer {
-  return { log: cells.filter((cell) => cell !== '').map(Number), term: term === '' ? null : Number(term), isDown };
+/** Returns the cells up to the last one that has a term. */
+function usedCells({ cells }: DraftServer): readonly string[] {
+  return cells.slice(0, cells.findLastIndex((cell) => cell !== '') + 1);
 }
 
-/** Shows the answer to a question. The promise is never settled if the user edits the logs in the meantime. */
+function asEdited(server: DraftServer): EditedServer {
+  const { term, isDown } = server;
+  return { log: usedCells(server).map(Number), term: term === '' ? null : Number(term), isDown };
+}
+
+/** Describes the first gap in each log. */
+function gapsIn(servers: readonly DraftServer[]): readonly string[] {
+  return servers.map(usedCells).flatMap((cells, server) => {
+    const gap = cells.indexOf('');
+    if (gap < 0) return [];
+    const remedy = 'Enter the missing terms, or delete the later entries.';
+    return `n${server + 1} has entry ${cells.length}, but entry ${gap + 1} is empty. ${remedy}`;
+  });
+}
+
+function withoutAnswer(answer: string, reason: readonly string[]): Answered['answer'] {
+  return { kind: 'unknown', answer, reason, assumptions: [], state: [] };
+}
+
+/**
+ * Shows the answer to a question. The promise is never settled if the logs or the run change in the meantime.
+ *
+ * @returns null if the logs have a gap or the search has failed
+ */
 export async function ask(asked: Asked): Promise<Answered | null> {
-  if (pending.value !== null) stopWorker();
+  forgetAnswer();
+  const gaps = gapsIn(draft.value!);
+  if (gaps.length > 0) {
+    answered.value = withoutAnswer('A log cannot have a gap.', gaps);
+    return null;
+  }
+  const { order, servers } = subject.value!;
+  // An order may leave the choice of its variant to the simulator.
+  const variant = state.isOutdated.value ? order.variant : state.animation.value!.variant;
+  const question: LogsQuestion = { order: { ...order, variant }, servers, asked };
   pending.value = asked;
   worker ??= address.then((url) => new Worker(url));
   const port = await worker;
-  const order = { ...state.order.value!, variant: state.animation.value!.variant };
-  port.postMessage({ ask: { order, servers: draft.value!.map(asEdited), asked } });
+  port.postMessage({ ask: question });
   const { data } = await new Promise<MessageEvent<Answer>>((heard) => {
     port.onmessage = heard;
   });
@@ -96,13 +159,7 @@ export async function ask(asked: Asked): Promise<Answered | null> {
   const reason = data.kind === 'problems' ? data.problems : [];
   batch(() => {
     pending.value = null;
-    answered.value = result?.answer ?? {
-      kind: 'unknown',
-      answer: 'The search failed.',
-      reason,
-      assumptions: [],
-      state: [],
-    };
+    answered.value = result?.answer ?? withoutAnswer('The search failed.', reason);
   });
   return result;
 }

@@ -1,6 +1,7 @@
 import { beforeEditing } from '../branch/branch.js';
 import { download } from '../player/download.js';
 import { EDITED_FILE, editedOrder } from '../player/order.js';
+import { Problems } from '../player/problems.js';
 import { open } from '../player/simulator.js';
 import * as state from '../player/state.js';
 import { presenting } from '../player/viewport.js';
@@ -11,6 +12,7 @@ import {
   type DraftServer,
   draft,
   earlierDrafts,
+  hidesNewRun,
   MOST_SERVERS,
   pending,
   undoChange,
@@ -18,12 +20,17 @@ import {
 import { LogGrid } from './grid.js';
 
 const EMPTY: DraftServer = { cells: [], term: '', isDown: false };
+const HINTS = {
+  typing: 'A space moves to the next entry, and Enter to the next server.',
+  newRun:
+    'The grid keeps your own logs, not those of the new run. Questions use its protocol and bug. Cancel shows that run.',
+};
 const TONES = { yes: 'good', no: 'bad', unknown: 'warn' } as const;
 
 /** Puts the edited logs on the stage, unless they cannot occur. In that case, the answer says why. */
 async function runFromHere(): Promise<void> {
   const result = await ask('occurs');
-  if (result === null || result.answer.kind === 'no') return;
+  if (result?.text == null || result.answer.kind === 'no') return;
   const original = state.order.value!;
   beforeEditing.value = { original, text: result.text };
   change(null);
@@ -32,7 +39,7 @@ async function runFromHere(): Promise<void> {
 
 async function save(): Promise<void> {
   const result = await ask('occurs');
-  if (result !== null) download(EDITED_FILE, result.text, 'application/yaml');
+  if (result?.text != null) download(EDITED_FILE, result.text, 'application/yaml');
 }
 
 /** Takes the place of the stage while the user enters logs and asks about them. */
@@ -46,7 +53,7 @@ export function LogEditor() {
       </header>
       <div class={`caption ${answer === null ? 'plain' : TONES[answer.kind]}`} role="status">
         <strong>{answer?.answer ?? (pending.value === null ? 'Enter the term of each entry' : 'Searching …')}</strong>
-        {answer === null && <span>A space moves to the next entry, and Enter to the next server.</span>}
+        {answer === null && <span>{hidesNewRun.value ? HINTS.newRun : HINTS.typing}</span>}
       </div>
       <section class="log-grid" aria-label="Logs">
         <LogGrid />
@@ -97,6 +104,7 @@ export function LogEditor() {
           Cancel
         </button>
       </div>
+      <Problems />
     </main>
   );
 }

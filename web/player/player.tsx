@@ -3,6 +3,7 @@ import { SteeringPanel } from '../branch/panel.js';
 import { Stage } from '../branch/stage.js';
 import { draft, editLogs } from '../editor/draft.js';
 import { LogEditor } from '../editor/log-editor.js';
+import { returnToReport } from '../report/place.js';
 import { Caption } from './caption.js';
 import { Controls } from './controls.js';
 import { Figures } from './figures.js';
@@ -14,6 +15,7 @@ import { Picture } from './pictures/canvas.js';
 import { drawLanes } from './pictures/lanes.js';
 import { drawOverview } from './pictures/overview.js';
 import { drop, pickEvent, scrub, zoom } from './pointing.js';
+import { Problems } from './problems.js';
 import { stop } from './simulator.js';
 import * as state from './state.js';
 import { Counterexample, Timeline } from './timeline.js';
@@ -86,19 +88,7 @@ export function Player({ compactBelow = 1150 }: { readonly compactBelow?: number
           <Progress />
         </div>
       )}
-      {state.problems.value.length > 0 && (
-        <div class="problems" role="alert">
-          <pre>{state.problems.value.join('\n\n')}</pre>
-          <button
-            type="button"
-            onClick={() => {
-              state.problems.value = [];
-            }}
-          >
-            Close
-          </button>
-        </div>
-      )}
+      <Problems />
     </main>
   );
 }
@@ -145,7 +135,7 @@ function Progress() {
     <p>
       Simulating … {Math.round((state.progress.value ?? 0) * 100)} %{' '}
       {(animation.value !== null || state.hasReport.value) && (
-        <button type="button" onClick={stop}>
+        <button type="button" onClick={animation.value === null ? returnToReport : stop}>
           Stop
         </button>
       )}

@@ -4,6 +4,7 @@ import { computed, signal } from '@preact/signals';
 import type { Order, RunOpening } from '../../src/report/page/opening.js';
 import type { Shelf as Embedded, Example } from '../../src/report/page/shelf.js';
 import { type ScenarioText, textsOf } from '../../src/scenario/text/scenario-text.js';
+import { forgetAnswer, makeRoomForRun } from '../editor/draft.js';
 import { EDITED_FILE, orderOf, seedIn } from '../player/order.js';
 import { open } from '../player/simulator.js';
 import * as state from '../player/state.js';
@@ -37,6 +38,8 @@ export function edit(shelf: Shelf, edited: string): void {
   if (edited === text.value) return;
   if (exampleWith(shelf, edited) === undefined) saveDraft(edited, text.value, origin.value?.name);
   text.value = edited;
+  // An answer about the logs would be read as one for the edited text.
+  forgetAnswer();
 }
 
 /** Adds the files that a scenario refers to. Only the examples have such files, and several may use the same name. */
@@ -86,6 +89,7 @@ export function sweepRequest(shelf: Shelf): SweepRequest {
 }
 
 export function run(shelf: Shelf, choice: Partial<Order> = {}, around: RunOpening['around'] = null): void {
+  makeRoomForRun();
   lastRun.value = text.value;
   open({ order: { ...currentOrder(shelf), ...choice }, around }, false);
 }

@@ -1,5 +1,6 @@
 import type { CheckRow, ScenarioPage } from '../../src/report/page/sweep-page.js';
 import { Glyph } from './verdict.js';
+import { WatchedFigure } from './watch.js';
 
 /** The checks, the account of what was not checked, and the warnings. */
 export function Checks({ checks, passed, diagnostics }: ScenarioPage) {
@@ -30,14 +31,16 @@ export function Checks({ checks, passed, diagnostics }: ScenarioPage) {
 }
 
 export function CheckItems({ checks }: { readonly checks: readonly CheckRow[] }) {
-  return checks.map(({ kind, verdict, text, outcome }, index) => (
+  return checks.map(({ kind, verdict, text, outcome, sighting }, index) => (
     <li key={index}>
       <Glyph verdict={verdict} />
       <span>
         {kind !== 'metric' && <span class="aside">{kind === 'violated' ? 'expected to violate' : kind} </span>}
         {text}
       </span>
-      <span class={verdict === 'fail' ? 'fail' : 'aside'}>{outcome}</span>
+      <span class={verdict === 'fail' ? 'fail' : 'aside'}>
+        <WatchedFigure sighting={sighting}>{outcome}</WatchedFigure>
+      </span>
     </li>
   ));
 }

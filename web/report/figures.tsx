@@ -1,4 +1,4 @@
-import type { FiguresPage, FigureTable } from '../../src/report/page/figures-page.js';
+import type { FiguresPage, FigureTable, Remark } from '../../src/report/page/figures-page.js';
 import { DistributionChart } from './distribution.js';
 import { ResponsesChart } from './responses.js';
 import { WatchedFigure } from './watch.js';
@@ -34,13 +34,21 @@ export function Figures({ service, responses, distributions, tables, remarks }: 
           </section>
         ))}
       </div>
-      {remarks.map(({ subject, text }) => (
-        <p key={text} class="remark">
-          {subject !== '' && <b>{subject}: </b>}
-          {text}
-        </p>
+      {remarks.map((remark) => (
+        <Sentence key={remark.text} {...remark} />
       ))}
     </>
+  );
+}
+
+function Sentence({ subject, text, sighting }: Remark) {
+  const [figure, ...explanation] = text.split(/(?=: )/);
+  return (
+    <p class="remark">
+      {subject !== '' && <b>{subject}: </b>}
+      <WatchedFigure sighting={sighting}>{figure}</WatchedFigure>
+      {explanation}
+    </p>
   );
 }
 

@@ -13,8 +13,8 @@ export interface LogsQuestion {
 }
 
 export interface Answered {
-  /** The scenario that starts from the edited logs. */
-  readonly text: string;
+  /** The scenario that starts from the edited logs, or null if they are not valid. */
+  readonly text: string | null;
   readonly answer: Answer;
 }
 
@@ -24,5 +24,8 @@ export function answer({ order, servers, asked }: LogsQuestion, registry: LoadIn
   const { scenarios, problems } = loadScenarios({ file: order.file, text, registry });
   if (scenarios[0] !== undefined) return { text, answer: withoutPause(answerQuestion(scenarios[0], asked)) };
   const reason = problems.map(({ message }) => message);
-  return { text, answer: { kind: 'unknown', answer: 'These logs are not valid.', reason, assumptions: [], state: [] } };
+  return {
+    text: null,
+    answer: { kind: 'unknown', answer: 'These logs are not valid.', reason, assumptions: [], state: [] },
+  };
 }

@@ -1,5 +1,7 @@
 // The figures of a scenario for the HTML report. The terminal's functions select and word them.
 
+import { SPLIT_BRAIN_TIME } from '../../metrics/leadership/split-brain.js';
+import { IN_DOUBT_TIME } from '../../metrics/protocol/in-doubt.js';
 import type { ScenarioResult, Statistics } from '../../runner/result.js';
 import { joined, plural, withCommas } from '../../text/quantities.js';
 import { type Responses, responsesOf } from '../counterexample/responses.js';
@@ -30,7 +32,12 @@ export interface FiguresPage {
   readonly responses: Responses | null;
   readonly distributions: readonly Distribution[];
   readonly tables: readonly FigureTable[];
-  readonly remarks: readonly { readonly subject: string; readonly text: string }[];
+  readonly remarks: readonly Remark[];
+}
+
+/** A sentence whose first clause may state a maximum. */
+export interface Remark extends FigureCell {
+  readonly subject: string;
 }
 
 export interface FigureTable {
@@ -58,9 +65,13 @@ interface Row {
 
 export function figuresPage(result: ScenarioResult, find: FindExtreme): FiguresPage {
   const measured = measuredRowsOf(result, false);
-  const remarks = [
+  const remarks: readonly (Omit<Remark, 'text'> & { readonly text: string | null })[] = [
     { subject: 'Requests', text: faultlessRequestsInWords(result) },
-    { subject: 'Blocked', text: blockingInWords(result) },
+    {
+      subject: 'Blocked',
+      text: blockingInWords(result),
+      sighting: result.evidence.blockedSeeds > 0 ? find(IN_DOUBT_TIME, 'max') : undefined,
+    },
     ...outageSentences(result, false).map((text) => ({ subject: 'Outage', text })),
     // The cause of a violation is shown with its seed.
     ...(result.evidence.firstFailure === null ? causeLines(result, UNWRAPPED) : []).map((text) => ({
@@ -68,7 +79,7 @@ export function figuresPage(result: ScenarioResult, find: FindExtreme): FiguresP
       text,
     })),
     { subject: 'Decision', text: decisionInWords(result) },
-    { subject: 'Two leaders', text: splitBrainInWords(result) },
+    { subject: 'Two leaders', text: splitBrainInWords(result), sighting: find(SPLIT_BRAIN_TIME, 'max') },
     { subject: 'Mistakes', text: suspicionsInWords(result) },
   ];
   return {
@@ -79,7 +90,7 @@ export function figuresPage(result: ScenarioResult, find: FindExtreme): FiguresP
       ...recoveryGroupsOf(result, false).map((group) => recoveryTable(group, find)),
       ...(measured.length === 0 ? [] : [measuredTable('Measured', measured, find)]),
     ],
-    remarks: remarks.flatMap(({ subject, text }) => (text === null ? [] : [{ subject, text }])),
+    remarks: remarks.flatMap(({ text, ...remark }) => (text === null ? [] : [{ ...remark, text }])),
   };
 }
 

@@ -25,6 +25,8 @@ export type HistoriesPage = readonly {
   readonly verdict: Verdict;
   /** The human-readable report. */
   readonly text: string;
+  /** The same report with shorter lines. */
+  readonly narrowText: string;
   /** The diagram, or null for a transaction history, which is described only in text. */
   readonly picture: HistoryPicture | null;
 }[];

@@ -20,7 +20,7 @@ import { totalsWithUnmatched } from '../terminal/summary.js';
 import { causeCell, diagnosticText, seedsCell, seedsOf } from '../terminal/verdict.js';
 import { type ThresholdPlot, thresholdPlot } from '../threshold.js';
 import type { ComparisonPage, NotableSeed } from './comparison-page.js';
-import { extremesOf, type FindExtreme } from './extremes.js';
+import { extremesOf, type FindExtreme, type Sighting } from './extremes.js';
 import { type FailurePage, failurePage } from './failure-page.js';
 import { type FamilyPage, familyPages } from './family-page.js';
 import { allMetricsTable, type FiguresPage, type FigureTable, figuresPage } from './figures-page.js';
@@ -97,6 +97,8 @@ export interface ScenarioPage {
 export interface CheckRow extends Pick<ExpectationResult, 'kind' | 'verdict'> {
   readonly text: string;
   readonly outcome: string;
+  /** The run that the outcome names. */
+  readonly sighting?: Sighting | undefined;
 }
 
 /** The maximum number of failing seeds to offer per scenario. */
@@ -132,9 +134,9 @@ export function sweepPage(
       seeds: seedsCell(result),
       failedSeeds: result.seeds.failed,
       cause: causeCell(result),
-      checks: others.map(checkRow),
+      checks: others.map((each) => checkRow(each, result)),
       passed,
-      allChecks: describe(result).map(checkRow),
+      allChecks: describe(result).map((each) => checkRow(each, result)),
       diagnostics: withoutCheckLines(withoutAnswer(withoutDetails(result))).diagnostics.map((each) => ({
         severity: each.severity,
         text: diagnosticText(each),
@@ -171,9 +173,12 @@ function longestRecovery({ seeds, metrics }: ScenarioResult, find: FindExtreme):
   return sighting === undefined ? [] : [{ ...sighting, why: 'longest recovery' }];
 }
 
-function checkRow(description: Description): CheckRow {
-  const { kind, verdict } = description.expectation;
-  return { kind, verdict, text: description.text, outcome: outcomeOf(description) };
+function checkRow(description: Description, result: ScenarioResult): CheckRow {
+  const { expectation, text } = description;
+  const { kind, verdict, firstSeed } = expectation;
+  const row = { kind, verdict, text, outcome: outcomeOf(description) };
+  if (firstSeed === null || verdict === 'pass' || row.outcome === '') return row;
+  return { ...row, sighting: { seed: firstSeed, atUs: worstPeriodOf(result, expectation)?.fromUs } };
 }
 
 export function seedsToWatch(result: ScenarioResult): ScenarioPage['toWatch'] {

@@ -18,12 +18,15 @@ export const html: Reporter = {
     pageOf(page!, huntPage ? { hunt: huntPage } : { comparison: report.page!() }),
 };
 
+const COLUMNS = { wide: 100, narrow: 60 };
+
 /** Renders each history as a diagram above its text report. */
 function historiesPage(reports: readonly CheckReport[], { page }: CheckContext): string {
   const histories = reports.map((report) => {
     const { file, model, picture = null } = report;
-    const text = report.text({ painter: plainPainter, columns: 100 });
-    return { file: printable(file), model, verdict: worstOf([report]), text, picture };
+    const textAt = (columns: number) => report.text({ painter: plainPainter, columns });
+    const [text, narrowText] = [textAt(COLUMNS.wide), textAt(COLUMNS.narrow)];
+    return { file: printable(file), model, verdict: worstOf([report]), text, narrowText, picture };
   });
   return pageOf(page, { histories });
 }
