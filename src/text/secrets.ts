@@ -2,6 +2,7 @@
 import { entryOf } from '../collections/maps.js';
 import { type Anchored, AnchorIndex } from './anchors.js';
 import { withoutNumbers } from './causes.js';
+import { withoutCutSecrets } from './cut-secrets.js';
 
 /** A value that outputs show as `${name}`. */
 export interface Secret {
@@ -30,8 +31,6 @@ const HEADER_FIELD = /("\$?headers":[[{](?:[^"\]}]|"(?:[^"\\]|\\.)*"|\],)*)/g;
 const HEADER_ENTRY = new RegExp(String.raw`("${HEADER_NAME}"[:,]")(?:[^"\\]|\\.)*`, 'gi');
 /** The bytes of a segment in a trace. */
 const BYTES = /("\$bytes":)("[^"\\]*(?:\\.[^"\\]*)*")/g;
-/** Where a text has been shortened, by a report or by printing a long `Buffer`. */
-const CUT = /(…|\.\.\. \d+ more bytes?)/;
 /** A console prints no more than this many bytes of an array. */
 const MOST_PRINTED_BYTES = 100;
 /** What separates a name from its value in YAML, a flag, JSON or a stored override. */
@@ -138,17 +137,16 @@ type Show = (placeholder: string, found: string) => string;
 function withNames(text: string, place: Place, show: Show): string {
   if (formsByValue.size === 0) return text;
   cache.matcher ??= createMatcher();
-  const { matcher } = cache;
-  return matcher.index
+  const { index, formsWith } = cache.matcher;
+  const masked = index
     .foundIn(text)
     .toSorted(longestFirst)
-    .reduce((rest, form) => withoutForm(rest, form, place, show), text)
-    .split(CUT)
-    .map((part, position, { length }) => {
-      const rest = position > 0 ? withoutCutStart(part, matcher, show) : part;
-      return position < length - 1 ? withoutCutEnd(rest, matcher, show) : rest;
-    })
-    .join('');
+    .reduce((rest, form) => withoutForm(rest, form, place, show), text);
+  return withoutCutSecrets(masked, {
+    shortest: SHORTEST_SECRET,
+    containing: formsWith,
+    show: (name, found) => show(placeholderOf(name), found),
+  });
 }
 
 function withoutForm(text: string, form: Form, place: Place, show: Show): string {
@@ -159,28 +157,6 @@ function withoutForm(text: string, form: Form, place: Place, show: Show): string
   if (encoding !== 'text') return text.replaceAll(value, shown);
   patterns[place] ??= patternOf(form, place);
   return text.replace(patterns[place], (found, secret?: string) => (secret === undefined ? found : shown(found)));
-}
-
-/** Reports shorten long texts, which can leave the start of a secret before an ellipsis. */
-function withoutCutEnd(part: string, matcher: Matcher, show: Show): string {
-  for (const { name, value } of matcher.formsWith(part.slice(-SHORTEST_SECRET))) {
-    for (let length = value.length - 1; length >= SHORTEST_SECRET; length--) {
-      const start = value.slice(0, length);
-      if (part.endsWith(start)) return part.slice(0, -length) + show(placeholderOf(name), start);
-    }
-  }
-  return part;
-}
-
-/** Likewise, the end of a secret can follow an ellipsis. */
-function withoutCutStart(part: string, matcher: Matcher, show: Show): string {
-  for (const { name, value } of matcher.formsWith(part.slice(0, SHORTEST_SECRET))) {
-    for (let length = value.length - 1; length >= SHORTEST_SECRET; length--) {
-      const end = value.slice(-length);
-      if (part.startsWith(end)) return show(placeholderOf(name), end) + part.slice(length);
-    }
-  }
-  return part;
 }
 
 export function placeholderOf(name: string): string {
@@ -223,7 +199,7 @@ function spellingsOf(character: string, place: Place): string {
   const itself = units.map((unit) => `\\u${unit}`).join('');
   const url = Array.from(new TextEncoder().encode(character), (byte) => `%${hex(byte, 2)}`).join('');
   return `(?:${[
-    ...(/[&<>"'|]/.test(character) ? [ENTITY] : []),
+    ...(/[&<>"'|]/.test(character) ? [`(?:${BACKSLASHES})?${ENTITY}`] : []),
     BACKSLASHES + (ESCAPES[character] ?? itself),
     units.map((unit) => `${BACKSLASHES}u${unit}`).join(''),
     url.replace(/[a-f]/g, (digit) => `[${digit}${digit.toUpperCase()}]`),

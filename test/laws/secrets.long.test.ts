@@ -89,10 +89,11 @@ describe('no output contains a secret', () => {
     expect(run(['replay', artifact, '--verbose'], withFlag).text).toContain('This run matches the artifact: hash');
     expect(run(['replay', artifact, '--trace', 'out/trace.ndjson'], withFlag).code).toBe(1);
     expect(run(['replay', 'out/trace.ndjson']).text).toMatch(/POST \/\?key=\$\{OF_DOTENV\}.* → 500/);
-    for (const format of ['shiviz', 'perfetto', 'svg', 'mermaid'])
-      expect(run(['replay', 'out/trace.ndjson', '--trace', `out/${format}`, '--trace-format', format]).code).not.toBe(
-        2,
-      );
+    for (const format of ['shiviz', 'perfetto', 'svg', 'mermaid']) {
+      const trace = (name: string) => ['--trace', `out/${name}-${format}`, '--trace-format', format];
+      expect(run(['replay', 'out/trace.ndjson', ...trace('stored')]).code).not.toBe(2);
+      expect(run(['replay', artifact, ...trace('live')], withFlag).code).toBe(1);
+    }
     expect(run(['view', 'out/trace.ndjson', '-o', 'out/trace.html']).code).toBe(0);
     expect(run(['validate', 'app.yaml', ...FLAG]).code).toBe(0);
     expect(run(['compare', 'out/run-baseline.json', 'out/run-json.json']).code).not.toBe(2);

@@ -94,6 +94,22 @@ describe('a secret', () => {
     expect(withoutSecrets('…op-qrstuvwx and abcdefgh-ij…')).toBe('…${KEY} and ${KEY}…');
   });
 
+  it.each([
+    ['as it is', (text) => text],
+    ['for a URL', encodeURIComponent],
+    ['for JSON', (text) => JSON.stringify(text).slice(1, -1)],
+  ])('is masked wherever a report has cut it, if it is written %s', (name, spell) => {
+    const value = `postgres://${name.at(-1)}:Z1Z"Z2Z/Z3Z@db.internal/shop`;
+    addSecrets([{ name: 'URL', value }]);
+    const written = spell(value);
+    for (let cut = 1; cut < written.length; cut += 1) {
+      expect(withoutSecrets(`db=${written.slice(0, cut)}…`)).not.toContain('Z');
+      expect(withoutSecrets(`…${written.slice(cut)}&next`)).toMatch(/^[^Z]*&next$/);
+    }
+    for (let cut = 1; cut < 10; cut += 1) expect(withoutSecrets(`…${written.slice(cut, -cut)}…`)).not.toContain('Z');
+    expect(withoutSecrets('db=mysql%3A%2F%2Fother%3…%2Fother')).toBe('db=mysql%3A%2F%2Fother%3…%2Fother');
+  });
+
   it('keeps its length in the bytes of a segment', () => {
     addSecrets([{ name: 'A', value: 'hunter2-x' }]);
     const row = JSON.stringify({ $bytes: 'PUT / HTTP/1.1\r\nCookie: a=b\r\n\r\nhunter2-x' });

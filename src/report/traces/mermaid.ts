@@ -1,4 +1,5 @@
 import { printable } from '../../text/display.js';
+import { withoutSecrets } from '../../text/secrets.js';
 import { shortened } from '../../text/shorten.js';
 import { type Arrow, cutNote, diagramTime, type Item, sequenceOf } from './sequence.js';
 import type { TraceFormat } from './trace-format.js';
@@ -49,9 +50,12 @@ export const mermaid: TraceFormat = {
   },
 };
 
-/** Writes every character that could be Mermaid, Markdown or HTML syntax as an entity code. */
+/**
+ * Writes every character that could be Mermaid, Markdown or HTML syntax as an entity code. The output does not recognise
+ * a secret in that form, so secrets are masked first.
+ */
 function escaped(text: string): string {
-  return shortened(printable(text), LONGEST_TEXT).replace(
+  return shortened(printable(withoutSecrets(text)), LONGEST_TEXT).replace(
     /[^\p{L}\p{N} ,.()=/…-]/gu,
     (character) => `#${character.codePointAt(0)};`,
   );
