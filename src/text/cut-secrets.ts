@@ -1,8 +1,8 @@
 // Reports shorten long texts, which can leave a part of a secret beside an ellipsis, in any spelling.
 import { asWritten, type Reading, unescaped } from './unescaped.js';
 
-/** Where a text has been shortened, by a report or by printing a long `Buffer`. */
-const CUT = /(…|\.\.\. \d+ more bytes?)/;
+/** Where a text has been shortened, by a report, by a program or by printing a long `Buffer`. */
+const CUT = /(…|\.\.\.(?: \d+ more bytes?)?)/;
 /** What a cut can leave of an escape before it, and after it. */
 const START_OF_ESCAPE = /(?:%[\da-f]?|\\{1,7}(?:u[\da-f]{0,3})?)$/i;
 const ENDS_OF_ESCAPES = [/^[\dA-F]/, /^[\dA-F]{2}/];

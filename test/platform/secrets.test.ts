@@ -91,13 +91,14 @@ describe('a secret', () => {
   it('is masked in part if a report has shortened it', () => {
     addSecrets([{ name: 'KEY', value: 'abcdefgh-ijklmnop-qrstuvwx' }]);
     expect(withoutSecrets('sent abcdefgh-ij…op-qrstuvwx and abc…')).toBe('sent ${KEY}…${KEY} and abc…');
+    expect(withoutSecrets('key abcdefgh-ij... is set, starting...')).toBe('key ${KEY}... is set, starting...');
     expect(withoutSecrets('…op-qrstuvwx and abcdefgh-ij…')).toBe('…${KEY} and ${KEY}…');
   });
 
   it.each([
-    ['as it is', (text) => text],
+    ['as it is', (text: string) => text],
     ['for a URL', encodeURIComponent],
-    ['for JSON', (text) => JSON.stringify(text).slice(1, -1)],
+    ['for JSON', (text: string) => JSON.stringify(text).slice(1, -1)],
   ])('is masked wherever a report has cut it, if it is written %s', (name, spell) => {
     const value = `postgres://${name.at(-1)}:Z1Z"Z2Z/Z3Z@db.internal/shop`;
     addSecrets([{ name: 'URL', value }]);
