@@ -232,6 +232,13 @@ describe.skipIf(missing !== null)('the log editor', () => {
     await write(page, `${LOGS}bug: unknown`);
     await button(page, 'Run').click();
     await page.locator('.editing .problems').waitFor();
+
+    await write(page, 'scenario: other\nprotocol: paxos\n');
+    await button(page, 'Run').click();
+    await page.locator('.editing .problems').waitFor({ state: 'detached' });
+    await expect
+      .poll(() => answerTo(page, 'Who can win?'), { timeout: 120_000 })
+      .toContain('cannot start from such logs');
     expect(troubles).toEqual([]);
   });
 

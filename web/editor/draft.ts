@@ -135,10 +135,15 @@ function withoutAnswer(answer: string, reason: readonly string[]): Answered['ans
 /**
  * Shows the answer to a question. The promise is never settled if the logs or the run change in the meantime.
  *
- * @returns null if the logs have a gap or the search has failed
+ * @returns null if the logs do not fit the run, if they have a gap, or if the search has failed
  */
 export async function ask(asked: Asked): Promise<Answered | null> {
   forgetAnswer();
+  if (!state.isOutdated.value && state.animation.value?.hasEditableLogs === false) {
+    const remedy = 'The grid keeps your logs. Run a Raft scenario to ask about them.';
+    answered.value = withoutAnswer('This run cannot start from such logs.', [remedy]);
+    return null;
+  }
   const gaps = gapsIn(draft.value!);
   if (gaps.length > 0) {
     answered.value = withoutAnswer('A log cannot have a gap.', gaps);
