@@ -3,7 +3,7 @@ import type { Scenario } from '../scenario/scenario.js';
 import type { Observers } from './checks/observers.js';
 import { extraLoadOf } from './extra-load.js';
 
-export function injectorOf(scenario: Scenario, seed: number, { watchers, pluginRun }: Observers): Injector {
+export function injectorOf(scenario: Scenario, seed: number, { watchers, programs }: Observers): Injector {
   const { protocol, options, faults, nemesis, run, clients } = scenario;
   return new Injector({
     entries: faults,
@@ -13,7 +13,7 @@ export function injectorOf(scenario: Scenario, seed: number, { watchers, pluginR
     leaderRole: protocol.leaderRole ?? null,
     tolerates: protocol.tolerates && ((members) => protocol.tolerates!(members, options)),
     countedRole: protocol.roles === undefined ? null : (protocol.countedRole ?? null),
-    mayBeTest: (node) => pluginRun?.mayBeTest(node) ?? false,
+    mayBeTest: (node) => programs?.mayBeTest(node) ?? false,
     tests: run.tests,
     extraLoad: extraLoadOf(clients.workload),
     watchers,

@@ -4,8 +4,6 @@
 // The simulator imports nothing from `programs/`, but this is not all that it knows about programs. It also starts and
 // restarts them, has faults for them, and words their sockets, files, logs and tests. docs/internals/programs.md lists
 // that code.
-import type { Violation } from '../checkers/property.js';
-import type { FaultWatcher } from '../faults/injector.js';
 import { capabilitiesOf } from '../plugin/capabilities-of.js';
 import type { WireDecoder } from '../plugin/wire-decoder.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
@@ -14,15 +12,14 @@ import type { PluginLoader } from '../scenario/plugin-loader.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { ServerPlan } from '../scenario/sections/topology.js';
 import type { Listener } from '../sim/listening/listener.js';
-import type { NodeId } from '../sim/message.js';
 import type { Simulation } from '../sim/simulation.js';
 import type { NodePlan } from '../sim/simulation-plan.js';
 import type { World } from '../sim/world.js';
+import type { ProgramChecks } from './checks/program-checks.js';
 import type { PropertyChecker } from './checks/property-checker.js';
 import type { RunawayGuard } from './checks/runaway-guard.js';
 import type { Experiment } from './extra-time/experiment.js';
 import type { ObservedRun } from './observed-run.js';
-import type { RunResult } from './run-result.js';
 
 /** Runs one kind of program as nodes. */
 export interface Plugin extends PluginLoader {
@@ -60,43 +57,17 @@ export interface RunContext {
   readonly simulation: () => Simulation;
 }
 
-/** The plugin's part in one run, in the order in which the runner uses it. It reports its facts to the context's `checker`. */
-export interface PluginRun {
-  /** Listeners that only observe. They follow the checkers and the metrics. */
-  readonly observers: readonly Listener[];
-  /** Listeners that may change the run. They precede only the injector of faults. */
+/** The plugin's part in one run: its checks, which report to the context's `checker`, and what may change the run. */
+export interface PluginRun extends ProgramChecks {
+  /** These listeners precede only the injector of faults. */
   readonly actors: readonly Listener[];
-  readonly faultWatcher: FaultWatcher;
   /** The phase before time 0, or null if the run begins at once. */
   readonly startUp: StartUpPhase | null;
-  /** Whether a node may be a test, which a nemesis spares. */
-  mayBeTest(node: NodeId): boolean;
-  /** Returns null unless a program, or something that it asked for, has caused this exception. */
-  describeError(error: unknown): ProgramFailure | null;
-  /** Reports what the programs needed and the simulator lacks. Returns true if that could have caused the failure. */
-  waives(failure: Pick<Violation, 'nodes' | 'message'>): boolean;
-  /** Checks that the programs have started, and that the tests have finished. */
-  checkPrograms(): void;
-  /** Forgets what `checkPrograms` has reported, because the run has gone on. */
-  withdrawProgramChecks(): void;
-  /** Called at the end of the settle phase, even if the run has failed. */
-  onFinished(): void;
   /** The experiments that precede and follow the wait for pending deployments. */
   readonly experiments: { readonly first: readonly Experiment[]; readonly afterDeployments: readonly Experiment[] };
-  onExperimentsEnded(): void;
-  /** Adds how far each program has got. */
-  addTo(result: RunResult): RunResult;
 }
 
 export interface StartUpPhase {
   /** Executes one event, or ends the start-up. */
   step(run: ObservedRun, guard: RunawayGuard): 'waiting' | 'complete' | 'timed-out';
-}
-
-export interface ProgramFailure {
-  readonly message: string;
-  /** The line by which failures are grouped, if it is not the first line of the message. */
-  readonly cause?: string | undefined;
-  /** True if the program needed something that is not simulated, so that it is not to blame. */
-  readonly isGap: boolean;
 }

@@ -2,5 +2,5 @@ import type { RunResult } from './run-result.js';
 
 type Judged = 'verdict' | 'violations' | 'inconclusive' | 'eventually' | 'marks';
 
-/** The part of a result that is fixed when the run ends, whatever the experiments show. */
+/** The part of a result that is fixed when the run ends. The extra time cannot change it. */
 export type SealedResult = Omit<RunResult, Judged>;

@@ -5,16 +5,16 @@ import { NOT_SIMULATED } from '../../plugin/check-names.js';
 import { describeCurrentEvent } from '../../sim/events/describe-event.js';
 import { causeOfException } from '../../text/causes.js';
 import type { ObservedRun } from '../observed-run.js';
-import type { ProgramFailure } from '../plugin.js';
 import { stackWithinRun } from '../stack.js';
 import { ExampleError, STEPS } from '../steps/example-error.js';
 import { isUndecided } from '../verdict/seed-facts.js';
 import type { Observers } from './observers.js';
+import type { ProgramFailure } from './program-checks.js';
 
 /** Records the exception that has ended a run. */
 export function reportException(error: unknown, run: ObservedRun): void {
-  const { checker, pluginRun } = run.observers;
-  const ofProgram = pluginRun?.describeError(error) ?? null;
+  const { checker, programs } = run.observers;
+  const ofProgram = programs?.describeError(error) ?? null;
   const exception = violationFor(error, ofProgram, run);
   if (ofProgram?.isGap) {
     checker.report({ kind: 'undecided', property: NOT_SIMULATED, message: ofProgram.message });
@@ -23,7 +23,7 @@ export function reportException(error: unknown, run: ObservedRun): void {
     checker.report({ kind: 'undecided', subject: 'run', property: STEPS, message: error.message.replace(/\.$/, '') });
   } else if (error instanceof ExampleError) {
     checker.record({ property: error.field, kind: 'safety', nodes: [], message: error.message, atUs: exception.atUs });
-  } else if (!pluginRun?.waives(exception)) {
+  } else if (!programs?.waives(exception)) {
     checker.record(exception);
     checker.cutShort('the run ended with an exception');
     return;
@@ -62,8 +62,8 @@ function unlistedCheck({ scenario: { protocol }, observers }: ObservedRun): stri
 }
 
 /** A server that has met a gap in the simulator is not to blame if it never serves. Returns true if that is the case. */
-export function waiveStall({ checker, pluginRun }: Observers, stall: Pick<Violation, 'nodes' | 'message'>): boolean {
-  if (!pluginRun?.waives(stall)) return false;
+export function waiveStall({ checker, programs }: Observers, stall: Pick<Violation, 'nodes' | 'message'>): boolean {
+  if (!programs?.waives(stall)) return false;
   for (const { record } of checker.ledger.overdue) checker.ledger.append(record, { kind: 'not-simulated' });
   return true;
 }

@@ -25,7 +25,7 @@ export function recordOfStop(run: ExtraTime, check: Check, nodes: readonly NodeI
   return { obligation: obligationAtEnd(run.scenario, check), evidence: [stop] };
 }
 
-/** The protocol has not promised the property, and the stop is not that nobody holds its declared role. */
+/** The protocol has not promised the property, and the failure is not merely an empty leader role. */
 function isGuessed({ scenario }: ExtraTime, property: LivenessProperty, nodes: readonly NodeId[]): boolean {
   const { protocol, options } = scenario;
   if (!isBuiltIn(property) && isOnlyListedEarly(scenario, property)) return true;

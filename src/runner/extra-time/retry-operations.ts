@@ -5,7 +5,7 @@ import type { ClientOperation } from '../../workloads/history-recorder.js';
 import { isFailure } from '../liveness/judge.js';
 import type { Answer, Overdue } from '../liveness/ledger.js';
 import { type Obligation, obligationOf } from '../liveness/obligation.js';
-import { excessOf } from '../liveness/permanent-faults.js';
+import { excessOf } from '../liveness/tolerance.js';
 import type { Interruptible } from '../turns.js';
 import type { ExtraTime } from './extra-time.js';
 import { extentOf, includes, MOST_UNTRIED, type OperationGroup, openGroups } from './operation-groups.js';

@@ -10,7 +10,7 @@ import type { ObservedRun } from '../observed-run.js';
 import type { RunViolation } from '../run-result.js';
 import type { SeedFact } from '../verdict/seed-facts.js';
 import type { Miss } from './ended-deadlines.js';
-import { toleranceOf } from './permanent-faults.js';
+import { toleranceOf } from './tolerance.js';
 
 export function gaveUpFacts(run: ObservedRun, violations: readonly RunViolation[]): readonly SeedFact[] {
   const { scenario, simulation, observers } = run;

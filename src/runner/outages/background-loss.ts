@@ -3,27 +3,10 @@
 import { FAILOVER_TIME } from '../../metrics/leadership/leadership.js';
 import { clipped, lengthOf, merged, NEVER, type Period, totalOf } from '../../metrics/timeline/periods.js';
 import { recoveryAllowanceUs } from '../../scenario/recovery-allowance.js';
-import type { DropReason, Listener } from '../../sim/listening/listener.js';
-import type { Message, Microseconds, NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
+import type { Microseconds } from '../../sim/message.js';
 import { faultsDuring, isHarmful, periodOf } from '../active-faults.js';
 import type { ObservedRun } from '../observed-run.js';
 import type { SealedResult } from '../sealed-result.js';
-
-/** Records when the network loses a client's request or response at random. */
-export class LostClientMessages implements Listener {
-  readonly timesUs: Microseconds[] = [];
-  private readonly world: World;
-
-  constructor(world: World) {
-    this.world = world;
-  }
-
-  onDrop(from: NodeId, to: NodeId, _message: Message, reason: DropReason): void {
-    const { clients } = this.world;
-    if (reason === 'loss' && (clients.includes(from) || clients.includes(to))) this.timesUs.push(this.world.now());
-  }
-}
 
 /** Loss is a possible cause if the time that the faults do not explain would be an outage in itself. */
 export function mayBeDueToLoss(outage: Period, run: ObservedRun, sealed: SealedResult): boolean {

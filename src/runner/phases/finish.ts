@@ -6,11 +6,11 @@ import type { LiveRun } from '../live-run.js';
 export function finish(run: LiveRun): void {
   const { simulation, observers } = run;
   announceEnd(run, run.hasStoppedAtViolation ? simulation.now() : run.endUs);
-  if (!run.hasEndedEarly) observers.pluginRun?.checkPrograms();
+  if (!run.hasEndedEarly) observers.programs?.checkPrograms();
   // A loss that is found after the end gets no further time for a repair.
   observers.checker.repairable = [];
   if (!run.hasFailed) waiveMissedDeadlines(observers);
-  observers.pluginRun?.onFinished();
+  observers.programs?.onFinished();
 }
 
 /** Calls every listener's `onEnd`, in which properties such as `linearizable` check the history. */

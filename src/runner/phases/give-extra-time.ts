@@ -17,12 +17,12 @@ export function* giveExtraTime(run: LiveRun, control: Control, watch: ExtraTimeW
   // The extra time has its own allowance of events.
   run.runawayGuard = new RunawayGuard(run.scenario.nodes.length);
   try {
-    yield* runExperiments(run.extraTime, run.options.awaitsRepairs ?? false);
+    yield* runExperiments(run.extraTime, run.pluginRun, run.options.awaitsRepairs ?? false);
   } finally {
     run.workOfControl = control.work;
     control.stop();
   }
-  run.observers.pluginRun?.onExperimentsEnded();
+  run.observers.programs?.onExperimentsEnded();
 }
 
 /** Returns false if a finished run cannot be continued, or certainly need not be. */

@@ -4,10 +4,11 @@ import type { Injector } from '../../faults/injector.js';
 import type { Observers } from '../checks/observers.js';
 import type { RunawayGuard } from '../checks/runaway-guard.js';
 import type { ObservedRun } from '../observed-run.js';
+import type { StartUpPhase } from '../plugin.js';
 
 /** Executes one event of the start-up, or ends the start-up. Returns false if it has taken too long. */
-export function continueStartUp(run: ObservedRun, faults: Injector, guard: RunawayGuard): boolean {
-  const state = run.observers.pluginRun!.startUp!.step(run, guard);
+export function continueStartUp(phase: StartUpPhase, run: ObservedRun, faults: Injector, guard: RunawayGuard): boolean {
+  const state = phase.step(run, guard);
   if (state === 'complete') {
     faults.prepare();
     announceTimeZero(run.observers);
@@ -15,7 +16,7 @@ export function continueStartUp(run: ObservedRun, faults: Injector, guard: Runaw
   return state !== 'timed-out';
 }
 
-/** Tells the observers that the scenario's time begins. */
+/** Starts the deadlines and the timeline, both of which count from time 0. */
 export function announceTimeZero({ liveness, recorder }: Observers): void {
   liveness.runStarts();
   // An initial leader enters its role before the other nodes are up.

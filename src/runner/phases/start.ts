@@ -10,7 +10,7 @@ export function start(run: LiveRun): void {
   run.guarded(() => {
     writeGiven(scenario, simulation.core);
     simulation.start();
-    if (!observers.pluginRun?.startUp) announceTimeZero(observers);
+    if (!run.pluginRun?.startUp) announceTimeZero(observers);
     enterGiven(scenario, faults);
     if (scenario.steps?.length) run.script = new Script(scenario, unguardedRun(simulation, faults), simulation.core);
   });

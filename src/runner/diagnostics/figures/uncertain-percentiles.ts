@@ -18,7 +18,7 @@ interface Found extends Finding<'percentile-uncertain'> {
   readonly seeds: number;
 }
 
-/** Has one finding for all the bounds that were judged by a percentile whose interval does not decide them. */
+/** Reports the bounds that lie within the confidence interval of their percentile, all in one finding. */
 export const uncertainPercentiles: Rule<Found> = {
   start: () => ({ finish }),
   word({ uncertain, seeds }) {
