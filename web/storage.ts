@@ -66,6 +66,6 @@ export function saveInTab(key: string, value: unknown): void {
   orElse(() => {
     // If the storage is full, an older value must not remain.
     sessionStorage.removeItem(key);
-    sessionStorage.setItem(key, JSON.stringify(value));
+    if (value !== null) sessionStorage.setItem(key, JSON.stringify(value));
   }, undefined);
 }

@@ -17,6 +17,20 @@ afterAll(() => rmSync(site, { recursive: true, force: true }));
 
 const screenOf = (page: Page) => Promise.all(['output', '.caption', '.cluster'].map((part) => page.textContent(part)));
 
+/** Keeps the page from writing its address. */
+async function stopTimers(page: Page): Promise<void> {
+  await page.clock.install({ time: 0 });
+  await page.clock.pauseAt(3_600_000);
+}
+
+const IGNORE_NEXT_ACTION = `{
+  const post = Worker.prototype.postMessage;
+  Worker.prototype.postMessage = function (message) {
+    if (message.steer?.action === undefined) post.call(this, message);
+    else Worker.prototype.postMessage = post;
+  };
+}`;
+
 describe.skipIf(missing !== null).each(['player.html', 'playground.html'])('%s', (name) => {
   it('returns to a branch that other seeds have replaced, and from there to its run', async () => {
     const { page, troubles } = await visit(join(site, name));
@@ -98,6 +112,25 @@ describe.skipIf(missing !== null).each(['player.html', 'playground.html'])('%s',
     expect(troubles).toEqual([]);
   });
 
+  it.each(['shown', 'still being simulated'])('keeps a click that is %s through Back and Forward', async (stage) => {
+    const { page, troubles } = await visit(join(site, name), '#seed=2');
+    await page.evaluate(`location.hash = 'seed=3'`);
+    await page.waitForURL(/seed=3.*details/);
+    await stopTimers(page);
+    if (stage !== 'shown') await page.evaluate(IGNORE_NEXT_ACTION);
+    await page.locator('[data-node=n1]').dispatchEvent('click');
+    await page.locator(stage === 'shown' ? '.node.down' : 'main[aria-busy=true]').waitFor();
+    await page.goBack();
+    await page.clock.resume();
+    await page.locator('.node.down').waitFor({ state: 'detached' });
+    await settled(page);
+    expect(await copied(page, 'Share')).toMatch(/seed=2(?!.*crash)/);
+    await page.goForward();
+    await page.locator('.node.down').waitFor();
+    expect(await copied(page, 'Share')).toMatch(/seed=3.*do=crash/);
+    expect(troubles).toEqual([]);
+  });
+
   it('keeps Details open through Share and a reload', async () => {
     const { page } = await visit(join(site, name));
     expect(await copied(page, 'Share')).toContain('&details');
@@ -157,6 +190,26 @@ describe.skipIf(missing !== null)('the playground', () => {
     await page.goBack();
     await page.locator('main.player h1', { hasText: 'mine' }).waitFor();
     expect(await page.locator('option', { hasText: 'draft mine' }).count()).toBe(1);
+    expect(troubles).toEqual([]);
+  });
+
+  it('keeps an edit of each entry through Back and Forward, with or without a reload', async () => {
+    const { page, troubles } = await visit(join(site, 'playground.html'), '#seed=2');
+    const shows = (words: string) => page.locator('.cm-content', { hasText: words }).waitFor();
+    await page.evaluate(`location.hash = 'seed=3'`);
+    await page.waitForURL(/seed=3.*details/);
+    await stopTimers(page);
+    await page.locator('.cm-content').fill('scenario: later');
+    await page.goBack();
+    await page.clock.resume();
+    await shows('protocol');
+    await page.locator('.cm-content').fill('scenario: earlier');
+    await page.goForward();
+    await shows('later');
+    await page.reload();
+    await shows('later');
+    await page.goBack();
+    await shows('earlier');
     expect(troubles).toEqual([]);
   });
 

@@ -1,7 +1,7 @@
 // The address describes the screen. What Undo would bring back from another run is in the tab's storage, so that it
 // outlasts a reload but is not shared.
 import { effect } from '@preact/signals';
-import { isReturning } from '../player/next-address.js';
+import { isReturning } from '../player/entries.js';
 import * as state from '../player/state.js';
 import { keyOf, loadInTab, saveInTab } from '../storage.js';
 import { beforeEditing } from './branch.js';

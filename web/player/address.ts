@@ -3,8 +3,8 @@ import { effect } from '@preact/signals';
 import type { Order } from '../../src/report/page/opening.js';
 import { isBusy } from '../branch/branch.js';
 import { draftSuffix } from '../editor/linked-draft.js';
-import { link, linkTo } from './link.js';
-import { forgetNextAddress, linkToRequest, noteNextAddress, replaceAddress } from './next-address.js';
+import { forgetNextAddress, noteNextAddress, replaceAddress } from './entries.js';
+import { link, linkTo, linkToRequest } from './link.js';
 import * as state from './state.js';
 
 /** Browsers limit how often a page may change its address, and dragging the time bar would exceed that. */
@@ -50,11 +50,7 @@ export function keepAddress(own: Order | null): () => void {
     isChanged ||= fragment !== opened;
     if (!isChanged) return forgetNextAddress();
     noteNextAddress(fragment);
-    const { hash } = location;
-    const timer = setTimeout(() => {
-      // The user may have entered another address in the meantime.
-      if (location.hash === hash) replaceAddress(fragment);
-    }, DELAY_MS);
+    const timer = setTimeout(() => replaceAddress(fragment), DELAY_MS);
     return () => clearTimeout(timer);
   });
 }

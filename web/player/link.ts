@@ -5,7 +5,7 @@ import { actionsOf } from '../branch/request.js';
 import type { ActionPlace, Branch } from '../branch/steered.js';
 import type { LinkedPoint } from './decisions.js';
 import { EDITED_FILE, editedOrder } from './order.js';
-import { type Moment, showsPanels, welcome } from './state.js';
+import * as state from './state.js';
 
 /**
  * The parameters in the URL fragment, which can select a time, a seed and overrides. `#at=2.1s` shows the page's own
@@ -59,14 +59,14 @@ const asSeconds = (timeUs: number) => `${(Math.floor(timeUs) / 1e6).toFixed(6).r
  * Returns a URL for this page that shows a run, or a branch of it, at a given moment. The URL includes every setting
  * that the user can change.
  */
-export function linkTo(order: Order, moment: Moment | null, branch: Branch | null): string {
+export function linkTo(order: Order, moment: state.Moment | null, branch: Branch | null): string {
   const { timeUs = 0, row = 0, chapter } = moment ?? {};
   const { key, seed, bug, variant, overrides, file, text } = order;
   const fragment = new URLSearchParams({
     ...(key !== undefined && { run: key }),
     ...(file === EDITED_FILE && { logs: text }),
     ...(moment !== null &&
-      moment !== welcome.value && { at: asSeconds(branch?.steered.takeover.atUs ?? timeUs), row: String(row) }),
+      moment !== state.welcome.value && { at: asSeconds(branch?.steered.takeover.atUs ?? timeUs), row: String(row) }),
     ...(chapter !== undefined && { told: String(chapter.row) }),
     seed: String(seed),
   });
@@ -84,8 +84,20 @@ export function linkTo(order: Order, moment: Moment | null, branch: Branch | nul
     fragment.set('ahead', String(branch.request.aheadMs ?? 0));
     fragment.set('then', asSeconds(timeUs));
   }
-  if (showsPanels.value) fragment.set('details', '');
+  if (state.showsPanels.value) fragment.set('details', '');
   return `${location.href.split('#')[0]}#${fragment}`;
+}
+
+/** Returns the link to the action or the run that the user is waiting for, or null if there is none. */
+export function linkToRequest(): string | null {
+  const request = state.pendingRequest.value;
+  if (request !== null) {
+    const action = request.action === undefined ? '' : `&${new URLSearchParams({ act: request.action })}`;
+    return linkTo(request.order, state.moment.peek(), state.branch.value) + action;
+  }
+  const order = state.order.value;
+  const isRequested = order !== null && state.isOutdated.value && state.linkedBranch.value === null;
+  return isRequested ? linkTo(order, null, null) : null;
 }
 
 /** Reads the parameter `actions`, such as `0-0_1-3`. */

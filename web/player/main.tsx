@@ -11,8 +11,8 @@ import { HuntReport } from '../report/hunt.js';
 import { Report } from '../report/report.js';
 import { keepAddress } from './address.js';
 import { begin } from './begin.js';
+import { followEntries } from './entries.js';
 import { linkedRun } from './linked-run.js';
-import { forgetNextAddress, recoverAddress } from './next-address.js';
 import { Player } from './player.js';
 import { close, open } from './simulator.js';
 import * as state from './state.js';
@@ -34,7 +34,6 @@ let leaveAddress = () => {};
 
 function followLink(): void {
   leaveAddress();
-  forgetNextAddress();
   const run = linkedRun(opening);
   editLogs(run === null ? null : linkedDraft());
   if (run === null) {
@@ -46,9 +45,8 @@ function followLink(): void {
 }
 
 state.hasReport.value = 'sweep' in opening || 'hunt' in opening;
-recoverAddress();
-followLink();
-if ('order' in opening || state.hasReport.value) keepUndo();
-// Pasting a link to this page into the address bar does not reload the page, so follow the link here.
-addEventListener('hashchange', followLink);
+if ('order' in opening || state.hasReport.value) {
+  followEntries(followLink);
+  keepUndo();
+}
 render(<Page />, document.getElementById('app')!);

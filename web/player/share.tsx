@@ -1,6 +1,7 @@
 import { useSignal } from '@preact/signals';
 import { createContext } from 'preact';
 import { useContext, useEffect } from 'preact/hooks';
+import { replaceAddress } from './entries.js';
 import { linkTo } from './link.js';
 import * as state from './state.js';
 
@@ -21,7 +22,7 @@ export function Share() {
     state.playing.value = false;
     const inputs = inputsNow();
     const link = await linkToScreen();
-    history.replaceState(history.state, '', link);
+    replaceAddress(link);
     shared.value = { isCopied: await copy(link), inputs };
   };
   useEffect(() => {

@@ -4,14 +4,15 @@ import { forgetBranch, isBusy } from '../branch/branch.js';
 import { keepUndo } from '../branch/kept-undo.js';
 import { draft, change as editLogs } from '../editor/draft.js';
 import { draftSuffix, linkedDraft } from '../editor/linked-draft.js';
-import { link, linkTo } from '../player/link.js';
 import {
-  forgetNextAddress,
-  linkToRequest,
+  currentEntry,
+  followEntries,
   noteNextAddress,
-  recoverAddress,
+  pushEntry,
+  remember,
   replaceAddress,
-} from '../player/next-address.js';
+} from '../player/entries.js';
+import { link, linkTo, linkToRequest } from '../player/link.js';
 import { EDITED_FILE } from '../player/order.js';
 import { close, open } from '../player/simulator.js';
 import * as state from '../player/state.js';
@@ -122,23 +123,23 @@ export async function linkToScreen(shelf: Shelf): Promise<string> {
   return `${location.href.split('#')[0]}#${await packed(textParameters(shelf))}&${ofPlayer}`;
 }
 
+/** Unlike the link, this fragment is available at once. */
+const plainFragment = (shelf: Shelf) => `#${textParameters(shelf)}&${playerParameters(shelf)}`;
+
 async function writeAddress(shelf: Shelf): Promise<void> {
-  const replaced = location.href;
+  if (isReading.value) return;
+  const [entry, written] = [currentEntry(), plainFragment(shelf)];
   const address = await linkToScreen(shelf);
-  if (location.href !== replaced || isReading.value) return;
+  if (currentEntry() !== entry || isReading.value) return;
   replaceAddress(address);
   // The user may have typed while the text was being packed.
-  noteScreen(shelf);
-}
-
-function noteScreen(shelf: Shelf): void {
-  noteNextAddress(`#${textParameters(shelf)}&${playerParameters(shelf)}`);
+  if (plainFragment(shelf) !== written) noteNextAddress(plainFragment(shelf));
 }
 
 export function showReport(isWanted: boolean): void {
   if (wantsReport.value === isWanted) return;
   wantsReport.value = isWanted;
-  history.replaceState({ wantsReport: isWanted }, '');
+  remember({ wantsReport: isWanted });
 }
 
 function readEntry(): void {
@@ -148,22 +149,23 @@ function readEntry(): void {
 /** Adds an entry to the browser's history, so that Back returns to what is on the screen now. */
 export async function addEntry(shelf: Shelf): Promise<void> {
   await writeAddress(shelf);
-  history.pushState(null, '');
+  pushEntry();
   readEntry();
 }
 
 /** Opens an example or a draft as a new entry of the browser's history. */
 export async function navigate(shelf: Shelf, scenario: string, originName: string | undefined): Promise<void> {
   await writeAddress(shelf);
+  // The new origin must not be noted for the entry that the user leaves.
+  isReading.value = true;
   origin.value = shelf.examples.find(({ name }) => name === originName);
-  history.pushState(null, '', `#${await packed(plainParametersOf(shelf, scenario))}`);
+  pushEntry(`#${await packed(plainParametersOf(shelf, scenario))}`);
   readEntry();
   await readAddress(shelf);
 }
 
 async function readAddress(shelf: Shelf): Promise<void> {
   isReading.value = true;
-  forgetNextAddress();
   const address = location.href;
   const { examples } = shelf;
   const { scenario: name, text: packedText, plain, ran: packedRan, 'plain-ran': plainRan } = Object.fromEntries(link());
@@ -203,25 +205,21 @@ async function readAddress(shelf: Shelf): Promise<void> {
 
 /** Returns a function that ends the synchronisation. */
 export function keepAddress(shelf: Shelf): () => void {
-  const read = () => void readAddress(shelf);
-  recoverAddress();
+  const stopFollowing = followEntries(() => void readAddress(shelf));
   readEntry();
-  read();
-  addEventListener('hashchange', read);
   addEventListener('popstate', readEntry);
   const stop = effect(() => {
     if (isReading.value || (linkProblem.value !== null && !isEditedSinceRun.value)) return;
-    noteScreen(shelf);
+    noteNextAddress(plainFragment(shelf));
     if (isLoading()) return;
     // The effect runs again after any of these has changed. During playback, the moment changes with every frame.
     void [text.value, state.order.value, state.branch.value, presenting.value, draft.value];
     void (state.playing.value || state.moment.value);
-    const address = location.href;
-    const timer = setTimeout(() => location.href === address && writeAddress(shelf), WRITE_DELAY_MS);
+    const timer = setTimeout(() => writeAddress(shelf), WRITE_DELAY_MS);
     return () => clearTimeout(timer);
   });
   return () => {
-    removeEventListener('hashchange', read);
+    stopFollowing();
     removeEventListener('popstate', readEntry);
     stop();
   };

@@ -1,4 +1,5 @@
 // A report and its runs are entries of the browser's history, and each remembers the reader's place in the report.
+import { remember } from '../player/entries.js';
 
 interface Place {
   readonly top: number;
@@ -9,26 +10,26 @@ interface Place {
 const folds = () => [...document.querySelectorAll('details')];
 
 /** Adds an entry to the history, and shows what its address selects. */
-function goTo(fragment: string, place: Place | null): void {
-  history.pushState(place, '', location.href.split('#')[0] + fragment);
-  dispatchEvent(new HashChangeEvent('hashchange'));
+function goTo(fragment: string, place: Place | undefined): void {
+  history.pushState({ place }, '', location.href.split('#')[0] + fragment);
+  dispatchEvent(new PopStateEvent('popstate'));
 }
 
 /** Opens a run of the report in the player. */
 export function leaveReport(parameters: Readonly<Record<string, string>>): void {
   const place: Place = { top: scrollY, folds: folds().map(({ open }) => open) };
-  history.replaceState(place, '');
+  remember({ place });
   goTo(`#${new URLSearchParams(parameters)}`, place);
   scrollTo(0, 0);
 }
 
 export function returnToReport(): void {
-  goTo('', history.state);
+  goTo('', history.state?.place);
 }
 
 export function restorePlace(): void {
-  const place: Place | null = history.state;
-  if (place === null) return;
+  const place: Place | undefined = history.state?.place;
+  if (place === undefined) return;
   for (const [index, fold] of folds().entries()) fold.open = place.folds[index] ?? fold.open;
   scrollTo(0, place.top);
 }
