@@ -17,6 +17,9 @@ afterAll(() => rmSync(site, { recursive: true, force: true }));
 
 const screenOf = (page: Page) => Promise.all(['output', '.caption', '.cluster'].map((part) => page.textContent(part)));
 
+const showsSeed = (page: Page, seed: number) =>
+  page.locator('main[aria-busy=false] .command', { hasText: `--seed ${seed}` }).waitFor();
+
 /** Keeps the page from writing its address. */
 async function stopTimers(page: Page): Promise<void> {
   await page.clock.install({ time: 0 });
@@ -115,15 +118,14 @@ describe.skipIf(missing !== null).each(['player.html', 'playground.html'])('%s',
   it.each(['shown', 'still being simulated'])('keeps a click that is %s through Back and Forward', async (stage) => {
     const { page, troubles } = await visit(join(site, name), '#seed=2');
     await page.evaluate(`location.hash = 'seed=3'`);
-    await page.waitForURL(/seed=3.*details/);
+    await showsSeed(page, 3);
     await stopTimers(page);
     if (stage !== 'shown') await page.evaluate(IGNORE_NEXT_ACTION);
     await page.locator('[data-node=n1]').dispatchEvent('click');
     await page.locator(stage === 'shown' ? '.node.down' : 'main[aria-busy=true]').waitFor();
     await page.goBack();
     await page.clock.resume();
-    await page.locator('.node.down').waitFor({ state: 'detached' });
-    await settled(page);
+    await showsSeed(page, 2);
     expect(await copied(page, 'Share')).toMatch(/seed=2(?!.*crash)/);
     await page.goForward();
     await page.locator('.node.down').waitFor();
