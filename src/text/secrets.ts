@@ -18,8 +18,11 @@ export interface Secret {
 /** A shorter value would also match ordinary words. */
 export const SHORTEST_SECRET = 8;
 
-/** JSON, XML and HTML are structured: a quotation mark that is not escaped belongs to the format, not to a value. */
-export type TextKind = 'plain' | 'structured';
+/**
+ * JSON, XML and HTML are `structured`: a quotation mark that is not escaped belongs to the format, not to a value.
+ * The text of a `program` has none of splitbrain's own words.
+ */
+export type TextKind = 'plain' | 'structured' | 'program';
 
 const PLACEHOLDER = String.raw`\$\{[\w.#:-]+\}`;
 const ENTITY = String.raw`&(?:amp|lt|gt|quot|apos|#x?[\da-fA-F]+);`;
@@ -44,11 +47,8 @@ const ASTERISK = String('*'.charCodeAt(0));
 interface Form extends Secret, Anchored {
   readonly encoding: 'text' | 'printed' | 'array';
   /** Each is compiled on first use. */
-  readonly patterns: Partial<Record<Place, RegExp>>;
+  readonly patterns: Partial<Record<TextKind, RegExp>>;
 }
-
-/** A `segment` has only what a program has sent. */
-type Place = TextKind | 'segment';
 
 interface Matcher {
   readonly index: AnchorIndex<Form>;
@@ -58,14 +58,15 @@ interface Matcher {
 
 const formsByValue = new Map<string, Form>();
 const publicNames = new Set<string>();
-/** Built on first use after each change. */
-const cache: { matcher: Matcher | null } = { matcher: null };
+/** The matcher is built on first use after each change. */
+const cache: { matcher: Matcher | null; hasOwnWords: boolean } = { matcher: null, hasOwnWords: false };
 
 export function addSecrets(secrets: readonly Secret[]): void {
   for (const form of secrets.flatMap(formsOf)) {
     if (form.value.length >= SHORTEST_SECRET && !formsByValue.has(form.value)) formsByValue.set(form.value, form);
   }
   cache.matcher = null;
+  cache.hasOwnWords ||= secrets.some(({ isOwnText }) => isOwnText);
 }
 
 function formsOf(secret: Secret): readonly Form[] {
@@ -114,7 +115,38 @@ export function withoutSecrets(text: string, kind: TextKind = 'plain'): string {
     .replace(HEADER_FIELD, (headers) => headers.replace(HEADER_ENTRY, `$1${OMITTED}`));
 }
 
+/** Returns the placeholder of a secret that this JSON contains, if there is one. */
+export function secretIn(json: string): string | undefined {
+  const found: string[] = [];
+  withNames(json, 'structured', (placeholder) => {
+    found.push(placeholder);
+    return placeholder;
+  });
+  return found[0];
+}
+
+/** Whether any secret is also a text of splitbrain's own. */
+export function hasOwnWords(): boolean {
+  return cache.hasOwnWords;
+}
+
+/** Masks the secrets with `isOwnText` in a program's text, before that text is mixed with splitbrain's. */
+export function withoutOwnWords(text: string, show: Show = (placeholder) => placeholder): string {
+  if (!cache.hasOwnWords || text.length < SHORTEST_SECRET) return text;
+  cache.matcher ??= createMatcher();
+  // Such a word may be a part of a longer secret, which could no longer be found afterwards. So all are masked now.
+  return cache.matcher.index.foundIn(text).some(({ isOwnText }) => isOwnText) ? withNames(text, 'program', show) : text;
+}
+
+export function withoutOwnWordsInBytes(bytes: string): string {
+  return withoutOwnWords(bytes, fitted);
+}
+
 /** Keeps the number of bytes, because a reader of the trace decodes messages by their lengths. */
+function fitted(placeholder: string, { length }: string): string {
+  return (placeholder.length <= length ? placeholder : '').padEnd(length, '*');
+}
+
 function maskedBytes(whole: string, key: string, literal: string): string {
   let bytes: string;
   try {
@@ -122,9 +154,7 @@ function maskedBytes(whole: string, key: string, literal: string): string {
   } catch {
     return whole;
   }
-  const fitted = (placeholder: string, { length }: string) =>
-    (placeholder.length <= length ? placeholder : '').padEnd(length, '*');
-  const masked = withNames(bytes, 'segment', fitted).replace(
+  const masked = withNames(bytes, 'program', fitted).replace(
     HEADER,
     (_, start: string, value: string) => start + '*'.repeat(value.length),
   );
@@ -134,7 +164,7 @@ function maskedBytes(whole: string, key: string, literal: string): string {
 /** Returns what replaces the text that was found. */
 type Show = (placeholder: string, found: string) => string;
 
-function withNames(text: string, place: Place, show: Show): string {
+function withNames(text: string, place: TextKind, show: Show): string {
   if (formsByValue.size === 0) return text;
   cache.matcher ??= createMatcher();
   const { index, formsWith } = cache.matcher;
@@ -149,7 +179,7 @@ function withNames(text: string, place: Place, show: Show): string {
   });
 }
 
-function withoutForm(text: string, form: Form, place: Place, show: Show): string {
+function withoutForm(text: string, form: Form, place: TextKind, show: Show): string {
   const { name, value, encoding, patterns } = form;
   const shown = (found: string) => show(placeholderOf(name), found);
   // These bytes may be an array of the document itself, which must remain an array of numbers.
@@ -180,11 +210,11 @@ function longestFirst(a: Form, b: Form): number {
 }
 
 /** Captures the value. It also matches a placeholder, so that nothing inside one is masked again. */
-function patternOf({ name, value, isOwnText }: Form, place: Place): RegExp {
+function patternOf({ name, value, isOwnText }: Form, place: TextKind): RegExp {
   const spelled = (text: string) => [...text].map((each) => spellingsOf(each, place)).join('');
   const anywhere = spelled(value);
   const asUsers = `(?<=${spelled(name)}${ASSIGNS})${anywhere}|(?<=:)${anywhere}(?=@)`;
-  return new RegExp(`${PLACEHOLDER}|(${isOwnText && place !== 'segment' ? asUsers : anywhere})`, 'g');
+  return new RegExp(`${PLACEHOLDER}|(${isOwnText && place !== 'program' ? asUsers : anywhere})`, 'g');
 }
 
 const ESCAPES: Readonly<Record<string, string>> = { '\n': 'n', '\r': 'r', '\t': 't' };
@@ -192,7 +222,7 @@ const ESCAPES: Readonly<Record<string, string>> = { '\n': 'n', '\r': 'r', '\t': 
 const BACKSLASHES = String.raw`\\{1,7}`;
 
 /** Returns a pattern for a character as it is, and as URLs, JSON, Markdown and XML escape it. */
-function spellingsOf(character: string, place: Place): string {
+function spellingsOf(character: string, place: TextKind): string {
   if (/[A-Za-z\d]/.test(character)) return character;
   const hex = (number: number, digits: number) => number.toString(16).padStart(digits, '0');
   const units = character.split('').map((unit) => hex(unit.charCodeAt(0), 4));

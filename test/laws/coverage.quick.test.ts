@@ -74,6 +74,7 @@ describe('the laws', () => {
       'probes/mesh.ts',
       'probes/probe.ts',
       'secrets.long.test.ts',
+      'secrets/project.ts',
       'settings/flags.isolated.test.ts',
       'settings/initial.long.test.ts',
       'settings/keys.long.test.ts',

@@ -1,17 +1,16 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: placeholders have this form
-import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
+import type { Command } from 'commander';
 import { describe, expect, it } from 'vitest';
-import { reporters } from '../../src/report/reporters/registry.js';
-import { coldSplitbrain, directoryWith } from '../cli/binary.js';
+import { createProgram } from '../../src/cli/program.js';
+import { COMMANDS, WITHOUT_SECRETS } from './secrets/commands.js';
+import { everyReporter, projectWith } from './secrets/project.js';
 
-/** Every planted secret starts with this word, so that a part of one is found too. */
-const PLANTED = new RegExp(`FAKE|${[...Buffer.from('FAKE')]}`);
 const FLAG = ['--set', 'protocol.env.OF_FLAG=FAKE-flag-1'];
 
 const PROGRAMS = {
-  '.env': `OF_DOTENV='FAKE_dot/env "2" <é>'\nLONG=FAKE${'x'.repeat(120)}\nNODE_ENV=production\n`,
+  '.env': `OF_DOTENV='FAKE_dot/env "2" <é>'\nLONG=FAKE${'x'.repeat(120)}\nNODE_ENV=production\nDB_PASSWORD=postgres\n`,
   'keys.json': '{ "key": "FAKE-import-3", "port": 3000 }',
   'api.mjs': `import http from 'node:http';
     import keys from './keys.json' with { type: 'json' };
@@ -22,7 +21,9 @@ const PROGRAMS = {
     console.log(JSON.stringify(Buffer.from(OF_FILE)), key, OF_FILE, OF_FLAG, new URL(DATABASE_URL).password);
     const headers = { authorization: 'Bearer FAKE-header-4' };
     await fetch('http://api:3000/?key=' + encodeURIComponent(key), { method: 'POST', headers, body: long });
-    throw new Error(JSON.stringify({ key, OF_FILE, OF_FLAG }));`,
+    console.error('word postgres');
+    await fetch('http://api:3000/?word=postgres', { method: 'POST', body: '{"word":"postgres"}' });
+    throw new Error(JSON.stringify({ word: 'postgres', key, OF_FILE, OF_FLAG }));`,
   'app.yaml': `scenario: production-app # FAKE-comment-5
 protocol:
   main: { api: ./api.mjs, client: ./client.mjs }
@@ -41,43 +42,53 @@ run: { for: 5s, settle: 1s, seeds: 1 }
 expect: { eventually: [{ progress: true, within: 1s, after: kill }] }
 `;
 
-/** A text, and what its base64 parts decode and unpack to. */
-function readingsOf(text: string): readonly string[] {
-  const decoded = (text.match(/[A-Za-z0-9+/]{60,}/g) ?? []).map((part) => Buffer.from(part, 'base64'));
-  const unpacked = decoded.map((bytes) => (bytes[0] === 0x1f && bytes[1] === 0x8b ? gunzipSync(bytes) : bytes));
-  return [text.replace(/[A-Za-z0-9+/]{200,}/g, ''), ...unpacked.map(String)];
-}
+/** A protocol file is not simulated, so it reads the real `.env` file and prints to the real streams. */
+const PROTOCOL_FILE = {
+  '.env': 'API_KEY=FAKE-dotenv-1\nDB_PASSWORD=postgres\n',
+  'leaky.mjs': `import { defineProtocol, Node } from 'splitbrain';
+    const [, key, , word] = process.getBuiltinModule('node:fs').readFileSync('.env', 'utf8').split(/[=\\n]/);
+    console.log('loaded with', key, 'word', word);
+    class Leaky extends Node {
+      onStart() { this.send(this.id, { type: 'Hello', key, word }); }
+      onHello() {
+        for (const text of ['first', 'second']) this.observe({ kind: 'console:output', text: text + ' ' + key });
+        if (process.send) process.stdout.write('a worker has ' + key);
+      }
+    }
+    export default defineProtocol({ name: 'leaky', about: 'Leaks.', nodes: 1, node: Leaky, receives: { Hello: true }, timers: {} });`,
+};
 
-function projectWith(files: Readonly<Record<string, string>>) {
-  const directory = directoryWith({ ...files, 'out/.keep': '' });
-  const printed: string[] = [];
-  const read = (file: string) => readFileSync(join(directory, file), 'utf8');
-  const run = (args: readonly string[], environment: Record<string, string> = {}) => {
-    const { code, stdout, stderr } = coldSplitbrain(args, { directory, environment });
-    printed.push(stdout, stderr);
-    return { code, text: stdout + stderr };
-  };
-  const leaks = () => {
-    const written = readdirSync(directory, { recursive: true, encoding: 'utf8' }).filter(
-      (file) => !(file in files) && statSync(join(directory, file)).isFile(),
-    );
-    const outputs = [...written.map((file) => [file, read(file)] as const), ['terminal', printed.join('')] as const];
-    return outputs.flatMap(([name, text]) =>
-      readingsOf(text).flatMap((reading) => {
-        const at = reading.search(PLANTED);
-        return at < 0 ? [] : [`${name}: ${reading.slice(Math.max(0, at - 60), at + 40)}`];
-      }),
-    );
-  };
-  return { directory, read, run, leaks };
-}
+const lessonWith = (protocol: string) => `# Keys
 
-const everyReporter = (prefix: string) =>
-  reporters.flatMap(({ name, extension }) => ['--reporter', `${name}=out/${prefix}-${name}.${extension}`]);
+A node sends its key.
+
+## One message
+
+\`\`\`yaml
+scenario: one-message
+protocol: ${protocol}
+nodes: 1
+run: { for: 1s, seed: 1 }
+\`\`\`
+
+[n1 sends a message](# "n1 first"). Does it arrive?
+
+- [x] Yes
+- [ ] No
+
+[It does](# "n1 second").
+`;
+
+it('every command is run by the law, or cannot see a secret', () => {
+  const namesIn = (command: Command): readonly string[] =>
+    command.commands.flatMap((each) => [each.name(), ...namesIn(each).map((name) => `${each.name()} ${name}`)]);
+  const accounted = new Set([...Object.values(COMMANDS).flat(), ...Object.keys(WITHOUT_SECRETS)]);
+  expect([...accounted].sort(), 'Add it to secrets/commands.ts').toEqual(namesIn(createProgram(() => {})).toSorted());
+});
 
 describe('no output contains a secret', () => {
   it('of a program, whose stored failures still fail', () => {
-    const { read, run, leaks } = projectWith(PROGRAMS);
+    const { read, run, leaks } = projectWith(PROGRAMS, COMMANDS.programs);
     const artifact = 'splitbrain-failures/production-app-1.json';
     const withFlag = { OF_FLAG: 'FAKE-flag-1' };
     const sweep = ['run', 'app.yaml', ...FLAG, '--jobs', '1'];
@@ -125,18 +136,67 @@ describe('no output contains a secret', () => {
   }, 600_000);
 
   it("of a lab's scenario", () => {
-    const { run, leaks } = projectWith({
-      'lab/lab.yaml':
-        'lab: mine\nabout: A lab.\nlanguages: { javascript: { submit: [a.mjs] } }\nstages: { one: { app: 1 } }',
-      'lab/languages/javascript/a.mjs': '',
-      'lab/scenarios/app.yaml':
-        'scenario: app\nprotocol: { main: ../a.mjs, env: { KEY: FAKE-lab-1 } }\nrun: { for: 1s, seeds: 1 }',
-      'work/a.mjs': 'throw new Error(process.env.KEY);',
-    });
+    const { run, leaks } = projectWith(
+      {
+        'lab/lab.yaml':
+          'lab: mine\nabout: A lab.\nlanguages: { javascript: { submit: [a.mjs] } }\nstages: { one: { app: 1 } }',
+        'lab/languages/javascript/a.mjs': '',
+        'lab/scenarios/app.yaml':
+          'scenario: app\nprotocol: { main: ../a.mjs, env: { KEY: FAKE-lab-1 } }\nrun: { for: 1s, seeds: 1 }',
+        'work/a.mjs': 'throw new Error(process.env.KEY);',
+      },
+      COMMANDS.lab,
+    );
     const graded = run(['grade', 'work', '--lab', './lab', '--reporter', 'gradescope=out/results.json']);
     expect(graded).toMatchObject({ code: 1, text: expect.stringContaining('${KEY}') });
     // The hidden folder is an exact copy of the lab, with which the printed commands run.
     expect(leaks().filter((leak) => !/[\\/]\.lab[\\/]/.test(leak))).toEqual([]);
+  }, 600_000);
+
+  it('of a protocol file, in a lesson or elsewhere', () => {
+    const { run, leaks } = projectWith(
+      {
+        ...PROTOCOL_FILE,
+        'lesson.md': lessonWith('./leaky.mjs'),
+        'literal.mjs': `${PROTOCOL_FILE['leaky.mjs']} export const copy = 'FAKE-dotenv-1';`,
+        'literal.md': lessonWith('./literal.mjs'),
+        'literal.yaml': 'scenario: literal\nprotocol: ./literal.mjs\nnodes: 1\nrun: { for: 1s, seeds: 1 }',
+      },
+      COMMANDS.protocolFile,
+    );
+    const printing = [
+      ['learn', 'lesson.md'],
+      ['learn', 'check', 'lesson.md'],
+      ['new', 'starter', '--protocol', './leaky.mjs'],
+      ['list', 'metrics', '--protocol', './leaky.mjs'],
+      ['explain', 'crash', '--protocol', './leaky.mjs'],
+    ];
+    for (const args of printing) expect(run(args).text).toContain('loaded with ${API_KEY}');
+    expect(run(['run', 'literal.yaml', '--trace', 'out/trace.ndjson']).text).toContain('a worker has ${API_KEY}');
+    const refusal = /Cannot embed literal.* the value of \$\{API_KEY\}/;
+    expect(run(['learn', 'literal.md', '--html'])).toMatchObject({ code: 2, text: expect.stringMatching(refusal) });
+    const site = run(['learn', '--site', 'site', 'lesson.md', 'literal.yaml']);
+    expect(site).toMatchObject({ code: 0, text: expect.stringMatching(refusal) });
+    expect(leaks()).toEqual([]);
+  }, 600_000);
+
+  it('of a history', () => {
+    const events = [
+      { type: 'invoke', f: 'write', value: 'FAKE-history-1' },
+      { type: 'ok', f: 'write', value: 'FAKE-history-1' },
+      { type: 'invoke', f: 'read', value: null },
+      { type: 'ok', f: 'read', value: 'FAKE-history-2' },
+    ];
+    const { run, leaks } = projectWith(
+      {
+        '.env': 'TOKEN=FAKE-history-1\nOLD_TOKEN=FAKE-history-2\n',
+        'store/history.ndjson': events.map((event) => JSON.stringify({ process: 0, ...event })).join('\n'),
+      },
+      COMMANDS.history,
+    );
+    expect(run(['check', 'store/history.ndjson', ...everyReporter('check')]).code).toBe(1);
+    expect(run(['check', 'store/history.ndjson']).text).toContain('${OLD_TOKEN}');
+    expect(leaks()).toEqual([]);
   }, 600_000);
 
   it('of a preset, whose artifact needs no other file', () => {
@@ -172,4 +232,26 @@ run: { for: 1s, seeds: 1 }`,
   for (const report of ['out/shard.json', 'out/run-json.json']) expect(run(['merge', report], withFlag).code).toBe(1);
   expect(run(['replay', artifact], withFlag).text).toContain('This run matches the artifact');
   expect(run([...sweep, '--baseline', 'out/run-baseline.json']).text).toMatch(/also\s+failed\s+in\s+the\s+baseline/);
+}, 600_000);
+
+it('such a password changes no hash, and a known exception that contains it is still known', () => {
+  const scenario = (name: string, known: string) => `scenario: ${name}
+protocol: { main: ./main.mjs }
+run: { for: 1s, seeds: 1 }
+expect: { known: ['${known}'] }`;
+  const { directory, run } = projectWith({
+    '.env': 'DB_PASSWORD=postgres\nAPI_KEY=postgres-FAKE-longer\n',
+    'main.mjs': "console.log('postgres'); throw new Error('denied postgres with postgres-FAKE-longer');",
+    'real.yaml': scenario('real', 'denied postgres'),
+    'copied.yaml': scenario('copied', 'denied ${DB_PASSWORD}'),
+  });
+  const scenariosOf = (...files: string[]) => JSON.parse(run(['run', ...files, '--reporter', 'json']).stdout).scenarios;
+  const [real, copied] = scenariosOf('real.yaml', 'copied.yaml');
+  const violation = { expected: true, message: expect.stringContaining('denied ${DB_PASSWORD} with ${API_KEY}') };
+  for (const { runs } of [real, copied]) expect(runs[0].violations).toMatchObject([violation]);
+  rmSync(join(directory, '.env'));
+  const [unmasked] = scenariosOf('real.yaml');
+  const diagnostics = unmasked.diagnostics.map(({ kind }: { kind: string }) => ({ kind }));
+  expect(real).toMatchObject({ verdict: unmasked.verdict, diagnostics });
+  expect(real.runs[0].hash).toBe(unmasked.runs[0].hash);
 }, 600_000);

@@ -1,3 +1,4 @@
+import { dirname, resolve } from 'node:path';
 import { CustomProtocolError } from '../../environment/custom-protocol-error.js';
 import { suggestName } from '../../options/synonyms.js';
 import { UsageError } from '../../options/usage-error.js';
@@ -5,6 +6,7 @@ import { definesPrograms } from '../../programs/scenario/named-programs.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { protocols } from '../../protocols/registry.js';
 import { isProtocolFile } from '../../scenario/registry.js';
+import { hideSecretsBeside } from '../secrets/find-secrets.js';
 import { loadCustomProtocol } from './custom-protocol.js';
 
 /**
@@ -26,6 +28,7 @@ export async function loadProtocol(name: string, scenario = 'scenario.yaml'): Pr
 }
 
 async function load(path: string, scenario: string): Promise<ProtocolDefinition> {
+  hideSecretsBeside([scenario, resolve(dirname(scenario), path)]);
   try {
     const definition = await loadCustomProtocol(path, scenario);
     return definesPrograms(definition)

@@ -9,7 +9,7 @@ import type { PlayerAssets } from '../../report/reporters/reporter.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { customProtocolPath } from '../../scenario/load.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { withoutSecrets } from '../../text/secrets.js';
+import { secretIn, withoutSecrets } from '../../text/secrets.js';
 import { changesOf } from '../formats/artifact.js';
 import { withOmissions } from '../secrets/stored-sources.js';
 import type { RecordingPlan } from '../sweeps/record-for-report.js';
@@ -40,6 +40,20 @@ export async function carriedProtocol(
   const { asyncPrograms } = await (await import('./custom-protocol.js')).loadCustomProtocol(path, file);
   if (asyncPrograms === undefined) return modules;
   return (await import('../../programs/async/node/load.js')).carriedPrograms(asyncPrograms, definition, modules);
+}
+
+/**
+ * A page simulates the scenarios and the code that it embeds, so they cannot be masked.
+ *
+ * @throws UsageError if they contain a secret
+ */
+export function refuseSecrets(embedded: unknown, file: string): void {
+  const secret = secretIn(JSON.stringify(embedded));
+  if (secret === undefined) return;
+  throw new UsageError(
+    `Cannot embed ${file} in a page, because it or its code contains the value of ${secret}.`,
+    'Remove the value. If it comes from a .env file and is no secret, remove it from that file instead.',
+  );
 }
 
 /** The data that an HTML report needs to replay its seeds. */

@@ -1,5 +1,7 @@
+import { Writable } from 'node:stream';
 import { userCode } from '../../environment/load-settings.js';
 import { probing } from '../../scenario/periods/probe.js';
+import { withoutSecrets } from '../../text/secrets.js';
 
 /**
  * Limits what a user's protocol file can do to this process, starting when the first one is loaded. Only the binary and
@@ -14,7 +16,7 @@ export function containUserCode(onStrayError: (reason: string) => void): void {
     loaded.add(path);
     if (!isFirst) return;
     // Debug output must not corrupt a report on standard output.
-    globalThis.console = new console.Console(process.stderr);
+    globalThis.console = new console.Console(maskedStandardError());
     // Throwing fails one seed, whereas aborting would end the process.
     process.abort = () => {
       throw new TypeError('process.abort() is not supported in workers');
@@ -32,6 +34,15 @@ export function containUserCode(onStrayError: (reason: string) => void): void {
       onStrayError(strayErrorText(owner, error));
     });
   };
+}
+
+function maskedStandardError(): Writable {
+  return new Writable({
+    write(text: Buffer, _encoding, done) {
+      process.stderr.write(withoutSecrets(String(text), 'program'));
+      done();
+    },
+  });
 }
 
 /** A probe of the timers belongs to no seed, so an exit in it must not cost every seed its result. */
@@ -52,7 +63,7 @@ function containProbes(): void {
 
 export function strayErrorText(owner: string, error: unknown): string {
   const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
-  return `NONDETERMINISM  a real timer or a promise of ${owner} ran after its handler had returned:\n${text}`;
+  return `NONDETERMINISM  a real timer or a promise of ${owner} ran after its handler had returned:\n${withoutSecrets(text, 'program')}`;
 }
 
 /**

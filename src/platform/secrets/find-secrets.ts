@@ -44,6 +44,16 @@ export function hideSecretsOf(source: ScenarioSource, overrides: readonly Overri
   hide(passwords.filter(({ name, value }) => /password|secret|token/i.test(name) && canBeSecret(value)));
 }
 
+/** Masks the `.env` files of code or data that is used without a scenario, such as a lesson's protocol or a history. */
+export function hideSecretsBeside(files: readonly string[]): void {
+  addPublicNames(files);
+  const variables = dotenvVariables(files.map((file) => dirname(file)))
+    .flatMap(withPassword)
+    .filter(({ value }) => canBeSecret(value));
+  const own = ownTextsAmong(variables.map(({ value }) => value));
+  hide(variables.filter(({ name, value }) => SENSITIVE_NAME.test(name) || !own.has(value)));
+}
+
 function hide(secrets: readonly Secret[]): void {
   const own = ownTextsAmong(secrets.map(({ value }) => value));
   addSecrets(secrets.map((secret) => ({ ...secret, isOwnText: own.has(secret.value) })));

@@ -6,6 +6,7 @@ import { entryOf } from '../../collections/maps.js';
 import { TESTS } from '../../plugin/check-names.js';
 import type { Expectations } from '../../scenario/scenario.js';
 import { withoutNumbers } from '../../text/causes.js';
+import { withoutOwnWords } from '../../text/secrets.js';
 import { findingName } from '../../verdicts/verdicts.js';
 import type { RunResult, RunViolation } from '../run-result.js';
 import { SeedTally } from '../sweep/seed-tally.js';
@@ -28,6 +29,13 @@ export function knownEntryOf(failure: Failure): string {
  * in an exception are ignored, and so are the line numbers in a window.
  */
 function matches(text: string, failure: Failure, expect: Expectations): boolean {
+  // The cause in a result may be masked, and so may an entry that was copied from a report.
+  const { cause } = failure;
+  const masked = { ...failure, cause: cause && withoutOwnWords(cause) };
+  return matchesAsWritten(text, failure, expect) || matchesAsWritten(withoutOwnWords(text), masked, expect);
+}
+
+function matchesAsWritten(text: string, failure: Failure, expect: Expectations): boolean {
   const { property, cause, window } = failure;
   if (window !== undefined && text.replace(LINE, '') === knownEntryOf(failure).replace(LINE, '')) return true;
   if (cause === undefined || isPropertyName(text, expect)) return text === property;

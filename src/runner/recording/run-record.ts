@@ -2,6 +2,7 @@ import type { Microseconds } from '../../sim/message.js';
 import type { HistoryRecorder } from '../../workloads/history-recorder.js';
 import type { LiveRun } from '../live-run.js';
 import type { RunRecord } from '../run-result.js';
+import { maskedHistory } from './program-text.js';
 import type { TraceRecorder } from './trace-recorder.js';
 
 /** Returns what a run has recorded, if anything. It includes the extra time only if that explains the result. */
@@ -17,7 +18,7 @@ function recordUntil(endUs: Microseconds, trace: TraceRecorder, history: History
   const rows = until(endUs, () => trace.rows);
   return {
     get history() {
-      events ??= history.eventsUntil(endUs);
+      events ??= maskedHistory(history.eventsUntil(endUs));
       return events;
     },
     get trace() {

@@ -10,6 +10,7 @@ import type { World } from '../../sim/world.js';
 import type { Intercepted, TraceRow } from '../run-result.js';
 import { MessageNumbers } from './message-numbers.js';
 import { NodeNames } from './node-names.js';
+import { maskedRow } from './program-text.js';
 
 /** The observation fields that hold a node ID. */
 const NODE_FIELDS = ['suspect', 'trusted', 'candidate', 'members', 'disconnected'];
@@ -128,11 +129,11 @@ export class TraceRecorder implements Listener, FaultWatcher {
     for (; this.named < this.kept.length; this.named += 1) {
       const kept = this.kept[this.named]!;
       const row = kept instanceof Reported ? this.toRow(kept) : kept;
-      this.kept[this.named] = row;
       for (const field of LARGE) {
         const value = row[field];
         if (typeof value === 'object' && Object.isFrozen(value)) row[field] = this.names.within(value);
       }
+      this.kept[this.named] = maskedRow(row);
     }
     return this.kept;
   }

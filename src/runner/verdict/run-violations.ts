@@ -4,12 +4,13 @@ import { isExpected, isKnown } from '../checks/findings.js';
 import type { PropertyChecker } from '../checks/property-checker.js';
 import type { ObservedRun } from '../observed-run.js';
 import { NodeNames } from '../recording/node-names.js';
+import { maskedViolation } from '../recording/program-text.js';
 import type { RunViolation } from '../run-result.js';
 
 /** Returns the violations, including the checks that are still overdue, in order of time and with the nodes' names. */
 export function violationsOf(run: ObservedRun): readonly RunViolation[] {
   const inOrder = run.observers.checker.standing.toSorted((a, b) => a.atUs - b.atUs || a.order - b.order);
-  return inOrder.map((each) => violationResult(run, each));
+  return inOrder.map((each) => maskedViolation(violationResult(run, each)));
 }
 
 function violationResult(

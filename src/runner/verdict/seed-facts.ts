@@ -1,5 +1,6 @@
 // Besides its violations, a seed has one list of facts. A result publishes that list in four fields, and this file
 // converts between the two forms.
+import { withoutOwnWords } from '../../text/secrets.js';
 import type { FactSubject } from '../../verdicts/fact-details.js';
 import { type FactKind, STOPS, severityOf } from '../../verdicts/table.js';
 import { seedVerdict } from '../../verdicts/verdicts.js';
@@ -46,11 +47,13 @@ export function published(all: readonly SeedFact[]): Published {
   const warnings: string[] = [];
   const facts: RunFact[] = [];
   for (const fact of all) {
-    const { kind, subject = 'property', property, message: why, isVacuous } = fact;
+    const { kind, subject = 'property', property, isVacuous } = fact;
+    // A fact may quote a program's exception or log.
+    const why = withoutOwnWords(fact.message);
     if (kind === 'idle-in-seed') idle.push({ subject, property, why });
     else if (isUndecided(fact)) inconclusive.push({ kind, subject, property, why, ...(isVacuous && { isVacuous }) });
     else if (isCodeWarning(fact)) warnings.push(why);
-    else facts.push(fact as RunFact);
+    else facts.push({ ...fact, message: why } as RunFact);
   }
   return {
     inconclusive,

@@ -1,5 +1,5 @@
 import { UsageError } from '../../../options/usage-error.js';
-import { carriedProtocol } from '../../../platform/load/player.js';
+import { carriedProtocol, refuseSecrets } from '../../../platform/load/player.js';
 import { type Lesson, withoutAnswers } from '../lesson.js';
 import { withImages } from './embed-images.js';
 import { lessonIn, protocolOf } from './lesson-files.js';
@@ -13,7 +13,9 @@ export async function lessonsForPage(files: readonly string[], onWarning: (text:
     if (twin >= 0)
       throw new UsageError(`${files[twin]} and ${file} are both named ${lesson.name}.`, 'Rename one of them.');
     const own = await protocolOf(lesson, file);
-    lessons.push({ ...lesson, protocol: own && (await carriedProtocol(own.source, { overrides: [] })) });
+    const protocol = own && (await carriedProtocol(own.source, { overrides: [] }));
+    if (own !== undefined) refuseSecrets([lesson, protocol], file);
+    lessons.push({ ...lesson, protocol });
   }
   return lessons;
 }

@@ -6,7 +6,7 @@ import { packageRoot } from '../../../../environment/package-root.js';
 import { UsageError } from '../../../../options/usage-error.js';
 import { parseChanges } from '../../../../platform/load/changes.js';
 import { loadSource, readSources } from '../../../../platform/load/load.js';
-import { carriedProtocol } from '../../../../platform/load/player.js';
+import { carriedProtocol, refuseSecrets } from '../../../../platform/load/player.js';
 import { InvalidScenarioError } from '../../../../platform/load/select.js';
 import { asyncProgramsOf } from '../../../../programs/scenario/named-programs.js';
 import type { Example } from '../../../../report/page/shelf.js';
@@ -36,6 +36,7 @@ export async function examplesOf(files: readonly string[], onWarning: (text: str
     if (problems.length > 0) throw new InvalidScenarioError(problems);
     try {
       const modules = await carriedProtocol(source, changes);
+      refuseSecrets([text, referenced, modules], file);
       // An async program may have no definition file.
       const path = customProtocolPath(source) ?? (asyncProgramsOf(source) === null ? '' : 'main:');
       examples.push({

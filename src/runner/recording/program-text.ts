@@ -1,0 +1,57 @@
+// A password may be a word that splitbrain also writes, such as `postgres`. In a finished report, it cannot be told from
+// a key or a status. It is therefore masked here, where a run hands over what its programs have said.
+// Neither the simulation nor a check sees the masked text.
+import { FILES } from '../../sim/disk/file-record.js';
+import { hasOwnWords, withoutOwnWords, withoutOwnWordsInBytes } from '../../text/secrets.js';
+import type { RunViolation, TraceRow } from '../run-result.js';
+
+/** The fields of a standard trace row or a history event that hold a program's data. */
+const DATA_FIELDS = ['message', 'original', 'intercepted', 'decoded', 'entry', 'key', 'value', 'command', 'observed'];
+/** The fields that readers compare with their own words, at any depth. */
+const TAGS: ReadonlySet<string> = new Set(['kind', 'type']);
+/** All other fields of a custom observation, such as a line of a log, hold a program's data. */
+const NAMING_FIELDS: ReadonlySet<string> = new Set(['node', 'name']);
+
+export function maskedViolation(violation: RunViolation): RunViolation {
+  return hasOwnWords() ? maskedFields(violation, ['message', 'cause', 'status', 'topics']) : violation;
+}
+
+export function maskedRow(row: TraceRow): TraceRow {
+  if (!hasOwnWords()) return row;
+  if (row.kind === 'append' && row.name === FILES) {
+    // The path remains, because a hunt derives its faults from it.
+    const { data } = Object(row.entry);
+    if (typeof data === 'string')
+      return { ...row, entry: { ...Object(row.entry), data: withoutOwnWordsInBytes(data) } };
+    if ('inode' in Object(row.entry)) return row;
+  }
+  const isCustom = row.kind.includes(':');
+  return maskedFields(row, isCustom ? Object.keys(row).filter((field) => !NAMING_FIELDS.has(field)) : DATA_FIELDS);
+}
+
+export function maskedHistory<Event extends object>(events: readonly Event[]): readonly Event[] {
+  return hasOwnWords() ? events.map((event) => maskedFields(event, DATA_FIELDS)) : events;
+}
+
+/** Returns the same object if it has nothing to mask. */
+function maskedFields<Data extends object>(data: Data, fields: readonly string[]): Data {
+  const changes = fields.flatMap((field) => {
+    const before: unknown = data[field as keyof Data];
+    const after = masked(before, field);
+    return Object.is(after, before) ? [] : [[field, after]];
+  });
+  return changes.length === 0 ? data : { ...data, ...Object.fromEntries(changes) };
+}
+
+function masked(value: unknown, field = ''): unknown {
+  if (typeof value === 'string') {
+    if (TAGS.has(field)) return value;
+    return field === '$bytes' ? withoutOwnWordsInBytes(value) : withoutOwnWords(value);
+  }
+  if (Array.isArray(value)) {
+    const items = value.map((item) => masked(item));
+    return items.every((item, index) => Object.is(item, value[index])) ? value : items;
+  }
+  const isPlain = typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
+  return isPlain ? maskedFields(value, Object.keys(value)) : value;
+}
