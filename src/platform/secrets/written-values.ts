@@ -1,3 +1,4 @@
+import { entryOf } from '../../collections/maps.js';
 import type { Override } from '../../scenario/load.js';
 import { Problems } from '../../scenario/text/problem.js';
 import { sourceOf, type Tree, textOf } from '../../scenario/text/tree.js';
@@ -12,9 +13,15 @@ export interface WrittenValue {
   readonly tree: Tree;
 }
 
+/** The search for secrets reads each layer of a scenario several times. The limit is for hunts, which load thousands. */
+const MOST_REMEMBERED_TREES = 32;
+const trees = new Map<string, Tree | null>();
+
 /** Returns nothing for invalid YAML. See `parseYaml` for `isAsWritten`. */
 export function valuesIn({ path, value }: Layer, isAsWritten = false): readonly WrittenValue[] {
-  const tree = parseYaml(sourceOf('', value, null), new Problems(), isAsWritten);
+  if (trees.size > MOST_REMEMBERED_TREES) trees.clear();
+  const parse = () => parseYaml(sourceOf('', value, null), new Problems(), isAsWritten);
+  const tree = entryOf(trees, `${isAsWritten} ${value}`, parse);
   return tree === null ? [] : valuesAt(path, tree);
 }
 
