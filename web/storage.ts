@@ -69,3 +69,7 @@ export function saveInTab(key: string, value: unknown): void {
     if (value !== null) sessionStorage.setItem(key, JSON.stringify(value));
   }, undefined);
 }
+
+export function removeInTab(prefix: string): void {
+  for (const key of orElse(() => Object.keys(sessionStorage), [])) if (key.startsWith(prefix)) saveInTab(key, null);
+}

@@ -76,6 +76,26 @@ describe.skipIf(missing !== null).each(['player.html', 'playground.html'])('%s',
     expect(troubles).toEqual([]);
   });
 
+  it('undoes an action that has replaced a later one, and redoes it, after a reload', async () => {
+    const { page, troubles } = await visit(join(site, name));
+    const hasCrash = async (node: string) => {
+      await page.waitForURL(new RegExp(`do=crash.${node}`));
+      await settled(page);
+    };
+    await page.click('[data-node=n1]');
+    await settled(page);
+    await press(page, 'Home');
+    await page.click('[data-node=n2]');
+    for (const [node, key] of Object.entries({ n2: 'u', n1: 'r' })) {
+      await hasCrash(node);
+      await page.reload();
+      await hasCrash(node);
+      await press(page, key);
+    }
+    await hasCrash('n2');
+    expect(troubles).toEqual([]);
+  });
+
   it('keeps a branch through a reload while a changed field is simulated', async () => {
     const { page } = await visit(join(site, name));
     await page.click('[data-node=n1]');
@@ -153,8 +173,12 @@ describe.skipIf(missing !== null).each(['player.html', 'playground.html'])('%s',
     expect(await entry.inputValue()).toBe('2');
     expect(await page.getByLabel('Current term of n3').inputValue()).toBe('4');
     expect(await page.getByLabel('n5 is down').isChecked()).toBe(true);
-    for (const name of ['Clear', 'Undo', 'Cancel', 'Edit', 'Undo']) await button(page, name).click();
-    expect(await entry.inputValue()).toBe('2');
+    for (const name of ['Clear', 'Cancel']) {
+      await button(page, name).click();
+      await page.reload();
+      await button(page, 'Undo').click();
+      expect(await entry.inputValue()).toBe('2');
+    }
     await button(page, 'Can this occur?').click();
     await page.getByRole('heading', { name: 'Reason' }).waitFor();
 
@@ -213,6 +237,28 @@ describe.skipIf(missing !== null)('the playground', () => {
     await page.goBack();
     await shows('earlier');
     expect(troubles).toEqual([]);
+  });
+
+  it('returns to each replaced branch after a visit to another entry of the history', async () => {
+    const { page } = await visit(join(site, 'playground.html'));
+    await page.click('[data-node=n1]');
+    await settled(page);
+    await button(page, 'Next seed').click();
+    await showsSeed(page, 2);
+    await page.click('[data-node=n2]');
+    await settled(page);
+    await button(page, 'Next seed').click();
+    await showsSeed(page, 3);
+    await page.evaluate(`location.hash = 'seed=7'`);
+    await page.waitForURL(/seed=7.*details/);
+    expect(await button(page, 'Undo').isDisabled()).toBe(true);
+    await page.goBack();
+    for (const shown of [/seed=3/, /seed=2.*do=crash.n2/, /seed=2(?!.*crash)/]) {
+      await page.waitForURL(shown);
+      await settled(page);
+      await button(page, 'Undo').click();
+    }
+    await page.waitForURL(/seed=1.*do=crash.n1/);
   });
 
   it('tells apart drafts of one name and one time', async () => {
@@ -295,6 +341,15 @@ describe.skipIf(missing !== null)('the log editor', () => {
       .poll(() => answerTo(page, 'Who can win?'), { timeout: 120_000 })
       .toContain('cannot start from such logs');
     expect(troubles).toEqual([]);
+  });
+
+  it('lets Undo go on to an earlier action if the same logs are cancelled twice', async () => {
+    const { page } = await visit(join(site, 'player.html'), '', { details: false });
+    await page.click('[data-node=n1]');
+    await settled(page);
+    for (const name of ['Edit', 'Clear', 'Cancel', 'Undo', 'Cancel', 'Undo']) await button(page, name).click();
+    await settled(page);
+    expect(await page.locator('.node.down').count()).toBe(0);
   });
 
   it('neither judges nor runs a log with a gap or an invalid term, and shows every column', async () => {

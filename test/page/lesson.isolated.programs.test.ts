@@ -270,6 +270,7 @@ describe.skipIf(missing !== null)("a student's work", () => {
     await button(page, 'Start again').click();
     await page.getByRole('button', { name: 'Deliver Request' }).waitFor();
     expect(await setback.count()).toBe(0);
+    await page.reload();
     await button(page, 'Undo').click();
     await setback.waitFor();
     expect(troubles).toEqual([]);

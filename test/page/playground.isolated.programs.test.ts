@@ -55,6 +55,18 @@ describe.skipIf(missing !== null)('a sweep in the playground', () => {
     expect(troubles).toEqual([]);
   });
 
+  it('opens a seed that a sentence names, in the variant that the sentence is about', async () => {
+    const { page, troubles } = await playground();
+    const variants = 'variants: { easy: {}, strict: { bug: local-reads, expect.metrics.recovery-time.atMost: 1ms } }';
+    await write(page, scenario('mine', `run: { for: 2s, seeds: 4..5 }\n${variants}`));
+    await reportOfAllSeeds(page);
+    const named = page.locator('.swept pre').getByRole('button').first();
+    const [seed] = /\d+/.exec((await named.textContent())!)!;
+    await named.click();
+    await page.waitForURL(new RegExp(`seed=${seed}.*variant=strict`));
+    expect(troubles).toEqual([]);
+  });
+
   it("prints the command line's figures, and no verdict outlasts an edit", async () => {
     const directory = temporaryDirectory();
     writeFileSync(join(directory, 'scenario.yaml'), scenario('mine'));

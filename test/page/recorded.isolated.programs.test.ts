@@ -24,7 +24,7 @@ echo '{"dest":"c0","body":{"type":"init_ok"}}'; echo '{"idle":null}'; read -r li
     writeFileSync(join(directory, 'sh.yaml'), scenario);
     expect(splitbrain(['run', 'sh.yaml', '--reporter', 'html=report.html'], { directory }).code).toBe(1);
     const { page, troubles, ready } = await visit(join(directory, 'report.html'));
-    await page.getByRole('button', { name: 'seed 4' }).click();
+    await page.getByRole('button', { name: '▶ seed 4' }).click();
     await page.locator('.caption').waitFor();
     await ready();
     expect(await page.textContent('.caption strong')).toBe('Violated: exception');

@@ -27,6 +27,14 @@ faults: [{ at: 1s, isolate: leader, for: 1s }]
 run: { for: 2s, settle: 1s, seeds: 4 }
 expect: { metrics: { recovery-time: { atMost: 1ms } } }
 `;
+const LOST_WRITE = `scenario: a
+protocol: { use: primary-backup, mode: asynchronous }
+clients: 2
+network: { latency: 5..15ms }
+faults: [{ at: 500ms, crash: primary }, { at: 1500ms, isolate: c1, for: 500ms }]
+run: { for: 2500ms, settle: 1s, seeds: 4 }
+expect: { outageThreshold: 20ms }
+`;
 const PHONE = { width: 390, height: 800 };
 
 const seedOf = async (page: Page) => Number(await page.getByRole('spinbutton').inputValue());
@@ -70,6 +78,32 @@ describe.skipIf(missing !== null)('the report of a sweep', () => {
     await page.locator('.family').getByRole('button', { name: 'more columns ›' }).click();
     await page.locator('.family').getByRole('button', { name: '‹ more columns' }).waitFor();
     expect(await accessibilityProblems(page)).toEqual([]);
+    expect(troubles).toEqual([]);
+  });
+
+  it("opens the seed behind a tile's maximum, and the seed of an outage", async () => {
+    const directory = directoryWith({ 'a.yaml': LOST_WRITE });
+    const { stdout } = splitbrain(['run', 'a.yaml', '--reporter', 'html=a.html', '--reporter', 'json'], { directory });
+    const runs: { seed: number; metrics: Record<string, { value?: number; valueMs: number }[]> }[] =
+      JSON.parse(stdout).scenarios[0].runs;
+    const worstSeed = (name: string) => {
+      const values = runs.map(({ metrics }) => metrics[name]![0]!).map(({ value, valueMs }) => value ?? valueMs);
+      return runs[values.indexOf(Math.max(...values))]!.seed;
+    };
+    const { page, troubles, ready } = await visit(join(directory, 'a.html'));
+    const tile = (name: string) => page.locator('.tiles .panel', { hasText: name }).getByRole('button');
+    const outage = page.locator('.remark', { hasText: 'Outage: ' }).first().getByRole('button');
+    for (const [figure, seed] of [
+      [tile('lost-writes'), worstSeed('lost-writes')],
+      [tile('start-up-time'), worstSeed('start-up-time')],
+      [outage, Number(/seed (\d+)/.exec((await outage.textContent())!)![1])],
+    ] as const) {
+      await figure.click();
+      await settled(page);
+      await ready();
+      expect(await seedOf(page)).toBe(seed);
+      await page.goBack();
+    }
     expect(troubles).toEqual([]);
   });
 

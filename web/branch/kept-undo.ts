@@ -1,30 +1,42 @@
-// The address describes the screen. What Undo would bring back from another run is in the tab's storage, so that it
-// outlasts a reload but is not shared.
+// The address describes the screen. What Undo would bring back from another run is in the tab's storage, for each entry
+// of the browser's history, so that it outlasts Back and a reload but is not shared.
 import { effect } from '@preact/signals';
-import { isReturning } from '../player/entries.js';
+import { currentEntry } from '../player/entries.js';
 import * as state from '../player/state.js';
 import { keyOf, loadInTab, saveInTab } from '../storage.js';
 import { beforeEditing } from './branch.js';
 
 interface KeptUndo {
-  readonly replaced: typeof state.replacedBranch.value;
+  readonly replaced: typeof state.replacedBranches.value;
   readonly edited: typeof beforeEditing.value;
 }
 
-/** Call this once, after the page has opened its first run. */
+let page: string | undefined;
+/** A page that is later written to the same file has other runs. */
+function key(): string {
+  page ??= keyOf('splitbrain-undo', document.getElementById('opening')!.textContent);
+  return `${page} ${currentEntry()}`;
+}
+
+let stop = () => {};
+
+/** Call this before the screen follows another entry. */
+export function pauseUndo(): void {
+  stop();
+}
+
+/** Call this after the page has opened the run of an entry. */
 export function keepUndo(): void {
-  // A page that is later written to the same file has other runs.
-  const key = keyOf('splitbrain-undo', document.getElementById('opening')!.textContent);
-  const kept = isReturning() ? (loadInTab(key) as KeptUndo | null) : null;
+  pauseUndo();
+  const kept = loadInTab(key()) as KeptUndo | null;
   if (kept !== null) {
-    state.replacedBranch.value = kept.replaced;
+    state.replacedBranches.value = kept.replaced;
     beforeEditing.value = kept.edited;
   }
-  effect(() => {
+  stop = effect(() => {
     // The branch stays on the stage while the run that replaces it is simulated.
-    const leaving = state.isOutdated.value ? state.branch.value : null;
-    const replaced =
-      leaving === null ? state.replacedBranch.value : { request: leaving.request, moment: state.moment.peek() };
-    saveInTab(key, { replaced, edited: beforeEditing.value } satisfies KeptUndo);
+    const replaced = state.isOutdated.value ? state.withBranchReplaced() : state.replacedBranches.value;
+    const edited = beforeEditing.value;
+    saveInTab(key(), replaced.length === 0 && edited === null ? null : ({ replaced, edited } satisfies KeptUndo));
   });
 }

@@ -1,10 +1,12 @@
-import { batch, computed, signal } from '@preact/signals';
+import { batch, computed, effect, signal } from '@preact/signals';
 import type { Asked } from '../../src/features/explore/answer-question.js';
 import type { EditedServer } from '../../src/features/explore/interactive/edited-logs.js';
 import { type Actor, type Answer, valueAt } from '../animation.js';
+import { stageKey } from '../branch/steps.js';
 import { address } from '../player/simulator.js';
 import * as state from '../player/state.js';
 import type { Answered, LogsQuestion } from '../simulation/answer.js';
+import { loadInTab, saveInTab } from '../storage.js';
 
 /** A server as the user is typing it. Its log ends at the last cell that is not empty. */
 export interface DraftServer {
@@ -18,8 +20,23 @@ export const MOST_SERVERS = 9;
 
 /** The logs in the editor, or null while it is closed. */
 export const draft = signal<readonly DraftServer[] | null>(null);
-/** The drafts that edits have replaced. They outlast the editor, so that Cancel can be undone too. */
-export const earlierDrafts = signal<readonly (readonly DraftServer[])[]>([]);
+
+interface Past {
+  /** The drafts that edits have replaced. They outlast the editor and a reload. */
+  readonly drafts: readonly (readonly DraftServer[])[];
+  /** Identifies the stage to which the user has returned by cancelling the last draft. */
+  readonly cancelledOn?: string | undefined;
+}
+
+const PAST_KEY = `splitbrain-earlier-logs ${location.pathname}`;
+const past = signal((loadInTab(PAST_KEY) as Past | null) ?? { drafts: [] });
+effect(() => saveInTab(PAST_KEY, past.value));
+
+export const canUndoChange = computed(() => past.value.drafts.length > 0);
+/** True if the last thing that the user did to this stage was to discard edited logs. */
+export const isCancelled = computed(
+  () => past.value.cancelledOn !== undefined && past.value.cancelledOn === stageKey(),
+);
 /** The question that is being answered, and the answer to the last one. Other logs or another run discard both. */
 export const pending = signal<Asked | null>(null);
 export const answered = signal<Answered['answer'] | null>(null);
@@ -54,9 +71,21 @@ export function editLogs(): void {
 /** Closes the editor so that the stage can show a new run, unless the editor has the user's own logs. */
 export function makeRoomForRun(): void {
   if (draft.value === null) return;
-  const isUnedited = state.animation.value !== null && textOf(draft.value) === textOf(logsOnStage());
-  if (isUnedited) change(null);
-  else hidesNewRun.value = true;
+  if (isEdited()) hidesNewRun.value = true;
+  else change(null);
+}
+
+const isEdited = () => state.animation.value === null || textOf(draft.value!) !== textOf(logsOnStage());
+
+/** The draft with which Undo has opened the editor again. */
+let reopened: readonly DraftServer[] | null = null;
+
+/** Closes the editor. Cancelling the same draft twice lets Undo go on to the user's earlier actions, if there are any. */
+export function cancel(hasEarlierActions: boolean): void {
+  const isDismissed = hasEarlierActions && draft.value === reopened;
+  const cancelledOn = isEdited() && !isDismissed ? stageKey() : undefined;
+  change(null);
+  past.value = { ...past.value, cancelledOn };
 }
 
 function textOf(servers: readonly DraftServer[]): string {
@@ -85,14 +114,15 @@ function lastTermOf({ log }: Actor, row: number): number {
 /** Replaces the draft, or closes the editor. */
 export function change(servers: readonly DraftServer[] | null): void {
   const replaced = draft.value;
-  if (replaced !== null) earlierDrafts.value = [...earlierDrafts.value, replaced];
+  if (replaced !== null) past.value = { drafts: [...past.value.drafts, replaced] };
   show(servers);
 }
 
 export function undoChange(): void {
-  const previous = earlierDrafts.value.at(-1);
+  const previous = past.value.drafts.at(-1);
   if (previous === undefined) return;
-  earlierDrafts.value = earlierDrafts.value.slice(0, -1);
+  if (draft.value === null) reopened = previous;
+  past.value = { drafts: past.value.drafts.slice(0, -1) };
   show(previous);
 }
 

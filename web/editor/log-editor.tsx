@@ -1,4 +1,4 @@
-import { beforeEditing } from '../branch/branch.js';
+import { beforeEditing, canUndo } from '../branch/branch.js';
 import { download } from '../player/download.js';
 import { EDITED_FILE, editedOrder } from '../player/order.js';
 import { Problems } from '../player/problems.js';
@@ -8,10 +8,11 @@ import { presenting } from '../player/viewport.js';
 import {
   answered,
   ask,
+  cancel,
+  canUndoChange,
   change,
   type DraftServer,
   draft,
-  earlierDrafts,
   hidesNewRun,
   MOST_SERVERS,
   pending,
@@ -67,7 +68,7 @@ export function LogEditor() {
           <button type="button" onClick={() => change(servers.map(() => EMPTY))}>
             Clear
           </button>
-          <button type="button" disabled={earlierDrafts.value.length === 0} onClick={undoChange}>
+          <button type="button" disabled={!canUndoChange.value} onClick={undoChange}>
             Undo
           </button>
         </p>
@@ -100,7 +101,7 @@ export function LogEditor() {
         <button type="button" onClick={save}>
           Save as scenario
         </button>
-        <button type="button" onClick={() => change(null)}>
+        <button type="button" onClick={() => cancel(canUndo())}>
           Cancel
         </button>
       </div>

@@ -3,6 +3,7 @@ import { momentsIn } from '../../src/features/lessons/blocks.js';
 import { type Exercise, type Lesson, overridesOf, type Step, solved } from '../../src/features/lessons/lesson.js';
 import type { Animation } from '../animation.js';
 import { beginPuzzle, forgetBranch } from '../branch/branch.js';
+import { forgetStoredSteps } from '../branch/steps.js';
 import { orderOf, seedIn } from '../player/order.js';
 import { arrive, forgetDestination, hasDestination, playTo, prefersStillness } from '../player/playback.js';
 import { runFor, stop } from '../player/simulator.js';
@@ -72,6 +73,7 @@ export function begin(chosen: Lesson, index: number): void {
 
 export function restartLesson(): void {
   forgetLesson(lesson.value!);
+  forgetStoredSteps();
   begin(lesson.value!, 0);
 }
 

@@ -83,9 +83,3 @@ export function followEntries(follow: () => void): () => void {
   addEventListener('popstate', onMove);
   return () => removeEventListener('popstate', onMove);
 }
-
-/** True if the user has reloaded the page or has come back to it. */
-export function isReturning(): boolean {
-  const [arrival] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-  return arrival?.type !== 'navigate';
-}

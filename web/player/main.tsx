@@ -1,7 +1,7 @@
 import { render } from 'preact';
 import type { Lesson } from '../../src/features/lessons/lesson.js';
 import type { Opening } from '../../src/report/page/opening.js';
-import { keepUndo } from '../branch/kept-undo.js';
+import { keepUndo, pauseUndo } from '../branch/kept-undo.js';
 import { change as editLogs } from '../editor/draft.js';
 import { linkedDraft } from '../editor/linked-draft.js';
 import { Histories } from '../histories/histories.js';
@@ -34,6 +34,7 @@ let leaveAddress = () => {};
 
 function followLink(): void {
   leaveAddress();
+  pauseUndo();
   const run = linkedRun(opening);
   editLogs(run === null ? null : linkedDraft());
   if (run === null) {
@@ -41,12 +42,10 @@ function followLink(): void {
     return;
   }
   open(run);
+  keepUndo();
   leaveAddress = keepAddress('order' in opening ? opening.order : null);
 }
 
 state.hasReport.value = 'sweep' in opening || 'hunt' in opening;
-if ('order' in opening || state.hasReport.value) {
-  followEntries(followLink);
-  keepUndo();
-}
+if ('order' in opening || state.hasReport.value) followEntries(followLink);
 render(<Page />, document.getElementById('app')!);

@@ -57,8 +57,13 @@ export const isAtLastStop = computed(() => moment.value === lastStop.value);
 export const branch = signal<Branch | null>(null);
 /** The user's action or choice of a bug, while the worker is playing it. */
 export const pendingRequest = signal<SteerRequest | null>(null);
-/** The last branch that a new run has replaced, and the moment at which the user left it. */
-export const replacedBranch = signal<{ readonly request: SteerRequest; readonly moment: Moment } | null>(null);
+/** The branches that new runs have replaced, oldest first, each with the moment at which the user left it. */
+export const replacedBranches = signal<readonly { readonly request: SteerRequest; readonly moment: Moment }[]>([]);
+/** The same list, once a new run has replaced what the stage shows. */
+export const withBranchReplaced = () =>
+  branch.value === null
+    ? replacedBranches.value
+    : [...replacedBranches.value, { request: branch.value.request, moment: moment.peek() }];
 /** The parameters of a link that may describe a branch, until the run from which it begins is ready. */
 export const linkedBranch = signal<URLSearchParams | null>(null);
 export const playing = signal(false);

@@ -1,7 +1,7 @@
 // Keeps the address and the screen alike, so that Back, reload and a copied address all show what the user saw.
 import { batch, effect, signal } from '@preact/signals';
 import { forgetBranch, isBusy } from '../branch/branch.js';
-import { keepUndo } from '../branch/kept-undo.js';
+import { keepUndo, pauseUndo } from '../branch/kept-undo.js';
 import { draft, change as editLogs } from '../editor/draft.js';
 import { draftSuffix, linkedDraft } from '../editor/linked-draft.js';
 import {
@@ -150,6 +150,7 @@ function readEntry(): void {
 export async function addEntry(shelf: Shelf): Promise<void> {
   await writeAddress(shelf);
   pushEntry();
+  keepUndo();
   readEntry();
 }
 
@@ -166,6 +167,7 @@ export async function navigate(shelf: Shelf, scenario: string, originName: strin
 
 async function readAddress(shelf: Shelf): Promise<void> {
   isReading.value = true;
+  pauseUndo();
   const address = location.href;
   const { examples } = shelf;
   const { scenario: name, text: packedText, plain, ran: packedRan, 'plain-ran': plainRan } = Object.fromEntries(link());
@@ -198,7 +200,7 @@ async function readAddress(shelf: Shelf): Promise<void> {
     // The link's seed, changes and time mean nothing for another scenario.
     open({ order: writtenOrder(shelf, lastRun.value), around: null }, problem === null);
     isReading.value = false;
-    if (addressesRead.value === 0) keepUndo();
+    keepUndo();
     addressesRead.value += 1;
   });
 }

@@ -43,6 +43,14 @@ export function SweepReport({ outcome, onWatch, onClose }: Props) {
       ))}
     </p>
   );
+  const linked = (part: string | SeedToWatch, index: number) =>
+    typeof part === 'string' ? (
+      part
+    ) : (
+      <button type="button" key={index} title={`Watch seed ${part.seed}`} onClick={() => onWatch(part)}>
+        {part.label}
+      </button>
+    );
   return (
     <main class="swept" aria-busy="false" onKeyDown={keepFromPlayer}>
       <header>
@@ -50,7 +58,7 @@ export function SweepReport({ outcome, onWatch, onClose }: Props) {
         <h1 class={verdict}>{headline}</h1>
       </header>
       {failures.map(buttonsOf)}
-      <Preformatted>{viewport.value.width < WIDE_FROM ? report.narrow : report.wide}</Preformatted>
+      <Preformatted>{(viewport.value.width < WIDE_FROM ? report.narrow : report.wide).map(linked)}</Preformatted>
       {maxima.length > 0 && <h2>Watch the run behind a maximum</h2>}
       {maxima.map(buttonsOf)}
     </main>

@@ -1,6 +1,6 @@
 import type { CheckRow, ScenarioPage } from '../../src/report/page/sweep-page.js';
 import { Glyph } from './verdict.js';
-import { WatchedFigure } from './watch.js';
+import { WatchedFigure, WithSeeds } from './watch.js';
 
 /** The checks, the account of what was not checked, and the warnings. */
 export function Checks({ checks, passed, diagnostics }: ScenarioPage) {
@@ -22,7 +22,9 @@ export function Checks({ checks, passed, diagnostics }: ScenarioPage) {
         {diagnostics.map(({ severity, text }) => (
           <li key={text}>
             <Glyph verdict={severity === 'fail' ? 'fail' : 'inconclusive'} />
-            <span class={severity === 'note' ? 'aside' : undefined}>{text}</span>
+            <span class={severity === 'note' ? 'aside' : undefined}>
+              <WithSeeds text={text} />
+            </span>
           </li>
         ))}
       </ul>

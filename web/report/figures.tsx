@@ -10,11 +10,16 @@ export function Figures({ service, responses, distributions, tables, remarks }: 
     <>
       {service.length > 0 && (
         <dl class="tiles">
-          {service.map(({ name, value, remark, isAlarming }) => (
+          {service.map(({ name, value, remark, isAlarming, maximumIn, sighting }) => (
             <div key={name} class="panel">
               <dt>{name}</dt>
               <dd>
-                <strong class={isAlarming ? 'inconclusive' : undefined}>{value}</strong> <small>{remark}</small>
+                <strong class={isAlarming ? 'inconclusive' : undefined}>
+                  <WatchedFigure sighting={maximumIn === 'value' ? sighting : undefined}>{value}</WatchedFigure>
+                </strong>{' '}
+                <small>
+                  <WatchedFigure sighting={maximumIn === 'remark' ? sighting : undefined}>{remark}</WatchedFigure>
+                </small>
               </dd>
             </div>
           ))}

@@ -1,6 +1,7 @@
 import { type ComponentChildren, createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { Sighting } from '../../src/report/page/extremes.js';
+import { passagesOf } from '../../src/report/page/named-seeds.js';
 import type { SweepPage } from '../../src/report/page/sweep-page.js';
 import { asSeconds } from '../../src/text/written-durations.js';
 import { reportedRun } from '../player/linked-run.js';
@@ -34,6 +35,15 @@ export function WatchedFigure({ sighting, children }: WatchProps) {
       {children}
     </button>
   );
+}
+
+/** A text in which the words that name a seed open its run. */
+export function WithSeeds({ text }: { readonly text: string }) {
+  return passagesOf(text).map(({ text: words, sighting }, index) => (
+    <WatchedFigure key={index} sighting={sighting}>
+      {words}
+    </WatchedFigure>
+  ));
 }
 
 /** A button that opens a seed. If the page cannot play the seed, it is only named. */

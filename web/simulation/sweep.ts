@@ -3,12 +3,17 @@ import { sweep } from '../../src/features/lessons/sweep.js';
 import { InvalidScenario } from '../../src/features/lessons/witness.js';
 import { UsageError } from '../../src/options/usage-error.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
+import { statisticFigure } from '../../src/report/metric-figures.js';
 import { extremesOf } from '../../src/report/page/extremes.js';
 import { figuresPage } from '../../src/report/page/figures-page.js';
+import { outageStartIn } from '../../src/report/page/named-outage.js';
+import { passagesOf } from '../../src/report/page/named-seeds.js';
 import type { Order, RunOpening } from '../../src/report/page/opening.js';
 import { seedsToWatch } from '../../src/report/page/sweep-page.js';
 import { plainPainter } from '../../src/report/painter.js';
 import { defaultReport, hasWrongResult } from '../../src/report/terminal/default-report.js';
+import { familiesOf, firstFailureLines } from '../../src/report/terminal/grid.js';
+import { warningLines } from '../../src/report/terminal/remarks.js';
 import { totalsWithUnmatched } from '../../src/report/terminal/summary.js';
 import { badge, seedsOf } from '../../src/report/terminal/verdict.js';
 import type { ScenarioResult, Verdict } from '../../src/runner/result.js';
@@ -24,13 +29,16 @@ export interface Swept {
   /** The command line's verdict, such as `✖ FAIL  3 of 20 seeds, first in seed 2`. */
   readonly headline: string;
   /** The command line's report, for a wide and for a narrow screen. */
-  readonly report: { readonly wide: string; readonly narrow: string };
+  readonly report: { readonly wide: LinkedText; readonly narrow: LinkedText };
   /** The seeds of the variants that have not passed, and the seeds behind the report's maxima. */
   readonly failures: readonly SeedGroup[];
   readonly maxima: readonly SeedGroup[];
   /** The result if the scenario is an exercise. */
   readonly mark: Mark;
 }
+
+/** A text in which the words that name a seed lead to its run. */
+export type LinkedText = readonly (string | SeedToWatch)[];
 
 export interface SeedGroup {
   readonly title: string;
@@ -69,15 +77,51 @@ function described(results: readonly ScenarioResult[]): Swept {
   const verdict = worstVerdict(results.map(shownVerdict));
   const counts = results.length === 1 ? seedsOf(results[0]!) : totalsWithUnmatched(results, 0);
   const checksNothing = verdict !== commandVerdict(results).verdict;
-  const reportAt = (columns: number) => defaultReport(results, { painter: plainPainter, columns });
   return {
     verdict,
     headline: `${badge(verdict, plainPainter)}  ${checksNothing ? 'no expectation is checked' : counts}`,
-    report: { wide: reportAt(COLUMNS.wide), narrow: reportAt(COLUMNS.narrow) },
+    report: { wide: linkedReport(results, COLUMNS.wide), narrow: linkedReport(results, COLUMNS.narrow) },
     failures: results.filter((result) => result.verdict !== 'pass').map(failuresOf),
     maxima: results.filter((result) => !hasWrongResult(result)).flatMap(maximaOf),
     mark: markOf(results),
   };
+}
+
+/** A seed identifies a run only together with a variant, so each variant's own sections of the report are looked up. */
+function linkedReport(results: readonly ScenarioResult[], columns: number): LinkedText {
+  const options = { painter: plainPainter, columns };
+  let parts: LinkedText = [defaultReport(results, options)];
+  const link = (section: string, result: ScenarioResult | undefined) => {
+    if (section === '' || result === undefined) return;
+    parts = parts.flatMap((part) => {
+      if (typeof part !== 'string' || !part.includes(section)) return [part];
+      const linked = linkedSection(section, result);
+      return part.split(section).flatMap((rest, index) => (index === 0 ? [rest] : [...linked, rest]));
+    });
+  };
+  for (const result of results) link(defaultReport([result], options), result);
+  for (const family of familiesOf(results).families)
+    link(
+      firstFailureLines(family, columns).join('\n'),
+      family.find(({ verdict }) => verdict === 'fail'),
+    );
+  for (const result of results) {
+    for (const note of result.diagnostics)
+      link(warningLines({ ...result, diagnostics: [note] }, plainPainter, columns).join('\n'), result);
+  }
+  return parts;
+}
+
+function linkedSection(section: string, result: ScenarioResult): LinkedText {
+  const { variant } = result.scenario;
+  const failures = result.verdict === 'pass' ? [] : failuresOf(result).seeds;
+  return passagesOf(section).map(({ text, sighting }, index, passages) => {
+    if (sighting === undefined) return text;
+    const { seed, atUs } = sighting;
+    const namedUs = atUs ?? outageStartIn(result, seed, passages[index - 1]!.text);
+    const around = namedUs ?? failures.find((each) => each.seed === seed)?.around;
+    return { label: text, seed, variant, around: around ?? null };
+  });
 }
 
 function failuresOf(result: ScenarioResult): SeedGroup {
@@ -90,9 +134,19 @@ function failuresOf(result: ScenarioResult): SeedGroup {
 
 function maximaOf(result: ScenarioResult): readonly SeedGroup[] {
   const { variant } = result.scenario;
-  return figuresPage(result, extremesOf(result)).tables.flatMap(({ title, headings, rows }) => {
-    const seeds = rows.flatMap(({ name, cells }): SeedToWatch[] => {
-      const { text, sighting } = cells[headings.indexOf('max')] ?? {};
+  const { tables, service } = figuresPage(result, extremesOf(result));
+  const groups = [
+    ...tables.map(({ title, headings, rows }) => ({
+      title,
+      maxima: rows.map(({ name, cells }) => ({ name, ...cells[headings.indexOf('max')] })),
+    })),
+    {
+      title: 'Service',
+      maxima: service.map(({ name, sighting }) => ({ name, text: statisticFigure(result, name, 'max'), sighting })),
+    },
+  ];
+  return groups.flatMap(({ title, maxima }) => {
+    const seeds = maxima.flatMap(({ name, text, sighting }): SeedToWatch[] => {
       if (sighting === undefined) return [];
       const { seed, atUs = null } = sighting;
       return [{ label: `${name} ${text} in seed ${seed}`, seed, variant, around: atUs }];

@@ -26,14 +26,17 @@ import { faultlessRequestsInWords } from '../terminal/requests.js';
 import { type Distribution, distributionsOf } from './distribution.js';
 import { type Extreme, type FindExtreme, isExtreme, type Sighting } from './extremes.js';
 import { UNWRAPPED } from './failure-page.js';
+import { namedOutage } from './named-outage.js';
 
 export interface FiguresPage {
-  readonly service: readonly ServiceFigure[];
+  readonly service: readonly Tile[];
   readonly responses: Responses | null;
   readonly distributions: readonly Distribution[];
   readonly tables: readonly FigureTable[];
   readonly remarks: readonly Remark[];
 }
+
+export interface Tile extends ServiceFigure, Pick<FigureCell, 'sighting'> {}
 
 /** A sentence whose first clause may state a maximum. */
 export interface Remark extends FigureCell {
@@ -72,18 +75,22 @@ export function figuresPage(result: ScenarioResult, find: FindExtreme): FiguresP
       text: blockingInWords(result),
       sighting: result.evidence.blockedSeeds > 0 ? find(IN_DOUBT_TIME, 'max') : undefined,
     },
-    ...outageSentences(result, false).map((text) => ({ subject: 'Outage', text })),
+    ...outageSentences(result, false).map((text) => ({ subject: 'Outage', text, sighting: namedOutage(result, text) })),
     // The cause of a violation is shown with its seed.
     ...(result.evidence.firstFailure === null ? causeLines(result, UNWRAPPED) : []).map((text) => ({
       subject: '',
       text,
+      sighting: namedOutage(result, text),
     })),
     { subject: 'Decision', text: decisionInWords(result) },
     { subject: 'Two leaders', text: splitBrainInWords(result), sighting: find(SPLIT_BRAIN_TIME, 'max') },
     { subject: 'Mistakes', text: suspicionsInWords(result) },
   ];
   return {
-    service: serviceFiguresOf(result),
+    service: serviceFiguresOf(result).map((figure) => ({
+      ...figure,
+      sighting: figure.maximumIn && find(figure.name, 'max'),
+    })),
     responses: responsesOf(result),
     distributions: distributionsOf(result),
     tables: [

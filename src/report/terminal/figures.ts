@@ -32,6 +32,8 @@ export interface ServiceFigure {
   readonly value: string;
   readonly remark?: string | undefined;
   readonly isAlarming?: boolean;
+  /** The part that states the metric's maximum, if one does. */
+  readonly maximumIn?: 'value' | 'remark';
 }
 
 /** Selects the available time, the goodput of transactions, the latency, the changes of leader, and any lost writes. */
@@ -71,12 +73,12 @@ function slowStartUp(result: ScenarioResult): readonly ServiceFigure[] {
   if ([...evidence.fired.values()].some(({ firstUs }) => firstUs < statistics.max! * 1000)) return [];
   const longest = statisticFigure(result, START_UP_TIME, 'max');
   const ofSeveral = statistics.censored === 0 ? `up to ${longest}` : `${longest} in the worst seed`;
-  return [{ name: START_UP_TIME, value: statistics.count > 1 ? ofSeveral : longest }];
+  return [{ name: START_UP_TIME, value: statistics.count > 1 ? ofSeveral : longest, maximumIn: 'value' }];
 }
 
 function leaderChanges({ min, max }: Statistics): ServiceFigure {
   const range = min === max ? number(max ?? 0) : `${number(min ?? 0)} to ${number(max ?? 0)}`;
-  return { name: 'leader-changes', value: range };
+  return { name: 'leader-changes', value: range, ...(min !== max && { maximumIn: 'value' }) };
 }
 
 function meanOf(result: ScenarioResult, name: string): string {
@@ -137,7 +139,8 @@ function lostWrites(statistics: Statistics): ServiceFigure {
   const { count, max } = statistics;
   const lost = totalOf(statistics);
   const remark = lost > 0 && count > 1 ? `up to ${number(max ?? 0)} in one seed` : undefined;
-  return { name: 'lost-writes', value: number(lost), remark, isAlarming: lost !== 0 };
+  const maximumIn = remark === undefined ? 'value' : 'remark';
+  return { name: 'lost-writes', value: number(lost), remark, isAlarming: lost !== 0, maximumIn };
 }
 
 function messages(result: ScenarioResult): string {
