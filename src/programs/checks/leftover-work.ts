@@ -4,10 +4,12 @@ import { TESTS } from '../../plugin/check-names.js';
 import type { ExtraTime } from '../../runner/extra-time/extra-time.js';
 import type { Wait } from '../../runner/extra-time/goal.js';
 import type { ProgramEnd } from '../../runner/run-result.js';
-import type { SeedFact } from '../../runner/verdict/seed-facts.js';
+import { idleFact, type SeedFact } from '../../runner/verdict/seed-facts.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { hashText } from '../../sim/hash.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
+import type { AwaitedResponse } from '../../sim/process/programs.js';
 import type { Simulation } from '../../sim/simulation.js';
 import { instant } from '../../text/quantities.js';
 
@@ -58,12 +60,12 @@ export class LeftoverWork implements Listener {
       const timers = simulation.pendingTimersOf(node).filter(({ about }) => ids.includes(about as number));
       return timers.map(({ about, deadline }) => ({ node, id: about as number, deadline }));
     });
-    // Likewise, a later request may be a poll that is still in flight.
-    const responsesOf = (node: NodeId) => progressOf(node)?.awaitedResponses ?? [];
-    // A fault can lose a request or its response, also one on a server's own connections, and a correct test may give up on it.
-    const responses = (episodes.length === 0 ? tests : []).flatMap((node) =>
-      responsesOf(node).map((response) => ({ node, ...response })),
-    );
+    // A fault can lose a request or its response, and a correct test may give up on it. Its callback must still run once.
+    const hasFaults = episodes.length > 0;
+    const responsesOf = (node: NodeId) =>
+      (progressOf(node)?.awaitedResponses ?? []).filter(({ hasCallbackRun }) => !hasFaults || !hasCallbackRun);
+    // Like a later timeout, a later request may be a poll that is still in flight.
+    const responses = tests.flatMap((node) => responsesOf(node).map((response) => ({ node, ...response })));
     const limitFor = (longestUs: Microseconds) => {
       const delaysUs = timeouts.map(({ deadline }) => deadline - simulation.now()).filter((each) => each <= longestUs);
       // The callback of the last timeout may start a check.
@@ -74,15 +76,18 @@ export class LeftoverWork implements Listener {
     const isTooCostly = () => simulation.now() > usualEndUs && simulation.events > mostEvents;
     const timeoutsLimitUs = limitFor(LONGEST_TIMEOUT_US);
     const timeoutsEndUs = simulation.now() + timeoutsLimitUs;
-    const missingResponse = () =>
-      responses.find(({ node, subject }) => responsesOf(node).some((each) => each.subject === subject));
+    const missingResponses = () =>
+      tests.flatMap((test) => {
+        const subjects = new Set(responsesOf(test).map(({ subject }) => subject));
+        return responses.filter(({ subject }) => subjects.has(subject));
+      });
     // A server may hold a long poll, so a response gets as long as `fetch` would give it. Its callback may start a check.
     const responsesLimitUs = responses.length === 0 ? 0 : USUAL_TIMEOUT_US + limits.recoveryPeriodUs;
     const responsesDueUs = simulation.now() + USUAL_TIMEOUT_US;
     let responsesEndUs = 0;
     const hasWaitedEnough = () => {
       const nowUs = simulation.now();
-      if (nowUs <= responsesDueUs && missingResponse() !== undefined) responsesEndUs = nowUs + limits.recoveryPeriodUs;
+      if (nowUs <= responsesDueUs && missingResponses().length > 0) responsesEndUs = nowUs + limits.recoveryPeriodUs;
       return nowUs >= responsesEndUs && (nowUs >= timeoutsEndUs || isTooCostly());
     };
     return {
@@ -92,13 +97,18 @@ export class LeftoverWork implements Listener {
         const unfired = timeouts.find(
           ({ node, id, deadline }) => deadline >= atUs && progressOf(node)?.timeouts?.includes(id),
         );
-        const missing = missingResponse();
+        const missing = missingResponses();
+        const describeMissing = ({ node, name, callback }: (typeof missing)[number]) => {
+          const test = simulation.nameOf(node);
+          const fact = doubt(scenario, describeRequest(test, name));
+          return hasFaults ? idleFact('callback', `${TESTS}.${hashText(test + callback)}`, fact.message) : fact;
+        };
         if (unfired !== undefined)
           this.facts = [doubt(scenario, describeTimeout(simulation.nameOf(unfired.node), unfired.deadline))];
-        else if (missing !== undefined)
-          this.facts = [doubt(scenario, describeRequest(simulation.nameOf(missing.node), missing.name))];
+        else this.facts = (hasFaults ? distinctCallbacks(missing) : missing.slice(0, 1)).map(describeMissing);
+        const named = (unfired ?? (hasFaults ? undefined : missing[0]))?.node;
         return tests
-          .filter((node) => node !== (unfired ?? missing)?.node && isBusy(node))
+          .filter((node) => node !== named && isBusy(node))
           .slice(0, 1)
           .map((node) => {
             const message = `${simulation.nameOf(node)} had finished, but had not exited at ${instant(atUs)}. Its later callbacks did not run`;
@@ -107,6 +117,12 @@ export class LeftoverWork implements Listener {
       },
     };
   }
+}
+
+function distinctCallbacks<Response extends AwaitedResponse & { readonly node: NodeId }>(
+  responses: readonly Response[],
+): readonly Response[] {
+  return [...new Map(responses.map((each) => [`${each.node} ${each.callback}`, each])).values()];
 }
 
 function describeRequest(name: string, request: string): string {

@@ -7,6 +7,7 @@ import { idleOwnChecks } from './checks/idle-own-checks.js';
 import { knownFindings } from './checks/known-findings.js';
 import { missingEvidence } from './checks/missing-evidence.js';
 import { notChecked } from './checks/not-checked.js';
+import { unansweredTests } from './checks/unanswered-tests.js';
 import { uncheckedResults } from './checks/unchecked-results.js';
 import { undecidedSeeds } from './checks/undecided-seeds.js';
 import { unfailableChecks } from './checks/unfailable-checks.js';
@@ -56,7 +57,12 @@ export const faultRules: readonly AnyRule<Firings>[] = [
 ];
 
 /** These rules find the gaps in the evidence for a pass. A hunt applies them too. */
-export const evidenceRules: readonly AnyRule<Checked>[] = [missingEvidence, idleOwnChecks, uncheckedResults];
+export const evidenceRules: readonly AnyRule<Checked>[] = [
+  missingEvidence,
+  unansweredTests,
+  idleOwnChecks,
+  uncheckedResults,
+];
 
 /** The rules of a sweep, in the order in which a result lists their findings. */
 export const rules: readonly AnyRule[] = [

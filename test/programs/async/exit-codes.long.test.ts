@@ -80,7 +80,16 @@ const UNAWAITED = {
   'a used socket': `${SOCKET} ask(''); await once(socket, 'data');
     await new Promise((resolve) => setTimeout(resolve, 100));
     socket.once('data', assert); ask(${PATH});`,
+  'a socket with a lasting listener': `${SOCKET} socket.on('data', assert); ask(''); await once(socket, 'data');
+    await new Promise((resolve) => setTimeout(resolve, 100));
+    ask(${PATH});`,
 };
+/** The server crashes while it holds the first request, so only a second request can run the callback. */
+const GIVES_UP = `const get = (id) => http.get(url + 'held?' + id, { agent: false }, (response) => response.resume()).on('error', () => {});
+  await keepsWrite();
+  get(1);
+  await new Promise((resolve) => setTimeout(resolve, 800));
+  if (!process.env.FORGETS) get(2);`;
 
 const LATE_CHECK = 'const isKept = await keepsWrite(); setTimeout(() => assert(isKept), 600_000);';
 const IDLE = `${SOCKET} socket.on('data', assert); ask(''); await once(socket, 'data');`;
@@ -101,7 +110,7 @@ const POLL = `const isKept = await keepsWrite();
   const poll = () => http.get(url + 'held', (response) => response.resume().on('end', () => (assert(isKept), poll())));
   poll();`;
 const DAY = 'await keepsWrite(); setTimeout(() => {}, 86_400_000);';
-const SINGLE = { idle: IDLE, late: LATE_CHECK, poll: POLL, day: DAY, worker: WORKER };
+const SINGLE = { idle: IDLE, late: LATE_CHECK, poll: POLL, day: DAY, worker: WORKER, 'gives up': GIVES_UP };
 
 const directory = registerWith(
   oneOf({ ...SINGLE, ...UNAWAITED, ...UNREFERENCED, ...FINAL, ...LATE, ...EXITING, ...LEFTOVERS }),
@@ -164,9 +173,31 @@ it.each(Object.keys(UNAWAITED))('a finished test is inconclusive if its response
   expect(await sweep(name)).toMatchObject({ verdict: 'pass' });
 });
 
-it('a finished test passes without its response if a fault may have lost that', async () => {
-  const faults = [{ at: '900ms', pause: 'server', for: '10ms' }];
-  expect(await sweep('http', { forgets: true, faults })).toMatchObject({ verdict: 'pass' });
+describe('a response that a fault may have lost', () => {
+  const UNANSWERED = {
+    verdict: 'inconclusive',
+    remarks: expect.stringContaining('in every seed, check1 had finished'),
+  };
+  const crash = { at: '500ms', crash: 'server', for: '10ms' };
+
+  it.each(['http', 'a new socket', 'a used socket'])('is inconclusive if no seed has it on %s', async (name) => {
+    const faults = [{ at: '0ms', pause: 'server', for: '10ms' }];
+    expect(await sweep(name, { forgets: true, faults })).toMatchObject(UNANSWERED);
+    expect(await sweep(name, { faults })).toMatchObject({ verdict: 'pass' });
+  });
+
+  it('passes if its callback has run for another request', async () => {
+    expect(await sweep('gives up', { forgets: true, faults: [crash] })).toMatchObject(UNANSWERED);
+    expect(await sweep('gives up', { faults: [crash] })).toMatchObject({ verdict: 'pass' });
+  });
+
+  it('passes if its callback has run in another seed', async () => {
+    const settings = { forgets: true, faults: [{ ...crash, at: '1..59s' }], run: { for: '60s' } };
+    const seeds = [1, 2, 3, 4, 5, 6];
+    const single = await Promise.all(seeds.map((seed) => sweep('gives up', { ...settings, seeds: [seed] })));
+    expect(single).toContainEqual(expect.objectContaining(UNANSWERED));
+    expect(await sweep('gives up', { ...settings, seeds })).toMatchObject({ verdict: 'pass' });
+  });
 });
 
 it.each(Object.keys(UNREFERENCED))('a finished test passes if it has called unref() on %s', async (name) => {

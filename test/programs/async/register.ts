@@ -14,7 +14,7 @@ const SERVER = `
   let value = 'null';
   async function respond(request, response) {
     if (request.url === '/silent') return;
-    if (request.url === '/held') return setTimeout(() => response.end(), 30_000);
+    if (request.url.startsWith('/held')) return setTimeout(() => response.end(), 30_000);
     if (request.url === '/reset') return request.socket.destroy();
     if (request.url === '/feed') return setInterval(() => response.write(value), 300);
     const body = await text(request);
@@ -58,13 +58,15 @@ export function oneOf(cases: Readonly<Record<string, string>>): string {
 
 export interface Settings {
   readonly forgets?: boolean;
+  readonly seeds?: readonly number[];
   readonly run?: object;
   readonly expect?: object;
   readonly faults?: readonly object[];
 }
 
-/** Sweeps one seed of the register and one case of its checker. */
-export async function sweepCase(directory: string, name: string, { forgets = false, run, ...fields }: Settings = {}) {
+/** Sweeps the register and one case of its checker, by default with one seed. */
+export async function sweepCase(directory: string, name: string, settings: Settings = {}) {
+  const { forgets = false, seeds = [1], run, ...fields } = settings;
   const scenario = await scenarioOf(directory, {
     protocol: {
       main: { server: './server.mjs', check: './check.mjs' },
@@ -73,14 +75,17 @@ export async function sweepCase(directory: string, name: string, { forgets = fal
     run: { for: '1s', settle: '1s', ...run },
     ...fields,
   });
-  const { result } = runSeed(scenario, 1);
+  const results = seeds.map((seed) => runSeed(scenario, seed).result);
   const sweep = new Sweep(scenario, { seedsArePartial: false });
-  sweep.add(result);
+  for (const result of results) sweep.add(result);
   const { verdict, diagnostics } = sweep.finish();
   return {
     verdict,
     remarks: diagnostics.map(({ severity, message }) => `${severity}: ${message}`).join('\n'),
-    failure: result.violations.map(({ message }) => message).join('\n'),
+    failure: results
+      .flatMap(({ violations }) => violations)
+      .map(({ message }) => message)
+      .join('\n'),
   };
 }
 

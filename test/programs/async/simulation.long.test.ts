@@ -11,6 +11,8 @@ const EXIT_CODES = {
 const LATE_CHECKS = {
   'a promise': 'keepsWrite().then(assert);',
   'a timer': 'const isKept = await keepsWrite(); setTimeout(() => assert(isKept), 5000);',
+  'a timeout of ten minutes': 'const isKept = await keepsWrite(); setTimeout(() => assert(isKept), 600_000);',
+  'a long poll': "const isKept = await keepsWrite(); http.get(url + 'held', () => assert(isKept));",
   'an async function': 'void (async () => { await sim.sleep(2000); assert(await keepsWrite()); })();',
 };
 const ENDLESS = {
@@ -19,15 +21,21 @@ const ENDLESS = {
   'a loop of requests': "void (async () => { while (true) { await call('GET'); await sim.sleep(500); } })();",
   'a fetch that has lost a race': "await Promise.race([fetch(url + 'silent'), sim.sleep(100)]);",
 };
+const UNREFERENCED = {
+  'a timeout': 'setTimeout(() => assert.fail(), 5000).unref();',
+  'a request': "http.get(url + 'silent', () => assert.fail()).on('socket', (socket) => socket.unref());",
+};
 const PENDING = {
-  'of fetch': "fetch(url + 'silent').then(() => assert.fail());",
+  'in a promise': 'new Promise(() => {}).then(() => assert.fail());',
+  'on a plain socket':
+    "(await import('node:net')).connect(3000, 'server').on('data', assert.fail).write('GET /silent HTTP/1.1\\r\\nHost: a\\r\\n\\r\\n');",
   'of http': "http.get(url + 'silent', () => assert.fail());",
-  'of https': "https.request('https://server/silent', { method: 'PUT' }).end();",
-  'on a reused socket': "await call('GET'); http.get(url + 'silent'); await sim.sleep(100);",
+  'of https': "https.request('https://server/silent', { method: 'PUT' }, assert.fail).end();",
+  'on a reused socket': "await call('GET'); http.get(url + 'silent', assert.fail); await sim.sleep(100);",
   'that waits for a socket': `
     const agent = new http.Agent({ maxSockets: 1 });
     await once(http.get(url + 'feed', { agent }), 'response');
-    http.get(url + 'queued', { agent });`,
+    http.get(url + 'queued', { agent }, assert.fail);`,
 };
 const ENDED = {
   'is complete, and its socket is idle': "await call('GET');",
@@ -50,7 +58,7 @@ const directory = registerWith(`
   import { simulation } from 'splitbrain/node-test';
   test('an ordinary test is left to the test runner', () => assert.fail());
   simulation('register', { hosts: { server: () => import('./server.mjs') } }, async (sim) => {
-    ${oneOf({ ...EXIT_CODES, ...LATE_CHECKS, ...ENDLESS, ...PENDING, ...ENDED })}
+    ${oneOf({ ...EXIT_CODES, ...LATE_CHECKS, ...ENDLESS, ...UNREFERENCED, ...PENDING, ...ENDED })}
   });`);
 
 /** Runs one seed of the scenario that `simulation` generates, without starting a test runner. */
@@ -69,10 +77,10 @@ async function outcomeOf(name: string, env: object = {}) {
 }
 
 describe('the exit code of a simulation', () => {
-  it.each(Object.keys(EXIT_CODES))('is inconclusive if the body %s', async (name) => {
+  it.each(Object.keys(EXIT_CODES))('fails the test if the body %s', async (name) => {
     expect(await outcomeOf(name, { FORGETS: 1 })).toEqual({
-      verdict: 'inconclusive',
-      messages: [expect.stringContaining('had process.exitCode 1 when the run ended')],
+      verdict: 'fail',
+      messages: [expect.stringContaining('ended with process.exitCode 1')],
     });
     expect(await outcomeOf(name)).toEqual(PLAIN_PASS);
   });
@@ -85,13 +93,18 @@ describe('the work that a simulation leaves behind', () => {
   });
 
   it.each(Object.keys(ENDLESS))('passes if it is %s', async (name) => {
+    expect(await outcomeOf(name)).toMatchObject({ verdict: 'pass' });
+  });
+
+  it.each(Object.keys(UNREFERENCED))('is not awaited if the body has called unref() on %s', async (name) => {
     expect(await outcomeOf(name)).toEqual(PLAIN_PASS);
   });
 });
 
 describe('at the end of a simulation, a request', () => {
   it.each([
-    ['of fetch', 'the promise at check.mjs'],
+    ['in a promise', 'the promise at check.mjs'],
+    ['on a plain socket', 'a request on a socket'],
     ['of http', 'GET http://server:3000/silent'],
     ['of https', 'PUT https://server/silent'],
     ['on a reused socket', 'GET http://server:3000/silent'],
@@ -99,7 +112,7 @@ describe('at the end of a simulation, a request', () => {
   ])('%s is inconclusive if it gets no response', async (name, request) => {
     expect(await outcomeOf(name)).toEqual({
       verdict: 'inconclusive',
-      messages: [expect.stringContaining(`never ran: ${request}`)],
+      messages: [expect.stringContaining(`got no response to ${request}`)],
     });
   });
 

@@ -1,6 +1,4 @@
 // The work that the body of a simulation has started and that has not ended.
-import type { ClientRequest } from 'node:http';
-import type { Socket } from 'node:net';
 import type { ProgramInfo } from '../port.js';
 import { chainsOfCalls } from './async-call.js';
 import { ownPlaceOf, placesOf } from './failure.js';
@@ -8,13 +6,11 @@ import { isOpenEnded } from './progress.js';
 import type { ProcessState } from './state.js';
 import type { System } from './system.js';
 
-const RESPONSE_EVENTS = ['response', 'upgrade', 'connect'];
-
 export interface PendingWork {
-  /** The request, listener, timer or promise. It identifies the work for as long as that makes no progress. */
+  /** The request or promise. It identifies the work for as long as that makes no progress. */
   readonly subject: object;
   readonly name: string;
-  /** False for an interval or a loop, for work that Node does not wait for, and for work whose checks are in other work. */
+  /** False for a loop, for work that Node does not wait for, and for work whose checks are in other work. */
   readonly mustEnd: boolean;
 }
 
@@ -32,38 +28,19 @@ export function openRequests(state: ProcessState, requests: System['pendingReque
   );
 }
 
-/** Returns the requests of `http` that have no response, although a listener waits for one. */
-export function awaitedRequests(open: readonly PendingWork[]): readonly PendingWork[] {
-  const isAwaited = (request: ClientRequest) => RESPONSE_EVENTS.some((event) => request.listenerCount(event) > 0);
-  return open.filter(({ subject, mustEnd }) => mustEnd && isAwaited(subject as ClientRequest));
+/** Whether the program's own code has a referenced timer. */
+export function hasOwnTimer(state: ProcessState, program: ProgramInfo): boolean {
+  return [...state.timers.values()].some(
+    (timer) => !state.unreferenced.has(timer) && ownPlaceOf(state.timerOrigins?.get(timer), program) !== undefined,
+  );
 }
 
-/**
- * Returns the client sockets that have sent data and wait for a response: those that listen but have received nothing,
- * and those with a `once` listener. Any other listener may belong to an idle connection.
- */
-export function awaitedSockets(state: ProcessState, requests: System['pendingRequests']): readonly PendingWork[] {
-  const ofHttp = new Set<unknown>([...requests.keys()].map(({ socket }) => socket));
-  return [...state.handles].flatMap((handle) => {
-    const socket = handle as Socket & { readonly server?: object | null };
-    if (socket.server !== null || state.unreferenced.has(socket) || ofHttp.has(socket)) return [];
-    if (socket.bytesWritten === 0 || socket.readableEnded) return [];
-    const listeners = [...socket.rawListeners('data'), ...socket.rawListeners('readable')];
-    const subject = listeners.find((each) => socket.bytesRead === 0 || 'listener' in each);
-    return subject === undefined ? [] : [{ subject, name: 'a request on a socket', mustEnd: true }];
-  });
-}
-
-/** Returns the timers, the results of `then` that nothing waits for, and the awaits in the program's own code. */
-export function ownPendingWork(state: ProcessState, program: ProgramInfo): readonly PendingWork[] {
+/** Returns the results of `then` that nothing waits for, and the awaits in the program's own code, if they are watched. */
+export function ownPromises(state: ProcessState, program: ProgramInfo): readonly PendingWork[] {
+  if (state.floatingPromises === null) return [];
   const work = (what: string, subject: object, place: string | undefined, mustEnd: boolean) =>
     place === undefined ? [] : [{ subject, name: `the ${what} at ${place}`, mustEnd }];
-  const timers = [...state.timers.values()]
-    .filter((timer) => !state.unreferenced.has(timer))
-    .flatMap((timer) =>
-      work('timer', timer, ownPlaceOf(state.timerOrigins?.get(timer), program), !state.intervals.has(timer)),
-    );
-  const promises = [...(state.floatingPromises ?? [])].flatMap(([promise, caller]) =>
+  const promises = [...state.floatingPromises].flatMap(([promise, caller]) =>
     work('promise', promise, ownPlaceOf(caller, program), true),
   );
   const awaits = chainsOfCalls(state)
@@ -73,5 +50,5 @@ export function ownPendingWork(state: ProcessState, program: ProgramInfo): reado
       const place = places.find((each) => !each.includes('node_modules/'));
       return work('await', chain[0]!.awaited!, place, !isOpenEnded(chain));
     });
-  return [...timers, ...promises, ...awaits];
+  return [...promises, ...awaits];
 }

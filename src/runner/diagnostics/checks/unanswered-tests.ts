@@ -1,0 +1,18 @@
+import { IN_REASON } from '../../verdict/facts.js';
+import type { Finding, Rule } from '../rule.js';
+import { type Checked, haveAllPassed } from './checked.js';
+
+interface Found extends Finding<'idle-check'> {
+  readonly why: string;
+}
+
+/** Reports a callback of a test that ran in no seed. In each single seed, a fault may explain that. */
+export const unansweredTests: Rule<Found, Checked> = {
+  start: () => ({
+    finish(checked) {
+      const [why] = checked.evidence.examined.unansweredCallbacks;
+      return why === undefined || !haveAllPassed(checked) ? [] : [{ kind: 'idle-check', why }];
+    },
+  }),
+  word: ({ why }) => ({ message: `in every seed, ${why}`, remedy: IN_REASON }),
+};
