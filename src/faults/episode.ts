@@ -34,6 +34,12 @@ export interface Episode<Kind extends SubjectKind = SubjectKind, Modifiers = Rea
  */
 export type ExtraLoad = (episode: number, count: number) => Message;
 
+/** How many records of a node's disk precede the trigger of a fault, or null if it has none. */
+export function recordsBefore(trigger: DiskPosition | null, node: NodeId): number | null {
+  if (trigger === null) return null;
+  return trigger.node === node ? trigger.records : 0;
+}
+
 /** A number of records in the journal of a node's disk. */
 export interface DiskPosition {
   readonly node: NodeId;

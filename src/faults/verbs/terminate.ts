@@ -1,6 +1,7 @@
 import { DEFAULT_GRACE_US } from '../../sim/process/termination.js';
 import { asSeconds } from '../../text/written-durations.js';
 import { defineFault } from '../definition.js';
+import { recordsBefore } from '../episode.js';
 import { crash } from './crash.js';
 
 export const kill = defineFault({
@@ -24,11 +25,13 @@ export const kill = defineFault({
   momentaryWith: ['process'],
   disables: true,
   noWorseThan: () => crash.verb,
-  start({ termination }, { nodes, entry }) {
+  start({ termination, hardware }, { nodes, entry, beforeTrigger }) {
     const { process } = entry.modifiers;
     for (const node of nodes) {
-      if (process === undefined) termination.kill(node);
-      else termination.killProcesses(node, process);
+      if (process === undefined) {
+        hardware.prepareKill(node, recordsBefore(beforeTrigger, node));
+        termination.kill(node);
+      } else termination.killProcesses(node, process);
     }
   },
   end({ termination }, { nodes }) {

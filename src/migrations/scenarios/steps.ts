@@ -1,5 +1,6 @@
 import { isBefore } from '../stored.js';
 import { commonStart } from './common-start.js';
+import { completedSyncs } from './completed-syncs.js';
 import { fixedTimeout, unplacedNearby } from './distant-clients.js';
 import { embeddedFiles } from './embedded-files.js';
 import { firstRole } from './first-role.js';
@@ -32,6 +33,7 @@ const STEPS: readonly ScenarioStep[] = [
   fixedTimeout,
   firstRole,
   ignoredPeriods,
+  completedSyncs,
   commonStart,
 ];
 

@@ -92,6 +92,8 @@ export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unkn
     const exitCode = this.#hasFailed ? 0 : this.#guest?.program.progress().exitCode;
     if (exitCode) this.host.losesExitCode?.(exitCode);
     this.#guest?.stop();
+    // Neither a write to `node.disk` nor the work of a driver's server can be undone with the program's own changes.
+    if (this.#beside == null && this.store.durableLength === this.store.length) this.#files?.storage.undoRunAhead();
   }
 
   override status(): Status {

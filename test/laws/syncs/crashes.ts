@@ -10,6 +10,7 @@ const START_MS = 100;
 const SYNC_MS = 10;
 const STATES: readonly Fields[] = [
   { unsynced: 'lost' },
+  { unsynced: 'kept' },
   { unsynced: 'latest' },
   { unsynced: 'partial' },
   { subset: 3 },

@@ -78,6 +78,39 @@ const LOG_CLIENT = `import assert from 'node:assert';
   const [log] = await once(net.connect(7001, 'server'), 'data');
   assert(confirmed.every((entry) => log.includes(entry)), 'an entry was confirmed and is lost');`;
 
+/** Replaces a file in rounds of 30 ms. If IS_WRONG is set, the round from 540 ms on removes the old file first. */
+const LOOP = `import assert from 'node:assert';
+  import fs from 'node:fs';
+  const ROUNDS = 20;
+  const sync = (name) => fs.fsyncSync(fs.openSync(name, 'r'));
+  function save(value) {
+    const removesFirst = process.env.IS_WRONG && value === ROUNDS - 2;
+    if (removesFirst) fs.unlinkSync('state');
+    sync('.');
+    fs.writeFileSync('state.tmp', String(value));
+    sync('state.tmp');
+    fs.renameSync('state.tmp', 'state');
+    sync('.');
+  }
+  export default function (node) {
+    if (node.incarnation > 1) return assert(fs.existsSync('state'), 'the state is lost');
+    for (let value = 0; value < ROUNDS; value += 1) save(value);
+    setInterval(() => {}, 1000);
+  }`;
+
+/** Stores each request in a file. If IS_WRONG is set, only the next request syncs the directory for it. */
+const FILE_SERVER = `import fs from 'node:fs';
+  import net from 'node:net';
+  const directory = fs.openSync('.', 'r');
+  function put(socket, entry) {
+    if (process.env.IS_WRONG) fs.fsyncSync(directory);
+    fs.fsyncSync(fs.openSync('entry-' + entry, 'w'));
+    if (!process.env.IS_WRONG) fs.fsyncSync(directory);
+    socket.write('ok');
+  }
+  net.createServer((socket) => socket.on('error', () => {}).on('data', (entry) => put(socket, entry))).listen(7000);
+  net.createServer((socket) => socket.end('files: ' + fs.readdirSync('.'))).listen(7001);`;
+
 function scenarioWith(steps: Steps): object {
   return {
     scenario: 'merged',
@@ -99,6 +132,8 @@ beforeAll(() => {
   writeFileSync(join(directory, 'client.mjs'), CLIENT);
   writeFileSync(join(directory, 'log-server.mjs'), LOG_SERVER);
   writeFileSync(join(directory, 'log-client.mjs'), LOG_CLIENT);
+  writeFileSync(join(directory, 'loop.mjs'), LOOP);
+  writeFileSync(join(directory, 'file-server.mjs'), FILE_SERVER);
 });
 
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
@@ -107,6 +142,11 @@ async function outcomeOf(steps: Steps, fields: object = {}) {
   const { result } = simulate(await scenarioOf(directory, { ...scenarioWith(steps), ...fields }));
   const isNamed = result.inconclusive.some(({ why }) => why.includes(REASON));
   return { verdict: result.verdict, isNamed, violation: result.violations[0]?.message };
+}
+
+async function verdictsOfSeeds(fields: object): Promise<ReadonlySet<string>> {
+  const scenario = await scenarioOf(directory, { ...scenarioWith([]), ...fields });
+  return new Set([1, 2, 3, 4, 5, 6, 7, 8].map((seed) => simulate(scenario, seed).result.verdict));
 }
 
 describe('a reply between two syncs', () => {
@@ -175,4 +215,37 @@ describe.each([
       expect(isNamed || violation?.includes('confirmed and is lost')).toBe(true);
     },
   );
+});
+
+describe.each([
+  ['a kill', { at: '555ms', kill: 'job' }],
+  ['a delayed kill', { when: { change: 'state.tmp', delay: '555ms' }, kill: 'job' }],
+  ['a crash that keeps all changes', { at: '555ms', crash: 'job', unsynced: 'kept' }],
+  ['a crash with a random result', { at: '555ms', crash: 'job' }],
+])('%s deep inside a loop of syncs', (_, fault) => {
+  const verdictsOf = (env: object) =>
+    verdictsOfSeeds({
+      protocol: { main: { job: './loop.mjs' }, env },
+      disk: { sync: '10ms' },
+      faults: [{ ...fault, for: '50ms' }],
+      run: { for: '1s', settle: 0, tests: [] },
+    });
+
+  it('exposes a defect of that round', async () => {
+    expect(await verdictsOf({ IS_WRONG: 1 })).toContain('fail');
+  });
+
+  it('passes a correct loop', async () => {
+    expect(await verdictsOf({})).toEqual(new Set(['pass']));
+  });
+});
+
+it('a sweep exposes an early reply, although the syncs of concurrent requests delay it in some seeds', async () => {
+  const verdictsOf = (env: object) =>
+    verdictsOfSeeds({
+      protocol: { main: { server: './file-server.mjs', client: './log-client.mjs' }, env },
+      faults: [{ at: '150..450ms', crash: 'server', unsynced: 'lost', for: '50ms' }],
+    });
+  expect(await verdictsOf({ IS_WRONG: 1 })).toEqual(new Set(['pass', 'fail']));
+  expect(await verdictsOf({})).toEqual(new Set(['pass']));
 });

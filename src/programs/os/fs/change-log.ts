@@ -22,6 +22,8 @@ export interface StartedSync {
   endsAfterUs?: number | undefined;
   /** Set if this sync is known to have ended before the merged sync. A lying disk only claims to persist the data. */
   earlyEnd?: 'persisted' | 'claimed';
+  /** Set if the process was killed in an earlier blocking sync, so that it never began this one. */
+  isUndone?: true;
 }
 
 type Owner = StoredHandle & { readonly user: { random(): number } };
@@ -84,7 +86,8 @@ export class ChangeLog {
   }
 
   /** Completes a sync. */
-  settle({ inode, sequence, dataOnly, range }: StartedSync): void {
+  settle({ inode, sequence, dataOnly, range, isUndone }: StartedSync): void {
+    if (isUndone) return;
     if (range !== undefined && inode?.type === 'file') this.unsynced.syncRange(inode, sequence, dataOnly, range);
     else this.unsynced.sync(inode, sequence, dataOnly);
   }
