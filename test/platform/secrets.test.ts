@@ -6,12 +6,12 @@ import { inspect } from 'node:util';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
 import { withHome, withoutHome } from '../../src/environment/home.js';
-import { hideSecretsOf, secretsOf } from '../../src/platform/secrets/find-secrets.js';
+import { hideSecretsBeside, hideSecretsOf, secretsOf, showWordsIn } from '../../src/platform/secrets/find-secrets.js';
 import { withoutComments } from '../../src/platform/secrets/omissions.js';
 import { restored, stored } from '../../src/platform/secrets/stored-sources.js';
 import { restoredRecord, storedRecord } from '../../src/programs/native/node/recorded-path.js';
 import { hang, wrap } from '../../src/report/terminal/text.js';
-import { addSecrets, withoutSecrets } from '../../src/text/secrets.js';
+import { addSecrets, isSameIfUnmasked, secretIn, withoutSecrets } from '../../src/text/secrets.js';
 
 function sourceWith(text: string, dotenv = '') {
   const directory = mkdtempSync(join(tmpdir(), 'splitbrain-'));
@@ -111,6 +111,31 @@ describe('a secret', () => {
     expect(withoutSecrets('db=mysql%3A%2F%2Fother%3…%2Fother')).toBe('db=mysql%3A%2F%2Fother%3…%2Fother');
   });
 
+  it.each(['', '{"a": 1, "key": '])('is masked in the excerpt of an error of JSON.parse, after %j', (start) => {
+    const value = 'FAKEjsonparseFAKEexcerptFAKE';
+    addSecrets([{ name: 'KEY', value }]);
+    const parsing = vi.fn(() => JSON.parse(start + value));
+    expect(parsing).toThrow('FAKEjson');
+    const { message } = parsing.mock.results[0]!.value;
+    expect(withoutSecrets(message)).not.toContain('FAKEjson');
+    expect(JSON.parse(withoutSecrets(JSON.stringify(message), 'structured'))).toBe(withoutSecrets(message));
+  });
+
+  it('is no word that published code spells out, unless it is a credential', () => {
+    const { file } = sourceWith('', 'PROJECT=warehouse\nDB_PASSWORD=marmalade');
+    hideSecretsBeside([file]);
+    showWordsIn("['warehouse', 'marmalade']", file);
+    expect([secretIn('"warehouse"'), secretIn('"marmalade"')]).toEqual([undefined, '${DB_PASSWORD}']);
+  });
+
+  it('does not make a cause differ from the one of a machine that does not mask it', () => {
+    const masked = '${PROJECT} is negative (a.js)';
+    expect(isSameIfUnmasked('inventory is negative (a.js)', masked)).toBe(true);
+    expect(isSameIfUnmasked(masked, 'inventory is negative (a.js)')).toBe(true);
+    expect(isSameIfUnmasked(masked, 'inventory is missing (a.js)')).toBe(false);
+    expect(isSameIfUnmasked(masked, '${OTHER} is negative (a.js)')).toBe(false);
+  });
+
   it('keeps its length in the bytes of a segment', () => {
     addSecrets([{ name: 'A', value: 'hunter2-x' }]);
     const row = JSON.stringify({ $bytes: 'PUT / HTTP/1.1\r\nCookie: a=b\r\n\r\nhunter2-x' });
@@ -158,6 +183,22 @@ variants:
     expect(() => restored(masked, masked.masked, 'a.json')).toThrow('a.json omits the value of TOKEN');
     stubEnv('TOKEN', 'FAKE-third');
     expect(restored(masked, masked.masked, 'a.json').overrides).toEqual(overrides);
+  });
+
+  it('needs the value that a setting had, but takes a rotated credential', () => {
+    const textWith = (mode: string, key: string) => `protocol:\n  env:\n    MODE: ${mode}\n    API_KEY: ${key}\n`;
+    const source = sourceWith(textWith('write-behind', 'FAKE-old-key'));
+    const masked = stored({ sources: [source], overrides: [] }, []);
+    const variables = () => parse(restored(masked, masked.masked, 'a.json').sources[0]!.text).protocol.env;
+    writeFileSync(source.file, textWith('write-through', 'FAKE-new-key'));
+    expect(variables).toThrow('MODE now has another value');
+    stubEnv('MODE', 'write-behind');
+    expect(variables()).toEqual({ MODE: 'write-behind', API_KEY: 'FAKE-new-key' });
+  });
+
+  it('needs no value for a placeholder that its owner has filled in', () => {
+    const filled = { sources: [sourceWith('protocol: { env: { MODE: write-behind } }')], overrides: [] };
+    expect(restored(filled, ['OTHER@000'], 'a.json')).toEqual(filled);
   });
 
   it('omits comments, but no # in a value', () => {

@@ -18,6 +18,7 @@ import { type StoredScenario, sweepReport } from '../formats/report-schema.js';
 import { type SweptSource, stagesOfSwept, withMigratedRegression } from '../formats/stored-scenario.js';
 import { readSources } from '../load/load.js';
 import { InvalidScenarioError, type Selection, selectScenarios } from '../load/select.js';
+import { howToSupply } from '../secrets/placeholders.js';
 import { restoredFlags } from '../secrets/stored-sources.js';
 
 const HINT =
@@ -82,7 +83,10 @@ export async function reopenReport(
   return { selection, changes, strict, results, origin, comparison, hunt };
 }
 
-function hintFor({ file }: StoredScenario, version: string): string {
+function hintFor({ file, overrides, flags = overrides }: StoredScenario, version: string): string {
+  const [, variable] = /\$\{(\w+)\}/.exec(Object.values(flags).join(' ')) ?? [];
+  if (variable !== undefined)
+    return `The report omits the value that --set gave ${variable}. ${howToSupply(variable)} ${HINT}`;
   if (version === thisVersion || !bundledPaths().includes(file)) return HINT;
   return `That scenario comes with splitbrain, and releases edit such files. Copy it from splitbrain ${version} to ./${file}, or run the sweep again.`;
 }

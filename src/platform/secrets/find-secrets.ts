@@ -54,6 +54,12 @@ export function hideSecretsBeside(files: readonly string[]): void {
   hide(variables.filter(({ name, value }) => SENSITIVE_NAME.test(name) || !own.has(value)));
 }
 
+/** A word or a host name from a `.env` file is no secret if the code that a user publishes spells it out. */
+export function showWordsIn(published: string, file: string): void {
+  const words = dotenvVariables([dirname(file)]).filter((each) => ORDINARY.test(each.value) && !isCredential(each));
+  addPublicNames(words.map(({ value }) => value).filter((value) => published.includes(value)));
+}
+
 function hide(secrets: readonly Secret[]): void {
   const own = ownTextsAmong(secrets.map(({ value }) => value));
   addSecrets(secrets.map((secret) => ({ ...secret, isOwnText: own.has(secret.value) })));
@@ -110,6 +116,10 @@ export function secretsOf(source: ScenarioSource, overrides: readonly Override[]
   const isOrdinary = (value: string) =>
     own.has(value) || (ORDINARY.test(value) && elsewhere.some((each) => each.value.includes(value)));
   return variables.filter(({ name, value }) => SENSITIVE_NAME.test(name) || !isOrdinary(value));
+}
+
+export function isCredential({ name, value }: Secret): boolean {
+  return SENSITIVE_NAME.test(name) || PASSWORD_IN_URL.test(value);
 }
 
 export function withPassword(variable: Secret): readonly Secret[] {

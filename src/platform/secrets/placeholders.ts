@@ -1,13 +1,16 @@
 // A stored scenario has `${LABEL}` for each secret, and lists these labels so that a reader can put the values back.
 // A label is the name of a variable. If the name has several values, as it may in variants, `NAME#2` is the second.
+// In the list, `MODE@3f2` adds a checksum, because a stored run means something else with another value of a setting.
+// A credential has none: it may be rotated, and a checksum would help to guess it.
 import { homedir } from 'node:os';
 import type { ScenarioSource } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import type { Override } from '../../scenario/load.js';
 import { withTexts } from '../../scenario/text/scenario-text.js';
 import { textOf } from '../../scenario/text/tree.js';
+import { hashText } from '../../sim/hash.js';
 import { placeholderOf, type Secret } from '../../text/secrets.js';
-import { layersOf, withPassword } from './find-secrets.js';
+import { isCredential, layersOf, withPassword } from './find-secrets.js';
 import { type Layer, withValues } from './written-values.js';
 
 /** Scenario files and the flags that apply to all of them. */
@@ -20,6 +23,7 @@ export interface Scenarios {
 export const HOME = '~';
 const URL_ENCODED = ':url';
 const LABEL = /^(.+?)(?:#(\d+))?(:url)?$/;
+const CHECKSUM_DIGITS = 3;
 
 export function mapLayers({ sources, overrides }: Scenarios, map: (layer: Layer) => string): Scenarios {
   return {
@@ -36,18 +40,22 @@ export function withPlaceholders(
 ): Scenarios & { readonly masked: readonly string[] } {
   const texts = JSON.stringify(scenarios);
   const labels = new Map<string, string>();
-  for (const { name, value } of secrets.toReversed()) {
+  const checksums = new Map<string, string>();
+  for (const secret of secrets.toReversed()) {
+    const { name, value } = secret;
     const number = valuesOf(name, [...known, ...secrets]).indexOf(value) + 1;
     // A command may itself contain `${NAME}`, which must stay as it is.
     const label = number === 1 && !texts.includes(placeholderOf(name)) ? name : `${name}#${number}`;
     labels.set(encodeURIComponent(value.replace(/\p{Surrogate}/gu, '')), label + URL_ENCODED).set(value, label);
+    const checksum = name === HOME || isCredential(secret) ? '' : `@${checksumOf(value)}`;
+    checksums.set(label, checksum).set(label + URL_ENCODED, checksum);
   }
   const masked = new Set<string>();
   const stored = replacing(scenarios, [...labels.keys()], (value) => {
     masked.add(labels.get(value)!);
     return placeholderOf(labels.get(value)!);
   });
-  return { ...stored, masked: [...masked] };
+  return { ...stored, masked: [...masked].map((label) => label + checksums.get(label)) };
 }
 
 /**
@@ -62,21 +70,42 @@ export function withoutPlaceholders(
   known: readonly Secret[],
   file: string,
 ): Scenarios {
-  const values = new Map(masked.map((label) => [placeholderOf(label), valueOfLabel(label, known, file)]));
-  return replacing(scenarios, [...values.keys()], (placeholder) => values.get(placeholder)!);
+  const entries = new Map(masked.map((entry) => [placeholderOf(entry.split('@')[0]!), entry]));
+  return replacing(scenarios, [...entries.keys()], (placeholder) =>
+    valueOfLabel(entries.get(placeholder)!, known, file),
+  );
 }
 
 /** @throws UsageError if the value is neither known nor in the environment */
-export function valueOfLabel(label: string, known: readonly Secret[], file: string): string {
+export function valueOfLabel(entry: string, known: readonly Secret[], file: string): string {
+  const [label = entry, checksum] = entry.split('@');
   const [, name = label, number = '1', isEncoded] = LABEL.exec(label) ?? [];
+  const spelled = (value: string) => (isEncoded ? encodeURIComponent(value) : value);
+  if (name === HOME) return spelled(homedir());
   const variable = name.replace(/:.*/, '');
   const inEnvironment = process.env[variable] === undefined ? [] : [{ name: variable, value: process.env[variable] }];
-  const value = name === HOME ? homedir() : (valuesOf(name, known)[+number - 1] ?? valuesOf(name, inEnvironment)[0]);
-  if (value !== undefined) return isEncoded ? encodeURIComponent(value) : value;
+  const [written, exported] = [valuesOf(name, known), valuesOf(name, inEnvironment)];
+  const value =
+    checksum === undefined
+      ? (written[+number - 1] ?? exported[0])
+      : [...written, ...exported].find((each) => checksumOf(each) === checksum);
+  if (value !== undefined) return spelled(value);
+  const hasOtherValue = checksum !== undefined && written.length + exported.length > 0;
+  const where = hasOtherValue
+    ? `${variable} now has another value than it had in that run`
+    : 'neither the scenario file nor a .env file has that value';
   throw new UsageError(
-    `${file} omits the value of ${variable}, and neither the scenario file nor a .env file has that value.`,
-    `Set the environment variable ${variable} to the value that the run had.`,
+    `${file} omits the value of ${variable}, and ${where}.`,
+    `${howToSupply(variable)} If it is no secret, you can instead write it in place of ${placeholderOf(label)} in ${file}.`,
   );
+}
+
+export function howToSupply(variable: string): string {
+  return `Set the environment variable ${variable} to the value that the run had.`;
+}
+
+function checksumOf(value: string): string {
+  return hashText(value).slice(-CHECKSUM_DIGITS);
 }
 
 function valuesOf(name: string, variables: readonly Secret[]): readonly string[] {

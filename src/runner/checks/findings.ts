@@ -6,7 +6,7 @@ import { entryOf } from '../../collections/maps.js';
 import { TESTS } from '../../plugin/check-names.js';
 import type { Expectations } from '../../scenario/scenario.js';
 import { withoutNumbers } from '../../text/causes.js';
-import { withoutOwnWords } from '../../text/secrets.js';
+import { withoutSecrets } from '../../text/secrets.js';
 import { findingName } from '../../verdicts/verdicts.js';
 import type { RunResult, RunViolation } from '../run-result.js';
 import { SeedTally } from '../sweep/seed-tally.js';
@@ -31,8 +31,8 @@ export function knownEntryOf(failure: Failure): string {
 function matches(text: string, failure: Failure, expect: Expectations): boolean {
   // The cause in a result may be masked, and so may an entry that was copied from a report.
   const { cause } = failure;
-  const masked = { ...failure, cause: cause && withoutOwnWords(cause) };
-  return matchesAsWritten(text, failure, expect) || matchesAsWritten(withoutOwnWords(text), masked, expect);
+  const masked = { ...failure, cause: cause && withoutSecrets(cause, 'program') };
+  return matchesAsWritten(text, failure, expect) || matchesAsWritten(withoutSecrets(text, 'program'), masked, expect);
 }
 
 function matchesAsWritten(text: string, failure: Failure, expect: Expectations): boolean {

@@ -57,7 +57,8 @@ function parsed(source: Source, problems: Problems, isAsWritten: boolean): Tree 
   const isNothing = source.flag === null && isScalar(document.contents) && document.contents.value === null;
   if (document.contents === null || isNothing) {
     problems.error({ source, start: 0, end: 1 }, source.flag === null ? 'this file is empty' : 'the value is missing', {
-      expected: source.flag === null ? "a scenario: at least 'scenario: a-name' and 'protocol: raft'" : 'a value',
+      expected:
+        source.flag === null ? "a scenario: at least 'scenario: a-name' and 'protocol: raft'" : valueFor(source.flag),
     });
     return null;
   }
@@ -222,4 +223,11 @@ function isMergeKey(key: YamlNode | null): boolean {
 
 function sizeOf(children: readonly Tree[]): number {
   return children.reduce((sum, child) => sum + child.size, 1);
+}
+
+/** A command that a report prints has `${NAME}` for a secret, which a shell expands to nothing unless it is set. */
+function valueFor(flag: string): string {
+  const variable = /\.env\.(\w+)=/.exec(flag)?.[1];
+  if (variable === undefined) return 'a value';
+  return `a value. If the command has \${${variable}}, set that environment variable first`;
 }
