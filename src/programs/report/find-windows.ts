@@ -6,12 +6,12 @@ import { lossesIn, pathInWords, undoneIn } from '../../report/processes/file-rec
 import {
   type FileOperation,
   type FileWindow,
-  fileOperationOf,
+  fileOperationIn,
   operationInWords,
   type Suspect,
 } from '../../report/processes/file-windows.js';
 import type { FaultEpisode, RunViolation, TraceRow } from '../../runner/result.js';
-import type { FilePart } from '../../sim/disk/file-record.js';
+import { FILES, type FilePart } from '../../sim/disk/file-record.js';
 import type { UndoneChange } from '../../sim/disk/file-store.js';
 
 /** Each window costs one more run of the seed. */
@@ -57,7 +57,7 @@ function* allWindows(trace: readonly TraceRow[]): Generator<{ readonly fault: Tr
     if (kind === 'fault' && row.phase === 'start') faults.push(row);
     if (node === null) continue;
     if (kind === 'restart') latest.delete(node);
-    const record = fileOperationOf(row.name, row.entry);
+    const record = fileOperationIn(row);
     if (record !== null) latest.set(node, { index: Number(row.index), timeUs, text: operationInWords(record) });
     const synced = syncs.follow(row, node);
     const operation = latest.get(node);
@@ -74,9 +74,20 @@ function* allWindows(trace: readonly TraceRow[]): Generator<{ readonly fault: Tr
       const lost = lossesIn(row);
       const event = row.killed === true ? 'killed' : 'lost-power';
       const suspects = suspectsIn(row, trace).slice(-MOST_SUSPECTS);
-      if (fault !== undefined) yield { fault, window: { node, timeUs, event, operation, lost, suspects } };
+      const window = { node, timeUs, event, operation, lost, suspects, ...interruptionBy(row, trace) } as const;
+      if (fault !== undefined) yield { fault, window };
     }
   }
+}
+
+/** The row of an interrupted sync has the time at which its handler began, but the program waited there until the crash. */
+function interruptionBy({ node, timeUs, interruptedSync }: TraceRow, trace: readonly TraceRow[]): Partial<FileWindow> {
+  if (typeof interruptedSync !== 'number') return {};
+  const row = trace.find((each) => each.node === node && each.name === FILES && each.index === interruptedSync);
+  const sync = row && fileOperationIn(row);
+  if (!sync) return {};
+  const text = `syncing ${pathInWords(sync.path)}`;
+  return { operation: { index: interruptedSync, timeUs, text }, isInterrupted: true };
 }
 
 /** Recognises the end of a sync that is still its node's latest operation. */
@@ -90,7 +101,7 @@ class SyncWatch {
     if (row.kind === 'crash') this.pending.delete(node);
     if (row.kind !== 'durable') return null;
     const last = pending.splice(0, Number(row.writes)).at(-1);
-    const record = fileOperationOf(last?.name, last?.entry);
+    const record = last && fileOperationIn(last);
     return record?.op === 'sync' && pending.length === 0 ? record.path : null;
   }
 }
@@ -114,22 +125,21 @@ export function suspectsIn(crash: TraceRow, trace: readonly TraceRow[]): readonl
 function operationBehind(change: UndoneChange, crash: TraceRow, trace: readonly TraceRow[]): Suspect | undefined {
   const { op, inode, at = 0, length = 0 } = change;
   for (let position = trace.indexOf(crash); position >= 0; position -= 1) {
-    const { node, name, entry, index } = trace[position]!;
-    const record = node === crash.node ? fileOperationOf(name, entry) : null;
+    const row = trace[position]!;
+    const record = row.node === crash.node ? fileOperationIn(row) : null;
     if (record === null || record.inode !== inode) continue;
     if ((record.op === 'mkdir' || record.op === 'link' ? 'create' : record.op) !== op) continue;
     if (record.op === 'write' && record.at + record.data.length !== at + length) continue;
     const tear = record.op === 'write' && record.at < at ? `, which was cut off at offset ${at}` : '';
-    return { ...partOf(change), index: Number(index), text: operationInWords(record) + tear };
+    return { ...partOf(change), index: Number(row.index), text: operationInWords(record) + tear };
   }
   return undefined;
 }
 
 /** Whether a failed call was the last file operation of a program that then exited. */
 export function exitsAtError(trace: readonly TraceRow[], node: string): boolean {
-  const operationOf = ({ name, entry }: TraceRow) => fileOperationOf(name, entry);
-  const rows = trace.filter((row) => row.node === node && (row.kind === 'crash' || operationOf(row) !== null));
-  return rows.some((row, at) => operationOf(row)?.op === 'fail' && rows[at + 1]?.exited === true);
+  const rows = trace.filter((row) => row.node === node && (row.kind === 'crash' || fileOperationIn(row) !== null));
+  return rows.some((row, at) => fileOperationIn(row)?.op === 'fail' && rows[at + 1]?.exited === true);
 }
 
 function isAbrupt({ verb }: TraceRow): boolean {

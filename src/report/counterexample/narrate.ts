@@ -1,7 +1,7 @@
 import type { Intercepted, TraceRow } from '../../runner/result.js';
 import { plural } from '../../text/quantities.js';
 import { endingOf, hitInWords, interceptedInWords } from '../faults-in-words.js';
-import { fileRecordInWords, pathInWords } from '../processes/file-records.js';
+import { fileRecordInWords, isUnreached, pathInWords } from '../processes/file-records.js';
 import { reportedStepInWords } from '../processes/reported-steps.js';
 import type { Glyph } from '../symbols.js';
 import { printable } from '../terminal/text.js';
@@ -105,6 +105,8 @@ const narrators: Readonly<Record<string, Narrator>> = {
         value === undefined ? `deletes ${word(variable)}` : `sets ${word(variable)} = ${word(value)}`,
       );
     const fileChange = fileRecordInWords(row.name, row.entry);
+    if (fileChange !== null && isUnreached(row))
+      return say('·', 'dim', `is stopped before it ${printable(fileChange)}`);
     if (fileChange !== null) return say('+', 'dim', printable(fileChange));
     const members = membersOf(row.entry);
     const change = members === null ? '' : `, which changes the members to ${members.map(word).join(' ')}`;

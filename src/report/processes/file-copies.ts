@@ -4,7 +4,7 @@ import type { FileRecord } from '../../sim/disk/file-record.js';
 import type { UndoneChange } from '../../sim/disk/file-store.js';
 import { holds, type Sought } from '../diagnosis/holds.js';
 import { fileRecordInWords, pathInWords, undoneIn, undoneInWords } from './file-records.js';
-import { type FileOperation, fileOperationOf, operationInWords } from './file-windows.js';
+import { type FileOperation, fileOperationIn, operationInWords } from './file-windows.js';
 
 type Write = Extract<FileRecord, { readonly op: 'write' }>;
 
@@ -57,7 +57,7 @@ export class FileCopies {
     if (row.kind === 'durable')
       for (const copy of this.unsynced.splice(0, Number(row.writes)).flat()) copy.isSynced = true;
     if (!DISK_WRITES.has(row.kind)) return [];
-    const record = fileOperationOf(row.name, row.entry);
+    const record = fileOperationIn(row);
     this.unsynced.push(record?.op === 'sync' ? this.copies.filter((copy) => syncs(record, copy)) : []);
     if (record === null) return [];
     const unlinked = this.followNames(record);

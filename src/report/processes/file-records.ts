@@ -8,6 +8,11 @@ export function fileRecordOf(log: unknown, entry: unknown): FileRecord | null {
   return log === 'files' && typeof entry === 'object' && entry !== null && 'op' in entry ? (entry as FileRecord) : null;
 }
 
+/** Whether a program had only run ahead to this file operation, and was stopped in an earlier synchronous sync. */
+export function isUnreached(row: TraceRow): boolean {
+  return row.kind === 'append' && row.unreached === true;
+}
+
 /** Paths are stored with one character per byte. */
 export function pathInWords(path: string): string {
   return new TextDecoder().decode(Uint8Array.from(path, (byte) => byte.charCodeAt(0))) || '/';

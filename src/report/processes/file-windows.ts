@@ -1,11 +1,12 @@
 // A window is the place among a program's file operations at which a fault stopped the program or made a call fail.
 
+import type { TraceRow } from '../../runner/result.js';
 import type { FilePart, FileRecord } from '../../sim/disk/file-record.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { Wait } from '../../sim/process/programs.js';
 import { instant, span } from '../../text/quantities.js';
 import { plural, printable, wrap } from '../terminal/text.js';
-import { fileRecordOf, pathInWords } from './file-records.js';
+import { fileRecordOf, isUnreached, pathInWords } from './file-records.js';
 
 const MOST_FRAMES = 6;
 const MOST_LOSSES = 4;
@@ -24,6 +25,8 @@ export interface FileWindow {
   readonly event: 'killed' | 'lost-power' | 'ENOSPC' | 'EIO' | 'short-write';
   /** The call that failed, or the last operation before the process ended. `index` identifies it within its node. */
   readonly operation: { readonly index: number; readonly timeUs: Microseconds; readonly text: string };
+  /** Set if the operation is a synchronous sync that had not ended. */
+  readonly isInterrupted?: true;
   /** The changes that a power failure has undone. */
   readonly lost: readonly string[];
   /** @internal The latest losses. `inspectWindows` tests them, and removes this field. */
@@ -43,6 +46,11 @@ export function isFailedCall({ event }: FileWindow): boolean {
 export function fileOperationOf(log: unknown, entry: unknown): FileOperation | null {
   const record = fileRecordOf(log, entry);
   return record === null || record.op === 'start' || typeof record.path !== 'string' ? null : record;
+}
+
+/** Returns the file operation of a trace row, if it really happened. */
+export function fileOperationIn(row: TraceRow): FileOperation | null {
+  return isUnreached(row) ? null : fileOperationOf(row.name, row.entry);
 }
 
 /** Returns a phrase that can follow `before` or `after`, such as `removing /home/log`. */
@@ -78,10 +86,11 @@ export function windowInWords(window: FileWindow): string {
   }
   const ending = event === 'killed' ? 'was killed' : 'lost power';
   const delay = timeUs === operation.timeUs ? '' : ` ${span(timeUs - operation.timeUs)}`;
+  const relation = window.isInterrupted ? 'while' : 'after';
   const before = next === undefined ? '' : `, before ${next}`;
   const more = lost.length > MOST_LOSSES ? ` and ${lost.length - MOST_LOSSES} more` : '';
   const losses = lost.length === 0 ? '' : ` It lost ${lost.slice(0, MOST_LOSSES).join(', ')}${more}.`;
-  return `${start} ${ending}${delay} after ${operation.text}${before}.${losses}`;
+  return `${start} ${ending}${delay} ${relation} ${operation.text}${before}.${losses}`;
 }
 
 export function windowLines(windows: readonly FileWindow[] | undefined, columns: number): readonly string[] {

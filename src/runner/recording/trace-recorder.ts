@@ -2,6 +2,7 @@ import type { Episode } from '../../faults/episode.js';
 import type { FaultWatcher } from '../../faults/injector.js';
 import { faultNamed, processOf } from '../../faults/traits.js';
 import type { WireDecoder } from '../../plugin/wire-decoder.js';
+import { FILES } from '../../sim/disk/file-record.js';
 import type { DropReason, FaultEffect, LateResponse, Listener } from '../../sim/listening/listener.js';
 import type { Observation } from '../../sim/listening/observation.js';
 import type { Message, Microseconds, NodeId } from '../../sim/message.js';
@@ -165,6 +166,18 @@ export class TraceRecorder implements Listener, FaultWatcher {
   onObservation(node: NodeId, observation: Observation): void {
     const row = new Reported(this.world.now(), this.world.nameOf(node), observation);
     this.keepRow(mayChange(observation) ? this.toRow(row) : row);
+    if (observation.kind === 'crash' && observation.interruptedSync !== undefined)
+      this.markUnreached(row.node, observation.interruptedSync);
+  }
+
+  /** Marks the file operations that follow an interrupted sync. Their rows remain, because `durable` rows count them. */
+  private markUnreached(node: string, interruptedSync: number): void {
+    for (let position = this.kept.length - 1; position >= 0; position -= 1) {
+      const row = this.kept[position]!;
+      if (row.node !== node || row.kind !== 'append' || row['name'] !== FILES) continue;
+      if (Number(row['index']) <= interruptedSync) return;
+      row['unreached'] = true;
+    }
   }
 
   private toRow({ timeUs, kind, node, observation }: Reported): Row {

@@ -85,6 +85,11 @@ export interface Observations {
     readonly stopped?: true;
     /** The changes to files that the crash undid. `lostWrites` includes them. */
     readonly undone?: readonly UndoneChange[];
+    /**
+     * The index of the synchronous sync in which an async program was still waiting. The file operations with a higher
+     * index, to which the program had run ahead, never happened. They are not losses, so `undone` omits them.
+     */
+    readonly interruptedSync?: number;
   };
   /**
    * A disk record failed its checksum, or a fault damaged a program's file. After a failed checksum, the node stays down

@@ -3,6 +3,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { fileWindowsIn } from '../../../src/programs/report/find-windows.js';
+import { describeTrace } from '../../../src/report/counterexample/counterexample.js';
+import { windowInWords } from '../../../src/report/processes/file-windows.js';
 import { scenarioOf, simulate } from './simulate.js';
 
 const REASON = 'server1 sent a message between two syncs';
@@ -237,6 +240,47 @@ describe.each([
 
   it('passes a correct loop', async () => {
     expect(await verdictsOf({})).toEqual(new Set(['pass']));
+  });
+});
+
+describe.each([
+  ['a kill', { kill: 'job' }, 'was killed'],
+  ['a crash that loses all changes', { crash: 'job', unsynced: 'lost' }, 'lost power'],
+  ['a crash that keeps all changes', { crash: 'job', unsynced: 'kept' }, 'lost power'],
+])('the report of %s', (_, fault, ending) => {
+  async function reportOf(timing: object) {
+    const scenario = await scenarioOf(directory, {
+      ...scenarioWith([]),
+      protocol: { main: { job: './loop.mjs' } },
+      disk: { sync: '10ms' },
+      faults: [{ ...timing, ...fault, for: '50ms' }],
+      run: { for: '1s', settle: 0, tests: [] },
+    });
+    const trace = simulate(scenario).trace;
+    const atUs = trace.find(({ kind }) => kind === 'crash')!.timeUs;
+    const rows = describeTrace(
+      trace.slice(
+        0,
+        trace.findIndex(({ kind }) => kind === 'crash'),
+      ),
+      null,
+    );
+    return {
+      renames: rows.filter(({ text }) => text.startsWith('renames')).length,
+      window: windowInWords(fileWindowsIn(trace, { atUs, nodes: [] })[0]!),
+    };
+  }
+
+  it('shows only the operations before the sync that it interrupts', async () => {
+    const { renames, window } = await reportOf({ at: '75ms' });
+    expect(renames).toBe(2);
+    expect(window).toContain(`${ending} while syncing /app/state.tmp.`);
+  });
+
+  it('shows the operation that is its trigger', async () => {
+    const { renames, window } = await reportOf({ when: { rename: '/app/state.tmp', nth: 3 } });
+    expect(renames).toBe(3);
+    expect(window).toContain(`${ending} after renaming`);
   });
 });
 

@@ -2,7 +2,7 @@ import { entryOf } from '../../../collections/maps.js';
 import { storageOf } from '../../../jobs/programs/windows.js';
 import type { ByteRange } from '../../../programs/os/fs/file-crash.js';
 import type { RegularFile } from '../../../programs/os/fs/inodes.js';
-import type { Storage } from '../../../programs/os/fs/storage.js';
+import type { Storage, Sync } from '../../../programs/os/fs/storage.js';
 import { READY } from '../../../programs/servers/options.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { FILES, type FileRecord } from '../../../sim/disk/file-record.js';
@@ -14,6 +14,12 @@ import { isRead } from '../../../workloads/workload.js';
 /** A change to a file, or a sync, that a trigger can match. */
 export interface FileOperation {
   readonly timeUs: Microseconds;
+  /** The index of the operation's trace row. */
+  readonly sequence: number;
+  /** Set if a later fault stopped the program in an earlier sync. A trigger still counts the operation. */
+  isUnreached?: true;
+  /** From when a timed fault finds the operation done. It is later than `timeUs` after a synchronous sync. */
+  reachedUs: Microseconds;
   /** A write has no data here. */
   readonly record: Exclude<FileRecord, { readonly op: 'start' }>;
   readonly written: ByteRange | null;
@@ -53,6 +59,8 @@ export class Activity {
   /** When the last successful read of each key began. */
   private readonly lastReadUs = new Map<unknown, Microseconds>();
   private readonly restartedUs = new Map<NodeId, Microseconds>();
+  /** The operations to which each node has run ahead, with the sync that precedes them. */
+  private readonly ahead = new Map<NodeId, Map<FileOperation, Sync>>();
   private readonly counters = new Map<NodeId, { readonly allocations: number; readonly flushes: number }>();
 
   listener(simulation: Simulation, { run, clients }: Scenario): Listener {
@@ -60,16 +68,27 @@ export class Activity {
     const inFlight = new Map<number, Invocation>();
     const ready = new Set<NodeId>();
     return {
-      onAppend: (node, name, _index, record) => {
+      onAppend: (node, name, sequence, record) => {
         const isOver = !simulation.isStartingUp && simulation.now() >= run.forUs;
         if (name === FILES && simulation.hasFileSystem(node) && !isOver)
-          this.add(simulation, node, record as FileRecord);
+          this.add(simulation, node, sequence, record as FileRecord);
+      },
+      onDurable: (node) => {
+        const ahead = this.ahead.get(node);
+        for (const [operation, sync] of ahead ?? []) {
+          if (!sync.isDone) return;
+          operation.reachedUs = simulation.now();
+          ahead!.delete(operation);
+        }
       },
       onRestart: (node) => {
         if (!simulation.isStartingUp) this.restartedUs.set(node, simulation.now());
       },
-      onCrash: (_, { exited = false }) => {
+      onCrash: (node, { exited = false, interruptedSync = Number.POSITIVE_INFINITY }) => {
         this.hasExited ||= exited;
+        this.ahead.delete(node);
+        for (const operation of this.operations.get(simulation.nameOf(node)) ?? [])
+          if (operation.sequence > interruptedSync) operation.isUnreached = true;
       },
       onMark: (node, { name }) => {
         if (name !== READY || ready.has(node)) return;
@@ -120,7 +139,7 @@ export class Activity {
     return this.updates.every(({ key }) => (this.lastReadUs.get(key) ?? -1) >= timeUs);
   }
 
-  private add(simulation: Simulation, node: NodeId, record: FileRecord): void {
+  private add(simulation: Simulation, node: NodeId, sequence: number, record: FileRecord): void {
     if (record.op === 'start' || !simulation.isRunning(node)) return;
     const storage = storageOf(simulation, node)!;
     const error = this.errorOf(node, record, storage);
@@ -133,15 +152,20 @@ export class Activity {
     const isWrite = record.op === 'write';
     const operations = entryOf(this.operations, simulation.nameOf(node), () => []);
     this.onOperation(node, operations.length);
-    operations.push({
+    const operation: FileOperation = {
       timeUs: simulation.now(),
+      sequence,
+      reachedUs: simulation.now(),
       record: isWrite ? { ...record, data: '' } : record,
       written: isWrite ? { at: record.at, length: record.data.length } : null,
       isStore: storage.isStoring,
       error,
       unsynced: storage.unsyncedChanges,
       restartedUs: this.restartedUs.get(node) ?? null,
-    });
+    };
+    operations.push(operation);
+    const sync = storage.syncBehind;
+    if (sync !== null) entryOf(this.ahead, node, () => new Map()).set(operation, sync);
   }
 
   private errorOf(

@@ -31,9 +31,9 @@ export class ExitWatch {
     };
     const onCrash: Listener['onCrash'] = (node, { exited }) => {
       if (outputsAtError === null || !isTarget(node)) return;
-      const { timeUs, record } = activity.operations.get(point.node)!.at(-1)!;
+      const { reachedUs, record } = activity.operations.get(point.node)!.at(-1)!;
       // The restart must not interrupt a program that tidies its files before it exits.
-      const isIdleByThen = timeUs <= point.answeredUs && record.op !== 'sync';
+      const isIdleByThen = reachedUs <= point.answeredUs && record.op !== 'sync';
       if (exited && isIdleByThen && keys.outputsOf(node) === outputsAtError) this.key = keys.keyOf(node, this.remains);
       outputsAtError = null;
     };

@@ -12,7 +12,8 @@ type Call = FileOperation['record']['op'];
 export const DISCARDING: readonly Call[] = ['rename', 'remove', 'truncate'];
 
 /** A file operation, with what a scenario needs to inject a fault there. */
-export interface CrashPoint extends Pick<FileOperation, 'timeUs' | 'isStore' | 'error' | 'unsynced' | 'restartedUs'> {
+export interface CrashPoint
+  extends Pick<FileOperation, 'timeUs' | 'isStore' | 'error' | 'unsynced' | 'restartedUs' | 'isUnreached'> {
   readonly node: string;
   /** The position among the node's operations. */
   readonly index: number;
@@ -61,7 +62,7 @@ export function pointsOf(node: string, activity: Activity, names: FileNames): re
       isServing: (activity.updates[answered - 1]?.invokedUs ?? 0) > (operation.restartedUs ?? 0),
       after,
       before,
-      answeredUs: activity.updates[answered]?.answeredUs ?? next?.timeUs ?? timeUs,
+      answeredUs: activity.updates[answered]?.answeredUs ?? (next ?? operation).reachedUs,
     };
   });
 }

@@ -81,7 +81,7 @@ export class Reduction {
     const index = mainFaultOf(this.faults);
     const episode = given.result.faults.find(({ entry }) => entry === `faults[${index}]`);
     if (episode?.verb !== kill.verb) return;
-    const earlier = this.pointsOn(node).filter(({ timeUs }) => timeUs <= episode.startUs);
+    const earlier = this.pointsOn(node).filter(({ timeUs, isUnreached }) => timeUs <= episode.startUs && !isUnreached);
     for (let step = 1; step <= MOST_STEPS; step += 1) {
       const previous = earlier.at(-step - 1);
       if (previous === undefined || !this.continues(previous, earlier.at(-step)!)) return;

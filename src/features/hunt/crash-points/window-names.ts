@@ -5,7 +5,7 @@ import { disk } from '../../../faults/verbs/disk.js';
 import { neededToPass } from '../../../jobs/programs/windows.js';
 import { faultsOf } from '../../../jobs/shrink/passes.js';
 import { suspectsIn } from '../../../programs/report/find-windows.js';
-import { type FileOperation, fileOperationOf } from '../../../report/processes/file-windows.js';
+import { type FileOperation, fileOperationIn } from '../../../report/processes/file-windows.js';
 import type { FaultEpisode, TraceRow } from '../../../runner/result.js';
 import type { Interruptible } from '../../../runner/turns.js';
 import type { Document } from '../../../scenario/index.js';
@@ -109,8 +109,9 @@ function* isUsual({ record }: Operation, { frames }: Wait, experiments: Experime
 }
 
 function operationsIn(trace: readonly TraceRow[]): readonly Operation[] {
-  return trace.flatMap(({ node, name, entry, index, timeUs }) => {
-    const record = fileOperationOf(name, entry);
+  return trace.flatMap((row) => {
+    const { node, index, timeUs } = row;
+    const record = fileOperationIn(row);
     return record === null ? [] : { node: node!, index: Number(index), timeUs, record };
   });
 }

@@ -38,6 +38,10 @@ export class ChangeLog {
   lastRecord = 0;
   /** The first change that a process made after a fault had ended it. */
   firstUnreal: number | null = null;
+  /** The sync that `interrupt` has returned to, until the end of the process has been reported. */
+  interruptedSync: number | undefined;
+  /** The latest recorded operation that `interrupt` has not undone. */
+  private lastReached = 0;
   private readonly device: DiskDevice;
   private readonly owner: Owner;
   private nextWritebackUs = 0;
@@ -82,6 +86,7 @@ export class ChangeLog {
     journal.strict?.(record);
     journal.record(this.owner, sync, sync !== null);
     this.lastRecord = journal.written;
+    this.lastReached = this.sequence;
     journal.watcher?.appended(FILES, this.sequence, record, sync !== null);
   }
 
@@ -92,13 +97,21 @@ export class ChangeLog {
     else this.unsynced.sync(inode, sequence, dataOnly);
   }
 
+  /** Undoes what the program did after a blocking sync, because its process ended before that sync did. */
+  interrupt({ sequence }: StartedSync): void {
+    this.unsynced.revert(sequence);
+    if (sequence >= this.lastReached) return;
+    this.interruptedSync = sequence;
+    this.lastReached = sequence;
+  }
+
   /** Saves all that a power failure changes. */
   checkpoint(): Restore {
-    const { seed, nextWritebackUs } = this;
+    const { seed, nextWritebackUs, interruptedSync, lastReached } = this;
     const restore = this.unsynced.checkpoint();
     return () => {
       restore();
-      Object.assign(this, { seed, nextWritebackUs });
+      Object.assign(this, { seed, nextWritebackUs, interruptedSync, lastReached });
     };
   }
 

@@ -3,7 +3,7 @@
 import { DISK_WRITES } from '../../../models/durable-writes.js';
 import type { TraceRow } from '../../../runner/result.js';
 import { changeOf } from '../../counterexample/disk-changes.js';
-import { fileRecordOf } from '../../processes/file-records.js';
+import { fileRecordOf, isUnreached } from '../../processes/file-records.js';
 import { isControlSegment } from '../../processes/segments.js';
 import { holds, holdsInMessage, type Sought } from '../holds.js';
 import type { Step } from '../step.js';
@@ -54,7 +54,7 @@ export class Encodings {
 }
 
 function writtenIn(row: TraceRow): { readonly variable: string; readonly value: unknown } | null {
-  if (!DISK_WRITES.has(row.kind)) return null;
+  if (!DISK_WRITES.has(row.kind) || isUnreached(row)) return null;
   const record = fileRecordOf(row.name, row.entry);
   if (record === null) return changeOf(row);
   return record.op === 'write' ? { variable: record.path, value: record.data } : null;
