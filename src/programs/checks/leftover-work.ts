@@ -17,9 +17,11 @@ import { instant } from '../../text/quantities.js';
 const QUIET_US = 10_000_000;
 /** `fetch` gives up after five minutes, and only then shows whether anything was waiting for its response. */
 const USUAL_TIMEOUT_US = 301_000_000;
-/** The run goes on for a later timeout only while that is cheap, because intervals can fill the time with events. */
+/** A test that polls usually gives up within this time. */
+const USUAL_POLLING_US = 60_000_000;
 const LONGEST_TIMEOUT_US = 3_600_000_000;
-const MOST_EVENTS_FOR_LATE_TIMEOUT = 10_000;
+/** The run goes on beyond the usual times only while that is cheap, because intervals can fill the time with events. */
+const MOST_EVENTS_FOR_LATE_TIMERS = 10_000;
 
 /** Gives the timers and requests that the tests of one run have left behind the extra time. */
 export class LeftoverWork implements Listener {
@@ -64,43 +66,50 @@ export class LeftoverWork implements Listener {
     const hasFaults = episodes.length > 0;
     const responsesOf = (node: NodeId) =>
       (progressOf(node)?.awaitedResponses ?? []).filter(({ hasCallbackRun }) => !hasFaults || !hasCallbackRun);
-    // Like a later timeout, a later request may be a poll that is still in flight.
-    const responses = tests.flatMap((node) => responsesOf(node).map((response) => ({ node, ...response })));
-    const limitFor = (longestUs: Microseconds) => {
+    const currentResponses = () => tests.flatMap((node) => responsesOf(node).map((each) => ({ node, ...each })));
+    const limitFor = (longestUs: Microseconds, pollingUs: Microseconds) => {
       const delaysUs = timeouts.map(({ deadline }) => deadline - simulation.now()).filter((each) => each <= longestUs);
-      // The callback of the last timeout may start a check.
+      // An interval or a chain of timeouts may be a poll that gives up.
+      if (tests.length > 0) delaysUs.push(pollingUs);
+      // The callback of the last timer may start a check.
       return delaysUs.reduce((most, each) => Math.max(most, each + limits.recoveryPeriodUs), limits.giveUpUs);
     };
-    const usualEndUs = simulation.now() + limitFor(USUAL_TIMEOUT_US);
-    const mostEvents = simulation.events + MOST_EVENTS_FOR_LATE_TIMEOUT;
+    const usualEndUs = simulation.now() + limitFor(USUAL_TIMEOUT_US, USUAL_POLLING_US);
+    const mostEvents = simulation.events + MOST_EVENTS_FOR_LATE_TIMERS;
     const isTooCostly = () => simulation.now() > usualEndUs && simulation.events > mostEvents;
-    const timeoutsLimitUs = limitFor(LONGEST_TIMEOUT_US);
-    const timeoutsEndUs = simulation.now() + timeoutsLimitUs;
-    const missingResponses = () =>
-      tests.flatMap((test) => {
-        const subjects = new Set(responsesOf(test).map(({ subject }) => subject));
-        return responses.filter(({ subject }) => subjects.has(subject));
-      });
-    // A server may hold a long poll, so a response gets as long as `fetch` would give it. Its callback may start a check.
-    const responsesLimitUs = responses.length === 0 ? 0 : USUAL_TIMEOUT_US + limits.recoveryPeriodUs;
-    const responsesDueUs = simulation.now() + USUAL_TIMEOUT_US;
+    const timersLimitUs = limitFor(LONGEST_TIMEOUT_US, USUAL_TIMEOUT_US);
+    const timersEndUs = simulation.now() + timersLimitUs;
+    // A timer may send a request, so the responses come second. A still later request may be a poll that is in flight.
+    let responses: ReturnType<typeof currentResponses> | null = null;
+    let responsesDueUs = 0;
     let responsesEndUs = 0;
+    const missingResponses = () => {
+      const subjects = new Set(currentResponses().map(({ subject }) => subject));
+      return (responses ?? []).filter(({ subject }) => subjects.has(subject));
+    };
     const hasWaitedEnough = () => {
       const nowUs = simulation.now();
+      if (responses === null) {
+        if (nowUs < timersEndUs && !isTooCostly()) return false;
+        responses = currentResponses();
+        // A server may hold a long poll, so a response gets as long as `fetch` would give it.
+        responsesDueUs = nowUs + USUAL_TIMEOUT_US;
+      }
+      // The callback of the last response may start a check.
       if (nowUs <= responsesDueUs && missingResponses().length > 0) responsesEndUs = nowUs + limits.recoveryPeriodUs;
-      return nowUs >= responsesEndUs && (nowUs >= timeoutsEndUs || isTooCostly());
+      return nowUs >= responsesEndUs;
     };
     return {
-      limitUs: Math.max(timeoutsLimitUs, responsesLimitUs),
+      limitUs: timersLimitUs + USUAL_TIMEOUT_US + limits.recoveryPeriodUs,
       isReached: () => !nodes.some(isBusy) || hasWaitedEnough(),
       facts: (_, atUs) => {
         const unfired = timeouts.find(
           ({ node, id, deadline }) => deadline >= atUs && progressOf(node)?.timeouts?.includes(id),
         );
         const missing = missingResponses();
-        const describeMissing = ({ node, name, callback }: (typeof missing)[number]) => {
+        const describeMissing = ({ node, name, isEnd, callback }: (typeof missing)[number]) => {
           const test = simulation.nameOf(node);
-          const fact = doubt(scenario, describeRequest(test, name));
+          const fact = doubt(scenario, isEnd ? describeStream(test, name) : describeRequest(test, name));
           return hasFaults ? idleFact('callback', `${TESTS}.${hashText(test + callback)}`, fact.message) : fact;
         };
         if (unfired !== undefined)
@@ -129,6 +138,13 @@ function describeRequest(name: string, request: string): string {
   return (
     `${name} had finished, but got no response to ${request} in the extra time, so its callback never ran. ` +
     'Await or abort the request, or call unref() on its socket'
+  );
+}
+
+function describeStream(name: string, stream: string): string {
+  return (
+    `${name} had finished, but ${stream} did not end in the extra time, so its callback never ran. ` +
+    'Await its end, destroy it, or call unref() on the socket'
   );
 }
 

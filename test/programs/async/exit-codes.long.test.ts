@@ -84,6 +84,30 @@ const UNAWAITED = {
     await new Promise((resolve) => setTimeout(resolve, 100));
     ask(${PATH});`,
 };
+/** The server never ends these streams if it forgets. */
+const UNENDED_PATH = "(process.env.FORGETS ? 'unended' : '')";
+const CLOSING = `${SOCKET} socket.resume().write('GET /' + ${UNENDED_PATH} + ' HTTP/1.0\\r\\n\\r\\n');`;
+const UNENDED = {
+  'the end of a response': `await keepsWrite(); http.get(url + ${UNENDED_PATH}, (response) => response.resume().on('end', () => {}));`,
+  'the text of a later response': `await keepsWrite(); setTimeout(() => http.get(url + ${UNENDED_PATH}, text), 5000);`,
+  'the end of a socket': `${CLOSING} socket.once('end', () => {});`,
+  'an assertion when a socket closes': `${CLOSING} socket.on('close', () => assert(true));`,
+};
+const OPEN = {
+  'a response that the server keeps feeding': "await keepsWrite(); http.get(url + 'feed', text);",
+  'a response whose end has no listener':
+    "await keepsWrite(); http.get(url + 'unended', (response) => response.resume());",
+  'a socket that it reads in a loop': `${SOCKET} ask('unended'); setTimeout(async () => { for await (const _ of socket); });`,
+  'a socket that logs when it closes': `${SOCKET} ask('unended'); socket.resume().on('close', () => console.log('closed'));`,
+};
+/** Each gives up after 50 attempts. */
+const ATTEMPT = 'let attempts = 0; const isDone = async () => (await keepsWrite()) || assert(++attempts < 50);';
+const BOUNDED = {
+  'a chain of attempts': `await keepsWrite(); ${ATTEMPT}
+    const poll = () => isDone().then((done) => done || setTimeout(poll, 4000)); setTimeout(poll, 4000);`,
+  'an interval among many events': `await keepsWrite(); ${ATTEMPT} const busy = setInterval(() => {}, 2);
+    const poll = setInterval(() => isDone().then((done) => done && [poll, busy].forEach(clearInterval)), 1000);`,
+};
 /** The server crashes while it holds the first request, so only a second request can run the callback. */
 const GIVES_UP = `const get = (id) => http.get(url + 'held?' + id, { agent: false }, (response) => response.resume()).on('error', () => {});
   await keepsWrite();
@@ -113,7 +137,18 @@ const DAY = 'await keepsWrite(); setTimeout(() => {}, 86_400_000);';
 const SINGLE = { idle: IDLE, late: LATE_CHECK, poll: POLL, day: DAY, worker: WORKER, 'gives up': GIVES_UP };
 
 const directory = registerWith(
-  oneOf({ ...SINGLE, ...UNAWAITED, ...UNREFERENCED, ...FINAL, ...LATE, ...EXITING, ...LEFTOVERS }),
+  oneOf({
+    ...SINGLE,
+    ...UNAWAITED,
+    ...UNENDED,
+    ...OPEN,
+    ...BOUNDED,
+    ...UNREFERENCED,
+    ...FINAL,
+    ...LATE,
+    ...EXITING,
+    ...LEFTOVERS,
+  }),
 );
 const ofCallbacks = registerWith(oneOf(CALLBACKS).replaceAll('keepsWrite()', 'startCheck()') + START_CHECK);
 const sweep = (name: string, settings?: Settings) => sweepCase(directory, name, settings);
@@ -173,6 +208,21 @@ it.each(Object.keys(UNAWAITED))('a finished test is inconclusive if its response
   expect(await sweep(name)).toMatchObject({ verdict: 'pass' });
 });
 
+it.each(Object.keys(UNENDED))('a finished test is inconclusive if it waits in vain for %s', async (name) => {
+  const remarks = expect.stringContaining('did not end in the extra time');
+  expect(await sweep(name, { forgets: true })).toMatchObject({ verdict: 'inconclusive', remarks });
+  expect(await sweep(name)).toEqual(PLAIN_PASS);
+});
+
+it.each(Object.keys(OPEN))('a finished test passes if it leaves %s', async (name) => {
+  expect(await sweep(name)).toMatchObject({ verdict: 'pass' });
+});
+
+it.each(Object.keys(BOUNDED))('a finished test that polls with %s fails when it gives up', async (name) => {
+  expect(await sweep(name, { forgets: true })).toMatchObject({ verdict: 'fail' });
+  expect(await sweep(name)).toEqual(PLAIN_PASS);
+});
+
 describe('a response that a fault may have lost', () => {
   const UNANSWERED = {
     verdict: 'inconclusive',
@@ -180,11 +230,14 @@ describe('a response that a fault may have lost', () => {
   };
   const crash = { at: '500ms', crash: 'server', for: '10ms' };
 
-  it.each(['http', 'a new socket', 'a used socket'])('is inconclusive if no seed has it on %s', async (name) => {
-    const faults = [{ at: '0ms', pause: 'server', for: '10ms' }];
-    expect(await sweep(name, { forgets: true, faults })).toMatchObject(UNANSWERED);
-    expect(await sweep(name, { faults })).toMatchObject({ verdict: 'pass' });
-  });
+  it.each(['http', 'a new socket', 'a used socket', 'the end of a response'])(
+    'is inconclusive if no seed has it on %s',
+    async (name) => {
+      const faults = [{ at: '0ms', pause: 'server', for: '10ms' }];
+      expect(await sweep(name, { forgets: true, faults })).toMatchObject(UNANSWERED);
+      expect(await sweep(name, { faults })).toMatchObject({ verdict: 'pass' });
+    },
+  );
 
   it('passes if its callback has run for another request', async () => {
     expect(await sweep('gives up', { forgets: true, faults: [crash] })).toMatchObject(UNANSWERED);

@@ -15,6 +15,7 @@ const SERVER = `
   async function respond(request, response) {
     if (request.url === '/silent') return;
     if (request.url.startsWith('/held')) return setTimeout(() => response.end(), 30_000);
+    if (request.url === '/unended') return response.write(value);
     if (request.url === '/reset') return request.socket.destroy();
     if (request.url === '/feed') return setInterval(() => response.write(value), 300);
     const body = await text(request);

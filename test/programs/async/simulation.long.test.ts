@@ -26,6 +26,7 @@ const UNREFERENCED = {
   'a request': "http.get(url + 'silent', () => assert.fail()).on('socket', (socket) => socket.unref());",
 };
 const PENDING = {
+  'whose response never ends': "http.get(url + 'unended', (response) => response.resume().on('end', assert.fail));",
   'in a promise': 'new Promise(() => {}).then(() => assert.fail());',
   'on a plain socket':
     "(await import('node:net')).connect(3000, 'server').on('data', assert.fail).write('GET /silent HTTP/1.1\\r\\nHost: a\\r\\n\\r\\n');",
@@ -113,6 +114,13 @@ describe('at the end of a simulation, a request', () => {
     expect(await outcomeOf(name)).toEqual({
       verdict: 'inconclusive',
       messages: [expect.stringContaining(`got no response to ${request}`)],
+    });
+  });
+
+  it('is inconclusive if a listener waits for the end of a response that never ends', async () => {
+    expect(await outcomeOf('whose response never ends')).toEqual({
+      verdict: 'inconclusive',
+      messages: [expect.stringContaining('the response to GET http://server:3000/unended did not end')],
     });
   });
 

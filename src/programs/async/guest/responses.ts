@@ -1,14 +1,21 @@
 // The responses that a process waits for with a listener. Such a listener may have an assertion.
-import type { ClientRequest } from 'node:http';
+import type { EventEmitter } from 'node:events';
+import type { ClientRequest, IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import type { AwaitedResponse } from '../../../sim/process/programs.js';
+import type { ProgramInfo } from '../port.js';
+import { callerOf } from './context.js';
+import { ownPlaceOf } from './failure.js';
 import type { PendingWork } from './pending-work.js';
 import type { ProcessState } from './state.js';
 import type { System } from './system.js';
+import { hasAssertion } from './timers.js';
 
 const RESPONSE_EVENTS = ['response', 'upgrade', 'connect'];
 const DATA_EVENTS = ['data', 'readable'];
+const END_EVENTS = ['end', 'close'];
 const ON_SOCKET = 'a request on a socket';
+const SOCKET = 'a socket';
 
 type AnySocket = Socket & { readonly server?: object | null };
 
@@ -17,23 +24,58 @@ interface Receipt {
   readonly bytesWritten: number;
 }
 
+/** The response of `http` that a socket is reading. */
+interface Body {
+  readonly response: IncomingMessage;
+  readonly name: string;
+  /** The listener that `http` itself has for the end. */
+  readonly release: unknown;
+}
+
 export class Responses {
   /** The callbacks that have had a response. */
   private readonly answered = new Set<string>();
   private readonly latestReceipts = new WeakMap<object, Receipt>();
+  private readonly bodies = new WeakMap<object, Body>();
+  /** The calls that have added listeners for the end of a socket. */
+  private readonly callers = new WeakMap<object, object>();
   private readonly state: ProcessState;
+  private readonly program: ProgramInfo;
   private readonly requests: System['pendingRequests'];
 
-  constructor(state: ProcessState, requests: System['pendingRequests']) {
+  constructor(state: ProcessState, program: ProgramInfo, requests: System['pendingRequests']) {
     this.state = state;
+    this.program = program;
     this.requests = requests;
   }
 
   /** Ends a request of `http`, whose listeners are about to get its response. */
-  noteResponse(request: object): void {
-    const listeners = listenersFor(request as ClientRequest, RESPONSE_EVENTS);
-    this.answered.add(callbackOf(this.requests.get(request) ?? '', listeners));
+  noteResponse(request: object, release: unknown): void {
+    const name = this.requests.get(request) ?? '';
+    this.answered.add(callbackOf(name, listenersFor(request as ClientRequest, RESPONSE_EVENTS)));
     this.requests.delete(request);
+    const { res: response } = request as { readonly res: IncomingMessage };
+    if (!(response as { readonly upgrade?: boolean }).upgrade)
+      this.bodies.set(response.socket, { response, name: `the response to ${name}`, release });
+  }
+
+  /** Records which code has called `method` to listen on a socket. */
+  noteListener(event: unknown, listener: unknown, method: (...args: never[]) => unknown): void {
+    if (END_EVENTS.includes(event as string) && typeof listener === 'function')
+      this.callers.set(listener, callerOf(method));
+  }
+
+  /** Ends a socket, whose listeners are about to run. */
+  noteEnd(receiver: object): void {
+    const socket = receiver as AnySocket;
+    if (socket.server === null) this.answered.add(callbackOf(SOCKET, listenersFor(socket, END_EVENTS)));
+  }
+
+  /** Ends the response that a socket has read, whose listeners are about to run. */
+  noteEndOfBody(socket: object): void {
+    const body = this.bodies.get(socket);
+    if (body !== undefined) this.answered.add(callbackOf(body.name, listenersOfBody(body)));
+    this.bodies.delete(socket);
   }
 
   noteData(receiver: object): void {
@@ -50,20 +92,36 @@ export class Responses {
     );
   }
 
-  /** Returns the client sockets that have a listener and sent last, or that have sent and have a `once` listener. */
+  /** Returns what the listeners of the client sockets, and of the responses that those are reading, wait for. */
   ofSockets(): readonly AwaitedResponse[] {
     const { handles, unreferenced } = this.state;
     const ofHttp = new Set<unknown>([...this.requests.keys()].map(({ socket }) => socket));
     return [...handles].flatMap((handle) => {
       const socket = handle as AnySocket;
       if (socket.server !== null || unreferenced.has(socket) || ofHttp.has(socket)) return [];
-      if (socket.bytesWritten === 0 || socket.readableEnded) return [];
-      const receipt = this.latestReceipts.get(socket);
-      const hasSentLast = socket.bytesWritten > (receipt?.bytesWritten ?? 0);
-      const listensOnce = DATA_EVENTS.some((event) => socket.rawListeners(event).some((each) => 'listener' in each));
-      if (!hasSentLast && !listensOnce) return [];
-      return this.awaited(receipt ?? socket, ON_SOCKET, listenersFor(socket, DATA_EVENTS));
+      if (socket.readableEnded) return [];
+      const subject = this.latestReceipts.get(socket) ?? socket;
+      const data = this.awaited(subject, ON_SOCKET, this.awaitsData(socket) ? listenersFor(socket, DATA_EVENTS) : []);
+      const end = this.awaitedEnd(subject, socket).map((each) => ({ ...each, isEnd: true }));
+      return [...data, ...end];
     });
+  }
+
+  /** Whether a socket has sent last, or has sent and has a `once` listener. */
+  private awaitsData(socket: Socket): boolean {
+    if (socket.bytesWritten === 0) return false;
+    const hasSentLast = socket.bytesWritten > (this.latestReceipts.get(socket)?.bytesWritten ?? 0);
+    const listensOnce = DATA_EVENTS.some((event) => socket.rawListeners(event).some((each) => 'listener' in each));
+    return hasSentLast || listensOnce;
+  }
+
+  private awaitedEnd(subject: object, socket: Socket): readonly AwaitedResponse[] {
+    const body = this.bodies.get(socket);
+    if (body !== undefined) return this.awaited(subject, body.name, listenersOfBody(body));
+    // A socket need not end. A library listens for the end of an idle one, and a program often logs that it has closed.
+    const isOwn = (listener: object) => ownPlaceOf(this.callers.get(listener), this.program) !== undefined;
+    const mayCheck = socket.listeners('end').some(isOwn) || socket.listeners('close').filter(hasAssertion).some(isOwn);
+    return mayCheck ? this.awaited(subject, SOCKET, listenersFor(socket, END_EVENTS)) : [];
   }
 
   private awaited(subject: object, name: string, listeners: readonly unknown[]): readonly AwaitedResponse[] {
@@ -73,7 +131,11 @@ export class Responses {
   }
 }
 
-function listenersFor(emitter: ClientRequest | Socket, events: readonly string[]): readonly unknown[] {
+function listenersOfBody({ response, release }: Body): readonly unknown[] {
+  return listenersFor(response, END_EVENTS).filter((each) => each !== release);
+}
+
+function listenersFor(emitter: EventEmitter, events: readonly string[]): readonly unknown[] {
   return events.flatMap((event) => emitter.listeners(event));
 }
 

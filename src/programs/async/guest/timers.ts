@@ -42,9 +42,11 @@ function warnedDelayOf(ms: unknown): number {
 type Callback = (...args: unknown[]) => void;
 type Starter = 'setTimeout' | 'setInterval' | 'setImmediate';
 
+export const hasAssertion = (callback: unknown): boolean => /assert|expect/.test(String(callback));
+
 /** A timer in a promise's executor is usually a sleep, or a timeout that is meant to lose a race. */
 function mayCheck(callback: Callback): boolean {
-  return executors.running === 0 || /assert|expect/.test(String(callback));
+  return executors.running === 0 || hasAssertion(callback);
 }
 
 /** What `Timeout` and `Immediate` have in common. */
