@@ -65,6 +65,7 @@ const MERGED_KINDS: ReadonlyMap<unknown, FactKind> = new Map([
   ['early-fault', 'figure-misleads'],
   ['gap-elsewhere', 'beside-failure'],
   ['interrupted-deadline', 'waived-deadline'],
+  ['merged-syncs', 'not-covered'],
   ['postponed-deadline', 'waived-deadline'],
   // The only remark that a run stored was about a redirect.
   ['remark', 'redirected'],

@@ -44,13 +44,16 @@ describe('a loop whose syncs end at 110, 120, 130 and 140 ms, and which loses po
     expect(await filesAfter(crash, FOUR_APPENDS, 'awaited')).toMatchObject({ a });
   });
 
-  // The twin is no guide here, because its failed sync causes an earlier crash, in which the seed decides what remains.
+  // A failed sync causes an earlier crash, in which the seed decides what remains of the record that it was to persist.
   it.each([
-    ['fail-sync', 90, '00'],
-    ['fail-sync', 113, '0011'],
-    ['full', 113, '0011'],
+    ['fail-sync', 90, /^00[1_]*$/],
+    ['fail-sync', 113, /^0011[2_]*$/],
+    ['full', 113, /^0011[2_]*$/],
   ])('completes no sync during %s from %i ms', async (trouble, fromMs, a) => {
-    expect(await filesAfter(withFault(disk(trouble), fromMs, 200), FOUR_APPENDS, 'synchronous')).toMatchObject({ a });
+    for (const seed of [1, 2, 3, 4]) {
+      const crash = { ...withFault(disk(trouble), fromMs, 200), seed };
+      expect((await filesAfter(crash, FOUR_APPENDS, 'synchronous')).a).toMatch(a);
+    }
   });
 
   // A stated limit must still show, so that the manual loses it when it is corrected.

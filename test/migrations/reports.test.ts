@@ -33,6 +33,21 @@ describe('a stored report', () => {
   });
 
   it.each([
+    'always-rejected',
+    'clients-gave-up',
+    'early-fault',
+    'gap-elsewhere',
+    'interrupted-deadline',
+    'merged-syncs',
+    'postponed-deadline',
+    'remark',
+    'slow-convergence',
+  ])('keeps the fact %s of 1.4.6, under a kind that does not change its verdict', (kind) => {
+    const [fact] = upgradedRun({ facts: [{ kind, property: 'progress', message: 'stopped' }] }).facts;
+    expect(['note', 'warning']).toContain(severityOf(fact!.kind));
+  });
+
+  it.each([
     ['never-worked', 'undeclared-stop'],
     ['not-retried', 'undeclared-stop'],
     ['silent-server', 'undeclared-stop'],

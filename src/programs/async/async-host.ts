@@ -9,8 +9,6 @@ import { causeOfException } from '../../text/causes.js';
 import { copyToKernel } from '../os/data.js';
 import type { Sync } from '../os/fs/storage.js';
 import { EPOCH_US, GuestMachine } from '../os/machine.js';
-import { carriesOutput } from '../os/net/segment.js';
-import { isSegment } from '../os/net/stack.js';
 import { EarlyStart } from '../shared/early-start.js';
 import { NotSimulatedError } from '../shared/errors.js';
 import { MachineNode } from '../shared/machine-node.js';
@@ -102,7 +100,6 @@ export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unkn
 
   private dispatch(event: ProcessEvent): void {
     this.#files?.storage.beginEvent();
-    this.#files?.storage.mergedSyncs.noteEvent(event[0] === 'network' || event[0] === 'message');
     this.#earlyStart.before(event[0], event[1]);
     const failure = this.#guest!.run(event);
     if (failure === null) return;
@@ -119,12 +116,6 @@ export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unkn
     return new NodeFiles(storage, this.machine.epochUs);
   }
 
-  private sendAfterSync(to: NodeId, message: Envelope): void {
-    // TCP's own handshakes and acknowledgements say nothing about the program's data.
-    if (!isSegment(message) || carriesOutput(message)) this.#files!.storage.mergedSyncs.noteHeldMessage();
-    this.host.send(to, message);
-  }
-
   private createPort(): Port {
     const { host, store } = this;
     const { env, project } = this.settings();
@@ -138,7 +129,7 @@ export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unkn
     // Messages do not wait for the disk. A real process can also send before its write is durable, and a missing
     // `await` must be detectable.
     const send = (to: number, message: Envelope) =>
-      isBlocked() ? this.sendAfterSync(to as NodeId, message) : host.sendUnforced(to as NodeId, message);
+      isBlocked() ? host.send(to as NodeId, message) : host.sendUnforced(to as NodeId, message);
     const port: Port = {
       id: this.id,
       incarnation: host.incarnation ?? 1,

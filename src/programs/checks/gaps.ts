@@ -31,17 +31,6 @@ export function unwatchedMappings(simulation: Simulation): readonly SeedFact[] {
   return [];
 }
 
-/** Says that a power failure could have exposed an early reply on Linux, but not in this run. */
-export function repliesBetweenSyncs(simulation: Simulation): readonly SeedFact[] {
-  const node = simulation.servers.find((id) => (simulation.diskOf(id) as NodeDisk).fileStore?.mayHideEarlyReply);
-  if (node === undefined) return [];
-  const message =
-    `${simulation.nameOf(node)} sent a message between two syncs, and splitbrain held it until both had ended, because ` +
-    'the first was synchronous. The node crashed during these syncs, so a real node might already have sent it. ' +
-    "To find out whether that was too early, await the syncs, as in 'await file.sync()'";
-  return [{ kind: 'crash-between-syncs', property: NOT_SIMULATED, message }];
-}
-
 /** Records which nodes have sent each other a message. */
 export class GapWatch implements Listener {
   private readonly receivers: Set<NodeId>[] = [];

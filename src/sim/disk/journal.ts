@@ -7,8 +7,12 @@ export interface StoredHandle {
   undo(data: unknown): void;
   /** Marks the oldest pending write as durable. */
   settle(data: unknown): void;
-  /** Implemented by files that track how much of their content a sync covers. */
-  syncStarts?(): void;
+  /**
+   * Implemented by files that track how much of their content a sync covers.
+   *
+   * @param writes how many of the file's pending writes it covers, if not all. Such a file must only be appended to.
+   */
+  syncStarts?(writes?: number): void;
   syncEnds?(): void;
   /** Returns a copy of the written contents. */
   copy(): unknown;
@@ -171,6 +175,15 @@ export class Journal {
   startSync(handles: readonly StoredHandle[]): void {
     this.syncing = this.written;
     for (let index = 0; index < handles.length; index += 1) handles[index]!.syncStarts?.();
+  }
+
+  /** @internal Starts a sync that leaves the writes after the one with this number pending. */
+  startSyncUpTo(last: number, handles: readonly StoredHandle[]): void {
+    this.syncing = last;
+    const covered: StoredHandle[] = [];
+    for (let write = this.pending.first!; covered.length < last - this.durable; write = write.next!)
+      covered.push(write.handle);
+    for (const handle of handles) handle.syncStarts?.(covered.filter((each) => each === handle).length);
   }
 
   /** Completes the sync in progress and returns the number of writes it covered. */

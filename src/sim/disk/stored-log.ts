@@ -148,8 +148,8 @@ export class StoredLog<Entry> implements Log<Entry>, StoredHandle {
     if (this.prefixHashes.length > kept) this.prefixHashes.length = kept;
   }
 
-  syncStarts(): void {
-    this.syncingPrefix = this.length;
+  syncStarts(appends?: number): void {
+    this.syncingPrefix = appends === undefined ? this.length : this.durableLength + appends;
   }
 
   syncEnds(): void {

@@ -32,7 +32,6 @@ function rounds(count: number, stepsOf: (round: number) => readonly Step[]): rea
 
 export const FOUR_APPENDS = rounds(4, (n) => [append('a', n), sync('a')]);
 
-/** None has an awaited sync directly after a synchronous one, for which the manual states a limit. */
 export const PROGRAMS: Readonly<Record<string, readonly Step[]>> = {
   'appends to a file': FOUR_APPENDS,
   'appends to two files': rounds(2, (n) => [append('a', n), sync('a'), append('b', n), sync('b')]),
@@ -45,6 +44,7 @@ export const PROGRAMS: Readonly<Record<string, readonly Step[]>> = {
   'sleeps between rounds': rounds(2, (n) => [append('a', n), sync('a'), append('b', n), sync('b'), SLEEP]),
   'yields between syncs': rounds(2, (n) => [append('a', n), sync('a'), YIELD, append('b', n), sync('b')]),
   'yields with unsynced data': rounds(4, (n) => [append('a', n), append('b', n), sync('b'), YIELD]),
+  'awaits its last sync': [...FOUR_APPENDS, append('b', 1), awaitedSync('b')],
   'awaits its first sync': [append('b', 1), awaitedSync('b'), ...FOUR_APPENDS],
   'syncs once': [append('a', 1), sync('a')],
   'syncs an unchanged directory': [append('a', 1), sync('a'), sync('.')],

@@ -18,7 +18,7 @@ export interface StartedSync {
   readonly dataOnly: boolean;
   readonly blocks: boolean;
   readonly range: ByteRange | undefined;
-  /** The disk merges blocking syncs into one long sync. This is how far into that sync this one ends. */
+  /** How far into a merged sync this one would end; see `interruptSyncs`. */
   endsAfterUs?: number | undefined;
   /** Set if this sync is known to have ended before the merged sync. A lying disk only claims to persist the data. */
   earlyEnd?: 'persisted' | 'claimed';

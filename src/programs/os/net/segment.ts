@@ -31,11 +31,6 @@ export interface Segment {
   readonly data?: unknown;
 }
 
-/** Whether a segment carries something that a program has sent: data, or the end of a stream. */
-export function carriesOutput({ type, data }: Segment): boolean {
-  return data !== undefined || type === 'TcpEnd';
-}
-
 /** The state in which an ended process left one connection. */
 export interface OrphanedConnection {
   readonly peer: number;

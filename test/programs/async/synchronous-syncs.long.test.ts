@@ -1,4 +1,4 @@
-// The disk merges consecutive syncs, so a reply between two of them waits for both. A crash then decides nothing.
+// A program runs ahead of its synchronous syncs, but its replies, and the faults that end it, keep their real order.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,8 +7,6 @@ import { fileWindowsIn } from '../../../src/programs/report/find-windows.js';
 import { describeTrace } from '../../../src/report/counterexample/counterexample.js';
 import { windowInWords } from '../../../src/report/processes/file-windows.js';
 import { scenarioOf, simulate } from './simulate.js';
-
-const REASON = 'server1 sent a message between two syncs';
 
 type Steps = readonly ('file' | 'awaitFile' | 'rename' | 'directory' | 'awaitDirectory' | 'sleep' | 'reply')[];
 
@@ -65,7 +63,7 @@ const LOG_SERVER = `import fs from 'node:fs';
   net.createServer((socket) => socket.on('error', () => {}).on('data', (entry) => append(socket, entry))).listen(7000);
   net.createServer((socket) => socket.end('log: ' + fs.readFileSync('log'))).listen(7001);`;
 
-/** A is synced from 103 ms to 143 ms. B and C arrive meanwhile, so their syncs end together at 223 ms. */
+/** A is synced from 103 ms to 143 ms. B and C arrive meanwhile, so their syncs end at 183 and 223 ms. */
 const LOG_CLIENT = `import assert from 'node:assert';
   import { once } from 'node:events';
   import net from 'node:net';
@@ -114,6 +112,18 @@ const FILE_SERVER = `import fs from 'node:fs';
   net.createServer((socket) => socket.on('error', () => {}).on('data', (entry) => put(socket, entry))).listen(7000);
   net.createServer((socket) => socket.end('files: ' + fs.readdirSync('.'))).listen(7001);`;
 
+/** Sets a key before each of its syncs, which end at 40, 80, 120 and 160 ms. */
+const MIXED = `import fs from 'node:fs';
+  const KEYS = ['0', '1', '2', '3'];
+  export default function (node) {
+    setInterval(() => {}, 1000);
+    if (node.incarnation > 1) return node.mark('kept ' + KEYS.filter((key) => node.disk.get(key)).join(' '));
+    for (const key of KEYS) {
+      node.disk.set(key, true);
+      fs.fsyncSync(fs.openSync('.', 'r'));
+    }
+  }`;
+
 function scenarioWith(steps: Steps): object {
   return {
     scenario: 'merged',
@@ -136,6 +146,7 @@ beforeAll(() => {
   writeFileSync(join(directory, 'log-server.mjs'), LOG_SERVER);
   writeFileSync(join(directory, 'log-client.mjs'), LOG_CLIENT);
   writeFileSync(join(directory, 'loop.mjs'), LOOP);
+  writeFileSync(join(directory, 'mixed.mjs'), MIXED);
   writeFileSync(join(directory, 'file-server.mjs'), FILE_SERVER);
 });
 
@@ -143,8 +154,7 @@ afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 async function outcomeOf(steps: Steps, fields: object = {}) {
   const { result } = simulate(await scenarioOf(directory, { ...scenarioWith(steps), ...fields }));
-  const isNamed = result.inconclusive.some(({ why }) => why.includes(REASON));
-  return { verdict: result.verdict, isNamed, violation: result.violations[0]?.message };
+  return { verdict: result.verdict, violation: result.violations[0]?.message };
 }
 
 async function verdictsOfSeeds(fields: object): Promise<ReadonlySet<string>> {
@@ -156,16 +166,11 @@ describe('a reply between two syncs', () => {
   it.each<[string, Steps]>([
     ['both are blocking', REPLY_BETWEEN],
     ['only the first is blocking', ['file', 'rename', 'reply', 'awaitDirectory']],
-  ])('is inconclusive after a crash during them if %s', async (_, steps) => {
-    expect(await outcomeOf(steps)).toEqual({ verdict: 'inconclusive', isNamed: true });
-  });
-
-  it.each<[string, Steps]>([
-    ['both are awaited, as the report advises', ['awaitFile', 'rename', 'reply', 'awaitDirectory']],
+    ['both are awaited', ['awaitFile', 'rename', 'reply', 'awaitDirectory']],
     ['the disk has started the first before the second begins', ['file', 'rename', 'reply', 'sleep', 'directory']],
   ])('fails if %s', async (_, steps) => {
     const violation = expect.stringContaining('confirmed and is lost');
-    expect(await outcomeOf(steps)).toEqual({ verdict: 'fail', isNamed: false, violation });
+    expect(await outcomeOf(steps)).toEqual({ verdict: 'fail', violation });
   });
 
   it.each([
@@ -174,12 +179,31 @@ describe('a reply between two syncs', () => {
     ['a crash after the syncs', [{ at: '300ms', crash: 'server', unsynced: 'lost', for: '50ms' }]],
     ['a crash of another node', [{ at: '10ms', crash: 'client', for: '1ms' }]],
   ])('passes with %s', async (_, faults) => {
-    expect(await outcomeOf(REPLY_BETWEEN, { faults })).toEqual({ verdict: 'pass', isNamed: false });
+    expect(await outcomeOf(REPLY_BETWEEN, { faults })).toEqual({ verdict: 'pass' });
   });
 });
 
+it('a kill exposes a reply before a rename that follows another sync, and passes one after it', async () => {
+  const faults = [{ at: '160ms', kill: 'server', for: '50ms' }];
+  const { violation } = await outcomeOf(['directory', 'reply', 'file', 'rename'], { faults });
+  expect(violation).toContain('confirmed and is lost');
+  expect(await outcomeOf(['file', 'rename', 'reply', 'directory'], { faults })).toEqual({ verdict: 'pass' });
+});
+
+it('a crash during further syncs after a correct reply passes', async () => {
+  const faults = [{ at: '200ms', crash: 'server', unsynced: 'lost', for: '50ms' }];
+  expect(await outcomeOf([...REPLY_LAST, 'file', 'directory'], { faults })).toEqual({ verdict: 'pass' });
+});
+
+it('a write to node.disk is durable with the first synchronous sync that follows it', async () => {
+  const fields = { protocol: { main: { job: './mixed.mjs' } }, run: { for: '1s', settle: 0, tests: [] } };
+  const faults = [{ at: '100ms', crash: 'job', unsynced: 'lost', for: '50ms' }];
+  const { marks } = simulate(await scenarioOf(directory, { ...scenarioWith([]), ...fields, faults })).result;
+  expect(marks).toEqual(['kept 0 1']);
+});
+
 it('a reply after both syncs passes', async () => {
-  expect(await outcomeOf(REPLY_LAST)).toEqual({ verdict: 'pass', isNamed: false });
+  expect(await outcomeOf(REPLY_LAST)).toEqual({ verdict: 'pass' });
 });
 
 describe.each([
@@ -195,27 +219,26 @@ describe.each([
   });
 
   it('passes a reply after the syncs', async () => {
-    expect(await outcomeOf(REPLY_LAST, { faults })).toEqual({ verdict: 'pass', isNamed: false });
+    expect(await outcomeOf(REPLY_LAST, { faults })).toEqual({ verdict: 'pass' });
   });
 });
 
 describe.each([
-  ['a timed crash', { at: '200ms' }],
-  ['a delayed crash', { when: { change: 'log', uptime: '100ms', delay: '97ms' } }],
+  ['a timed crash', { at: '160ms' }],
+  ['a delayed crash', { when: { change: 'log', uptime: '100ms', delay: '57ms' } }],
 ])('%s during the syncs of concurrent requests', (_, start) => {
   const main = { server: './log-server.mjs', client: './log-client.mjs' };
   const faults = [{ ...start, crash: 'server', unsynced: 'lost', for: '50ms' }];
   const outcomeOfLog = (STEPS: string) => outcomeOf([], { protocol: { main, env: { STEPS } }, faults });
 
   it.each(['write file reply', 'write file file reply'])('passes the steps %s', async (steps) => {
-    expect(await outcomeOfLog(steps)).toEqual({ verdict: 'pass', isNamed: false });
+    expect(await outcomeOfLog(steps)).toEqual({ verdict: 'pass' });
   });
 
   it.each(['write reply file', 'reply write file', 'file write reply', 'file reply write file'])(
-    'does not pass the steps %s',
+    'fails the steps %s',
     async (steps) => {
-      const { isNamed, violation } = await outcomeOfLog(steps);
-      expect(isNamed || violation?.includes('confirmed and is lost')).toBe(true);
+      expect((await outcomeOfLog(steps)).violation).toContain('confirmed and is lost');
     },
   );
 });
@@ -284,7 +307,7 @@ describe.each([
   });
 });
 
-it('a sweep exposes an early reply, although the syncs of concurrent requests delay it in some seeds', async () => {
+it('a sweep exposes a reply whose sync is left to the next request', async () => {
   const verdictsOf = (env: object) =>
     verdictsOfSeeds({
       protocol: { main: { server: './file-server.mjs', client: './log-client.mjs' }, env },
