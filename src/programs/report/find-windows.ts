@@ -11,7 +11,7 @@ import {
   type Suspect,
 } from '../../report/processes/file-windows.js';
 import type { FaultEpisode, RunViolation, TraceRow } from '../../runner/result.js';
-import { FILES, type FilePart } from '../../sim/disk/file-record.js';
+import type { FilePart } from '../../sim/disk/file-record.js';
 import type { UndoneChange } from '../../sim/disk/file-store.js';
 
 /** Each window costs one more run of the seed. */
@@ -83,8 +83,8 @@ function* allWindows(trace: readonly TraceRow[]): Generator<{ readonly fault: Tr
 /** The row of an interrupted sync has the time at which its handler began, but the program waited there until the crash. */
 function interruptionBy({ node, timeUs, interruptedSync }: TraceRow, trace: readonly TraceRow[]): Partial<FileWindow> {
   if (typeof interruptedSync !== 'number') return {};
-  const row = trace.find((each) => each.node === node && each.name === FILES && each.index === interruptedSync);
-  const sync = row && fileOperationIn(row);
+  const rows = trace.filter((each) => each.node === node && each.index === interruptedSync);
+  const sync = rows.map(fileOperationIn).find((operation) => operation !== null);
   if (!sync) return {};
   const text = `syncing ${pathInWords(sync.path)}`;
   return { operation: { index: interruptedSync, timeUs, text }, isInterrupted: true };
