@@ -323,6 +323,12 @@ const vote = (timeUs: number, node: string, epoch: number, candidate: string) =>
   row(timeUs, node, 'vote', { epoch, candidate }),
 ];
 
+/** The response that brings a vote to its candidate. */
+const grant = (sentUs: number, receivedUs: number, from: string, term: number, to: string) => {
+  const fields = { id: sentUs, from, to, message: { type: 'RequestVoteReply', term, granted: true } };
+  return [row(sentUs, from, 'send', fields), row(receivedUs, to, 'deliver', fields)];
+};
+
 const twoLeadersRows: readonly TraceRow[] = [
   ...['n1', 'n2', 'n3', 'n4', 'n5'].map((node) => row(0, node, 'role', { role: 'follower', epoch: 3 })),
   row(180_000, 'n3', 'role', { role: 'leader', epoch: 3 }),
@@ -339,6 +345,7 @@ const twoLeadersRows: readonly TraceRow[] = [
   row(2_099_800, 'n2', 'durable', { writes: 2, released: true }),
   row(2_099_800, 'n2', 'send', { from: 'n2', to: 'n1', message: { type: 'RequestVote', term: 4, lastLogIndex: 9 } }),
   ...vote(2_101_000, 'n1', 4, 'n2'),
+  ...grant(2_101_000, 2_102_000, 'n1', 4, 'n2'),
   row(2_103_000, null, 'fault', { phase: 'start', entry: 'faults[1]', verb: 'crash', nodes: ['n1'] }),
   row(2_103_000, 'n1', 'crash', { lostWrites: 2 }),
   row(2_104_000, 'n4', 'drop', { from: 'n2', to: 'n4', message: { type: 'RequestVote', term: 4 }, reason: 'loss' }),
@@ -347,7 +354,9 @@ const twoLeadersRows: readonly TraceRow[] = [
   row(2_301_000, 'n5', 'timeout', { timer: 'Election' }),
   row(2_301_000, 'n5', 'role', { role: 'candidate', epoch: 4 }),
   ...vote(2_304_000, 'n1', 4, 'n5'),
+  ...grant(2_304_000, 2_314_000, 'n1', 4, 'n5'),
   ...vote(2_305_000, 'n4', 4, 'n2'),
+  ...grant(2_305_000, 2_310_000, 'n4', 4, 'n2'),
   row(2_310_000, 'n2', 'role', { role: 'leader', epoch: 4 }),
   row(2_314_000, 'n5', 'role', { role: 'leader', epoch: 4 }),
   row(2_400_000, 'c2', 'invoke', { process: 1, sequence: 1, f: 'cas', key: 'x', value: [3, 4] }),

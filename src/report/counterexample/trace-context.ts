@@ -1,6 +1,7 @@
 import type { FaultDefinition } from '../../faults/definition.js';
 import { faultNamed } from '../../faults/traits.js';
 import type { TraceRow } from '../../runner/result.js';
+import { ReceivedVotes } from './received-votes.js';
 import { ReplacedDisks } from './replaced-disks.js';
 
 /** The kinds of trace rows that start a handler for a reason other than a message or a timer. */
@@ -13,7 +14,7 @@ export const startsHandler = ({ kind }: TraceRow): boolean =>
 export class TraceContext {
   readonly disks = new ReplacedDisks();
   private readonly roles = new Map<string | null, string>();
-  private readonly voters = new Map<string, readonly string[]>();
+  private readonly votes = new ReceivedVotes();
   private readonly triggers = new Map<string | null, TraceRow>();
   private readonly down = new Set<string | null>();
   private readonly faults = new Map<unknown, TraceRow>();
@@ -21,16 +22,14 @@ export class TraceContext {
   follow(row: TraceRow): void {
     const { kind, node } = row;
     this.disks.follow(row);
+    this.votes.follow(row);
     if (kind === 'crash') this.down.add(node);
     if (kind === 'restart') this.down.delete(node);
     if (kind === 'deliver' || kind === 'timeout') this.triggers.set(node, row);
     else if (otherTriggers.has(kind)) this.triggers.delete(node);
     else if (kind === 'role') this.roles.set(node, String(row.role));
     else if (kind === 'crash') this.roles.delete(node);
-    else if (kind === 'vote' && node !== null) {
-      const known = this.votersFor(row.candidate, row.epoch);
-      if (!known.includes(node)) this.voters.set(`${row.epoch} ${row.candidate}`, [...known, node].sort());
-    } else if (kind === 'fault') {
+    else if (kind === 'fault') {
       this.triggers.clear();
       if (row.phase === 'end') this.faults.delete(row.fault);
       else if (faultNamed(String(row.verb))?.momentary !== true) this.faults.set(row.fault, row);
@@ -46,9 +45,9 @@ export class TraceContext {
     return this.roles.get(node);
   }
 
-  /** The nodes that have voted for a candidate. The candidate may not have received all of their votes. */
+  /** The nodes whose votes a candidate has received, including its own. */
   votersFor(candidate: unknown, epoch: unknown): readonly string[] {
-    return this.voters.get(`${epoch} ${candidate}`) ?? [];
+    return this.votes.votersFor(candidate, epoch);
   }
 
   /** The delivery or timeout whose handler produced a row, if any. */

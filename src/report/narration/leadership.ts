@@ -1,5 +1,4 @@
 import { faultNamed, processOf } from '../../faults/traits.js';
-import type { PicturedMessage } from '../../protocols/kit/picture.js';
 import type { TraceRow } from '../../runner/result.js';
 import { span } from '../../text/quantities.js';
 import { epochInWords } from '../counterexample/narrate.js';
@@ -14,20 +13,18 @@ export const leadership: Topic = (narration) => {
   /** The latest fault that disabled a node or cut a link since a leader was last elected. */
   let fault: TraceRow | null = null;
   let elections = 0;
-  const received = new ReceivedVotes();
   return (row) => {
     const { kind, node, role, epoch, timeUs } = row;
     if (kind === 'fault' && row.phase === 'start') {
       const { disables, cutsLinks } = faultNamed(String(row.verb)) ?? {};
       if (disables === true || cutsLinks === true) fault = row;
     }
-    received.follow(row);
     // A fixed role is assigned rather than elected.
     if (kind !== 'role' || nodes.some((each) => each.name === node && each.role === role)) return;
     const before = context.roleOf(node);
     const inEpoch = (word: string) => (Number(epoch) > 0 ? ` ${word} ${epochInWords(epoch, words)}` : '');
     if (role === leaderRole && before !== role) {
-      const voters = context.votersFor(node, epoch).filter((voter) => voter === node || received.has(voter, row));
+      const voters = context.votersFor(node, epoch);
       const note = noteOf(voters.length > 0 && `it has votes from ${voters.join(', ')}`, fault && since(fault, timeUs));
       fault = null;
       return { weight: 3, tone: 'good', kind: 'election', text: `${node} is the ${role}${inEpoch('of')}`, note };
@@ -46,30 +43,6 @@ export const leadership: Topic = (narration) => {
     };
   };
 };
-
-/** A candidate can know of a vote only once it has received a message that the voter sent after voting. */
-class ReceivedVotes {
-  private readonly latest = new Map<unknown, TraceRow>();
-  /** The vote that each message reports, by the ID of the message. */
-  private readonly sent = new Map<unknown, TraceRow>();
-  private readonly received = new Set<string>();
-
-  follow(row: TraceRow): void {
-    const { kind, node, id } = row;
-    if (kind === 'vote') this.latest.set(node, row);
-    if (kind === 'send') {
-      const vote = this.latest.get(node);
-      const isRefusal = (row.message as PicturedMessage | undefined)?.granted === false;
-      if (vote !== undefined && vote.candidate === row.to && !isRefusal) this.sent.set(id, vote);
-    }
-    const vote = kind === 'deliver' ? this.sent.get(id) : undefined;
-    if (vote !== undefined) this.received.add(`${vote.node} ${node} ${vote.epoch}`);
-  }
-
-  has(voter: string, { node, epoch }: TraceRow): boolean {
-    return this.received.has(`${voter} ${node} ${epoch}`);
-  }
-}
 
 function since(fault: TraceRow, nowUs: number): string {
   const { verb, nodes, cut, timeUs } = fault;

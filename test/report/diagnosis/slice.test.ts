@@ -249,8 +249,8 @@ describe('a space-time diagram', () => {
       2.190 s  ↻   │   │   │    n1 restarts
       2.304 s  ✓◀──┼───┼───┤    n1 votes for n5 in term 4; on RequestVote (term 4, lastLogIndex 9)
       2.305 s  │   ├──▶✓   │    n4 votes for n2 in term 4; on RequestVote (term 4, lastLogIndex 9)
-      2.310 s  │   ★   │   │    n2 becomes leader of term 4 (votes n1 n2 n4)
-      2.314 s  │   │   │   ★    n5 becomes leader of term 4 (votes n1)"
+      2.310 s  │   ★◀──┤   │    n2 becomes leader of term 4 (votes n1 n2 n4)
+      2.314 s  ├───┼───┼──▶★    n5 becomes leader of term 4 (votes n1)"
     `);
   });
 
@@ -287,7 +287,7 @@ it('lists a peer under `waits` only if the last message to it was dropped', () =
 it('draws a lane as the node is, even if its crash or restart has no row', () => {
   const { timeline } = diagnose(twoLeadersTrace, twoLeaders, [], 'leader');
   const rows = timeline.filter(({ life }) => life !== 'begins');
-  expect(spaceTime(rows, plainPainter, 120).at(-1)).toMatch(/^2\.314 s {2}│/);
+  expect(spaceTime(rows, plainPainter, 120).at(-2)).toMatch(/^2\.310 s {2}│/);
   const withCrash = diagnose([row(1, 'n4', 'crash'), ...decision], wrongDecision, []).timeline;
   expect(spaceTime(withCrash, plainPainter, 120, ['n4']).at(-1)).toMatch(/▶• +n2 reports/);
 });

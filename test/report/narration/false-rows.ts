@@ -2,7 +2,7 @@ import type { TimelineRow } from '../../../src/report/counterexample/timeline.js
 import type { RunViolation, TraceRow } from '../../../src/runner/result.js';
 import { transactionName } from '../../../src/text/transaction-name.js';
 import { ballotOf, type Facts, isDuration, namesFault, targetsOf } from './facts.js';
-import { namesEpoch } from './false-captions.js';
+import { namesEpoch, namesVoters } from './false-captions.js';
 
 /** The cells on a node's disk at each restart, read from the simulator instead of from the trace. */
 export type CellsAtRestart = ReadonlyMap<TraceRow, Readonly<Record<string, unknown>>>;
@@ -38,8 +38,7 @@ function describes(text: string, note: string, facts: Facts, at: number, cells: 
       if (role !== row.role || !namesEpoch(epoch, row)) return false;
       if (down && facts.last(at - 1, 'role crash', { node })?.role !== facts.scenario.protocol.leaderRole) return false;
       if (!note.startsWith('votes ')) return note === '' || note === `${facts.trigger(at)?.timer} timer expired`;
-      const voters = facts.upTo(at, 'vote', { candidate: node, epoch: row.epoch }).map((vote) => vote.node);
-      return note === `votes ${[...new Set(voters)].sort().join(' ')}`;
+      return namesVoters(note.split(' ').slice(1).join(', '), facts, at);
     }
     case 'vote': {
       const [, candidate, epoch] = /^votes for (\S+) in \w+ (.+)$/.exec(text) ?? [];
