@@ -1,11 +1,10 @@
 // Searches the bundled scenarios for a seed that exposes a planted bug.
+import { DEMONSTRATION_SEEDS as SEEDS } from '../../src/platform/load/demonstration.js';
 import type { BugDefinition } from '../../src/protocols/kit/definition.js';
 import type { RunViolation } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { bundledNamesOf, galleryOf } from './subjects.js';
-
-const SEEDS = 20;
 
 export const NOT_CAUGHT = `Set the bug's 'shownBy' to a bundled scenario in which it violates 'caughtBy' first, within seeds 1..${SEEDS}, or correct 'caughtBy'`;
 

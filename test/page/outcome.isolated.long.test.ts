@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { recordingOf } from '../../src/platform/formats/recording.js';
+import { demonstrationOf } from '../../src/platform/load/demonstration.js';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
+import { protocols } from '../../src/protocols/registry.js';
 import { runSeed } from '../../src/runner/run.js';
 import { loadScenarios } from '../../src/scenario/index.js';
 import { orderOf } from '../../web/player/order.js';
@@ -40,5 +42,26 @@ describe('the verdict that a page shows', () => {
     expect([animation.verdict, run.verdict, byHand.animation.verdict]).toEqual([verdict, verdict, verdict]);
     expect(/nothing is checked/.test(`${animation.reasons[0]}`)).toBe(verdict !== 'pass');
     expect(outcomeOfSweep(orderOf(text, 1))).toMatchObject({ verdict });
+  });
+});
+
+describe('the demonstration of a planted bug', () => {
+  const main = ['raft', 'paxos', 'two-phase-commit', 'primary-backup', 'heartbeat'];
+  const planted = protocols
+    .filter(({ name }) => main.includes(name))
+    .flatMap((protocol) => protocol.bugs.map((bug) => ({ protocol, bug })));
+
+  it.each(planted.filter(({ bug }) => bug.shownBy !== undefined))('violates the property of $bug.name', (subject) => {
+    const { file, text, bug, variant, seed } = demonstrationOf(subject, '')!;
+    const { scenarios } = loadScenarios({ file, text, bug, registry: defaultRegistry() });
+    const { result } = runSeed(scenarios.find((each) => each.variant === variant)!, seed, { stopAtViolation: true });
+    expect(result.violations).toContainEqual(
+      expect.objectContaining({ property: subject.bug.caughtBy, expected: false }),
+    );
+  });
+
+  it('is not offered if no seed shows the bug', () => {
+    const { protocol, bug } = planted.find(({ bug }) => bug.name === 'member-added-twice')!;
+    expect(demonstrationOf({ protocol, bug: { ...bug, caughtBy: 'vote-durability' } }, '')).toBeNull();
   });
 });

@@ -1,13 +1,10 @@
-import { existsSync } from 'node:fs';
-import { join, parse } from 'node:path';
+import { parse } from 'node:path';
 import { commonOptions, type GlobalFlags } from '../../cli-kit/common-options.js';
 import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
 import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../../cli-kit/outputs.js';
 import { createPainter } from '../../cli-kit/painter.js';
 import { elapsed, whileShown } from '../../cli-kit/progress.js';
 import { print, warn } from '../../cli-kit/terminal.js';
-import { packageRoot } from '../../environment/package-root.js';
-import { readText } from '../../environment/text-file.js';
 import { scheduledScenario } from '../../features/explore/explored-scenario.js';
 import type { Subject } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
@@ -16,12 +13,9 @@ import { isTraceFile, refuseChangingTrace } from '../../platform/formats/trace-f
 import { chooseRun, type OneRun, type SeedChoice } from '../../platform/load/failing-seed.js';
 import { pageOrder } from '../../platform/load/page-request.js';
 import { playerPage } from '../../platform/load/player.js';
-import { withoutComments } from '../../platform/secrets/omissions.js';
 import { isEditable, type Order, pageOf } from '../../report/page/opening.js';
 import type { SeedRun } from '../../runner/run.js';
 import type { Schedule } from '../../runner/steps/schedule.js';
-import { loadScenarios } from '../../scenario/load.js';
-import { registryWith } from '../../scenario/registry-with.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import { printable } from '../../text/display.js';
@@ -54,7 +48,7 @@ export async function viewCommand(file: string, options: ViewOptions): Promise<E
         async () => played ?? record(chosen, options),
       )
     : (await import('../../platform/formats/recording.js')).orderOfTrace(file);
-  const demonstration = chosen && isEditable(order) ? demonstrationOf(chosen.subject.scenario, order) : null;
+  const demonstration = chosen && (await demonstrationFor(chosen.subject.scenario, order));
   await writeOutput(output, [pageOf(playerPage(), { order, around, demonstration })]);
   if (output !== STANDARD_OUTPUT) print(`Wrote ${output}. Open it in a browser. The file is self-contained.`);
   const choice = chosen && describeChoice(chosen, options);
@@ -82,26 +76,10 @@ async function record(chosen: OneRun, options: ViewOptions): Promise<SeedRun> {
   return ran;
 }
 
-/**
- * Random runs rarely trigger a planted bug, so the page also includes the bundled scenario that demonstrates the bug.
- */
-function demonstrationOf({ bug, protocol }: Scenario, order: Order): Order | null {
-  const file = join(packageRoot(), `scenarios/${protocol.name}/${bug?.shownBy}.yaml`);
-  if (bug?.shownBy === undefined || order.protocol !== null || !existsSync(file)) return null;
-  const text = readText(file);
-  const [seeds] = loadScenarios({ file, text, registry: registryWith([protocol]) }).scenarios[0]?.run.seeds ?? [];
-  if (seeds === undefined || withoutComments(text) === order.text) return null;
-  const name = `scenarios/${protocol.name}/${bug.shownBy}.yaml`;
-  return {
-    file: name,
-    text,
-    seed: seeds.first,
-    strict: false,
-    variant: null,
-    bug: bug.name,
-    overrides: [],
-    protocol: null,
-  };
+async function demonstrationFor(scenario: Scenario, order: Order): Promise<Order | null> {
+  if (scenario.bug === null || !isEditable(order) || order.protocol !== null) return null;
+  const { demonstrationOf } = await import('../../platform/load/demonstration.js');
+  return demonstrationOf(scenario, order.text);
 }
 
 function subjectAsRun(subject: Subject, schedule: Schedule | undefined): Subject {
