@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { accessibilityProblems } from './audit.js';
 import { missing, secondTab, visit } from './browser.js';
+import { copied } from './controls.js';
 
 const site = mkdtempSync(join(tmpdir(), 'splitbrain-playground-'));
 beforeAll(() => {
@@ -138,6 +139,16 @@ describe.skipIf(missing !== null)("the playground's address", () => {
     await write(page, scenario('later'));
     await button(page, 'Share').waitFor();
     expect(await editorText(await secondTab(page, link))).toBe(scenario('edited'));
+  });
+
+  it('shows the run on the screen, if an edit has not been run', async () => {
+    const { page } = await playground('#scenario=raft/split-brain&seed=6&bug=local-reads&at=1.1s');
+    const screenOf = (tab: Page) => Promise.all(['h1', 'output', '.hash code'].map((part) => tab.textContent(part)));
+    const screen = await screenOf(page);
+    await write(page, scenario('edited'));
+    const other = await secondTab(page, await copied(page, 'Share'));
+    expect([await editorText(other), await screenOf(other)]).toEqual([scenario('edited'), screen]);
+    expect(await other.textContent('.desk')).toContain('before your edit');
   });
 
   it('follows the seed and the text through a reload and Back', async () => {

@@ -13,7 +13,6 @@ import {
   replaceAddress,
 } from '../player/entries.js';
 import { link, linkTo, linkToRequest } from '../player/link.js';
-import { EDITED_FILE } from '../player/order.js';
 import { close, open } from '../player/simulator.js';
 import * as state from '../player/state.js';
 import { presenting } from '../player/viewport.js';
@@ -81,25 +80,20 @@ async function packed(plain: URLSearchParams): Promise<URLSearchParams> {
   return parameters;
 }
 
-/** True if the player has work of the user that a run of the edited text would not have. */
-function isSteered(): boolean {
-  if (state.progress.value !== null && state.linkedBranch.value?.has('events')) return true;
-  const hasRun = state.animation.value !== null || state.progress.value !== null;
-  return state.branch.value !== null || isBusy.value || (hasRun && state.order.value?.file === EDITED_FILE);
-}
+const hasRun = () => state.animation.value !== null || state.progress.value !== null;
 
-/** After an edit, the address describes a run of the new text, unless that would lose the user's actions. */
-const describesPlayer = () => !isEditedSinceRun.value || isSteered();
+/** After an edit, the address still describes the run on the screen. Without one, it describes a run of the new text. */
+const describesPlayer = () => !isEditedSinceRun.value || hasRun();
 
 /** Until a run is ready, the player's moment and actions are not yet those that the address asks for. */
 function isLoading(): boolean {
   return describesPlayer() && (state.progress.value !== null || state.linkedBranch.value !== null || isBusy.value);
 }
 
-/** Returns the parameters with the editor's text, and with the earlier text on whose run the user has acted. */
+/** Returns the parameters with the editor's text, and with the earlier text whose run the player shows. */
 function textParameters(shelf: Shelf): URLSearchParams {
   const parameters = plainParametersOf(shelf, text.value);
-  if (isEditedSinceRun.value && isSteered()) parameters.set('plain-ran', textOfRun.value);
+  if (isEditedSinceRun.value && hasRun()) parameters.set('plain-ran', textOfRun.value);
   return parameters;
 }
 
