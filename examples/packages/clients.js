@@ -25,13 +25,20 @@ const exchanges = {
     const socket = new WebSocket('ws://servers:3005');
     await once(socket, 'open');
     socket.send(init.body);
-    return JSON.parse((await once(socket, 'message'))[0]);
+    const [message] = await once(socket, 'message');
+    socket.terminate();
+    return JSON.parse(message);
   },
-  'socket-io': () => io(at(3006)).emitWithAck('double', body),
+  'socket-io'() {
+    const socket = io(at(3006));
+    return socket.emitWithAck('double', body).finally(() => socket.close());
+  },
   async ioredis() {
     const redis = new Redis('redis://servers');
     await redis.multi().set('n', 21).incrby('n', 21).exec();
-    return { n: Number(await redis.get('n')) };
+    const n = Number(await redis.get('n'));
+    redis.disconnect();
+    return { n };
   },
   async pino() {
     const file = pino.destination({ dest: '/tmp/log', sync: false });

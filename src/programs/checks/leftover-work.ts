@@ -22,6 +22,8 @@ const USUAL_POLLING_US = 60_000_000;
 const LONGEST_TIMEOUT_US = 3_600_000_000;
 /** The run goes on beyond the usual times only while that is cheap, because intervals can fill the time with events. */
 const MOST_EVENTS_FOR_LATE_TIMERS = 10_000;
+/** Most intervals are heartbeats, which check nothing, so they get less. */
+const MOST_EVENTS_FOR_POLLING = 2000;
 
 /** Gives the timers and requests that the tests of one run have left behind the extra time. */
 export class LeftoverWork implements Listener {
@@ -75,7 +77,8 @@ export class LeftoverWork implements Listener {
       return delaysUs.reduce((most, each) => Math.max(most, each + limits.recoveryPeriodUs), limits.giveUpUs);
     };
     const usualEndUs = simulation.now() + limitFor(USUAL_TIMEOUT_US, USUAL_POLLING_US);
-    const mostEvents = simulation.events + MOST_EVENTS_FOR_LATE_TIMERS;
+    const hasLateTimeout = timeouts.some(({ deadline }) => deadline - simulation.now() > USUAL_TIMEOUT_US);
+    const mostEvents = simulation.events + (hasLateTimeout ? MOST_EVENTS_FOR_LATE_TIMERS : MOST_EVENTS_FOR_POLLING);
     const isTooCostly = () => simulation.now() > usualEndUs && simulation.events > mostEvents;
     const timersLimitUs = limitFor(LONGEST_TIMEOUT_US, USUAL_TIMEOUT_US);
     const timersEndUs = simulation.now() + timersLimitUs;
