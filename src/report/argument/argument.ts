@@ -4,6 +4,7 @@
 
 import { stopsNodes } from '../../faults/traits.js';
 import type { FaultEpisode, TraceRow } from '../../runner/result.js';
+import { ReceivedVotes } from '../counterexample/received-votes.js';
 import { usesSockets } from '../diagnosis/exchanges.js';
 import { lostDisks, neededAmong, restartAfter } from '../diagnosis/relevant-faults.js';
 import type { RelevantStep } from '../diagnosis/slice.js';
@@ -167,17 +168,36 @@ function pointAt(step: Step): Point {
 /** Returns the latest decisions that contradict a published rule, one of each kind. */
 function breaches({ steps, reasons, topics }: Case): readonly Point[] {
   const latest = new Map<string, Point>();
+  const uncounted = uncountedVotes(steps);
   for (const step of steps) {
     for (const { row } of step.rows) {
       const reason = reasons.get(row);
       if (reason?.importance !== 'breach') continue;
       // One step may break a rule for many slots, and the violation is about one of them.
       const known = latest.get(reason.kind);
+      if (known !== undefined && uncounted.has(row)) continue;
       const isCloser = known?.step !== step || topics.cover(row);
       if (isCloser) latest.set(reason.kind, { step, focus: [row] });
     }
   }
   return [...latest.values()].toSorted((a, b) => b.step.index - a.step.index).slice(0, KINDS_OF_BREACH);
+}
+
+/** Returns the votes for a new leader that it had not received when it was elected, and which so explain nothing. */
+function uncountedVotes(steps: readonly Step[]): ReadonlySet<TraceRow> {
+  const received = new ReceivedVotes();
+  const elected = new Map<string, readonly unknown[]>();
+  const votes: TraceRow[] = [];
+  for (const step of steps) {
+    for (const { row, listsVoters } of step.rows) {
+      received.follow(row);
+      if (row.kind === 'vote') votes.push(row);
+      if (listsVoters) elected.set(`${row.epoch} ${row.node}`, received.votersFor(row.node, row.epoch));
+    }
+  }
+  return new Set(
+    votes.filter(({ node, epoch, candidate }) => elected.get(`${epoch} ${candidate}`)?.includes(node) === false),
+  );
 }
 
 /** Returns the last lost message about the violation's transaction that each named node should have received. */
