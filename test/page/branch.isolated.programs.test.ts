@@ -144,6 +144,53 @@ describe.skipIf(missing !== null)('the stage', () => {
     expect(troubles).toEqual([]);
   });
 
+  it('keeps a click that comes while it looks ahead, or while it plays another click', async () => {
+    const { page, troubles } = await visit(pageOf('{ scenario: a, protocol: heartbeat, nodes: 4, run: { for: 2s } }'));
+    await button(page, 'Crash n1').click();
+    await settled(page);
+    await press(page, 'End');
+    // The worker cannot answer between the events of one script.
+    await page.evaluate(`
+      document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
+      for (const node of ['n1', 'n2'])
+        document.querySelector('[data-node=' + node + ']').dispatchEvent(new MouseEvent('click', { bubbles: true }));
+    `);
+    await page.waitForURL(/do=crash.n1.*do=restart.n1.*do=crash.n2/);
+    expect(troubles).toEqual([]);
+  });
+
+  it('keeps the actions when the planted bug changes, and names one that becomes impossible', async () => {
+    const scenario = '{ scenario: a, protocol: { use: raft, preVote: false }, nodes: 3, clients: 0, run: { for: 1s } }';
+    const commands = [
+      'fire n1 Election',
+      'deliver n1 n2 RequestVote',
+      'crash n2',
+      'restart n2',
+      'fire n3 Election',
+      'deliver n3 n2 RequestVote',
+      'deliver n2 n3 RequestVoteReply',
+      // Only a server that forgets its vote elects n3, which then sends these messages.
+      'deliver n3 n1 AppendEntries',
+      'crash n1',
+      'drop n3 n2 AppendEntries',
+      'restart n1',
+    ];
+    // The first AppendEntries only leads to the moment of the next action.
+    const actions = '0-0_1-1_2-2_3-3_4-4_5-5_6-6_7-8_9-9_10-10';
+    const link = new URLSearchParams([...commands.map((command) => ['do', command]), ['actions', actions]]);
+    const { page, troubles } = await visit(pageOf(scenario, '--bug', 'vote-not-persisted'), `#at=0s&events=0&${link}`);
+    await page.locator('.undo[aria-disabled=false]').waitFor();
+    await button(page, 'Steer').click();
+    await page.getByLabel('planted bug').selectOption('');
+    expect(await page.textContent('.hint.fail')).toBe(
+      "Your action 'drop n3 n2 AppendEntries' is impossible in this run, so it was dropped. Undo brings it back.",
+    );
+    await page.waitForURL(/do=crash.n1&do=restart.n1/);
+    await button(page, 'Undo').click();
+    await page.waitForURL(/do=drop.n3.n2/);
+    expect(troubles).toEqual([]);
+  });
+
   it('keeps playing after a click, beyond the end of the recorded run', async () => {
     const scenario = '{ scenario: live, protocol: raft, nodes: 3, clients: 0, run: { for: 1s, settle: 0, seed: 1 } }';
     const { page, troubles } = await visit(pageOf(scenario));

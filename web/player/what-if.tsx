@@ -87,10 +87,7 @@ export function WhatIf() {
             value={asked.bug ?? shown.bug ?? ''}
             disabled={hasOwnBug}
             title={hasOwnBug ? 'The scenario sets this bug' : undefined}
-            onChange={({ currentTarget: { value } }) => {
-              if (state.branch.value === null) change({ bug: value || null });
-              else plant(value || null);
-            }}
+            onChange={({ currentTarget: { value } }) => plant(value || null)}
           >
             <option value="">none (correct protocol)</option>
             {shown.bugs.map(({ name, about }) => (
