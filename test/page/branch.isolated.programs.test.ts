@@ -177,7 +177,8 @@ describe.skipIf(missing !== null)('the stage', () => {
     ];
     // The first AppendEntries only leads to the moment of the next action.
     const actions = '0-0_1-1_2-2_3-3_4-4_5-5_6-6_7-8_9-9_10-10';
-    const link = new URLSearchParams([...commands.map((command) => ['do', command]), ['actions', actions]]);
+    const link = new URLSearchParams({ actions });
+    for (const command of commands) link.append('do', command);
     const { page, troubles } = await visit(pageOf(scenario, '--bug', 'vote-not-persisted'), `#at=0s&events=0&${link}`);
     await page.locator('.undo[aria-disabled=false]').waitFor();
     await button(page, 'Steer').click();
