@@ -55,6 +55,8 @@ it.each([
       const random = randomStream(String(seed), 'program');
       const pick: Choose = (items) => drawOne(random, items);
       const shell = new Shell({ seed, durability, syncsTakeTime: program === 'syncs' });
+      // The migration of a stored scenario sets this.
+      shell.disk.health.interruptsSyncs = false;
       for (let step = 0; step < steps; step += 1) codeOf(() => shell.run(PROGRAMS[program](pick)));
       const undone = shell.storage.crash(pick([0, 3]), pick([false, true]));
       hash.update(JSON.stringify([shell.contents, undone.map(({ op, path, at }) => [op, path, at])]));
