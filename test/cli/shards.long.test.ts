@@ -35,6 +35,19 @@ describe('the shards of a sweep', () => {
     expect(cli('merge shard-1.json').code).toBe(2);
   });
 
+  it('are refused if a masked value differs, although their stored scenarios are equal', async () => {
+    const { cli, write, path } = project({ 'a.mjs': 'await null;' });
+    const shard = (index: number, mode: string) => {
+      write('a.yaml', `scenario: a\nprotocol: { main: ./a.mjs, env: { DB: 'db://u:FAKE-word@db/?${mode}' } }\n`);
+      expect(cli(`run ${path('a.yaml')} --seeds 2 --shard ${index}/2 ${DEFER}`).code).toBe(0);
+    };
+    shard(1, 'safe');
+    shard(2, 'fast');
+    await expect(library.merge(path('shard-*.json'))).rejects.toThrow('different values of a masked variable');
+    shard(2, 'safe');
+    await expect(library.merge(path('shard-*.json'))).resolves.toBeDefined();
+  });
+
   it('are refused if their run, build or protocol code differs', async () => {
     const echo = readFileSync(join(root, 'test/released/programs/echo.js'), 'utf8');
     const { cli, write, json, path } = project({

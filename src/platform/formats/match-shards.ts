@@ -89,7 +89,7 @@ function refuseOtherOrigin(shard: AnyShard, first: AnyShard, runId: string | und
   }
 }
 
-/** Rejects shards that ran the same scenario file with different protocol code or different metric definitions. */
+/** Rejects shards that ran the same scenario file with different protocol code, masked values or metric definitions. */
 function refuseMixedScenarios(shards: readonly ShardReport[]): void {
   const seen = new Map<string, { readonly file: string; readonly scenario: StoredScenario }>();
   for (const { file, scenarios } of shards) {
@@ -100,6 +100,12 @@ function refuseMixedScenarios(shards: readonly ShardReport[]): void {
         throw new UsageError(
           `${first.file} and ${file} ran different protocol code for ${scenario.file}.`,
           'Run all shards from the same commit.',
+        );
+      }
+      if (first.scenario.identity?.scenario !== scenario.identity?.scenario) {
+        throw new UsageError(
+          `${first.file} and ${file} ran ${scenario.file} with different values of a masked variable.`,
+          "Give all shards the same values in 'protocol.env'.",
         );
       }
       const revised = revisedBetween(first.scenario.metricRevisions, scenario.metricRevisions);
