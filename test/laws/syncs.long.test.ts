@@ -34,6 +34,8 @@ describe('a loop whose syncs end at 110, 120, 130 and 140 ms, and which loses po
   it.each([
     ['three records on a healthy disk', CRASH, '00112233'],
     ['the records before a kill', withFault({ kill: 'job' }, 125, 200), '001122'],
+    ['the records before the disk became slow', withFault({ disk: 'job', slow: '3x' }, 113, 200), '001122'],
+    ['three records if only the first sync was slow', withFault({ disk: 'job', sync: '12ms' }, 99, 101), '00112233'],
     ['the record before a stall', withFault(disk('stall'), 113, 200), '0011'],
     ['the record before the disk lies', withFault(disk('lying-sync'), 113, 200), '0011'],
     ['no claimed record, although the lies have ended', withFault(disk('lying-sync'), 113, 132), '0011'],
@@ -57,11 +59,9 @@ describe('a loop whose syncs end at 110, 120, 130 and 140 ms, and which loses po
   });
 
   // A stated limit must still show, so that the manual loses it when it is corrected.
-  it.each([
-    ['a slow disk', withFault({ disk: 'job', slow: '3x' }, 113, 200), '001122'],
-    ['a pause', withFault({ pause: 'job' }, 113, 200), '001122'],
-  ])('is not delayed by %s that starts inside it, unless it awaits its syncs', async (_, crash, a) => {
+  it('is not delayed by a pause that starts inside it, unless it awaits its syncs', async () => {
+    const crash = withFault({ pause: 'job' }, 113, 200);
     expect(await filesAfter(crash, FOUR_APPENDS, 'synchronous')).toMatchObject({ a: '00112233' });
-    expect(await filesAfter(crash, FOUR_APPENDS, 'awaited')).toMatchObject({ a });
+    expect(await filesAfter(crash, FOUR_APPENDS, 'awaited')).toMatchObject({ a: '001122' });
   });
 });

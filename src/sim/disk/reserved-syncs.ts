@@ -4,32 +4,35 @@ import type { Microseconds } from '../message.js';
 export interface ReservedSync extends Linked<ReservedSync> {
   /** The number of the last write that the sync covers. */
   readonly write: number;
-  readonly durationUs: Microseconds;
+  /** How long it takes on a healthy disk. */
+  readonly healthyUs: Microseconds;
+  /** How long it would take on the disk as that was at the reservation. */
+  readonly expectedUs: Microseconds;
 }
 
 /** The blocking syncs that a process has run ahead of, and that its disk has not started yet. */
 export class ReservedSyncs {
+  /** The sum of their expected durations. */
   totalUs: Microseconds = 0;
   private readonly queue = new Fifo<ReservedSync>();
 
-  add(write: number, durationUs: Microseconds): void {
-    this.queue.push({ write, durationUs, next: null });
-    this.totalUs += durationUs;
+  add(write: number, healthyUs: Microseconds, expectedUs: Microseconds): void {
+    this.queue.push({ write, healthyUs, expectedUs, next: null });
+    this.totalUs += expectedUs;
   }
 
   /** Removes and returns the oldest sync, if there is one. */
   takeNext(): ReservedSync | null {
     if (this.queue.first === null) return null;
     const sync = this.queue.shift();
-    this.totalUs -= sync.durationUs;
+    this.totalUs -= sync.expectedUs;
     return sync;
   }
 
-  /** Removes all syncs, and returns one that stands for them. */
-  takeMerged(): ReservedSync | null {
-    const durationUs = this.totalUs;
-    const last = this.queue.drain().at(-1);
+  /** Removes all syncs, and returns the duration of one that stands for them, or null if there are none. */
+  takeMerged(): Microseconds | null {
+    const { totalUs } = this;
     this.totalUs = 0;
-    return last === undefined ? null : { write: Number.POSITIVE_INFINITY, durationUs, next: null };
+    return this.queue.drain().length === 0 ? null : totalUs;
   }
 }
