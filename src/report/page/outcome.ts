@@ -20,10 +20,12 @@ export interface MissedBound extends ShownPeriod {
   readonly extent: string;
 }
 
+const VACUOUS =
+  'nothing is checked: this run neither passes nor fails any check. The command line says PASS, because none fails';
+
 export function outcomeOfSeed(checked: ScenarioResult): ShownVerdict {
   const verdict = shownVerdict(checked);
-  const vacuous =
-    verdict === checked.verdict ? [] : ['nothing is checked: this run neither passes nor fails any check'];
+  const vacuous = verdict === checked.verdict ? [] : [VACUOUS];
   return { verdict, reasons: [...vacuous, ...reasonsOf(checked)], missed: missedBoundsOf(checked)[0] };
 }
 
