@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { compareScenarios } from '../../src/features/compare/compare.js';
 import { comparisonReport } from '../../src/features/compare/report/report.js';
+import { legendOf } from '../../src/features/compare/report/words.js';
 import { chanceOfOnlyNew } from '../../src/features/compare/slow-seeds.js';
 import type { ReportedScenario } from '../../src/report/results/reported-scenario.js';
 import type { ExpectationResult } from '../../src/runner/result.js';
@@ -220,4 +221,13 @@ it.each([
   const comparison = compareScenarios([sideOf(100)], [sideOf(150)], () => tolerance);
   const { message } = comparisonReport(comparison).suites[0]!.cases.find(({ name }) => name === 'wait')!;
   expect(message.split(', ').at(-1)).toBe(expected);
+});
+
+it('says that metrics have not changed only if it has compared some', () => {
+  const legendFor = (seeds: number) => {
+    const sweep = (waitMs: number) => waits((seed) => [waitMs + seed], {}, range(seeds));
+    return legendOf(compareScenarios([sweep(100)], [sweep(300)], () => 0.1));
+  };
+  expect(legendFor(8)).toBe('No metric was compared.');
+  expect(legendFor(20)).toContain('no significant change');
 });

@@ -82,10 +82,12 @@ describe('the site', () => {
       await page.waitForURL(/#text=/);
       await page.reload();
       await ready();
-      expect(await page.textContent('h1')).toBe('unsaved');
+      // The edit has not been run, so the stage keeps its run.
+      expect(await page.textContent('h1')).toBe('paxos-happy-path');
+      expect(await page.textContent('.cm-content')).toContain('scenario: unsaved');
       const examples = page.getByLabel('Example scenarios');
-      await examples.selectOption('paxos/happy-path');
-      await page.getByRole('heading', { name: 'paxos-happy-path' }).waitFor();
+      await examples.selectOption('raft/intro');
+      await page.getByRole('heading', { name: 'raft-intro' }).waitFor();
       await examples.selectOption({ index: 1 });
       await page.getByRole('heading', { name: 'unsaved' }).waitFor();
 

@@ -46,10 +46,11 @@ export function summaryOf({ scenarios }: Comparison): string {
 }
 
 export function legendOf({ confidence, tests }: Comparison): string {
+  if (tests === 0) return 'No metric was compared.';
   const intervals = `${share(confidence)} confidence, corrected for ${plural(tests, 'test')}`;
   return (
     "Each value is the mean over all seeds. Durations use the geometric mean, unless a seed's value is 0. " +
-    `Intervals: ${intervals}. Other metrics have no significant change.`
+    `Intervals: ${intervals}. The other metrics that were compared have no significant change.`
   );
 }
 
