@@ -107,6 +107,32 @@ describe.skipIf(missing !== null)('the report of a sweep', () => {
     expect(troubles).toEqual([]);
   });
 
+  it('lets Undo return to each branch that the user has left with Back', async () => {
+    const directory = directoryWith({ 'a.yaml': TWO_LEADERS });
+    splitbrain(['run', 'a.yaml', '--reporter', 'html=a.html'], { directory });
+    const { page, troubles } = await visit(join(directory, 'a.html'));
+    const openRun = async () => {
+      await page.locator('.panel .checks').getByRole('button', { name: 'worst in seed' }).click();
+      await settled(page);
+    };
+    for (const node of ['n1', 'n2']) {
+      await openRun();
+      await page.click(`[data-node=${node}]`);
+      await page.waitForURL(new RegExp(`do=crash.${node}`));
+      await page.goBack();
+      await report(page);
+    }
+    await page.reload();
+    await openRun();
+    for (const shown of [/do=crash.n2/, /^(?!.*crash)/, /do=crash.n1/, /^(?!.*crash)/]) {
+      await button(page, 'Undo').click();
+      await page.waitForURL(({ hash }) => shown.test(hash));
+      await settled(page);
+    }
+    expect(await button(page, 'Undo').isDisabled()).toBe(true);
+    expect(troubles).toEqual([]);
+  });
+
   it('opens the runs that a check and a sentence name, and Back abandons a branch that is being restored', async () => {
     const directory = directoryWith({ 'a.yaml': TWO_LEADERS });
     const { stdout } = splitbrain(['run', 'a.yaml', '--reporter', 'html=a.html', '--reporter', 'json'], { directory });

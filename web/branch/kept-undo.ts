@@ -13,9 +13,30 @@ interface KeptUndo {
 
 let page: string | undefined;
 /** A page that is later written to the same file has other runs. */
-function key(): string {
+function pageKey(): string {
   page ??= keyOf('splitbrain-undo', document.getElementById('opening')!.textContent);
-  return `${page} ${currentEntry()}`;
+  return page;
+}
+const key = () => `${pageKey()} ${currentEntry()}`;
+const leftKey = () => `${pageKey()} left`;
+
+const leftBranches = () => (loadInTab(leftKey()) ?? []) as KeptUndo['replaced'];
+
+/**
+ * Call this before the screen of a report follows another entry. The next run that the user opens from the report may
+ * remove the entry that is being left from the browser's history.
+ */
+export function keepLeftBranches(): void {
+  const branches = [...leftBranches(), ...state.withBranchReplaced()];
+  const distinct = new Map(branches.map((each) => [JSON.stringify(each.request), each]));
+  saveInTab(leftKey(), [...distinct.values()]);
+}
+
+/** Lets Undo lead from a run that the user has just opened in a report to the branches that were left before. */
+export function adoptLeftBranches(): void {
+  const branches = leftBranches();
+  saveInTab(leftKey(), null);
+  state.replacedBranches.value = branches;
 }
 
 let stop = () => {};

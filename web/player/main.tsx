@@ -1,7 +1,7 @@
 import { render } from 'preact';
 import type { Lesson } from '../../src/features/lessons/lesson.js';
 import type { Opening } from '../../src/report/page/opening.js';
-import { keepUndo, pauseUndo } from '../branch/kept-undo.js';
+import { keepLeftBranches, keepUndo, pauseUndo } from '../branch/kept-undo.js';
 import { change as editLogs } from '../editor/draft.js';
 import { linkedDraft } from '../editor/linked-draft.js';
 import { Histories } from '../histories/histories.js';
@@ -35,6 +35,7 @@ let leaveAddress = () => {};
 function followLink(): void {
   leaveAddress();
   pauseUndo();
+  if (state.hasReport.value) keepLeftBranches();
   const run = linkedRun(opening);
   editLogs(run === null ? null : linkedDraft());
   if (run === null) {

@@ -1,4 +1,5 @@
 // A report and its runs are entries of the browser's history, and each remembers the reader's place in the report.
+import { adoptLeftBranches } from '../branch/kept-undo.js';
 import { remember } from '../player/entries.js';
 
 interface Place {
@@ -20,6 +21,7 @@ export function leaveReport(parameters: Readonly<Record<string, string>>): void 
   const place: Place = { top: scrollY, folds: folds().map(({ open }) => open) };
   remember({ place });
   goTo(`#${new URLSearchParams(parameters)}`, place);
+  adoptLeftBranches();
   scrollTo(0, 0);
 }
 
