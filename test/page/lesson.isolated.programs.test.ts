@@ -224,6 +224,8 @@ describe.skipIf(missing !== null)("a student's work", () => {
     await page.locator('.mark.pass').waitFor({ state: 'detached' });
     await box.press('Enter');
     expect(await page.textContent('.mark.fail')).not.toMatch(/\.(md|yaml)/);
+    await page.reload();
+    await page.locator('.run.empty', { hasText: 'Select Try it to see why' }).waitFor();
 
     await box.fill('20h');
     await box.press('Enter');

@@ -19,10 +19,17 @@ const { animation, playing } = state;
 /** The student's choice, which overrides that of each step. */
 const wantsTimelines = signal<boolean | null>(null);
 
+function whyNoRun(): string {
+  const problems = state.problems.value;
+  if (problems.length === 0) return 'No run is shown.';
+  // The problems refer to a file that the student does not see.
+  if (step().exercise !== null) return 'No run is shown, because the value cannot run. Select Try it to see why.';
+  return problems.join('\n');
+}
+
 /** A student's value can make the run very long, so its simulation can be stopped. */
 function NoRun() {
-  if (state.progress.value === null)
-    return <section class="run empty">{state.problems.value.join('\n') || 'No run is shown.'}</section>;
+  if (state.progress.value === null) return <section class="run empty">{whyNoRun()}</section>;
   return (
     <section class="run empty">
       <p>
