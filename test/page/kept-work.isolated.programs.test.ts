@@ -206,6 +206,16 @@ describe.skipIf(missing !== null)('the playground', () => {
     expect(troubles).toEqual([]);
   });
 
+  it('replays the actions when the button beside Run removes the planted bug', async () => {
+    const { page, troubles } = await visit(join(site, 'playground.html'), '#bug=local-reads');
+    await page.click('[data-node=n1]');
+    await page.waitForURL(/do=crash/);
+    await button(page, 'bug local-reads ×').click();
+    await page.waitForURL(({ hash }) => !hash.includes('local-reads'));
+    expect(page.url()).toMatch(/do=crash.n1/);
+    expect(troubles).toEqual([]);
+  });
+
   it('keeps a draft and its report through a reload right after Run all seeds, and goes Back to the run', async () => {
     const { page, troubles } = await visit(join(site, 'playground.html'));
     await page.locator('.cm-content').fill('scenario: mine\nprotocol: paxos\nrun: { for: 1s, seeds: 2 }');
@@ -214,7 +224,8 @@ describe.skipIf(missing !== null)('the playground', () => {
     await page.reload();
     await page.getByRole('heading', { name: 'PASS 2 of 2 seeds' }).waitFor();
     await page.goBack();
-    await page.locator('main.player h1', { hasText: 'mine' }).waitFor();
+    await page.locator('main.player h1', { hasText: 'raft-intro' }).waitFor();
+    expect(await page.textContent('.cm-content')).toContain('scenario: mine');
     expect(await page.locator('option', { hasText: 'draft mine' }).count()).toBe(1);
     expect(troubles).toEqual([]);
   });

@@ -56,6 +56,16 @@ describe.skipIf(missing !== null)('a sweep in the playground', () => {
     expect(troubles).toEqual([]);
   });
 
+  it('says which variants the command line skips', async () => {
+    const { page } = await playground();
+    const variants = 'variants: { kept: {}, later: { skip: true } }';
+    await write(page, `scenario: a\nprotocol: paxos\nrun: { for: 1s, seeds: 1 }\n${variants}`);
+    await reportOfAllSeeds(page);
+    expect(await page.getByText('The command line skips').allTextContents()).toEqual([
+      expect.stringContaining('skips a[later],'),
+    ]);
+  });
+
   it('opens a seed that a sentence names, in the variant that the sentence is about', async () => {
     const { page, troubles } = await playground();
     const variants = 'variants: { easy: {}, strict: { bug: local-reads, expect.metrics.recovery-time.atMost: 1ms } }';

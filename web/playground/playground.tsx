@@ -1,5 +1,6 @@
 import { useCallback, useEffect } from 'preact/hooks';
 import type { Order, RunOpening } from '../../src/report/page/opening.js';
+import { plant } from '../branch/branch.js';
 import { Player } from '../player/player.js';
 import { LinkToScreen } from '../player/share.js';
 import { findProblems } from '../player/simulator.js';
@@ -31,6 +32,12 @@ export function Playground({ shelf }: { readonly shelf: Shelf }) {
     showReport(false);
     linkProblem.value = null;
     run(shelf, choice, around);
+  };
+  const removeBug = () => {
+    // The user's actions can be replayed only in the run to which they belong.
+    if (state.branch.value === null || state.isOutdated.value || isEditedSinceRun.value) return play({ bug: null });
+    showReport(false);
+    plant(null);
   };
   // An entry of the browser's history remembers that it showed the report, but not the report itself.
   useEffect(() => {
@@ -76,7 +83,7 @@ export function Playground({ shelf }: { readonly shelf: Shelf }) {
           onRun={play}
         />
         <div class="do">
-          <Changes order={currentOrder(shelf)} play={play} />
+          <Changes order={currentOrder(shelf)} play={play} onRemoveBug={removeBug} />
           <button type="button" class="go" title="Ctrl+Enter" onClick={() => play()}>
             Run
           </button>
@@ -111,14 +118,20 @@ export function Playground({ shelf }: { readonly shelf: Shelf }) {
   );
 }
 
+interface ChangesProps {
+  readonly order: Order;
+  readonly play: Play;
+  readonly onRemoveBug: () => void;
+}
+
 /** Lists what a link or the player has added to the text, because both buttons apply it. */
-function Changes({ order: { bug, overrides }, play }: { readonly order: Order; readonly play: Play }) {
+function Changes({ order: { bug, overrides }, play, onRemoveBug }: ChangesProps) {
   if (bug === null && overrides.length === 0) return null;
   return (
     <p class="changes">
       with
       {bug !== null && (
-        <button type="button" title="Remove the planted bug" onClick={() => play({ bug: null })}>
+        <button type="button" title="Remove the planted bug" onClick={onRemoveBug}>
           bug {bug} ×
         </button>
       )}

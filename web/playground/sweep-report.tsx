@@ -32,7 +32,7 @@ export function SweepReport({ outcome, onWatch, onClose }: Props) {
       </main>
     );
   }
-  const { verdict, headline, report, failures, maxima } = outcome;
+  const { verdict, headline, skipped, report, failures, maxima } = outcome;
   const buttonsOf = ({ title, seeds }: SeedGroup) => (
     <p key={title} class="to-watch">
       {title !== '' && <span>{title}</span>}
@@ -57,6 +57,11 @@ export function SweepReport({ outcome, onWatch, onClose }: Props) {
         {back}
         <h1 class={verdict}>{headline}</h1>
       </header>
+      {skipped.map((notice) => (
+        <p key={notice} class="inconclusive">
+          {notice}
+        </p>
+      ))}
       {failures.map(buttonsOf)}
       <Preformatted>{(viewport.value.width < WIDE_FROM ? report.narrow : report.wide).map(linked)}</Preformatted>
       {maxima.length > 0 && <h2>Watch the run behind a maximum</h2>}

@@ -3,6 +3,7 @@ import { sweep } from '../../src/features/lessons/sweep.js';
 import { InvalidScenario } from '../../src/features/lessons/witness.js';
 import { UsageError } from '../../src/options/usage-error.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
+import { labelOf } from '../../src/report/label.js';
 import { statisticFigure } from '../../src/report/metric-figures.js';
 import { extremesOf } from '../../src/report/page/extremes.js';
 import { figuresPage } from '../../src/report/page/figures-page.js';
@@ -28,6 +29,8 @@ export interface Swept {
   readonly verdict: Verdict;
   /** The command line's verdict, such as `✖ FAIL  3 of 20 seeds, first in seed 2`. */
   readonly headline: string;
+  /** One sentence for each variant that has run here although the command line skips it. */
+  readonly skipped: readonly string[];
   /** The command line's report, for a wide and for a narrow screen. */
   readonly report: { readonly wide: LinkedText; readonly narrow: LinkedText };
   /** The seeds of the variants that have not passed, and the seeds behind the report's maxima. */
@@ -80,11 +83,20 @@ function described(results: readonly ScenarioResult[]): Swept {
   return {
     verdict,
     headline: `${badge(verdict, plainPainter)}  ${checksNothing ? 'no expectation is checked' : counts}`,
+    skipped: results.flatMap(skipNotice),
     report: { wide: linkedReport(results, COLUMNS.wide), narrow: linkedReport(results, COLUMNS.narrow) },
     failures: results.filter((result) => result.verdict !== 'pass').map(failuresOf),
     maxima: results.filter((result) => !hasWrongResult(result)).flatMap(maximaOf),
     mark: markOf(results),
   };
+}
+
+function skipNotice({ scenario }: ScenarioResult): readonly string[] {
+  if (scenario.skip === undefined) return [];
+  const reason = scenario.skip.reason === null ? '' : ` (${scenario.skip.reason})`;
+  return [
+    `The command line skips ${labelOf(scenario)}, because it has 'skip'${reason}. The playground runs it anyway.`,
+  ];
 }
 
 /** A seed identifies a run only together with a variant, so each variant's own sections of the report are looked up. */
