@@ -228,6 +228,6 @@ it('says that metrics have not changed only if it has compared some', () => {
     const sweep = (waitMs: number) => waits((seed) => [waitMs + seed], {}, range(seeds));
     return legendOf(compareScenarios([sweep(100)], [sweep(300)], () => 0.1));
   };
-  expect(legendFor(8)).toBe('No metric was compared.');
+  expect(legendFor(8)).not.toContain('no significant change');
   expect(legendFor(20)).toContain('no significant change');
 });

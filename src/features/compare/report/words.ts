@@ -46,12 +46,11 @@ export function summaryOf({ scenarios }: Comparison): string {
 }
 
 export function legendOf({ confidence, tests }: Comparison): string {
-  if (tests === 0) return 'No metric was compared.';
+  const values = "Each value is the mean over all seeds. Durations use the geometric mean, unless a seed's value is 0.";
+  // Nothing is tested if there are too few seeds, or if the runs are identical.
+  if (tests === 0) return values;
   const intervals = `${share(confidence)} confidence, corrected for ${plural(tests, 'test')}`;
-  return (
-    "Each value is the mean over all seeds. Durations use the geometric mean, unless a seed's value is 0. " +
-    `Intervals: ${intervals}. The other metrics that were compared have no significant change.`
-  );
+  return `${values} Intervals: ${intervals}. The other metrics that were compared have no significant change.`;
 }
 
 export function labelOfCompared({ name, variant }: ScenarioComparison): string {
