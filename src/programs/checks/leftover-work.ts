@@ -9,20 +9,21 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { hashText } from '../../sim/hash.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { AwaitedResponse } from '../../sim/process/programs.js';
 import type { Simulation } from '../../sim/simulation.js';
 import { instant } from '../../text/quantities.js';
+import {
+  callbackKeyOf,
+  LateCallbacks,
+  type Pending,
+  type PendingResponse,
+  USUAL_TIMEOUT_US,
+} from './late-callbacks.js';
 
 /** A program whose intervals send nothing for this long is not polling for a result. */
 const QUIET_US = 10_000_000;
-/** `fetch` gives up after five minutes, and only then shows whether anything was waiting for its response. */
-const USUAL_TIMEOUT_US = 301_000_000;
 /** A test that polls usually gives up within this time. */
 const USUAL_POLLING_US = 60_000_000;
-const LONGEST_TIMEOUT_US = 3_600_000_000;
-/** The run goes on beyond the usual times only while that is cheap, because intervals can fill the time with events. */
-const MOST_EVENTS_FOR_LATE_TIMERS = 10_000;
-/** Most intervals are heartbeats, which check nothing, so they get less. */
+/** Polling goes on beyond its usual time only while that is cheap. Most intervals are heartbeats, which check nothing. */
 const MOST_EVENTS_FOR_POLLING = 2000;
 
 /** Gives the timers and requests that the tests of one run have left behind the extra time. */
@@ -58,59 +59,38 @@ export class LeftoverWork implements Listener {
     const nodes = simulation.servers.filter((node) => endOf(node) !== undefined && isBusy(node));
     const tests = nodes.filter((node) => endOf(node)!.isFinished);
 
-    // A timeout that is set later may be the next round of a loop, which is no different from an interval.
-    const timeouts = tests.flatMap((node) => {
-      const ids = progressOf(node)?.timeouts ?? [];
-      const timers = simulation.pendingTimersOf(node).filter(({ about }) => ids.includes(about as number));
-      return timers.map(({ about, deadline }) => ({ node, id: about as number, deadline }));
-    });
     // A fault can lose a request or its response, and a correct test may give up on it. Its callback must still run once.
     const hasFaults = episodes.length > 0;
-    const responsesOf = (node: NodeId) =>
-      (progressOf(node)?.awaitedResponses ?? []).filter(({ hasCallbackRun }) => !hasFaults || !hasCallbackRun);
-    const currentResponses = () => tests.flatMap((node) => responsesOf(node).map((each) => ({ node, ...each })));
-    const limitFor = (longestUs: Microseconds, pollingUs: Microseconds) => {
-      const delaysUs = timeouts.map(({ deadline }) => deadline - simulation.now()).filter((each) => each <= longestUs);
-      // An interval or a chain of timeouts may be a poll that gives up.
-      if (tests.length > 0) delaysUs.push(pollingUs);
-      // The callback of the last timer may start a check.
-      return delaysUs.reduce((most, each) => Math.max(most, each + limits.recoveryPeriodUs), limits.giveUpUs);
+    const pending: Pending = {
+      timeouts: () =>
+        tests.flatMap((node) => {
+          const callbacks = new Map(progressOf(node)?.timeouts);
+          return simulation.pendingTimersOf(node).flatMap(({ about, deadline }) => {
+            const id = about as number;
+            return callbacks.has(id) ? { node, id, deadline, callback: String(callbacks.get(id)) } : [];
+          });
+        }),
+      responses: () =>
+        tests
+          .flatMap((node) => (progressOf(node)?.awaitedResponses ?? []).map((each) => ({ node, ...each })))
+          .filter(({ hasCallbackRun }) => !hasFaults || !hasCallbackRun),
     };
-    const usualEndUs = simulation.now() + limitFor(USUAL_TIMEOUT_US, USUAL_POLLING_US);
-    const hasLateTimeout = timeouts.some(({ deadline }) => deadline - simulation.now() > USUAL_TIMEOUT_US);
-    const mostEvents = simulation.events + (hasLateTimeout ? MOST_EVENTS_FOR_LATE_TIMERS : MOST_EVENTS_FOR_POLLING);
-    const isTooCostly = () => simulation.now() > usualEndUs && simulation.events > mostEvents;
-    const timersLimitUs = limitFor(LONGEST_TIMEOUT_US, USUAL_TIMEOUT_US);
-    const timersEndUs = simulation.now() + timersLimitUs;
-    // A timer may send a request, so the responses come second. A still later request may be a poll that is in flight.
-    let responses: ReturnType<typeof currentResponses> | null = null;
-    let responsesDueUs = 0;
-    let responsesEndUs = 0;
-    const missingResponses = () => {
-      const subjects = new Set(currentResponses().map(({ subject }) => subject));
-      return (responses ?? []).filter(({ subject }) => subjects.has(subject));
-    };
-    const hasWaitedEnough = () => {
-      const nowUs = simulation.now();
-      if (responses === null) {
-        if (nowUs < timersEndUs && !isTooCostly()) return false;
-        responses = currentResponses();
-        // A server may hold a long poll, so a response gets as long as `fetch` would give it.
-        responsesDueUs = nowUs + USUAL_TIMEOUT_US;
-      }
-      // The callback of the last response may start a check.
-      if (nowUs <= responsesDueUs && missingResponses().length > 0) responsesEndUs = nowUs + limits.recoveryPeriodUs;
-      return nowUs >= responsesEndUs;
-    };
+    // An interval or a chain of timeouts may be a poll that gives up, and its last callback may start a check.
+    const pollingEndUs = (pollingUs: Microseconds) =>
+      simulation.now() + Math.max(limits.giveUpUs, tests.length > 0 ? pollingUs + limits.recoveryPeriodUs : 0);
+    const usualEndUs = pollingEndUs(USUAL_POLLING_US);
+    const latestEndUs = pollingEndUs(USUAL_TIMEOUT_US);
+    const mostEvents = simulation.events + MOST_EVENTS_FOR_POLLING;
+    const hasPollingEnded = () =>
+      simulation.now() >= latestEndUs || (simulation.now() > usualEndUs && simulation.events > mostEvents);
+    const callbacks = new LateCallbacks(simulation, pending, limits.recoveryPeriodUs);
     return {
-      limitUs: timersLimitUs + USUAL_TIMEOUT_US + limits.recoveryPeriodUs,
-      isReached: () => !nodes.some(isBusy) || hasWaitedEnough(),
+      limitUs: latestEndUs - simulation.now() + callbacks.limitUs,
+      isReached: () => !nodes.some(isBusy) || (hasPollingEnded() && callbacks.haveHadTheirTime()),
       facts: (_, atUs) => {
-        const unfired = timeouts.find(
-          ({ node, id, deadline }) => deadline >= atUs && progressOf(node)?.timeouts?.includes(id),
-        );
-        const missing = missingResponses();
-        const describeMissing = ({ node, name, isEnd, callback }: (typeof missing)[number]) => {
+        const [unfired] = callbacks.unfiredTimeouts();
+        const missing = callbacks.missingResponses();
+        const describeMissing = ({ node, name, isEnd, callback }: PendingResponse) => {
           const test = simulation.nameOf(node);
           const fact = doubt(scenario, isEnd ? describeStream(test, name) : describeRequest(test, name));
           return hasFaults ? idleFact('callback', `${TESTS}.${hashText(test + callback)}`, fact.message) : fact;
@@ -131,10 +111,8 @@ export class LeftoverWork implements Listener {
   }
 }
 
-function distinctCallbacks<Response extends AwaitedResponse & { readonly node: NodeId }>(
-  responses: readonly Response[],
-): readonly Response[] {
-  return [...new Map(responses.map((each) => [`${each.node} ${each.callback}`, each])).values()];
+function distinctCallbacks(responses: readonly PendingResponse[]): readonly PendingResponse[] {
+  return [...new Map(responses.map((each) => [callbackKeyOf(each), each])).values()];
 }
 
 function describeRequest(name: string, request: string): string {

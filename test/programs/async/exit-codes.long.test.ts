@@ -90,8 +90,14 @@ const CLOSING = `${SOCKET} socket.resume().write('GET /' + ${UNENDED_PATH} + ' H
 const UNENDED = {
   'the end of a response': `await keepsWrite(); http.get(url + ${UNENDED_PATH}, (response) => response.resume().on('end', () => {}));`,
   'the text of a later response': `await keepsWrite(); setTimeout(() => http.get(url + ${UNENDED_PATH}, text), 5000);`,
+  'an assertion at the end of a feed': `await keepsWrite();
+    http.get(url + (process.env.FORGETS ? 'feed' : ''), (response) => response.resume().on('end', () => assert(true)));`,
   'the end of a socket': `${CLOSING} socket.once('end', () => {});`,
   'an assertion when a socket closes': `${CLOSING} socket.on('close', () => assert(true));`,
+  'a promise of the end of a socket': `${CLOSING} once(socket, 'end').then(assert);`,
+  'the text of a socket': `${CLOSING} text(socket).then(assert);`,
+  'a socket to finish': `${CLOSING} (await import('node:stream')).finished(socket, assert.ifError);`,
+  'a promise that a socket finishes': `${CLOSING} (await import('node:stream/promises')).finished(socket).then(Boolean);`,
 };
 const OPEN = {
   'a response that the server keeps feeding': "await keepsWrite(); http.get(url + 'feed', text);",
@@ -99,6 +105,14 @@ const OPEN = {
     "await keepsWrite(); http.get(url + 'unended', (response) => response.resume());",
   'a socket that it reads in a loop': `${SOCKET} ask('unended'); setTimeout(async () => { for await (const _ of socket); });`,
   'a socket that logs when it closes': `${SOCKET} ask('unended'); socket.resume().on('close', () => console.log('closed'));`,
+  'a socket whose lines it reads': `${SOCKET} ask('unended'); (await import('node:readline')).createInterface({ input: socket });`,
+  'a heartbeat with random delays':
+    'await keepsWrite(); (function beat() { setTimeout(beat, 1000 * Math.random()); })();',
+  'a retry whose delay doubles': 'await keepsWrite(); (function retry(ms) { setTimeout(retry, ms, 2 * ms); })(1);',
+  'a watchdog that it refreshes': `await keepsWrite(); const watchdog = setTimeout(assert.fail, 600_000);
+    setInterval(() => watchdog.refresh(), 1000);`,
+  'a watchdog that it replaces': `await keepsWrite(); let watchdog;
+    setInterval(() => (clearTimeout(watchdog), watchdog = setTimeout(assert.fail, 600_000)), 1000);`,
 };
 /** Each gives up after 50 attempts. */
 const ATTEMPT = 'let attempts = 0; const isDone = async () => (await keepsWrite()) || assert(++attempts < 50);';
@@ -115,7 +129,13 @@ const GIVES_UP = `const get = (id) => http.get(url + 'held?' + id, { agent: fals
   await new Promise((resolve) => setTimeout(resolve, 800));
   if (!process.env.FORGETS) get(2);`;
 
-const LATE_CHECK = 'const isKept = await keepsWrite(); setTimeout(() => assert(isKept), 600_000);';
+const CHECK_LATER = 'const isKept = await keepsWrite(); const later = () => setTimeout(() => assert(isKept), 600_000);';
+const LATE_CHECKS = {
+  'by the test': `${CHECK_LATER} later();`,
+  'by a late response': `${CHECK_LATER} http.get(url + 'held', later);`,
+  'by another long timeout': `${CHECK_LATER} setTimeout(later, 600_000);`,
+  'by a response after a long timeout': `${CHECK_LATER} setTimeout(() => http.get(url + 'held', later), 600_000);`,
+};
 const IDLE = `${SOCKET} socket.on('data', assert); ask(''); await once(socket, 'data');`;
 
 const SILENT = "http.get(url + 'silent', { agent }, assert.fail)";
@@ -134,11 +154,13 @@ const POLL = `const isKept = await keepsWrite();
   const poll = () => http.get(url + 'held', (response) => response.resume().on('end', () => (assert(isKept), poll())));
   poll();`;
 const DAY = 'await keepsWrite(); setTimeout(() => {}, 86_400_000);';
-const SINGLE = { idle: IDLE, late: LATE_CHECK, poll: POLL, day: DAY, worker: WORKER, 'gives up': GIVES_UP };
+const LATE_DAY = "await keepsWrite(); http.get(url + 'held', () => setTimeout(() => {}, 86_400_000));";
+const SINGLE = { idle: IDLE, poll: POLL, day: DAY, 'late day': LATE_DAY, worker: WORKER, 'gives up': GIVES_UP };
 
 const directory = registerWith(
   oneOf({
     ...SINGLE,
+    ...LATE_CHECKS,
     ...UNAWAITED,
     ...UNENDED,
     ...OPEN,
@@ -262,7 +284,7 @@ it('the callback of a long poll runs, and the poll may then repeat', async () =>
   expect(await sweep('poll')).toMatchObject({ verdict: 'pass' });
 });
 
-it.each(['day', 'http'])(
+it.each(['day', 'late day', 'http'])(
   "the report on the leftover of '%s' advises 'run.tests' only if that is not set",
   async (name) => {
     const guessed = await sweep(name, { forgets: true });
@@ -273,9 +295,9 @@ it.each(['day', 'http'])(
   },
 );
 
-it('a check in a timeout of ten minutes runs', async () => {
-  expect(await sweep('late', { forgets: true })).toMatchObject({ verdict: 'fail' });
-  expect(await sweep('late')).toMatchObject({ verdict: 'pass' });
+it.each(Object.keys(LATE_CHECKS))('a check runs in a timeout of ten minutes that is set %s', async (name) => {
+  expect(await sweep(name, { forgets: true })).toMatchObject({ verdict: 'fail' });
+  expect(await sweep(name)).toMatchObject({ verdict: 'pass' });
 });
 
 it('a finished test passes if its leftover socket has had its response', async () => {

@@ -39,6 +39,8 @@ export class Responses {
   private readonly bodies = new WeakMap<object, Body>();
   /** The calls that have added listeners for the end of a socket. */
   private readonly callers = new WeakMap<object, object>();
+  /** The calls that have passed a socket to a function that waits for its end, such as `finished`. */
+  private readonly endWaits = new WeakMap<object, object>();
   private readonly state: ProcessState;
   private readonly program: ProgramInfo;
   private readonly requests: System['pendingRequests'];
@@ -63,6 +65,12 @@ export class Responses {
   noteListener(event: unknown, listener: unknown, method: (...args: never[]) => unknown): void {
     if (END_EVENTS.includes(event as string) && typeof listener === 'function')
       this.callers.set(listener, callerOf(method));
+  }
+
+  /** Records which code has called `wait`, if that waits for the end of a socket. */
+  noteEndWait(source: unknown, wait: (...args: never[]) => unknown, event: unknown = 'end'): void {
+    if (END_EVENTS.includes(event as string) && this.state.handles.has(source as object))
+      this.endWaits.set(source as object, callerOf(wait));
   }
 
   /** Ends a socket, whose listeners are about to run. */
@@ -102,8 +110,7 @@ export class Responses {
       if (socket.readableEnded) return [];
       const subject = this.latestReceipts.get(socket) ?? socket;
       const data = this.awaited(subject, ON_SOCKET, this.awaitsData(socket) ? listenersFor(socket, DATA_EVENTS) : []);
-      const end = this.awaitedEnd(subject, socket).map((each) => ({ ...each, isEnd: true }));
-      return [...data, ...end];
+      return [...data, ...this.awaitedEnd(subject, socket)];
     });
   }
 
@@ -115,13 +122,20 @@ export class Responses {
     return hasSentLast || listensOnce;
   }
 
-  private awaitedEnd(subject: object, socket: Socket): readonly AwaitedResponse[] {
+  private awaitedEnd(receipt: object, socket: Socket): readonly AwaitedResponse[] {
     const body = this.bodies.get(socket);
-    if (body !== undefined) return this.awaited(subject, body.name, listenersOfBody(body));
+    const listeners = body === undefined ? this.listenersOfEnd(socket) : listenersOfBody(body);
+    // A stream that is still fed may be meant to stay open, but an assertion on its end must run.
+    const subject = listeners.some(hasAssertion) ? (body ?? socket) : receipt;
+    return this.awaited(subject, body?.name ?? SOCKET, listeners).map((each) => ({ ...each, isEnd: true }));
+  }
+
+  private listenersOfEnd(socket: Socket): readonly unknown[] {
     // A socket need not end. A library listens for the end of an idle one, and a program often logs that it has closed.
-    const isOwn = (listener: object) => ownPlaceOf(this.callers.get(listener), this.program) !== undefined;
-    const mayCheck = socket.listeners('end').some(isOwn) || socket.listeners('close').filter(hasAssertion).some(isOwn);
-    return mayCheck ? this.awaited(subject, SOCKET, listenersFor(socket, END_EVENTS)) : [];
+    const listeners = [...socket.listeners('end'), ...socket.listeners('close').filter(hasAssertion)];
+    const callers = [...listeners.map((listener) => this.callers.get(listener)), this.endWaits.get(socket)];
+    const mayCheck = callers.some((caller) => ownPlaceOf(caller, this.program) !== undefined);
+    return mayCheck ? listenersFor(socket, END_EVENTS) : [];
   }
 
   private awaited(subject: object, name: string, listeners: readonly unknown[]): readonly AwaitedResponse[] {

@@ -81,7 +81,8 @@ export class ProcessState {
   readonly awaitSites = new WeakMap<object, readonly AwaitSite[]>();
   /** For the error of a socket, an error with the stack of the call that connected the socket. */
   readonly origins = new WeakMap<object, Error>();
-  readonly timers = new Map<number, () => void>();
+  /** A timer that the program has started names the program's own `callback`. */
+  readonly timers = new Map<number, (() => void) & { readonly callback?: object }>();
   /** The callbacks in `timers` that repeat. */
   readonly intervals = new WeakSet<object>();
   /** In the body of a test, an error with the caller of each timer that may still check something. Otherwise null. */

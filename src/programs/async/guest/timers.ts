@@ -59,10 +59,11 @@ class Timer {
   constructor(callback: Callback, args: unknown[], delayUs: number, starter: Starter) {
     ofType('function', callback, 'callback');
     this.#delayUs = delayUs;
-    this.#fire = inContext(() => {
+    const fire = inContext(() => {
       if (starter === 'setInterval') this.#start();
       callback.apply(this, args);
     });
+    this.#fire = Object.assign(fire, { callback });
     if (starter === 'setInterval') current.intervals.add(this.#fire);
     if (current.timerOrigins !== null && mayCheck(callback))
       current.timerOrigins.set(this.#fire, callerOf(timers[starter]));

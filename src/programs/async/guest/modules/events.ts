@@ -17,6 +17,7 @@ function listen(source: Source, event: string, listener: Listener, method: 'on' 
 
 /** Replaces the polyfill's `once`, which ignores the `signal` option and would wait forever. */
 function once(source: Source, name: string, options?: { readonly signal?: AbortSignal }) {
+  system.responses.noteEndWait(source, once, name);
   return new Promise<unknown[]>((resolve, reject) => {
     const signal = options?.signal;
     if (signal?.aborted) throw abortError(signal);

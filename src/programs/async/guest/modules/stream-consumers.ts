@@ -1,4 +1,4 @@
-import { bufferOf } from './support.js';
+import { bufferOf, waitForEnd } from './support.js';
 
 type Source = AsyncIterable<unknown>;
 
@@ -10,10 +10,13 @@ async function buffer(source: Source): Promise<Buffer> {
 
 const text = async (source: Source) => new TextDecoder().decode(await buffer(source));
 
-export default {
+const consumers = {
   buffer,
   text,
   json: async (source: Source) => JSON.parse(await text(source)),
   arrayBuffer: async (source: Source) => new Uint8Array(await buffer(source)).buffer,
   blob: async (source: Source) => new Blob([await buffer(source)]),
 };
+waitForEnd(consumers, ['buffer', 'text', 'json', 'arrayBuffer', 'blob']);
+
+export default consumers;

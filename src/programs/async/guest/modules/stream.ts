@@ -1,5 +1,5 @@
 import type * as Streams from 'node:stream';
-import { system } from './support.js';
+import { system, waitForEnd } from './support.js';
 
 const stream: typeof Streams = require('readable-stream/lib/stream.js');
 const { Readable, Writable, Duplex } = stream;
@@ -17,5 +17,6 @@ for (const [name, owner] of Object.entries({ Writable, Duplex })) {
   for (const method of ['fromWeb', 'toWeb'])
     Object.assign(owner, { [method]: system.missing(`node:stream.${name}.${method}`, 'node:stream') });
 }
+for (const owner of [stream, stream.promises]) waitForEnd(owner, ['finished', 'pipeline']);
 
 export default stream;

@@ -66,3 +66,12 @@ export function listenTo(
     for (const [event, listener] of entries) emitter.removeListener(event, listener);
   };
 }
+
+/** Makes a finished test wait for a socket that it has passed to any function of `owner` with one of these names. */
+export function waitForEnd<Owner extends object>(owner: Owner, names: readonly (keyof Owner)[]): void {
+  function apply(wait: (...args: unknown[]) => unknown, receiver: unknown, args: unknown[]): unknown {
+    system.responses.noteEndWait(args[0], apply);
+    return wait.apply(receiver, args);
+  }
+  for (const name of names) Reflect.set(owner, name, new Proxy(owner[name] as () => unknown, { apply }));
+}
