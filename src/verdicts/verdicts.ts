@@ -66,19 +66,6 @@ export function scenarioVerdict({
   return worstVerdict([seedsVerdict(seeds), ...outcomes.filter((each) => each === 'fail' || each === 'inconclusive')]);
 }
 
-/**
- * Returns true if a scenario passes although none of its expectations was decided. The exit code is then still 0, but a
- * page must not claim that anything holds.
- */
-export function isVacuousPass({ verdict, expectations }: Pick<JudgedScenario, 'verdict' | 'expectations'>): boolean {
-  return verdict === 'pass' && !expectations.some((expectation) => expectation.verdict === 'pass');
-}
-
-/** The verdict that a page shows for one run. */
-export function shownVerdict(result: Pick<JudgedScenario, 'verdict' | 'expectations'>): Verdict {
-  return isVacuousPass(result) ? 'inconclusive' : result.verdict;
-}
-
 /** The combined verdict on all the consistency conditions that were checked against a history. */
 export function historyVerdict({
   judgements,

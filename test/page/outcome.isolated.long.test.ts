@@ -4,6 +4,7 @@ import { demonstrationOf } from '../../src/platform/load/demonstration.js';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { runSeed } from '../../src/runner/run.js';
+import { resultOfSeed } from '../../src/runner/sweep/sweep.js';
 import { loadScenarios } from '../../src/scenario/index.js';
 import { orderOf } from '../../web/player/order.js';
 import { record } from '../../web/simulation/record.js';
@@ -19,16 +20,24 @@ function load(text: string) {
   return scenarios[0]!;
 }
 
-describe('the verdict that a page shows', () => {
+describe('a page shows the verdict of the command line', () => {
   it.each([
-    ['no expectations', 'inconclusive', 'protocol: raft, expect: { always: [], eventually: [] }'],
+    ['only exceptions', 'pass', /^only exceptions were checked/, 'always: [], eventually: []'],
     [
-      'a metric without a bound',
-      'inconclusive',
-      'protocol: raft, expect: { always: [], eventually: [], metrics: { availability: {} } }',
+      'a figure without a bound',
+      'pass',
+      /^only exceptions/,
+      'always: [], metrics: { availability: {} }, eventually: []',
     ],
-    ['a property', 'pass', 'protocol: raft, expect: { always: [election-safety], eventually: [] }'],
-  ])('for %s is %s', async (_, verdict, rest) => {
+    ['a property', 'pass', /^not checked: /, 'always: [election-safety], eventually: []'],
+    [
+      'a violation in another seed',
+      'inconclusive',
+      /does not decide 'violated: linearizable'/,
+      'violated: [linearizable]',
+    ],
+  ])('if the scenario looks for %s', async (_, verdict, reason, expected) => {
+    const rest = `protocol: raft, expect: { ${expected} }`;
     const text = textOf(rest);
     const scenario = load(text);
     const { animation } = record(scenario, { seed: 1, strict: false }, { onProgress: () => {}, onGlimpse: () => {} });
@@ -39,9 +48,13 @@ describe('the verdict that a page shows', () => {
       setup: [],
       commands: ['wait 500ms'],
     });
-    expect([animation.verdict, run.verdict, byHand.animation.verdict]).toEqual([verdict, verdict, verdict]);
-    expect(/nothing is checked/.test(`${animation.reasons[0]}`)).toBe(verdict !== 'pass');
-    expect(outcomeOfSweep(orderOf(text, 1))).toMatchObject({ verdict });
+    expect([animation.verdict, run.verdict]).toEqual([verdict, verdict]);
+    // A schedule checks a property that `violated` names.
+    expect(byHand.animation.verdict).toBe('pass');
+    expect(animation.reasons[0] ?? '').toMatch(reason);
+    expect(resultOfSeed(scenario, runSeed(scenario, 1).result).verdict).toBe(verdict);
+    // No seed of the sweep has the expected violation.
+    expect(outcomeOfSweep(orderOf(text, 1))).toMatchObject({ verdict: verdict === 'pass' ? 'pass' : 'fail' });
   });
 });
 

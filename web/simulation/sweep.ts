@@ -18,7 +18,7 @@ import { warningLines } from '../../src/report/terminal/remarks.js';
 import { totalsWithUnmatched } from '../../src/report/terminal/summary.js';
 import { badge, seedsOf } from '../../src/report/terminal/verdict.js';
 import type { ScenarioResult, Verdict } from '../../src/runner/result.js';
-import { commandVerdict, shownVerdict, worstVerdict } from '../../src/verdicts/verdicts.js';
+import { commandVerdict } from '../../src/verdicts/verdicts.js';
 
 /** Asks for all seeds and variants of a scenario. The fields correspond to the arguments of `run`. */
 export type SweepRequest = Pick<Order, 'file' | 'text' | 'files' | 'bug' | 'overrides' | 'protocol'>;
@@ -77,12 +77,11 @@ export function outcomeOfSweep(
 }
 
 function described(results: readonly ScenarioResult[]): Swept {
-  const verdict = worstVerdict(results.map(shownVerdict));
+  const { verdict } = commandVerdict(results);
   const counts = results.length === 1 ? seedsOf(results[0]!) : totalsWithUnmatched(results, 0);
-  const checksNothing = verdict !== commandVerdict(results).verdict;
   return {
     verdict,
-    headline: `${badge(verdict, plainPainter)}  ${checksNothing ? 'no expectation is checked' : counts}`,
+    headline: `${badge(verdict, plainPainter)}  ${counts}`,
     skipped: results.flatMap(skipNotice),
     report: { wide: linkedReport(results, COLUMNS.wide), narrow: linkedReport(results, COLUMNS.narrow) },
     failures: results.filter((result) => result.verdict !== 'pass').map(failuresOf),

@@ -1,6 +1,5 @@
 import { measuredLengthOf } from '../../metrics/metric.js';
 import type { RunResult, ScenarioResult, Verdict } from '../../runner/result.js';
-import { shownVerdict } from '../../verdicts/verdicts.js';
 import { extentInWords, type ShownPeriod } from '../measured-periods.js';
 import { worstPeriodOf } from '../missed-period.js';
 import { describe, reasonsOf } from '../terminal/expectations.js';
@@ -20,13 +19,20 @@ export interface MissedBound extends ShownPeriod {
   readonly extent: string;
 }
 
-const VACUOUS =
-  'nothing is checked: this run neither passes nor fails any check. The command line says PASS, because none fails';
+const ONLY_EXCEPTIONS = 'only exceptions were checked';
 
 export function outcomeOfSeed(checked: ScenarioResult): ShownVerdict {
-  const verdict = shownVerdict(checked);
-  const vacuous = verdict === checked.verdict ? [] : [VACUOUS];
-  return { verdict, reasons: [...vacuous, ...reasonsOf(checked)], missed: missedBoundsOf(checked)[0] };
+  const { verdict } = checked;
+  const scope = verdict === 'pass' && checksOnlyExceptions(checked) ? [ONLY_EXCEPTIONS] : [];
+  return { verdict, reasons: [...scope, ...reasonsOf(checked)], missed: missedBoundsOf(checked)[0] };
+}
+
+function hasMetExpectation({ expectations }: ScenarioResult): boolean {
+  return expectations.some(({ verdict }) => verdict === 'pass');
+}
+
+function checksOnlyExceptions(checked: ScenarioResult): boolean {
+  return checked.scenario.expect.isUnchecked === true && !hasMetExpectation(checked);
 }
 
 function missedBoundsOf(checked: ScenarioResult): readonly MissedBound[] {
@@ -41,8 +47,10 @@ function missedBoundsOf(checked: ScenarioResult): readonly MissedBound[] {
 }
 
 /** As in `replay`, only the safety properties decide the verdict of a schedule. */
-export function outcomeOfSchedule(run: RunResult, { expectations }: ScenarioResult): ShownVerdict {
-  const verdict = shownVerdict({ verdict: run.verdict, expectations });
-  if (verdict !== run.verdict) return { verdict, reasons: ['no safety property had anything to check'] };
-  return { verdict, reasons: run.inconclusive.map(({ property, why }) => `${property} (${why})`) };
+export function outcomeOfSchedule(run: RunResult, checked: ScenarioResult): ShownVerdict {
+  const { verdict, inconclusive } = run;
+  if (verdict !== 'pass' || hasMetExpectation(checked))
+    return { verdict, reasons: inconclusive.map(({ property, why }) => `${property} (${why})`) };
+  if (checksOnlyExceptions(checked)) return { verdict, reasons: [ONLY_EXCEPTIONS] };
+  return { verdict: 'inconclusive', reasons: ['no safety property had anything to check'] };
 }

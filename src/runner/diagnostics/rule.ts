@@ -16,8 +16,10 @@ export interface Totals
   readonly fewerWillDo: boolean;
   /** Everything that the command has swept, including this scenario. */
   readonly swept: readonly Swept[];
-  /** True if any expectation has passed or failed, or may still do so in other seeds. */
+  /** True if any expectation has passed or failed, or may still do so in other shards. */
   readonly hasVerdict: boolean;
+  /** The expectations that only the seeds which did not run can decide, such as `violated: linearizable`. */
+  readonly leftToOtherSeeds: readonly string[];
   /** The checks that apply by default and examined nothing, with the reason. */
   readonly idleDefaults: readonly (readonly [name: string, why: string])[];
 }

@@ -1,22 +1,30 @@
 // Derives what several rules need to know about the checks of a sweep.
 import { progress } from '../../checkers/liveness/progress.js';
+import { isOnlyShown } from '../../metrics/statistics/bounds.js';
 import { total } from '../checks/examined.js';
 import type { ExpectationResult } from '../expectation-result.js';
 import { isPart } from '../verdict/scope.js';
 import type { Totals } from './rule.js';
 
-type GivenTotals = Omit<Totals, 'hasVerdict' | 'idleDefaults'>;
+type GivenTotals = Omit<Totals, 'hasVerdict' | 'idleDefaults' | 'leftToOtherSeeds'>;
 
 export function sweepTotalsOf(given: GivenTotals): Totals {
-  const hasVerdict = given.expectations.some((expectation) => isJudged(expectation, given));
-  return { ...given, hasVerdict, idleDefaults: idleDefaultsOf(given) };
+  const left = given.expectations.filter((expectation) => isLeftToOtherSeeds(expectation, given));
+  // `merge` follows a shard, but nothing follows a selected seed.
+  const hasVerdict =
+    (given.scope === 'part' && left.length > 0) || given.expectations.some((each) => isJudged(each, given));
+  const leftToOtherSeeds = left.map(({ kind, name }) => `'${kind}: ${name}'`);
+  return { ...given, hasVerdict, leftToOtherSeeds, idleDefaults: idleDefaultsOf(given) };
+}
+
+function isLeftToOtherSeeds({ kind, name, verdict }: ExpectationResult, { scenario, scope }: GivenTotals): boolean {
+  if (!isPart(scope) || verdict !== 'not-judged' || kind === 'always' || kind === 'eventually') return false;
+  return kind !== 'metric' || scenario.expect.metrics.some((each) => each.name === name && !isOnlyShown(each));
 }
 
 function isJudged(expectation: ExpectationResult, given: GivenTotals): boolean {
-  const { kind, name, verdict } = expectation;
-  const isLeftToOtherSeeds = isPart(given.scope) && kind !== 'always' && kind !== 'eventually';
-  const isQualified = given.evidence.seedFacts.qualifies(name) && !isOnlyWaived(expectation, given);
-  return verdict !== 'not-judged' || isLeftToOtherSeeds || isQualified;
+  const isQualified = given.evidence.seedFacts.qualifies(expectation.name) && !isOnlyWaived(expectation, given);
+  return expectation.verdict !== 'not-judged' || isQualified;
 }
 
 /**

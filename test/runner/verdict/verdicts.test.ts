@@ -43,14 +43,6 @@ it.each([
   expect([verdicts.scenarioVerdict(result), verdicts.hasCounterexample(result)]).toEqual(expected);
 });
 
-it.each([
-  ['pass', ['pass', 'not-judged'], 'pass'],
-  ['pass', ['not-judged'], 'inconclusive'],
-  ['fail', ['fail'], 'fail'],
-] as const)('a page shows the verdict %s with the expectations %j as %s', (verdict, all, expected) => {
-  expect(verdicts.shownVerdict({ verdict, expectations: all.map(expectation) })).toBe(expected);
-});
-
 const found = { finding: { property: 'mark' } };
 
 it.each([

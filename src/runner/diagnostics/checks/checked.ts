@@ -5,6 +5,7 @@ import type { Totals } from '../rule.js';
 export interface Checked extends Pick<Totals, 'scenario' | 'hasVerdict' | 'idleDefaults'> {
   readonly seeds: { readonly run: number; readonly passed: number };
   readonly evidence: CheckTotals;
+  readonly leftToOtherSeeds?: Totals['leftToOtherSeeds'];
   /** A hunt has no figures, and ignores bounds on them. */
   readonly isHunt?: boolean;
 }

@@ -14,6 +14,7 @@ type Found = Finding &
     | { readonly gap: 'silent-client' | 'history'; readonly why: string }
     | { readonly gap: 'no-check'; readonly idle: Checked['idleDefaults']; readonly isHunt: boolean }
     | { readonly gap: 'no-guarantee'; readonly isHunt: boolean }
+    | { readonly gap: 'other-seeds'; readonly checks: readonly string[] }
     | { readonly gap: 'waiting-program'; readonly program: ProgramEnd }
     | { readonly gap: 'only-exceptions' }
   );
@@ -57,8 +58,9 @@ function overallGaps(checked: Checked): readonly Found[] {
   return [...gaps, { kind: 'not-covered', gap: 'only-exceptions' }];
 }
 
-function nothingChecked({ scenario, idleDefaults, isHunt = false }: Checked): Found {
+function nothingChecked({ scenario, idleDefaults, isHunt = false, leftToOtherSeeds = [] }: Checked): Found {
   const kind = 'nothing-checked';
+  if (leftToOtherSeeds.length > 0) return { kind, gap: 'other-seeds', checks: leftToOtherSeeds };
   if (onlyMeasuresDetector(scenario)) return { kind, gap: 'no-guarantee', isHunt };
   return { kind, gap: 'no-check', idle: idleDefaults, isHunt };
 }
@@ -102,6 +104,11 @@ function word(finding: Found, { scenario }: WordingContext): Wording<Found> {
       if (finding.isHunt) return { message: `${message} in the generated scenarios`, remedy: HUNT_LONGER };
       return { message, remedy: BOUND_MISTAKES };
     }
+    case 'other-seeds':
+      return {
+        message: `nothing is checked: this seed does not decide ${finding.checks.join(', ')}`,
+        remedy: 'Run all seeds',
+      };
     case 'waiting-program': {
       const { node, role, where } = finding.program;
       const message =
