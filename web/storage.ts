@@ -19,6 +19,14 @@ export function keyOf(prefix: string, content: unknown): string {
   return `${prefix} ${bytesToHex(sha256(JSON.stringify(content)))}`;
 }
 
+let page: string | undefined;
+
+/** Returns a key for this page's content, because a page that is later written to the same file has other runs. */
+export function keyOfPage(prefix: string): string {
+  page ??= keyOf('page', document.getElementById('opening')!.textContent);
+  return `${prefix} ${page}`;
+}
+
 /** Some browsers deny storage to `file:` pages, and the storage may be full or hold something other than JSON. */
 function orElse<Value>(access: () => Value, fallback: Value): Value {
   try {

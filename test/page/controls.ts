@@ -32,3 +32,12 @@ export async function copied(page: Page, name: string): Promise<string> {
   await expect.poll(() => page.evaluate('copied'), { timeout: 30_000 }).not.toBeNull();
   return page.evaluate<string>('copied');
 }
+
+/** A script that keeps the user's next action from being simulated. */
+export const IGNORE_NEXT_ACTION = `{
+  const post = Worker.prototype.postMessage;
+  Worker.prototype.postMessage = function (message) {
+    if (message.steer?.action === undefined) post.call(this, message);
+    else Worker.prototype.postMessage = post;
+  };
+}`;

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { layoutProblems } from './audit.js';
 import { missing, visit } from './browser.js';
-import { button, copied, press, settled } from './controls.js';
+import { button, copied, IGNORE_NEXT_ACTION, press, settled } from './controls.js';
 
 const site = mkdtempSync(join(tmpdir(), 'splitbrain-kept-work-'));
 beforeAll(() => {
@@ -25,14 +25,6 @@ async function stopTimers(page: Page): Promise<void> {
   await page.clock.install({ time: 0 });
   await page.clock.pauseAt(3_600_000);
 }
-
-const IGNORE_NEXT_ACTION = `{
-  const post = Worker.prototype.postMessage;
-  Worker.prototype.postMessage = function (message) {
-    if (message.steer?.action === undefined) post.call(this, message);
-    else Worker.prototype.postMessage = post;
-  };
-}`;
 
 describe.skipIf(missing !== null).each(['player.html', 'playground.html'])('%s', (name) => {
   it('returns to a branch that other seeds have replaced, and from there to its run', async () => {

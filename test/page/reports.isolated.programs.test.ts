@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { directoryWith, splitbrain } from '../cli/binary.js';
 import { accessibilityProblems } from './audit.js';
 import { missing, visit } from './browser.js';
-import { button, settled } from './controls.js';
+import { button, IGNORE_NEXT_ACTION, press, settled } from './controls.js';
 
 const VARIANTS = `scenario: small
 protocol: raft
@@ -130,6 +130,47 @@ describe.skipIf(missing !== null)('the report of a sweep', () => {
       await settled(page);
     }
     expect(await button(page, 'Undo').isDisabled()).toBe(true);
+    expect(troubles).toEqual([]);
+  });
+
+  it('lets Undo return to any other work that the user has left, but not to a run that was only watched', async () => {
+    const directory = directoryWith({ 'a.yaml': TWO_LEADERS });
+    splitbrain(['run', 'a.yaml', '--reporter', 'html=a.html'], { directory });
+    const { page, troubles } = await visit(join(directory, 'a.html'));
+    const openRun = async () => {
+      await page.locator('.panel .checks').getByRole('button', { name: 'worst in seed' }).click();
+      await settled(page);
+    };
+    const openAgain = async () => {
+      await page.goBack();
+      await openRun();
+      await button(page, 'Undo').click();
+    };
+    await openRun();
+    await press(page, 'ArrowRight');
+    await page.goBack();
+    await openRun();
+    expect(await button(page, 'Undo').isDisabled()).toBe(true);
+
+    await page.evaluate(IGNORE_NEXT_ACTION);
+    await page.click('[data-node=n1]');
+    await openAgain();
+    await page.waitForURL(/do=crash.n1/);
+
+    for (const name of ['Edit', 'Clear']) await button(page, name).click();
+    const entry = page.getByLabel('Term of entry 1 on n2');
+    await entry.fill('1');
+    await openAgain();
+    expect(await entry.inputValue()).toBe('1');
+
+    await button(page, 'Run from here').click();
+    await page.waitForURL(/logs=/);
+    await openAgain();
+    await page.waitForURL(/logs=/);
+    await settled(page);
+    // What Undo could do in that run is kept with it.
+    await button(page, 'Undo').click();
+    await page.waitForURL(/do=crash.n1/);
     expect(troubles).toEqual([]);
   });
 

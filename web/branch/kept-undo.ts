@@ -3,7 +3,7 @@
 import { effect } from '@preact/signals';
 import { currentEntry } from '../player/entries.js';
 import * as state from '../player/state.js';
-import { keyOf, loadInTab, saveInTab } from '../storage.js';
+import { keyOfPage, loadInTab, saveInTab } from '../storage.js';
 import { beforeEditing } from './branch.js';
 
 interface KeptUndo {
@@ -11,33 +11,7 @@ interface KeptUndo {
   readonly edited: typeof beforeEditing.value;
 }
 
-let page: string | undefined;
-/** A page that is later written to the same file has other runs. */
-function pageKey(): string {
-  page ??= keyOf('splitbrain-undo', document.getElementById('opening')!.textContent);
-  return page;
-}
-const key = () => `${pageKey()} ${currentEntry()}`;
-const leftKey = () => `${pageKey()} left`;
-
-const leftBranches = () => (loadInTab(leftKey()) ?? []) as KeptUndo['replaced'];
-
-/**
- * Call this before the screen of a report follows another entry. The next run that the user opens from the report may
- * remove the entry that is being left from the browser's history.
- */
-export function keepLeftBranches(): void {
-  const branches = [...leftBranches(), ...state.withBranchReplaced()];
-  const distinct = new Map(branches.map((each) => [JSON.stringify(each.request), each]));
-  saveInTab(leftKey(), [...distinct.values()]);
-}
-
-/** Lets Undo lead from a run that the user has just opened in a report to the branches that were left before. */
-export function adoptLeftBranches(): void {
-  const branches = leftBranches();
-  saveInTab(leftKey(), null);
-  state.replacedBranches.value = branches;
-}
+const key = () => `${keyOfPage('splitbrain-undo')} ${currentEntry()}`;
 
 let stop = () => {};
 

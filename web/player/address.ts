@@ -4,14 +4,12 @@ import type { Order } from '../../src/report/page/opening.js';
 import { isBusy } from '../branch/branch.js';
 import { draftSuffix } from '../editor/linked-draft.js';
 import { forgetNextAddress, noteNextAddress, replaceAddress } from './entries.js';
-import { link, linkTo, linkToRequest } from './link.js';
+import { link, linkTo, linkToRequest, parametersOf } from './link.js';
 import * as state from './state.js';
 
 /** Browsers limit how often a page may change its address, and dragging the time bar would exceed that. */
 const DELAY_MS = 100;
 const CHOICES = ['seed', 'bug', 'variant', 'set'];
-
-const parametersOf = (address: string) => new URLSearchParams(new URL(address).hash.slice(1));
 
 /**
  * Returns the fragment for the screen. It omits the page's own choices, which would otherwise override those of a page

@@ -3,6 +3,11 @@
 // in between loses nothing.
 import { loadInTab, saveInTab } from '../storage.js';
 
+export interface Entry {
+  readonly name: string;
+  readonly fragment: string;
+}
+
 /** The entry to which the screen belongs. The browser may already have moved to another one. */
 let shownEntry = '';
 /** The fragment that describes the screen, whether or not the address has it yet. */
@@ -67,15 +72,33 @@ export function pushEntry(fragment = shownFragment): void {
   enter();
 }
 
+/** Shows what the current entry describes. It is given the entry that the user has left, if any. */
+type Follow = (left?: Entry) => void;
+
+let followShownEntry: Follow = () => {};
+
+/** Assigns the screen to the browser's current entry, and returns the entry to which it belonged. */
+function move(): Entry {
+  const left = { name: shownEntry, fragment: shownFragment };
+  enter();
+  return left;
+}
+
+/** Replaces the current entry with an earlier one, which the browser's history may no longer have. */
+export function resumeEntry({ name, fragment }: Entry): void {
+  history.replaceState({ ...history.state, entry: name }, '', fragment);
+  followShownEntry(move());
+}
+
 /**
  * Calls `follow` now, and whenever the user moves to an entry that describes another screen. This includes pasting a
  * link to this page into the address bar, which does not reload it. Returns a function that stops doing so.
  */
-export function followEntries(follow: () => void): () => void {
+export function followEntries(follow: Follow): () => void {
+  followShownEntry = follow;
   const onMove = () => {
-    const left = shownFragment;
-    enter();
-    if (shownFragment !== left) follow();
+    const left = move();
+    if (shownFragment !== left.fragment) follow(left);
   };
   enter();
   follow();

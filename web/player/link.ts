@@ -13,6 +13,8 @@ import * as state from './state.js';
  */
 export const link = () => new URLSearchParams(location.hash.slice(1));
 
+export const parametersOf = (address: string) => new URLSearchParams(new URL(address, location.href).hash.slice(1));
+
 /** Returns the time in the URL in microseconds, or null if there is none. */
 export function linkedMoment(name: 'at' | 'then' = 'at'): number | null {
   const parsed = parseQuantity(link().get(name) ?? '', DURATION);

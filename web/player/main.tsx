@@ -1,17 +1,19 @@
 import { render } from 'preact';
 import type { Lesson } from '../../src/features/lessons/lesson.js';
-import type { Opening } from '../../src/report/page/opening.js';
-import { keepLeftBranches, keepUndo, pauseUndo } from '../branch/kept-undo.js';
+import type { Opening, RunOpening } from '../../src/report/page/opening.js';
+import { forgetBranch } from '../branch/branch.js';
+import { keepUndo, pauseUndo } from '../branch/kept-undo.js';
 import { change as editLogs } from '../editor/draft.js';
 import { linkedDraft } from '../editor/linked-draft.js';
 import { Histories } from '../histories/histories.js';
 import { Lessons } from '../lesson/lessons.js';
 import { ComparisonReport } from '../report/comparison.js';
 import { HuntReport } from '../report/hunt.js';
+import { findEarlierWork, keepLeftWork } from '../report/left-work.js';
 import { Report } from '../report/report.js';
 import { keepAddress } from './address.js';
 import { begin } from './begin.js';
-import { followEntries } from './entries.js';
+import { type Entry, followEntries } from './entries.js';
 import { linkedRun } from './linked-run.js';
 import { Player } from './player.js';
 import { close, open } from './simulator.js';
@@ -31,17 +33,20 @@ function Page() {
 }
 
 let leaveAddress = () => {};
+let run: RunOpening | null = null;
 
-function followLink(): void {
+function followLink(left?: Entry): void {
   leaveAddress();
   pauseUndo();
-  if (state.hasReport.value) keepLeftBranches();
-  const run = linkedRun(opening);
-  editLogs(run === null ? null : linkedDraft());
-  if (run === null) {
-    if (state.hasReport.value) close();
-    return;
+  if (state.hasReport.value) {
+    if (left !== undefined && run !== null) keepLeftWork(left, run.order);
+    findEarlierWork();
+    close();
+    forgetBranch();
   }
+  run = linkedRun(opening);
+  editLogs(run === null ? null : linkedDraft());
+  if (run === null) return;
   open(run);
   keepUndo();
   leaveAddress = keepAddress('order' in opening ? opening.order : null);

@@ -1,5 +1,4 @@
 // A report and its runs are entries of the browser's history, and each remembers the reader's place in the report.
-import { adoptLeftBranches } from '../branch/kept-undo.js';
 import { remember } from '../player/entries.js';
 
 interface Place {
@@ -21,7 +20,6 @@ export function leaveReport(parameters: Readonly<Record<string, string>>): void 
   const place: Place = { top: scrollY, folds: folds().map(({ open }) => open) };
   remember({ place });
   goTo(`#${new URLSearchParams(parameters)}`, place);
-  adoptLeftBranches();
   scrollTo(0, 0);
 }
 
