@@ -1,56 +1,75 @@
-import { entryOf } from '../../collections/maps.js';
+import { appendTo } from '../../collections/maps.js';
 import type { PicturedMessage } from '../../protocols/kit/picture.js';
 import type { TraceRow } from '../../runner/result.js';
 
+type Message = Partial<PicturedMessage>;
+
+interface Cast {
+  readonly vote: TraceRow;
+  /** The message to which the vote responds. */
+  readonly request: Message;
+}
+
+const PRE_VOTE = /pre.?vote/i;
+
+/** Whether a message grants a vote, in the form of Multi-Paxos, of Zab or of any Raft. */
+function isGrant({ type = '', isNew, granted }: Message): boolean {
+  if (type === 'AckEpoch') return isNew === true;
+  return type === 'Promise' || (granted === true && !PRE_VOTE.test(type));
+}
+
+/** A promise repeats the ballot of its request, and other grants name the epoch. */
+function reports({ ballot, term, epoch }: Message, { vote, request }: Cast): boolean {
+  if (ballot === undefined) return (term ?? epoch) === vote.epoch;
+  return JSON.stringify(ballot) === JSON.stringify(request.ballot);
+}
+
+const candidacyOf = (candidate: unknown, epoch: unknown) => `${epoch} ${candidate}`;
+
 /**
  * Follows each vote to its candidate. A vote can be lost in a crash or in the network, or arrive after the election,
- * so it counts only once the candidate has received a message that the voter sent with it or after it.
+ * so it counts only once the candidate has received the response that grants it.
  */
 export class ReceivedVotes {
-  /** Each node's latest vote for each candidate. A response can wait for a sync while its sender votes again. */
-  private readonly cast = new Map<unknown, Map<unknown, TraceRow>>();
-  private readonly lastSent = new Map<unknown, TraceRow>();
-  /** The vote that each message in flight reports, by the ID of the message. */
-  private readonly inFlight = new Map<unknown, TraceRow>();
+  /** The votes of each node for other nodes. */
+  private readonly cast = new Map<unknown, Cast[]>();
+  private readonly lastReceived = new Map<unknown, Message>();
+  /** The candidacies for which another node has voted. */
+  private readonly supported = new Set<string>();
   private readonly voters = new Map<string, readonly string[]>();
 
   follow(row: TraceRow): void {
-    const { kind, node, id } = row;
-    if (kind === 'crash') this.cast.delete(node);
-    else if (kind === 'vote') this.onVote(row);
-    else if (kind === 'send') {
-      this.lastSent.set(node, row);
-      this.onSend(row);
-    } else if (kind === 'deliver') {
-      const vote = this.inFlight.get(id);
-      this.inFlight.delete(id);
-      if (vote !== undefined) this.count(vote);
-    }
+    if (row.kind === 'vote') this.onVote(row);
+    else if (row.kind === 'deliver') this.onDeliver(row);
   }
 
+  /** Returns no voters if they are not known, as in a protocol whose responses have another form. */
   votersFor(candidate: unknown, epoch: unknown): readonly string[] {
-    return this.voters.get(`${epoch} ${candidate}`) ?? [];
+    const candidacy = candidacyOf(candidate, epoch);
+    const voters = this.voters.get(candidacy) ?? [];
+    const hasNoKnownResponse = voters.every((voter) => voter === candidate);
+    return hasNoKnownResponse && this.supported.has(candidacy) ? [] : voters;
   }
 
   private onVote(vote: TraceRow): void {
-    const { node, candidate, timeUs } = vote;
-    if (candidate === node) this.count(vote);
-    entryOf(this.cast, node, () => new Map()).set(candidate, vote);
-    // A handler may send its response before it reports the vote.
-    const sent = this.lastSent.get(node);
-    if (sent?.timeUs === timeUs) this.onSend(sent);
+    const { node, candidate, epoch } = vote;
+    const candidacy = candidacyOf(candidate, epoch);
+    // A candidate that has forgotten its epoch in a crash begins to count again.
+    if (candidate === node) this.voters.set(candidacy, [String(node)]);
+    else {
+      this.supported.add(candidacy);
+      appendTo(this.cast, node, { vote, request: this.lastReceived.get(node) ?? {} });
+    }
   }
 
-  private onSend({ node, to, id, message }: TraceRow): void {
-    const vote = this.cast.get(node)?.get(to);
-    if (vote === undefined) return;
-    const { granted, term } = (message ?? {}) as Partial<PicturedMessage>;
-    const isOfEarlierTerm = Number(term) < Number(vote.epoch);
-    if (granted !== false && !isOfEarlierTerm) this.inFlight.set(id, vote);
-  }
-
-  private count({ node, candidate, epoch }: TraceRow): void {
-    const known = this.votersFor(candidate, epoch);
-    if (node !== null && !known.includes(node)) this.voters.set(`${epoch} ${candidate}`, [...known, node].sort());
+  private onDeliver({ node, from, message }: TraceRow): void {
+    const received = message ?? {};
+    this.lastReceived.set(node, received);
+    if (!isGrant(received)) return;
+    const cast = this.cast.get(from)?.findLast((each) => each.vote.candidate === node && reports(received, each));
+    if (cast === undefined) return;
+    const candidacy = candidacyOf(node, cast.vote.epoch);
+    const voters = new Set(this.voters.get(candidacy)).add(String(from));
+    this.voters.set(candidacy, [...voters].sort());
   }
 }
