@@ -68,6 +68,12 @@ export function replayCommand(
   return parts.join(' ');
 }
 
+/** Turns a stored command that replays a seed into one that opens it in the player. An inline scenario has none. */
+export function viewCommand(replay: string): string | null {
+  const start = `${PROGRAM} replay `;
+  return replay.startsWith(start) ? `${PROGRAM} view ${replay.slice(start.length)} --open` : null;
+}
+
 /** Returns the shell command that replays a saved seed or schedule. */
 export function replayFileCommand(file: string): string {
   return `${PROGRAM} replay ${quoted(file)}`;

@@ -244,6 +244,29 @@ describe.skipIf(missing !== null)('the report of a sweep', () => {
     await ready();
     expect(stdout).toContain(`Worst seed ${await seedOf(page)}:`);
     expect(await page.textContent('.command')).toContain('--variant the-second-variant');
+    await page.goBack();
+    expect(await page.textContent('.comparison')).not.toContain('splitbrain view');
+  });
+});
+
+describe.skipIf(missing !== null)('the report of compare', () => {
+  it('gives a command that opens the seed behind a regression, and none if nothing has regressed', async () => {
+    const directory = directoryWith({ 'a.yaml': VARIANTS });
+    const run = ['run', 'a.yaml', '--variant', 'the-second-variant', '--strict'];
+    splitbrain([...run, '--reporter', 'baseline=main.json'], { directory });
+    splitbrain([...run, '--set', 'disk.sync=20ms', '--reporter', 'baseline=new.json'], { directory });
+    const compared = async (newer: string) => {
+      splitbrain(['compare', 'main.json', newer, '--reporter', 'html=a.html'], { directory });
+      return (await (await visit(join(directory, 'a.html'))).page.textContent('.comparison'))!;
+    };
+    expect(await compared('main.json')).not.toContain('splitbrain view');
+    const text = await compared('new.json');
+    const seed = Number(/Worst seed (\d+)/.exec(text)![1]);
+    const [, command] = /npx splitbrain (view .*?) --open/.exec(text)!;
+    expect(splitbrain([...command!.split(' '), '-o', 'seed.html'], { directory }).code).toBe(0);
+    const { page } = await visit(join(directory, 'seed.html'));
+    const { runs } = JSON.parse(readFileSync(join(directory, 'new.json'), 'utf8')).scenarios[0];
+    expect(runs).toContainEqual(expect.objectContaining({ seed, hash: await page.textContent('.hash code') }));
   });
 });
 

@@ -46,6 +46,7 @@ export function Comparison({ comparison: { scenarios, legend, accept } }: { read
 
 function Compared(scenario: ComparisonPage['scenarios'][number]) {
   const { label, verdict, scope, isOpen, main = [], related = [], remarks, worstSeed, seeds, metrics } = scenario;
+  const { viewCommands } = scenario;
   const canPlay = useContext(Sweep) !== null;
   return (
     <details class="scenario" open={isOpen}>
@@ -75,6 +76,12 @@ function Compared(scenario: ComparisonPage['scenarios'][number]) {
             </SeedButton>
           ))}
         </p>
+      )}
+      {viewCommands.length > 0 && !canPlay && (
+        <>
+          <p class="aside">To watch the seeds behind these changes, run this where you ran the new sweep:</p>
+          <Preformatted class="commands">{viewCommands.join('\n')}</Preformatted>
+        </>
       )}
       {metrics.length > 0 && (
         <div class="folds">

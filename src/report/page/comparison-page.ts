@@ -19,6 +19,8 @@ export interface ComparisonPage {
     readonly worstSeed: readonly string[];
     /** The worst seed of the main regression, and the seeds that are much worse than any of the baseline. */
     readonly seeds: readonly NotableSeed[];
+    /** For a page that cannot play seeds, the commands that open the seeds behind the regressions and remarks. */
+    readonly viewCommands: readonly string[];
     /** The change that the terminal puts in its table, if there is one, and its lines about the other changes. */
     readonly main?: readonly ComparedRow[];
     readonly related?: readonly string[];

@@ -1,5 +1,6 @@
 import type { ComparedRow, ComparisonPage, NotableSeed } from '../../../report/page/comparison-page.js';
 import type { Comparison, MetricComparison, ScenarioComparison } from '../../../report/results/comparison.js';
+import { asInvoked, viewCommand } from '../../../text/commands.js';
 import { figure } from '../../../text/quantities.js';
 import {
   ACCEPT,
@@ -26,9 +27,10 @@ export function comparisonPage(comparison: Comparison): ComparisonPage {
     isOpen:
       scenario.verdict !== 'pass' ||
       (comparison.scenarios.length === 1 ? scenario.metrics.length > 0 : hasTable(scenario)),
-    remarks: scenario.remarks,
+    remarks: scenario.remarks.map((remark) => ({ ...remark, replay: remark.replay && asInvoked(remark.replay) })),
     worstSeed: worstSeedOf(scenario),
     seeds: notableSeedsOf(scenario),
+    viewCommands: viewCommandsOf(scenario),
     main: [...mainChangeOf(scenario), ...undecidedOf(scenario)].map(rowOf),
     related: relatedLines(scenario),
     metrics: scenario.metrics.map(rowOf),
@@ -53,6 +55,12 @@ function notableSeedsOf(scenario: ScenarioComparison): readonly NotableSeed[] {
     ...(main === undefined ? [] : [{ seed: worst!, why: `worst regression of ${nameOf(main)}` }]),
     ...worse.map((seed) => ({ seed, why: 'much worse' })),
   ];
+}
+
+function viewCommandsOf(scenario: ScenarioComparison): readonly string[] {
+  const seeds = [...regressionsOf(scenario).map(({ worstSeed }) => worstSeed), ...scenario.remarks];
+  const replays = new Set(seeds.flatMap((each) => each?.replay ?? []));
+  return [...replays].flatMap((replay) => viewCommand(replay) ?? []).map(asInvoked);
 }
 
 function rowOf(metric: MetricComparison): ComparedRow {
