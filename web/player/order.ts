@@ -23,6 +23,7 @@ export function orderOf(
 export const EDITED_FILE = 'edited-logs.yaml';
 
 /** Builds a run request for a scenario that starts from edited logs, with the protocol of the run that was edited. */
-export function editedOrder({ protocol, key }: Order, text: string): Order {
-  return { ...orderOf(text, 1, [], protocol), file: EDITED_FILE, ...(key !== undefined && { key }) };
+export function editedOrder(original: Order, text: string): Order {
+  const { protocol, key, derivedFrom = original.text } = original;
+  return { ...orderOf(text, 1, [], protocol), file: EDITED_FILE, derivedFrom, ...(key !== undefined && { key }) };
 }

@@ -20,7 +20,6 @@ import {
   currentOrder,
   exampleWith,
   isEditedSinceRun,
-  lastRun,
   origin,
   type Shelf,
   text,
@@ -188,11 +187,10 @@ async function readAddress(shelf: Shelf): Promise<void> {
     editLogs(problem === null ? linkedDraft() : null);
     origin.value = example;
     text.value = linked;
-    lastRun.value = ran ?? linked;
     presenting.value = problem === null && link().has('present');
     linkProblem.value = problem && `${problem} Another scenario is shown instead.`;
     // The link's seed, changes and time mean nothing for another scenario.
-    open({ order: writtenOrder(shelf, lastRun.value), around: null }, problem === null);
+    open({ order: writtenOrder(shelf, ran ?? linked), around: null }, problem === null);
     isReading.value = false;
     keepUndo();
     addressesRead.value += 1;

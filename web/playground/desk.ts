@@ -17,14 +17,12 @@ export type Shelf = Embedded<Schema>;
 export const text = signal('');
 /** The example from which the editor's text was derived. */
 export const origin = signal<Example | undefined>(undefined);
-/** The editor's text when the player last ran it. A run of edited logs has another text, which derives from this one. */
-export const lastRun = signal('');
 
 /** The text from which the player's run derives. */
 export const textOfRun = computed(() => {
   const order = state.order.value;
   if (order === null) return text.value;
-  return order.file === EDITED_FILE ? lastRun.value : order.text;
+  return order.derivedFrom ?? order.text;
 });
 
 /** True if the player shows a run of an earlier text. */
@@ -90,6 +88,5 @@ export function sweepRequest(shelf: Shelf): SweepRequest {
 
 export function run(shelf: Shelf, choice: Partial<Order> = {}, around: RunOpening['around'] = null): void {
   makeRoomForRun();
-  lastRun.value = text.value;
   open({ order: { ...currentOrder(shelf), ...choice }, around }, false);
 }

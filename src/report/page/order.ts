@@ -25,6 +25,8 @@ export interface Order extends ScenarioText {
   readonly schedule?: ScheduleFile | undefined;
   /** Identifies the run's scenario in links, on a page that has several. */
   readonly key?: string;
+  /** For a run from edited logs, the text of the scenario whose logs the user has edited. */
+  readonly derivedFrom?: string;
 }
 
 /** A saved schedule, with the path of its file. */
