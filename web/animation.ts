@@ -1,4 +1,5 @@
 import { type Actor, type RecordedPicture, valueAt } from '../src/picture/tracks.js';
+import type { ServerState } from '../src/protocols/kit/examples.js';
 import type { ClusterPicture, MessageLabel } from '../src/protocols/kit/picture.js';
 import type { TimelineRow, Tone } from '../src/report/counterexample/timeline.js';
 import type { Figure } from '../src/report/figures/figures.js';
@@ -34,6 +35,10 @@ export interface Animation {
   readonly isScripted?: boolean;
   /** True if the protocol can start from logs that the user has edited. */
   readonly hasEditableLogs?: boolean;
+  /** For each server, the fields that `given` has set. */
+  readonly givenStates?: readonly ServerState[] | undefined;
+  /** The servers that are no members at the start, by index. */
+  readonly joiners?: readonly number[];
   readonly seed: number;
   /** The verdict, or null while the run is still being simulated. */
   readonly verdict: 'pass' | 'fail' | 'inconclusive' | null;

@@ -21,6 +21,17 @@ const stepsOf = (page: Page) => page.locator('.steps li').allTextContents();
 const captionOf = async (page: Page) => (await page.textContent('.caption strong'))!;
 const stageOf = (page: Page) => Promise.all(['output', '.caption', '.cluster'].map((part) => page.textContent(part)));
 
+const givenScenario = (given: string) =>
+  `{ scenario: a, protocol: { use: raft, textbook: true }, nodes: 3, given: { ${given} } }`;
+
+/** Asks a question in the editor of logs. */
+async function answerOn(page: Page, question: string): Promise<string> {
+  await button(page, question).click();
+  await page.locator('.grounds li').first().waitFor({ timeout: 120_000 });
+  await page.locator('main[aria-busy=false]').waitFor({ timeout: 120_000 });
+  return captionOf(page);
+}
+
 /** Performs a command as a user would: in the menu of its node or message, or in the panel if it names neither. */
 async function perform(page: Page, command: string): Promise<void> {
   const [, first, second] = command.split(' ');
@@ -89,12 +100,7 @@ describe.skipIf(missing !== null)('the stage', () => {
   it('answers Figure 7 from typed logs, saves them as a scenario, and runs from them', async () => {
     const scenario = '{ scenario: a, protocol: { use: raft, textbook: true }, nodes: 5, run: { for: 500ms, seed: 1 } }';
     const { page, troubles } = await visit(pageOf(scenario), '', { details: false });
-    const answerTo = async (question: string) => {
-      await button(page, question).click();
-      await page.locator('.grounds li').first().waitFor({ timeout: 120_000 });
-      await page.locator('main[aria-busy=false]').waitFor({ timeout: 120_000 });
-      return captionOf(page);
-    };
+    const answerTo = (question: string) => answerOn(page, question);
     for (const name of ['Edit', 'Clear', 'Add a server', 'Add a server']) await button(page, name).click();
     const logs = [...bundled('examples/figure-7').matchAll(/log: \[(.*)\]/g)].map(([, terms]) => terms!);
     await page.getByLabel('Term of entry 1 on n1').click();
@@ -123,6 +129,39 @@ describe.skipIf(missing !== null)('the stage', () => {
     await expectLinkToShowTheSame(page);
     expect(splitbrain(['replay', await downloaded(page, 'Save steps')]).stdout).toMatch(/n4 .*leader of term 8/);
     expect(troubles).toEqual([]);
+  });
+
+  it.each([
+    ['terms', 'n1: { log: [1, 2], term: 2 }, n2: { log: [1], term: 1 }, n3: { log: [1], term: 1 }', /cannot occur/],
+    [
+      'votes',
+      'n1: { log: [1, 2], term: 2, votedFor: n1 }, n2: { term: 2, votedFor: n3, down: true }, n3: { term: 2, votedFor: n3 }',
+      /cannot occur/,
+    ],
+    ['open fields', 'n1: { log: [1, 2] }, n2: { log: [1] }, n3: { log: [1] }', /can occur/],
+  ])('edits a given state with its %s, also after a reload', async (_, given, answer) => {
+    const { page } = await visit(pageOf(givenScenario(given)), '', { details: false });
+    await button(page, 'Edit').click();
+    await page.waitForURL(/draft=/);
+    await page.reload();
+    expect(await answerOn(page, 'Can this occur?')).toMatch(answer);
+  });
+
+  it('edits an impossible state with the servers that are down', async () => {
+    const given = 'n1: { log: [1, 1, 3], down: true }, n2: { log: [1, 1, 3] }, n3: { log: [1, 3] }';
+    const { page } = await visit(pageOf(givenScenario(given)), '', { details: false });
+    await button(page, 'Edit').click();
+    await page.getByLabel('Term of entry 2 on n3').fill('1');
+    expect(await answerOn(page, 'Who can win?')).toMatch(/^(Only )?n2 can/);
+  });
+
+  it('shortens long logs for the editor without changing who can win, and says so', async () => {
+    const ones = Array(20).fill(1).join(', ');
+    const given = `n1: { log: [${ones}, 1, 2] }, n2: { log: [${ones}] }, n3: { log: [${ones}, 1, 2, 2] }`;
+    const { page } = await visit(pageOf(givenScenario(given)), '', { details: false });
+    await button(page, 'Edit').click();
+    expect(await answerOn(page, 'Who can win?')).toMatch(/^n1, n3 can be the next leader/);
+    expect(await page.textContent('.omissions')).toContain('logs of up to 23 entries');
   });
 
   it("reaches Raft's Figure 8 by hand, and saves a schedule that replays with the same result", async () => {

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { loadScenarios } from '../../src/scenario/index.js';
 import { instant } from '../../src/text/quantities.js';
-import { type Animation, captionAfter, valueAt } from '../../web/animation.js';
+import { type Animation, captionAfter, countUpTo, valueAt } from '../../web/animation.js';
 import { middleOfLink } from '../../web/cluster/curves.js';
 import { leadershipOf, sideInWords } from '../../web/cluster/headlines.js';
 import { flightsAt } from '../../web/cluster/in-flight.js';
@@ -75,14 +75,34 @@ describe('the picture of the cluster agrees with the trace', () => {
         const [leader] = names[side]!.map((node) => facts.last(at, 'role crash', { node }))
           .filter((each) => each?.role === 'leader')
           .sort((a, b) => Number(b!.epoch) - Number(a!.epoch));
-        const { text, isMajority } = sideInWords(leadershipOf(animation, row, group)!, group.length, 5);
-        expect(isMajority).toBe(group.length >= 3);
+        const { text, isMajority } = sideInWords(animation, row, group, leadershipOf(animation, row, group)!);
+        const running = names[side]!.filter((node) => facts.last(at, 'crash restart', { node })?.kind !== 'crash');
+        expect(isMajority).toBe(running.length >= 3);
         expect(text).toBe(leader === undefined ? 'no leader' : `${leader.node} is leader${isMajority ? '' : '?'}`);
       });
 
       const isAnyDown = SERVERS.some((node) => facts.last(at, 'crash restart', { node })?.kind === 'crash');
       expect(logLegendOf(animation, row).includes('red dashes: node is down')).toBe(isAnyDown);
     }
+  });
+
+  const removal = (at: string, node: string) => `{ at: ${at}, reconfigure: { remove: ${node} } }`;
+  it.each([
+    ['', ['3 of 5: a majority', '2 of 5: a minority']],
+    [`${removal('400ms', 'n5')},`, ['2 of 4 members: half', '2 of 4 members: half']],
+    [
+      `${removal('400ms', 'n5')}, ${removal('700ms', 'n4')},`,
+      ['1 of 3 members: a minority', '2 of 3 members: a majority'],
+    ],
+    ['{ at: 1s, crash: n5, for: settle },', ['2 of 5 up: a minority', '2 of 5: a minority']],
+    ['{ at: 1190ms, reconfigure: { add: n6 } },', ['3 of 5 members: a majority', '2 of 5 members: a minority']],
+  ])('counts the running members on each side of a partition after [%s]', (earlier, expected) => {
+    const partition = `{ at: 1100ms, partition: [[n1, n2], [n3, n4, n5${earlier.includes('n6') ? ', n6' : ''}]], for: 90ms }`;
+    const { animation } = recorded(`protocol: raft, faults: [${earlier} ${partition}]`);
+    const row = countUpTo(animation.time, 1_150_000);
+    const sides = sidesAt(animation, 1_150_000).groups;
+    const words = sides.map((side) => sideInWords(animation, row, side, leadershipOf(animation, row, side)!));
+    expect(words.map(({ detail }) => detail)).toEqual(expected);
   });
 
   it('cuts a link that loses every message', () => {

@@ -1,4 +1,4 @@
-import { type Animation, epochInWords, valueAt } from '../animation.js';
+import { type Animation, changedAt, epochInWords, valueAt } from '../animation.js';
 
 /** The default headline over a group of servers. */
 export interface Leadership {
@@ -23,13 +23,30 @@ export function leadershipOf(shown: Animation, row: number, nodes: readonly numb
   return { text: `${actors[leader]!.name} is ${leaderRole}`, detail, leader };
 }
 
-/** Describes one side of a partition. A leader without a majority gets a question mark. */
-export function sideInWords(leadership: Leadership, size: number, servers: number) {
-  const isMajority = 2 * size > servers;
-  const share = `${size} of ${servers}: a ${isMajority ? 'majority' : 'minority'}`;
+/** Returns the servers that can vote, as the side's leader knows them, or else the one that last learned of a change. */
+function membersKnownTo(shown: Animation, row: number, side: readonly number[], leader: number | null) {
+  const { actors, joiners = [] } = shown;
+  const [latest] = (leader === null ? side : [leader])
+    .flatMap((node) => actors[node]!.status.members ?? [])
+    .sort((a, b) => changedAt(b, row) - changedAt(a, row));
+  const reported = valueAt(latest, row);
+  const isMember = (node: number) =>
+    Array.isArray(reported) ? reported.includes(actors[node]!.name) : !joiners.includes(node);
+  return [...actors.keys()].filter((node) => actors[node]!.isServer && isMember(node));
+}
+
+/** Describes one side of a partition. A leader without a majority of running members gets a question mark. */
+export function sideInWords(shown: Animation, row: number, side: readonly number[], leadership: Leadership) {
+  const members = membersKnownTo(shown, row, side, leadership.leader);
+  const present = side.filter((node) => members.includes(node));
+  const size = present.filter((node) => valueAt(shown.actors[node]!.up, row) !== 'down').length;
+  const isMajority = 2 * size > members.length;
+  const isEveryServer = members.length === shown.actors.filter(({ isServer }) => isServer).length;
+  const count = `${size} of ${members.length}${isEveryServer ? '' : ' members'}${size < present.length ? ' up' : ''}`;
+  const share = 2 * size === members.length ? 'half' : `a ${isMajority ? 'majority' : 'minority'}`;
   return {
     text: isMajority || leadership.leader === null ? leadership.text : `${leadership.text}?`,
-    detail: 2 * size === servers ? 'half of the nodes' : share,
+    detail: `${count}: ${share}`,
     isMajority,
   };
 }

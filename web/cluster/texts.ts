@@ -54,7 +54,6 @@ function placeHeadlines({ shown, row, layout: { sides }, cluster, colours, width
     place(0, width, { text, colour: textColour(colourOf(colour, colours), colours) }, detail);
     return;
   }
-  const servers = sides.flatMap(({ nodes }) => nodes).length;
   for (const { nodes, left, right } of sides) {
     const leadership = leadershipOf(shown, row, nodes);
     if (leadership === null) return;
@@ -65,7 +64,7 @@ function placeHeadlines({ shown, row, layout: { sides }, cluster, colours, width
       const detail = { text: cluster.detail ?? leadership.detail, colour: colours.soft };
       place(left, right, { text: leadership.text, colour }, detail);
     } else {
-      const { text, detail, isMajority } = sideInWords(leadership, nodes.length, servers);
+      const { text, detail, isMajority } = sideInWords(shown, row, nodes, leadership);
       place(left, right, { text, colour }, { text: detail, colour: isMajority ? colours.good : colours.bad });
     }
   }

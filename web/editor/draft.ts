@@ -1,22 +1,14 @@
 import { batch, computed, effect, signal } from '@preact/signals';
 import type { Asked } from '../../src/features/explore/answer-question.js';
 import type { EditedServer } from '../../src/features/explore/interactive/edited-logs.js';
-import { type Actor, type Answer, valueAt } from '../animation.js';
+import type { Answer } from '../animation.js';
 import { stageKey } from '../branch/steps.js';
 import { address } from '../player/simulator.js';
 import * as state from '../player/state.js';
 import type { Answered, LogsQuestion } from '../simulation/answer.js';
 import { loadInTab, saveInTab } from '../storage.js';
-
-/** A server as the user is typing it. Its log ends at the last cell that is not empty. */
-export interface DraftServer {
-  readonly cells: readonly string[];
-  readonly term: string;
-  readonly isDown: boolean;
-}
-
-export const MOST_ENTRIES = 14;
-export const MOST_SERVERS = 9;
+import { type DraftServer, nameInGrid } from './draft-server.js';
+import { copyOfStage } from './stage-copy.js';
 
 /** The logs in the editor, or null while it is closed. */
 export const draft = signal<readonly DraftServer[] | null>(null);
@@ -92,24 +84,16 @@ function textOf(servers: readonly DraftServer[]): string {
   return JSON.stringify(servers.map((server) => ({ ...server, cells: usedCells(server) })));
 }
 
-/** Returns the beginning of each server's log. */
 function logsOnStage(): readonly DraftServer[] {
-  const { row } = state.moment.value;
-  const servers = state.animation.value!.actors.filter(({ isServer }) => isServer).slice(0, MOST_SERVERS);
-  return servers.map(({ log, up, status }) => {
-    const cells = log?.cells.slice(0, Math.min(MOST_ENTRIES, valueAt(log.length, row) ?? 0)) ?? [];
-    const terms = cells.map((cell) => log!.entries[valueAt(cell ?? undefined, row) ?? -1]?.text ?? '');
-    // A term that the log implies is left open, so that it does not constrain the user's own entries.
-    const term = Number(valueAt(status.term, row) ?? 0);
-    const isImplied = term <= Math.max(0, ...servers.map((each) => lastTermOf(each, row)));
-    return { cells: terms, term: isImplied ? '' : String(term), isDown: valueAt(up, row) === 'down' };
-  });
+  return copyOfStage(state.animation.value!, state.moment.value.row).servers;
 }
 
-function lastTermOf({ log }: Actor, row: number): number {
-  const cell = log?.cells[(valueAt(log.length, row) ?? 0) - 1];
-  return Number(log?.entries[valueAt(cell ?? undefined, row) ?? -1]?.text ?? 0);
-}
+/** What the grid cannot take over from the run behind it. */
+export const omissions = computed(() => {
+  const shown = state.animation.value;
+  if (draft.value === null || hidesNewRun.value || !shown?.hasEditableLogs) return [];
+  return copyOfStage(shown, state.moment.value.row).omissions;
+});
 
 /** Replaces the draft, or closes the editor. */
 export function change(servers: readonly DraftServer[] | null): void {
@@ -144,8 +128,8 @@ function usedCells({ cells }: DraftServer): readonly string[] {
 }
 
 function asEdited(server: DraftServer): EditedServer {
-  const { term, isDown } = server;
-  return { log: usedCells(server).map(Number), term: term === '' ? null : Number(term), isDown };
+  const { term, votedFor = null, isDown } = server;
+  return { log: usedCells(server).map(Number), term: term === '' ? null : Number(term), votedFor, isDown };
 }
 
 /** Describes the first gap in each log. */
@@ -154,7 +138,7 @@ function gapsIn(servers: readonly DraftServer[]): readonly string[] {
     const gap = cells.indexOf('');
     if (gap < 0) return [];
     const remedy = 'Enter the missing terms, or delete the later entries.';
-    return `n${server + 1} has entry ${cells.length}, but entry ${gap + 1} is empty. ${remedy}`;
+    return `${nameInGrid(server)} has entry ${cells.length}, but entry ${gap + 1} is empty. ${remedy}`;
   });
 }
 

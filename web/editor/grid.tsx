@@ -1,7 +1,8 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { ANSWER_SIGNS } from '../animation.js';
 import { epochColour } from '../player/pictures/theme.js';
-import { answered, change, type DraftServer, draft, MOST_ENTRIES } from './draft.js';
+import { answered, change, draft } from './draft.js';
+import { type DraftServer, MOST_ENTRIES, NO_VOTE, nameInGrid } from './draft-server.js';
 
 const INDEXES = Array.from({ length: MOST_ENTRIES }, (_, at) => at);
 /** The keys that move between cells, with the change of the row and of the column. */
@@ -56,21 +57,23 @@ export function LogGrid() {
             </th>
           ))}
           <th scope="col">term</th>
+          <th scope="col">vote</th>
           <th scope="col">down</th>
         </tr>
       </thead>
       <tbody>
-        {draft.value!.map(({ cells, term, isDown }, server) => (
+        {draft.value!.map(({ cells, term, votedFor, isDown }, server) => (
           <tr key={server} class={isDown ? 'down' : ''}>
             <th scope="row">
-              <Ruling name={`n${server + 1}`} />n{server + 1}
+              <Ruling name={nameInGrid(server)} />
+              {nameInGrid(server)}
             </th>
             {INDEXES.map((at) => (
               <td key={at}>
                 <input
                   class={cells[at] ? 'filled' : ''}
                   style={{ '--term': epochColour(Number(cells[at] ?? 0)) }}
-                  aria-label={`Term of entry ${at + 1} on n${server + 1}`}
+                  aria-label={`Term of entry ${at + 1} on ${nameInGrid(server)}`}
                   data-cell={`${server} ${at}`}
                   inputMode="numeric"
                   value={cells[at] ?? ''}
@@ -82,7 +85,7 @@ export function LogGrid() {
             ))}
             <td class="own-term">
               <input
-                aria-label={`Current term of n${server + 1}`}
+                aria-label={`Current term of ${nameInGrid(server)}`}
                 inputMode="numeric"
                 placeholder="any"
                 value={term}
@@ -90,9 +93,12 @@ export function LogGrid() {
               />
             </td>
             <td>
+              <Vote server={server} votedFor={votedFor} />
+            </td>
+            <td>
               <input
                 type="checkbox"
-                aria-label={`n${server + 1} is down`}
+                aria-label={`${nameInGrid(server)} is down`}
                 checked={isDown}
                 onChange={() => changeServer(server, { isDown: !isDown })}
               />
@@ -101,6 +107,23 @@ export function LogGrid() {
         ))}
       </tbody>
     </table>
+  );
+}
+
+function Vote({ server, votedFor }: { readonly server: number; readonly votedFor: string | undefined }) {
+  // A vote for a server that has been removed stays visible, because the answer will name it.
+  const choices = new Set([NO_VOTE, ...draft.value!.map((_, each) => nameInGrid(each)), votedFor ?? NO_VOTE]);
+  return (
+    <select
+      aria-label={`Vote of ${nameInGrid(server)}`}
+      value={votedFor ?? ''}
+      onChange={({ currentTarget }) => changeServer(server, { votedFor: currentTarget.value || undefined })}
+    >
+      <option value="">any</option>
+      {[...choices].map((choice) => (
+        <option key={choice}>{choice}</option>
+      ))}
+    </select>
   );
 }
 

@@ -1,16 +1,19 @@
 // The address has the logs that the user is typing, so that reloading the page keeps them.
 import { link } from '../player/link.js';
-import { type DraftServer, draft, MOST_ENTRIES, MOST_SERVERS } from './draft.js';
+import { draft } from './draft.js';
+import { type DraftServer, MOST_ENTRIES, MOST_SERVERS } from './draft-server.js';
 
 const PARAMETER = 'draft';
-/** One server, such as `1.1.2_3_down`: the terms of its entries, its current term, and whether it is down. */
-const SERVER = /^([\d.]*)_(\d*)(_down)?$/;
+/** One server, such as `1.1.2_3_n2_down`: the terms of its entries, its current term, its vote, and whether it is down. */
+const SERVER = /^([\d.]*)_(\d*)(?:_(n\d|none))?(_down)?$/;
 
 /** Returns the end of a fragment that describes the open editor, or an empty string while the editor is closed. */
 export function draftSuffix(): string {
-  return (draft.value ?? [])
-    .map(({ cells, term, isDown }) => `&${PARAMETER}=${cells.join('.')}_${term}${isDown ? '_down' : ''}`)
-    .join('');
+  return (draft.value ?? []).map((server) => `&${PARAMETER}=${textOf(server)}`).join('');
+}
+
+function textOf({ cells, term, votedFor, isDown }: DraftServer): string {
+  return [cells.join('.'), term, votedFor ?? [], isDown ? 'down' : []].flat().join('_');
 }
 
 /** Returns the logs in the address, or null if it has none or they are damaged. */
@@ -19,8 +22,8 @@ export function linkedDraft(): readonly DraftServer[] | null {
   for (const text of link().getAll(PARAMETER).slice(0, MOST_SERVERS)) {
     const match = SERVER.exec(text);
     if (match === null) return null;
-    const [, cells = '', term = '', down] = match;
-    servers.push({ cells: cells.split('.').slice(0, MOST_ENTRIES), term, isDown: down !== undefined });
+    const [, cells = '', term = '', votedFor, down] = match;
+    servers.push({ cells: cells.split('.').slice(0, MOST_ENTRIES), term, votedFor, isDown: down !== undefined });
   }
   return servers.length === 0 ? null : servers;
 }

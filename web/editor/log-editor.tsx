@@ -11,13 +11,13 @@ import {
   cancel,
   canUndoChange,
   change,
-  type DraftServer,
   draft,
   hidesNewRun,
-  MOST_SERVERS,
+  omissions,
   pending,
   undoChange,
 } from './draft.js';
+import { type DraftServer, MOST_SERVERS } from './draft-server.js';
 import { LogGrid } from './grid.js';
 
 const EMPTY: DraftServer = { cells: [], term: '', isDown: false };
@@ -72,6 +72,7 @@ export function LogEditor() {
             Undo
           </button>
         </p>
+        {omissions.value.length > 0 && <p class="omissions">{omissions.value.join(' ')} Answers apply to the grid.</p>}
       </section>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable with the keyboard */}
       <section class="grounds" aria-label="Reason and assumptions" tabIndex={0}>

@@ -7,6 +7,8 @@ export interface EditedServer {
   readonly log: readonly number[];
   /** Null if the user leaves the term open. */
   readonly term: number | null;
+  /** A server's name or `none`, or null if the user leaves the vote open. */
+  readonly votedFor: string | null;
   readonly isDown: boolean;
 }
 
@@ -22,9 +24,14 @@ export function hasEditableLogs({ protocol }: Scenario): boolean {
  * @param original the scenario whose logs were edited, from which only the protocol and its planted bug are kept
  */
 export function scenarioWithLogs({ protocol, bug }: Document, servers: readonly EditedServer[]): string {
-  const given = servers.map(({ log, term, isDown }, index) => {
-    const fields = [...(term === null ? [] : [`term: ${term}`]), `log: [${log.join(', ')}]`];
-    return `  n${index + 1}: { ${[...fields, ...(isDown ? ['down: true'] : [])].join(', ')} }\n`;
+  const given = servers.map(({ log, term, votedFor, isDown }, index) => {
+    const fields = [
+      ...(term === null ? [] : [`term: ${term}`]),
+      ...(votedFor === null ? [] : [`votedFor: ${votedFor}`]),
+      `log: [${log.join(', ')}]`,
+      ...(isDown ? ['down: true'] : []),
+    ];
+    return `  n${index + 1}: { ${fields.join(', ')} }\n`;
   });
   const head = { scenario: 'edited-logs', protocol, ...(bug != null && { bug }), nodes: servers.length };
   return `${writeDocument(head, ['Saved in the player.'])}given:\n${given.join('')}`;

@@ -33,6 +33,7 @@ export function readGivenState(tree: Tree, scenario: Scenario, { problems }: Rea
     ...state,
     servers: servers.length,
     down: names.filter((_, id) => states[id]!.down),
+    written: states,
     hasContents: states.some(hasContents),
     answer: () => ({ ...canOccur(state, scenario), state: stateTable(states, fields, names) }),
   };
