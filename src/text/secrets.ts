@@ -40,6 +40,8 @@ const MOST_PRINTED_BYTES = 100;
 const ASSIGNS = String.raw`(?:[\\"' :=]|${ENTITY}|,\\*"value\b){1,20}`;
 /** The pattern for a much longer value overflows the stack, so such a value is masked in pieces. */
 const LONGEST_PIECE = 1000;
+const BITS_PER_BYTE = 8;
+const BITS_PER_BASE64_DIGIT = 6;
 const OMITTED = '(omitted)';
 const ASTERISK = String('*'.charCodeAt(0));
 
@@ -83,10 +85,26 @@ function formsOf(secret: Secret): readonly Form[] {
   const texts = new Set([value, inTrace, withoutNumbers(value), ...value.split(/\r?\n/)]);
   return [
     ...[...texts].flatMap(piecesOf).map((text) => form('text', text)),
+    ...inBase64(inTrace)
+      .flatMap(piecesOf)
+      .map((text) => ({ ...form('text', text), isOwnText: false })),
     form('printed', printed.map((byte) => byte.toString(16).padStart(2, '0')).join(' ')),
     form('printed', printed.join(', ')),
     form('array', bytes.join(',')),
   ];
+}
+
+/**
+ * Returns the base64 digits that depend only on these bytes, as in the header `Basic …`. They differ with the length of
+ * the text before the bytes.
+ */
+function inBase64(bytes: string): readonly string[] {
+  const digitsOf = (length: number) => (length * BITS_PER_BYTE) / BITS_PER_BASE64_DIGIT;
+  return ['', '-', '--'].flatMap((before) => {
+    const text = before + bytes;
+    const digits = btoa(text).slice(Math.ceil(digitsOf(before.length)), Math.floor(digitsOf(text.length)));
+    return [digits, digits.replaceAll('+', '-').replaceAll('/', '_')];
+  });
 }
 
 /** Letters and digits are the same in every spelling. */

@@ -73,6 +73,16 @@ describe('a secret', () => {
     expect(() => JSON.parse(withoutSecrets(JSON.stringify(bytes, null, 2), 'structured'))).not.toThrow();
   });
 
+  it.each(['base64', 'base64url'] as const)('is masked in %s, wherever it lies in the encoded text', (encoding) => {
+    const value = 'FAKE???basic>>>FAKE';
+    addSecrets([{ name: 'KEY', value }]);
+    const encoded = (text: string) => `Basic ${Buffer.from(text).toString(encoding)}`;
+    for (const user of ['a:', 'an:', 'ann:']) {
+      expect(withoutSecrets(encoded(`${user}${value}!`))).toMatch(/^Basic \w{3,6}\$\{KEY\}[\w=]{2,5}$/);
+      expect(withoutSecrets(encoded(`${user}another value`))).toBe(encoded(`${user}another value`));
+    }
+  });
+
   it('is masked if a diagram wraps it', () => {
     addSecrets([{ name: 'PHRASE', value: 'correct horse battery staple' }]);
     const rows = hang('│ ', wrap('sent correct horse battery staple', 20)).map((row) => `│ ${row}`);
