@@ -19,7 +19,7 @@ import {
   USUAL_TIMEOUT_US,
 } from './late-callbacks.js';
 
-/** A program whose intervals send nothing for this long is not polling for a result. */
+/** Intervals that send nothing for this long are not polling, and sockets that receive nothing are idle. */
 const QUIET_US = 10_000_000;
 /** A test that polls usually gives up within this time. */
 const USUAL_POLLING_US = 60_000_000;
@@ -31,6 +31,7 @@ export class LeftoverWork implements Listener {
   /** What the wait has shown. It is reported last, because later experiments withdraw what is undecided about tests. */
   facts: readonly SeedFact[] = [];
   private readonly lastSendUs: Microseconds[] = [];
+  private readonly lastReceiptUs: Microseconds[] = [];
   private readonly simulation: () => Simulation;
 
   constructor(simulation: () => Simulation) {
@@ -39,6 +40,10 @@ export class LeftoverWork implements Listener {
 
   onSend(from: NodeId): void {
     this.lastSendUs[from] = this.simulation().now();
+  }
+
+  onDeliver(_: NodeId, to: NodeId): void {
+    this.lastReceiptUs[to] = this.simulation().now();
   }
 
   /** Whether a script has done its work, and would exit if it cleared its intervals. */
@@ -55,7 +60,12 @@ export class LeftoverWork implements Listener {
     const ends = programs.filter(mayCheck);
     const endOf = (node: NodeId) => ends.find((end) => end.node === simulation.nameOf(node));
     const progressOf = (node: NodeId) => (simulation.isUp(node) ? simulation.programsOf(node)[0]?.progress() : null);
-    const isBusy = (node: NodeId) => progressOf(node)?.hasPendingWork === true;
+    const isBusy = (node: NodeId) => {
+      const { hasPendingWork = false, hasOpenSocket = false, isFinished = false } = progressOf(node) ?? {};
+      return hasPendingWork || (hasOpenSocket && isFinished);
+    };
+    const hasOnlyIdleSockets = (node: NodeId) =>
+      simulation.now() - (this.lastReceiptUs[node] ?? 0) >= QUIET_US && !progressOf(node)?.hasPendingWork;
     const nodes = simulation.servers.filter((node) => endOf(node) !== undefined && isBusy(node));
     const tests = nodes.filter((node) => endOf(node)!.isFinished);
 
@@ -63,7 +73,7 @@ export class LeftoverWork implements Listener {
     const hasFaults = episodes.length > 0;
     const pending: Pending = {
       timeouts: () =>
-        tests.flatMap((node) => {
+        nodes.flatMap((node) => {
           const callbacks = new Map(progressOf(node)?.timeouts);
           return simulation.pendingTimersOf(node).flatMap(({ about, deadline }) => {
             const id = about as number;
@@ -75,20 +85,21 @@ export class LeftoverWork implements Listener {
           .flatMap((node) => (progressOf(node)?.awaitedResponses ?? []).map((each) => ({ node, ...each })))
           .filter(({ hasCallbackRun }) => !hasFaults || !hasCallbackRun),
     };
-    // An interval or a chain of timeouts may be a poll that gives up, and its last callback may start a check.
+    // An interval or a chain of timeouts may be a poll that gives up, and a stream may end. The last callback may start a check.
     const pollingEndUs = (pollingUs: Microseconds) =>
       simulation.now() + Math.max(limits.giveUpUs, tests.length > 0 ? pollingUs + limits.recoveryPeriodUs : 0);
     const usualEndUs = pollingEndUs(USUAL_POLLING_US);
     const latestEndUs = pollingEndUs(USUAL_TIMEOUT_US);
     const mostEvents = simulation.events + MOST_EVENTS_FOR_POLLING;
     const hasPollingEnded = () =>
-      simulation.now() >= latestEndUs || (simulation.now() > usualEndUs && simulation.events > mostEvents);
+      simulation.now() >= latestEndUs ||
+      (simulation.events > mostEvents && (simulation.now() > usualEndUs || nodes.every(hasOnlyIdleSockets)));
     const callbacks = new LateCallbacks(simulation, pending, limits.recoveryPeriodUs);
     return {
       limitUs: latestEndUs - simulation.now() + callbacks.limitUs,
       isReached: () => !nodes.some(isBusy) || (hasPollingEnded() && callbacks.haveHadTheirTime()),
       facts: (_, atUs) => {
-        const [unfired] = callbacks.unfiredTimeouts();
+        const unfired = callbacks.unfiredTimeouts().find(({ node }) => tests.includes(node));
         const missing = callbacks.missingResponses();
         const describeMissing = ({ node, name, isEnd, callback }: PendingResponse) => {
           const test = simulation.nameOf(node);

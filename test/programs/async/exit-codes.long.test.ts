@@ -65,7 +65,7 @@ const CALLBACKS = {
   ticks: `keepsWrite().then((isKept) => { if (!isKept) process.exitCode = 1; }); ${TICK}`,
   polls: 'const poll = setInterval(() => keepsWrite().then((isKept) => isKept && clearInterval(poll)), 100);',
   hangs: "http.get(url + (process.env.FORGETS ? 'silent' : ''), (response) => response.resume());",
-  waits: 'setTimeout(() => keepsWrite().then(assert), 5000);',
+  waits: 'setTimeout(() => keepsWrite().then(assert), 90_000);',
 };
 
 /** The server never answers if it forgets. */
@@ -113,6 +113,14 @@ const OPEN = {
     setInterval(() => watchdog.refresh(), 1000);`,
   'a watchdog that it replaces': `await keepsWrite(); let watchdog;
     setInterval(() => (clearTimeout(watchdog), watchdog = setTimeout(assert.fail, 600_000)), 1000);`,
+};
+/** The server feeds the socket, and no listener shows that it leads to an assertion. */
+const FED = `const isKept = await keepsWrite(); const verify = () => assert(isKept); ${SOCKET} ask('feed');
+  let count = 0; const isLast = () => ++count === 50;`;
+const STREAMS = {
+  'a later chunk': `${FED} socket.on('data', () => isLast() && (socket.destroy(), verify()));`,
+  'the end of a loop': `${FED} (async () => { for await (const _ of socket) if (isLast()) break; verify(); })();`,
+  'its closing': `${FED} socket.on('data', () => isLast() && socket.destroy()).on('close', verify.bind(null));`,
 };
 /** Each gives up after 50 attempts. */
 const ATTEMPT = 'let attempts = 0; const isDone = async () => (await keepsWrite()) || assert(++attempts < 50);';
@@ -164,6 +172,7 @@ const directory = registerWith(
     ...UNAWAITED,
     ...UNENDED,
     ...OPEN,
+    ...STREAMS,
     ...BOUNDED,
     ...UNREFERENCED,
     ...FINAL,
@@ -240,6 +249,12 @@ it.each(Object.keys(OPEN))('a finished test passes if it leaves %s', async (name
   expect(await sweep(name)).toMatchObject({ verdict: 'pass' });
 });
 
+it.each(Object.keys(STREAMS))('a finished test checks a stream at %s', async (name) => {
+  const run = { tests: ['check'] };
+  expect(await sweep(name, { forgets: true, run })).toMatchObject({ verdict: 'fail' });
+  expect(await sweep(name, { run })).toEqual(PLAIN_PASS);
+});
+
 it.each(Object.keys(BOUNDED))('a finished test that polls with %s fails when it gives up', async (name) => {
   expect(await sweep(name, { forgets: true })).toMatchObject({ verdict: 'fail' });
   expect(await sweep(name)).toEqual(PLAIN_PASS);
@@ -301,7 +316,7 @@ it.each(Object.keys(LATE_CHECKS))('a check runs in a timeout of ten minutes that
 });
 
 it('a finished test passes if its leftover socket has had its response', async () => {
-  expect(await sweep('idle')).toEqual(PLAIN_PASS);
+  expect(await sweep('idle')).toMatchObject({ verdict: 'pass' });
 });
 
 it.each([

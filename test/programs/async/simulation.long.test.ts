@@ -13,6 +13,11 @@ const LATE_CHECKS = {
   'a timer': 'const isKept = await keepsWrite(); setTimeout(() => assert(isKept), 5000);',
   'a timeout of ten minutes': 'const isKept = await keepsWrite(); setTimeout(() => assert(isKept), 600_000);',
   'a long poll': "const isKept = await keepsWrite(); http.get(url + 'held', () => assert(isKept));",
+  'a later chunk on a socket': `const isKept = await keepsWrite(); let count = 0;
+    const socket = (await import('node:net')).connect(3000, 'server');
+    socket.on('data', () => ++count === 50 && (socket.destroy(), assert(isKept)));
+    socket.write('GET /feed HTTP/1.1\\r\\nHost: a\\r\\n\\r\\n');
+    await sim.sleep(1000);`,
   'an async function': 'void (async () => { await sim.sleep(2000); assert(await keepsWrite()); })();',
 };
 const ENDLESS = {

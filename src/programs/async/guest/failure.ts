@@ -135,6 +135,11 @@ export function ownPlaceOf(caller: unknown, program: ProgramInfo): string | unde
   return framesOf(caller, program).find(({ place }) => !place.includes('node_modules/'))?.place;
 }
 
+/** Whether the program's own code, and not a package, has made the innermost call of a stack. */
+export function isOwnCall(origin: unknown, program: ProgramInfo): boolean {
+  return framesOf(origin, program)[0]?.place.includes('node_modules/') === false;
+}
+
 /** Returns the source position of an `await`, unless it belongs to the runtime. */
 export function placesOf(site: AwaitSite, program: ProgramInfo): readonly string[] {
   return frameAt(site, program, undefined).map(({ place }) => place);

@@ -5,7 +5,7 @@ import type { Socket } from 'node:net';
 import type { AwaitedResponse } from '../../../sim/process/programs.js';
 import type { ProgramInfo } from '../port.js';
 import { callerOf } from './context.js';
-import { ownPlaceOf } from './failure.js';
+import { isOwnCall, ownPlaceOf } from './failure.js';
 import type { PendingWork } from './pending-work.js';
 import type { ProcessState } from './state.js';
 import type { System } from './system.js';
@@ -41,6 +41,8 @@ export class Responses {
   private readonly callers = new WeakMap<object, object>();
   /** The calls that have passed a socket to a function that waits for its end, such as `finished`. */
   private readonly endWaits = new WeakMap<object, object>();
+  /** The calls that have connected the sockets. */
+  private readonly origins = new WeakMap<object, Error>();
   private readonly state: ProcessState;
   private readonly program: ProgramInfo;
   private readonly requests: System['pendingRequests'];
@@ -59,6 +61,10 @@ export class Responses {
     const { res: response } = request as { readonly res: IncomingMessage };
     if (!(response as { readonly upgrade?: boolean }).upgrade)
       this.bodies.set(response.socket, { response, name: `the response to ${name}`, release });
+  }
+
+  noteConnect(socket: object, origin: Error): void {
+    this.origins.set(socket, origin);
   }
 
   /** Records which code has called `method` to listen on a socket. */
@@ -102,16 +108,30 @@ export class Responses {
 
   /** Returns what the listeners of the client sockets, and of the responses that those are reading, wait for. */
   ofSockets(): readonly AwaitedResponse[] {
-    const { handles, unreferenced } = this.state;
-    const ofHttp = new Set<unknown>([...this.requests.keys()].map(({ socket }) => socket));
-    return [...handles].flatMap((handle) => {
-      const socket = handle as AnySocket;
-      if (socket.server !== null || unreferenced.has(socket) || ofHttp.has(socket)) return [];
-      if (socket.readableEnded) return [];
+    return this.openSockets().flatMap((socket) => {
       const subject = this.latestReceipts.get(socket) ?? socket;
       const data = this.awaited(subject, ON_SOCKET, this.awaitsData(socket) ? listenersFor(socket, DATA_EVENTS) : []);
       return [...data, ...this.awaitedEnd(subject, socket)];
     });
+  }
+
+  /** Whether a client socket may still receive something, which any of its listeners may check. */
+  hasOpenSocket(): boolean {
+    return this.openSockets().length > 0;
+  }
+
+  /** Like `hasOpenSocket`, but without the connections of packages, unless they are reading a response of `http`. */
+  hasOwnSocket(): boolean {
+    return this.openSockets().some((each) => this.bodies.has(each) || isOwnCall(this.origins.get(each), this.program));
+  }
+
+  /** Returns the client sockets that keep Node running, except those that wait for the start of a response of `http`. */
+  private openSockets(): readonly AnySocket[] {
+    const { handles, unreferenced } = this.state;
+    const ofHttp = new Set<unknown>([...this.requests.keys()].map(({ socket }) => socket));
+    return ([...handles] as AnySocket[]).filter(
+      (socket) => socket.server === null && !unreferenced.has(socket) && !ofHttp.has(socket) && !socket.readableEnded,
+    );
   }
 
   /** Whether a socket has sent last, or has sent and has a `once` listener. */
