@@ -135,7 +135,7 @@ describe.skipIf(missing !== null)('the stage', () => {
     ['terms', 'n1: { log: [1, 2], term: 2 }, n2: { log: [1], term: 1 }, n3: { log: [1], term: 1 }', /cannot occur/],
     [
       'votes',
-      'n1: { log: [1, 2], term: 2, votedFor: n1 }, n2: { term: 2, votedFor: n3, down: true }, n3: { term: 2, votedFor: n3 }',
+      'n1: { log: [1, 2], term: 2, votedFor: n1 }, n2: { log: [1], term: 2, votedFor: n3, down: true }, n3: { log: [1], term: 2, votedFor: n3 }',
       /cannot occur/,
     ],
     ['open fields', 'n1: { log: [1, 2] }, n2: { log: [1] }, n3: { log: [1] }', /can occur/],

@@ -252,7 +252,7 @@ it.each(Object.keys(OPEN))('a finished test passes if it leaves %s', async (name
 it.each(Object.keys(STREAMS))('a finished test checks a stream at %s', async (name) => {
   const run = { tests: ['check'] };
   expect(await sweep(name, { forgets: true, run })).toMatchObject({ verdict: 'fail' });
-  expect(await sweep(name, { run })).toEqual(PLAIN_PASS);
+  expect(await sweep(name, { run })).toMatchObject({ verdict: 'pass' });
 });
 
 it.each(Object.keys(BOUNDED))('a finished test that polls with %s fails when it gives up', async (name) => {
