@@ -89,13 +89,10 @@ describe('the picture of the cluster agrees with the trace', () => {
   const removal = (at: string, node: string) => `{ at: ${at}, reconfigure: { remove: ${node} } }`;
   it.each([
     ['', ['3 of 5: a majority', '2 of 5: a minority']],
-    [`${removal('400ms', 'n5')},`, ['2 of 4 members: half', '2 of 4 members: half']],
-    [
-      `${removal('400ms', 'n5')}, ${removal('700ms', 'n4')},`,
-      ['1 of 3 members: a minority', '2 of 3 members: a majority'],
-    ],
+    [`${removal('400ms', 'n5')},`, ['2 of 4 members', '2 of 4 members']],
+    [`${removal('400ms', 'n5')}, ${removal('700ms', 'n4')},`, ['1 of 3 members', '2 of 3 members']],
     ['{ at: 1s, crash: n5, for: settle },', ['2 of 5 up: a minority', '2 of 5: a minority']],
-    ['{ at: 1190ms, reconfigure: { add: n6 } },', ['3 of 5 members: a majority', '2 of 5 members: a minority']],
+    ['{ at: 1190ms, reconfigure: { add: n6 } },', ['3 of 5 members', '2 of 5 members']],
   ])('counts the running members on each side of a partition after [%s]', (earlier, expected) => {
     const partition = `{ at: 1100ms, partition: [[n1, n2], [n3, n4, n5${earlier.includes('n6') ? ', n6' : ''}]], for: 90ms }`;
     const { animation } = recorded(`protocol: raft, faults: [${earlier} ${partition}]`);

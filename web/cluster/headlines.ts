@@ -42,11 +42,12 @@ export function sideInWords(shown: Animation, row: number, side: readonly number
   const size = present.filter((node) => valueAt(shown.actors[node]!.up, row) !== 'down').length;
   const isMajority = 2 * size > members.length;
   const isEveryServer = members.length === shown.actors.filter(({ isServer }) => isServer).length;
-  const count = `${size} of ${members.length}${isEveryServer ? '' : ' members'}${size < present.length ? ' up' : ''}`;
+  const [count, state] = [`${size} of ${members.length}`, size < present.length ? ' up' : ''];
   const share = 2 * size === members.length ? 'half' : `a ${isMajority ? 'majority' : 'minority'}`;
   return {
     text: isMajority || leadership.leader === null ? leadership.text : `${leadership.text}?`,
-    detail: `${count}: ${share}`,
+    // A side on a phone has no room for both words.
+    detail: isEveryServer ? `${count}${state}: ${share}` : `${count} members${state}`,
     isMajority,
   };
 }
