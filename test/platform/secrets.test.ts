@@ -39,6 +39,12 @@ describe('a secret', () => {
     ).toEqual(['DB_PASSWORD', 'REGION']);
   });
 
+  it('includes the password of a URL, also once a client has decoded it', () => {
+    const source = sourceWith('protocol: { main: ./a.js }', 'DB_URL=postgres://app:FAKE%40encoded%zz@db/shop');
+    hideSecretsOf(source, []);
+    expect(withoutSecrets('FAKE%40encoded%zz FAKE@encoded%zz')).toBe('${DB_URL:password} ${DB_URL:password}');
+  });
+
   it('is no word that reports use, unless its name says so', () => {
     const source = sourceWith(
       'protocol: { main: ./a.js }',

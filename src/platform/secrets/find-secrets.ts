@@ -1,4 +1,5 @@
 import { dirname, resolve } from 'node:path';
+import { unescape as percentDecoded } from 'node:querystring';
 import type { ScenarioSource } from '../../jobs/subject.js';
 import { programDirectoryOf } from '../../programs/scenario/named-programs.js';
 import type { Override } from '../../scenario/load.js';
@@ -124,7 +125,10 @@ export function isCredential({ name, value }: Secret): boolean {
 
 export function withPassword(variable: Secret): readonly Secret[] {
   const password = PASSWORD_IN_URL.exec(variable.value)?.[1];
-  return password === undefined ? [variable] : [variable, { name: `${variable.name}:password`, value: password }];
+  if (password === undefined) return [variable];
+  // A client decodes the password before it uses it.
+  const spellings = new Set([password, percentDecoded(password)]);
+  return [variable, ...[...spellings].map((value) => ({ name: `${variable.name}:password`, value }))];
 }
 
 /** The keys include the names of roles and variants. */
