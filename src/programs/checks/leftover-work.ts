@@ -136,7 +136,7 @@ function describeRequest(name: string, request: string): string {
 function describeStream(name: string, stream: string): string {
   return (
     `${name} had finished, but ${stream} did not end in the extra time, so its callback never ran. ` +
-    'Await its end, destroy it, or call unref() on the socket'
+    'Await its end, destroy or abort it, or call unref() on its socket'
   );
 }
 

@@ -74,12 +74,15 @@ const SOCKET = `
   const { hostname, port } = new URL(url);
   const socket = (await import('node:net')).connect(port || 80, hostname);
   const ask = (path) => socket.write('GET /' + path + ' HTTP/1.1\\r\\nHost: a\\r\\n\\r\\n');`;
+const DRIP = `const drip = setInterval(() => ask(${PATH}), 10_000);`;
 const UNAWAITED = {
   http: `await keepsWrite(); http.get(url + ${PATH}, (response) => response.resume());`,
   'a new socket': `${SOCKET} socket.on('data', assert); ask(${PATH});`,
   'a used socket': `${SOCKET} ask(''); await once(socket, 'data');
     await new Promise((resolve) => setTimeout(resolve, 100));
     socket.once('data', assert); ask(${PATH});`,
+  'a socket on which it keeps sending': `await keepsWrite(); ${SOCKET} ${DRIP}
+    socket.on('data', (data) => (assert(data), clearInterval(drip)));`,
   'a socket with a lasting listener': `${SOCKET} socket.on('data', assert); ask(''); await once(socket, 'data');
     await new Promise((resolve) => setTimeout(resolve, 100));
     ask(${PATH});`,
@@ -92,6 +95,7 @@ const UNENDED = {
   'the text of a later response': `await keepsWrite(); setTimeout(() => http.get(url + ${UNENDED_PATH}, text), 5000);`,
   'an assertion at the end of a feed': `await keepsWrite();
     http.get(url + (process.env.FORGETS ? 'feed' : ''), (response) => response.resume().on('end', () => assert(true)));`,
+  'the text of a fetched feed': `(await fetch(url + (process.env.FORGETS ? 'feed' : ''))).text().then(assert);`,
   'the end of a socket': `${CLOSING} socket.once('end', () => {});`,
   'an assertion when a socket closes': `${CLOSING} socket.on('close', () => assert(true));`,
   'a promise of the end of a socket': `${CLOSING} once(socket, 'end').then(assert);`,
@@ -163,7 +167,16 @@ const POLL = `const isKept = await keepsWrite();
   poll();`;
 const DAY = 'await keepsWrite(); setTimeout(() => {}, 86_400_000);';
 const LATE_DAY = "await keepsWrite(); http.get(url + 'held', () => setTimeout(() => {}, 86_400_000));";
-const SINGLE = { idle: IDLE, poll: POLL, day: DAY, 'late day': LATE_DAY, worker: WORKER, 'gives up': GIVES_UP };
+const HEARTBEAT = `await keepsWrite(); ${SOCKET} ${DRIP} socket.on('data', console.log);`;
+const SINGLE = {
+  heartbeat: HEARTBEAT,
+  idle: IDLE,
+  poll: POLL,
+  day: DAY,
+  'late day': LATE_DAY,
+  worker: WORKER,
+  'gives up': GIVES_UP,
+};
 
 const directory = registerWith(
   oneOf({
@@ -313,6 +326,11 @@ it.each(['day', 'late day', 'http'])(
 it.each(Object.keys(LATE_CHECKS))('a check runs in a timeout of ten minutes that is set %s', async (name) => {
   expect(await sweep(name, { forgets: true })).toMatchObject({ verdict: 'fail' });
   expect(await sweep(name)).toMatchObject({ verdict: 'pass' });
+});
+
+it('a finished test passes if it keeps sending heartbeats that get no response', async () => {
+  const remarks = expect.stringContaining('had not exited');
+  expect(await sweep('heartbeat', { forgets: true })).toMatchObject({ verdict: 'pass', remarks });
 });
 
 it('a finished test passes if its leftover socket has had its response', async () => {

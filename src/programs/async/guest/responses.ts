@@ -16,11 +16,12 @@ const DATA_EVENTS = ['data', 'readable'];
 const END_EVENTS = ['end', 'close'];
 const ON_SOCKET = 'a request on a socket';
 const SOCKET = 'a socket';
+const FETCHED_BODY = 'the body of a response to fetch';
 
 type AnySocket = Socket & { readonly server?: object | null };
 
-/** Each receipt is a new object, so it identifies the wait that follows it. */
-interface Receipt {
+/** Each receipt or write gets a new mark, which identifies the wait that follows it. */
+interface Mark {
   readonly bytesWritten: number;
 }
 
@@ -35,7 +36,8 @@ interface Body {
 export class Responses {
   /** The callbacks that have had a response. */
   private readonly answered = new Set<string>();
-  private readonly latestReceipts = new WeakMap<object, Receipt>();
+  private readonly latestReceipts = new WeakMap<object, Mark>();
+  private readonly latestWrites = new WeakMap<object, Mark>();
   private readonly bodies = new WeakMap<object, Body>();
   /** The calls that have added listeners for the end of a socket. */
   private readonly callers = new WeakMap<object, object>();
@@ -109,10 +111,15 @@ export class Responses {
   /** Returns what the listeners of the client sockets, and of the responses that those are reading, wait for. */
   ofSockets(): readonly AwaitedResponse[] {
     return this.openSockets().flatMap((socket) => {
-      const subject = this.latestReceipts.get(socket) ?? socket;
-      const data = this.awaited(subject, ON_SOCKET, this.awaitsData(socket) ? listenersFor(socket, DATA_EVENTS) : []);
-      return [...data, ...this.awaitedEnd(subject, socket)];
+      const receipt = this.latestReceipts.get(socket) ?? socket;
+      return [...this.awaitedData(receipt, socket), ...this.awaitedEnd(receipt, socket)];
     });
+  }
+
+  /** Returns the bodies whose whole content the program has asked for. */
+  ofFetch(): readonly AwaitedResponse[] {
+    const read = { name: FETCHED_BODY, callback: FETCHED_BODY, hasCallbackRun: false, isEnd: true };
+    return [...this.state.bodiesInReading].map((subject) => ({ subject, ...read }));
   }
 
   /** Whether a client socket may still receive something, which any of its listeners may check. */
@@ -132,6 +139,19 @@ export class Responses {
     return ([...handles] as AnySocket[]).filter(
       (socket) => socket.server === null && !unreferenced.has(socket) && !ofHttp.has(socket) && !socket.readableEnded,
     );
+  }
+
+  private awaitedData(receipt: object, socket: Socket): readonly AwaitedResponse[] {
+    if (!this.awaitsData(socket)) return [];
+    const listeners = listenersFor(socket, DATA_EVENTS);
+    // A socket that keeps sending may have a heartbeat that needs no response, so each write begins a new wait.
+    const subject = listeners.some(hasAssertion) ? receipt : this.latestWriteAfter(receipt, socket);
+    return this.awaited(subject, ON_SOCKET, listeners);
+  }
+
+  private latestWriteAfter(receipt: object, { bytesWritten }: Socket): Mark {
+    if (this.latestWrites.get(receipt)?.bytesWritten !== bytesWritten) this.latestWrites.set(receipt, { bytesWritten });
+    return this.latestWrites.get(receipt)!;
   }
 
   /** Whether a socket has sent last, or has sent and has a `once` listener. */

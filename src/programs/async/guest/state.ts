@@ -89,6 +89,8 @@ export class ProcessState {
   timerOrigins: WeakMap<object, object> | null = null;
   /** In the body of a test, the pending results of `then` that nothing waits for, each with its caller. Otherwise null. */
   floatingPromises: Map<object, object> | null = null;
+  /** The bodies that a method such as `text()` is reading to their end. */
+  readonly bodiesInReading = new Set<object>();
   /** The sockets and servers that are open. */
   readonly handles = new Set<object>();
   /** The handles and timer callbacks that do not keep the process alive. */

@@ -1,5 +1,6 @@
 import { ReadableStream } from 'web-streams-polyfill';
 import { Buffer, bytesOf } from '../buffer.js';
+import { current } from '../state.js';
 
 /** A complete HTTP body. String bodies are not converted to bytes, so that traces can show them. */
 export type Content = string | Uint8Array | null;
@@ -86,9 +87,15 @@ export class BodySource {
 export async function readAll(stream: ByteStream): Promise<Uint8Array> {
   const chunks: Buffer[] = [];
   const reader = stream.getReader();
-  for (let step = await reader.read(); !step.done; step = await reader.read()) {
-    if (!(step.value instanceof Uint8Array)) throw new TypeError('Received non-Uint8Array chunk');
-    chunks.push(Buffer.from(step.value));
+  const { bodiesInReading } = current;
+  bodiesInReading.add(stream);
+  try {
+    for (let step = await reader.read(); !step.done; step = await reader.read()) {
+      if (!(step.value instanceof Uint8Array)) throw new TypeError('Received non-Uint8Array chunk');
+      chunks.push(Buffer.from(step.value));
+    }
+  } finally {
+    bodiesInReading.delete(stream);
   }
   return new Uint8Array(Buffer.concat(chunks));
 }
