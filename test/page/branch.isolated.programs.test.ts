@@ -155,6 +155,31 @@ describe.skipIf(missing !== null)('the stage', () => {
     expect(await answerOn(page, 'Who can win?')).toMatch(/^(Only )?n2 can/);
   });
 
+  it.each([
+    ['its name', 'options: { n3: { witness: true } }', /^n1, n2 can/],
+    ['its region', 'regions: { a: [n1, n2], b: [n3] }, options: { b: { witness: true } }', /^n1, n2 can/],
+    ['nothing', 'options: { n3: { priority: 50 } }', /^n1, n2, n3 can/],
+  ])('lets no server win in the editor that %s makes a witness', async (_, fields, answer) => {
+    const scenario = `{ scenario: a, protocol: raft, nodes: 3, clients: 0, run: { for: 500ms, seed: 1 }, ${fields} }`;
+    const { page } = await visit(pageOf(scenario), '#at=0s', { details: false });
+    await button(page, 'Edit').click();
+    expect(await answerOn(page, 'Who can win?')).toMatch(answer);
+  });
+
+  it('edits the log of a server that has installed a snapshot', async () => {
+    const { page } = await visit(pageOf(bundled('raft/learner')), '#at=1500ms', { details: false });
+    await button(page, 'Edit').click();
+    expect(await answerOn(page, 'Can this occur?')).toMatch(/can occur/);
+  });
+
+  it('returns with Back from the demonstration of a bug to the changed run', async () => {
+    const { page } = await visit(pageOf(bundled('raft/intro'), '--bug', 'local-reads'), '#set=nodes%3D7');
+    await button(page, "See the bug's impact ›").click();
+    await page.waitForURL(/run=demonstration/);
+    await page.goBack();
+    await button(page, 'Crash n7').waitFor();
+  });
+
   it('shortens long logs for the editor without changing who can win, and says so', async () => {
     const ones = Array(20).fill(1).join(', ');
     const given = `n1: { log: [${ones}, 1, 2] }, n2: { log: [${ones}] }, n3: { log: [${ones}, 1, 2, 2] }`;

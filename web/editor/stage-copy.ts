@@ -10,10 +10,12 @@ export interface StageCopy {
 
 type Terms = readonly string[];
 
+const FIRST_TERM = '1';
+
 export function copyOfStage({ actors, givenStates = [] }: Animation, row: number): StageCopy {
   const all = actors.filter(({ isServer }) => isServer);
   const copied = all.slice(0, MOST_SERVERS);
-  const whole = copied.map((actor) => termsOf(actor, row));
+  const whole = logsOf(all, row).slice(0, MOST_SERVERS);
   const isShortened = lengthOf(whole) > MOST_ENTRIES;
   const logs = isShortened ? withoutRepeats(whole) : whole;
   // A server that is down from the start has reported no status.
@@ -46,6 +48,16 @@ export function copyOfStage({ actors, givenStates = [] }: Animation, row: number
       'The run has changed its members, but every server in the grid votes.',
   ];
   return { servers, omissions: omissions.filter((each) => each !== false) };
+}
+
+/** A server that has installed a snapshot lacks the entries that it covers. They are committed, so other logs have them. */
+function logsOf(servers: readonly Actor[], row: number): readonly Terms[] {
+  const logs = servers.map((actor) => termsOf(actor, row));
+  const prefixes = servers.map(({ log }, index) => logs[index]!.slice(0, valueAt(log?.committedAnywhere, row) ?? 0));
+  const committed: string[] = [];
+  for (let at = 0; at < lengthOf(logs); at += 1)
+    committed.push(prefixes.find((prefix) => prefix[at])?.[at] ?? committed.at(-1) ?? FIRST_TERM);
+  return logs.map((log) => log.map((term, at) => term || committed[at]!));
 }
 
 function termsOf({ log }: Actor, row: number): Terms {

@@ -21,9 +21,10 @@ export function hasEditableLogs({ protocol }: Scenario): boolean {
 /**
  * Writes a scenario that starts from the edited logs.
  *
- * @param original the scenario whose logs were edited, from which only the protocol and its planted bug are kept
+ * @param original the scenario whose logs were edited, from which only the protocol, its options and its planted bug are kept
  */
-export function scenarioWithLogs({ protocol, bug }: Document, servers: readonly EditedServer[]): string {
+export function scenarioWithLogs(original: Document, servers: readonly EditedServer[]): string {
+  const { protocol, bug } = original;
   const given = servers.map(({ log, term, votedFor, isDown }, index) => {
     const fields = [
       ...(term === null ? [] : [`term: ${term}`]),
@@ -33,6 +34,23 @@ export function scenarioWithLogs({ protocol, bug }: Document, servers: readonly 
     ];
     return `  n${index + 1}: { ${fields.join(', ')} }\n`;
   });
-  const head = { scenario: 'edited-logs', protocol, ...(bug != null && { bug }), nodes: servers.length };
+  const options = servers
+    .map((_, index) => `n${index + 1}`)
+    .map((name) => [name, ownOptionsOf(name, original)] as const)
+    .filter(([, own]) => Object.keys(own).length > 0);
+  const head = {
+    scenario: 'edited-logs',
+    protocol,
+    ...(bug != null && { bug }),
+    nodes: servers.length,
+    ...(options.length > 0 && { options: Object.fromEntries(options) }),
+  };
   return `${writeDocument(head, ['Saved in the player.'])}given:\n${given.join('')}`;
+}
+
+/** The new scenario has no regions, so a server takes over the options of its region. */
+function ownOptionsOf(name: string, { options, regions }: Document): object {
+  const byKey: Readonly<Record<string, object>> = Object(options);
+  const ownRegions = Object.entries(Object(regions)).filter(([, members]) => [members].flat().includes(name));
+  return Object.assign({}, ...ownRegions.map(([region]) => byKey[region]), byKey[name]);
 }
