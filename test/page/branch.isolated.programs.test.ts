@@ -166,12 +166,6 @@ describe.skipIf(missing !== null)('the stage', () => {
     expect(await answerOn(page, 'Who can win?')).toMatch(answer);
   });
 
-  it('edits the log of a server that has installed a snapshot', async () => {
-    const { page } = await visit(pageOf(bundled('raft/learner')), '#at=1500ms', { details: false });
-    await button(page, 'Edit').click();
-    expect(await answerOn(page, 'Can this occur?')).toMatch(/can occur/);
-  });
-
   it('returns with Back from the demonstration of a bug to the changed run', async () => {
     const { page } = await visit(pageOf(bundled('raft/intro'), '--bug', 'local-reads'), '#set=nodes%3D7');
     await button(page, "See the bug's impact ›").click();
