@@ -39,10 +39,15 @@ describe('a secret', () => {
     ).toEqual(['DB_PASSWORD', 'REGION']);
   });
 
-  it('includes the password of a URL, also once a client has decoded it', () => {
-    const source = sourceWith('protocol: { main: ./a.js }', 'DB_URL=postgres://app:FAKE%40encoded%zz@db/shop');
-    hideSecretsOf(source, []);
-    expect(withoutSecrets('FAKE%40encoded%zz FAKE@encoded%zz')).toBe('${DB_URL:password} ${DB_URL:password}');
+  it.each([
+    ['postgres://app:FAKE%40encoded%zz@db/shop', 'FAKE@encoded%zz'],
+    ['postgres://app:FAKE@unescaped@db/shop', 'FAKE@unescaped'],
+    ['amqp://a:FAKEfirst@one,amqp://b:FAKEsecond@two', 'FAKEsecond'],
+    ['postgres://db/shop?password=FAKE%40query&user=shopkeeper', 'FAKE@query'],
+    ['host=db password=FAKEkeyword user=shopkeeper', 'FAKEkeyword'],
+  ])('includes the password in %s, as a client uses it', (url, password) => {
+    hideSecretsOf(sourceWith('protocol: { main: ./a.js }', `DB_URL=${url}`), []);
+    expect(withoutSecrets(`shopkeeper ${password}`)).toBe('shopkeeper ${DB_URL:password}');
   });
 
   it('is no word that reports use, unless its name says so', () => {

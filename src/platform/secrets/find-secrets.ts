@@ -19,7 +19,8 @@ const SENSITIVE_NAME = /pass|pwd|secret|token|key|credential/i;
 const NUMBERS = /^[-+]?[\d.,[\] ]+$/;
 /** A word, a host name, a path or a URL without credentials. */
 const ORDINARY = /^[a-z.:/_-]+\d{0,5}\/?$/;
-const PASSWORD_IN_URL = /:\/\/[^:/@]*:([^/@]+)@/;
+/** A URL's password ends at its last `@`. A query or a connection string has the password as a parameter. */
+const PASSWORDS = /:\/\/[^:/@]*:([^/]+)@|[?&; ](?:password|pwd)=([^&; ]+)/gi;
 /** What looks like a variable or a password in a text that cannot be parsed. */
 const ASSIGNMENT = /\b([A-Z][A-Z\d_]*|[\w-]*(?:password|secret|token))["']?[:=]\s*["']?([^\s"',}]+)/g;
 /** Spares most scenarios a second parse. It also matches the fields that name code, which may read a `.env` file. */
@@ -120,14 +121,16 @@ export function secretsOf(source: ScenarioSource, overrides: readonly Override[]
 }
 
 export function isCredential({ name, value }: Secret): boolean {
-  return SENSITIVE_NAME.test(name) || PASSWORD_IN_URL.test(value);
+  return SENSITIVE_NAME.test(name) || passwordsIn(value).length > 0;
+}
+
+function passwordsIn(value: string): readonly string[] {
+  return [...value.matchAll(PASSWORDS)].map(([, beforeHost, asParameter]) => beforeHost ?? asParameter!);
 }
 
 export function withPassword(variable: Secret): readonly Secret[] {
-  const password = PASSWORD_IN_URL.exec(variable.value)?.[1];
-  if (password === undefined) return [variable];
   // A client decodes the password before it uses it.
-  const spellings = new Set([password, percentDecoded(password)]);
+  const spellings = new Set(passwordsIn(variable.value).flatMap((each) => [each, percentDecoded(each)]));
   return [variable, ...[...spellings].map((value) => ({ name: `${variable.name}:password`, value }))];
 }
 
