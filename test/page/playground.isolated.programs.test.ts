@@ -66,6 +66,25 @@ describe.skipIf(missing !== null)('a sweep in the playground', () => {
     ]);
   });
 
+  it('keeps the chosen variant for as long as the text defines it', async () => {
+    const { page, troubles } = await playground();
+    const runWith = async (variants: string) => {
+      await write(page, scenario('mine', `run: { for: 2s, seeds: 1 }\nvariants: { first: {}, ${variants} }`));
+      await button(page, 'Run').click();
+    };
+    await runWith('second: { nodes: 5 }');
+    await page.getByLabel('Variant').selectOption('second');
+    await button(page, 'Crash n5').waitFor();
+    await runWith('second: { nodes: 7 }');
+    await button(page, 'Crash n7').waitFor();
+    await page.reload();
+    await button(page, 'Crash n7').waitFor();
+    await runWith('third: { nodes: 7 }');
+    await button(page, 'Crash n7').waitFor({ state: 'detached' });
+    expect(await page.getByLabel('Variant').inputValue()).toBe('first');
+    expect(troubles).toEqual([]);
+  });
+
   it('opens a seed that a sentence names, in the variant that the sentence is about', async () => {
     const { page, troubles } = await playground();
     const variants = 'variants: { easy: {}, strict: { bug: local-reads, expect.metrics.recovery-time.atMost: 1ms } }';

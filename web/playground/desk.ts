@@ -78,6 +78,7 @@ export function currentOrder(shelf: Shelf): Order {
     // An edit may choose other seeds, and may remove the variant.
     seed: firstSeedOf(shown) === written.seed ? shown.seed : written.seed,
     variant: shown.text === written.text ? shown.variant : null,
+    earlierVariant: shown.text === written.text ? shown.earlierVariant : (shown.variant ?? shown.earlierVariant),
   };
 }
 

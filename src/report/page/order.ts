@@ -7,6 +7,8 @@ export interface Order extends ScenarioText {
   readonly seed: number;
   readonly strict: boolean;
   readonly variant: string | null;
+  /** The variant that was chosen before an edit. It applies if `variant` is null and the text still defines it. */
+  readonly earlierVariant?: string | undefined;
   readonly bug: string | null;
   readonly overrides: readonly { readonly path: string; readonly value: string }[];
   /** The events that a lesson refers to, in order. The page is notified of the time at which each one occurs. */
