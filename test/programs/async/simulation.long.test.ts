@@ -1,3 +1,5 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { oneOf, registerWith } from './register.js';
 import { scenarioOf, simulate } from './simulate.js';
@@ -18,6 +20,9 @@ const LATE_CHECKS = {
     socket.on('data', () => ++count === 50 && (socket.destroy(), assert(isKept)));
     socket.write('GET /feed HTTP/1.1\\r\\nHost: a\\r\\n\\r\\n');
     await sim.sleep(1000);`,
+  'a subscription through a package': `const isKept = await keepsWrite(); let count = 0;
+    const socket = (await import('feed')).subscribe(() => ++count === 10 && (socket.destroy(), assert(isKept)));
+    await sim.sleep(500);`,
   'an async function': 'void (async () => { await sim.sleep(2000); assert(await keepsWrite()); })();',
 };
 const ENDLESS = {
@@ -66,6 +71,16 @@ const directory = registerWith(`
   simulation('register', { hosts: { server: () => import('./server.mjs') } }, async (sim) => {
     ${oneOf({ ...EXIT_CODES, ...LATE_CHECKS, ...ENDLESS, ...UNREFERENCED, ...PENDING, ...ENDED })}
   });`);
+
+mkdirSync(join(directory, 'node_modules/feed'), { recursive: true });
+writeFileSync(
+  join(directory, 'node_modules/feed/index.js'),
+  `exports.subscribe = (callback) => {
+    const socket = require('node:net').connect(3000, 'server').on('data', callback);
+    socket.write('GET /feed HTTP/1.1\\r\\nHost: a\\r\\n\\r\\n');
+    return socket;
+  };`,
+);
 
 /** Runs one seed of the scenario that `simulation` generates, without starting a test runner. */
 async function outcomeOf(name: string, env: object = {}) {

@@ -34,6 +34,8 @@ interface Body {
 }
 
 export class Responses {
+  /** The number of chunks that client sockets have received. */
+  receipts = 0;
   /** The callbacks that have had a response. */
   private readonly answered = new Set<string>();
   private readonly latestReceipts = new WeakMap<object, Mark>();
@@ -98,6 +100,7 @@ export class Responses {
     const socket = receiver as AnySocket;
     if (socket.server !== null) return;
     this.answered.add(callbackOf(ON_SOCKET, listenersFor(socket, DATA_EVENTS)));
+    this.receipts += 1;
     this.latestReceipts.set(socket, { bytesWritten: socket.bytesWritten });
   }
 
