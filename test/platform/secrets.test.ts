@@ -45,9 +45,23 @@ describe('a secret', () => {
     ['amqp://a:FAKEfirst@one,amqp://b:FAKEsecond@two', 'FAKEsecond'],
     ['postgres://db/shop?password=FAKE%40query&user=shopkeeper', 'FAKE@query'],
     ['host=db password=FAKEkeyword user=shopkeeper', 'FAKEkeyword'],
+    ['postgres://app@server:FAKEazure@db:5432/shop', 'FAKEazure'],
+    ["host=db password='FAKE quoted' user=shopkeeper", 'FAKE quoted'],
+    ['postgres://db/shop?password=FAKE+space', 'FAKE space'],
+    ['jdbc:sqlserver://db:1433;user=sa;password={FAKE;braces}', 'FAKE;braces'],
+    ['app:FAKEmysql@tcp(db:3306)/shop', 'FAKEmysql'],
   ])('includes the password in %s, as a client uses it', (url, password) => {
     hideSecretsOf(sourceWith('protocol: { main: ./a.js }', `DB_URL=${url}`), []);
     expect(withoutSecrets(`shopkeeper ${password}`)).toBe('shopkeeper ${DB_URL:password}');
+  });
+
+  it.each([
+    'http://api:3000?contact=robert@example.com',
+    'http://api:3000/people/robert@example.com',
+    'mailto:robert.smith@example.com',
+  ])('includes no part of %s, which has no password', (url) => {
+    const source = sourceWith('protocol: { main: ./a.js }', `LINK=${url}`);
+    expect(secretsOf(source, []).map(({ name }) => name)).toEqual(['LINK']);
   });
 
   it('is no word that reports use, unless its name says so', () => {

@@ -19,8 +19,15 @@ const SENSITIVE_NAME = /pass|pwd|secret|token|key|credential/i;
 const NUMBERS = /^[-+]?[\d.,[\] ]+$/;
 /** A word, a host name, a path or a URL without credentials. */
 const ORDINARY = /^[a-z.:/_-]+\d{0,5}\/?$/;
-/** A URL's password ends at its last `@`. A query or a connection string has the password as a parameter. */
-const PASSWORDS = /:\/\/[^:/@]*:([^/]+)@|[?&; ](?:password|pwd)=([^&; ]+)/gi;
+/** Each pattern captures a password within a value. */
+const PASSWORDS = [
+  // A URL's password ends at its last `@`, but a port may be followed by a query that has one.
+  /:\/\/[^:/]*:(?!\d+\?\w+=)([^/]+)@/g,
+  // Go's MySQL driver takes `user:password@tcp(host)`.
+  /^[^:/]*:(.+)@(?:tcp|unix)\(/g,
+  // A query or a connection string has it as a parameter, which may be quoted.
+  /[?&; ](?:password|pwd) *= *(?:'([^']+)'|"([^"]+)"|\{([^}]+)\}|([^&; ]+))/gi,
+];
 /** What looks like a variable or a password in a text that cannot be parsed. */
 const ASSIGNMENT = /\b([A-Z][A-Z\d_]*|[\w-]*(?:password|secret|token))["']?[:=]\s*["']?([^\s"',}]+)/g;
 /** Spares most scenarios a second parse. It also matches the fields that name code, which may read a `.env` file. */
@@ -125,12 +132,18 @@ export function isCredential({ name, value }: Secret): boolean {
 }
 
 function passwordsIn(value: string): readonly string[] {
-  return [...value.matchAll(PASSWORDS)].map(([, beforeHost, asParameter]) => beforeHost ?? asParameter!);
+  const matches = PASSWORDS.flatMap((pattern) => [...value.matchAll(pattern)]);
+  return matches.map(([, ...groups]) => groups.find((group) => group !== undefined)!);
 }
 
 export function withPassword(variable: Secret): readonly Secret[] {
-  // A client decodes the password before it uses it.
-  const spellings = new Set(passwordsIn(variable.value).flatMap((each) => [each, percentDecoded(each)]));
+  // A client decodes the password before it uses it. In a query, `+` is a space.
+  const spellingsOf = (written: string) => [
+    written,
+    percentDecoded(written),
+    percentDecoded(written.replaceAll('+', ' ')),
+  ];
+  const spellings = new Set(passwordsIn(variable.value).flatMap(spellingsOf));
   return [variable, ...[...spellings].map((value) => ({ name: `${variable.name}:password`, value }))];
 }
 
