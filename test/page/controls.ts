@@ -33,11 +33,13 @@ export async function copied(page: Page, name: string): Promise<string> {
   return page.evaluate<string>('copied');
 }
 
-/** A script that keeps the user's next action from being simulated. */
-export const IGNORE_NEXT_ACTION = `{
+/** Returns a script that drops the next message to the simulator for which this expression is true. */
+const ignoringNext = (condition: string) => `{
   const post = Worker.prototype.postMessage;
   Worker.prototype.postMessage = function (message) {
-    if (message.steer?.action === undefined) post.call(this, message);
-    else Worker.prototype.postMessage = post;
+    if (${condition}) Worker.prototype.postMessage = post;
+    else post.call(this, message);
   };
 }`;
+export const IGNORE_NEXT_ACTION = ignoringNext('message.steer?.action !== undefined');
+export const IGNORE_NEXT_BRANCH = ignoringNext('message.steer !== undefined');

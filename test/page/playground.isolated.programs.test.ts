@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { accessibilityProblems } from './audit.js';
 import { missing, secondTab, visit } from './browser.js';
-import { copied } from './controls.js';
+import { copied, IGNORE_NEXT_BRANCH } from './controls.js';
 
 const site = mkdtempSync(join(tmpdir(), 'splitbrain-playground-'));
 beforeAll(() => {
@@ -83,6 +83,19 @@ describe.skipIf(missing !== null)('a sweep in the playground', () => {
     await button(page, 'Crash n7').waitFor({ state: 'detached' });
     expect(await page.getByLabel('Variant').inputValue()).toBe('first');
     expect(troubles).toEqual([]);
+  });
+
+  it('lets Undo return to a branch that Run has replaced while a reload was restoring it', async () => {
+    const { page } = await playground('#scenario=raft/split-brain&at=500ms');
+    await button(page, 'Crash n3').click();
+    await page.waitForURL(/do=crash/);
+    await page.addInitScript(IGNORE_NEXT_BRANCH);
+    await page.reload();
+    await page.locator('main[aria-busy=true] .cluster svg').waitFor();
+    await button(page, 'Run').click();
+    await page.waitForURL(({ hash }) => !hash.includes('do='));
+    await button(page, 'Undo').click();
+    await page.waitForURL(/do=crash/);
   });
 
   it('opens a seed that a sentence names, in the variant that the sentence is about', async () => {

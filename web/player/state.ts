@@ -57,13 +57,19 @@ export const isAtLastStop = computed(() => moment.value === lastStop.value);
 export const branch = signal<Branch | null>(null);
 /** The user's action or choice of a bug, while the worker is playing it. */
 export const pendingRequest = signal<SteerRequest | null>(null);
-/** The branches that new runs have replaced, oldest first, each with the moment at which the user left it. */
-export const replacedBranches = signal<readonly { readonly request: SteerRequest; readonly moment: Moment }[]>([]);
-/** The same list, once a new run has replaced what the stage shows. */
-export const withBranchReplaced = () =>
-  branch.value === null
-    ? replacedBranches.value
-    : [...replacedBranches.value, { request: branch.value.request, moment: moment.peek() }];
+/** The branches that new runs have replaced, oldest first, each with the moment at which the user left it, if any. */
+export const replacedBranches = signal<readonly { readonly request: SteerRequest; readonly moment?: Moment }[]>([]);
+/** The branch that the address describes, until the stage shows it or another run. */
+export const restoredBranch = signal<SteerRequest | null>(null);
+
+/** Returns the replaced branches, once a new run has replaced what the stage shows or was about to show. */
+export function withBranchReplaced(): typeof replacedBranches.value {
+  const [shown, restored] = [branch.value, restoredBranch.value];
+  if (shown !== null) return [...replacedBranches.value, { request: shown.request, moment: moment.peek() }];
+  const isOvertaken = restored !== null && restored.order !== order.value;
+  return isOvertaken ? [...replacedBranches.value, { request: restored }] : replacedBranches.value;
+}
+
 /** The parameters of a link that may describe a branch, until the run from which it begins is ready. */
 export const linkedBranch = signal<URLSearchParams | null>(null);
 export const playing = signal(false);
