@@ -50,6 +50,8 @@ describe('a secret', () => {
     ['postgres://db/shop?password=FAKE+space', 'FAKE space'],
     ['jdbc:sqlserver://db:1433;user=sa;password={FAKE;braces}', 'FAKE;braces'],
     ['app:FAKEmysql@tcp(db:3306)/shop', 'FAKEmysql'],
+    ['jdbc:oracle:thin:scott/FAKEoracle@db:1521/shop', 'FAKEoracle'],
+    ['AccountName=shopkeeper;AccountKey=FAKEaccount==;EndpointSuffix=a', 'FAKEaccount=='],
   ])('includes the password in %s, as a client uses it', (url, password) => {
     hideSecretsOf(sourceWith('protocol: { main: ./a.js }', `DB_URL=${url}`), []);
     expect(withoutSecrets(`shopkeeper ${password}`)).toBe('shopkeeper ${DB_URL:password}');

@@ -25,8 +25,9 @@ const PASSWORDS = [
   /:\/\/[^:/]*:(?!\d+\?\w+=)([^/]+)@/g,
   // Go's MySQL driver takes `user:password@tcp(host)`.
   /^[^:/]*:(.+)@(?:tcp|unix)\(/g,
-  // A query or a connection string has it as a parameter, which may be quoted.
-  /[?&; ](?:password|pwd) *= *(?:'([^']+)'|"([^"]+)"|\{([^}]+)\}|([^&; ]+))/gi,
+  /^jdbc:oracle:\w+:[^/@]+\/(.+)@/g,
+  // A query or a connection string has it as a parameter, such as `AccountKey`, whose value may be quoted.
+  /[?&; ][\w-]*(?:password|pwd|secret|token|key) *= *(?:'([^']+)'|"([^"]+)"|\{([^}]+)\}|([^&; ]+))/gi,
 ];
 /** What looks like a variable or a password in a text that cannot be parsed. */
 const ASSIGNMENT = /\b([A-Z][A-Z\d_]*|[\w-]*(?:password|secret|token))["']?[:=]\s*["']?([^\s"',}]+)/g;
