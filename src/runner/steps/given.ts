@@ -22,6 +22,6 @@ export function writeGiven({ given }: Scenario, core: Core): void {
  */
 export function enterGiven({ given }: Scenario, faults: SteeredRun['faults']): void {
   if (given === undefined) return;
-  for (const name of given.down) faults.inject(crashOf(name));
   if (given.impossible !== null) throw new ExampleError('given', `this state cannot occur: ${given.impossible}.`);
+  for (const name of given.down) faults.inject(crashOf(name));
 }
