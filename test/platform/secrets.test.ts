@@ -60,6 +60,7 @@ describe('a secret', () => {
   it.each([
     'http://api:3000?contact=robert@example.com',
     'http://api:3000/people/robert@example.com',
+    'http://api/list?sortkey=created_at',
     'mailto:robert.smith@example.com',
   ])('includes no part of %s, which has no password', (url) => {
     const source = sourceWith('protocol: { main: ./a.js }', `LINK=${url}`);

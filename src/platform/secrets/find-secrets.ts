@@ -27,7 +27,7 @@ const PASSWORDS = [
   /^[^:/]*:(.+)@(?:tcp|unix)\(/g,
   /^jdbc:oracle:\w+:[^/@]+\/(.+)@/g,
   // A query or a connection string has it as a parameter, such as `AccountKey`, whose value may be quoted.
-  /[?&; ][\w-]*(?:password|pwd|secret|token|key) *= *(?:'([^']+)'|"([^"]+)"|\{([^}]+)\}|([^&; ]+))/gi,
+  /[?&; ][\w-]*(?:password|pwd|secret|token|(?:api|account|access|secret)[_-]?key) *= *(?:'([^']+)'|"([^"]+)"|\{([^}]+)\}|([^&; ]+))/gi,
 ];
 /** What looks like a variable or a password in a text that cannot be parsed. */
 const ASSIGNMENT = /\b([A-Z][A-Z\d_]*|[\w-]*(?:password|secret|token))["']?[:=]\s*["']?([^\s"',}]+)/g;
