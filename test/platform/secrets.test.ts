@@ -52,12 +52,34 @@ describe('a secret', () => {
     ['app:FAKEmysql@tcp(db:3306)/shop', 'FAKEmysql'],
     ['jdbc:oracle:thin:scott/FAKEoracle@db:1521/shop', 'FAKEoracle'],
     ['AccountName=shopkeeper;AccountKey=FAKEaccount==;EndpointSuffix=a', 'FAKEaccount=='],
+    ['cache:6380,password=FAKEcomma=,ssl=True', 'FAKEcomma='],
+    ['host=db password=FAKE&with;others user=shopkeeper', 'FAKE&with;others'],
+    ['Server = db; Password = FAKE spaced;', 'FAKE spaced'],
+    ['Password=FAKEleading;Server=db', 'FAKEleading'],
+    ['"http://api/?access_token=FAKEfragment#top"', 'FAKEfragment'],
+    ['{"user": "shopkeeper", "password": "FAKEinJSON"}', 'FAKEinJSON'],
   ])('includes the password in %s, as a client uses it', (url, password) => {
     hideSecretsOf(sourceWith('protocol: { main: ./a.js }', `DB_URL=${url}`), []);
     expect(withoutSecrets(`shopkeeper ${password}`)).toBe('shopkeeper ${DB_URL:password}');
   });
 
   it.each([
+    ['https://blobs/c?sv=2022-11-02&sig=FAKE1sig%2Ba%2Fb%3D', 'FAKE1sig+a/b='],
+    ['https://maps/json?key=FAKE2query', 'FAKE2query'],
+    ['nats://FAKE3user@nats:4222', 'FAKE3user'],
+    ['https://hooks/services/T000/FAKEwithoutAnyDigitsAtAll', 'FAKEwithoutAnyDigitsAtAll'],
+    ['x-team=FAKE5abc/def,region=north', 'FAKE5abc/def'],
+    ['Instrumentation=fa4e04e0-4f89-11d3-9a0c-0305e82c3301;Live=https://in/', 'fa4e04e0-4f89-11d3-9a0c-0305e82c3301'],
+    ['Bearer FAKE7bearer', 'FAKE7bearer'],
+  ])('includes the part of %s that looks generated', (url, key) => {
+    hideSecretsOf(sourceWith('protocol: { main: ./a.js }', `LINK=${url}`), []);
+    expect(withoutSecrets(`shopkeeper ${key}`)).toBe('shopkeeper ${LINK:part}');
+  });
+
+  it.each([
+    'mysql://postgres16.k8s-cluster.internal/warehouse2024?charset=utf8mb4_general_ci',
+    '/nix/store/0c9akciq32xyz/bin:/usr/local/bin',
+    'http://api/?require_token=false&use_password=0',
     'http://api:3000?contact=robert@example.com',
     'http://api:3000/people/robert@example.com',
     'http://api/list?sortkey=created_at',

@@ -1,5 +1,4 @@
 import { dirname, resolve } from 'node:path';
-import { unescape as percentDecoded } from 'node:querystring';
 import type { ScenarioSource } from '../../jobs/subject.js';
 import { programDirectoryOf } from '../../programs/scenario/named-programs.js';
 import type { Override } from '../../scenario/load.js';
@@ -8,6 +7,7 @@ import { textOf } from '../../scenario/text/tree.js';
 import { addPublicNames, addSecrets, type Secret, SHORTEST_SECRET } from '../../text/secrets.js';
 import { dotenvVariables } from './dotenv-files.js';
 import { ownTextsAmong } from './own-text.js';
+import { passwordsIn, withParts } from './parts.js';
 import { type Layer, stringsIn, valuesIn } from './written-values.js';
 
 const VARIABLE = /(?:^|\.)env\.(\w+)$/;
@@ -19,16 +19,6 @@ const SENSITIVE_NAME = /pass|pwd|secret|token|key|credential/i;
 const NUMBERS = /^[-+]?[\d.,[\] ]+$/;
 /** A word, a host name, a path or a URL without credentials. */
 const ORDINARY = /^[a-z.:/_-]+\d{0,5}\/?$/;
-/** Each pattern captures a password within a value. */
-const PASSWORDS = [
-  // A URL's password ends at its last `@`, but a port may be followed by a query that has one.
-  /:\/\/[^:/]*:(?!\d+\?\w+=)([^/]+)@/g,
-  // Go's MySQL driver takes `user:password@tcp(host)`.
-  /^[^:/]*:(.+)@(?:tcp|unix)\(/g,
-  /^jdbc:oracle:\w+:[^/@]+\/(.+)@/g,
-  // A query or a connection string has it as a parameter, such as `AccountKey`, whose value may be quoted.
-  /[?&; ][\w-]*(?:password|pwd|secret|token|(?:api|account|access|secret)[_-]?key) *= *(?:'([^']+)'|"([^"]+)"|\{([^}]+)\}|([^&; ]+))/gi,
-];
 /** What looks like a variable or a password in a text that cannot be parsed. */
 const ASSIGNMENT = /\b([A-Z][A-Z\d_]*|[\w-]*(?:password|secret|token))["']?[:=]\s*["']?([^\s"',}]+)/g;
 /** Spares most scenarios a second parse. It also matches the fields that name code, which may read a `.env` file. */
@@ -58,7 +48,7 @@ export function hideSecretsOf(source: ScenarioSource, overrides: readonly Overri
 export function hideSecretsBeside(files: readonly string[]): void {
   addPublicNames(files);
   const variables = dotenvVariables(files.map((file) => dirname(file)))
-    .flatMap(withPassword)
+    .flatMap(withParts)
     .filter(({ value }) => canBeSecret(value));
   const own = ownTextsAmong(variables.map(({ value }) => value));
   hide(variables.filter(({ name, value }) => SENSITIVE_NAME.test(name) || !own.has(value)));
@@ -114,13 +104,13 @@ export function variablesOf(source: ScenarioSource, overrides: readonly Override
   return [...variablesIn(ofFiles), ...(runsCode ? dotenvVariables(directories) : []), ...variablesIn(ofFlags)];
 }
 
-/** Returns the variables that are masked. The password in a URL is also listed on its own, as `NAME:password`. */
+/** Returns the variables that are masked, and their parts that are also masked on their own. */
 export function secretsOf(source: ScenarioSource, overrides: readonly Override[]): readonly Secret[] {
   const strings = stringsIn(layersOf(source, overrides));
   const names = namesOf(source, strings);
   const elsewhere = strings.filter(({ path }) => !VARIABLE.test(path) && path !== 'about');
   const variables = variablesOf(source, overrides)
-    .flatMap(withPassword)
+    .flatMap(withParts)
     .filter(({ value }) => canBeSecret(value) && !names.some((each) => each.includes(value)));
   const own = ownTextsAmong(variables.map(({ value }) => value));
   const isOrdinary = (value: string) =>
@@ -130,22 +120,6 @@ export function secretsOf(source: ScenarioSource, overrides: readonly Override[]
 
 export function isCredential({ name, value }: Secret): boolean {
   return SENSITIVE_NAME.test(name) || passwordsIn(value).length > 0;
-}
-
-function passwordsIn(value: string): readonly string[] {
-  const matches = PASSWORDS.flatMap((pattern) => [...value.matchAll(pattern)]);
-  return matches.map(([, ...groups]) => groups.find((group) => group !== undefined)!);
-}
-
-export function withPassword(variable: Secret): readonly Secret[] {
-  // A client decodes the password before it uses it. In a query, `+` is a space.
-  const spellingsOf = (written: string) => [
-    written,
-    percentDecoded(written),
-    percentDecoded(written.replaceAll('+', ' ')),
-  ];
-  const spellings = new Set(passwordsIn(variable.value).flatMap(spellingsOf));
-  return [variable, ...[...spellings].map((value) => ({ name: `${variable.name}:password`, value }))];
 }
 
 /** The keys include the names of roles and variants. */

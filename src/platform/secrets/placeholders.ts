@@ -10,7 +10,8 @@ import { withTexts } from '../../scenario/text/scenario-text.js';
 import { textOf } from '../../scenario/text/tree.js';
 import { hashText } from '../../sim/hash.js';
 import { placeholderOf, type Secret } from '../../text/secrets.js';
-import { isCredential, layersOf, withPassword } from './find-secrets.js';
+import { isCredential, layersOf } from './find-secrets.js';
+import { withParts } from './parts.js';
 import { type Layer, withValues } from './written-values.js';
 
 /** Scenario files and the flags that apply to all of them. */
@@ -111,7 +112,7 @@ function checksumOf(value: string): string {
 function valuesOf(name: string, variables: readonly Secret[]): readonly string[] {
   const named = variables
     .filter((each) => name.startsWith(each.name))
-    .flatMap(withPassword)
+    .flatMap(withParts)
     .filter((each) => each.name === name);
   return [...new Set(named.map(({ value }) => value))];
 }
