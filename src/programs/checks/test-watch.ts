@@ -44,7 +44,8 @@ export class TestWatch {
     this.programs = ends.filter((end) => !replaced.includes(end));
     const test = this.programs.find(({ kind, isFinished }) => kind === 'test' && !isFinished);
     if (test === undefined || checker.violations.some(({ property }) => property === TESTS)) return;
-    const message = [whyUnfinished(test, scenario), gapIn(simulation) ?? []].flat().join('\n');
+    const why = ticking.includes(test.node) ? describeTicking(test.node) : whyUnfinished(test, scenario);
+    const message = [why, gapIn(simulation) ?? []].flat().join('\n');
     checker.report({ kind: 'test-unfinished', property: TESTS, message });
   }
 
@@ -59,4 +60,11 @@ export class TestWatch {
     if (programs.length === 0) return result;
     return { ...result, programs, faults: this.lateFaults.marked(result.faults, programs) };
   }
+}
+
+function describeTicking(name: string): string {
+  return (
+    `${name} had only intervals left when the run ended. It awaits nothing, so it finishes only when it exits. ` +
+    "Clear the intervals or call unref() on them. If they need more time, increase 'run.settle'."
+  );
 }

@@ -346,3 +346,10 @@ it.each([
   expect(await sweepCase(ofCallbacks, name, { forgets: true })).toMatchObject({ verdict });
   expect(await sweepCase(ofCallbacks, name)).toMatchObject({ verdict: 'pass' });
 });
+
+it('names the intervals that keep a listed test of callbacks from finishing', async () => {
+  const run = { tests: ['check'] };
+  const remarks = expect.stringContaining('had only intervals left');
+  expect(await sweepCase(ofCallbacks, 'ticks', { run })).toMatchObject({ verdict: 'inconclusive', remarks });
+  expect(await sweepCase(ofCallbacks, 'polls', { run })).toMatchObject({ verdict: 'pass' });
+});
