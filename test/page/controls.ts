@@ -43,3 +43,16 @@ const ignoringNext = (condition: string) => `{
 }`;
 export const IGNORE_NEXT_ACTION = ignoringNext('message.steer?.action !== undefined');
 export const IGNORE_NEXT_BRANCH = ignoringNext('message.steer !== undefined');
+
+/** A script that keeps the page's first run at its preview, as on a slow computer. */
+export const HOLD_FIRST_RUN = `{
+  const post = Worker.prototype.postMessage;
+  Worker.prototype.postMessage = function (message) {
+    post.call(this, message);
+    if (message.run === undefined) return;
+    Worker.prototype.postMessage = post;
+    const hear = this.onmessage;
+    this.onmessage = ({ data }) =>
+      hear({ data: data.animation ? { ...data, animation: { ...data.animation, verdict: null } } : data });
+  };
+}`;

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { layoutProblems } from './audit.js';
 import { missing, visit } from './browser.js';
-import { button, copied, IGNORE_NEXT_ACTION, press, settled } from './controls.js';
+import { button, copied, HOLD_FIRST_RUN, IGNORE_NEXT_ACTION, press, settled } from './controls.js';
 
 const site = mkdtempSync(join(tmpdir(), 'splitbrain-kept-work-'));
 beforeAll(() => {
@@ -47,6 +47,19 @@ describe.skipIf(missing !== null).each(['player.html', 'playground.html'])('%s',
     await button(page, 'Undo').click();
     await page.locator('.node.down').waitFor({ state: 'detached' });
     expect(await button(page, 'Undo').isDisabled()).toBe(true);
+    expect(troubles).toEqual([]);
+  });
+
+  it('keeps the actions of a link that is still loading out of the next seed', async () => {
+    const { page, troubles } = await visit(join(site, name));
+    await page.click('[data-node=n1]');
+    await page.waitForURL(/do=crash/);
+    await page.addInitScript(HOLD_FIRST_RUN);
+    await page.reload();
+    await button(page, 'Next seed').click();
+    await page.waitForURL(/seed=2/);
+    await settled(page);
+    expect(await copied(page, 'Share')).not.toContain('do=');
     expect(troubles).toEqual([]);
   });
 

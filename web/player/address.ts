@@ -38,6 +38,8 @@ export function keepAddress(own: Order | null): () => void {
     const isReady = state.progress.value === null && state.linkedBranch.value === null && !isBusy.value;
     if (order === null || state.animation.value === null) return;
     if (!isReady) {
+      // The user may ask for another run before the first is ready.
+      isChanged ||= state.isOutdated.value;
       const requested = linkToRequest();
       if (requested !== null) noteNextAddress(fragmentOf(requested, order, own));
       return;
