@@ -255,3 +255,16 @@ expect: { known: ['${known}'] }`;
   expect(real).toMatchObject({ verdict: unmasked.verdict, diagnostics });
   expect(real.runs[0].hash).toBe(unmasked.runs[0].hash);
 }, 600_000);
+
+it('a commit hash from a .env file can still name a run, its seeds and its files', () => {
+  const commit = '3f2a9c1d7e5b';
+  const { run } = projectWith({
+    '.env': `GIT_SHA=${commit}\n`,
+    'main.mjs': "throw new Error('broken');",
+    'app.yaml': 'scenario: app\nprotocol: { main: ./main.mjs }\nrun: { for: 1s }',
+  });
+  const names = ['--run-id', commit, '--output-dir', commit];
+  const sweep = ['run', 'app.yaml', '--jobs', '1', '--seeds', `2@${commit}`, '--shard', '1/1', ...names];
+  expect(run([...sweep, '--reporter', 'json=shard.json', '--reporter', 'default']).text).toContain(`${commit}/app-`);
+  expect(run(['merge', 'shard.json', ...names]).code).toBe(1);
+}, 600_000);
