@@ -58,6 +58,7 @@ describe('a secret', () => {
     ['Password=FAKEleading;Server=db', 'FAKEleading'],
     ['"http://api/?access_token=FAKEfragment#top"', 'FAKEfragment'],
     ['{"user": "shopkeeper", "password": "FAKEinJSON"}', 'FAKEinJSON'],
+    ['{"user":"app","pass":"FAKEshortname"}', 'FAKEshortname'],
   ])('includes the password in %s, as a client uses it', (url, password) => {
     hideSecretsOf(sourceWith('protocol: { main: ./a.js }', `DB_URL=${url}`), []);
     expect(withoutSecrets(`shopkeeper ${password}`)).toBe('shopkeeper ${DB_URL:password}');
@@ -66,17 +67,31 @@ describe('a secret', () => {
   it.each([
     ['https://blobs/c?sv=2022-11-02&sig=FAKE1sig%2Ba%2Fb%3D', 'FAKE1sig+a/b='],
     ['https://maps/json?key=FAKE2query', 'FAKE2query'],
-    ['nats://FAKE3user@nats:4222', 'FAKE3user'],
+    ['nats://FAKE-user@nats:4222', 'FAKE-user'],
     ['https://hooks/services/T000/FAKEwithoutAnyDigitsAtAll', 'FAKEwithoutAnyDigitsAtAll'],
     ['x-team=FAKE5abc/def,region=north', 'FAKE5abc/def'],
     ['Instrumentation=fa4e04e0-4f89-11d3-9a0c-0305e82c3301;Live=https://in/', 'fa4e04e0-4f89-11d3-9a0c-0305e82c3301'],
     ['Bearer FAKE7bearer', 'FAKE7bearer'],
-  ])('includes the part of %s that looks generated', (url, key) => {
+  ])('includes the part of %s that may be a key', (url, key) => {
     hideSecretsOf(sourceWith('protocol: { main: ./a.js }', `LINK=${url}`), []);
     expect(withoutSecrets(`shopkeeper ${key}`)).toBe('shopkeeper ${LINK:part}');
   });
 
+  it('includes each key of a list, but no element of another list', () => {
+    const dotenv = 'API_KEYS=FAKE-key-one,FAKE-key-two\nBASIC_AUTH=admin:FAKE-basic\nZONES=north-west,south-east';
+    hideSecretsOf(sourceWith('protocol: { main: ./a.js }', dotenv), []);
+    expect(withoutSecrets('FAKE-key-two FAKE-basic south-east')).toBe('${API_KEYS:part} ${BASIC_AUTH:part} south-east');
+  });
+
+  it('includes no id that the scenario spells out, unless it is a password', () => {
+    const dotenv = 'IMAGE=shop:3f2a9c1d7e\nDB=postgres://app:FAKE4spelled@db';
+    const source = sourceWith('about: Found in 3f2a9c1d7e with FAKE4spelled\nprotocol: { main: ./a.js }', dotenv);
+    expect(secretsOf(source, []).map(({ name }) => name)).toEqual(expect.not.arrayContaining(['IMAGE:part']));
+    expect(secretsOf(source, [])).toContainEqual({ name: 'DB:password', value: 'FAKE4spelled' });
+  });
+
   it.each([
+    'http://api/?bypass=everything',
     'mysql://postgres16.k8s-cluster.internal/warehouse2024?charset=utf8mb4_general_ci',
     '/nix/store/0c9akciq32xyz/bin:/usr/local/bin',
     'http://api/?require_token=false&use_password=0',

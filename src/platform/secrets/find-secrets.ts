@@ -7,7 +7,7 @@ import { textOf } from '../../scenario/text/tree.js';
 import { addPublicNames, addSecrets, type Secret, SHORTEST_SECRET } from '../../text/secrets.js';
 import { dotenvVariables } from './dotenv-files.js';
 import { ownTextsAmong } from './own-text.js';
-import { passwordsIn, withParts } from './parts.js';
+import { isPossibleKey, passwordsIn, withParts } from './parts.js';
 import { type Layer, stringsIn, valuesIn } from './written-values.js';
 
 const VARIABLE = /(?:^|\.)env\.(\w+)$/;
@@ -115,7 +115,11 @@ export function secretsOf(source: ScenarioSource, overrides: readonly Override[]
   const own = ownTextsAmong(variables.map(({ value }) => value));
   const isOrdinary = (value: string) =>
     own.has(value) || (ORDINARY.test(value) && elsewhere.some((each) => each.value.includes(value)));
-  return variables.filter(({ name, value }) => SENSITIVE_NAME.test(name) || !isOrdinary(value));
+  // A commit hash or an id also looks like a key, but a scenario would not spell a key out.
+  const isSpelledOut = (value: string) =>
+    strings.some((each) => !VARIABLE.test(each.path) && each.value.includes(value));
+  const isPublic = (each: Secret) => isOrdinary(each.value) || (isPossibleKey(each) && isSpelledOut(each.value));
+  return variables.filter((each) => SENSITIVE_NAME.test(each.name) || !isPublic(each));
 }
 
 export function isCredential({ name, value }: Secret): boolean {
