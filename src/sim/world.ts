@@ -16,6 +16,8 @@ export interface World {
   isUp(node: NodeId): boolean;
   /** @internal Whether the process is shutting down. */
   isStopping?(node: NodeId): boolean;
+  /** @internal Whether the node has never run, although no fault keeps it down. */
+  isYetToStart?(node: NodeId): boolean;
   isDown(node: NodeId): boolean;
   isPaused(node: NodeId): boolean;
   /** Returns true if the directed link is currently blocked. */

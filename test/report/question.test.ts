@@ -32,3 +32,10 @@ it.each([{}, ...LAYOUTS])('a state that only begins a run with faults has no ans
   const faults = [{ at: '1ms', crash: 'n3', for: '10ms' }];
   expect(reportOf({ ...STATES, faults }, layout)).not.toMatch(/can occur|not ruled out/);
 });
+
+it('shows no server as down if a given state violates a property before the servers start', () => {
+  const given = { n1: { log: [1, 2, 3] }, n2: { log: [1, 1, 3] }, n3: { log: [1] } };
+  const [sweep] = sweepsOf({ protocol: { use: 'raft', textbook: true }, nodes: 3, given });
+  const violation = [...sweep!.runs][0]!.violations.find(({ property }) => property === 'log-matching');
+  expect(violation!.status).toEqual({ n1: {}, n2: {}, n3: {} });
+});

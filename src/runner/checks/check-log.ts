@@ -96,6 +96,8 @@ export class CheckLog {
 
   /** A buggy node may also throw from `status()`. */
   private statusOf(node: World['servers'][number]): Status | null {
+    // Reports show a server without a status as down.
+    if (this.world.isYetToStart?.(node)) return {};
     try {
       const status = presentable(this.world.statusOf(node));
       return typeof status === 'object' ? (status as Status | null) : { status };
