@@ -147,6 +147,13 @@ describe.skipIf(missing !== null)('the stage', () => {
     expect(await answerOn(page, 'Can this occur?')).toMatch(answer);
   });
 
+  it('suggests no action after an impossible state', async () => {
+    const given = 'n1: { log: [1, 1, 3], down: true }, n2: { log: [1, 1, 3] }, n3: { log: [1, 3] }';
+    const { page } = await visit(pageOf(givenScenario(given)), '', { details: false });
+    await press(page, 'ArrowRight', 'ArrowRight');
+    expect(await page.textContent('.caption')).toMatch(/^No further decisions in this run(?!.*restart)/);
+  });
+
   it('edits an impossible state with the servers that are down', async () => {
     const given = 'n1: { log: [1, 1, 3], down: true }, n2: { log: [1, 1, 3] }, n3: { log: [1, 3] }';
     const { page } = await visit(pageOf(givenScenario(given)), '', { details: false });

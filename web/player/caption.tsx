@@ -7,15 +7,19 @@ import { isTouchScreen } from './viewport.js';
 
 const { animation, moment, playing } = state;
 
+/** No action can follow these violations. */
+const ENDINGS = ['given', 'exception'];
+
 /** Shows one sentence for the current decision, and its reason. */
 export function Caption() {
   const { timeUs } = moment.value;
   const now = state.toldChapter.value;
   if (state.isAtLastStop.value) {
+    const canGoOn = canAct.value && !animation.value!.violations.some(({ property }) => ENDINGS.includes(property));
     return (
       <div class="caption plain" aria-live="polite">
-        <strong>{canAct.value ? 'No further decisions until you act' : 'No further decisions in this run'}</strong>
-        <span>{outlook()}</span>
+        <strong>{canGoOn ? 'No further decisions until you act' : 'No further decisions in this run'}</strong>
+        <span>{outlook(canGoOn)}</span>
       </div>
     );
   }
@@ -47,11 +51,11 @@ function situation(): string {
 }
 
 /** Says what follows the last decision, and how to go on. */
-function outlook(): string {
+function outlook(canGoOn: boolean): string {
   const routine = 'Any remaining messages are routine.';
   const { actors } = animation.value!;
   const crashed = actors.find(({ isServer, up }) => isServer && valueAt(up, moment.value.row) === 'down');
-  if (crashed === undefined || !canAct.value) return routine;
+  if (crashed === undefined || !canGoOn) return routine;
   return `${routine} ${isTouchScreen() ? 'Tap' : 'Click'} ${crashed.name} to restart it.`;
 }
 

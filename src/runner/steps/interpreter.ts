@@ -54,7 +54,7 @@ export class Interpreter {
   *stepsOf(command: string): Steps {
     const { verb, words } = parseCommand(command);
     checkNames({ verb, words }, this.scenario);
-    if (this.steering.run.hasFailed) throw new CommandError('The run has ended with an exception.');
+    if (this.steering.run.hasFailed) throw new CommandError('The run has ended early, so it cannot continue.');
     yield* this.commands[verb](words);
     // While the cluster plays, syncs take their usual time.
     if (verb !== 'play') yield* this.automaticSyncs();
