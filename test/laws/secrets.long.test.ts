@@ -267,4 +267,18 @@ it('a commit hash from a .env file can still name a run, its seeds and its files
   const sweep = ['run', 'app.yaml', '--jobs', '1', '--seeds', `2@${commit}`, '--shard', '1/1', ...names];
   expect(run([...sweep, '--reporter', 'json=shard.json', '--reporter', 'default']).text).toContain(`${commit}/app-`);
   expect(run(['merge', 'shard.json', ...names]).code).toBe(1);
+  const [artifact] = /\w+\/app-\d+\.json/.exec(run(sweep).text)!;
+  expect(run(['replay', artifact]).text).toContain(`replay ${artifact}`);
+}, 600_000);
+
+it('merge reports the recorded exception, also if a missing .env file causes another', () => {
+  const { directory, run } = projectWith({
+    '.env': 'API_KEY=FAKE-merged-1\n',
+    'main.cjs': "throw new Error('recorded ' + require('fs').readFileSync('.env', 'utf8').trim());",
+    'app.yaml': 'scenario: app\nprotocol: { main: ./main.cjs }\nrun: { for: 1s, seeds: 1 }',
+  });
+  run(['run', 'app.yaml', '--jobs', '1', '--shard', '1/1', '--reporter', 'json=shard.json']);
+  expect(run(['merge', 'shard.json']).text).not.toContain('second run');
+  rmSync(join(directory, '.env'));
+  expect(run(['merge', 'shard.json']).text).toMatch(/exception .*Error: recorded.*a second run.*ENOENT/s);
 }, 600_000);
