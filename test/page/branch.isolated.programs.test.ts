@@ -152,6 +152,7 @@ describe.skipIf(missing !== null)('the stage', () => {
     const { page } = await visit(pageOf(givenScenario(given)), '', { details: false });
     await press(page, 'ArrowRight', 'ArrowRight');
     expect(await page.textContent('.caption')).toMatch(/^No further decisions in this run(?!.*restart)/);
+    expect(await page.textContent('.stage .hint')).toBe('No run can begin from this state.');
   });
 
   it('edits an impossible state with the servers that are down', async () => {

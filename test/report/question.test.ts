@@ -39,3 +39,10 @@ it('shows no server as down if a given state violates a property before the serv
   const violation = [...sweep!.runs][0]!.violations.find(({ property }) => property === 'log-matching');
   expect(violation!.status).toEqual({ n1: {}, n2: {}, n3: {} });
 });
+
+it('shows a server as down if an impossible state says so', () => {
+  const given = { n1: { log: [1, 1, 3], down: true }, n2: { log: [1, 1, 3] }, n3: { log: [1, 3] } };
+  const [sweep] = sweepsOf({ protocol: { use: 'raft', textbook: true }, nodes: 3, given });
+  const violation = [...sweep!.runs][0]!.violations.find(({ property }) => property === 'given');
+  expect(violation!.status).toMatchObject({ n1: null, n2: { role: 'follower' } });
+});

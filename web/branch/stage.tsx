@@ -51,6 +51,8 @@ const inspecting: Hands = { describe: (subject) => `Inspect ${nameOf(subject)}`,
 
 function hintOf(isRecording: boolean): string {
   if (isRecording) return 'This run is a recording, so you cannot change it.';
+  if (state.animation.value?.violations.some(({ property }) => property === 'given'))
+    return 'No run can begin from this state.';
   if (clickOpensMenu.value || isPuzzle()) return 'Select a node or a message to act on it.';
   if (isTouchScreen()) return 'Tap to crash a server or drop a message.';
   return 'Click to crash a server or drop a message. Right-click for more.';

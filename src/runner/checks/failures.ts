@@ -8,6 +8,7 @@ import type { ObservedRun } from '../observed-run.js';
 import { stackWithinRun } from '../stack.js';
 import { ExampleError, STEPS } from '../steps/example-error.js';
 import { isUndecided } from '../verdict/seed-facts.js';
+import type { RecordedViolation } from './check-log.js';
 import type { Observers } from './observers.js';
 import type { ProgramFailure } from './program-checks.js';
 
@@ -22,13 +23,31 @@ export function reportException(error: unknown, run: ObservedRun): void {
     // The script may be wrong, or may describe behaviour that has been corrected. Neither is a fault of the protocol.
     checker.report({ kind: 'undecided', subject: 'run', property: STEPS, message: error.message.replace(/\.$/, '') });
   } else if (error instanceof ExampleError) {
-    checker.record({ property: error.field, kind: 'safety', nodes: [], message: error.message, atUs: exception.atUs });
+    checker.violations.push(impossibleState(error, run));
   } else if (!programs?.waives(exception)) {
     checker.record(exception);
     checker.cutShort('the run ended with an exception');
     return;
   }
   checker.cutShort('the run ended early');
+}
+
+/** The run has ended before it crashed the servers that are given as down. */
+function impossibleState(
+  { field, message }: ExampleError,
+  { scenario, simulation, observers }: ObservedRun,
+): RecordedViolation {
+  const violation = observers.checker.withState({
+    property: field,
+    kind: 'safety',
+    nodes: [],
+    message,
+    atUs: simulation.now(),
+  });
+  const status = violation.status.map((each) =>
+    scenario.given?.down.includes(each.name) ? { ...each, status: null } : each,
+  );
+  return { ...violation, status };
 }
 
 function violationFor(error: unknown, ofProgram: ProgramFailure | null, run: ObservedRun): Violation {
