@@ -105,7 +105,7 @@ export function howToSupply(variable: string): string {
   return `Set the environment variable ${variable} to the value that the run had.`;
 }
 
-function checksumOf(value: string): string {
+export function checksumOf(value: string): string {
   return hashText(value).slice(-CHECKSUM_DIGITS);
 }
 

@@ -7,6 +7,7 @@ import { migrate } from '../../../migrations/formats.js';
 import { UsageError } from '../../../options/usage-error.js';
 import type { Corpus } from '../../../platform/corpus/corpus.js';
 import { count, parseDocument, readJson } from '../../../platform/formats/read-document.js';
+import { withoutSecrets } from '../../../text/secrets.js';
 
 /** The position of a hunt, from which a later hunt resumes. */
 export interface HuntPosition {
@@ -14,6 +15,12 @@ export interface HuntPosition {
   readonly next: number;
   /** The coverage marks that have been reached. */
   readonly marks: readonly string[];
+}
+
+/** Identifies a hunt by its flags. A corpus is committed, so it stores the masked form. */
+export interface HuntKey {
+  readonly plain: string;
+  readonly masked: string;
 }
 
 export const START: HuntPosition = { next: 1, marks: [] };
@@ -32,33 +39,38 @@ const schema = v.object({
 });
 
 /** @throws UsageError if the corpus cannot be created, or its state is corrupted */
-export function readPosition(corpus: Corpus, hunt: string): HuntPosition {
+export function readPosition(corpus: Corpus, hunt: HuntKey): HuntPosition {
   try {
     makeDirectory(corpus.directory);
   } catch (error) {
     throw new UsageError((error as Error).message, '--corpus takes a directory, for example: --corpus hunts');
   }
-  return readHunts(corpus.pathOf(FILE))[hunt] ?? START;
+  return positionIn(readHunts(corpus.pathOf(FILE)), hunt);
 }
 
 /** Merges one hunt's position into the state file. Other hunts may have changed that file since this hunt read it. */
-export async function savePosition(corpus: Corpus, hunt: string, position: HuntPosition): Promise<void> {
+export async function savePosition(corpus: Corpus, hunt: HuntKey, position: HuntPosition): Promise<void> {
   const file = corpus.pathOf(FILE);
   const lock = corpus.pathOf(`.${FILE}.lock`);
   while (!acquire(lock)) await sleep(20);
   try {
     const hunts = readHunts(file);
-    const { next, marks } = hunts[hunt] ?? START;
+    const { next, marks } = positionIn(hunts, hunt);
+    const { [hunt.plain]: _, ...others } = hunts;
     const merged = { next: Math.max(next, position.next), marks: [...new Set([...marks, ...position.marks])].sort() };
     const document = {
       schemaVersion: 1,
       kind: 'hunts',
-      hunts: { ...hunts, [hunt]: merged },
+      hunts: { ...others, [hunt.masked]: merged },
     };
-    await writeFileAtomically(file, [`${JSON.stringify(document, null, 2)}\n`]);
+    await writeFileAtomically(file, [`${withoutSecrets(JSON.stringify(document, null, 2), 'structured')}\n`]);
   } finally {
     rmSync(lock, { force: true });
   }
+}
+
+function positionIn(hunts: Readonly<Record<string, HuntPosition>>, { plain, masked }: HuntKey): HuntPosition {
+  return hunts[masked] ?? hunts[plain] ?? START;
 }
 
 function acquire(lock: string): boolean {

@@ -4,9 +4,13 @@ import type { OutputOptions } from '../../../platform/formats/artifact.js';
 import { parseChanges } from '../../../platform/load/changes.js';
 import type { FilterOptions } from '../../../platform/load/filter.js';
 import { budgetMsOf, type CommonOptions, type TimeBudget } from '../../../platform/operations/options.js';
+import { isCredential } from '../../../platform/secrets/find-secrets.js';
+import { checksumOf } from '../../../platform/secrets/placeholders.js';
 import { shardOf } from '../../../platform/sweeps/shard.js';
 import { quoted } from '../../../report/reproduce.js';
+import { withoutSecrets } from '../../../text/secrets.js';
 import { huntSeeds } from '../generate/shards.js';
+import type { HuntKey } from './hunt-state.js';
 
 /** Options of `hunt`. */
 export interface HuntOptions extends CommonOptions, OutputOptions, FilterOptions {
@@ -101,11 +105,16 @@ export function generatorFlagsOf(options: HuntOptions): readonly string[] {
 }
 
 /** The key under which a corpus stores the position of a hunt. */
-export function positionKeyOf(scenario: string, options: HuntOptions): string {
+export function positionKeyOf(scenario: string, options: HuntOptions): HuntKey {
   const shard = shardOf(options.shard);
   // The first shard shares its key with an unsharded hunt, because both run the same seeds.
   const part = shard === null || shard.index === 1 ? [] : ['--shard', shard.index];
-  return [scenario, options.name ?? '1', ...flagsOf(parseChanges(options)), ...part].join(' ');
+  const changes = parseChanges(options);
+  const plain = [scenario, options.name ?? '1', ...flagsOf(changes), ...part].join(' ');
+  const masked = withoutSecrets(plain);
+  // A checksum tells masked settings apart, but a hunt continues with a new credential.
+  const settings = changes.overrides.filter(({ path, value }) => !isCredential({ name: `${path}=${value}`, value }));
+  return { plain, masked: masked === plain ? plain : `${masked} @${checksumOf(JSON.stringify(settings))}` };
 }
 
 function flagsOf({ variant, bug, overrides }: Changes): readonly string[] {
