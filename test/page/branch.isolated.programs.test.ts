@@ -153,6 +153,7 @@ describe.skipIf(missing !== null)('the stage', () => {
     await press(page, 'ArrowRight', 'ArrowRight');
     expect(await page.textContent('.caption')).toMatch(/^No further decisions in this run(?!.*restart)/);
     expect(await page.textContent('.stage .hint')).toBe('No run can begin from this state.');
+    expect(await button(page, 'Inspect n2').count()).toBe(1);
   });
 
   it('edits an impossible state with the servers that are down', async () => {

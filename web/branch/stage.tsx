@@ -49,10 +49,14 @@ function inspect(subject: Subject): void {
 
 const inspecting: Hands = { describe: (subject) => `Inspect ${nameOf(subject)}`, select: inspect, offer: inspect };
 
-function hintOf(isRecording: boolean): string {
-  if (isRecording) return 'This run is a recording, so you cannot change it.';
-  if (state.animation.value?.violations.some(({ property }) => property === 'given'))
-    return 'No run can begin from this state.';
+/** Returns why the user cannot act on this run, or null if they can. */
+function whyFixed(): string | null {
+  if (state.order.value?.recording !== undefined) return 'This run is a recording, so you cannot change it.';
+  const isImpossible = state.animation.value?.violations.some(({ property }) => property === 'given');
+  return isImpossible ? 'No run can begin from this state.' : null;
+}
+
+function invitation(): string {
   if (clickOpensMenu.value || isPuzzle()) return 'Select a node or a message to act on it.';
   if (isTouchScreen()) return 'Tap to crash a server or drop a message.';
   return 'Click to crash a server or drop a message. Right-click for more.';
@@ -60,20 +64,21 @@ function hintOf(isRecording: boolean): string {
 
 /** The cluster, on which the user can act. */
 export function Stage() {
-  const isRecording = state.order.value?.recording !== undefined;
+  const obstacle = whyFixed();
+  const isFixed = obstacle !== null;
   useLayoutEffect(() => {
-    canAct.value = !isRecording;
+    canAct.value = !isFixed;
     return () => {
       canAct.value = false;
       menu.value = null;
     };
-  }, [isRecording]);
+  }, [isFixed]);
   return (
     <section class="stage" aria-label="Stage">
-      <Cluster hands={isRecording ? inspecting : steering} />
+      <Cluster hands={isFixed ? inspecting : steering} />
       {menu.value !== null && <Menu />}
       <p class={refusal.value === null ? 'hint' : 'hint fail'} role="status">
-        {refusal.value ?? hintOf(isRecording)}
+        {refusal.value ?? obstacle ?? invitation()}
       </p>
       {state.animation.value?.picture?.errors.map((error) => (
         <p key={error} class="picture-error" role="status">

@@ -7,15 +7,12 @@ import { isTouchScreen } from './viewport.js';
 
 const { animation, moment, playing } = state;
 
-/** No action can follow these violations. */
-const ENDINGS = ['given', 'exception'];
-
 /** Shows one sentence for the current decision, and its reason. */
 export function Caption() {
   const { timeUs } = moment.value;
   const now = state.toldChapter.value;
   if (state.isAtLastStop.value) {
-    const canGoOn = canAct.value && !animation.value!.violations.some(({ property }) => ENDINGS.includes(property));
+    const canGoOn = canAct.value && !animation.value!.violations.some(({ property }) => property === 'exception');
     return (
       <div class="caption plain" aria-live="polite">
         <strong>{canGoOn ? 'No further decisions until you act' : 'No further decisions in this run'}</strong>
