@@ -2,20 +2,16 @@
  * A cause is one line that tells a failure apart from other failures: what ended the program, its message, and its top
  * frame. It omits whatever differs between seeds that meet the same bug.
  */
+import { withoutSecretAtEnd } from './secrets.js';
+import { withoutNumbers } from './without-numbers.js';
 
 const MESSAGE_CHARACTERS = 160;
-const UUID = /\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b/gi;
-const NUMBER = /\b0x[\da-f]+|\b(?=[a-f]*\d)[\da-f]{6,}\b|(?:(?<![\w-])-)?\d+(?:\.\d+)*/gi;
 /** The frames of runtimes that raise an error on behalf of their caller. */
 export const RUNTIME_FRAME = /^(panic|log\.\S+) |(^|\()node:|\((<anonymous>|native)\)$/;
 
-/** Replaces numbers, addresses and IDs with `N`. */
-export function withoutNumbers(text: string): string {
-  return text.replace(UUID, 'N').replace(NUMBER, 'N').replace(/\s+/g, ' ').trim();
-}
-
 export function causeOf(ending: string, message: string, frame: string | undefined): string {
-  const text = withoutNumbers(message.slice(0, 4 * MESSAGE_CHARACTERS)).slice(0, MESSAGE_CHARACTERS);
+  const start = withoutNumbers(message.slice(0, 4 * MESSAGE_CHARACTERS)).slice(0, MESSAGE_CHARACTERS);
+  const text = message.length > MESSAGE_CHARACTERS ? withoutSecretAtEnd(start) : start;
   return `${[ending, text].filter(Boolean).join(': ')}${frame === undefined ? '' : ` at ${placeOf(frame)}`}`;
 }
 

@@ -48,7 +48,7 @@ function secretAround(part: string, masking: Masking): string | null {
   return null;
 }
 
-function withoutStartOfSecret(part: string, { shortest, containing, show }: Masking): string {
+export function withoutStartOfSecret(part: string, { shortest, containing, show }: Masking): string {
   for (const read of READINGS_BEFORE_CUT) {
     const secrets = containing(read(part.slice(-LONGEST_EDGE)).text.slice(-shortest));
     if (secrets.length === 0) continue;

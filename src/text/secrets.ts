@@ -1,8 +1,8 @@
 // Masks the secrets of the loaded scenarios in text that is about to leave the process. Runs never see masked text.
 import { entryOf } from '../collections/maps.js';
 import { type Anchored, AnchorIndex } from './anchors.js';
-import { withoutNumbers } from './causes.js';
-import { withoutCutSecrets } from './cut-secrets.js';
+import { type Masking, withoutCutSecrets, withoutStartOfSecret } from './cut-secrets.js';
+import { withoutNumbers } from './without-numbers.js';
 
 /** A value that outputs show as `${name}`. */
 export interface Secret {
@@ -185,16 +185,25 @@ type Show = (placeholder: string, found: string) => string;
 function withNames(text: string, place: TextKind, show: Show): string {
   if (formsByValue.size === 0) return text;
   cache.matcher ??= createMatcher();
-  const { index, formsWith } = cache.matcher;
-  const masked = index
+  const masked = cache.matcher.index
     .foundIn(text)
     .toSorted(longestFirst)
     .reduce((rest, form) => withoutForm(rest, form, place, show), text);
-  return withoutCutSecrets(masked, {
-    shortest: SHORTEST_SECRET,
-    containing: formsWith,
-    show: (name, found) => show(placeholderOf(name), found),
-  });
+  return withoutCutSecrets(masked, maskingWith(cache.matcher, show));
+}
+
+/** Masks the start of a secret with which a text ends, for a text that is cut without an ellipsis. */
+export function withoutSecretAtEnd(text: string): string {
+  if (formsByValue.size === 0) return text;
+  cache.matcher ??= createMatcher();
+  return withoutStartOfSecret(
+    text,
+    maskingWith(cache.matcher, (placeholder) => placeholder),
+  );
+}
+
+function maskingWith({ formsWith }: Matcher, show: Show): Masking {
+  return { shortest: SHORTEST_SECRET, containing: formsWith, show: (name, found) => show(placeholderOf(name), found) };
 }
 
 function withoutForm(text: string, form: Form, place: TextKind, show: Show): string {

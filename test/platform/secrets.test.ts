@@ -11,6 +11,7 @@ import { withoutComments } from '../../src/platform/secrets/omissions.js';
 import { restored, stored } from '../../src/platform/secrets/stored-sources.js';
 import { restoredRecord, storedRecord } from '../../src/programs/native/node/recorded-path.js';
 import { hang, wrap } from '../../src/report/terminal/text.js';
+import { causeOfException } from '../../src/text/causes.js';
 import { addSecrets, isSameIfUnmasked, secretIn, withoutSecrets } from '../../src/text/secrets.js';
 
 function sourceWith(text: string, dotenv = '') {
@@ -110,6 +111,14 @@ describe('a secret', () => {
       'QUEUE=failures\nSERVICE=identity\nDB_PASSWORD=throughput\nOWNER=swordfish',
     );
     expect(secretsOf(source, []).map(({ name }) => name)).toEqual(['DB_PASSWORD', 'OWNER']);
+  });
+
+  it('is masked in the cause of an exception, wherever the long message is cut', () => {
+    const value = 'FAKEinCause7Qx91Zr44mmPa';
+    addSecrets([{ name: 'KEY', value }]);
+    for (let before = 130; before < 160; before++)
+      expect(withoutSecrets(causeOfException(`${'x'.repeat(before)} ${value} and more`))).not.toContain('FAKEinCa');
+    expect(causeOfException('x'.repeat(200))).toBe('x'.repeat(160));
   });
 
   it('is masked in the JSON of a Buffer, which remains valid', () => {

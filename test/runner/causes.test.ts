@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { causeOfEnding } from '../../src/programs/shared/causes.js';
 import { drawIndex, randomStream } from '../../src/sim/random/random.js';
-import { causeOfException, withoutNumbers } from '../../src/text/causes.js';
+import { causeOfException } from '../../src/text/causes.js';
+import { withoutNumbers } from '../../src/text/without-numbers.js';
 
 const exit = (log: string) => causeOfEnding({ text: 'exited with code 1', isExit: true }, log.split('\n'));
 

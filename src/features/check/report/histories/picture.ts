@@ -2,6 +2,7 @@ import type { ConditionVerdict } from '../../../../checkers/check-history.js';
 import type { HistoryPicture, PicturedOperation } from '../../../../report/page/history-picture.js';
 import { printable } from '../../../../report/terminal/text.js';
 import { whoIs } from '../../../../text/process-names.js';
+import { withoutSecretAtEnd } from '../../../../text/secrets.js';
 import type { History, HistoryEvent } from '../../../../workloads/history.js';
 import { labelOf } from './diagram.js';
 
@@ -36,7 +37,7 @@ export function pictureOf(
       who: printable(whoIs(history, asked.process)),
       key: printable(asked.key),
       outcome,
-      label: printable(labelOf({ asked, answered })).slice(0, LONGEST_LABEL),
+      label: withoutSecretAtEnd(printable(labelOf({ asked, answered })).slice(0, LONGEST_LABEL)),
       start: call,
       end: outcome === 'info' ? null : end,
       lines: [...new Set(end === null ? [lineOf(call)] : [lineOf(call), lineOf(end)])],
