@@ -1,5 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: placeholders have this form
 import { rmSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { describe, expect, it } from 'vitest';
@@ -113,6 +114,7 @@ describe('no output contains a secret', () => {
     expect(run(['shrink', artifact, '-o', 'shrunk.yaml'], withFlag).code).toBe(0);
     expect(run(['run', 'shrunk.yaml', '--jobs', '1'], withFlag).text).toContain('"OF_FILE":"${OF_FILE}"');
     const ofHunt = ['--reporter', 'json=out/hunt.json', '--reporter', 'html=out/hunt.html'];
+    expect(run(['hunt', ...sweep.slice(1), '--seeds', '1', '--corpus', 'corpus']).code).toBe(1);
     expect(run(['hunt', 'app.yaml', '--seeds', '1', '--jobs', '1', ...ofHunt]).code).toBe(1);
     expect(read('out/hunt.html')).toContain('"recording":"');
     // The baseline knows the failure, although its cause is masked there.
@@ -274,11 +276,26 @@ it('a commit hash from a .env file can still name a run, its seeds and its files
 it('merge reports the recorded exception, also if a missing .env file causes another', () => {
   const { directory, run } = projectWith({
     '.env': 'API_KEY=FAKE-merged-1\n',
-    'main.cjs': "throw new Error('recorded ' + require('fs').readFileSync('.env', 'utf8').trim());",
+    'main.cjs': `throw new Error('recorded in ${homedir()}/a ' + require('fs').readFileSync('.env', 'utf8').trim());`,
     'app.yaml': 'scenario: app\nprotocol: { main: ./main.cjs }\nrun: { for: 1s, seeds: 1 }',
   });
   run(['run', 'app.yaml', '--jobs', '1', '--shard', '1/1', '--reporter', 'json=shard.json']);
   expect(run(['merge', 'shard.json']).text).not.toContain('second run');
   rmSync(join(directory, '.env'));
   expect(run(['merge', 'shard.json']).text).toMatch(/exception .*Error: recorded.*a second run.*ENOENT/s);
+}, 600_000);
+
+it('a hunt resumes with a new credential, but not with another value of a masked setting', () => {
+  const { read, run } = projectWith({
+    'main.mjs': 'console.log(process.env.MODE);',
+    'app.yaml': 'scenario: app\nprotocol: { main: ./main.mjs }\nrun: { for: 1s }',
+  });
+  const huntsAfter = (key: string, mode: string) => {
+    const flags = ['--set', `protocol.env.API_KEY=${key}`, '--set', `protocol.env.MODE=${mode}`];
+    run(['hunt', 'app.yaml', ...flags, '--seeds', '1', '--jobs', '1', '--corpus', 'corpus']);
+    return Object.keys(JSON.parse(read('corpus/hunts.json')).hunts).length;
+  };
+  expect(huntsAfter('FAKE-first', 'optimistic')).toBe(1);
+  expect(huntsAfter('FAKE-second', 'optimistic')).toBe(1);
+  expect(huntsAfter('FAKE-second', 'pessimistic')).toBe(2);
 }, 600_000);

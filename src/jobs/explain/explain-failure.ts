@@ -3,10 +3,8 @@ import { fileWindowsIn } from '../../programs/report/find-windows.js';
 import { notationOf } from '../../report/counterexample/notation.js';
 import { diagnose } from '../../report/index.js';
 import { isLock } from '../../report/processes/stacks.js';
-import type { RunViolation } from '../../runner/result.js';
 import { runSeedInterruptibly } from '../../runner/run.js';
 import { presentable } from '../../sim/plain-data.js';
-import { isSameIfUnmasked, withoutSecrets } from '../../text/secrets.js';
 import type { Job } from '../job.js';
 import { hasStacks, stacksAt } from '../programs/inspect.js';
 import { findWeakestCrash } from '../programs/weakest-crash.js';
@@ -38,7 +36,6 @@ export const explainJob: Job<Failure & { readonly strict: boolean }, Explanation
   // A stored result may have no cause.
   const violation = ofProperty.find(({ cause }) => cause === first.violation.cause) ?? ofProperty[0] ?? null;
   const isGone = violation === null && first.violation.property !== 'determinism';
-  const otherCause = causeIfOther(first.violation, violation);
   const trace = again.record?.trace ?? [];
   const { kind, atUs } = violation ?? first.violation;
   // A test that fails when a timer expires may have given up on a deadlocked server.
@@ -62,7 +59,6 @@ export const explainJob: Job<Failure & { readonly strict: boolean }, Explanation
     const windows = fileWindowsIn(trace, violation ?? first.violation, decisive);
     return {
       ...(presentable({ ...diagnosis, decisive, violation, isGone }) as Explanation),
-      ...(otherCause !== null && { violation: null, otherCause }),
       ...(needs && { needs }),
       ...(stacks && { stacks }),
       ...(windows.length > 0 && { windows }),
@@ -80,10 +76,3 @@ export const explainJob: Job<Failure & { readonly strict: boolean }, Explanation
   if (full.windows !== undefined)
     yield { ...full, windows: yield* inspectWindows(scenario, first.seed, strict, full.windows) };
 };
-
-/** A rerun can throw another exception, for example if `merge` lacks a file that the shards had. */
-function causeIfOther({ property, cause }: RunViolation, again: RunViolation | null): string | null {
-  if (property !== 'exception' || cause === undefined || again?.cause === undefined) return null;
-  const [recorded, repeated] = [withoutSecrets(cause, 'program'), withoutSecrets(again.cause, 'program')];
-  return isSameIfUnmasked(recorded, repeated) ? null : repeated;
-}
