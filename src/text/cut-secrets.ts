@@ -4,7 +4,7 @@ import { asWritten, type Reading, unescaped } from './unescaped.js';
 /** The errors of `JSON.parse` and Node put the dots outside the quotation marks, which a report may escape. */
 const QUOTE = String.raw`(?:\\{0,7}(?:["']|&quot;|&apos;|&#39;))`;
 /** Where a text has been shortened, by a report, by a program or by printing a long `Buffer`. */
-const CUT = new RegExp(String.raw`(…|${QUOTE}?\.\.\.(?: \d+ more bytes?|${QUOTE})?)`);
+const CUT = new RegExp(String.raw`( ?… ?|${QUOTE}?\.\.\.(?: \d+ more bytes?|${QUOTE})?)`);
 /** What a cut can leave of an escape before it, and after it. */
 const START_OF_ESCAPE = /(?:%[\da-f]?|\\{1,7}(?:u[\da-f]{0,3})?)$/i;
 const ENDS_OF_ESCAPES = [/^[\dA-F]/, /^[\dA-F]{2}/];

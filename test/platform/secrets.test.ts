@@ -13,6 +13,7 @@ import { restoredRecord, storedRecord } from '../../src/programs/native/node/rec
 import { hang, wrap } from '../../src/report/terminal/text.js';
 import { causeOfException } from '../../src/text/causes.js';
 import { addSecrets, isSameIfUnmasked, secretIn, withoutSecrets } from '../../src/text/secrets.js';
+import { shortenedMessage } from '../../src/text/shorten.js';
 
 function sourceWith(text: string, dotenv = '') {
   const directory = mkdtempSync(join(tmpdir(), 'splitbrain-'));
@@ -119,6 +120,14 @@ describe('a secret', () => {
     for (let before = 130; before < 160; before++)
       expect(withoutSecrets(causeOfException(`${'x'.repeat(before)} ${value} and more`))).not.toContain('FAKEinCa');
     expect(causeOfException('x'.repeat(200))).toBe('x'.repeat(160));
+  });
+
+  it('is masked on both sides of what a huge message leaves out', () => {
+    const value = 'FAKEatTheCutOfAMessageEKAF';
+    addSecrets([{ name: 'KEY', value }]);
+    const edge = 'x'.repeat(485);
+    const masked = withoutSecrets(shortenedMessage(edge + value + 'y'.repeat(10_000) + value + edge));
+    expect(masked).toMatch(/x\$\{KEY\} … \(shortened.*\) … \$\{KEY\}x/);
   });
 
   it('is masked in the JSON of a Buffer, which remains valid', () => {
