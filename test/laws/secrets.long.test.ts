@@ -1,5 +1,5 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: placeholders have this form
-import { rmSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import type { Command } from 'commander';
@@ -114,8 +114,8 @@ describe('no output contains a secret', () => {
     expect(run(['shrink', artifact, '-o', 'shrunk.yaml'], withFlag).code).toBe(0);
     expect(run(['run', 'shrunk.yaml', '--jobs', '1'], withFlag).text).toContain('"OF_FILE":"${OF_FILE}"');
     const ofHunt = ['--reporter', 'json=out/hunt.json', '--reporter', 'html=out/hunt.html'];
-    expect(run(['hunt', ...sweep.slice(1), '--seeds', '1', '--corpus', 'corpus']).code).toBe(1);
-    expect(run(['hunt', 'app.yaml', '--seeds', '1', '--jobs', '1', ...ofHunt]).code).toBe(1);
+    expect(run(['hunt', ...sweep.slice(1), '--seeds', '1', '--corpus', 'corpus', ...ofHunt]).code).toBe(1);
+    expect(run([...sweep, '--keep', 'corpus']).text).not.toMatch(/omits the value|outdated/);
     expect(read('out/hunt.html')).toContain('"recording":"');
     // The baseline knows the failure, although its cause is masked there.
     expect(run([...sweep, '--baseline', 'out/run-baseline.json']).text).toMatch(/also\s+failed\s+in\s+the\s+baseline/);
@@ -275,12 +275,14 @@ it('a commit hash from a .env file can still name a run, its seeds and its files
 
 it('merge reports the recorded exception, also if a missing .env file causes another', () => {
   const { directory, run } = projectWith({
-    '.env': 'API_KEY=FAKE-merged-1\n',
-    'main.cjs': `throw new Error('recorded in ${homedir()}/a ' + require('fs').readFileSync('.env', 'utf8').trim());`,
+    '.env': 'API_KEY=FAKE-merged-1\nPORT=80\n',
+    'main.cjs': `throw new Error('recorded in ${homedir()}/a ' + require('fs').readFileSync('.env', 'utf8').split('\\n').join(' '));`,
     'app.yaml': 'scenario: app\nprotocol: { main: ./main.cjs }\nrun: { for: 1s, seeds: 1 }',
   });
   run(['run', 'app.yaml', '--jobs', '1', '--shard', '1/1', '--reporter', 'json=shard.json']);
   expect(run(['merge', 'shard.json']).text).not.toContain('second run');
+  writeFileSync(join(directory, '.env'), 'API_KEY=FAKE-merged-1\nPORT=81\n');
+  expect(run(['merge', 'shard.json']).text).toMatch(/exception .*PORT=80.*a second run.*PORT=81/s);
   rmSync(join(directory, '.env'));
   expect(run(['merge', 'shard.json']).text).toMatch(/exception .*Error: recorded.*a second run.*ENOENT/s);
 }, 600_000);

@@ -24,6 +24,9 @@ const ASSIGNMENT = /\b([A-Z][A-Z\d_]*|[\w-]*(?:password|secret|token))["']?[:=]\
 /** Spares most scenarios a second parse. It also matches the fields that name code, which may read a `.env` file. */
 const MAY_HAVE_SECRETS = /env|main|system|speaks|\.\/|\.[cm]?[jt]s\b|run["']?: *["'[a-z/]|protocol\.run|preset/;
 
+/** The variables that `--set` has given this process. A regression that it has saved with them needs them again. */
+export const variablesOfFlags = new Map<string, string>();
+
 export function layersOf(source: ScenarioSource, overrides: readonly Override[]): readonly Layer[] {
   return [...textsOf(source).map((value) => ({ path: '', value })), ...overrides];
 }
@@ -36,6 +39,7 @@ export function hideSecretsOf(source: ScenarioSource, overrides: readonly Overri
   addPublicNames(namesOf(source, strings));
   const secrets = secretsOf(source, overrides);
   hide(secrets);
+  for (const { name, value } of variablesIn(stringsIn(overrides))) variablesOfFlags.set(name, value);
   hide(layers.flatMap((layer) => spellingsIn(layer, secrets)));
   hide(layers.flatMap(variablesInMistake).filter(({ value }) => canBeSecret(value)));
   // The line that an error message quotes may also have a password for the product.
@@ -86,14 +90,16 @@ function variablesInMistake(layer: Layer): readonly Secret[] {
   return [...layer.value.matchAll(ASSIGNMENT)].map((match) => ({ name: match[1]!, value: match[2]! }));
 }
 
+function variablesIn(strings: readonly Layer[]): readonly Secret[] {
+  return strings.flatMap(({ path, value }) => {
+    const name = VARIABLE.exec(path)?.[1];
+    return name === undefined ? [] : [{ name, value }];
+  });
+}
+
 /** Returns the variables of a scenario, of its `.env` files and of its flags, in that order. */
 export function variablesOf(source: ScenarioSource, overrides: readonly Override[]): readonly Secret[] {
   const [ofFiles, ofFlags] = [stringsIn(layersOf(source, [])), stringsIn(overrides)];
-  const variablesIn = (strings: readonly Layer[]) =>
-    strings.flatMap(({ path, value }) => {
-      const name = VARIABLE.exec(path)?.[1];
-      return name === undefined ? [] : [{ name, value }];
-    });
   const home = resolve(dirname(source.file), programDirectoryOf(source, overrides));
   const code = [...ofFiles, ...ofFlags].filter(({ path }) => CODE_FIELD.test(path));
   const runsCode = [...ofFiles, ...ofFlags].some(

@@ -10,7 +10,7 @@ import { withTexts } from '../../scenario/text/scenario-text.js';
 import { textOf } from '../../scenario/text/tree.js';
 import { hashText } from '../../sim/hash.js';
 import { placeholderOf, type Secret } from '../../text/secrets.js';
-import { isCredential, layersOf } from './find-secrets.js';
+import { isCredential, layersOf, variablesOfFlags } from './find-secrets.js';
 import { withParts } from './parts.js';
 import { type Layer, withValues } from './written-values.js';
 
@@ -84,8 +84,10 @@ export function valueOfLabel(entry: string, known: readonly Secret[], file: stri
   const spelled = (value: string) => (isEncoded ? encodeURIComponent(value) : value);
   if (name === HOME) return spelled(homedir());
   const variable = name.replace(/:.*/, '');
-  const inEnvironment = process.env[variable] === undefined ? [] : [{ name: variable, value: process.env[variable] }];
-  const [written, exported] = [valuesOf(name, known), valuesOf(name, inEnvironment)];
+  const ofProcess = [process.env[variable], variablesOfFlags.get(variable)].flatMap((value) =>
+    value === undefined ? [] : { name: variable, value },
+  );
+  const [written, exported] = [valuesOf(name, known), valuesOf(name, ofProcess)];
   const value =
     checksum === undefined
       ? (written[+number - 1] ?? exported[0])
