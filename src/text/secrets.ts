@@ -82,10 +82,12 @@ function formsOf(secret: Secret): readonly Form[] {
   const printed = bytes.slice(0, MOST_PRINTED_BYTES);
   // A trace has one character for each byte, a cause has no numbers, and a program may log a key line by line.
   const inTrace = bytes.map((byte) => String.fromCharCode(byte)).join('');
-  const texts = new Set([value, inTrace, withoutNumbers(value), ...value.split(/\r?\n/)]);
+  const inCauses = [value, encodeURIComponent(value.replace(/\p{Surrogate}/gu, ''))].map(withoutNumbers);
+  const texts = new Set([value, inTrace, ...inCauses, ...value.split(/\r?\n/)]);
   return [
     ...[...texts].flatMap(piecesOf).map((text) => form('text', text)),
     ...inBase64(inTrace)
+      .flatMap((digits) => [digits, withoutNumbers(digits)])
       .flatMap(piecesOf)
       .map((text) => ({ ...form('text', text), isOwnText: false })),
     form('printed', printed.map((byte) => byte.toString(16).padStart(2, '0')).join(' ')),
@@ -268,7 +270,8 @@ function spellingsOf(character: string, place: TextKind): string {
     ...(/[&<>"'|]/.test(character) ? [`(?:${BACKSLASHES})?${ENTITY}`] : []),
     BACKSLASHES + (ESCAPES[character] ?? itself),
     units.map((unit) => `${BACKSLASHES}u${unit}`).join(''),
-    url.replace(/[a-f]/g, (digit) => `[${digit}${digit.toUpperCase()}]`),
+    // A URL may be encoded again, as a parameter or in a command for GitHub.
+    url.replace(/[a-f]/g, (digit) => `[${digit}${digit.toUpperCase()}]`).replaceAll('%', '%(?:25)*'),
     // A paragraph or a comment may be wrapped at a space.
     ...(character === ' ' ? [String.raw`\+`, String.raw`(?:\n|\\n)#? *`] : []),
     ...(character === '"' && place === 'structured' ? [] : [itself]),

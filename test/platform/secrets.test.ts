@@ -130,6 +130,19 @@ describe('a secret', () => {
     expect(masked).toMatch(/x\$\{KEY\} … \(shortened.*\) … \$\{KEY\}x/);
   });
 
+  it('is masked in a cause, which has no numbers, also if it was encoded', () => {
+    const value = 'FAKE/in+a7cause=with8numbers';
+    addSecrets([{ name: 'KEY', value }]);
+    expect(withoutSecrets(causeOfException(encodeURIComponent(value)))).toBe('${KEY}');
+    expect(withoutSecrets(causeOfException(btoa(value)))).toMatch(/^\$\{KEY\}.{0,3}$/);
+  });
+
+  it('is masked in a URL that has been encoded twice', () => {
+    const value = 'FAKE/encoded+twice=';
+    addSecrets([{ name: 'KEY', value }]);
+    expect(withoutSecrets(encodeURIComponent(`?key=${encodeURIComponent(value)}`))).toBe('%3Fkey%3D${KEY}');
+  });
+
   it('is masked in the JSON of a Buffer, which remains valid', () => {
     const value = 'FAKE-as-json';
     addSecrets([{ name: 'KEY', value }]);
