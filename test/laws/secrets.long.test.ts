@@ -24,7 +24,7 @@ const PROGRAMS = {
     await fetch('http://api:3000/?key=' + encodeURIComponent(key), { method: 'POST', headers, body: long });
     console.error('word postgres');
     await fetch('http://api:3000/?word=postgres', { method: 'POST', body: '{"word":"postgres"}' });
-    throw new Error(JSON.stringify({ word: 'postgres', key, OF_FILE, OF_FLAG }));`,
+    throw new Error(JSON.stringify({ word: 'postgres', key, url: encodeURIComponent(key), OF_FILE, OF_FLAG }));`,
   'app.yaml': `scenario: production-app # FAKE-comment-5
 protocol:
   main: { api: ./api.mjs, client: ./client.mjs }
@@ -116,6 +116,9 @@ describe('no output contains a secret', () => {
     const ofHunt = ['--reporter', 'json=out/hunt.json', '--reporter', 'html=out/hunt.html'];
     expect(run(['hunt', ...sweep.slice(1), '--seeds', '1', '--corpus', 'corpus', ...ofHunt]).code).toBe(1);
     expect(run([...sweep, '--keep', 'corpus']).text).not.toMatch(/omits the value|outdated/);
+    const withoutFlag = run(['run', 'app.yaml', '--jobs', '1', '--keep', 'corpus']).text;
+    expect(withoutFlag).toMatch(/Set\s+the\s+environment\s+variable\s+OF_FLAG/);
+    expect(run(['run', 'shrunk.yaml', '--jobs', '1', ...FLAG]).code).toBe(1);
     expect(read('out/hunt.html')).toContain('"recording":"');
     // The baseline knows the failure, although its cause is masked there.
     expect(run([...sweep, '--baseline', 'out/run-baseline.json']).text).toMatch(/also\s+failed\s+in\s+the\s+baseline/);

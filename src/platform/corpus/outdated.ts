@@ -10,6 +10,7 @@ import { registryWith } from '../../scenario/registry-with.js';
 import { Node } from '../../sim/node.js';
 import { inBothForms, invocation } from '../../text/commands.js';
 import { InvalidScenarioError } from '../load/select.js';
+import { MissingValueError } from '../secrets/placeholders.js';
 
 /** Returns the inconclusive result of a saved file that no longer loads, for example because a message was renamed. */
 export function outdatedResult(file: string, error: UsageError): ScenarioResult {
@@ -25,11 +26,15 @@ export function outdatedResult(file: string, error: UsageError): ScenarioResult 
   const text = JSON.stringify({ scenario: 'outdated', protocol: protocol.name, run: { seeds: 1 } });
   const [empty] = loadScenarios({ file, text, registry: registryWith([protocol]) }).scenarios;
   const sweep = new Sweep({ ...empty!, name: basename(file) }, { seedsArePartial: true });
-  const problem = error instanceof InvalidScenarioError ? error.problems[0]! : error.message;
-  const reason = `this regression file is outdated: ${problem.split('\n')[0]!.replace(/\.$/, '')}`;
-  const message = inBothForms(
-    () => `${reason}. Update or delete it. To see all errors: ${invocation.program} validate ${quoted(file)}`,
-  );
+  const message = error instanceof MissingValueError ? `${error.message} ${error.hint}` : whyOutdated(file, error);
   sweep.report(diagnosticOf({ kind: 'undecided', message, remedy: IN_REASON }));
   return sweep.finish();
+}
+
+function whyOutdated(file: string, error: UsageError): string {
+  const problem = error instanceof InvalidScenarioError ? error.problems[0]! : error.message;
+  const reason = `this regression file is outdated: ${problem.split('\n')[0]!.replace(/\.$/, '')}`;
+  return inBothForms(
+    () => `${reason}. Update or delete it. To see all errors: ${invocation.program} validate ${quoted(file)}`,
+  );
 }

@@ -17,6 +17,7 @@ import { inBothForms } from '../../text/commands.js';
 import { commandVerdict, hasCounterexample } from '../../verdicts/verdicts.js';
 import { originalPathOf } from '../formats/regression-file.js';
 import { parseChanges } from '../load/changes.js';
+import { readSource } from '../load/load.js';
 import { selectScenarios } from '../load/select.js';
 import { explainFailures } from '../sweeps/explain-failures.js';
 import { runScenarios, type SubjectSeeds } from '../sweeps/run-scenarios.js';
@@ -113,7 +114,8 @@ class RegressionCheck implements Rerun {
       return { subjects };
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
-      return { subjects: [], outdated: outdatedResult(file, error) };
+      const source = readSource(file, this.changes.overrides);
+      return { subjects: [], outdated: outdatedResult(file, source instanceof UsageError ? source : error) };
     }
   }
 

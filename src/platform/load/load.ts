@@ -24,7 +24,7 @@ import type { Problem } from '../../scenario/text/problem.js';
 import { textsOf, topLevelField } from '../../scenario/text/scenario-text.js';
 import { addPublicNames } from '../../text/secrets.js';
 import { PROJECT_FILES } from '../project/names.js';
-import { hideSecretsOf } from '../secrets/find-secrets.js';
+import { hideSecretsOf, rememberFlags } from '../secrets/find-secrets.js';
 import { restoredRegression } from '../secrets/stored-sources.js';
 import { programHomeOf } from './program-home.js';
 import { allProtocols, protocolsNamedIn } from './protocols.js';
@@ -132,7 +132,7 @@ async function linkProblem(servers: Servers, source: ScenarioSource, changes: Ch
   }
 }
 
-function readSource(file: string, overrides: readonly Override[]): ScenarioSource | UsageError {
+export function readSource(file: string, overrides: readonly Override[]): ScenarioSource | UsageError {
   if (/\.[cm]?[jt]s$/i.test(file)) {
     const name = basename(file);
     return new UsageError(
@@ -140,7 +140,7 @@ function readSource(file: string, overrides: readonly Override[]): ScenarioSourc
       `Create one in the same directory, such as ${name.replace(/\.[^.]+$/, '.yaml')}:\n\n  scenario: my-first\n  protocol: { use: ./${name} }`,
     );
   }
-  return caught(() => withReferencedFiles({ file, text: readText(locateScenario(file)) }, overrides));
+  return caught(overrides, () => withReferencedFiles({ file, text: readText(locateScenario(file)) }, overrides));
 }
 
 /**
@@ -153,7 +153,9 @@ export function readSources(
 ): readonly { readonly file: string; readonly source: ScenarioSource | UsageError }[] {
   const read = inputs.map((input) => {
     const source =
-      typeof input === 'string' ? readSource(input, overrides) : caught(() => withReferencedFiles(input, overrides));
+      typeof input === 'string'
+        ? readSource(input, overrides)
+        : caught(overrides, () => withReferencedFiles(input, overrides));
     const file = typeof input === 'string' ? input : input.file;
     return { file, source };
   });
@@ -164,7 +166,8 @@ export function readSources(
   });
 }
 
-function caught(read: () => ScenarioSource): ScenarioSource | UsageError {
+function caught(overrides: Changes['overrides'], read: () => ScenarioSource): ScenarioSource | UsageError {
+  rememberFlags(overrides);
   try {
     return restoredRegression(read());
   } catch (error) {

@@ -27,6 +27,10 @@ const MAY_HAVE_SECRETS = /env|main|system|speaks|\.\/|\.[cm]?[jt]s\b|run["']?: *
 /** The variables that `--set` has given this process. A regression that it has saved with them needs them again. */
 export const variablesOfFlags = new Map<string, string>();
 
+export function rememberFlags(overrides: readonly Override[]): void {
+  for (const { name, value } of variablesIn(stringsIn(overrides))) variablesOfFlags.set(name, value);
+}
+
 export function layersOf(source: ScenarioSource, overrides: readonly Override[]): readonly Layer[] {
   return [...textsOf(source).map((value) => ({ path: '', value })), ...overrides];
 }
@@ -39,7 +43,6 @@ export function hideSecretsOf(source: ScenarioSource, overrides: readonly Overri
   addPublicNames(namesOf(source, strings));
   const secrets = secretsOf(source, overrides);
   hide(secrets);
-  for (const { name, value } of variablesIn(stringsIn(overrides))) variablesOfFlags.set(name, value);
   hide(layers.flatMap((layer) => spellingsIn(layer, secrets)));
   hide(layers.flatMap(variablesInMistake).filter(({ value }) => canBeSecret(value)));
   // The line that an error message quotes may also have a password for the product.

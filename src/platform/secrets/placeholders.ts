@@ -26,6 +26,9 @@ const URL_ENCODED = ':url';
 const LABEL = /^(.+?)(?:#(\d+))?(:url)?$/;
 const CHECKSUM_DIGITS = 3;
 
+/** A stored file is valid, but one of its masked values is not available. */
+export class MissingValueError extends UsageError {}
+
 export function mapLayers({ sources, overrides }: Scenarios, map: (layer: Layer) => string): Scenarios {
   return {
     sources: sources.map((source) => withTexts(source, layersOf(source, []).map(map))),
@@ -97,7 +100,7 @@ export function valueOfLabel(entry: string, known: readonly Secret[], file: stri
   const where = hasOtherValue
     ? `${variable} now has another value than it had in that run`
     : 'neither the scenario file nor a .env file has that value';
-  throw new UsageError(
+  throw new MissingValueError(
     `${file} omits the value of ${variable}, and ${where}.`,
     `${howToSupply(variable)} If it is no secret, you can instead write it in place of ${placeholderOf(label)} in ${file}.`,
   );
