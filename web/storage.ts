@@ -1,7 +1,7 @@
 // The browser's storage, which all tabs and all pages of a host share. Each answer and each draft has its own key, so
 // that no tab writes another tab's work.
-import { sha256 } from '@noble/hashes/sha2';
-import { bytesToHex } from '@noble/hashes/utils';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { signal } from '@preact/signals';
 
 /** The values that the browser has refused to store. They last until the page is closed. */
@@ -16,7 +16,7 @@ addEventListener('storage', noteChange);
 
 /** Returns a key that changes whenever the content does. */
 export function keyOf(prefix: string, content: unknown): string {
-  return `${prefix} ${bytesToHex(sha256(JSON.stringify(content)))}`;
+  return `${prefix} ${bytesToHex(sha256(utf8ToBytes(JSON.stringify(content))))}`;
 }
 
 let page: string | undefined;

@@ -18,7 +18,7 @@ export async function rerunTimes(scenario: string, flags: readonly string[]): Pr
   const child = spawn(process.execPath, [...args, '--watch'], { stdio: ['ignore', 'ignore', 'pipe'] });
   const chunks = on(child.stderr, 'data', { close: ['close'] });
   const finished = async () => {
-    for (let log = ''; !log.includes('Watching for changes'); ) {
+    for (let log = ''; !log.includes('Watching for changes');) {
       const { done, value } = await chunks.next();
       if (done) throw new Error(`run --watch exited:\n${log}`);
       log += value;

@@ -85,7 +85,7 @@ function rest() {
   tell({ idle: alarms[0]?.at ?? null });
   clearTimeout(timer);
   if (!virtual && alarms.length > 0) timer = setTimeout(rest, (alarms[0].at - clock()) / 1000);
-  for (let bytes = Buffer.from(output); bytes.length > 0; ) bytes = bytes.subarray(writeSync(1, bytes));
+  for (let bytes = Buffer.from(output); bytes.length > 0;) bytes = bytes.subarray(writeSync(1, bytes));
   output = '';
 }
 

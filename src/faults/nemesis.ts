@@ -25,7 +25,7 @@ export function drawFaults(plan: NemesisPlan | null, seed: string): readonly Dra
 /** Draws faults that alternate with pauses. */
 function alternating(entry: NemesisEntry, gap: Distribution, pace: number, random: RandomStream): DrawnFault[] {
   const faults: DrawnFault[] = [];
-  for (let at = entry.between.firstUs; at <= entry.between.lastUs; ) {
+  for (let at = entry.between.firstUs; at <= entry.between.lastUs;) {
     const lastsUs = Math.max(1, (entry.lasts as Distribution).quantile(random()));
     faults.push({ at, entry, lasts: constant(lastsUs) });
     at += lastsUs + Math.round(gap.quantile(random()) / pace);

@@ -19,7 +19,7 @@ const NESTED: Readonly<Record<string, RegExp>> = { '"': /^(?:`|\$[({])/, ')': /^
 /** @returns the words, and the spaces and comments after the last one */
 export function splitWords(text: string): { readonly words: readonly Word[]; readonly rest: string } {
   const words: Word[] = [];
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     const [before] = GAP.exec(text.slice(at))!;
     at += before.length;
     if (at >= text.length) return { words, rest: before };

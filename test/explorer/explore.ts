@@ -29,7 +29,7 @@ export function exploreWithWalks(scenario: Scenario, walks: number, bound = byDe
   const control = { stop: null as StopCause | null };
   const job = exploreJob(() => () => [])({ scenario } as Subject, question, control);
   const updates: ExploreState[] = [];
-  for (let turns = 0; ; ) {
+  for (let turns = 0; ;) {
     const step = job.next();
     if (step.done) return { ...step.value, updates, verdict: verdictOfSearch({ ...step.value, question }) };
     if (typeof step.value === 'string') turns += 1;

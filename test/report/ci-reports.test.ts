@@ -25,7 +25,7 @@ function isWellFormed(xml: string): boolean {
   const open: string[] = [];
   const tag = /<(\/?)([a-z]+)((?: [a-z]+="[^"<]*")*)(\/?)>/gy;
   const [, declaration = ''] = /^(<\?xml version="1\.0" encoding="UTF-8"\?>\n)/.exec(xml) ?? [];
-  for (let at = declaration.length; at < xml.length; ) {
+  for (let at = declaration.length; at < xml.length;) {
     tag.lastIndex = at;
     const match = tag.exec(xml);
     if (match === null) {

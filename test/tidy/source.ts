@@ -60,7 +60,7 @@ export function blank(text: string, { strings }: { readonly strings: 'keep' | 'b
   const frames: Frame[] = [{ kind: 'code', braces: 0 }];
   const hide = (part: string) => part.replace(/[^\n]+/g, (line) => ' '.repeat(line.length));
   const emitString = (part: string) => (strings === 'keep' ? part : hide(part));
-  for (let index = 0; index < text.length; ) {
+  for (let index = 0; index < text.length;) {
     const frame = frames.at(-1)!;
     const rest = text.slice(index, index + 2);
     const end =

@@ -9,7 +9,7 @@ import {
   SignatureKind,
   SymbolFlags,
   type Type,
-} from 'typescript/unstable/sync';
+} from 'typescript/sync';
 
 /** The types that a package exports, as the compiler sees them. */
 export class PublicTypes {
@@ -21,7 +21,7 @@ export class PublicTypes {
 
   constructor(root: string) {
     this.api = new API({ cwd: root });
-    const [project] = this.api.updateSnapshot({ openProjects: [join(root, 'tsconfig.build.json')] }).getProjects();
+    const [project] = this.api.createSnapshot({ openProjects: [join(root, 'tsconfig.build.json')] }).getProjects();
     const { checker, program } = project!;
     this.checker = checker;
     const { exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));

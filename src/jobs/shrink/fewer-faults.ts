@@ -26,7 +26,7 @@ export function* removeFaults(start: Failing, attempt: Attempt): Interruptible<v
   let failing = (yield* attempt(withoutTriggers(start), 0)) ?? start;
   failing = yield* removeChunks(failing, attempt, 0);
   for (const otherSeeds of ROUNDS) {
-    for (let before = Number.POSITIVE_INFINITY; faultsOf(failing.document).length < before; ) {
+    for (let before = Number.POSITIVE_INFINITY; faultsOf(failing.document).length < before;) {
       before = faultsOf(failing.document).length;
       if (before <= FEW_FAULTS) return;
       failing = yield* removeChunks(failing, attempt, 0);

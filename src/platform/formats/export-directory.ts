@@ -134,7 +134,7 @@ function* create(path: Buffer, entry: Entry): Interruptible<void> {
   try {
     let count = 0;
     for (const [offset, bytes] of entry.content.chunks()) {
-      for (let done = 0; done < bytes.length; ) done += writeSync(fd, bytes, done, bytes.length - done, offset + done);
+      for (let done = 0; done < bytes.length;) done += writeSync(fd, bytes, done, bytes.length - done, offset + done);
       if (++count % CHUNKS_A_TURN === 0) yield 'events';
     }
     ftruncateSync(fd, entry.content.size);

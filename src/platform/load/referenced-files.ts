@@ -27,7 +27,7 @@ export function withReferencedFiles(source: ScenarioSource, overrides: readonly 
 function readBases(source: ScenarioSource): readonly BaseFile[] {
   const chain = [source.file];
   const bases: BaseFile[] = [];
-  for (let named = topLevelField(source.text, 'extends'); named !== null; ) {
+  for (let named = topLevelField(source.text, 'extends'); named !== null;) {
     const from = chain.at(-1)!;
     const place = `${from}:${named.line}`;
     const file = baseFile(from, named.text);

@@ -25,10 +25,7 @@ export interface InlineScenario {
 
 /** A path (file, directory or glob pattern), a `file:` URL, YAML text, or the fields of a scenario as an object. */
 export type ScenarioInput =
-  | string
-  | URL
-  | InlineScenario
-  | { readonly scenario: string; readonly [field: string]: unknown };
+  string | URL | InlineScenario | { readonly scenario: string; readonly [field: string]: unknown };
 
 /** The validated scenarios of one call. */
 export interface Selection {

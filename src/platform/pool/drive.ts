@@ -51,7 +51,7 @@ export async function drive(
   };
   const steps = job(subject, input, control);
   onTurn?.('events');
-  for (let sinceMs = performance.now(); ; ) {
+  for (let sinceMs = performance.now(); ;) {
     const step = steps.next();
     const { done, value } = step instanceof Promise ? await step : step;
     if (done) return { kind: 'done', result: value };

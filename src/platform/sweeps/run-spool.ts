@@ -88,7 +88,7 @@ export class RunSpool {
     const decoder = new TextDecoder();
     const buffer = new Uint8Array(CHUNK);
     let rest = '';
-    for (let position = from; position < to; ) {
+    for (let position = from; position < to;) {
       const read = readSync(this.file, buffer, 0, Math.min(CHUNK, to - position), position);
       if (read === 0) throw new Error(`${this.path} is truncated: it has ${position} bytes, expected at least ${to}`);
       position += read;

@@ -121,7 +121,7 @@ export class Memory {
   }
 
   text(address: number): string {
-    for (let text = ''; text.length < LONGEST_STRING; ) {
+    for (let text = ''; text.length < LONGEST_STRING;) {
       const at = address + text.length;
       const chunk = this.peek(at, Math.min(256 + text.length, PAGE_BYTES - (at % PAGE_BYTES)));
       const end = chunk.indexOf(0);

@@ -86,7 +86,7 @@ export function prepare({ program, image, options, ...command }: Preparation, on
     },
   });
   try {
-    for (process.run(); !process.hasEnded; ) {
+    for (process.run(); !process.hasEnded;) {
       let [socketTimer, nextUs] = [null as number | null, clock.wakesAtUs ?? Number.POSITIVE_INFINITY];
       for (const [id, atUs] of socketTimers) if (atUs < nextUs) [socketTimer, nextUs] = [id, atUs];
       if (nextUs > PREPARATION_US)

@@ -30,7 +30,7 @@ export const postgres: Protocol = (client, server) => {
       const start = yield* client.take((yield* client.integer(4)) - 4, 4);
       awaitsEncryption = ENCRYPTION.includes(integerOf(start));
     } while (awaitsEncryption);
-    for (let last: Decoded | undefined; ; ) {
+    for (let last: Decoded | undefined; ;) {
       const [type, body] = yield* message(client);
       const [first = '', second = ''] = body.split('\0', 2);
       const command = (sql: string) => client.command(oneLine(sql, STATEMENT_WIDTH));
@@ -93,7 +93,7 @@ function bound(sql: string, body: string): string {
 /** Reads a count and that many values. A short binary value is usually an integer. */
 function valuesIn(body: string, quote = ''): readonly string[] {
   const values: string[] = [];
-  for (let at = 2; values.length < integerOf(body.slice(0, 2)) && at + 4 <= body.length; ) {
+  for (let at = 2; values.length < integerOf(body.slice(0, 2)) && at + 4 <= body.length;) {
     const length = integerOf(body.slice(at, at + 4)) | 0;
     const bytes = body.slice(at + 4, at + 4 + Math.max(0, length));
     const text = asText(bytes);

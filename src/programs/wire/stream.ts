@@ -27,7 +27,7 @@ export class Stream {
   *take(count: number, kept = PREVIEW_BYTES): Parser<string> {
     if (!Number.isSafeInteger(count) || count < 0) throw new UnknownBytes();
     let bytes = '';
-    for (let left = count; left > 0; ) {
+    for (let left = count; left > 0;) {
       yield* this.wait();
       const part = this.unread.slice(0, left);
       this.unread = this.unread.slice(part.length);

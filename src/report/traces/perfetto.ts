@@ -117,7 +117,7 @@ function* actionsOf(
   words: Words,
 ): Iterable<TraceEvent> {
   const arrived = new Set(trace.flatMap(({ kind, id }) => (kind === 'deliver' ? [id] : [])));
-  for (let first = 0; first < trace.length; ) {
+  for (let first = 0; first < trace.length;) {
     let next = first;
     const ts = trace[first]!.timeUs;
     const actions = new Map<string, TraceRow[]>();

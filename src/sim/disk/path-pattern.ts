@@ -22,7 +22,7 @@ function matches(
   fits: (wanted: string, item: string) => boolean,
 ): boolean {
   let [next, afterWildcard, taken] = [0, -1, 0];
-  for (let at = 0; at < items.length; ) {
+  for (let at = 0; at < items.length;) {
     if (pattern[next] === wildcard) [afterWildcard, taken] = [++next, at];
     else if (next < pattern.length && fits(pattern[next]!, items[at]!)) [next, at] = [next + 1, at + 1];
     else if (afterWildcard < 0) return false;

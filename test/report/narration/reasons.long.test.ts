@@ -38,7 +38,7 @@ function record(text: string, seed: number, node?: typeof Raft) {
   const sample = () => new Map(simulation.servers.map((id) => [simulation.nameOf(id), simulation.statusOf(id)]));
   const samples = new Map<TraceRow, readonly ReturnType<typeof sample>[]>();
   run.start();
-  for (let before = sample(), goesOn = true; goesOn && samples.size < MOST_ROWS; ) {
+  for (let before = sample(), goesOn = true; goesOn && samples.size < MOST_ROWS;) {
     goesOn = run.advance();
     const after = sample();
     for (const row of run.record()!.trace.slice(samples.size)) samples.set(row, [before, after]);

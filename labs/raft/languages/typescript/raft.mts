@@ -14,12 +14,7 @@ type AppendEntriesReply = { type: 'AppendEntriesReply'; term: number };
 type InstallSnapshot = { type: 'InstallSnapshot'; term: number };
 type InstallSnapshotReply = { type: 'InstallSnapshotReply'; term: number };
 type Message =
-  | RequestVote
-  | RequestVoteReply
-  | AppendEntries
-  | AppendEntriesReply
-  | InstallSnapshot
-  | InstallSnapshotReply;
+  RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply | InstallSnapshot | InstallSnapshotReply;
 
 /** One Raft server. See README.md. */
 export default class Raft extends Node<Message, { snapshotAfter: number }> {

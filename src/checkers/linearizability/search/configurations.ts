@@ -65,7 +65,7 @@ export class Configurations {
     const { stride } = this.layout;
     const bucket = this.bucketOf(source, from);
     let last = 0;
-    for (let link = this.buckets[bucket]!; link !== 0; ) {
+    for (let link = this.buckets[bucket]!; link !== 0;) {
       const at = (link - 1) * stride;
       const before = this.chain[link - 1]!;
       this.comparisons++;

@@ -20,7 +20,7 @@ export function* shortened(written: Scenario, schedule: Schedule): Interruptible
     played += fewer.length;
     steps = failingPart(scenario, { ...schedule, steps: fewer }) ?? steps;
   };
-  for (let before = Number.POSITIVE_INFINITY; steps.length < before; ) {
+  for (let before = Number.POSITIVE_INFINITY; steps.length < before;) {
     before = steps.length;
     for (let size = steps.length >> 1; size > 0; size >>= 1) {
       for (let at = steps.length - size; at >= 0 && played < MOST_STEPS; at = Math.min(at, steps.length) - size) {

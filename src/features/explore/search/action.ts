@@ -13,12 +13,7 @@ export const RESTART = 4;
 export const PAUSE = 5;
 
 export type ActionKind =
-  | typeof DELIVER
-  | typeof FIRE_TIMER
-  | typeof FINISH_SYNC
-  | typeof CRASH
-  | typeof RESTART
-  | typeof PAUSE;
+  typeof DELIVER | typeof FIRE_TIMER | typeof FINISH_SYNC | typeof CRASH | typeof RESTART | typeof PAUSE;
 
 /** An event at one node. Equal events map to the same action and the same ID in every state. */
 export interface Action {

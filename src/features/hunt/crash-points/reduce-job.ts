@@ -43,7 +43,7 @@ export const reduceJob: Job<ReduceInput, never, ReducedRun> = function* (subject
     const { result } = yield* observedRun(scenarios, document, input.strict);
     return result.verdict === 'fail' ? { document, result } : { document: input.document, result: input.result };
   }
-  for (let { document } = input; ; ) {
+  for (let { document } = input; ;) {
     const current = yield* run(document);
     const found = violationOf(current.result);
     // A failure that does not repeat still counts.

@@ -15,8 +15,7 @@ type Global<Name extends string> =
 
 /** The response to a client's operation. A redirect names the node that the client should try next. */
 export type AsyncResult =
-  | Exclude<Result, { readonly outcome: 'redirect' }>
-  | { readonly outcome: 'redirect'; readonly hint: string | null };
+  Exclude<Result, { readonly outcome: 'redirect' }> | { readonly outcome: 'redirect'; readonly hint: string | null };
 
 /** Options of `AsyncNode.call`. */
 export interface CallOptions {

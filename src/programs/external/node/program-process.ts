@@ -130,7 +130,7 @@ export class ProgramProcess implements Child {
     watchdog.begin(this.pid, this.log);
     if (line !== null) this.write(`${line}\n`);
     const lines: string[] = [];
-    for (let bytes = 0; ; ) {
+    for (let bytes = 0; ;) {
       for (let end = this.rest.indexOf('\n'); end >= 0; end = this.rest.indexOf('\n')) {
         const text = this.rest.slice(0, end);
         this.rest = this.rest.slice(end + 1);
@@ -182,7 +182,7 @@ export class ProgramProcess implements Child {
     const { buffer } = this.group;
     try {
       if (fstatSync(this.log).size > MOST_LOGGED_IN_REAL_TIME) this.fail(FLOODED, null, []);
-      for (let count = buffer.length; count === buffer.length; ) {
+      for (let count = buffer.length; count === buffer.length;) {
         count = readSync(this.output, buffer);
         if (count === 0) this.fail(ENDED, null, []);
         this.rest += this.decoder.write(buffer.subarray(0, count));
@@ -281,7 +281,7 @@ export class ProgramProcess implements Child {
     for (const line of this.unanswered ?? []) again.write(`${line}\n`);
     again.closeInput();
     let text = '';
-    for (let count = -1; count !== 0 && text.length < BYTES_SHOWN; ) {
+    for (let count = -1; count !== 0 && text.length < BYTES_SHOWN;) {
       count = readSync(again.output, buffer);
       text += again.decoder.write(buffer.subarray(0, count));
     }

@@ -18,7 +18,7 @@ import { persist, waits, writeAll } from './transfers.js';
 /** Returns the descriptions that the control messages of cmsg(3) pass to the receiver. */
 function rightsIn(thread: Thread, socket: Socket, control: Uint8Array): readonly Description[] {
   const rights: Description[] = [];
-  for (let at = 0; at + Cmsghdr.size <= control.length; ) {
+  for (let at = 0; at + Cmsghdr.size <= control.length;) {
     const { cmsg_len, cmsg_level, cmsg_type } = Cmsghdr.decode(control, at);
     if (cmsg_len < Cmsghdr.size || at + cmsg_len > control.length) reject(E.EINVAL);
     if (cmsg_level !== C.SOL_SOCKET || cmsg_type !== C.SCM_RIGHTS)

@@ -100,7 +100,7 @@ export function resolve(thread: Caller, base: FileNode, path: string, { follows,
   /** The names that remain, last first. */
   const names = namesOf(path);
   let directory: FileNode = path.startsWith('/') ? root : base;
-  for (let links = 0; ; ) {
+  for (let links = 0; ;) {
     if (typeOf(directory) !== C.S_IFDIR) reject(E.ENOTDIR);
     const name = names.pop() ?? '.';
     const isLast = names.length === 0;

@@ -18,7 +18,7 @@ export class FailedPages {
     for (const { at, length, before, syncedPages } of [...changes].reverse()) {
       if (length === null) end = Math.min(end, at);
       const last = Math.min(at + (length ?? 0), end);
-      for (let from = at; from < last; ) {
+      for (let from = at; from < last;) {
         const start = from - (from % PAGE_BYTES);
         const to = Math.min(last, start + PAGE_BYTES);
         if (!syncedPages?.has(start / PAGE_BYTES)) {

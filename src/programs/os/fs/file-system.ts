@@ -45,7 +45,7 @@ export class FileSystem {
       remaining.unshift(...(names.length === 0 ? ['.'] : names));
     };
     enter(path);
-    for (let links = 0; ; ) {
+    for (let links = 0; ;) {
       const name = remaining.shift()!;
       this.requireAccess(directory, SEARCH);
       if (name.length > LONGEST_NAME) fail('ENAMETOOLONG');

@@ -125,7 +125,7 @@ export class RegularFile extends BaseInode {
   read(at: number, into: Uint8Array): number {
     const count = Math.max(0, Math.min(into.length, this.size - at));
     const pages = this.#pages ?? this.#image.pages;
-    for (let done = 0; done < count; ) {
+    for (let done = 0; done < count;) {
       const start = (at + done) % PAGE_BYTES;
       const length = Math.min(PAGE_BYTES - start, count - done);
       const page = pages.get(Math.floor((at + done) / PAGE_BYTES));
@@ -144,7 +144,7 @@ export class RegularFile extends BaseInode {
   }
 
   write(at: number, bytes: Uint8Array): void {
-    for (let done = 0; done < bytes.length; ) {
+    for (let done = 0; done < bytes.length;) {
       const start = (at + done) % PAGE_BYTES;
       const length = Math.min(PAGE_BYTES - start, bytes.length - done);
       this.#ownPage(Math.floor((at + done) / PAGE_BYTES)).set(bytes.subarray(done, done + length), start);

@@ -18,7 +18,7 @@ export class ByteQueue {
     this.length -= size;
     if (this.#chunks[0]?.length === size) return this.#chunks.shift()!;
     const bytes = new Uint8Array(size);
-    for (let at = 0; at < size; ) {
+    for (let at = 0; at < size;) {
       const first = this.#chunks[0]!;
       const count = Math.min(first.length, size - at);
       bytes.set(prefixOf(first, count), at);

@@ -30,7 +30,7 @@ export class LineSplitter {
 
   add(bytes: Uint8Array): void {
     this.writes += 1;
-    for (let start = 0; start < bytes.length; ) {
+    for (let start = 0; start < bytes.length;) {
       const newline = bytes.indexOf(NEWLINE, start);
       const end = newline < 0 ? bytes.length : newline;
       this.unfinished.append(bytes.subarray(start, Math.min(end, start + LONGEST_LINE_BYTES + 1)));

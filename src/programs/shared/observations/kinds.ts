@@ -3,15 +3,7 @@ import type { Json } from '../../../models/model.js';
 
 /** A list stands for a choice among its words. */
 export type FieldType =
-  | 'count'
-  | 'slot'
-  | 'name'
-  | 'value'
-  | 'node'
-  | 'nodes'
-  | 'candidate'
-  | 'ballot'
-  | readonly string[];
+  'count' | 'slot' | 'name' | 'value' | 'node' | 'nodes' | 'candidate' | 'ballot' | readonly string[];
 
 export interface KindDefinition {
   /** Completes the sentence "Report it when the node …". */

@@ -129,13 +129,4 @@ export interface State {
 }
 
 export type PbftMessage =
-  | PrePrepare
-  | Prepare
-  | Commit
-  | Forward
-  | Checkpoint
-  | ViewChange
-  | NewView
-  | Progress
-  | Executed
-  | State;
+  PrePrepare | Prepare | Commit | Forward | Checkpoint | ViewChange | NewView | Progress | Executed | State;

@@ -98,16 +98,7 @@ export interface Snapshot {
 }
 
 export type MultiPaxosMessage =
-  | Prepare
-  | Promised
-  | Accept
-  | Accepted
-  | Rejected
-  | Decided
-  | DecidedRequest
-  | Heartbeat
-  | HeartbeatReply
-  | Snapshot;
+  Prepare | Promised | Accept | Accepted | Rejected | Decided | DecidedRequest | Heartbeat | HeartbeatReply | Snapshot;
 
 // The lint rules ban the bare identifier `Promise` in simulated code, so the message name is written as a string.
 const PROMISE = 'Promise';

@@ -201,7 +201,7 @@ export class Unit
     const { length } = this.nodes;
     const way: NodeId[] = [];
     let place = this.nodes.indexOf(this.id);
-    for (let left = length; left > 0; ) {
+    for (let left = length; left > 0;) {
       way.push(this.nodes[place]!);
       const next = this.passed[place];
       if (next === null || next === undefined) return null;

@@ -32,7 +32,7 @@ const roamingReaders: ClientPattern = (context) => ({
 /** Isolates one leader after another. The last one returns when the settle phase begins. */
 const isolatedLeaders: Pattern = ({ draws, time, leader, from, until }) => {
   const faults: Document[] = [];
-  for (let end = until; end > from + 2; ) {
+  for (let end = until; end > from + 2;) {
     const start = Math.max(from + 0.5, end - draws.between(3, 7));
     faults.unshift({
       at: time.exactly(start),
@@ -208,7 +208,7 @@ const restartBesideIsolation: Pattern = (context) => {
 /** Each leader returns with entries that nobody else has, just when its successor is cut off. */
 const leadersInTurn: Pattern = ({ draws, time, leader, from, until }) => {
   const faults: Document[] = [];
-  for (let start = from + 1; start + 1 < until; ) {
+  for (let start = from + 1; start + 1 < until;) {
     const length = draws.between(1.5, 3);
     faults.push({ at: time.exactly(start), isolate: leader, for: time.exactly(length) });
     start += length;

@@ -1,4 +1,4 @@
-import type { CHash } from '@noble/hashes/utils';
+import type { CHash } from '@noble/hashes/utils.js';
 import { codedError } from './errors.js';
 import { bufferOf, type Data, popCallback, system } from './support.js';
 
@@ -10,7 +10,9 @@ const HASHES = ['md5', 'sha1', 'sha224', 'sha256', 'sha384', 'sha512'];
 function hashNamed(algorithm: string): CHash {
   const name = algorithm.toLowerCase().replace(/^rsa-|-/g, '');
   if (!HASHES.includes(name)) system.unsupported(`The hash function ${algorithm}`, 'node:crypto');
-  return (name === 'md5' || name === 'sha1' ? require('@noble/hashes/legacy') : require('@noble/hashes/sha2'))[name];
+  return (name === 'md5' || name === 'sha1' ? require('@noble/hashes/legacy.js') : require('@noble/hashes/sha2.js'))[
+    name
+  ];
 }
 
 /** Only secret keys are simulated. */
@@ -96,7 +98,7 @@ function randomFillSync(view: Uint8Array, offset = 0, size = Number.POSITIVE_INF
 }
 
 function pbkdf2Sync(password: Data, salt: Data, c: number, dkLen: number, digest: string): Buffer {
-  const { pbkdf2 } = require('@noble/hashes/pbkdf2');
+  const { pbkdf2 } = require('@noble/hashes/pbkdf2.js');
   return Buffer.from(pbkdf2(hashNamed(digest), bufferOf(password), bufferOf(salt), { c, dkLen }));
 }
 
@@ -122,7 +124,7 @@ export default {
   hash: (algorithm: string, data: Data, encoding: Encoding = 'hex') =>
     createHash(algorithm).update(data).digest(encoding),
   createHmac: (algorithm: string, key: Data | KeyObject, options?: { readonly encoding?: BufferEncoding }) =>
-    new Hash(require('@noble/hashes/hmac').hmac.create(hashNamed(algorithm), keyOf(key, options?.encoding))),
+    new Hash(require('@noble/hashes/hmac.js').hmac.create(hashNamed(algorithm), keyOf(key, options?.encoding))),
   pbkdf2Sync,
   pbkdf2: delivering(pbkdf2Sync),
   KeyObject,

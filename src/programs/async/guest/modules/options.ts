@@ -20,11 +20,7 @@ type Refused<Options, Simulated extends keyof Options, WithoutEffect extends key
 type KeepAlive = 'keepAlive' | 'keepAliveInitialDelay';
 /** Simulated TLS connections are not encrypted, so the options for certificates and sessions have no effect. */
 type Certificates =
-  | keyof tls.SecureContextOptions
-  | 'secureContext'
-  | 'rejectUnauthorized'
-  | 'SNICallback'
-  | 'enableTrace';
+  keyof tls.SecureContextOptions | 'secureContext' | 'rejectUnauthorized' | 'SNICallback' | 'enableTrace';
 type Terminal = 'completer' | 'history' | 'historySize' | 'removeHistoryDuplicates' | 'escapeCodeTimeout' | 'tabSize';
 type StreamOptions = Exclude<
   Parameters<typeof fs.createReadStream>[1] & Parameters<typeof fs.createWriteStream>[1],

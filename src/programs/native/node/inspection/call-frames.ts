@@ -71,7 +71,7 @@ export class CallFrames {
   constructor(bytes: Buffer, address: number) {
     this.bytes = bytes;
     const commons = new Map<number, Common>();
-    for (let at = 0; at + 8 <= bytes.length && bytes.readUInt32LE(at) !== 0; ) {
+    for (let at = 0; at + 8 <= bytes.length && bytes.readUInt32LE(at) !== 0;) {
       const cursor = new Cursor(bytes, at);
       const to = at + 4 + cursor.fixed(4);
       const distance = cursor.fixed(4);
@@ -137,7 +137,7 @@ function execute(
     if (initial.saved.has(register)) rules.saved.set(register, initial.saved.get(register)!);
     else rules.saved.delete(register);
   };
-  for (let reached = 0; reached <= distance && cursor.at < cursor.bytes.length; ) {
+  for (let reached = 0; reached <= distance && cursor.at < cursor.bytes.length;) {
     const code = cursor.fixed(1);
     const operand = code & 0x3f;
     switch (code < 0x40 ? code : code & 0xc0) {
