@@ -17,7 +17,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 26
           cache: npm
       - uses: mamba-org/setup-micromamba@v3
         with:
@@ -51,7 +51,7 @@ jobs:
       - run: npm test
       # Counted, not timed: to compare with the commit before.
       - run: node scripts/executed.js
-        if: matrix.os == 'ubuntu-latest' && matrix.node == 24
+        if: matrix.os == 'ubuntu-latest' && matrix.node == 26
       # scenarios/planning is left out: some of its variants are meant to miss their target.
       - run: node bin/splitbrain.js run scenarios/raft scenarios/faults --reporter default --reporter json=report.json
       # Each commit fuzzes with different generated scenarios.
@@ -59,7 +59,7 @@ jobs:
           for protocol in $(node -p "require('./dist/index.js').protocols.map(({ name }) => name).join(' ')"); do
             node bin/splitbrain.js hunt "$protocol" --time-budget 10s --name ${{ github.sha }}
           done
-        if: matrix.os == 'ubuntu-latest' && matrix.node == 24
+        if: matrix.os == 'ubuntu-latest' && matrix.node == 26
       - uses: actions/upload-artifact@v7
         if: failure()
         with:

@@ -1,6 +1,6 @@
 # An image of a project that has splitbrain as a dependency. Build it in the project's root, and list node_modules in
 # .dockerignore.
-FROM node:22-slim
+FROM node:26-slim
 WORKDIR /app
 # Everything is copied first, because splitbrain may be installed from a tarball in the project.
 COPY . .

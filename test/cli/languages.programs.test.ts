@@ -12,7 +12,7 @@ useUnoptimisedRust();
 /** The formatter check for each language. It prints nothing if the source is formatted correctly. */
 const formatters: Readonly<Record<string, string>> = {
   go: 'gofmt -l .',
-  rust: 'rustfmt --check --edition 2021 src/main.rs',
+  rust: 'rustfmt --check --edition 2024 src/main.rs',
 };
 
 /** A call of `report` in each language, which follows the starter's call of `becomes` (`$&`). */

@@ -2,7 +2,7 @@
 //! No crash loses data. As an exercise, keep the store available while the first node is down.
 mod node;
 use node::Node;
-use serde_json::{json, Value};
+use serde_json::{Value, json};
 
 fn handle(node: &mut Node, src: &str, body: &Value) {
     let is_primary = node.id == node.ids[0];
@@ -44,7 +44,7 @@ fn execute(node: &mut Node, request: &str, body: &Value) -> Value {
         (_, None) => return json!({"type": "error", "code": 20, "text": "no such key"}),
         ("read", Some(value)) => return json!({"type": "read_ok", "value": value}),
         (_, Some(value)) if *value != body["from"] => {
-            return json!({"type": "error", "code": 22, "text": "value does not match"})
+            return json!({"type": "error", "code": 22, "text": "value does not match"});
         }
         _ => node.store(key, body["to"].clone()),
     }

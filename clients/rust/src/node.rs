@@ -2,7 +2,7 @@
 //! To stay deterministic, use now, after and random. Do not use threads, std::time or other sources of randomness,
 //! and do not depend on the iteration order of a HashMap.
 #![allow(dead_code)] // most programs use only part of the library
-use serde_json::{from_str, from_value, json, Map, Value};
+use serde_json::{Map, Value, from_str, from_value, json};
 use std::{collections::BTreeSet, env, io::stdin, process, sync::mpsc, thread, time};
 
 #[derive(Default)]

@@ -10,7 +10,7 @@ export type Overlay = Record<string, { readonly file: string } | { readonly text
 
 /** The range of Go 1 minor versions to which these changes can be applied. */
 const OLDEST = { maelstrom: 22, sockets: 25 };
-const NEWEST = 26;
+const NEWEST = 27;
 
 type Edit = readonly [path: string, from: RegExp, to: string | ((found: string, library: Library) => string)];
 /** Returns the text of a file in Go's standard library. */
