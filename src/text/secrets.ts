@@ -2,6 +2,7 @@
 import { entryOf } from '../collections/maps.js';
 import { type Anchored, AnchorIndex } from './anchors.js';
 import { type Masking, withoutCutSecrets, withoutStartOfSecret } from './cut-secrets.js';
+import { ENTITY, spellingsOf } from './spellings.js';
 import { withoutNumbers } from './without-numbers.js';
 
 /** A value that outputs show as `${name}`. */
@@ -25,7 +26,6 @@ export const SHORTEST_SECRET = 8;
 export type TextKind = 'plain' | 'structured' | 'program';
 
 const PLACEHOLDER = String.raw`\$\{[\w.#:-]+\}`;
-const ENTITY = String.raw`&(?:amp|lt|gt|quot|apos|#x?[\da-fA-F]+);`;
 const HEADER_NAME = '(?:(?:proxy-)?authorization|(?:set-)?cookie)';
 const HEADER = new RegExp(String.raw`(\r\n${HEADER_NAME}: *)([^\r\n]+)`, 'gi');
 const ESCAPED_HEADER = new RegExp(String.raw`(\\r\\n${HEADER_NAME}: *)(?:(?!\\+r)(?:[^"\\\n]|\\.))+`, 'gi');
@@ -40,6 +40,8 @@ const MOST_PRINTED_BYTES = 100;
 const ASSIGNS = String.raw`(?:[\\"' :=]|${ENTITY}|,\\*"value\b){1,20}`;
 /** The pattern for a much longer value overflows the stack, so such a value is masked in pieces. */
 const LONGEST_PIECE = 1000;
+/** Reports fold white space, in some places after they have escaped tabs and line breaks. */
+const FOLDED_SPACES = [/\s+/g, /[^\S\p{Control}]+/gu];
 const BITS_PER_BYTE = 8;
 const BITS_PER_BASE64_DIGIT = 6;
 const OMITTED = '(omitted)';
@@ -83,7 +85,11 @@ function formsOf(secret: Secret): readonly Form[] {
   // A trace has one character for each byte, a cause has no numbers, and a program may log a key line by line.
   const inTrace = bytes.map((byte) => String.fromCharCode(byte)).join('');
   const inCauses = [value, encodeURIComponent(value.replace(/\p{Surrogate}/gu, ''))].map(withoutNumbers);
-  const texts = new Set([value, inTrace, ...inCauses, ...value.split(/\r?\n/)]);
+  const lines = value.split(/\r?\n/);
+  const onOneLine = [value, ...lines].flatMap((text) =>
+    FOLDED_SPACES.map((spaces) => text.replace(spaces, ' ').trim()),
+  );
+  const texts = new Set([value, inTrace, ...inCauses, ...lines, ...onOneLine]);
   return [
     ...[...texts].flatMap(piecesOf).map((text) => form('text', text)),
     ...inBase64(inTrace)
@@ -98,14 +104,17 @@ function formsOf(secret: Secret): readonly Form[] {
 
 /**
  * Returns the base64 digits that depend only on these bytes, as in the header `Basic …`. They differ with the length of
- * the text before the bytes.
+ * the text before the bytes. If no text follows, the last digit and the padding also depend on them.
  */
 function inBase64(bytes: string): readonly string[] {
   const digitsOf = (length: number) => (length * BITS_PER_BYTE) / BITS_PER_BASE64_DIGIT;
   return ['', '-', '--'].flatMap((before) => {
     const text = before + bytes;
-    const digits = btoa(text).slice(Math.ceil(digitsOf(before.length)), Math.floor(digitsOf(text.length)));
-    return [digits, digits.replaceAll('+', '-').replaceAll('/', '_')];
+    const start = Math.ceil(digitsOf(before.length));
+    const ends = [Math.floor(digitsOf(text.length)), Math.ceil(digitsOf(text.length)), undefined];
+    return ends
+      .map((end) => btoa(text).slice(start, end))
+      .flatMap((digits) => [digits, digits.replaceAll('+', '-').replaceAll('/', '_')]);
   });
 }
 
@@ -249,31 +258,8 @@ function longestFirst(a: Form, b: Form): number {
 
 /** Captures the value. It also matches a placeholder, so that nothing inside one is masked again. */
 function patternOf({ name, value, isOwnText }: Form, place: TextKind): RegExp {
-  const spelled = (text: string) => [...text].map((each) => spellingsOf(each, place)).join('');
+  const spelled = (text: string) => spellingsOf(text, place === 'structured');
   const anywhere = spelled(value);
   const asUsers = `(?<=${spelled(name)}${ASSIGNS})${anywhere}|(?<=:)${anywhere}(?=@)`;
   return new RegExp(`${PLACEHOLDER}|(${isOwnText && place !== 'program' ? asUsers : anywhere})`, 'g');
-}
-
-const ESCAPES: Readonly<Record<string, string>> = { '\n': 'n', '\r': 'r', '\t': 't' };
-/** JSON within JSON within JSON puts seven backslashes before a quotation mark. */
-const BACKSLASHES = String.raw`\\{1,7}`;
-
-/** Returns a pattern for a character as it is, and as URLs, JSON, Markdown and XML escape it. */
-function spellingsOf(character: string, place: TextKind): string {
-  if (/[A-Za-z\d]/.test(character)) return character;
-  const hex = (number: number, digits: number) => number.toString(16).padStart(digits, '0');
-  const units = character.split('').map((unit) => hex(unit.charCodeAt(0), 4));
-  const itself = units.map((unit) => `\\u${unit}`).join('');
-  const url = Array.from(new TextEncoder().encode(character), (byte) => `%${hex(byte, 2)}`).join('');
-  return `(?:${[
-    ...(/[&<>"'|]/.test(character) ? [`(?:${BACKSLASHES})?${ENTITY}`] : []),
-    BACKSLASHES + (ESCAPES[character] ?? itself),
-    units.map((unit) => `${BACKSLASHES}u${unit}`).join(''),
-    // A URL may be encoded again, as a parameter or in a command for GitHub.
-    url.replace(/[a-f]/g, (digit) => `[${digit}${digit.toUpperCase()}]`).replaceAll('%', '%(?:25)*'),
-    // A paragraph or a comment may be wrapped at a space.
-    ...(character === ' ' ? [String.raw`\+`, String.raw`(?:\n|\\n)#? *`] : []),
-    ...(character === '"' && place === 'structured' ? [] : [itself]),
-  ].join('|')})`;
 }

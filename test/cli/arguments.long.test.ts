@@ -4,7 +4,7 @@ import { type CommandOutcome, exitCodeOf } from '../../src/cli-kit/exit-code.js'
 import { parseReporters } from '../../src/cli-kit/reporters.js';
 import { eachSeed, parseShard, selectSeeds } from '../../src/jobs/seeds/seeds.js';
 import { UsageError } from '../../src/options/usage-error.js';
-import { parseOverride } from '../../src/platform/load/changes.js';
+import { parseOverride } from '../../src/platform/load/parse-override.js';
 import { countSeeds } from '../../src/scenario/sections/seeds.js';
 
 const own = [{ first: 1, last: 200 }];

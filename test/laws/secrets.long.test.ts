@@ -98,6 +98,7 @@ describe('no output contains a secret', () => {
     for (const report of ['out/shard.json', 'out/run-json.json'])
       expect(run(['merge', report, '--reporter', 'html=out/merged.html'], withFlag).code).toBe(1);
     expect(run(['replay', artifact])).toMatchObject({ code: 2, text: expect.stringContaining('variable OF_FLAG') });
+    expect(run(['replay', artifact, '--set', 'protocol.env.OTHER=1']).text).toContain('--set cannot change it');
     expect(run(['replay', artifact, '--verbose'], withFlag).text).toContain('This run matches the artifact: hash');
     expect(run(['replay', artifact, '--trace', 'out/trace.ndjson'], withFlag).code).toBe(1);
     expect(run(['replay', 'out/trace.ndjson']).text).toMatch(/POST \/\?key=\$\{OF_DOTENV\}.* → 500/);
@@ -127,6 +128,24 @@ describe('no output contains a secret', () => {
     expect(JSON.parse(read('out/run-baseline.json')).scenarios[0].name).toBe('production-app');
     expect(JSON.parse(read('out/run-json.json')).scenarios[0].runs[0].violations[0].nodes).toEqual(['client1']);
   }, 600_000);
+
+  it.each(['FAKE"quoted', "FAKE'a$postrophe", 'FAKE\nFAKE', 'FAKE  FAKE', 'FAKE\tFAKE\x1b', 'FAKE|`*<&\\FAKE'])(
+    'such as %j, whose printed command still reproduces the failure',
+    (value) => {
+      const { run, leaks } = projectWith({
+        'main.mjs': `if (process.env.KEY.startsWith('FA')) throw new Error('denied ' + process.env.KEY);`,
+        'app.yaml': 'scenario: app\nprotocol: { main: ./main.mjs }\nrun: { for: 1s, seeds: 1 }',
+      });
+      const flag = ['--set', `protocol.env.KEY=${value.includes('\x1b') ? JSON.stringify(value) : value}`];
+      expect(run(['run', 'app.yaml', ...flag, '--jobs', '1', ...everyReporter('run')]).code).toBe(1);
+      expect(run(['replay', 'splitbrain-failures/app-1.json', ...flag]).text).toContain('matches the artifact');
+      const unexpanded = ['replay', 'app.yaml', '--set', 'protocol.env.KEY=${KEY}'];
+      expect(run(unexpanded, { KEY: value }).code).toBe(1);
+      expect(run(unexpanded)).toMatchObject({ code: 2, text: expect.stringContaining('variable KEY') });
+      expect(leaks()).toEqual([]);
+    },
+    600_000,
+  );
 
   it('of a scenario or a flag that is not valid', () => {
     const { run, leaks } = projectWith({

@@ -3,7 +3,7 @@ import { defaultRegistry } from '../../src/api/index.js';
 import { embeddedFiles } from '../../src/migrations/scenarios/embedded-files.js';
 import { replacedSections } from '../../src/migrations/scenarios/replaced-sections.js';
 import type { StoredScenario } from '../../src/migrations/scenarios/step.js';
-import { parseOverride } from '../../src/platform/load/changes.js';
+import { parseOverride } from '../../src/platform/load/parse-override.js';
 import { loadScenarios } from '../../src/scenario/load.js';
 import { documentOf } from '../../src/scenario/text/document.js';
 

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
+import fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
 import { withHome, withoutHome } from '../../src/environment/home.js';
@@ -10,10 +11,15 @@ import { hideSecretsBeside, hideSecretsOf, secretsOf, showWordsIn } from '../../
 import { withoutComments } from '../../src/platform/secrets/omissions.js';
 import { restored, stored } from '../../src/platform/secrets/stored-sources.js';
 import { restoredRecord, storedRecord } from '../../src/programs/native/node/recorded-path.js';
+import { junitDocument } from '../../src/report/reporters/junit.js';
 import { hang, wrap } from '../../src/report/terminal/text.js';
 import { causeOfException } from '../../src/text/causes.js';
+import { quotedText } from '../../src/text/commands.js';
+import { jsonText, printable, visible } from '../../src/text/display.js';
 import { addSecrets, isSameIfUnmasked, secretIn, withoutSecrets } from '../../src/text/secrets.js';
 import { shortenedMessage } from '../../src/text/shorten.js';
+import { withoutNumbers } from '../../src/text/without-numbers.js';
+import { sized } from '../size.js';
 
 function sourceWith(text: string, dotenv = '') {
   const directory = mkdtempSync(join(tmpdir(), 'splitbrain-'));
@@ -134,7 +140,29 @@ describe('a secret', () => {
     const value = 'FAKE/in+a7cause=with8numbers';
     addSecrets([{ name: 'KEY', value }]);
     expect(withoutSecrets(causeOfException(encodeURIComponent(value)))).toBe('${KEY}');
-    expect(withoutSecrets(causeOfException(btoa(value)))).toMatch(/^\$\{KEY\}.{0,3}$/);
+    expect(withoutSecrets(causeOfException(btoa(value)))).toBe('${KEY}');
+  });
+
+  it('is masked however splitbrain escapes, quotes or folds its characters', () => {
+    const character = fc.constantFrom(...'"\'`\\$!&<>|*_%+,#= \t\n\r\b\x1b\u00a0\u202eé😀');
+    const gap = fc.array(character, { minLength: 1, maxLength: 3 }).map((characters) => characters.join(''));
+    const inWindowsQuotes = (text: string) => `"${text.replaceAll('"', '""')}"`;
+    const spellings = [String, printable, visible, quotedText, inWindowsQuotes, inspect, withoutNumbers];
+    fc.assert(
+      fc.property(gap, gap, fc.constantFrom(...spellings), (first, second, spell) => {
+        // A report may print each line alone, and a shorter line is not masked.
+        const value = `FAKEhead${first}odd${second}FAKEtail`;
+        addSecrets([{ name: 'KEY', value }]);
+        const text = spell(`key=${value};`);
+        const xml = junitDocument([
+          { name: 'a', file: 'a', cases: [{ name: 'a', verdict: 'fail', message: text, text }] },
+        ]);
+        expect(withoutSecrets(text)).not.toContain('FAKE');
+        expect(withoutSecrets(xml, 'structured')).not.toContain('FAKE');
+        expect(JSON.parse(withoutSecrets(jsonText(text), 'structured'))).not.toContain('FAKE');
+      }),
+      { seed: 1, numRuns: sized(100, 1000) },
+    );
   });
 
   it('is masked in a URL that has been encoded twice', () => {
@@ -174,7 +202,7 @@ describe('a secret', () => {
     addSecrets([{ name: 'KEY', value }]);
     const encoded = (text: string) => `Basic ${Buffer.from(text).toString(encoding)}`;
     for (const user of ['a:', 'an:', 'ann:']) {
-      expect(withoutSecrets(encoded(`${user}${value}!`))).toMatch(/^Basic \w{3,6}\$\{KEY\}[\w=]{2,5}$/);
+      expect(withoutSecrets(encoded(`${user}${value}!`))).toMatch(/^Basic \w{3,6}\$\{KEY\}[\w=]{1,5}$/);
       expect(withoutSecrets(encoded(`${user}another value`))).toBe(encoded(`${user}another value`));
     }
   });

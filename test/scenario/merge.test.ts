@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { defaultRegistry } from '../../src/api/index.js';
-import { parseOverride } from '../../src/platform/load/changes.js';
+import { parseOverride } from '../../src/platform/load/parse-override.js';
 import { type LoadInput, loadScenarios } from '../../src/scenario/load.js';
 import { documentOf } from '../../src/scenario/text/document.js';
 import { formatProblem } from '../../src/scenario/text/frame.js';

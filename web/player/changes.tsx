@@ -1,6 +1,6 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { UsageError } from '../../src/options/usage-error.js';
-import { parseOverride } from '../../src/platform/load/changes.js';
+import { parseOverride } from '../../src/platform/load/parse-override.js';
 import type { Order } from '../../src/report/page/opening.js';
 import type { Override } from '../../src/scenario/load.js';
 import { run } from './simulator.js';

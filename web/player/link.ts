@@ -1,4 +1,4 @@
-import { parseOverride } from '../../src/platform/load/changes.js';
+import { parseOverride } from '../../src/platform/load/parse-override.js';
 import { isEditable, type Order } from '../../src/report/page/opening.js';
 import { DURATION, parseQuantity } from '../../src/scenario/fields/quantity.js';
 import { actionsOf } from '../branch/request.js';

@@ -1,8 +1,8 @@
 import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
 import { warn } from '../../cli-kit/terminal.js';
 import { UsageError } from '../../options/usage-error.js';
-import { parseOverride } from '../../platform/load/changes.js';
 import { loadSource } from '../../platform/load/load.js';
+import { parseOverride } from '../../platform/load/parse-override.js';
 import { startsNone } from '../../programs/external/child.js';
 import { programs } from '../../programs/external/index.js';
 import { StdioNode } from '../../programs/external/node/stdio-node.js';

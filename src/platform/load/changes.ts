@@ -1,6 +1,6 @@
 import type { Changes } from '../../jobs/subject.js';
-import { UsageError } from '../../options/usage-error.js';
-import type { Override } from '../../scenario/load.js';
+import { withExportedValue } from '../secrets/masked-flags.js';
+import { parseOverride } from './parse-override.js';
 
 /** Changes to a scenario, as given by `--set`, `--bug` and `--variant`. */
 export interface ChangeOptions {
@@ -16,19 +16,5 @@ export function parseChanges({ set = [], bug, variant }: ChangeOptions): Changes
   const overrides = Array.isArray(set)
     ? set.map(parseOverride)
     : Object.entries(set).map(([path, value]) => ({ path, value: String(value) }));
-  return { overrides, bug: bug ?? null, variant: variant ?? null };
-}
-
-/** Parses one `--set`. The value may contain `=`. */
-export function parseOverride(text: string): Override {
-  const at = text.indexOf('=');
-  if (at <= 0) {
-    throw new UsageError(`--set takes path=value, not '${text}'.`, 'For example: --set network.loss=5% --set nodes=3');
-  }
-  // Messages name an entry as `faults[0]`, so a user may copy that form.
-  const path = text
-    .slice(0, at)
-    .trim()
-    .replace(/^(faults|nemesis)\[(\d+)\]/, '$1.$2');
-  return { path, value: text.slice(at + 1).trim() };
+  return { overrides: overrides.map(withExportedValue), bug: bug ?? null, variant: variant ?? null };
 }

@@ -10,6 +10,8 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { invocation } from '../../text/commands.js';
 import type { Artifact } from '../formats/artifact.js';
 import type { CommonOptions } from '../operations/options.js';
+import { rememberFlags } from '../secrets/find-secrets.js';
+import { suppliesMaskedValue } from '../secrets/placeholders.js';
 import { restored } from '../secrets/stored-sources.js';
 import { parseChanges } from './changes.js';
 import { onlySubject, pathOrSource, type ScenarioInput, selectScenarios } from './select.js';
@@ -55,14 +57,16 @@ function onlySeedOf({ run: { seeds } }: Scenario): number | null {
   return seeds.length === 1 && range!.first === range!.last ? range!.first : null;
 }
 
+function unchangeableBy(flag: string): UsageError {
+  return new UsageError(
+    `An artifact describes one exact run, so --${flag} cannot change it.`,
+    'Name the scenario file instead.',
+  );
+}
+
 async function runOfArtifact(file: string, options: SeedChoice, command: string): Promise<OneRun> {
-  const flag = (['seed', 'set', 'variant', 'bug', 'strict'] as const).find((name) => options[name] !== undefined);
-  if (flag !== undefined) {
-    throw new UsageError(
-      `An artifact describes one exact run, so --${flag} cannot change it.`,
-      'Name the scenario file instead.',
-    );
-  }
+  const flag = (['seed', 'variant', 'bug', 'strict'] as const).find((name) => options[name] !== undefined);
+  if (flag !== undefined) throw unchangeableBy(flag);
   const { readArtifact, scenarioPathOf } = await import('../formats/read-artifact.js');
   const artifact = await readArtifact(file);
   if (artifact.schedule !== undefined && command !== 'replay' && command !== 'view') {
@@ -72,6 +76,9 @@ async function runOfArtifact(file: string, options: SeedChoice, command: string)
     );
   }
   const { changes, seed, strict, masked = [] } = artifact;
+  const supplied = parseChanges(options).overrides;
+  if (!supplied.every((override) => suppliesMaskedValue(override, masked))) throw unchangeableBy('set');
+  rememberFlags(supplied);
   const found = { ...artifact.source, file: scenarioPathOf(artifact, file) };
   if (artifact.native !== undefined && !existsSync(dirname(found.file)))
     throw new UsageError(

@@ -18,7 +18,7 @@ import { type StoredScenario, sweepReport } from '../formats/report-schema.js';
 import { type SweptSource, stagesOfSwept, withMigratedRegression } from '../formats/stored-scenario.js';
 import { readSources } from '../load/load.js';
 import { InvalidScenarioError, type Selection, selectScenarios } from '../load/select.js';
-import { howToSupply } from '../secrets/placeholders.js';
+import { howToSupply } from '../secrets/masked-flags.js';
 import { restoredFlags } from '../secrets/stored-sources.js';
 
 const HINT =

@@ -8,9 +8,8 @@ import { addPublicNames, addSecrets, type Secret, SHORTEST_SECRET } from '../../
 import { dotenvVariables } from './dotenv-files.js';
 import { ownTextsAmong } from './own-text.js';
 import { isPossibleKey, passwordsIn, withParts } from './parts.js';
-import { type Layer, stringsIn, valuesIn } from './written-values.js';
+import { type Layer, stringsIn, valuesIn, variableAt } from './written-values.js';
 
-const VARIABLE = /(?:^|\.)env\.(\w+)$/;
 /** The fields that say what a scenario is, and which reports use to identify it. */
 const NAMING_FIELD = /^(scenario|extends|directory|tags\.\d+)$|(^|\.)protocol(\.(use|system|preset|main(\.[^.]+)?))?$/;
 const CODE_FIELD = /(^|\.)protocol\.(.+\.)?(use|main|run|system)(\.|$)/;
@@ -80,13 +79,13 @@ function spellingsIn(layer: Layer, secrets: readonly Secret[]): readonly Secret[
     if (secret === undefined) return [];
     const written = layer.value.slice(tree.span.start, tree.span.end).replace(/^(["'])(.*)\1$/s, '$2');
     const lines = written.split('\n').map((line) => line.trim());
-    return lines.filter(canBeSecret).map((value) => ({ name: secret.name, value }));
+    return [written, ...lines].filter(canBeSecret).map((value) => ({ name: secret.name, value }));
   });
 }
 
 /** An error message quotes a flag or a line that is not valid, so its variables are found without the parser. */
 function variablesInMistake(layer: Layer): readonly Secret[] {
-  const name = VARIABLE.exec(layer.path)?.[1];
+  const name = variableAt(layer.path);
   const [first] = valuesIn(layer);
   if (name !== undefined) return first?.path === layer.path ? [] : [{ name, value: layer.value }];
   if (first !== undefined) return [];
@@ -95,7 +94,7 @@ function variablesInMistake(layer: Layer): readonly Secret[] {
 
 function variablesIn(strings: readonly Layer[]): readonly Secret[] {
   return strings.flatMap(({ path, value }) => {
-    const name = VARIABLE.exec(path)?.[1];
+    const name = variableAt(path);
     return name === undefined ? [] : [{ name, value }];
   });
 }
@@ -117,7 +116,7 @@ export function variablesOf(source: ScenarioSource, overrides: readonly Override
 export function secretsOf(source: ScenarioSource, overrides: readonly Override[]): readonly Secret[] {
   const strings = stringsIn(layersOf(source, overrides));
   const names = namesOf(source, strings);
-  const elsewhere = strings.filter(({ path }) => !VARIABLE.test(path) && path !== 'about');
+  const elsewhere = strings.filter(({ path }) => variableAt(path) === undefined && path !== 'about');
   const variables = variablesOf(source, overrides)
     .flatMap(withParts)
     .filter(({ value }) => canBeSecret(value) && !names.some((each) => each.includes(value)));
@@ -126,7 +125,7 @@ export function secretsOf(source: ScenarioSource, overrides: readonly Override[]
     own.has(value) || (ORDINARY.test(value) && elsewhere.some((each) => each.value.includes(value)));
   // A commit hash or an id also looks like a key, but a scenario would not spell a key out.
   const isSpelledOut = (value: string) =>
-    strings.some((each) => !VARIABLE.test(each.path) && each.value.includes(value));
+    strings.some((each) => variableAt(each.path) === undefined && each.value.includes(value));
   const isPublic = (each: Secret) => isOrdinary(each.value) || (isPossibleKey(each) && isSpelledOut(each.value));
   return variables.filter((each) => SENSITIVE_NAME.test(each.name) || !isPublic(each));
 }

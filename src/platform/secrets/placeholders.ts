@@ -11,8 +11,9 @@ import { textOf } from '../../scenario/text/tree.js';
 import { hashText } from '../../sim/hash.js';
 import { placeholderOf, type Secret } from '../../text/secrets.js';
 import { isCredential, layersOf, variablesOfFlags } from './find-secrets.js';
+import { howToSupply } from './masked-flags.js';
 import { withParts } from './parts.js';
-import { type Layer, withValues } from './written-values.js';
+import { type Layer, variableAt, withValues } from './written-values.js';
 
 /** Scenario files and the flags that apply to all of them. */
 export interface Scenarios {
@@ -87,7 +88,7 @@ export function valueOfLabel(entry: string, known: readonly Secret[], file: stri
   const spelled = (value: string) => (isEncoded ? encodeURIComponent(value) : value);
   if (name === HOME) return spelled(homedir());
   const variable = name.replace(/:.*/, '');
-  const ofProcess = [process.env[variable], variablesOfFlags.get(variable)].flatMap((value) =>
+  const ofProcess = [variablesOfFlags.get(variable), process.env[variable]].flatMap((value) =>
     value === undefined ? [] : { name: variable, value },
   );
   const [written, exported] = [valuesOf(name, known), valuesOf(name, ofProcess)];
@@ -106,8 +107,9 @@ export function valueOfLabel(entry: string, known: readonly Secret[], file: stri
   );
 }
 
-export function howToSupply(variable: string): string {
-  return `Set the environment variable ${variable} to the value that the run had.`;
+/** Whether a flag only supplies a value that a stored file has masked. */
+export function suppliesMaskedValue({ path }: Override, masked: readonly string[]): boolean {
+  return masked.some((entry) => entry.replace(/[#:@].*/, '') === variableAt(path));
 }
 
 export function checksumOf(value: string): string {

@@ -17,6 +17,11 @@ export interface WrittenValue {
 const MOST_REMEMBERED_TREES = 32;
 const trees = new Map<string, Tree | null>();
 
+/** Returns the name of the environment variable that a path sets, if it sets one. */
+export function variableAt(path: string): string | undefined {
+  return /(?:^|\.)env\.(\w+)$/.exec(path)?.[1];
+}
+
 /** Returns nothing for invalid YAML. See `parseYaml` for `isAsWritten`. */
 export function valuesIn({ path, value }: Layer, isAsWritten = false): readonly WrittenValue[] {
   if (trees.size > MOST_REMEMBERED_TREES) trees.clear();

@@ -199,16 +199,20 @@ function legal(text: string): string {
   return text.replace(/[\ufffe\uffff]/g, '\ufffd');
 }
 
-/** Escapes XML text, including sequences that a CI service would interpret as log commands. */
+/**
+ * Escapes XML text, including sequences that a CI service would interpret as log commands. A quotation mark is escaped
+ * everywhere, because the masking of secrets takes a bare one for a part of the format.
+ */
 function content(text: string): string {
   return legal(text)
     .replaceAll('&', '&amp;')
     .replaceAll('<', '&lt;')
     .replaceAll('>', '&gt;')
+    .replaceAll('"', '&quot;')
     .replace(/^(\s*):(?=:)/gm, '$1&#58;')
     .replaceAll('##[', '##&#91;');
 }
 
 function attribute(text: string): string {
-  return content(printable(text)).replaceAll('"', '&quot;');
+  return content(printable(text));
 }
