@@ -19,6 +19,10 @@ jobs:
         with:
           node-version: 26
           cache: npm
+      - uses: actions/setup-go@v6
+        with:
+          go-version: '1.27'
+          cache: false
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
