@@ -9,36 +9,26 @@ import {
   readFileSync,
   renameSync,
   rmSync,
+  symlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { transformSync } from 'rolldown/utils';
 import { digestOf } from '../../scripts/build-stamp.js';
 
 export const root = fileURLToPath(new URL('../../', import.meta.url));
 const onWindows = process.platform === 'win32';
 
-/** Whether this Node version loads TypeScript natively. If not, a page's files are compiled when they are written. */
-const loadsTypeScript = Boolean((process.features as { readonly typescript?: unknown }).typescript);
-
 /**
  * A reader's working directory, in which a page's files are written and its commands run. `npx` starts the output of
- * `npm pack`, unpacked as by `npm install`. The package bundles all its runtime dependencies.
+ * `npm pack`, unpacked as by `npm install`. Of the dependencies that it does not bundle, TypeScript files need esbuild.
  */
 export class Folder {
   readonly path = mkdtempSync(join(tmpdir(), 'splitbrain-docs-'));
 
   write(name: string, text: string): void {
-    if (loadsTypeScript) {
-      writeFileSync(join(this.path, name), text);
-      return;
-    }
-    writeFileSync(join(this.path, name), name.endsWith('.yaml') ? text.replace(/\.ts\b/g, '.js') : text);
-    if (!name.endsWith('.ts')) return;
-    const { code } = transformSync(name, text);
-    writeFileSync(join(this.path, name.replace(/ts$/, 'js')), code);
+    writeFileSync(join(this.path, name), text);
   }
 
   /** Runs one command and returns its terminal output, without the final line of wall-clock figures. */
@@ -59,6 +49,8 @@ export class Folder {
     mkdirSync(target, { recursive: true });
     const unpack = spawnSync('tar', ['-xzf', '-', '--strip-components=1'], { cwd: target, input: this.tarball() });
     if (unpack.status !== 0) throw new Error(`tar failed: ${unpack.stderr}`);
+    const esbuild = join(this.path, 'node_modules', 'esbuild');
+    if (!existsSync(esbuild)) symlinkSync(join(root, 'node_modules', 'esbuild'), esbuild, 'junction');
     return '';
   }
 

@@ -60,11 +60,12 @@ function createHooks(hasNativeSupport: boolean, loadPackage: NodeJS.Require): ob
       if (!typeScript.test(url)) return next(url, context);
       const file = new URL(url);
       const text = files.readFileSync(file, 'utf8');
-      if (hasNativeSupport && !/^\s*(import|export)\b/m.test(text)) return next(url, context); // CommonJS
       const sourcefile = file.pathname.replace(/.*\//, '');
       try {
         const { transformSync } = loadPackage('esbuild') as typeof Esbuild;
         const { code } = transformSync(text, { loader: 'ts', sourcefile, sourcemap: 'inline' });
+        // CommonJS is left to Node, but only after it has compiled, because Node's syntax errors give no place.
+        if (hasNativeSupport && !/^\s*(import|export)\b/m.test(text)) return next(url, context);
         return { format: 'module', source: code, shortCircuit: true };
       } catch (error) {
         const first = (error as Esbuild.TransformFailure).errors?.[0];
