@@ -15,12 +15,16 @@ import { type Delivery, type NativeFrame, STOP, type TracedThread } from './trac
 
 /** The calls whose first argument is a descriptor. */
 const WAITS_ON_DESCRIPTOR = /^(p?read|p?write|accept|connect|send|recv|epoll_p?wait|f(data)?sync|flock|fcntl)/;
-/** CPython's fault handler uses this function, which needs no lock. */
-const PYTHON_DUMP = '_Py_DumpTracebackThreads';
+/** CPython's fault handler uses this function, which needs no lock. It has the first name from Python 3.15. */
+const PYTHON_DUMPS = ['PyUnstable_DumpTracebackThreads', '_Py_DumpTracebackThreads'];
+/** The most threads that Python 3.15 is asked to print. Earlier versions take no such argument, and print as many. */
+const MOST_PYTHON_THREADS = 100;
 /** Go prints all its goroutines for SIGSTKFLT, and a program cannot catch that signal. */
 const GO_DUMP = C.SIGSTKFLT;
 const STANDARD_ERROR = 2;
 const MOST_CALLS = 1_000_000;
+/** The default name of a thread in Python and Java. Its number would keep equal stacks from being counted together. */
+const NUMBERED_THREAD = /^Thread-\d+( \(.*)?$/;
 const FRAMES_OF_PLACE = 4;
 const PYTHON = /^(lib)?python\d/;
 /** The files of runtimes, whose native frames do not show the program that they run. */
@@ -34,7 +38,7 @@ const C_LIBRARY = /^(libc|libpthread|libstdc\+\+|libgcc_s|ld-linux-x86-64)[.-]/;
 export function waitsOf(threads: readonly Thread[]): readonly Wait[] {
   const python = pythonStacksOf(threads[0]!);
   const waits = threads.map((thread) => ({
-    what: `thread of ${thread.name}`,
+    what: `thread of ${thread.name.replace(NUMBERED_THREAD, 'Thread')}`,
     reason: reasonOf(thread),
     frames: python.get(thread.real.threadPointer) ?? thread.real.stack().map(frameInWords),
   }));
@@ -103,10 +107,10 @@ function reasonOf({ wait, real, process }: Thread): string | null {
 /** Returns the frames of each Python thread by its `pthread_t`, which in glibc is the thread pointer. */
 function pythonStacksOf(thread: Thread): ReadonlyMap<number, readonly string[]> {
   const stacks = new Map<number, string[]>();
-  const address = thread.real.find(PYTHON_DUMP);
-  if (address === null) return stacks;
+  const address = PYTHON_DUMPS.map((name) => thread.real.find(name)).find((found) => found !== null);
+  if (address === undefined) return stacks;
   const lines = outputOfFork(thread, (fork) => {
-    fork.startCall(address, [STANDARD_ERROR, 0, 0]);
+    fork.startCall(address, [STANDARD_ERROR, 0, 0, MOST_PYTHON_THREADS]);
     return null;
   });
   let id = 0;
