@@ -13,15 +13,7 @@ import { compiled, isSupported } from '../../programs/native/scenarios.js';
 const FOR_US = 100_000;
 
 /** Each start copies what it finds in the mapping to a file, so any difference changes the hash of the payloads. */
-const programWith = (extra: string) => `#define _GNU_SOURCE
-#include <fcntl.h>
-#include <pthread.h>
-#include <signal.h>
-#include <sys/mman.h>
-#include <sys/shm.h>
-#include <sys/wait.h>
-#include <unistd.h>
-char *memory;
+const programWith = (extra: string) => `char *memory;
 int copy;
 void *work(void *unused) { memory[1]++; write(copy, memory, 8); return 0; }
 void onSignal(int number) { memory[2]++; }

@@ -61,7 +61,7 @@ describe.runIf(isSupported)('with native nodes', () => {
   });
 
   it.runIf(find('gcc'))('replay says which libraries differ, and whether the processor and PATH do', () => {
-    const files = { 'main.c': 'int main() { return code(); }' };
+    const files = { 'main.c': 'int code(); int main() { return code(); }' };
     const file = scenario(shell('./main'), { files, protocol: { env: { LD_LIBRARY_PATH: '{scenario}' } } });
     const directory = dirname(file);
     const gcc = (args: string, input = '') =>

@@ -8,13 +8,7 @@ import { binary, temporaryDirectory } from '../../cli/binary.js';
 import { written } from '../../platform/built.js';
 import { compiled, find, isSupported, shell } from './scenarios.js';
 
-const ADDRESSES = `#define _GNU_SOURCE
-  #include <signal.h>
-  #include <stdio.h>
-  #include <stdlib.h>
-  #include <sys/mman.h>
-  #include <sys/syscall.h>
-  void *map(long size, int flags) { return mmap(0, size, PROT_READ | PROT_WRITE, MAP_ANONYMOUS | flags, -1, 0); }
+const ADDRESSES = `void *map(long size, int flags) { return mmap(0, size, PROT_READ | PROT_WRITE, MAP_ANONYMOUS | flags, -1, 0); }
   void handle(int signal) { puts("handled"); }
   int main() {
     sigset_t all;

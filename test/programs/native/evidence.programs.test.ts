@@ -45,10 +45,6 @@ describe.runIf(isSupported)('may-exit', () => {
 describe.runIf(isSupported && find('gcc') && find('bash'))('may-exit, with a client program and two servers', () => {
   /** Responds to each byte of one connection, and exits soon after a failed write. */
   const source = `
-    #include <arpa/inet.h>
-    #include <fcntl.h>
-    #include <stdlib.h>
-    #include <unistd.h>
     int main(void) {
       struct sockaddr_in address = {.sin_family = AF_INET, .sin_port = htons(7000)};
       int listener = socket(AF_INET, SOCK_STREAM, 0), data = creat("data", 0600), left = -1;

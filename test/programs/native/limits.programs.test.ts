@@ -12,22 +12,9 @@ const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());
 const replay = replayIn(pool);
 
-const HEADERS = [
-  'errno',
-  'fcntl',
-  'pthread',
-  'stdlib',
-  'string',
-  'unistd',
-  'netinet/in',
-  'sys/mman',
-  'sys/resource',
-  'sys/socket',
-];
 const program = (body: string, fields = {}) =>
   compiled(
-    `#define _GNU_SOURCE\n${HEADERS.map((name) => `#include <${name}.h>\n`).join('')}
-    void *idle(void *unused) { pause(); }
+    `void *idle(void *unused) { pause(); }
     int main() { ${body} }`,
     { protocol: { stalls: false }, ...fields },
   );
@@ -125,7 +112,7 @@ describe.runIf(isSupported && find('gcc'))('a native program', () => {
     [/option 99 of level 6/, `${udp} setsockopt(fd, 6, 99, &(int){1}, 4); return 1;`],
     [/pipe2 with O_DIRECT/, 'int ends[2]; return pipe2(ends, O_DIRECT) < 0;'],
     [/prctl with the option 9999/, 'return prctl(9999, 0) < 0;'],
-    [/timers on CPU time/, 'setitimer(2, (long[]){0, 0, 1, 0}, 0); return 1;'],
+    [/timers on CPU time/, 'setitimer(2, &(struct itimerval){.it_value.tv_sec = 1}, 0); return 1;'],
     [/broadcast/, `${udp} return sendto(fd, "a", 1, 0, &(struct sockaddr_in){AF_INET, 9, {-1}}, 16) < 0;`],
     [/semget/, 'return semget(0, 1, 0600) < 0;'],
     [/IPv6/, ipv6],
@@ -199,6 +186,8 @@ describe.runIf(isSupported && find('gcc'))('a native program', () => {
     // This wrapper gives one call the error EPERM, as a container's seccomp profile would.
     const source = `#include <linux/filter.h>
       #include <linux/seccomp.h>
+      #include <sys/prctl.h>
+      #include <unistd.h>
       int main(int count, char **args) {
         struct sock_filter filter[] = {BPF_STMT(BPF_LD | BPF_W | BPF_ABS, 0), BPF_JUMP(BPF_JMP | BPF_JEQ, ${number}, 0, 1),
           BPF_STMT(BPF_RET, SECCOMP_RET_ERRNO | 1), BPF_STMT(BPF_RET, SECCOMP_RET_ALLOW)};

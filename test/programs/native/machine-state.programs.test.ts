@@ -11,12 +11,7 @@ const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());
 const replay = replayIn(pool);
 
-const HEADERS = 'fcntl stdlib time unistd netinet/in netinet/tcp sys/mman sys/shm sys/uio'.split(' ');
-const program = (body: string, fields = {}) =>
-  compiled(
-    `#define _GNU_SOURCE\n${HEADERS.map((name) => `#include <${name}.h>\n`).join('')}int main() { ${body} }`,
-    fields,
-  );
+const program = (body: string, fields = {}) => compiled(`int main() { ${body} }`, fields);
 const restartedBy = (verb: string) => ({ faults: [{ at: '1s', [verb]: 'n1', for: '1s' }] });
 const oneLine = (text: string) => text.replace(/\s+/g, ' ');
 

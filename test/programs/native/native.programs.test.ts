@@ -78,8 +78,7 @@ describe.runIf(isSupported)('a native program', () => {
   });
 
   describe.runIf(find('gcc'))('that restarts with an open connection', () => {
-    const source = `#include <netinet/in.h>
-      int main(int count, char **args) {
+    const source = `int main(int count, char **args) {
         int fd = socket(AF_INET, SOCK_STREAM, 0), reuses = atoi(args[1]);
         struct sockaddr_in at = {AF_INET, htons(7000), {htonl(0x7f000001)}};
         setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &reuses, 4);
@@ -101,8 +100,7 @@ describe.runIf(isSupported)('a native program', () => {
   });
 
   it.runIf(find('gcc'))('retransmits to a full backlog during `prepare`', async () => {
-    const source = `#include <netinet/in.h>
-      int main() {
+    const source = `int main() {
         int fd = socket(AF_INET, SOCK_STREAM, 0);
         struct sockaddr_in at = {AF_INET, htons(7000)};
         bind(fd, &at, sizeof at), listen(fd, 0);
@@ -115,11 +113,7 @@ describe.runIf(isSupported)('a native program', () => {
 
   // The expected times follow from tcp(7), and from a first retransmission after 1 s for a SYN and 200 ms for data.
   it.runIf(find('gcc'))('gives up on an unreachable peer when its TCP options say so', async () => {
-    const source = `#include <errno.h>
-      #include <netinet/in.h>
-      #include <netinet/tcp.h>
-      #include <time.h>
-      #define CASE(name, ...) if (fork() == 0) { fd = socket(AF_INET, SOCK_STREAM, 0); __VA_ARGS__; \\
+    const source = `#define CASE(name, ...) if (fork() == 0) { fd = socket(AF_INET, SOCK_STREAM, 0); __VA_ARGS__; \\
         return dprintf(1, "%s %ld\\n", name, errno == ETIMEDOUT ? time(0) - start : -1), 0; }
       #define SET(name, value) setsockopt(fd, IPPROTO_TCP, name, &(int){value}, 4)
       int fd; struct sockaddr_in at = {AF_INET};
@@ -149,9 +143,7 @@ describe.runIf(isSupported)('a native program', () => {
     ['2s', 3],
     ['100s', 2],
   ])('follows a jump of %s with its absolute deadlines on the wall clock, and no others', async (jump, seconds) => {
-    const source = `#define _GNU_SOURCE
-      ${['errno', 'pthread', 'semaphore', 'signal', 'string', 'sys/timerfd'].map((name) => `#include <${name}.h>`).join('\n')}
-      #define CASE(name, ...) if (fork() == 0) { __VA_ARGS__; clock_gettime(CLOCK_MONOTONIC, &end); \\
+    const source = `#define CASE(name, ...) if (fork() == 0) { __VA_ARGS__; clock_gettime(CLOCK_MONOTONIC, &end); \\
         return dprintf(1, "%s %ld\\n", name, end.tv_sec - start.tv_sec), 0; }
       struct timespec start, end; struct itimerspec wall, five = {{0}, {5}}, last = {{0}, {1L << 62}};
       long count; sem_t semaphore; timer_t timer; pthread_mutex_t mutex; pthread_mutexattr_t kind; pthread_t thread;
@@ -327,8 +319,7 @@ describe.runIf(isSupported)('a native program', () => {
   });
 
   it.runIf(find('gcc'))('keeps its stores to a mapped file after a kill', async () => {
-    const source = `#include <sys/mman.h>
-      int main() { int fd = open("a", 0102, 0600); ftruncate(fd, 1L); char *m = mmap(0, 1, 3, 1, fd, 0); dprintf(1, "%d\\n", ++*m); pause(); }`;
+    const source = `int main() { int fd = open("a", 0102, 0600); ftruncate(fd, 1L); char *m = mmap(0, 1, 3, 1, fd, 0); dprintf(1, "%d\\n", ++*m); pause(); }`;
     expect((await replay(compiled(source, { faults: [{ at: '1s', kill: 'n1', for: '1s' }] }))).log).toEqual(['1', '2']);
   });
 
@@ -396,7 +387,8 @@ describe.runIf(isSupported)('a native program', () => {
   it.runIf(find('gcc'))('is started by a launcher that its source reproduces', ({ skip }) => {
     const guest = join(root, 'src/programs/native/node/guest');
     const [built, stored] = [
-      execFileSync(join(guest, 'build.sh'), { encoding: 'utf8' }),
+      // Debian's compiler built the stored images.
+      execFileSync(join(guest, 'build.sh'), { encoding: 'utf8', env: { PATH: '/usr/bin:/bin' } }),
       readFileSync(join(guest, 'images.ts'), 'utf8'),
     ];
     skip(built.split('\n')[0] !== stored.split('\n')[0], 'another compiler gives other bytes');

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { library, written } from '../../platform/built.js';
 
 const MOST_SEEDS = 20;
+const PRELUDE = join(import.meta.dirname, 'prelude.h');
 
 export const isSupported = process.platform === 'linux' && process.arch === 'x64';
 export const find = (program: string) =>
@@ -46,6 +47,8 @@ export const shell = (script: string) => ['sh', '-c', script];
 
 export function compiled(source: string, fields = {}, run: object = ['./program'], flags: readonly string[] = []) {
   const file = scenario(run, { files: { 'program.c': source }, ...fields });
-  execFileSync('gcc', ['-w', '-pthread', ...flags, 'program.c', '-o', 'program'], { cwd: dirname(file) });
+  execFileSync('gcc', ['-w', '-pthread', '-include', PRELUDE, ...flags, 'program.c', '-o', 'program'], {
+    cwd: dirname(file),
+  });
   return file;
 }

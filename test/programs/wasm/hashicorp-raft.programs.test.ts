@@ -9,6 +9,9 @@ import { sized } from '../../size.js';
 const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());
 
+/** Each bug fails in this seed with Go 1.27. Another version of Go schedules its goroutines differently. */
+const FAILING_SEED = '5..5';
+
 const example = (name: string) => join(root, 'examples/hashicorp-raft', name);
 
 describe('hashicorp/raft', { timeout: 600_000 }, () => {
@@ -17,13 +20,9 @@ describe('hashicorp/raft', { timeout: 600_000 }, () => {
     expect(verdict, text).toBe('pass');
   });
 
-  it.each([
-    ['no-fsync', '1'],
-    ['leader-reads', '1'],
-    ['no-barrier', '3..3'],
-  ])('fails with the bug %s, and passes without it', async (bug, seed) => {
+  it.each(['no-fsync', 'leader-reads', 'no-barrier'])('fails with the bug %s, and passes without it', async (bug) => {
     const runs: RunResult[] = [];
-    const options = { pool, seeds: sized(seed, undefined), onRun: (run: RunResult) => runs.push(run) };
+    const options = { pool, seeds: sized(FAILING_SEED, undefined), onRun: (run: RunResult) => runs.push(run) };
     const { verdict, text } = await library.run(example(`${bug}.yaml`), options);
     expect(verdict, text).toBe('pass');
     // A run of only some seeds does not check `expect.violated`.
