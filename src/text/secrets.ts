@@ -42,6 +42,8 @@ const ASSIGNS = String.raw`(?:[\\"' :=]|${ENTITY}|,\\*"value\b){1,20}`;
 const LONGEST_PIECE = 1000;
 /** Reports fold white space, in some places after they have escaped tabs and line breaks. */
 const FOLDED_SPACES = [/\s+/g, /[^\S\p{Control}]+/gu];
+const JSON_ESCAPE = /\\(?:["\\/bfnrt]|u[\da-fA-F]{4})/g;
+const ODD_BACKSLASHES_AT_END = /(?<!\\)(?:\\\\)*\\$/;
 const BITS_PER_BYTE = 8;
 const BITS_PER_BASE64_DIGIT = 6;
 const OMITTED = '(omitted)';
@@ -66,11 +68,17 @@ const publicNames = new Set<string>();
 const cache: { matcher: Matcher | null; hasOwnWords: boolean } = { matcher: null, hasOwnWords: false };
 
 export function addSecrets(secrets: readonly Secret[]): void {
-  for (const form of secrets.flatMap(formsOf)) {
+  for (const form of secrets.flatMap(withDecoded).flatMap(formsOf)) {
     if (form.value.length >= SHORTEST_SECRET && !formsByValue.has(form.value)) formsByValue.set(form.value, form);
   }
   cache.matcher = null;
   cache.hasOwnWords ||= secrets.some(({ isOwnText }) => isOwnText);
+}
+
+/** A program decodes a field of JSON, or the `\n` of a key that was written on one line. */
+function withDecoded(secret: Secret): readonly Secret[] {
+  const value = secret.value.replace(JSON_ESCAPE, (written) => JSON.parse(`"${written}"`));
+  return value === secret.value ? [secret] : [secret, { ...secret, value }];
 }
 
 function formsOf(secret: Secret): readonly Form[] {
@@ -224,7 +232,11 @@ function withoutForm(text: string, form: Form, place: TextKind, show: Show): str
   if (encoding === 'array' && place === 'structured') return text.replaceAll(value, value.replace(/\d+/g, ASTERISK));
   if (encoding !== 'text') return text.replaceAll(value, shown);
   patterns[place] ??= patternOf(form, place);
-  return text.replace(patterns[place], (found, secret?: string) => (secret === undefined ? found : shown(found)));
+  return text.replace(patterns[place], (found, secret?: string) => {
+    if (secret === undefined) return found;
+    // In JSON, such a backslash escapes the next character.
+    return place === 'structured' && ODD_BACKSLASHES_AT_END.test(found) ? `${shown(found)}\\` : shown(found);
+  });
 }
 
 export function placeholderOf(name: string): string {

@@ -129,14 +129,22 @@ describe('no output contains a secret', () => {
     expect(JSON.parse(read('out/run-json.json')).scenarios[0].runs[0].violations[0].nodes).toEqual(['client1']);
   }, 600_000);
 
-  it.each(['FAKE"quoted', "FAKE'a$postrophe", 'FAKE\nFAKE', 'FAKE  FAKE', 'FAKE\tFAKE\x1b', 'FAKE|`*<&\\FAKE'])(
+  it.each([
+    'FAKE"quoted',
+    "FAKE'a$postrophe",
+    'FAKE-one\nFAKE-two',
+    'FAKE  FAKE',
+    'FAKE\tFAKE\x1b',
+    '*FAKE|`<& #\\FAKE',
+    'FAKE-at-end\\',
+  ])(
     'such as %j, whose printed command still reproduces the failure',
     (value) => {
       const { run, leaks } = projectWith({
-        'main.mjs': `if (process.env.KEY.startsWith('FA')) throw new Error('denied ' + process.env.KEY);`,
+        'main.mjs': `if (process.env.KEY.length === ${value.length}) throw new Error('denied "' + process.env.KEY + '"');`,
         'app.yaml': 'scenario: app\nprotocol: { main: ./main.mjs }\nrun: { for: 1s, seeds: 1 }',
       });
-      const flag = ['--set', `protocol.env.KEY=${value.includes('\x1b') ? JSON.stringify(value) : value}`];
+      const flag = ['--set', `protocol.env.KEY=${value}`];
       expect(run(['run', 'app.yaml', ...flag, '--jobs', '1', ...everyReporter('run')]).code).toBe(1);
       expect(run(['replay', 'splitbrain-failures/app-1.json', ...flag]).text).toContain('matches the artifact');
       const unexpanded = ['replay', 'app.yaml', '--set', 'protocol.env.KEY=${KEY}'];
@@ -147,6 +155,20 @@ describe('no output contains a secret', () => {
     600_000,
   );
 
+  it('that is a field of a JSON credential, after the program has decoded it', () => {
+    const fields = { private_key: '--BEGIN--\nFAKE/first+line\nFAKE-second\n', client_secret: 'FAKE-has "FAKE' };
+    const { run, leaks } = projectWith({
+      'main.mjs': `const fields = JSON.parse(process.env.ACCOUNT);
+        console.log(fields);
+        throw new Error(Object.values(fields).reverse().join());`,
+      'app.yaml': 'scenario: app\nprotocol: { main: ./main.mjs }\nrun: { for: 1s, seeds: 1 }',
+    });
+    const flag = ['--set', `protocol.env.ACCOUNT=${JSON.stringify(fields)}`];
+    expect(run(['run', 'app.yaml', ...flag, '--jobs', '1', ...everyReporter('run')]).code).toBe(1);
+    expect(run(['replay', 'splitbrain-failures/app-1.json', ...flag]).text).toContain('Error: ${ACCOUNT:password}');
+    expect(leaks()).toEqual([]);
+  }, 600_000);
+
   it('of a scenario or a flag that is not valid', () => {
     const { run, leaks } = projectWith({
       ...PROGRAMS,
@@ -154,8 +176,7 @@ describe('no output contains a secret', () => {
       'field.yaml': 'scenario: a\nprotocol: { main: ./api.mjs, unknown: 1, env: { KEY: FAKE-field-2 } }\n',
     });
     for (const file of ['syntax.yaml', 'field.yaml']) expect(run(['validate', file]).text).toContain('KEY: ${KEY}');
-    for (const value of ['{FAKE-flag-3', 'FAKE: flag-4'])
-      expect(run(['run', 'app.yaml', '--set', `protocol.env.KEY=${value}`]).text).toContain('env.KEY=${KEY}');
+    expect(run(['run', 'app.yaml', '--set', 'protocol.env={KEY: FAKE-flag-3']).text).toContain('env={KEY: ${KEY}');
     expect(leaks()).toEqual([]);
   }, 600_000);
 

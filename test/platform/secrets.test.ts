@@ -7,6 +7,7 @@ import fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
 import { withHome, withoutHome } from '../../src/environment/home.js';
+import { parseChanges } from '../../src/platform/load/changes.js';
 import { hideSecretsBeside, hideSecretsOf, secretsOf, showWordsIn } from '../../src/platform/secrets/find-secrets.js';
 import { withoutComments } from '../../src/platform/secrets/omissions.js';
 import { restored, stored } from '../../src/platform/secrets/stored-sources.js';
@@ -289,6 +290,24 @@ describe('a secret', () => {
     }
   });
 });
+
+it.each([
+  ...['*a', '!a b', '&a b', 'a #b', '#a', '@a', '"a"b', 'a: b', '{"a": 1}', '{}', '[1]', 'a\nb', '|', '007', 'a b'].map(
+    (text) => [text, text],
+  ),
+  ['"a\\nb"', 'a\nb'],
+  ["'a b'", 'a b'],
+])('--set gives a variable the text %j as %j', (given, value) => {
+  const { overrides } = parseChanges({ set: [`protocol.env.KEY=${given}`] });
+  expect(parse(overrides[0]!.value, { schema: 'failsafe' })).toBe(value);
+});
+
+it.each(['protocol.env.KEY=null', 'protocol.env={ A: 1 }', 'protocol.options.env.limits=[1]'])(
+  '--set %s remains YAML',
+  (flag) => {
+    expect(parseChanges({ set: [flag] }).overrides[0]!.value).toBe(flag.split('=')[1]);
+  },
+);
 
 describe('a stored scenario', () => {
   const text = `scenario: a

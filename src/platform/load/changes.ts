@@ -1,5 +1,5 @@
 import type { Changes } from '../../jobs/subject.js';
-import { withExportedValue } from '../secrets/masked-flags.js';
+import { withExportedValue, withLiteralValue } from '../secrets/variable-flags.js';
 import { parseOverride } from './parse-override.js';
 
 /** Changes to a scenario, as given by `--set`, `--bug` and `--variant`. */
@@ -16,5 +16,9 @@ export function parseChanges({ set = [], bug, variant }: ChangeOptions): Changes
   const overrides = Array.isArray(set)
     ? set.map(parseOverride)
     : Object.entries(set).map(([path, value]) => ({ path, value: String(value) }));
-  return { overrides: overrides.map(withExportedValue), bug: bug ?? null, variant: variant ?? null };
+  return {
+    overrides: overrides.map(withLiteralValue).map(withExportedValue),
+    bug: bug ?? null,
+    variant: variant ?? null,
+  };
 }

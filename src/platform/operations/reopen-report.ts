@@ -18,8 +18,8 @@ import { type StoredScenario, sweepReport } from '../formats/report-schema.js';
 import { type SweptSource, stagesOfSwept, withMigratedRegression } from '../formats/stored-scenario.js';
 import { readSources } from '../load/load.js';
 import { InvalidScenarioError, type Selection, selectScenarios } from '../load/select.js';
-import { howToSupply } from '../secrets/masked-flags.js';
 import { restoredFlags } from '../secrets/stored-sources.js';
+import { howToSupply } from '../secrets/variable-flags.js';
 
 const HINT =
   'The report of an unsharded sweep does not include its scenario files. Run this command in the directory and at the commit where the sweep ran.';

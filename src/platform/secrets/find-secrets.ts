@@ -85,10 +85,7 @@ function spellingsIn(layer: Layer, secrets: readonly Secret[]): readonly Secret[
 
 /** An error message quotes a flag or a line that is not valid, so its variables are found without the parser. */
 function variablesInMistake(layer: Layer): readonly Secret[] {
-  const name = variableAt(layer.path);
-  const [first] = valuesIn(layer);
-  if (name !== undefined) return first?.path === layer.path ? [] : [{ name, value: layer.value }];
-  if (first !== undefined) return [];
+  if (valuesIn(layer).length > 0) return [];
   return [...layer.value.matchAll(ASSIGNMENT)].map((match) => ({ name: match[1]!, value: match[2]! }));
 }
 

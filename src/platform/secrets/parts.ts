@@ -2,7 +2,7 @@
 import { unescape as percentDecoded } from 'node:querystring';
 import type { Secret } from '../../text/secrets.js';
 
-const PASSWORD_NAME = String.raw`[\w-]*(?:password|passwd|(?<![a-z])pass|pwd|secret|token|(?:api|account|access|secret)[_-]?key)`;
+const PASSWORD_NAME = String.raw`[\w-]*(?:password|passwd|(?<![a-z])pass|pwd|secret|token|(?:api|account|access|secret|private)[_-]?key)`;
 /** A parameter such as `require_token=false` is a setting. */
 const NO_FLAG = '(?!(?:true|false|0|1)(?:[&#;, ]|$))';
 
@@ -22,7 +22,7 @@ const PASSWORDS = [
   // Each format has one separator, and allows the others within a password.
   parameterBetween('?&', '&#'),
   ...[';', ',', ' '].map((separator) => parameterBetween(separator, separator)),
-  new RegExp(`"${PASSWORD_NAME}" *: *"([^"]+)"`, 'gi'),
+  new RegExp(String.raw`"${PASSWORD_NAME}" *: *"((?:[^"\\]|\\.)+)"`, 'gi'),
 ];
 
 const PART = ':part';

@@ -11,8 +11,8 @@ import { textOf } from '../../scenario/text/tree.js';
 import { hashText } from '../../sim/hash.js';
 import { placeholderOf, type Secret } from '../../text/secrets.js';
 import { isCredential, layersOf, variablesOfFlags } from './find-secrets.js';
-import { howToSupply } from './masked-flags.js';
 import { withParts } from './parts.js';
+import { howToSupply } from './variable-flags.js';
 import { type Layer, variableAt, withValues } from './written-values.js';
 
 /** Scenario files and the flags that apply to all of them. */

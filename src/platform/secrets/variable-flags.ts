@@ -1,9 +1,22 @@
-// A printed command has `--set protocol.env.NAME=${NAME}` in place of a secret, in whatever quotes the secret needed.
+// The values that `--set` gives to environment variables. A printed command has `NAME=${NAME}` in place of a secret.
 import { UsageError } from '../../options/usage-error.js';
 import type { Override } from '../../scenario/load.js';
 import { textOf } from '../../scenario/text/tree.js';
 import { placeholderOf } from '../../text/secrets.js';
-import { variableAt, withValues } from './written-values.js';
+import { valuesIn, variableAt, withValues } from './written-values.js';
+
+const NO_VALUE = /^(null|~)?$/i;
+
+/** Quotes a variable's value if YAML would refuse or change it, as it would a JSON object, `*a`, `a #b` or a line break. */
+export function withLiteralValue(override: Override): Override {
+  const { path, value } = override;
+  if (NO_VALUE.test(value) || variableAt(path) === undefined || path.includes('.options.')) return override;
+  const [first] = valuesIn(override);
+  const tree = first?.path === path ? first.tree : null;
+  const isQuoted = /^["']/.test(value) && tree?.span.end === value.length;
+  const isKept = tree?.kind === 'scalar' && (isQuoted || tree.text === value);
+  return isKept ? override : { path, value: JSON.stringify(value) };
+}
 
 /**
  * Fills in a placeholder that the shell has not expanded. The run would otherwise use the placeholder as its value.
