@@ -9,6 +9,7 @@ import type { ScenarioResult } from '../../runner/result.js';
 import { Sweep } from '../../runner/sweep/sweep.js';
 import { deniedWarnings } from '../../runner/verdict/facts.js';
 import { documentOf } from '../../scenario/text/document.js';
+import { dataOf } from '../../scenario/text/tree.js';
 import { scenarioVerdict, worstVerdict } from '../../verdicts/verdicts.js';
 import { version as thisVersion } from '../../version.js';
 import { hashOfDocument, type Origin } from '../formats/identity.js';
@@ -112,7 +113,9 @@ async function subjectOf(
     const subject = subjects.find(({ scenario }) => scenario.name === name && scenario.variant === variant);
     if (subject !== undefined) {
       const { registry } = subject;
-      const hashes = stages.map((stage) => hashOfDocument(documentOf({ ...stage.source, ...stage.changes, registry })));
+      const inputs = stages.map((stage) => ({ ...stage.source, ...stage.changes, registry }));
+      // A report of 1.x has hashed a variable such as `1.10` as a number.
+      const hashes = inputs.flatMap((input) => [documentOf(input), documentOf(input, dataOf)]).map(hashOfDocument);
       return { subject, hashes };
     }
   } catch (error) {

@@ -1,0 +1,47 @@
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { hashOfDocument } from '../../src/platform/formats/identity.js';
+import { coldSplitbrain, directoryWith } from './binary.js';
+
+const scenarioWith = (protocol: string) => `scenario: app\nprotocol: ${protocol}\nrun: { for: 1s, seeds: 1 }`;
+
+function projectWith(files: Record<string, string>) {
+  const directory = directoryWith(files);
+  return { directory, run: (...args: string[]) => coldSplitbrain(args, { directory }) };
+}
+
+it.each([
+  ['1.10', '1.10'],
+  ['007', '007'],
+  ['True', 'True'],
+  [String.raw`"a:\nb"`, 'a:\nb'],
+  [String.raw`"user:\nFAKE-second-line"`, 'user:\nFAKE-second-line'],
+])('a kept regression gives its program the variable %s as the run did', (written, value) => {
+  const { directory, run } = projectWith({
+    'main.mjs': `if (process.env.KEY === ${JSON.stringify(value)}) throw new Error('bug');`,
+    'app.yaml': scenarioWith(`{ main: ./main.mjs, env: { KEY: ${written} } }`),
+  });
+  expect(run('run', 'app.yaml', '--jobs', '1', '--keep', 'kept').code).toBe(1);
+  expect(run('run', 'kept/app-exception.yaml', '--jobs', '1').stdout).toContain('Error: bug');
+  for (const file of readdirSync(join(directory, 'kept')))
+    expect(readFileSync(join(directory, 'kept', file), 'utf8')).not.toContain('FAKE');
+});
+
+it('merge opens a report that has hashed such a variable as a number, but not after an edit', () => {
+  const { directory, run } = projectWith({
+    'main.mjs': '',
+    'app.yaml': scenarioWith('{ main: ./main.mjs, env: { V: 1.10 } }'),
+  });
+  const { code, stdout } = run('run', 'app.yaml', '--jobs', '1', '--reporter', 'json');
+  const report = JSON.parse(stdout);
+  const hashWith = (V: unknown) =>
+    hashOfDocument({ scenario: 'app', protocol: { main: './main.mjs', env: { V } }, run: { for: '1s', seeds: 1 } });
+  expect(report.scenarios[0].identity.scenario).toBe(hashWith('1.10'));
+  const mergedWith = (value: number) => {
+    writeFileSync(join(directory, 'old.json'), stdout.replace(hashWith('1.10'), hashWith(value)));
+    return run('merge', 'old.json');
+  };
+  expect(mergedWith(1.1).code).toBe(code);
+  expect(mergedWith(1.2).stderr).toContain('has changed');
+});
