@@ -1,4 +1,6 @@
-/** Rust appends a hash of the function's type to each name. */
+import { rustNameOf } from './rust-symbols.js';
+
+/** Rust's legacy mangling appends a hash of the function's type to each name. */
 const RUST_HASH = /^h[0-9a-f]{16}$/;
 
 /**
@@ -6,6 +8,10 @@ const RUST_HASH = /^h[0-9a-f]{16}$/;
  * (Itanium C++ ABI, section 5.1.5). Any other symbol is returned unchanged, so that `c++filt` still accepts it.
  */
 export function readableName(symbol: string): string {
+  return rustNameOf(symbol) ?? nestedNameOf(symbol);
+}
+
+function nestedNameOf(symbol: string): string {
   const [prefix = '', nesting] = /^_Z(?:(N)K?|L?)/.exec(symbol) ?? [];
   const parts: string[] = [];
   let rest = symbol.slice(prefix.length);
