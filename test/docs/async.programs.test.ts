@@ -19,7 +19,7 @@ describe('a project with the tarball and the pinned packages of examples/', () =
       cpSync(join(root, 'examples', name), join(folder.path, name), { recursive: true });
     execFileSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd: folder.path, stdio: 'pipe' });
     folder.run('npm install splitbrain');
-    for (const name of ['vitest', 'esbuild', 'acorn', 'acorn-walk', 'eslint-scope', 'koffi'])
+    for (const name of ['vitest', 'acorn', 'acorn-walk', 'eslint-scope', 'koffi'])
       symlinkSync(join(root, 'node_modules', name), join(folder.path, 'node_modules', name), 'junction');
     // This caches the large bundles. Otherwise, each command and its worker would both build them.
     folder.run('npx splitbrain validate packages aedes automerge pouchdb redlock/tied-vote.yaml');

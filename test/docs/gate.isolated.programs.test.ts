@@ -86,7 +86,7 @@ it.runIf(process.env.CI || isInPath('actionlint'))(
 describe('the actions of the workflows', () => {
   /** The first major versions that run on Node 24: GitHub removes Node 20 from its runners. */
   const least: Readonly<Record<string, number>> = {
-    ...{ cache: 5, checkout: 5, 'setup-node': 5, 'upload-artifact': 6, 'download-artifact': 7 },
+    ...{ cache: 5, checkout: 5, 'setup-go': 6, 'setup-node': 5, 'upload-artifact': 6, 'download-artifact': 7 },
   };
 
   it('use a supported Node version, and match between the page and the repository', () => {
