@@ -28,7 +28,7 @@ it.each([
     expect(readFileSync(join(directory, 'kept', file), 'utf8')).not.toContain('FAKE');
 });
 
-it('merge opens a report that has hashed such a variable as a number, but not after an edit', () => {
+it('merge opens a report of 1.x, which hashed such a variable as a number, but not after an edit', () => {
   const { directory, run } = projectWith({
     'main.mjs': '',
     'app.yaml': scenarioWith('{ main: ./main.mjs, env: { V: 1.10 } }'),
@@ -38,10 +38,14 @@ it('merge opens a report that has hashed such a variable as a number, but not af
   const hashWith = (V: unknown) =>
     hashOfDocument({ scenario: 'app', protocol: { main: './main.mjs', env: { V } }, run: { for: '1s', seeds: 1 } });
   expect(report.scenarios[0].identity.scenario).toBe(hashWith('1.10'));
-  const mergedWith = (value: number) => {
-    writeFileSync(join(directory, 'old.json'), stdout.replace(hashWith('1.10'), hashWith(value)));
+  const mergedWith = (value: number, version: string) => {
+    const edited = stdout
+      .replace(hashWith('1.10'), hashWith(value))
+      .replace(`"${report.tool.version}"`, `"${version}"`);
+    writeFileSync(join(directory, 'old.json'), edited);
     return run('merge', 'old.json');
   };
-  expect(mergedWith(1.1).code).toBe(code);
-  expect(mergedWith(1.2).stderr).toContain('has changed');
+  expect(mergedWith(1.1, '1.4.6').code).toBe(code);
+  expect(mergedWith(1.2, '1.4.6').stderr).toContain('has changed');
+  expect(mergedWith(1.1, '2.0.0').stderr).toContain('has changed');
 });

@@ -1,6 +1,7 @@
 import { bundledPaths } from '../../environment/bundled-paths.js';
 import type { Changes, Subject } from '../../jobs/subject.js';
 import type { Metric } from '../../metrics/metric.js';
+import { documentAsHashedBy } from '../../migrations/identities.js';
 import { namesOf } from '../../migrations/names.js';
 import { needsMigration } from '../../migrations/scenarios/steps.js';
 import { UsageError } from '../../options/usage-error.js';
@@ -8,8 +9,6 @@ import { labelOf } from '../../report/label.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { Sweep } from '../../runner/sweep/sweep.js';
 import { deniedWarnings } from '../../runner/verdict/facts.js';
-import { documentOf } from '../../scenario/text/document.js';
-import { dataOf } from '../../scenario/text/tree.js';
 import { scenarioVerdict, worstVerdict } from '../../verdicts/verdicts.js';
 import { version as thisVersion } from '../../version.js';
 import { hashOfDocument, type Origin } from '../formats/identity.js';
@@ -114,8 +113,7 @@ async function subjectOf(
     if (subject !== undefined) {
       const { registry } = subject;
       const inputs = stages.map((stage) => ({ ...stage.source, ...stage.changes, registry }));
-      // A report of 1.x has hashed a variable such as `1.10` as a number.
-      const hashes = inputs.flatMap((input) => [documentOf(input), documentOf(input, dataOf)]).map(hashOfDocument);
+      const hashes = inputs.map((input) => hashOfDocument(documentAsHashedBy(version, input)));
       return { subject, hashes };
     }
   } catch (error) {
