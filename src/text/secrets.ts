@@ -40,6 +40,9 @@ const MOST_PRINTED_BYTES = 100;
 const ASSIGNS = String.raw`(?:[\\"' :=]|${ENTITY}|,\\*"value\b){1,20}`;
 /** The pattern for a much longer value overflows the stack, so such a value is masked in pieces. */
 const LONGEST_PIECE = 1000;
+/** Follows the placeholder of a piece, until adjacent pieces have been joined. It is not a valid character. */
+const PIECE_MARK = '\uffff';
+const ADJACENT_PIECES = new RegExp(`(${PLACEHOLDER})${PIECE_MARK}(?:\\1${PIECE_MARK})*`, 'g');
 /** Reports fold white space, in some places after they have escaped tabs and line breaks. */
 const FOLDED_SPACES = [/\s+/g, /[^\S\p{Control}]+/gu];
 const JSON_ESCAPE = /\\(?:["\\/bfnrt]|u[\da-fA-F]{4})/g;
@@ -52,6 +55,7 @@ const ASTERISK = String('*'.charCodeAt(0));
 /** One way in which a secret can appear: as text, as bytes that a console has printed, or as an array of bytes in JSON. */
 interface Form extends Secret, Anchored {
   readonly encoding: 'text' | 'printed' | 'array';
+  readonly isPiece: boolean;
   /** Each is compiled on first use. */
   readonly patterns: Partial<Record<TextKind, RegExp>>;
 }
@@ -86,8 +90,10 @@ function formsOf(secret: Secret): readonly Form[] {
   if (value.length < SHORTEST_SECRET) return [];
   const form = (encoding: Form['encoding'], text: string): Form => {
     const anchor = encoding === 'text' ? longestWordIn(text) : text;
-    return { ...secret, value: text, encoding, anchor, patterns: {} };
+    return { ...secret, value: text, encoding, anchor, isPiece: false, patterns: {} };
   };
+  const inPieces = (text: string) =>
+    piecesOf(text).map((piece, _, { length }) => ({ ...form('text', piece), isPiece: length > 1 }));
   const bytes = [...new TextEncoder().encode(value)];
   const printed = bytes.slice(0, MOST_PRINTED_BYTES);
   // A trace has one character for each byte, a cause has no numbers, and a program may log a key line by line.
@@ -99,11 +105,11 @@ function formsOf(secret: Secret): readonly Form[] {
   );
   const texts = new Set([value, inTrace, ...inCauses, ...lines, ...onOneLine]);
   return [
-    ...[...texts].flatMap(piecesOf).map((text) => form('text', text)),
+    ...[...texts].flatMap(inPieces),
     ...inBase64(inTrace)
       .flatMap((digits) => [digits, withoutNumbers(digits)])
-      .flatMap(piecesOf)
-      .map((text) => ({ ...form('text', text), isOwnText: false })),
+      .flatMap(inPieces)
+      .map((each) => ({ ...each, isOwnText: false })),
     form('printed', printed.map((byte) => byte.toString(16).padStart(2, '0')).join(' ')),
     form('printed', printed.join(', ')),
     form('array', bytes.join(',')),
@@ -207,7 +213,8 @@ function withNames(text: string, place: TextKind, show: Show): string {
   const masked = cache.matcher.index
     .foundIn(text)
     .toSorted(longestFirst)
-    .reduce((rest, form) => withoutForm(rest, form, place, show), text);
+    .reduce((rest, form) => withoutForm(rest, form, place, show), text)
+    .replace(ADJACENT_PIECES, '$1');
   return withoutCutSecrets(masked, maskingWith(cache.matcher, show));
 }
 
@@ -226,8 +233,12 @@ function maskingWith({ formsWith }: Matcher, show: Show): Masking {
 }
 
 function withoutForm(text: string, form: Form, place: TextKind, show: Show): string {
-  const { name, value, encoding, patterns } = form;
-  const shown = (found: string) => show(placeholderOf(name), found);
+  const { name, value, encoding, isPiece, patterns } = form;
+  const placeholder = placeholderOf(name);
+  const shown = (found: string) => {
+    const replacement = show(placeholder, found);
+    return isPiece && replacement === placeholder ? placeholder + PIECE_MARK : replacement;
+  };
   // These bytes may be an array of the document itself, which must remain an array of numbers.
   if (encoding === 'array' && place === 'structured') return text.replaceAll(value, value.replace(/\d+/g, ASTERISK));
   if (encoding !== 'text') return text.replaceAll(value, shown);

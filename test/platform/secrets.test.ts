@@ -396,3 +396,9 @@ it('masks all of a value that is too long for one pattern', () => {
   addSecrets([{ name: 'LONG', value }]);
   expect(withoutSecrets(`<${value}>`).replaceAll('${LONG}', '')).toBe('<>');
 });
+
+it('shows a long value as one placeholder, but keeps the placeholders that a scenario has', () => {
+  const value = `FAKE${Array.from({ length: 600 }, (_, index) => `w${index}`).join('')}`;
+  addSecrets([{ name: 'LONG', value }]);
+  expect(withoutSecrets(`--set "KEY=${value}" \${LONG}\${LONG}`)).toBe('--set "KEY=${LONG}" ${LONG}${LONG}');
+});
