@@ -6,7 +6,7 @@ import { protocols } from '../../src/protocols/registry.js';
 import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { table } from '../tidy/directories.js';
 import { layOut, names, page, rows, section, withRealOutput } from './excerpts.js';
-import { protocolBlocks } from './generated-blocks.js';
+import { protocolBlocks } from './protocol-blocks.js';
 
 /** Every page, by its path below docs/. */
 const pages = (readdirSync(join(root, 'docs'), { recursive: true }) as string[])

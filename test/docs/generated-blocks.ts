@@ -1,17 +1,13 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { livenessProperties } from '../../src/checkers/liveness/registry.js';
 import { genericProperties } from '../../src/checkers/registry.js';
 import { glossary } from '../../src/cli/glossary.js';
 import { reportLines } from '../../src/cli/report-lines.js';
 import { metricsOf } from '../../src/metrics/registry.js';
-import type { Field } from '../../src/options/fields.js';
 import { KINDS } from '../../src/programs/shared/observations/kinds.js';
 import { reportedLiveness, reportedSafety } from '../../src/programs/shared/observations/properties.js';
-import type { BugDefinition, ProtocolDefinition } from '../../src/protocols/kit/definition.js';
+import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { symbols } from '../../src/report/symbols.js';
 import { allKinds } from '../../src/runner/diagnostics/registry.js';
-import { withKind } from '../../src/text/names.js';
 import type { Row, Scope, Severity } from '../../src/verdicts/table.js';
 
 /** Generated Markdown, keyed by the name of the marker that it belongs to. */
@@ -114,96 +110,11 @@ export function metricBlocks(protocols: readonly ProtocolDefinition[]): Blocks {
   return { metrics: tables.join('\n\n') };
 }
 
-/** The generated parts of `docs/protocols/NAME.md`. */
-export function protocolBlocks(protocol: ProtocolDefinition): Blocks {
-  return {
-    faults: `Tolerated faults: ${list(protocol.survives)}.`,
-    options: optionsOf(protocol),
-    properties: propertiesOf(protocol),
-    bugs: bugsOf(protocol),
-    names: namesOf(protocol),
-  };
-}
-
-function describeOption(field: Field): string {
-  const values =
-    field.kind === 'choice' && !field.of.every((value) => field.about.includes(code(value)))
-      ? [`Values: ${list(field.of)}.`]
-      : [];
-  const conditions = Object.entries(field.onlyWith ?? {}).map(
-    ([option, allowed]) => `Requires ${allowed.map((value) => code(`${option}: ${value}`)).join(' or ')}.`,
-  );
-  return [sentence(field.about), ...values, ...conditions].join(' ');
-}
-
-function optionsOf({ options }: ProtocolDefinition): string {
-  const rows = Object.entries(options).map(([name, field]) => [
-    code(name),
-    field.default === null ? 'unset' : code(String(field.default)),
-    describeOption(field),
-  ]);
-  return rows.length === 0 ? '' : table(['Option', 'Default', 'Description'], rows);
-}
-
-/** Generic properties are only named here, because another page defines them. */
-function propertiesOf({ properties, monitors = {}, liveness }: ProtocolDefinition): string {
-  const specific = properties.filter((property) => !genericProperties.includes(property));
-  const own = [
-    ...specific.map(({ name, about }) => [code(name), withKind(name, about)]),
-    ...Object.values(monitors).map(({ name, about }) => [`${code(name)} (liveness)`, about]),
-  ];
-  const generic = [
-    ...properties.filter((property) => genericProperties.includes(property)).map(({ name }) => name),
-    ...liveness.filter((name) => !Object.hasOwn(monitors, name)),
-  ];
-  const ownTable = table(
-    ['Property', 'Statement'],
-    own.map(([name, about]) => [name!, sentence(about!)]),
-  );
-  return [
-    ...(own.length === 0 ? [] : [ownTable]),
-    ...(generic.length === 0 ? [] : [`[Generic properties](../reference/properties.md): ${list(generic)}.`]),
-  ].join('\n\n');
-}
-
-function bugsOf(protocol: ProtocolDefinition): string {
-  const rows = protocol.bugs.map((bug) => [linkTo(bug, protocol), sentence(bug.about), code(bug.caughtBy)]);
-  return table(['`--bug`', 'Description', 'Caught by'], rows);
-}
-
-/** Links a bug to a bundled scenario that exposes it, if there is one. */
-function linkTo({ name, shownBy }: BugDefinition, protocol: ProtocolDefinition): string {
-  const directory = fileURLToPath(new URL(`../../scenarios/${protocol.name}/`, import.meta.url));
-  const plants = (file: string) => new RegExp(`bug: ${name}(?![\\w-])`).test(readFileSync(directory + file, 'utf8'));
-  const file = shownBy === undefined ? readdirSync(directory).sort().find(plants) : `${shownBy}.yaml`;
-  return file === undefined ? code(name) : `[${code(name)}](../../scenarios/${protocol.name}/${file})`;
-}
-
-/** The names that a scenario can use in targets, triggers and expectations. */
-function namesOf(protocol: ProtocolDefinition): string {
-  const { nodes, roles = {}, countedRole, heldRoles } = protocol;
-  const counts = Object.entries(roles).map(([role, count]) => `${role}: ${count}`);
-  const names: Readonly<Record<string, readonly string[]>> = {
-    'Default size': [countedRole === undefined ? `nodes: ${nodes}` : `nodes: { ${counts.join(', ')} }`],
-    Workloads: protocol.workloads,
-    Roles: Object.keys(roles),
-    States: heldRoles,
-    Messages: Object.keys(protocol.receives),
-    Timers: Object.keys(protocol.timers),
-    'Persistent state': protocol.disk,
-    Marks: Object.keys(protocol.marks),
-  };
-  return Object.entries(names)
-    .filter(([, each]) => each.length > 0)
-    .map(([kind, each]) => `- ${kind}: ${list(each)}`)
-    .join('\n');
-}
-
 export function code(text: string): string {
   return `\`${text}\``;
 }
 
-function list(names: readonly string[]): string {
+export function list(names: readonly string[]): string {
   return names.map(code).join(', ');
 }
 

@@ -12,10 +12,10 @@ import {
   metricBlocks,
   observationBlocks,
   propertyBlocks,
-  protocolBlocks,
   verdictBlocks,
   withBlocks,
 } from '../docs/generated-blocks.js';
+import { protocolPages } from '../docs/protocol-blocks.js';
 import { cliBlocks } from '../docs/reference-blocks.js';
 
 const STALE = 'To regenerate the reference, run: npx vitest run test/scenario/generated.quick.test.ts -u';
@@ -63,7 +63,7 @@ test.each([
   ['docs/reference/events.md', observationBlocks()] as const,
   ['docs/reference/diagnostics.md', verdictBlocks()] as const,
   ['docs/reference/metrics.md', metricBlocks(protocols)] as const,
-  ...protocols.map((protocol) => [`docs/protocols/${protocol.name}.md`, protocolBlocks(protocol)] as const),
+  ...protocolPages(),
 ])('the generated blocks of %s match the definitions', async (path, blocks) => {
   const text = readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
   await expect(withBlocks(text, blocks), STALE).toMatchFileSnapshot(`../../${path}`);
