@@ -110,3 +110,25 @@ it('reloads a re-export that has moved to another file', async () => {
   expect(await save('outer.cjs', "module.exports = require('./middle.cjs');")).toContain('PASS');
   expect(await save('inner.cjs', BAD)).toContain('FAIL');
 }, 300_000);
+
+it.each([
+  ['requires', "module.exports = require('./outer.mjs');"],
+  ['imports', "module.exports = import('./outer.mjs');"],
+])(
+  'refuses to rerun with the old code of an ES module that a CommonJS file %s',
+  async (_, bridge) => {
+    const start = "import bridge from './bridge.cjs'; const { value } = await bridge;";
+    const { save } = await watching('./own.mjs', {
+      'own.mjs': protocolWith(start),
+      'bridge.cjs': bridge,
+      'outer.mjs': "export { value } from './inner.mjs';",
+      'inner.mjs': "export const value = 'good';",
+    });
+    expect(await save('own.mjs', protocolWith(`${start} // The ES modules are unchanged.`))).toContain('PASS');
+    const refusal = await save('inner.mjs', "export const value = 'bad';");
+    expect(refusal).toContain('inner.mjs has changed');
+    expect(refusal).not.toContain('PASS');
+    expect(await save('own.mjs', protocolWith("import { value } from './outer.mjs';"))).toContain('FAIL');
+  },
+  300_000,
+);

@@ -3,12 +3,14 @@ import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { BuildFailure } from 'esbuild';
 import { CustomProtocolError } from '../../environment/custom-protocol-error.js';
+import { asTyped } from '../../environment/files.js';
 import { userCode } from '../../environment/load-settings.js';
 import { entryModule } from '../../environment/package-root.js';
 import { ProtocolSourceError } from '../../protocols/kit/check-source.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { forgetLocalModules, forgetModulesOf } from './commonjs-cache.js';
 import { problemsOfDefinition } from './custom-definition.js';
+import { withChangedModule } from './fixed-modules.js';
 import { HOOKS_NEED_THREAD } from './module-hooks.js';
 import { importWithHooks, REVISION_MARK } from './protocol-hooks.js';
 import { enableTypeScript } from './typescript.js';
@@ -37,6 +39,16 @@ export async function importUserFile(path: string, file: string): Promise<{ read
   if (/\.[cm]?tsx?$/.test(file)) await enableTypeScript(dirname(file));
   userCode.beforeLoad?.(path);
   await prepareReload(file);
+  const { loaded, changed } = await withChangedModule(() => importRevision(path, file));
+  if (changed === null) return loaded;
+  throw new CustomProtocolError(
+    path,
+    `${asTyped(changed)} has changed, but Node cannot reload an ES module that 'require' or a CommonJS file has loaded. ` +
+      'Restart the command, or import that module from an ES module',
+  );
+}
+
+async function importRevision(path: string, file: string): Promise<{ readonly default?: unknown }> {
   const query = userCode.revision === 0 ? '' : `${REVISION_MARK}${userCode.revision}`;
   const url = pathToFileURL(file).href + query;
   try {
