@@ -48,7 +48,7 @@ export interface Animation {
   /** The variant that ran, and all variants of its file. */
   readonly variant: string | null;
   readonly variants: readonly string[];
-  /** If fields were changed, a scenario file that gives this run. */
+  /** If fields or logs were changed, a scenario file that gives this run. */
   readonly yaml?: string | undefined;
   readonly hash: string;
   readonly command: string;

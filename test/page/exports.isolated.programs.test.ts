@@ -123,6 +123,18 @@ describe.skipIf(missing !== null)('a first page', () => {
     await expectStepsToGiveTheSchedule(page);
   });
 
+  it('offers a run from edited logs as a scenario, and no command that needs a file', async () => {
+    const { page, directory } = await opened(intro('raft'));
+    await button(page, 'Edit').click();
+    await page.getByLabel('n1 is down').check();
+    await button(page, 'Run from here').click();
+    await button(page, 'Restart n1').waitFor();
+    await settled(page);
+    await page.locator('.hash code').waitFor();
+    expect(await page.locator('.command').count()).toBe(0);
+    await expectYamlToGiveTheRun(page, directory);
+  });
+
   it.each(FIRST_PAGES.flatMap(([protocol]) => SEEDS.map((seed) => [protocol, seed] as const)))(
     'of %s exports what it shows after random edits and actions (seed %i)',
     async (protocol, seed) => {

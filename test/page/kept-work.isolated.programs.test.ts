@@ -362,14 +362,13 @@ describe.skipIf(missing !== null)('the log editor', () => {
   it.each([
     ['has not run', false],
     ['cannot run', true],
-  ])('shows no verdict or command of an earlier run beside a text that %s', async (_, isTried) => {
+  ])('shows no verdict of an earlier run beside a text that %s', async (_, isTried) => {
     const { page } = await editorOfLogs();
     await button(page, 'Run from here').click();
     await page.waitForURL(/logs=/);
     await press(page, 'd');
-    const claims = () =>
-      Promise.all(['.player .verdict', '.command', 'text=before your edit'].map((part) => page.isVisible(part)));
-    expect(await claims()).toEqual([true, true, false]);
+    const claims = () => Promise.all(['.player .verdict', 'text=before your edit'].map((part) => page.isVisible(part)));
+    expect(await claims()).toEqual([true, false]);
     await write(page, `${LOGS}bug: unknown`);
     if (isTried) {
       await button(page, 'Run').click();
@@ -377,9 +376,9 @@ describe.skipIf(missing !== null)('the log editor', () => {
     }
     await page.reload();
     await settled(page);
-    expect(await claims()).toEqual([false, false, true]);
+    expect(await claims()).toEqual([false, true]);
     await write(page, LOGS);
-    await expect.poll(claims, { timeout: 30_000 }).toEqual([true, true, false]);
+    await expect.poll(claims, { timeout: 30_000 }).toEqual([true, false]);
   });
 
   it('lets Undo go on to an earlier action if the same logs are cancelled twice', async () => {

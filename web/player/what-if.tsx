@@ -108,6 +108,8 @@ export function WhatIf() {
 /** The controls that every run has: its speed, its exports and its command. */
 function Sharing() {
   const { command, verdict, hash, events } = animation.value!;
+  // The command of edited logs would name a file that exists only in this page.
+  const hasCommand = command !== '' && order.value?.derivedFrom === undefined;
   return (
     <>
       <Speed />
@@ -123,7 +125,7 @@ function Sharing() {
       >
         Keys
       </button>
-      {command !== '' && <Copy class="command" label={command} text={command} />}
+      {hasCommand && <Copy class="command" label={command} text={command} />}
       <span class="hash">
         {verdict !== null && hash !== '' && !state.isOutdated.value && (
           <>
