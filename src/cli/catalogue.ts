@@ -8,6 +8,7 @@ import { faults } from '../faults/registry.js';
 import { worldMarks } from '../faults/world-marks.js';
 import { type Metric, metricsIn } from '../metrics/metric.js';
 import { commonMetrics } from '../metrics/registry.js';
+import type { Field } from '../options/fields.js';
 import { startsNone } from '../programs/external/child.js';
 import { programs } from '../programs/external/index.js';
 import { PROGRAM_FIELDS, ROLE_FIELDS } from '../programs/scenario/fields.js';
@@ -81,7 +82,7 @@ export function catalogue(protocols: Protocols = ours): readonly Entry[] {
         ...{ kind: 'faults', name: fault.verb, about: fault.about, protocols: [], source: null },
         details: sections({
           Example: [fault.example],
-          Modifiers: fieldLines(fault.modifiers),
+          Modifiers: Object.entries(fault.modifiers).map(([name, field]) => fieldLine(name, field)),
           Lasts: [fault.momentary ? 'instantaneous; it does not accept `for`' : 'until `for` expires, or until settle'],
         }),
       }),
@@ -190,7 +191,7 @@ function describeProtocol(protocol: ProtocolDefinition): Entry {
     ...{ kind: 'protocols', name: protocol.name, about: protocol.about, protocols: [], source: protocol.source },
     details: sections({
       Nodes: [nodesInWords(protocol)],
-      Options: fieldLines(protocol.options),
+      Options: Object.entries(protocol.options).map(([name, field]) => optionLine(name, field)),
       Properties: protocol.properties.map(({ name, about }) => `${name}: ${withKind(name, about)}`),
       'Liveness properties': livenessInWords(protocol),
       'Tolerated faults': [protocol.survives.join(', ')],
@@ -198,8 +199,10 @@ function describeProtocol(protocol: ProtocolDefinition): Entry {
       Workloads: [protocol.workloads.join(', ')],
       'Runtime roles': [protocol.heldRoles.join(', ')],
       Messages: [Object.keys(protocol.receives).join(', ')],
+      Timers: [Object.keys(protocol.timers).join(', ')],
+      'Persistent state': [protocol.disk.join(', ')],
       Marks: Object.entries(protocol.marks).map(([name, about]) => `${name}: ${about}`),
-      Bugs: protocol.bugs.map(({ name, about }) => `${name}: ${about}`),
+      Bugs: protocol.bugs.map(({ name, about, caughtBy }) => `${name}: ${sentence(about)} Caught by ${caughtBy}.`),
     }),
   };
 }
@@ -328,12 +331,18 @@ function ownersOf({ appliesTo = () => true }: Metric, protocols: Protocols): rea
   return owners.length === protocols.length ? [] : owners.map(({ name }) => name);
 }
 
-function fieldLines(fields: Modifiers): readonly string[] {
-  return Object.entries(fields).map(([name, field]) => {
-    const choices = field.kind === 'choice' ? ` One of ${field.of.join(', ')}.` : '';
-    const byDefault = field.default === null || field.default === false ? '' : ` Default ${field.default}.`;
-    return `${name}: ${field.about.replace(/\.$/, '')}.${choices}${byDefault}`;
-  });
+function fieldLine(name: string, field: Modifiers[string]): string {
+  const choices = field.kind === 'choice' ? ` One of ${field.of.join(', ')}.` : '';
+  const byDefault = field.default === null || field.default === false ? '' : ` Default ${field.default}.`;
+  return `${name}: ${field.about.replace(/\.$/, '')}.${choices}${byDefault}`;
+}
+
+/** Unlike a fault's modifier, an option can be on by default, so its line also says when it is off. */
+function optionLine(name: string, field: Field): string {
+  const conditions = Object.entries(field.onlyWith ?? {}).map(
+    ([option, allowed]) => `Requires ${allowed.map((value) => `\`${option}: ${value}\``).join(' or ')}.`,
+  );
+  return [fieldLine(name, field), ...(field.default === false ? ['Default false.'] : []), ...conditions].join(' ');
 }
 
 function exampleBound({ name, unit, moreIsBetter }: Metric): string {

@@ -97,6 +97,7 @@ export const multiPaxosBugs: readonly BugDefinition[] = [
     about: 'Promises are not persisted, so a replica that restarts can accept a lower ballot than it promised.',
     source: `${SIMPLE}, section 2.2. An acceptor remembers its promise "even if it fails and then restarts".`,
     caughtBy: 'promise-kept',
+    shownBy: 'late-accept-after-restart',
     node: ReplicaForgetsPromise,
   },
   {
@@ -104,6 +105,7 @@ export const multiPaxosBugs: readonly BugDefinition[] = [
     about: 'A new leader proposes no-ops for undecided slots even though acceptors reported votes in them.',
     source: `${SIMPLE}, section 2.2, phase 2 (a), and P2c`,
     caughtBy: 'proposal-is-safe',
+    shownBy: 'leader-crash-with-holes',
     node: LeaderIgnoresVotes,
   },
   {
@@ -111,6 +113,7 @@ export const multiPaxosBugs: readonly BugDefinition[] = [
     about: 'A new leader adopts the first value reported for a slot instead of the value with the highest ballot.',
     source: `${SIMPLE}, section 2.2, phase 2 (a). The proposer must use "the value of the highest-numbered proposal among the responses".`,
     caughtBy: 'proposal-is-safe',
+    shownBy: 'highest-ballot-wins',
     node: LeaderTakesFirstVote,
   },
   {
@@ -118,6 +121,7 @@ export const multiPaxosBugs: readonly BugDefinition[] = [
     about: 'A replica accepts proposals without checking the ballot that it promised.',
     source: `${SIMPLE}, P1a and section 2.2, phase 2 (b)`,
     caughtBy: 'promise-kept',
+    shownBy: 'late-accept-after-restart',
     node: ReplicaVotesUnchecked,
   },
   {
@@ -125,6 +129,7 @@ export const multiPaxosBugs: readonly BugDefinition[] = [
     about: 'Ballots contain no node ID and can be promised twice, so two leaders can use the same ballot.',
     source: `${SIMPLE}, section 2.5. Proposers choose their ballot numbers "from disjoint sets of numbers".`,
     caughtBy: 'one-value-per-ballot',
+    shownBy: 'rival-candidates',
     node: SharedBallots,
   },
   {
@@ -132,6 +137,7 @@ export const multiPaxosBugs: readonly BugDefinition[] = [
     about: 'The quorum size is half of the replicas, rounded down, so two quorums may not intersect.',
     source: `${SIMPLE}, section 2.2. Paxos relies on the fact that "any two majorities have at least one acceptor in common".`,
     caughtBy: 'learn-only-chosen',
+    shownBy: 'isolated-leader',
     node: HalfIsQuorum,
   },
   {
@@ -139,6 +145,7 @@ export const multiPaxosBugs: readonly BugDefinition[] = [
     about: 'A replica executes a chosen command before it has learned the commands in earlier slots.',
     source: `${SIMPLE}, section 3. Replicas execute commands in slot order.`,
     caughtBy: 'no-holes-applied',
+    shownBy: 'leader-crash-with-holes',
     node: ExecutesPastHoles,
   },
   {
@@ -146,6 +153,7 @@ export const multiPaxosBugs: readonly BugDefinition[] = [
     about: 'A leader that has promised a higher ballot keeps running phase 2 and voting in its old ballot.',
     source: `${SIMPLE}, sections 2.2 and 3. A leader proposes values only in the ballot for which it completed phase 1.`,
     caughtBy: 'promise-kept',
+    shownBy: 'isolated-leader',
     node: KeepsPhaseTwoRights,
   },
   {
@@ -161,6 +169,7 @@ export const multiPaxosBugs: readonly BugDefinition[] = [
     about: 'A new leader does not fill gaps in the log with no-ops, so later commands are never executed.',
     source: `${SIMPLE}, section 3. The leader must "fill the gap immediately by proposing" no-ops.`,
     caughtBy: 'holes-filled',
+    shownBy: 'leader-crash-with-holes',
     node: LeavesHolesOpen,
   },
 ];
