@@ -6,7 +6,7 @@ import { protocols } from '../../src/protocols/registry.js';
 import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { table } from '../tidy/directories.js';
 import { layOut, names, page, rows, section, withRealOutput } from './excerpts.js';
-import { protocolBlocks } from './protocol-blocks.js';
+import { families, mainProtocols, protocolBlocks } from './protocol-blocks.js';
 
 /** Every page, by its path below docs/. */
 const pages = (readdirSync(join(root, 'docs'), { recursive: true }) as string[])
@@ -69,16 +69,26 @@ it('the schema lists the fields of reports, and docs/reference/formats.md those 
 });
 
 describe('docs/protocols', () => {
-  it('has a page for every protocol', () => {
+  it('has a page for every main protocol, and for every family of further protocols', () => {
     const guides = ['choosing', 'your-own-protocol', 'your-own-replicated-protocol'];
+    const main = mainProtocols.map(({ name }) => name);
     expect(readdirSync(join(root, 'docs', 'protocols')).sort()).toEqual(
-      [...guides, ...protocols.map(({ name }) => name)].map((name) => `${name}.md`).sort(),
+      [...guides, ...main, ...Object.keys(families)].map((name) => `${name}.md`).sort(),
     );
+    expect([...main, ...Object.values(families).flat()].sort()).toEqual(protocols.map(({ name }) => name).sort());
+  });
+
+  it.each(Object.entries(families))('%s.md names its protocols, and runs only bundled scenarios', (family, members) => {
+    const text = page(`protocols/${family}.md`);
+    expect(members.filter((name) => !text.includes(`${name}\``))).toEqual([]);
+    const files = [...text.matchAll(/splitbrain run (\S+)/g)].map(([, file]) => file!);
+    expect(files).not.toEqual([]);
+    expect(files.filter((file) => !existsSync(join(root, file)))).toEqual([]);
   });
 });
 
 const GENERATED_BLOCK = /^<!-- ([\w-]+) -->\n.*?^<!-- \/\1 -->$/gms;
-const protocolPages = protocols.map((protocol) => [protocol.name, protocol] as const);
+const protocolPages = mainProtocols.map((protocol) => [protocol.name, protocol] as const);
 
 // test/scenario/generated.quick.test.ts checks the contents of the generated blocks.
 describe.each(protocolPages)('docs/protocols/%s.md', (name, protocol) => {

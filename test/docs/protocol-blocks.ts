@@ -7,9 +7,24 @@ import { protocols } from '../../src/protocols/registry.js';
 import { withKind } from '../../src/text/names.js';
 import { type Blocks, code, list, sentence, table } from './generated-blocks.js';
 
+/** The main protocols have a page each, with generated tables. */
+export const mainProtocols = protocols.filter(({ name }) =>
+  ['raft', 'paxos', 'two-phase-commit', 'primary-backup', 'heartbeat'].includes(name),
+);
+
+/** The further protocols share a page per family, and leave their tables to `explain`. */
+export const families: Readonly<Record<string, readonly string[]>> = {
+  consensus: ['multi-paxos', 'zab'],
+  'atomic-commit': ['three-phase-commit'],
+  replication: ['chain-replication', 'quorum-replication', 'multi-primary'],
+  'failure-detection': ['phi-accrual', 'swim', 'diagnosis'],
+  byzantine: ['pbft', 'byzantine-generals'],
+  scaling: ['hash-ring', 'load-balancer', 'checkpointing'],
+};
+
 /** Each protocol page that has generated parts, by its path from the root, with those parts. */
 export function protocolPages(): (readonly [path: string, blocks: Blocks])[] {
-  return protocols.map((protocol) => [`docs/protocols/${protocol.name}.md`, protocolBlocks(protocol)]);
+  return mainProtocols.map((protocol) => [`docs/protocols/${protocol.name}.md`, protocolBlocks(protocol)]);
 }
 
 /** The generated parts of `docs/protocols/NAME.md`. */
