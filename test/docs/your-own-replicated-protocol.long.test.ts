@@ -29,7 +29,9 @@ describe(`docs/${name}`, () => {
 
   it('shows that the protocols pass and the planted bug is caught', () => {
     expect(followed).toContain('✔ PASS  10 of 10 seeds');
-    expect(followed).toContain('✔ PASS  vr-hasty');
+    expect(folder.run('npx splitbrain run vr.yaml --bug any-log-wins --quiet --bail')).toContain(
+      'state-machine-safety',
+    );
     expect(followed).toContain('✔ PASS  tickets');
     expect(followed).toContain('✔ PASS  gossip');
   });

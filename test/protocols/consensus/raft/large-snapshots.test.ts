@@ -62,3 +62,18 @@ it("a witness's snapshot has no size and no installation time", () => {
   expect(marks).toContain('snapshot-installed');
   expect(catchUpSeconds).toBeLessThan(0.2);
 });
+
+it('a follower finishes an installation after its leader has crashed', () => {
+  const [scenario] = scenariosOf(`scenario: orphaned-installation
+protocol: { use: raft, snapshotEvery: 10, trailingEntries: 10, snapshotInstall: 1s }
+nodes: 3
+clients: { count: 1, rate: 50/s, mix: { write: 1 } }
+run: { for: 4s, settle: 3s }
+faults: [{ at: 500ms, crash: follower, for: 2s }, { at: 3s, crash: leader, for: forever }]
+expect: { eventually: [{ progress: true, within: 3s, after: settle }] }`);
+  const { result, trace } = recorded(scenario!);
+  const leaderCrash = trace.findLastIndex(({ kind }) => kind === 'crash');
+  const firstInstallation = trace.findIndex(({ name }) => name === 'snapshot-installed');
+  expect(firstInstallation).toBeGreaterThan(leaderCrash);
+  expect(result.verdict).toBe('pass');
+});
