@@ -2,8 +2,8 @@
 // of program. It extends `scenario/plugin-loader.ts`, which extends `plugin/capabilities.ts`.
 //
 // The simulator imports nothing from `programs/`, but this is not all that it knows about programs. It also starts and
-// restarts them, has faults for them, and words their sockets, files, logs and tests. docs/internals/programs.md lists
-// that code.
+// restarts them, has faults for them, and words their sockets, files, logs and tests. docs/internals/programs.md
+// describes that code.
 import { capabilitiesOf } from '../plugin/capabilities-of.js';
 import type { WireDecoder } from '../plugin/wire-decoder.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
