@@ -123,7 +123,7 @@ const TWINS: readonly Twins[] = [
   { words: 'must stall', correct: lostMajority, defect: { faults: [] }, caughtBy: 'progress' },
 ];
 
-const wishes = rows(section(page('scenarios/liveness.md'), 'What to write'));
+const wishes = rows(section(page('scenarios/verdicts.md'), 'What to write'));
 
 describe.each(wishes.map((row) => [...row]))('the wish "%s"', (wish, written) => {
   const twins = TWINS.find(({ words }) => wish.includes(words));

@@ -1,4 +1,4 @@
-// The rule for liveness. The rows are those of the table in docs/reference/liveness.md.
+// The rule for liveness. test/runner/verdict/judge.test.ts describes the rows, and docs/reference/liveness.md the common ones.
 
 import { type FactKind, severityOf } from '../../verdicts/table.js';
 import { evidenceOf, hasEvidence, type ObligationEvidence, type ObligationRecord } from './obligation.js';

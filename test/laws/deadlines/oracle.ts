@@ -1,4 +1,9 @@
 // Recomputes deadlines from a trace, by the rules in docs/reference/liveness.md. It shares no code with the simulator.
+// The manual omits these corner cases:
+//
+// - A fault that starts at the instant of a deadline interrupts it, and faults that start together count as one.
+// - A fault that ends exactly at a deadline does so before the check. One that starts then also comes first, unless it
+//   interrupts that deadline.
 import {
   type Cluster,
   clusterBefore,

@@ -1,4 +1,3 @@
-// The expected values are the rows of the table in docs/reference/liveness.md.
 import { expect, it } from 'vitest';
 import { givesOnlyNote, isFailure, judge, type Result } from '../../../src/runner/liveness/judge.js';
 import type { Obligation, ObligationEvidence, Stop } from '../../../src/runner/liveness/obligation.js';
@@ -25,7 +24,29 @@ const stop = (given: Partial<Stop> = {}): Stop => ({
   ...given,
 });
 
-it.each<[row: number, keyof typeof OBLIGATIONS, readonly Given[], Result]>([
+/** The complete rule for liveness. The first row that applies decides. docs/reference/liveness.md has the common rows. */
+const ROWS = {
+  1: 'a real program missed a deadline or stopped, but needed something that is not simulated',
+  2: 'there was nothing to check',
+  3: 'the scenario did not set the deadline, which repeats an interrupted one or tests an entry without `after`',
+  4: 'another fault interrupted the deadline',
+  5: 'the run ended before the deadline, and the property had not held yet',
+  6: 'the property held in time, but only well into the extra time',
+  7: 'the default `progress` missed its deadline only for keys that a permanent fault has made unavailable',
+  8: 'the property missed its deadline, or did not keep holding',
+  9: 'the extra time ended before all operations had been retried',
+  10: 'the extra time left out a part of the check',
+  11: 'a detector was wrong only in a guessed quiet time',
+  12: 'nothing stopped, apart from lost nodes',
+  13: '`mayStop` allows the stop, or the permanent faults exceed what the protocol tolerates',
+  14: 'a server ignores clients, and some server does so without faults too',
+  15: 'other servers hide the stop, the clients gave up, or the operation never works even without faults',
+  16: 'the property is implied or the servers reject requests, and the same seed stops without faults too',
+  17: 'an operation stopped because the servers reject it',
+  18: 'anything else stopped, for example because requests get no response',
+} as const;
+
+it.each<[row: keyof typeof ROWS, keyof typeof OBLIGATIONS, readonly Given[], Result]>([
   [1, 'listed', ['missed', 'not-simulated'], 'simulator-gap'],
   [1, 'listed', [stop(), 'not-simulated'], 'simulator-gap'],
   [2, 'listed', ['interrupted', 'idle'], 'idle'],
@@ -69,10 +90,10 @@ it.each<[row: number, keyof typeof OBLIGATIONS, readonly Given[], Result]>([
   [18, 'promised', [stop({ tolerance: 'unknown', isWhole: true })], 'undeclared-stop'],
   [18, 'promised', [stop({ tolerance: 'unknown', isTotal: true })], 'stopped-working'],
   [18, 'untimed', [stop({ tolerance: 'unknown', isTotal: true })], 'undeclared-stop'],
-])('row %i: an obligation (%s) with the evidence %j is %s', (_row, name, given, result) => {
+])('row %i: an obligation (%s) with the evidence %j is %s', (row, name, given, result) => {
   const evidence = given.map((each): ObligationEvidence => (typeof each === 'string' ? { kind: each } : each));
   const record = { obligation: OBLIGATIONS[name], evidence };
-  expect(judge(record)).toBe(result);
+  expect(judge(record), ROWS[row]).toBe(result);
   expect(isFailure(record)).toBe(['overdue', 'late', 'stopped-working'].includes(result));
   expect(givesOnlyNote(record)).toBe(
     ['may-stop', 'same-in-control', 'needed-more-time', 'not-covered'].includes(result),
