@@ -89,7 +89,7 @@ export const glossary: Readonly<Record<string, string>> = {
   'permanent outage':
     'Some operations, a server or a liveness property do not work again, even in the extra time. `expect.mayStop` allows that.',
   implied:
-    'A liveness property is implied if splitbrain checks it although the scenario does not list it. It has no deadline, and its violation is a warning.',
+    'A liveness property is implied if splitbrain checks it although the scenario does not list it. It has no deadline, and fails only if the faults have stopped it.',
   baseline: 'A stored report with which `--baseline` compares the verdicts and metrics of new runs.',
   gate: 'The command that a CI job runs: the scenarios, the saved regressions and a hunt, with one exit code.',
   regression: 'A shrunk scenario that is kept as a test, or a metric that is worse than its baseline.',

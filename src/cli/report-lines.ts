@@ -1,4 +1,4 @@
-/** What the lines of a report mean, under the words with which they begin. `explain` and the glossary print this table. */
+/** What the lines of a report mean, under the words with which they begin. `explain` prints this table. */
 export const reportLines: Readonly<Record<string, string>> = {
   // The report of a scenario
   requests:

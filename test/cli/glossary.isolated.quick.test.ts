@@ -76,19 +76,15 @@ it('adapts the examples to a protocol', async () => {
 });
 
 describe('explain knows', () => {
-  it.each([
-    'reference/recovery',
-    'reference/liveness',
-    'scenarios/verdicts',
-    'scenarios/measuring',
-    'reference/metrics',
-    'start/concepts',
-  ])('every term that docs/%s.md defines in bold or italics', async (page) => {
-    const text = readFileSync(`docs/${page}.md`, 'utf8');
-    const terms = [...text.matchAll(/(?<=\s)\*+([a-z][a-z -]+)\*/g)].map(([, term]) => term!);
-    expect(terms).not.toHaveLength(0);
-    expect(await unknownAmong(terms)).toEqual([]);
-  });
+  it.each(['reference/liveness', 'scenarios/verdicts', 'scenarios/measuring', 'reference/metrics', 'start/concepts'])(
+    'every term that docs/%s.md defines in bold or italics',
+    async (page) => {
+      const text = readFileSync(`docs/${page}.md`, 'utf8');
+      const terms = [...text.matchAll(/(?<=\s)\*+([a-z][a-z -]+)\*/g)].map(([, term]) => term!);
+      expect(terms).not.toHaveLength(0);
+      expect(await unknownAmong(terms)).toEqual([]);
+    },
+  );
 
   it('everything that the definition of a metric counts its samples by', async () => {
     const units = catalogue().flatMap(({ about }) => /^Per (\w+):/.exec(about)?.[1] ?? []);

@@ -1,14 +1,13 @@
 import { livenessProperties } from '../../src/checkers/liveness/registry.js';
 import { genericProperties } from '../../src/checkers/registry.js';
 import { glossary } from '../../src/cli/glossary.js';
-import { reportLines } from '../../src/cli/report-lines.js';
 import { metricsOf } from '../../src/metrics/registry.js';
 import { KINDS } from '../../src/programs/shared/observations/kinds.js';
 import { reportedLiveness, reportedSafety } from '../../src/programs/shared/observations/properties.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { symbols } from '../../src/report/symbols.js';
 import { allKinds } from '../../src/runner/diagnostics/registry.js';
-import type { Row, Scope, Severity } from '../../src/verdicts/table.js';
+import type { Scope, Severity } from '../../src/verdicts/table.js';
 
 /** Generated Markdown, keyed by the name of the marker that it belongs to. */
 export type Blocks = Readonly<Record<string, string>>;
@@ -23,13 +22,47 @@ export function withBlocks(text: string, blocks: Blocks): string {
   });
 }
 
+/** Terms that have their textbook meaning. `explain` defines them, and the page only names them. */
+const TEXTBOOK_TERMS = [
+  'ballot',
+  'byzantine fault',
+  'commit',
+  'consensus',
+  'durable',
+  'epoch',
+  'eventual consistency',
+  'failover',
+  'failure',
+  'heartbeat',
+  'idempotent',
+  'in doubt',
+  'invariant',
+  'leader',
+  'lease',
+  'liveness',
+  'log',
+  'partition',
+  'percentile',
+  'quorum',
+  'recovery',
+  'replica',
+  'safety',
+  'snapshot',
+  'split brain',
+  'suspicion',
+  'term',
+  'view',
+  'vote',
+];
+
 /** The generated part of `docs/reference/glossary.md`. */
 export function glossaryBlocks(): Blocks {
-  const rows = Object.entries(glossary).sort(([one], [other]) => (one < other ? -1 : 1));
+  const entries = Object.entries(glossary).sort(([one], [other]) => (one < other ? -1 : 1));
+  const rows = entries.filter(([term]) => !TEXTBOOK_TERMS.includes(term));
+  const textbook = entries.map(([term]) => term).filter((term) => TEXTBOOK_TERMS.includes(term));
   const legend = Object.entries(symbols).map(([symbol, meaning]) => [`\`${symbol}\``, meaning]);
   return {
-    glossary: table(['Term', 'Meaning'], rows),
-    lines: table(['Words', 'Meaning'], Object.entries(reportLines)),
+    glossary: `${table(['Term', 'Meaning'], rows)}\n\nThese terms have their textbook meaning: ${textbook.join(', ')}.`,
     symbols: table(['Symbol', 'Meaning'], legend),
   };
 }
@@ -78,36 +111,40 @@ const SEVERITY_HEADINGS: Readonly<Record<Severity, string>> = {
 
 /** The generated parts of `docs/reference/diagnostics.md`. */
 export function verdictBlocks(): Blocks {
-  const exceptionsOf = ({ except = {} }: Row) =>
-    [...new Set(Object.values(except))]
-      .map((severity) => {
-        const scopes = (Object.keys(except) as PartialScope[]).filter((scope) => except[scope] === severity);
-        return `${scopes.map((scope) => SCOPES[scope][0]).join(', ')}: ${severity}`;
-      })
-      .join('; ');
   const sections = Object.entries(SEVERITY_HEADINGS).map(([severity, heading]) => {
     const rows = Object.entries(allKinds)
       .filter(([, row]) => row.severity === severity)
-      .map(([kind, row]) => [list(row.says ?? []), row.when, code(kind), exceptionsOf(row)]);
-    return `## ${heading}\n\n${table(['The report says', 'Meaning', 'Kind', 'Exceptions'], rows)}`;
+      .map(([kind, row]) => [list(row.says ?? []), row.when, code(kind)]);
+    return `## ${heading}\n\n${table(['The report says', 'Meaning', 'Kind'], rows)}`;
   });
   return { diagnostics: sections.join('\n\n'), scopes: table(['Case', 'Meaning'], Object.values(SCOPES)) };
 }
 
+/** The protocols whose own metrics the page defines. It only names those of the others. */
+const MAIN_PROTOCOLS = ['raft', 'paxos', 'two-phase-commit', 'primary-backup', 'heartbeat'];
+
 /** The generated part of `docs/reference/metrics.md`: one table for each set of protocols that shares metrics. */
 export function metricBlocks(protocols: readonly ProtocolDefinition[]): Blocks {
   const metrics = new Map(protocols.flatMap(metricsOf).map((metric) => [metric.name, metric]));
-  const groups = new Map<string, string[][]>();
+  const defined = new Map<string, string[][]>();
+  const named = new Map<string, string[]>();
   for (const { name, unit, about, appliesTo = () => true } of metrics.values()) {
-    // The section "Rates during faults" defines these parts for all metrics that have them.
+    // The section "Parts of the latency" defines these parts for all metrics that have them.
     if (/\.(during-fault|without-faults)$/.test(name)) continue;
-    const users = protocols.filter((each) => appliesTo(each) && metricsOf(each).some((metric) => metric.name === name));
-    const scope =
-      users.length > 5 ? 'Common metrics' : users.map((each) => each.name).join(', ') || 'Maelstrom programs';
-    groups.set(scope, [...(groups.get(scope) ?? []), [code(name), unit, about]]);
+    const users = protocols
+      .filter((each) => appliesTo(each) && metricsOf(each).some((metric) => metric.name === name))
+      .map((each) => each.name);
+    const scope = users.length > 5 ? 'Common metrics' : users.join(', ') || 'Maelstrom programs';
+    if (users.length === 0 || users.some((user) => MAIN_PROTOCOLS.includes(user))) {
+      defined.set(scope, [...(defined.get(scope) ?? []), [code(name), unit, about]]);
+    } else named.set(scope, [...(named.get(scope) ?? []), name]);
   }
-  const tables = [...groups].map(([scope, rows]) => `### ${scope}\n\n${table(['Metric', 'Unit', 'Definition'], rows)}`);
-  return { metrics: tables.join('\n\n') };
+  const further = [...named].map(([scope, names]) => [scope, list(names)]);
+  const sections = [
+    ...[...defined].map(([scope, rows]) => `### ${scope}\n\n${table(['Metric', 'Unit', 'Definition'], rows)}`),
+    `### Further protocols\n\n${table(['Protocol', 'Metrics'], further)}`,
+  ];
+  return { metrics: sections.join('\n\n') };
 }
 
 export function code(text: string): string {
