@@ -53,10 +53,7 @@ export function scenarioReference(registry: Registry): string {
     ...TARGET_NOTES,
     ...registry.faults.flatMap(faultSection),
     '### Partition shapes',
-    table(
-      ['Shape', 'Meaning'],
-      Object.entries(groupShapes).map(([name, { about }]) => [`\`${name}\``, about]),
-    ),
+    `\`partition\` also takes the name of a random shape, which \`explain\` describes: ${code(Object.keys(groupShapes))}.`,
     'These partitions divide only the replicas or, in a commit protocol, the participants. A coordinator or view service joins one of the two sides, but stays fully connected in ' +
       '`bridge` and in `majorities-ring`. Learners and other nodes that are not members stay connected to both sides.',
     '## Triggers (`when`)',
@@ -85,21 +82,15 @@ export function scenarioReference(registry: Registry): string {
     ...NAMED_NEMESIS_NOTES,
     '## Expectations',
     ...EXPECTATION_NOTES,
-    "`sometimes` and `never` accept the marks listed on the protocol's page, and the following marks, which any run can reach:",
-    table(
-      ['Mark', 'Reached when'],
-      Object.entries(worldMarks).map(([name, about]) => [`\`${name}\``, about]),
-    ),
+    "`sometimes` and `never` accept the marks listed on the protocol's page, and these marks, which any run can reach: " +
+      `${code(Object.keys(worldMarks))}.`,
     '## Client fields',
     ...sections({ clients }),
     '## Workloads',
+    '`splitbrain explain WORKLOAD` describes the operations and the properties of a workload, and names the protocols that support it.',
     table(
-      ['Workload', 'Meaning', 'Operations'],
-      registry.workloads.map(({ name, about, model }) => {
-        const first = registry.workloads.find((other) => other.about === about)!;
-        const meaning = first.name === name ? about : `As ${code([first.name])}.`;
-        return [code([name]), meaning, Object.keys(model.operations).join(', ')];
-      }),
+      ['Workload', 'Operations'],
+      registry.workloads.map(({ name, model }) => [code([name]), Object.keys(model.operations).join(', ')]),
     ),
     ...VARIANT_NOTES,
   ]
@@ -114,10 +105,17 @@ function example(name: string, parameters: readonly string[]): string {
   return `{ ${parameters.map((parameter, index) => `${parameter}: ${index === 0 ? '5ms' : '20ms'}`).join(', ')} }`;
 }
 
+/** The sections whose fields the page only names. `explain` describes them. */
+const NAMED_SECTIONS = ['find', 'clients.phases', 'clients.retry', 'clients.maelstrom'];
+
 function sections(fields: Shapes, parent = ''): readonly string[] {
   return Object.entries(fields).flatMap(([name, shape]) => {
     if (shape.kind !== 'section' && shape.kind !== 'list') return [];
     const path = `${parent}${name}`;
+    if (NAMED_SECTIONS.includes(path)) {
+      const names = code(Object.keys(shape.fields));
+      return [`### \`${path}\``, `\`splitbrain explain ${path}\` describes ${names}.`];
+    }
     const short = shape.kind === 'section' && shape.shorthand ? `A scalar value sets \`${shape.shorthand}\`.` : '';
     return [
       `### \`${path}\``,

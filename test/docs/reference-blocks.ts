@@ -3,6 +3,9 @@ import { createProgram } from '../../src/cli/program.js';
 import { reporters } from '../../src/report/index.js';
 import { type Blocks, code, sentence, table } from './generated-blocks.js';
 
+/** The commands whose options are those of another tool. The page only names them, and `--help` describes them. */
+const BORROWED_OPTIONS = ['maelstrom test'];
+
 /** The generated parts of `docs/reference/cli.md`. */
 export function cliBlocks(): Blocks {
   const program = createProgram(() => {});
@@ -27,11 +30,15 @@ export function cliBlocks(): Blocks {
       owners.set(key, owner);
       shared.set(owner, [...(shared.get(owner) ?? []), option]);
     }
+    const describeOwn = (group: readonly Option[]) =>
+      BORROWED_OPTIONS.includes(nameOf(command))
+        ? [[group.map(({ long }) => code(long!)).join(', '), 'see `--help`']]
+        : group.map((option) => [code(option.flags), describe(option)]);
     const rows = [
       ...help.visibleArguments(command).map((each) => [code(each.name()), help.argumentDescription(each)]),
       ...[...shared].flatMap(([owner, group]) =>
         owner === command
-          ? group.map((option) => [code(option.flags), describe(option)])
+          ? describeOwn(group)
           : [[group.map(({ long }) => code(long!)).join(', '), `as for ${code(nameOf(owner))}`]],
       ),
     ];
