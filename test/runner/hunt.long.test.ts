@@ -148,6 +148,15 @@ describe('generated scenarios', () => {
     expect(new Set(checksLiveness)).toEqual(new Set([false]));
   });
 
+  it.each([
+    ['100%', true],
+    ['10%', false],
+  ])('with voteYes: %s, require final reads to succeed: %s', (voteYes, isRequired) => {
+    const generator = generatorOf({ protocol: { use: 'two-phase-commit', voteYes } });
+    const checks = firstSeeds(40).flatMap((seed) => generator.of(seed).scenario.expect.eventually);
+    expect(checks.some(({ property }) => property === 'reads-converge')).toBe(isRequired);
+  });
+
   it('check convergence, and progress during faults that never heal', () => {
     const generator = generatorOf(RAFT);
     const scenarios = firstSeeds(28).map((seed) => generator.of(seed).scenario);

@@ -15,8 +15,18 @@ function checks({ expect }: Scenario, { name }: { readonly name: string }): bool
 
 /** Whether the user or the protocol requires `reads-converge`, or the protocol has guarantees that imply it. */
 export function mustConvergeOnReads(scenario: Scenario, base: BaseScenario): boolean {
+  return base.declares(readsConverge.name, scenario) || (readsShowUpdates(scenario, base) && !abortsByChance(scenario));
+}
+
+/** With a probability such as `voteYes`, a correct commit protocol may abort any number of reads in a row. */
+function abortsByChance({ protocol, options }: Scenario): boolean {
+  if (protocol.transactions === undefined) return false;
+  return Object.entries(protocol.options).some(([name, { kind }]) => kind === 'share' && options[name] !== 1);
+}
+
+/** Whether the protocol's guarantees imply that a read which succeeds shows every finished update. */
+function readsShowUpdates(scenario: Scenario, base: BaseScenario): boolean {
   const { protocol } = scenario;
-  if (base.declares(readsConverge.name, scenario)) return true;
   if (!base.checksOf(scenario).promised.includes(progress.name)) return false;
   const convergesWithSessions = checks(scenario, readYourWrites) && protocol.convergesOn !== undefined;
   return checks(scenario, linearizable) || checks(scenario, conservation) || convergesWithSessions;
@@ -25,7 +35,7 @@ export function mustConvergeOnReads(scenario: Scenario, base: BaseScenario): boo
 /** Whether only final reads can reveal a lost update. With linearizability, any read can, unless conflicts abort it. */
 export function needsFinalReads(scenario: Scenario, base: BaseScenario): boolean {
   return (
-    mustConvergeOnReads(scenario, base) &&
+    (base.declares(readsConverge.name, scenario) || readsShowUpdates(scenario, base)) &&
     (scenario.protocol.transactions !== undefined || !checks(scenario, linearizable))
   );
 }
