@@ -63,7 +63,7 @@ const LONG_DELAYS: Partial<Record<Field['kind'], unknown>> = { duration: HOUR_US
 
 /** The durations that do not lengthen the default deadlines, such as periods below a timeout, and the costs of work. */
 const OUTSIDE_DEADLINES: Readonly<Record<string, string>> = {
-  raft: 'heartbeat quorumTimeout snapshotInstall serviceTime',
+  raft: 'heartbeat quorumTimeout serviceTime',
   paxos: 'start backoff',
   'multi-paxos': 'heartbeat serviceTime',
   zab: 'tickTime serviceTime',

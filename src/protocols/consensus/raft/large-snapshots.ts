@@ -1,4 +1,5 @@
 import type { Microseconds, NodeId } from '../../../sim/message.js';
+import { withinBounds } from '../../../sim/random/distributions.js';
 import { Feature } from './feature.js';
 import type { InstallSnapshotReply, Snapshot } from './messages.js';
 import type { RaftOptions } from './options.js';
@@ -14,6 +15,18 @@ export interface Outgoing {
 
 export function hasLargeSnapshots(options: RaftOptions): boolean {
   return options.snapshotSize != null || options.snapshotInstall != null || options.trailingEntries != null;
+}
+
+/** As in the default allowance: one timeout to notice the failure, one for a split vote and one for the election. */
+const TIMEOUTS_PER_FAILOVER = 3;
+
+/** The snapshot that a follower is installing may be outdated, but the log cannot grow while the majority awaits the next. */
+const INSTALLS_PER_RECOVERY = 2;
+
+/** After a failover, the majority may need a follower that must first install a snapshot. */
+export function recoveryWithInstallUs({ snapshotInstall, electionTimeout }: RaftOptions): Microseconds | undefined {
+  if (snapshotInstall == null) return undefined;
+  return INSTALLS_PER_RECOVERY * snapshotInstall + TIMEOUTS_PER_FAILOVER * withinBounds(electionTimeout).max;
 }
 
 /** Above this number of chunks, round trips usually take longer than the bandwidth accounts for. */

@@ -5,9 +5,18 @@ import { detectorPicture } from '../shared/picture.js';
 import { trustedAgain } from '../shared/suspicions.js';
 import { swimBugs } from './bugs.js';
 import type { SwimMessage } from './messages.js';
-import { swimOptions } from './options.js';
+import { type SwimOptions, swimOptions } from './options.js';
 import { incarnationOrder } from './properties/incarnation-order.js';
 import { Swim } from './swim.js';
+
+/** These periods allow for a probe to reach the member, and for the news to spread. */
+const SPREAD_PERIODS = 6;
+
+/** Only a ping of a member that was declared dead ends a partition, and poor health lengthens every period. */
+function recoversWithinUs(options: Readonly<Record<string, unknown>>): number {
+  const { period, suspicion, reconnect, localHealth } = options as SwimOptions;
+  return (SPREAD_PERIODS + reconnect + suspicion) * (1 + localHealth) * period;
+}
 
 export const swim = defineBuiltInProtocol<SwimMessage, 'Period' | 'Direct' | 'Suspicion'>({
   name: 'swim',
@@ -44,8 +53,7 @@ export const swim = defineBuiltInProtocol<SwimMessage, 'Period' | 'Direct' | 'Su
     (timeout as number) < (period as number)
       ? []
       : ["'timeout' is not shorter than 'period', so each period will end before indirect probes are sent"],
-  // Seven periods allow for a probe to reach the member, and for the news to spread.
-  recoversWithinUs: ({ period, suspicion }) => (7 + (suspicion as number)) * (period as number),
+  recoversWithinUs,
   survives: ['crash', 'restart', 'pause', 'partition', 'isolate', 'block', 'heal', 'link', 'clock', 'message'],
   picture: detectorPicture,
   bugs: swimBugs,

@@ -77,3 +77,17 @@ expect: { eventually: [{ progress: true, within: 3s, after: settle }] }`);
   expect(firstInstallation).toBeGreaterThan(leaderCrash);
   expect(result.verdict).toBe('pass');
 });
+
+it.each([
+  ['the default deadline allows for it', '', 'pass'],
+  ['a shorter deadline is missed', 'expect: { eventually: [{ progress: true, within: 2s, after: settle }] }', 'fail'],
+])('if the majority needs a follower that is installing a snapshot, %s', (_, expectation, verdict) => {
+  const [scenario] = scenariosOf(`scenario: install
+protocol: { use: raft, snapshotEvery: 10, trailingEntries: 10, snapshotInstall: 30s }
+nodes: 3
+clients: { count: 1, rate: 50/s, mix: { write: 1 } }
+run: { for: 4s }
+faults: [{ at: 500ms, crash: follower, for: 2s }, { at: 3s, crash: leader, for: forever }]
+${expectation}`);
+  expect(runSeed(scenario!, 1).result.verdict).toBe(verdict);
+});

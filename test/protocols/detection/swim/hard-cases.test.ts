@@ -40,3 +40,13 @@ it('preserves the precedence of updates without rejoin', () => {
   );
   expect(result.violations).toEqual([]);
 });
+
+it.each(['reconnect: 50', 'localHealth: 7'])('the default deadline allows for %s', (option) => {
+  const { result } = hardCase(
+    1,
+    `protocol: { use: swim, ${option} }`,
+    'nodes: 6',
+    'faults: [{ at: 1s, isolate: all, for: settle }, { at: 9900ms, crash: n1, for: forever }]',
+  );
+  expect(result.verdict).toBe('pass');
+});
