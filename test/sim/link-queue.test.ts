@@ -146,3 +146,21 @@ it('a change of rate does not bring back a message that a step has dropped or de
   expect(kindsOf(toSecond)).toEqual(['send', 'drop']);
   expect(kindsOf(toThird)).toEqual(['send', 'deliver']);
 });
+
+it.each([
+  ['a Map', new Map([['key', 'value']]), [['key', 'value']]],
+  ['a Set', new Set(['one', 'two']), ['one', 'two']],
+  ['a BigInt', 2n ** 70n, String(2n ** 70n)],
+])('%s takes as long to transmit as its plain form', (_, value, plain) => {
+  const arrivalsOf = (payload: unknown) => {
+    const start = (host: Host) => {
+      if (host.id === n1) host.send(n2, { ...ping(1), payload } as ReturnType<typeof ping>);
+    };
+    const stage = new Stage({ script: () => ({ start }) });
+    stage.simulation.degrade(n1, n2, ONE_PING_PER_SECOND);
+    stage.run(10 * SECOND);
+    return arrivalsMs(stage);
+  };
+  expect(arrivalsOf(value)).toEqual([expect.toSatisfy((timeMs: number) => timeMs > 1001)]);
+  expect(arrivalsOf(value)).toEqual(arrivalsOf(plain));
+});
