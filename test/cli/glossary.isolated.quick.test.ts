@@ -70,6 +70,10 @@ describe('explain', () => {
   });
 });
 
+it.each(['system-calls', 'system calls', 'syscalls'])('explains %s', async (name) => {
+  expect(await explain(name)).toContain('Calls with differences');
+});
+
 it('adapts the examples to a protocol', async () => {
   expect(await explain('faults', 'primary-backup')).toContain('crash: primary');
   expect(await explain('settings', 'heartbeat')).toContain('use: heartbeat');

@@ -1,9 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { scenarioSchema } from '../../scripts/reference/json-schema.js';
-import { programReference } from '../../scripts/reference/program-reference.js';
+import { programBlocks } from '../../scripts/reference/program-reference.js';
 import { scenarioReference } from '../../scripts/reference/reference.js';
-import { systemCallReference } from '../../scripts/reference/system-calls.js';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { loadScenarios } from '../../src/scenario/index.js';
@@ -30,14 +29,6 @@ test('docs/reference/scenario.md matches the field tables', async () => {
   await expect(scenarioReference(defaultRegistry()), STALE).toMatchFileSnapshot('../../docs/reference/scenario.md');
 });
 
-test('docs/reference/programs.md matches the field tables', async () => {
-  await expect(programReference(), STALE).toMatchFileSnapshot('../../docs/reference/programs.md');
-});
-
-test('docs/reference/system-calls.md matches the declarations', async () => {
-  await expect(systemCallReference(), STALE).toMatchFileSnapshot('../../docs/reference/system-calls.md');
-});
-
 test('the examples in docs/reference/scenario.md are valid', () => {
   const blocks = [...scenarioReference(defaultRegistry()).matchAll(/```yaml\n(.*?)```/gs)].map((match) => match[1]!);
   const texts = blocks.map((block) => {
@@ -60,6 +51,7 @@ test.each([
   ['docs/reference/cli.md', cliBlocks()] as const,
   ['docs/reference/glossary.md', glossaryBlocks()] as const,
   ['docs/reference/properties.md', propertyBlocks()] as const,
+  ['docs/reference/programs.md', programBlocks()] as const,
   ['docs/reference/events.md', observationBlocks()] as const,
   ['docs/reference/diagnostics.md', verdictBlocks()] as const,
   ['docs/reference/metrics.md', metricBlocks(protocols)] as const,

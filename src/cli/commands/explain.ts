@@ -49,6 +49,8 @@ const singular: Readonly<Record<Entry['kind'], string>> = {
   words: 'glossary term',
 };
 
+const SYSTEM_CALLS = /^(system[- ]|sys)calls?$/;
+
 /** `splitbrain explain <name>`: prints every definition of a name, with its source. */
 export async function explainCommand(name: string, options: ExplainOptions): Promise<ExitCode> {
   const chosen = options.protocol === undefined ? raft : await loadProtocol(options.protocol);
@@ -73,7 +75,8 @@ export async function explainCommand(name: string, options: ExplainOptions): Pro
     })),
   ];
   const syntax = [...faultSyntaxEntries(), ...recipeEntries(chosen, options.protocol ?? chosen.name)];
-  const index = { entries, fields, others: [...syntax, ...reportEntries()] };
+  const calls = SYSTEM_CALLS.test(name) ? [{ ...(await import('../system-calls.js')).systemCallEntry(), name }] : [];
+  const index = { entries, fields, others: [...syntax, ...reportEntries(), ...calls] };
   // A line of a report begins with the name of what it shows. Its numbers or its colon tell it from a mistyped name.
   const [, heading = ''] = /^\W*([\w.-]+)(?::| .*\d| {2})/.exec(name.toLowerCase()) ?? [];
   const readings = [entriesNamed(name, index), entriesInText(name), entriesNamed(heading, index), symbolEntries(name)];

@@ -2,5 +2,5 @@ import * as C from './constants.js';
 
 export type Constant = keyof typeof C;
 
-/** For declarations, which list constants by name so that reports and the reference page can show them. */
+/** For declarations, which list constants by name so that reports and `explain system-calls` can show them. */
 export const CONSTANTS: Readonly<Record<Constant, number>> = C;

@@ -62,7 +62,7 @@ export function unused(whyUnused: string): Argument {
 export interface Declaration {
   readonly args: Readonly<Record<string, Argument>>;
   readonly handler: Call;
-  /** Sentences for the reference page about any other difference from Linux. */
+  /** Sentences for `explain system-calls` about any other difference from Linux. */
   readonly note: string | undefined;
 }
 

@@ -18,7 +18,7 @@ export interface SocketOption {
 }
 
 interface OptionGroup extends Pick<SocketOption, 'treatment'> {
-  /** Sentences for the reference page. */
+  /** Sentences for `explain system-calls`. */
   readonly note: string;
   readonly names: readonly OptionName[];
 }

@@ -23,7 +23,7 @@ const [WRITABLE, SHARED] = [2, 1];
 const SIGNAL_ACTIONS = ['terminate', 'notify', 'ignore'] as const;
 
 export const USE_NATIVE_HOST =
-  "The native host lacks fewer features than WebAssembly: set 'target: native' in 'protocol' (see docs/reference/native.md)";
+  "The native host lacks fewer features than WebAssembly: set 'target: native' in 'protocol' (see docs/real-software/go.md)";
 
 /** A descriptor that yields one byte for each event. */
 class Events implements Pollable {

@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest';
+import { systemCallEntry } from '../../src/cli/system-calls.js';
+import { CALLS } from '../../src/programs/native/calls/table.js';
+import { OPTION_GROUPS } from '../../src/programs/native/descriptions/socket-options.js';
+
+const lines = systemCallEntry().details.flatMap((section) => section.lines);
+
+it('lists every system call and socket option', () => {
+  const listed = lines.flatMap((line) => line.split(':')[0]!.split(', '));
+  const declared = [...Object.keys(CALLS), ...OPTION_GROUPS.flatMap(({ names }) => names)];
+  expect(listed).toEqual(expect.arrayContaining(declared));
+});
+
+it('gives the differences from Linux', () => {
+  expect(lines).toContain('pipe2: O_DIRECT is a gap.');
+});

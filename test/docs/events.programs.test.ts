@@ -1,0 +1,12 @@
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { root, temporaryDirectory } from '../cli/binary.js';
+import { isSupported } from '../programs/native/scenarios.js';
+import { page, withRealOutput, writeFiles } from './excerpts.js';
+
+it.runIf(isSupported)('docs/reference/events.md shows what its command prints', async () => {
+  const text = page('reference/events.md');
+  const directory = temporaryDirectory();
+  writeFiles(text, directory);
+  await expect(withRealOutput(text, directory)).toMatchFileSnapshot(join(root, 'docs/reference/events.md'));
+});
