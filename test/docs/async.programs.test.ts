@@ -46,6 +46,8 @@ describe('a project with the tarball and the pinned packages of examples/', () =
   it('follows docs/real-software/async.md, which shows the files of examples/shop', () => {
     const page = read('docs/real-software/async.md');
     for (const name of SHOP) expect(page).toContain(read('examples/shop', name));
+    // The page shows the run before the programs.
+    for (const name of SHOP) folder.write(name, read('examples/shop', name));
     expect(follow(page, folder)).toBe(page);
   });
 
