@@ -103,8 +103,6 @@ async function writeProtocolFiles() {
     },
   };
   await withLibrary("export { follow } from './test/docs/page.ts';", ({ follow }) => follow(page, folder));
-  // This example deliberately does not compile.
-  rmSync(join(programs, 'misspelled.ts'));
   return commands;
 }
 

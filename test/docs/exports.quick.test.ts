@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -77,6 +78,8 @@ function exportsOf(entry: string): readonly Export[] {
   return [...new Map(all.map((each) => [each.name, each])).values()].sort((a, b) => a.name.localeCompare(b.name, 'en'));
 }
 
+const FIRST_RUN = "import { run } from 'splitbrain/node'; console.log((await run('raft/intro')).verdict)";
+
 function referencePage(): string {
   const sections = Object.entries(entryPoints).map(([name, entry]) => {
     const all = exportsOf(entry).map((each) => ({ name: `\`${each.name}\``, ...describeExport(each) }));
@@ -85,7 +88,11 @@ function referencePage(): string {
       .map((each) => `|${each.name}|${each.summary.replaceAll('|', '\\|')}|`);
     return [`## ${name}`, '', '|Name|Summary|', '|---|---|', ...rows].join('\n');
   });
-  const intro = 'The type declarations have the full signatures, and [The library](../ci/library.md) has examples.';
+  const intro = [
+    'This command runs a bundled scenario through the library, and prints `pass`:',
+    `    node --input-type=module -e "${FIRST_RUN}"`,
+    'The type declarations have the full signatures, and [The library](../ci/library.md) has more examples.',
+  ].join('\n\n');
   return `${['# Library reference', intro, ...sections].join('\n\n')}\n`;
 }
 
@@ -134,6 +141,11 @@ describe('the public interface', () => {
   it('has a doc comment on every export', () => {
     const all = Object.values(entryPoints).flatMap(exportsOf);
     expect(all.filter((each) => describeExport(each).summary === '').map(({ name }) => name)).toEqual([]);
+  });
+
+  it('runs the command with which the reference begins', () => {
+    const output = execFileSync(process.execPath, ['--input-type=module', '-e', FIRST_RUN], { cwd: root });
+    expect(String(output)).toBe('pass\n');
   });
 
   it('is listed in the reference', async () => {

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ProtocolSourceError } from '../../src/protocols/kit/check-source.js';
@@ -38,6 +38,15 @@ describe('the examples for protocol authors', () => {
       expect([command, output]).toEqual([command, expect.stringContaining(expected)]);
     }
     expect(text).not.toMatch(/internal error|^exception/m);
+  });
+
+  it('include types that catch a misspelled message', () => {
+    const typed = readFileSync(join(folder.path, 'typed.ts'), 'utf8');
+    folder.write('misspelled.ts', typed.replace("broadcast({ type: 'Beat'", "broadcast({ type: 'Baet'"));
+    const output = folder.run(
+      'npx tsc --ignoreConfig --noEmit --strict --module nodenext --target es2023 misspelled.ts',
+    );
+    expect(output).toContain(`Type '"Baet"' is not assignable to type '"Beat"'`);
   });
 
   it('include a TypeScript protocol that runs', () => {
