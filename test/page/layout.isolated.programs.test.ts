@@ -207,3 +207,15 @@ describe.skipIf(missing !== null)('the other pages', () => {
     expect(await page.evaluate('document.body.scrollWidth')).toBe(390);
   });
 });
+
+describe.skipIf(missing !== null)('the player on a phone', () => {
+  it('names a planted bug, and shows the whole of a long seed', async () => {
+    const file = join(directory, 'phone.html');
+    splitbrain(['view', 'raft/split-brain', '--bug', 'local-reads', '--seed', '1508181473', '-o', file]);
+    const { page } = await visit(file);
+    await page.setViewportSize({ width: 375, height: 800 });
+    await page.getByText('With a planted bug').waitFor();
+    const seed = page.locator('footer input[type=number]');
+    expect(await seed.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
+  });
+});

@@ -82,7 +82,7 @@ function Row({ row, after }: { readonly row: ListedRow; readonly after: number }
         <i>{row.glyph}</i>
         <span>
           {row.text}
-          {row.note !== null && <small> {row.note}</small>}
+          {row.note !== null && <small> · {row.note}</small>}
           {row.files?.map((file) => (
             <small key={file} class="file">
               {file}

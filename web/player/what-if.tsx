@@ -70,6 +70,7 @@ export function WhatIf() {
         <input
           type="number"
           min="0"
+          style={{ '--digits': String(asked.seed).length }}
           value={asked.seed}
           onChange={({ currentTarget: box }) => {
             if (box.value !== '' && box.validity.valid) change({ seed: box.valueAsNumber });
