@@ -96,6 +96,7 @@ export class Follower {
       status: null,
       plays: (role) => simulation.plays(node, role),
       durable: (name, key) => this.durableValue(name, key),
+      unsynced: (name) => this.unsyncedEntries(name),
     };
   }
 
@@ -236,6 +237,15 @@ export class Follower {
     }
     if (file instanceof StoredCell) return this.names.of(name, file.durable);
     return file instanceof StoredMap ? this.names.within(file.durable(key)) : undefined;
+  }
+
+  private unsyncedEntries(name: string): readonly unknown[] {
+    const file = this.simulation.diskOf(this.node).handle(name);
+    if (!(file instanceof StoredLog)) return [];
+    const { length, survivingLength } = file;
+    return Array.from({ length: length - survivingLength }, (_, at) =>
+      this.names.within(file.at(survivingLength + 1 + at)),
+    );
   }
 
   /** Describes the writes to a file that a crash would lose. */

@@ -223,6 +223,29 @@ describe('the picture of a commit protocol', () => {
     },
   );
 
+  it('counts and labels a participant as in doubt only once its prepare record is durable', () => {
+    const run = recorded(scenarioOf(bundled('two-phase-commit/intro')));
+    const labels = new Map<string, string>();
+    const seen = new Set<string>();
+    replay(
+      run,
+      ({ kind, node, entry }) => {
+        if (kind === 'append' && (entry as { record: string }).record === 'prepared') labels.set(node!, '⬚ preparing');
+        if (kind === 'durable' && labels.has(node!)) labels.set(node!, 'in doubt');
+        if (kind === 'transaction:decided') labels.delete(node!);
+      },
+      (row) => {
+        for (const { name, label } of run.animation.actors.filter(({ name }) => labels.has(name))) {
+          expect(valueAt(label, row)!.text).toBe(labels.get(name));
+          seen.add(labels.get(name)!);
+        }
+        const inDoubt = [...labels.values()].filter((text) => text === 'in doubt').length;
+        expect(clusterAt(run.animation, row).headline!.text).toMatch(`${inDoubt || 'no'} participant`);
+      },
+    );
+    expect(seen.size).toBe(2);
+  });
+
   it('shows that three-phase commit can disagree in a partition', () => {
     const { animation, rows } = recorded(scenarioOf(bundled('three-phase-commit/partition-violates-agreement')));
     expect(animation.violations.map(({ property }) => property)).toContain('ac1-agreement');

@@ -73,6 +73,8 @@ export interface PicturedNode<State = Status> {
    * undefined if there is no such data.
    */
   durable(name: string, key?: string | number): unknown;
+  /** @internal Returns the entries of a log that a crash would lose. */
+  unsynced(name: string): readonly unknown[];
 }
 
 /** A message, with node names in place of node IDs. */

@@ -85,6 +85,7 @@ function clusterAt(trace: readonly TraceRow[], setting: TraceSetting, timeUs: nu
       status: null,
       plays: (wanted) => (role ?? wanted) === wanted,
       durable: () => undefined,
+      unsynced: () => [],
     }),
   );
   return painter?.draw(nodes);

@@ -125,7 +125,9 @@ class TransactionPainter implements ClusterPainter<State> {
         ),
       ]);
     return {
-      ...this.headlineOf(participants.filter((_, index) => doubts[index]!.length > 0).map(({ name }) => name)),
+      ...this.headlineOf(
+        participants.filter((node, index) => doubts[index]!.some(({ name }) => !isPreparing(node, name))).length,
+      ),
       isReady: doubts.flat().some(awaitsDecision),
       notes: Object.fromEntries(participants.flatMap((node, index) => this.noteOf(node, doubts[index]!.length > 0))),
       table: {
@@ -148,13 +150,13 @@ class TransactionPainter implements ClusterPainter<State> {
     return { ...cell, text: cell.text.replace(/^(.* · )?/, `$1${NOT_SYNCED} `) };
   }
 
-  private headlineOf(inDoubt: readonly string[]): ClusterPicture {
+  private headlineOf(inDoubt: number): ClusterPicture {
     if (this.inconsistent !== undefined) {
       const detail = `${transactionName(this.inconsistent.name)} is both committed and aborted`;
       return { headline: { text: 'the sites disagree', colour: 'bad' }, detail };
     }
-    if (inDoubt.length === 0) return { headline: { text: 'no participant in doubt' } };
-    const text = `${plural(inDoubt.length, 'participant')} in doubt`;
+    if (inDoubt === 0) return { headline: { text: 'no participant in doubt' } };
+    const text = `${plural(inDoubt, 'participant')} in doubt`;
     return { headline: { text, colour: 'warn' }, detail: 'prepared, outcome unknown' };
   }
 
@@ -175,6 +177,12 @@ class TransactionPainter implements ClusterPainter<State> {
     if (outcome !== undefined) return { text: after(outcome), colour: vote === 'no' ? 'bad' : colours[outcome] };
     return this.locking.get(site)?.has(transaction) ? { text: after('locked'), colour: 'accent' } : (vote ?? '');
   }
+}
+
+/** Until its prepare record is durable, a participant has not voted, and a crash would abort the transaction. */
+function isPreparing(node: PicturedNode<State>, name: TransactionId): boolean {
+  const records = node.unsynced('log') as readonly LogRecord[];
+  return records.some(({ record, transaction }) => record === 'prepared' && transaction === name);
 }
 
 function locksInWords(accounts: readonly string[]): string {
@@ -221,10 +229,13 @@ export const commitPicture: PictureDefinition<State> = {
   epochName: 'incarnation',
   formatText: transactionName,
   timers: ['Vote', 'Decision'],
-  node({ role, status }) {
+  node(node) {
+    const { role, status } = node;
     const { inDoubt = [], open } = status!;
     if (open !== undefined) return { text: role, details: [`${open.length} undecided`], colour: 'accent' };
-    return inDoubt.length === 0 ? { text: role, colour: 0 } : { text: 'in doubt', colour: 'warn', isHighlighted: true };
+    if (inDoubt.length === 0) return { text: role, colour: 0 };
+    if (inDoubt.every((name) => isPreparing(node, name))) return { text: `${NOT_SYNCED} preparing`, colour: 'accent' };
+    return { text: 'in doubt', colour: 'warn', isHighlighted: true };
   },
   message({ type, vote, outcome }) {
     if (type === 'Vote') return { text: `Vote ${vote}`, ...answered(vote !== 'no') };
