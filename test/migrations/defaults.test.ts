@@ -37,3 +37,10 @@ describe('a scenario of 1.x', () => {
     expect(stored(`network: { latency: ${latency} }`, protocol)).not.toContain('timeout');
   });
 });
+
+it.each(['etcd', 'consul', 'zookeeper', 'patroni'])(
+  'a scenario of 1.x with the preset %s and a fault loads',
+  (preset) => {
+    expect(scenariosOf(stored('faults: [{ at: 1s, crash: any, for: 1s }]', `{ preset: ${preset} }`))).toHaveLength(1);
+  },
+);
