@@ -56,6 +56,8 @@ it.each(filesLike(/\/hunts\.json$/))('a hunt continues from %s, and reruns its f
 
 interface Reported {
   readonly expectations: readonly { readonly name: string; readonly verdict: string }[];
+  readonly overrides: Readonly<Record<string, string>>;
+  readonly unchecked?: readonly { readonly cause: string }[];
   readonly metrics: Readonly<Record<string, { readonly count: number }>>;
   readonly distributions: { readonly 'operation-latency': { readonly counts: readonly number[] } };
   readonly runs: readonly { readonly seed: number }[];
@@ -68,6 +70,8 @@ describe('reports', () => {
     const seedsOf = ({ runs }: Reported) => runs.map(({ seed }) => seed);
     const operations = ({ distributions }: Reported) => sum(distributions['operation-latency'].counts);
     expect(seedsOf(whole)).toEqual(parts.flatMap(seedsOf));
+    const replaced = ({ unchecked = [] }: Reported) => unchecked.filter(({ cause }) => cause === 'replaced');
+    expect([whole.overrides, replaced(whole)]).toEqual([parts[0]!.overrides, replaced(parts[0]!)]);
     expect(operations(whole)).toBe(sum(parts.map(operations)));
     for (const name of new Set(parts.flatMap(({ metrics }) => Object.keys(metrics)))) {
       const counts = parts.map(({ metrics }) => metrics[name]?.count ?? 0);

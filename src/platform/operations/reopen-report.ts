@@ -47,7 +47,7 @@ export async function reopenReport(
         `${labelOf(part)} in ${part.file} has changed since ${file} was written.`,
         hintFor(part, version),
       );
-    subjects.push(subject);
+    subjects.push(withRecordedOverrides(subject, part, version));
   }
   // Only the scenarios' protocols tell which names in the report of another release are the user's own.
   const inUse = namesOf(...subjects.map(({ scenario }) => scenario.protocol));
@@ -132,6 +132,12 @@ async function stagesOfFile(file: string, changes: Changes, version: string): Pr
     { source: needsMigration(version) ? source : await withMigratedRegression(source), changes },
     version,
   );
+}
+
+/** A migration may spell out every field of a variant, but a report shows only those that its author wrote. */
+export function withRecordedOverrides(subject: Subject, { overrides }: StoredScenario, ranBy: string): Subject {
+  if (needsMigration(ranBy)) Object.assign(subject.scenario, { overrides });
+  return subject;
 }
 
 export function withRelease(result: ScenarioResult, ranBy: string): ScenarioResult {
