@@ -8,6 +8,7 @@ import { plainPainter } from '../../src/report/painter.js';
 import { reportDocument } from '../../src/report/reporters/json-report.js';
 import { defaultReport } from '../../src/report/terminal/default-report.js';
 import type { ScenarioResult } from '../../src/runner/result.js';
+import { runSeed } from '../../src/runner/run.js';
 import { loadScenarios } from '../../src/scenario/load.js';
 import { registryWith } from '../../src/scenario/registry-with.js';
 import { swept } from '../relations/systems.js';
@@ -113,6 +114,18 @@ describe('metrics', () => {
       expect(problems).toMatchObject([{ message: expect.stringContaining(`a metric named '${name}' already exists`) }]);
     },
   );
+
+  it.each([
+    ['settleStartUs', 'pass'],
+    ['settleUs', 'fail'],
+  ])('that read the member %s of a run %s', (member, verdict) => {
+    const own = defineMetrics({ early: { unit: 'count', about: 'Early events.' } }, () => ({
+      samples: (run) => ({ early: [0 < Reflect.get(run, member) ? 1 : 0] }),
+    }));
+    const { scenario } = swept(raft, 0);
+    const { result } = runSeed({ ...scenario, protocol: { ...scenario.protocol, metrics: [own] } }, 1);
+    expect(result.verdict).toBe(verdict);
+  });
 
   it('meet a bound that they equal', () => {
     const metrics = { 'lost-writes': { atMost: 0 }, availability: { atLeast: '100%' } };
