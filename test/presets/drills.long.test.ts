@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { RunResult } from '../../src/runner/result.js';
+import { runSeed } from '../../src/runner/run.js';
 import { asStoredBy } from '../migrations/as-stored.js';
 import { swept } from '../report/swept.js';
+import { scenariosOf } from '../runner/scenario-of.js';
 import { sized } from '../size.js';
 import { median, reaches, runsOf, violationsOf } from './run.js';
 
@@ -125,4 +127,11 @@ it.each([
     `protocol: { preset: ${preset} }`,
   );
   expect(stored).not.toBe(hashOf(current));
+});
+
+it.each(['etcd', 'consul', 'zookeeper', 'patroni'])('%s serves its clients if its disks sync in no time', (preset) => {
+  const [scenario] = scenariosOf(
+    `scenario: a\nprotocol: { preset: ${preset} }\nclients: { rate: 1/s }\ndisk: { sync: 0s }`,
+  );
+  expect(runSeed(scenario!, 1).result.verdict).toBe('pass');
 });

@@ -25,8 +25,10 @@ export class SyncLoop extends Feature {
     return this.host.now() - this.syncingSince > this.options.heartbeat;
   }
 
+  /** A disk that syncs in no time never calls `onDurable`, so its writes start no sync. */
   noteAppended(): void {
-    this.syncingSince ??= this.host.now();
+    const { log } = this.raft;
+    if (log.durableLength < log.length) this.syncingSince ??= this.host.now();
   }
 
   /** Sends a leader's message with the next iteration of the loop. */
