@@ -83,6 +83,38 @@ class NeedsLockstep extends Poller {
   }
 }
 
+/** Sends a heartbeat in each round, and suspects a peer that has sent none when the round ends. */
+class InRounds extends Poller {
+  private hasHeard = false;
+
+  override onStart(): void {
+    this.hasHeard = false;
+    this.broadcast({ type: 'Beat' });
+    this.setTimer('Tick', PERIOD_US);
+  }
+
+  override onBeat(): void {
+    this.hasHeard = true;
+  }
+
+  override onTickTimeout(): void {
+    if (!this.hasHeard) this.mark('suspected');
+    this.onStart();
+  }
+}
+
+/** Reports each tick, so that a property can time them. */
+class Reporting extends Poller {
+  override onStart(): void {
+    this.onTickTimeout();
+  }
+
+  override onTickTimeout(): void {
+    this.observe({ kind: 'tick:sent' });
+    this.setTimer('Tick', PERIOD_US);
+  }
+}
+
 function load(node: typeof Poller, timeout: string, rest = '', run = '') {
   const protocol = defineProtocol({
     name: 'poller',
@@ -117,6 +149,11 @@ describe("a user's detector that polls", () => {
     ['a slow timer beside its heartbeats', WithSnapshots, '1s'],
   ])('suspects nobody at the start, with %s', (_, node, timeout) => {
     expect(seedsThatSuspect(node, timeout)).toBe(0);
+  });
+
+  it.each([InRounds, Reporting])('keeps the whole first interval if it depends on that: %o', (node) => {
+    expect(hasTimerPhases(load(node, '1s'))).toBe(false);
+    expect(seedsThatSuspect(node, '1s')).toBe(0);
   });
 
   it('has a phase in each seed, even if its timeout is tight', () => {

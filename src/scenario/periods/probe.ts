@@ -106,9 +106,11 @@ class TimerSearch {
    */
   private choosePhases(): Phases {
     const longestUs = Math.max(0, ...this.periods.map(longestOf));
-    const limits = [...new Set(this.usual.periodic.map(({ periodUs }) => periodUs))]
-      .filter((periodUs) => periodUs <= longestUs)
-      .sort((a, b) => b - a);
+    const periods = [...new Set(this.usual.periodic.map(({ periodUs }) => periodUs))].filter(
+      (each) => each <= longestUs,
+    );
+    if (periods.some((periodUs) => this.needsWholeInterval(periodUs))) return [];
+    const limits = periods.sort((a, b) => b - a);
     for (const limitUs of limits) {
       const own = this.phasesUpTo(limitUs, false);
       const [even = [], odd = []] = [0, 1].map((parity) => own.map((each, id) => (id % 2 === parity ? each : null)));
@@ -123,6 +125,16 @@ class TimerSearch {
     }
     // What remains is behaviour that the servers show whenever their timers are not in step.
     return limits.length === 0 ? [] : this.phasesUpTo(limits.at(-1)!, false);
+  }
+
+  /**
+   * A phase shortens a timer's first interval. That is unfair to a server that waits for replies in it, as a detector does
+   * that sends a ping at its start and suspects whoever has not responded when the timer expires.
+   */
+  private needsWholeInterval(periodUs: Microseconds): boolean {
+    const addedWith = (leadUs: Microseconds) => this.addedBy(this.phasesUpTo(leadUs, true));
+    // A lead of just over a period nearly keeps the first interval, so what it adds has another cause.
+    return periodUs > 1 && addedWith(periodUs - 1).length > 0 && addedWith(periodUs + 1).length === 0;
   }
 
   private phasesUpTo(limitUs: Microseconds, isShared: boolean): Phases {
