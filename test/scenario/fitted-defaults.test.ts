@@ -30,6 +30,17 @@ it.each([
   expect(scenarioOf(REGIONS + lines).clients.timeoutUs).toBe(timeoutMs * 1000);
 });
 
+it.each([
+  ['raft', 'n1, n2, n3, n4, c1, c2, c3', 'n5', 100],
+  ['raft', 'n1, n2, n3, c1, c2, c3', 'n4, n5', 800],
+  ['raft', 'n1, n2, n3, n4, c1, c2', 'n5, c3', 800],
+  ['primary-backup', 'n1, n2, n3, n4, view1, c1, c2, c3', 'n5', 800],
+])("in %s, the clients' timeout with [%s] far from [%s] is %i ms", (protocol, near, far, timeoutMs) => {
+  const regions = `regions: { us: [${near}], ap: [${far}] }\nnetwork: { between: 100ms }`;
+  const [scenario] = scenariosOf(`scenario: a\nprotocol: ${protocol}\nnodes: 5\nclients: 3\n${regions}`);
+  expect(scenario!.clients.timeoutUs).toBe(timeoutMs * 1000);
+});
+
 describe.each([
   ['primary-backup', 'n1', 'view1'],
   ['two-phase-commit', 'participant1', 'coordinator1'],
