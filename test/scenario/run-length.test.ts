@@ -19,6 +19,17 @@ it.each([
   expect(scenario!.run.forUs).toBe(seconds * SECOND_US);
 });
 
+it.each([
+  ['primary-backup, deadAfter: 15s', 'faults: [{ at: 5s, crash: primary }]', 50],
+  ['primary-backup, deadAfter: 4s', 'faults: [{ at: 5s, crash: primary }]', 10],
+  ['primary-backup, deadAfter: 15s', 'faults: [{ at: 5s, crash: primary, for: 2s }]', 10],
+  ['primary-backup, deadAfter: 15s', 'faults: [{ at: 5s, crash: primary }]\nrun: { periods: 0 }', 10],
+  ['heartbeat, period: 5s, timeout: 17s', 'faults: [{ at: 10s, crash: n1 }]', 32],
+])("a fault without an end outlasts the timeout: %s with '%s' has a fault phase of %i s", (use, lines, seconds) => {
+  const [scenario] = scenariosOf(`scenario: a\nprotocol: { use: ${use} }\n${lines}`);
+  expect(scenario!.run.forUs).toBe(seconds * SECOND_US);
+});
+
 describe("a user's timer", () => {
   const ticking = (periodUs: number, repeats: boolean, started = () => {}) =>
     defineProtocol<never, 'Tick'>({

@@ -1,8 +1,11 @@
-// A run in which a periodic timer hardly fires says nothing about what that timer does.
+// A run in which a periodic timer hardly fires, or a timeout cannot expire, says nothing about what that timer does.
 
+import { disrupts, hasDuration } from '../../faults/traits.js';
 import type { Microseconds } from '../../sim/message.js';
 import { usualUs } from '../phases.js';
+import { longestTimeoutUs, recoveryAllowanceUs } from '../recovery-allowance.js';
 import type { Scenario } from '../scenario.js';
+import { latest } from '../sections/faults/schedule.js';
 import { isProbed, longestPeriodOf } from './periods.js';
 
 /** An hourly compaction beside heartbeats every 50 ms must not make each seed last for hours. A detector has no faster work. */
@@ -17,7 +20,7 @@ export function needsProbe(scenario: Scenario): boolean {
 }
 
 /**
- * Returns the least length of the fault phase, or null if the usual one covers enough periods.
+ * Returns the least length of the fault phase, or null if the usual one covers enough periods and timeouts.
  *
  * @param probed if it is given, no node is run
  */
@@ -26,8 +29,25 @@ export function lengthForPeriods(scenario: Scenario, probed: ProbedPeriods | und
   const isGiven = probed !== undefined && isProbed(scenario);
   const periodUs = isGiven ? (probed[scenario.variant ?? ''] ?? 0) : periodOrZero(scenario);
   const limitUs = scenario.protocol.isDetector ? Number.POSITIVE_INFINITY : LONGEST_US;
-  const lengthUs = Math.min(Math.ceil(scenario.run.periods! * periodUs), limitUs);
+  const periodsUs = Math.min(Math.ceil(scenario.run.periods! * periodUs), limitUs);
+  const reactionsUs = lengthForReactions(scenario, Math.max(periodsUs, scenario.run.forUs));
+  const lengthUs = Math.max(periodsUs, Math.min(reactionsUs, limitUs));
   return lengthUs > usualUs('for') ? lengthUs : null;
+}
+
+/** Returns the length in which the protocol recovers from each fault that `forUs` would end before a timeout expires, or 0. */
+function lengthForReactions(scenario: Scenario, forUs: Microseconds): Microseconds {
+  const allowanceUs = recoveryAllowanceUs(scenario);
+  const reactionUs = scenario.protocol.isDetector ? allowanceUs : longestTimeoutUs(scenario);
+  const startsUs = scenario.faults.flatMap((fault) => {
+    const { timing, lasts } = fault;
+    const isOpenEnded = timing.kind === 'at' && lasts === null && hasDuration(fault) && disrupts(fault);
+    return isOpenEnded ? latest(timing.at) : [];
+  });
+  return Math.max(
+    0,
+    ...startsUs.filter((startUs) => startUs + reactionUs > forUs).map((startUs) => startUs + allowanceUs),
+  );
 }
 
 function coversPeriods({ run, steps }: Scenario): boolean {
