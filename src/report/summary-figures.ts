@@ -4,6 +4,7 @@ import { printable } from '../text/display.js';
 import { displayLabel } from '../text/names.js';
 import { withCommas } from '../text/quantities.js';
 import { statisticFigure } from './metric-figures.js';
+import { supports } from './terminal/percentiles.js';
 
 /** A figure that sums up a scenario. */
 export interface SummaryFigure {
@@ -14,12 +15,21 @@ export interface SummaryFigure {
 }
 
 /** `availability` is not among these, because it counts operations and can hide an outage. */
-const USUAL_FIGURES: readonly SummaryFigure[] = [
-  statistic('recovery p99', 'recovery-time', 'p99'),
-  statistic('available time', 'available-time', 'mean'),
-  { title: 'lost writes', metric: 'lost-writes', cell: lostWrites },
-  statistic('failover p99', 'failover-time', 'p99'),
-];
+function usualFigures(results: readonly ScenarioResult[]): readonly SummaryFigure[] {
+  return [
+    tail('recovery', 'recovery-time', results),
+    statistic('available time', 'available-time', 'mean'),
+    { title: 'lost writes', metric: 'lost-writes', cell: lostWrites },
+    tail('failover', 'failover-time', results),
+  ];
+}
+
+/** The p99 if every scenario has enough samples for it, and otherwise the maximum. */
+function tail(title: string, metric: string, results: readonly ScenarioResult[]): SummaryFigure {
+  const measured = results.flatMap(({ metrics }) => (metrics[metric]?.count ? metrics[metric] : []));
+  const stat = measured.every((each) => supports(each, 'p99')) ? 'p99' : 'max';
+  return statistic(`${title} ${stat}`, metric, stat);
+}
 
 /**
  * Selects the figures that every reporter shows beside the verdicts, most important first: the bounds that all the
@@ -27,7 +37,7 @@ const USUAL_FIGURES: readonly SummaryFigure[] = [
  */
 export function summaryFiguresOf(results: readonly ScenarioResult[]): readonly SummaryFigure[] {
   const bounds = sharedBounds(results);
-  const usual = USUAL_FIGURES.filter(({ metric }) => !bounds.some((bound) => bound.metric === metric));
+  const usual = usualFigures(results).filter(({ metric }) => !bounds.some((bound) => bound.metric === metric));
   return [...bounds, ...usual].filter(({ cell }) => results.some((result) => cell(result) !== ''));
 }
 
@@ -51,7 +61,7 @@ function boundCell({ expectations }: ScenarioResult, name: string): string {
   return printable(bound.figure ?? bound.detail);
 }
 
-function statistic(title: string, metric: string, stat: 'p99' | 'mean'): SummaryFigure {
+function statistic(title: string, metric: string, stat: 'p99' | 'max' | 'mean'): SummaryFigure {
   const cell = (result: ScenarioResult) => {
     const statistics = result.metrics[metric];
     return statistics?.count ? statisticFigure(result, metric, stat) : '';
