@@ -135,3 +135,18 @@ it.each(['etcd', 'consul', 'zookeeper', 'patroni'])('%s serves its clients if it
   );
   expect(runSeed(scenario!, 1).result.verdict).toBe('pass');
 });
+
+it('a ZooKeeper server repeats its vote if only a follower has told it of the leader', () => {
+  const [scenario] = scenariosOf(`scenario: a
+protocol: { preset: zookeeper }
+nodes: 3
+clients: { workload: log, retry: { backoff: 816ms..3570ms }, count: 5, rate: 721/h, ask: any }
+network: { latency: { lognormal: { median: 204ms, p99: 12200ms } } }
+disk: { sync: 5100us..40800us }
+run: { for: 29100ms, settle: 0s }
+expect: { always: [], eventually: [{ converged: true, within: forever }], calmLatency: 1..5ms }
+faults:
+  - { at: 2031519us, partition: [[n3], [n1]], for: settle }
+  - { at: 12577271us, pause: n2, for: 13271580us }`);
+  expect(runSeed(scenario!, 3).result.verdict).toBe('pass');
+});

@@ -40,6 +40,9 @@ export abstract class Election extends Node<ZabMessage | Reply, ZabOptions> impl
   /** With `electionBackoff`, the time until this server repeats its vote. */
   private backoffUs: Microseconds = 0;
 
+  /** Whether a quorum shares this server's vote, and the server is waiting for a better one. */
+  private isFinalizing = false;
+
   private isReconnecting = false;
 
   protected abstract lead(): void;
@@ -86,7 +89,7 @@ export abstract class Election extends Node<ZabMessage | Reply, ZabOptions> impl
 
   onShoutTimeout(): void {
     // ZooKeeper repeats nothing while it waits for a better vote, so the others need not start their wait again.
-    if (this.options.electionBackoff != null && this.supporters >= this.quorum) {
+    if (this.options.electionBackoff != null && this.isFinalizing) {
       this.setTimer('Shout', this.backoffUs);
       return;
     }
@@ -174,6 +177,7 @@ export abstract class Election extends Node<ZabMessage | Reply, ZabOptions> impl
 
   private countVotes(): void {
     const { supporters } = this;
+    this.isFinalizing = supporters >= this.quorum;
     if (supporters === this.nodes.length) this.onFinalizeTimeout();
     else if (supporters >= this.quorum) this.setTimer('Finalize', this.options.finalizeWait);
     else this.cancelTimer('Finalize');
