@@ -45,6 +45,13 @@ describe('EDN', () => {
     expect(eventsOf(line('ok', 'write', 'nil'))[0]!.value).toBe(null);
   });
 
+  it.each([
+    ['log', []],
+    ['counter', 0],
+  ])('takes nil on an ok read of a %s for one that was never written', (name, empty) => {
+    expect(eventsOf(line('ok', 'read', 'nil'), { model: modelNamed(name)! })[0]!.value).toEqual(empty);
+  });
+
   it('passes over what is no client, comments and blank lines', () => {
     const lines = [
       '; a test',

@@ -1,10 +1,18 @@
+import { counter } from '../../models/counter.js';
 import { canonicalText, isArray } from '../../models/json.js';
+import { log } from '../../models/log.js';
 import type { Json, Model } from '../../models/model.js';
 import { register } from '../../models/register.js';
 import type { HistoryEvent } from '../../workloads/history.js';
 import type { EventTaker, ParsedEvent } from '../parsed-event.js';
 import { HistoryProblem } from '../problem.js';
 import type { UsedValues } from './used-values.js';
+
+/** A store that keeps a log or a counter under a key returns nil until the first update. */
+const NEVER_WRITTEN = new Map<unknown, Json>([
+  [log.apply, log.initial],
+  [counter.apply, counter.initial],
+]);
 
 /** Receives the events of a history, each with its 1-based source line. */
 export interface EventSink {
@@ -60,6 +68,7 @@ export class OperationEvents implements EventTaker {
     if (type === 'invoke' && isRead && event.isOnlyValue) value = null;
     const isUnknownNil = type === 'ok' && isRead && (value === null || value === undefined) && nil === 'unknown';
     if (isUnknownNil) value = undefined;
+    else if (type === 'ok' && isRead && value === null) value = NEVER_WRITTEN.get(model.apply) ?? null;
     this.hasBroadcasts ||= event.f === 'broadcast';
     if (type === 'invoke' && isRead && event.isFinal) this.finalReads.add(this.taken);
     this.taken++;
