@@ -8,7 +8,7 @@ import { layoutProblems } from './audit.js';
 import { missing, visit } from './browser.js';
 
 const PRESSES = 10;
-const LAST_SENTENCE = 'No further decisions until you act';
+const LAST_SENTENCE = 'No further decisions in sight';
 const SEEDS = sized([1, 2], [1, 2, 3, 4, 5, 6]);
 
 /** Each protocol, its most important server, and what typically follows when that server crashes. */

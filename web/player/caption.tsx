@@ -13,10 +13,12 @@ export function Caption() {
   const now = state.toldChapter.value;
   if (state.isAtLastStop.value) {
     const canGoOn = canAct.value && !animation.value!.violations.some(({ property }) => property === 'exception');
+    // A branch has no end, and the page has looked only some way ahead.
+    const isOpen = canGoOn && state.branch.value !== null;
     return (
       <div class="caption plain" aria-live="polite">
-        <strong>{canGoOn ? 'No further decisions until you act' : 'No further decisions in this run'}</strong>
-        <span>{outlook(canGoOn)}</span>
+        <strong>{isOpen ? 'No further decisions in sight' : 'No further decisions in this run'}</strong>
+        <span>{outlook(canGoOn, isOpen)}</span>
       </div>
     );
   }
@@ -48,8 +50,8 @@ function situation(): string {
 }
 
 /** Says what follows the last decision, and how to go on. */
-function outlook(canGoOn: boolean): string {
-  const routine = 'Any remaining messages are routine.';
+function outlook(canGoOn: boolean, isOpen: boolean): string {
+  const routine = isOpen ? 'Play to run further.' : 'Any remaining messages are routine.';
   const { actors } = animation.value!;
   const crashed = actors.find(({ isServer, up }) => isServer && valueAt(up, moment.value.row) === 'down');
   if (crashed === undefined || !canGoOn) return routine;
