@@ -78,3 +78,17 @@ describe('the demonstration of a planted bug', () => {
     expect(demonstrationOf({ protocol, bug: { ...bug, caughtBy: 'vote-durability' } }, '')).toBeNull();
   });
 });
+
+it('the maximum of a bounded metric in a table of variants leads to its run', () => {
+  const text = `scenario: a
+protocol: raft
+nodes: 3
+run: { for: 2s, settle: 1s, seeds: 2 }
+faults: [{ at: 1s, crash: leader, for: 500ms }]
+expect: { metrics: { unavailability: { atMost: 2s } } }
+variants: { one: {}, two: { faults.0.crash: majority } }`;
+  const outcome = outcomeOfSweep({ file: 'a.yaml', text, bug: null, overrides: [], protocol: null });
+  const seeds = 'maxima' in outcome ? outcome.maxima.flatMap((group) => group.seeds) : [];
+  const bounded = seeds.filter(({ label }) => label.startsWith('unavailability.max'));
+  expect(bounded.map(({ variant }) => variant)).toEqual(['one', 'two']);
+});

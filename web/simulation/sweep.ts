@@ -6,6 +6,7 @@ import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { labelOf } from '../../src/report/label.js';
 import { statisticFigure } from '../../src/report/metric-figures.js';
 import { extremesOf } from '../../src/report/page/extremes.js';
+import { familyPages } from '../../src/report/page/family-page.js';
 import { figuresPage } from '../../src/report/page/figures-page.js';
 import { outageStartIn } from '../../src/report/page/named-outage.js';
 import { passagesOf } from '../../src/report/page/named-seeds.js';
@@ -85,7 +86,7 @@ function described(results: readonly ScenarioResult[]): Swept {
     skipped: results.flatMap(skipNotice),
     report: { wide: linkedReport(results, COLUMNS.wide), narrow: linkedReport(results, COLUMNS.narrow) },
     failures: results.filter((result) => result.verdict !== 'pass').map(failuresOf),
-    maxima: results.filter((result) => !hasWrongResult(result)).flatMap(maximaOf),
+    maxima: [...extremesOfVariants(results), ...results.filter((result) => !hasWrongResult(result)).flatMap(maximaOf)],
     mark: markOf(results),
   };
 }
@@ -141,6 +142,22 @@ function failuresOf(result: ScenarioResult): SeedGroup {
     return { label: `Show seed ${seed}`, seed, variant, around: violated === null ? around : 'violation' };
   });
   return { title: variant ?? '', seeds };
+}
+
+/** The seeds behind the maxima and minima in the table that compares variants. */
+function extremesOfVariants(results: readonly ScenarioResult[]): readonly SeedGroup[] {
+  return familyPages(results, results.map(extremesOf)).flatMap(({ members, rows, sightings }) =>
+    members.flatMap((member, column) => {
+      const { variant } = results[member]!.scenario;
+      const seeds = rows.flatMap(({ name, cells }, row): SeedToWatch[] => {
+        const sighting = sightings[row]![column];
+        if (sighting == null) return [];
+        const { seed, atUs = null } = sighting;
+        return [{ label: `${name} ${cells[column]!.text} in seed ${seed}`, seed, variant, around: atUs }];
+      });
+      return seeds.length === 0 ? [] : [{ title: `${variant}: Table`, seeds }];
+    }),
+  );
 }
 
 function maximaOf(result: ScenarioResult): readonly SeedGroup[] {
