@@ -69,3 +69,19 @@ it.each([
   const request = { order: orderOf(text, 1), from: { events: 2, atUs: 0 }, setup: [], commands, savesSteps: true };
   expect(steer(scenariosOf(text)[0]!, request).saved).toEqual({ text: expect.stringContaining(steps) });
 });
+
+it.each([
+  ['local-reads', null],
+  [null, 'local-reads'],
+  [null, null],
+])('a branch of a run with the bug %s begins at the same time with the bug %s', (before, after) => {
+  const atUs = 1_300_000;
+  const text = readFileSync(new URL('../../scenarios/raft/split-brain.yaml', import.meta.url), 'utf8');
+  const scenarioWith = (bug: string | null) => scenariosOf(bug === null ? text : `${text}\nbug: ${bug}`)[0]!;
+  const rowsWith = (bug: string | null) =>
+    recorded(scenarioWith(bug)).trace.filter(({ timeUs }) => timeUs <= atUs).length;
+  const request = { order: orderOf(text, 1), setup: [], commands: [] };
+  const { takeover } = steer(scenarioWith(before), { ...request, from: { rows: rowsWith(before), atUs } });
+  const moved = steer(scenarioWith(after), { ...request, from: takeover, isFromOtherRun: true });
+  expect(moved.start).toEqual({ rows: rowsWith(after), atUs });
+});

@@ -61,7 +61,10 @@ const attempt = (request: SteerRequest) => askToSteer({ ...request, aheadMs: 0, 
 export async function replanted(branch: Branch, bug: string | null): Promise<Replanted | null> {
   const { order, setup, aheadMs = 0 } = branch.request;
   const { takeover, played, start } = branch.steered;
-  const base = { order: { ...order, bug }, from: takeover, setup, aheadMs };
+  const planted = { order: { ...order, bug }, setup, aheadMs };
+  const moved = await attempt({ ...planted, from: takeover, isFromOtherRun: true, commands: [] });
+  if (moved === null) return null;
+  const base = { ...planted, from: moved.takeover };
   const unchanged = { ...base, commands: played, actions: actionsOf(branch) };
   const whole = await attempt(unchanged);
   if (whole === null) return null;

@@ -23,6 +23,8 @@ export interface SteerRequest {
   readonly order: Order;
   /** The point at which the branch begins, as a number of events or of trace rows. A step of a schedule is one event. */
   readonly from: TracePoint | { readonly events: number; readonly atUs: number };
+  /** Set if the events in `from` were counted in another run, so that only their time applies. */
+  readonly isFromOtherRun?: boolean;
   /** A puzzle's commands, which come first and cannot be undone. */
   readonly setup: readonly string[];
   /** True for a puzzle, which begins after the scenario's own steps. */

@@ -1,5 +1,5 @@
 import { branchPointAt, scheduleUpTo } from '../../src/features/explore/interactive/branch.js';
-import { HandsOnSession, takeoverAt } from '../../src/features/explore/interactive/hands-on.js';
+import { HandsOnSession, takeoverAt, takeoverAtSameTime } from '../../src/features/explore/interactive/hands-on.js';
 import { inNotation } from '../../src/features/explore/interactive/in-notation.js';
 import { scenarioWithSteps } from '../../src/features/explore/interactive/saved-steps.js';
 import { artifactOf } from '../../src/platform/formats/artifact-document.js';
@@ -110,10 +110,13 @@ class Branch {
 
 function takeoverOf(
   scenario: Scenario,
-  { order: { seed, strict, schedule }, from }: SteerRequest,
+  { order: { seed, strict, schedule }, from, isFromOtherRun }: SteerRequest,
 ): Steered['takeover'] {
   const at = { seed, strict, atUs: from.atUs };
-  if ('events' in from) return { ...at, events: from.events };
+  if ('events' in from) {
+    const takeover = { ...at, events: from.events };
+    return isFromOtherRun ? takeoverAtSameTime(scenario, takeover) : takeover;
+  }
   if (schedule === undefined) return takeoverAt(scenario, at, from.rows);
   return { ...at, ...branchPointAt(scenario, schedule, from.rows, from.atUs) };
 }

@@ -36,6 +36,21 @@ export function takeoverAt(scenario: Scenario, at: Omit<Takeover, 'events'>, row
 }
 
 /**
+ * Moves a takeover into another run of the same seed, such as one with a planted bug. It keeps its time, because that run
+ * may need more or fewer events to get there.
+ */
+export function takeoverAtSameTime(scenario: Scenario, takeover: Takeover): Takeover {
+  const { seed, strict, atUs } = takeover;
+  const run = new SteppedRun(scenario, seed, { record: false, strict });
+  const isDue = (events: number) =>
+    run.simulation.now() < atUs || (run.simulation.now() === atUs && events < takeover.events);
+  let events = 0;
+  if (run.start()) while (run.advance() && isDue(events)) events += 1;
+  run.simulation.stop();
+  return { ...takeover, events };
+}
+
+/**
  * A run that a user steers with commands such as `deliver n1 n2 RequestVote`. Each command becomes steps of a schedule,
  * which the explorer's `SchedulePlayer` executes. To undo a command, play the earlier commands in a new session.
  */
