@@ -323,6 +323,21 @@ describe.skipIf(missing !== null)('the log editor', () => {
     return visited;
   }
 
+  it('lets Undo return to a run from edited logs that Run has replaced, also after a reload', async () => {
+    const { page, troubles } = await editorOfLogs();
+    await page.getByLabel('n1 is down').check();
+    await button(page, 'Run from here').click();
+    await page.waitForURL(/logs=/);
+    await button(page, 'Run').click();
+    await page.waitForURL(({ hash }) => !hash.includes('logs='));
+    await page.reload();
+    await settled(page);
+    await button(page, 'Undo').click();
+    await button(page, 'Restart n1').waitFor();
+    await page.waitForURL(/logs=/);
+    expect(troubles).toEqual([]);
+  });
+
   it("keeps no answer through another text or run, and keeps only the user's own logs", async () => {
     const { page, troubles } = await editorOfLogs();
     const reasons = page.locator('.grounds h2');

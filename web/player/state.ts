@@ -57,8 +57,11 @@ export const isAtLastStop = computed(() => moment.value === lastStop.value);
 export const branch = signal<Branch | null>(null);
 /** The user's action or choice of a bug, while the worker is playing it. */
 export const pendingRequest = signal<SteerRequest | null>(null);
-/** The branches that new runs have replaced, oldest first, each with the moment at which the user left it, if any. */
-export const replacedBranches = signal<readonly { readonly request: SteerRequest; readonly moment?: Moment }[]>([]);
+/** A branch with the moment at which the user left it, if any, or a run from edited logs that has no branch. */
+type Replaced = { readonly request: SteerRequest; readonly moment?: Moment } | { readonly order: Order };
+
+/** The user's work that new runs have replaced, oldest first. */
+export const replacedBranches = signal<readonly Replaced[]>([]);
 /** The branch that the address describes, until the stage shows it or another run. */
 export const restoredBranch = signal<SteerRequest | null>(null);
 

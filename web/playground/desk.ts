@@ -88,6 +88,10 @@ export function sweepRequest(shelf: Shelf): SweepRequest {
 }
 
 export function run(shelf: Shelf, choice: Partial<Order> = {}, around: RunOpening['around'] = null): void {
+  const shown = state.order.value;
+  // The editor's text does not contain edited logs, so only Undo can bring them back. A branch is kept anyway.
+  if (shown?.file === EDITED_FILE && state.branch.value === null)
+    state.replacedBranches.value = [...state.replacedBranches.value, { order: shown }];
   makeRoomForRun();
   open({ order: { ...currentOrder(shelf), ...choice }, around }, false);
 }
