@@ -1,8 +1,9 @@
 import { entryOf } from '../../collections/maps.js';
 import { TIMEOUT } from '../../sim/events/event.js';
+import type { Observation } from '../../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { Timer } from '../../sim/time/timers.js';
-import { IDLE_PERIODS, IdleRun, type PeriodicTimer } from './idle-run.js';
+import { IDLE_LATENCY_US, IDLE_PERIODS, IdleRun, type PeriodicTimer } from './idle-run.js';
 
 /** What one timer of one server did. */
 interface TimerHistory {
@@ -25,6 +26,8 @@ export class IdleNodes extends IdleRun {
   /** The timers that a handler other than their own or `onStart` has set, as it does with an election timeout. */
   private readonly restarted = new Set<string>();
   private readonly histories = new Map<string, TimerHistory>();
+  /** The custom observations that each node made at its start. */
+  private readonly atStart = new Set<string>();
 
   protected runEvents(): void {
     const { simulation } = this;
@@ -46,6 +49,16 @@ export class IdleNodes extends IdleRun {
     return [...this.histories.values()]
       .map((history) => ({ ...history, periodUs: this.periodOf(history) }))
       .filter(({ periodUs }) => periodUs > 0);
+  }
+
+  /** A user's property may time the repetitions of a custom observation, so one that repeats at once is an action of its own. */
+  protected override noteObservation(node: NodeId, observation: Observation): void {
+    super.noteObservation(node, observation);
+    const { kind } = observation;
+    const nowUs = this.simulation.now();
+    if (!kind.includes(':') || nowUs >= IDLE_LATENCY_US) return;
+    if (nowUs === 0) this.atStart.add(`${node} ${kind}`);
+    else if (this.atStart.has(`${node} ${kind}`)) this.noteAction(`${kind} repeated`);
   }
 
   private periodOf({ name, intervals }: TimerHistory): Microseconds {

@@ -37,8 +37,6 @@ const LINK: LinkOptions = { latency: constant(IDLE_LATENCY_US), loss: 0, duplica
 export abstract class IdleRun {
   protected readonly simulation: Simulation;
   private actions = new Map<string, Microseconds>();
-  /** The custom observations that each node made at its start. */
-  private readonly atStart = new Set<string>();
   protected readonly mostEvents: number;
 
   constructor(scenario: Scenario, servers: readonly NodePlan[], phases: readonly (TimerPhase | null)[]) {
@@ -78,14 +76,8 @@ export abstract class IdleRun {
     if (!isPeriodic()) this.actions = before;
   }
 
-  /** A user's property may time the repetitions of a custom observation, so one that repeats at once is an action of its own. */
-  private noteObservation(node: NodeId, observation: Observation): void {
+  protected noteObservation(_node: NodeId, observation: Observation): void {
     this.noteAction(actionOf(observation));
-    const { kind } = observation;
-    const nowUs = this.simulation.now();
-    if (!kind.includes(':') || nowUs >= IDLE_LATENCY_US) return;
-    if (nowUs === 0) this.atStart.add(`${node} ${kind}`);
-    else if (this.atStart.has(`${node} ${kind}`)) this.noteAction(`${kind} repeated`);
   }
 
   protected noteAction(action: string): void {
