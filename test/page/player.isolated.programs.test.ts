@@ -207,9 +207,12 @@ run: { for: 3s, settle: 2s }
 faults: [{ at: 1s, crash: all, for: 1s }]
 expect: { metrics: { ${bound} } }`;
 
-  it.each(['recovery-time', 'recovery-time.p99'])('on %s opens at the period that misses it', async (name) => {
+  it.each([
+    ['recovery-time', 'misses the bound recovery-time at most 500 ms'],
+    ['recovery-time.p99', 'only a whole sweep can miss that bound'],
+  ])('on %s opens at the period that exceeds it', async (name, caption) => {
     const { page } = await visit(pageFor(scenarioWith(`${name}: { atMost: 500ms }`)).file);
-    await page.getByText(`misses the bound ${name} at most 500 ms`).first().waitFor();
+    await page.getByText(caption).first().waitFor();
     expect(await page.getByLabel('Time', { exact: true }).inputValue()).toBe('1000000');
     expect(await page.locator('.time-bar .missed').count()).toBe(1);
   });

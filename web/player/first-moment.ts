@@ -68,7 +68,10 @@ export function missedMoment(animation: Animation): Moment | null {
   const { missed } = animation;
   if (missed === undefined) return null;
   const note = `${missed.name} is ${missed.figure}, ${missed.extent}`;
-  return withHarm(momentAt(animation, missed.fromUs), `This seed misses the bound ${missed.bound}`, note);
+  const text = missed.isFailure
+    ? `This seed misses the bound ${missed.bound}`
+    : `This seed exceeds the limit in '${missed.bound}', but only a whole sweep can miss that bound`;
+  return withHarm(momentAt(animation, missed.fromUs), text, note);
 }
 
 function withHarm(moment: Moment, text: string, note: string | null): Moment {

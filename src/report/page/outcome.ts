@@ -17,6 +17,8 @@ export interface MissedBound extends ShownPeriod {
   readonly bound: string;
   /** Such as `from 2.000 s to 2.308 s`. */
   readonly extent: string;
+  /** False if only the whole sweep can miss the bound, as with one on a percentile. */
+  readonly isFailure: boolean;
 }
 
 const ONLY_EXCEPTIONS = 'only exceptions were checked';
@@ -42,7 +44,8 @@ function missedBoundsOf(checked: ScenarioResult): readonly MissedBound[] {
     // One seed cannot fail a bound on a percentile, but its period can lie beyond that bound.
     const { atMost } = checked.scenario.expect.metrics.find(({ name }) => name === expectation.name)!;
     const isBeyond = atMost !== null && measuredLengthOf(period) > atMost * 1_000;
-    return expectation.verdict === 'fail' || isBeyond ? { ...period, bound: text, extent: extentInWords(period) } : [];
+    const isFailure = expectation.verdict === 'fail';
+    return isFailure || isBeyond ? { ...period, bound: text, extent: extentInWords(period), isFailure } : [];
   });
 }
 
