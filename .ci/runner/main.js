@@ -1,6 +1,7 @@
 // @ts-check
 // The order of the stages of `.ci/run`. It starts before `npm ci`, so these modules import only Node's own.
 import { rmSync, statSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { reportCosts } from './costs.js';
 import { digestOfRun, Journal } from './journal.js';
@@ -75,7 +76,9 @@ async function testOtherGroups(journal) {
   if (files.length === 0) return;
   const projects = groups.map((group) => `--project=${group}*`);
   const variables = { CI_JOURNAL: journal.path, CI_INSTALLING: installing };
-  await stages.run(`test: ${groups.join(', ')}`, ['node_modules/.bin/vitest', 'run', ...projects, ...files], variables);
+  // Many of these tests wait for a browser or a server, so one more worker than cores keeps the cores busy.
+  const options = [...projects, `--maxWorkers=${availableParallelism() + 1}`];
+  await stages.run(`test: ${groups.join(', ')}`, ['node_modules/.bin/vitest', 'run', ...options, ...files], variables);
 }
 
 /** @param {Promise<void>} installation */

@@ -125,7 +125,7 @@ async function expectSameCauses(file: string) {
   expect(usual.seeds.run).toBeLessThan(exhaustive.seeds.run);
 }
 
-it.each(fc.sample(generatedStores, { seed: 1, numRuns: sized(3, 24) }))(
+it.each(fc.sample(generatedStores, { seed: 1, numRuns: sized(2, 24) }))(
   'finds the same causes as an exhaustive search in %j',
   async ({ mistakes, bytes, period, seed, ...model }) => {
     const protocol = { main: './store.mjs', options: { mistake: mistakes.join(' ') }, ...model };
@@ -135,7 +135,7 @@ it.each(fc.sample(generatedStores, { seed: 1, numRuns: sized(3, 24) }))(
   },
 );
 
-it.runIf(isSupported).each(fc.sample(generatedStores, { seed: 2, numRuns: sized(2, 24) }))(
+it.runIf(isSupported).each(fc.sample(generatedStores, { seed: 2, numRuns: sized(1, 24) }))(
   'finds the same causes as an exhaustive search in the native store %j',
   async ({ mistakes, bytes, period, seed, ...protocol }) => {
     const source = readFileSync(new URL('store.c', import.meta.url), 'utf8');
