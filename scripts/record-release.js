@@ -38,19 +38,21 @@ function recordStoredFiles() {
   };
   saveArtifact('run leader-crash.yaml --seed 1 --bug vote-not-persisted', 'failure.json');
   saveArtifact('explore paxos/intro --bug accept-unchecked', 'schedule.json');
-  const short = '--seed 1 --set run.for=3s --set run.settle=1s';
+  const short = '--seed 1 --set run.settle=1s';
   for (const command of [
     'run leader-crash.yaml --seeds 1..6 --shard 1/2 --reporter json=shard-1.json',
     'run leader-crash.yaml --seeds 1..6 --shard 2/2 --reporter json=shard-2.json',
     'run leader-crash.yaml --seeds 1..10 --reporter baseline=baseline.json',
     'run leader-crash.yaml --seeds 1..2 --reporter json=report.json',
     'run leader-crash.yaml --seed 1 --bug vote-not-persisted --keep regressions',
-    `run leader-crash.yaml ${short} --history history.ndjson --trace trace.ndjson`,
+    `run leader-crash.yaml ${short} --set run.for=6s --history history.ndjson --trace trace.ndjson`,
     `run primary-backup/paused-primary-unfenced ${short} --history stale-read.ndjson`,
     'hunt paxos --bug accept-unchecked --seeds 8 --bail --corpus corpus',
     'hunt paxos --seeds 4 --corpus corpus',
-  ])
-    run(command, stored);
+  ]) {
+    const { status, stderr } = run(command, stored);
+    if (status === REFUSED) throw new Error(`splitbrain ${command} was refused:\n${stderr}`);
+  }
   shortenTrace(join(stored, 'trace.ndjson'));
   rmSync(join(stored, FAILURES), { recursive: true, force: true });
 }
