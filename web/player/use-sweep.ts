@@ -16,6 +16,9 @@ interface Started extends Pick<Sweeping, 'progress' | 'outcome'> {
   readonly key: string;
 }
 
+/** The worker of the last sweep that finished. A new one needs half a second to load and optimise the simulator. */
+let idleWorker: Promise<Worker> | null = null;
+
 /**
  * Runs all seeds of a request in a worker of their own, so that the player stays usable. If the request changes, the
  * sweep stops and its outcome is no longer returned.
@@ -28,17 +31,22 @@ export function useSweep(request: SweepRequest): Sweeping {
   useEffect(() => {
     if (!isRunning) return;
     let isWanted = true;
+    let isFinished = false;
     const hear = ({ data }: MessageEvent<Answer>) => {
       if (!isWanted) return;
+      isFinished = data.kind === 'swept';
       if (data.kind === 'progress') setStarted({ key, progress: data.share, outcome: null });
       else if (data.kind === 'swept') setStarted({ key, progress: null, outcome: data.outcome });
       else if (data.kind === 'problems') setStarted({ key, progress: null, outcome: failed(data.problems) });
     };
-    const worker = address.then((url) => Object.assign(new Worker(url), { onmessage: hear }));
-    worker.then((port) => port.postMessage({ sweep: request }));
+    const worker = idleWorker ?? address.then((url) => new Worker(url));
+    idleWorker = null;
+    worker.then((port) => Object.assign(port, { onmessage: hear }).postMessage({ sweep: request }));
     return () => {
       isWanted = false;
-      worker.then((port) => port.terminate());
+      // A user's protocol may keep state in its modules, which the next sweep must not see.
+      if (isFinished && request.protocol === null && idleWorker === null) idleWorker = worker;
+      else worker.then((port) => port.terminate());
       setStarted((last) => (last?.key === key && last.outcome === null ? null : last));
     };
   }, [key, isRunning]);
