@@ -59,9 +59,10 @@ function finish(byOmission: ReadonlyMap<string, ExtraSamples>, totals: Totals): 
 function leftOut(omission: Omission, extra: ExtraSamples, totals: Totals): readonly Found[] {
   const { scenario, evidence } = totals;
   if (omission.needsEverySeed && extra.seeds < evidence.runs) return [];
+  // If no seed has tested the bound, the metric's own samples say nothing, and must not hold a median down.
+  const replacesSamples = omission.cause === 'settle-phase' || omission.needsEverySeed === true;
   const [bound] = omission.metrics.flatMap((name) => {
-    const samples =
-      omission.cause === 'settle-phase' ? extra.counts : together([evidence.samples.of(name), extra.counts]);
+    const samples = replacesSamples ? extra.counts : together([evidence.samples.of(name), extra.counts]);
     return boundsBrokenBy(samples, name, totals);
   });
   if (bound === undefined && !omission.isAlwaysReported) return [];
