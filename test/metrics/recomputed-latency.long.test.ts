@@ -8,7 +8,7 @@ import { directoryWith, splitbrain } from '../cli/binary.js';
 import { scenariosOf } from '../runner/scenario-of.js';
 import { sized } from '../size.js';
 
-const SEEDS = sized(2, 40);
+const SEEDS = sized(4, 40);
 const FOR_US = 4_000_000;
 const TIMEOUT_US = 100_000;
 const REGIONS: Readonly<Record<string, string>> = { c1: 'east', c2: 'east', c3: 'west' };
