@@ -1,6 +1,7 @@
 import type { Microseconds } from '../sim/message.js';
 import type { Distribution } from '../sim/random/distribution.js';
 import { withinBounds } from '../sim/random/distributions.js';
+import type { Scenario } from './scenario.js';
 import type { ProtocolChoice } from './sections/topology.js';
 
 /**
@@ -9,10 +10,15 @@ import type { ProtocolChoice } from './sections/topology.js';
  */
 export const TIMEOUTS_PER_RECOVERY = 3;
 
-/** How long a correct protocol may need to recover with its configured timeouts. Default liveness bounds are at least this long. */
+/** How long a correct protocol may need to recover with its configured timeouts. The default phases allow for this time. */
 export function recoveryAllowanceUs(choice: ProtocolChoice): Microseconds {
   if (choice.recoveryUs !== undefined) return choice.recoveryUs;
   return TIMEOUTS_PER_RECOVERY * longestTimeoutUs(choice);
+}
+
+/** The time that the default deadlines allow. It also covers a slow recovery, such as one that waits for a snapshot. */
+export function deadlineAllowanceUs(choice: ProtocolChoice): Microseconds {
+  return Math.max(recoveryAllowanceUs(choice), choice.slowestRecoveryUs ?? 0);
 }
 
 export function longestTimeoutUs(choice: ProtocolChoice): Microseconds {
@@ -56,4 +62,22 @@ export function withOwnAllowance(choice: ProtocolChoice): ProtocolChoice {
   const ownUs = choice.protocol.recoversWithinUs?.(choice.options);
   if (ownUs === undefined) return choice;
   return { ...choice, recoveryUs: Math.max(Math.ceil(ownUs), recoveryAllowanceUs(choice)) };
+}
+
+/** Applies the protocol's formula for its slowest recovery to the options of each node. */
+export function slowestRecoveryOf(
+  { protocol, options }: ProtocolChoice,
+  { nodes, network, nodeOptions = {} }: Pick<Scenario, 'nodes' | 'network' | 'nodeOptions'>,
+): Pick<Scenario, 'slowestRecoveryUs'> {
+  const { slowestRecoveryUs } = protocol;
+  if (slowestRecoveryUs === undefined) return {};
+  const links = [network, ...network.links, ...(network.between ?? [])];
+  const cluster = {
+    servers: nodes.length,
+    roundTripUs: 2 * Math.max(...links.map(({ latency }) => latency?.mean ?? 0)),
+    bytesPerSecond: network.bandwidth ?? Number.POSITIVE_INFINITY,
+  };
+  const timesUs = [{}, ...Object.values(nodeOptions)].map((own) => slowestRecoveryUs({ ...options, ...own }, cluster));
+  const slowestUs = Math.ceil(Math.max(...timesUs));
+  return slowestUs > 0 ? { slowestRecoveryUs: slowestUs } : {};
 }

@@ -5,7 +5,7 @@ import { defineProtocol } from '../../src/protocols/kit/define.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { runSeed } from '../../src/runner/run.js';
-import { recoveryAllowanceUs, withOwnAllowance } from '../../src/scenario/recovery-allowance.js';
+import { deadlineAllowanceUs, slowestRecoveryOf, withOwnAllowance } from '../../src/scenario/recovery-allowance.js';
 import { optionsFor } from '../../src/scenario/server-plans.js';
 import { Node } from '../../src/sim/node.js';
 import { constant } from '../../src/sim/random/distributions.js';
@@ -81,11 +81,11 @@ const OUTSIDE_DEADLINES: Readonly<Record<string, string>> = {
 };
 
 it.each(protocols)('the default deadlines allow for each duration of $name, unless it is exempt', (protocol) => {
-  const { options: usual } = scenariosOf(`scenario: test\nprotocol: ${protocol.name}`)[0]!;
+  const scenario = scenariosOf(`scenario: test\nprotocol: ${protocol.name}`)[0]!;
   const outside = Object.entries(protocol.options).flatMap(([name, { kind }]) => {
     if (!(kind in LONG_DELAYS)) return [];
-    const options = { ...usual, [name]: LONG_DELAYS[kind] };
-    return recoveryAllowanceUs(withOwnAllowance({ protocol, options })) >= HOUR_US ? [] : [name];
+    const choice = withOwnAllowance({ protocol, options: { ...scenario.options, [name]: LONG_DELAYS[kind] } });
+    return deadlineAllowanceUs({ ...choice, ...slowestRecoveryOf(choice, scenario) }) >= HOUR_US ? [] : [name];
   });
   const remedy =
     "If a recovery or a detection can wait for an option, give it 'delaysRecovery: true', or add it to the protocol's " +

@@ -4,7 +4,7 @@ import { isBuiltIn } from '../../checkers/property.js';
 import { entryOf } from '../../collections/maps.js';
 import type { Episode } from '../../faults/episode.js';
 import { disrupts } from '../../faults/traits.js';
-import { recoveryAllowanceUs } from '../../scenario/recovery-allowance.js';
+import { deadlineAllowanceUs } from '../../scenario/recovery-allowance.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { Check } from './checks.js';
@@ -30,7 +30,7 @@ export class Restarts {
 
   constructor(scenario: Scenario) {
     const { count, timeoutUs } = scenario.clients;
-    this.leastUs = (recoveryAllowanceUs(scenario) || usualWithinUs(progress)) + (count > 0 ? timeoutUs : 0);
+    this.leastUs = (deadlineAllowanceUs(scenario) || usualWithinUs(progress)) + (count > 0 ? timeoutUs : 0);
   }
 
   noteInterruption(fault: Episode, deadlines: readonly Deadline[]): void {

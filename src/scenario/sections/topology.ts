@@ -26,6 +26,7 @@ export type ProtocolChoice = Pick<
   | 'systems'
   | 'software'
   | 'recoveryUs'
+  | 'slowestRecoveryUs'
 > & {
   /** @internal */
   readonly presetInput?: NonNullable<Scenario['presetInput']>;
@@ -58,7 +59,7 @@ export interface ServerPlan {
 }
 
 /** The servers, clients, roles and regions of a scenario, which faults and expectations can refer to. */
-export interface Topology extends Pick<ProtocolChoice, 'roleOptions' | 'preset'> {
+export interface Topology extends Pick<ProtocolChoice, 'roleOptions' | 'preset' | 'slowestRecoveryUs'> {
   /** @internal */
   readonly optionsOfSettings?: ProtocolChoice['optionsOfSettings'];
   /** @internal */

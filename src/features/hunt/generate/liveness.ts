@@ -1,7 +1,7 @@
 import { progress } from '../../../checkers/liveness/progress.js';
 import { usualWithinUs } from '../../../checkers/liveness/property.js';
 import type { Document } from '../../../scenario/index.js';
-import { recoveryAllowanceUs } from '../../../scenario/recovery-allowance.js';
+import { deadlineAllowanceUs } from '../../../scenario/recovery-allowance.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { BaseScenario } from './base-scenario.js';
 import { CONFIRMATION, timedProperties } from './checks/selection.js';
@@ -36,7 +36,7 @@ export function withLiveness(
   const isOnlyListed = ({ name }: { readonly name: string }) => listed.includes(name);
   const boundUs = Math.max(
     recoveryUs,
-    recoveryAllowanceUs(scenario),
+    deadlineAllowanceUs(scenario),
     usualWithinUs(null),
     ...properties.map(usualWithinUs),
     // A hunt is never stricter than the only statement of how fast the system should be.

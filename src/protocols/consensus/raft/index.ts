@@ -14,7 +14,7 @@ import { serviceNeedsTime } from '../../kit/process-options.js';
 import { majorityOf } from '../../kit/quorum.js';
 import { raftBugs } from './bugs/index.js';
 import { raftExamples } from './examples.js';
-import { largeSnapshotWarnings, recoveryWithInstallUs } from './large-snapshots.js';
+import { largeSnapshotWarnings, recoveryWithSnapshotUs } from './large-snapshots.js';
 import type { AppendEntries, RaftMessage } from './messages.js';
 import { type RaftOptions, raftOptions } from './options.js';
 import { raftPicture } from './picture.js';
@@ -138,7 +138,7 @@ export const raft = defineBuiltInProtocol<RaftMessage | Reconfigure | Request, R
     ...warningsFor(options, surroundings),
     ...largeSnapshotWarnings(options as unknown as RaftOptions),
   ],
-  recoversWithinUs: (options) => recoveryWithInstallUs(options as unknown as RaftOptions),
+  slowestRecoveryUs: (options, cluster) => recoveryWithSnapshotUs(options as unknown as RaftOptions, cluster),
   survives: [...crashRecovery, 'reconfigure'],
   driftBound: ({ reads }) => (reads === 'lease' ? 'clockDrift' : null),
   // Unless both PreVote and CheckQuorum are enabled, a partly connected server can hold on to leadership or keep

@@ -1,5 +1,6 @@
 import type { Microseconds, NodeId } from '../../../sim/message.js';
 import { withinBounds } from '../../../sim/random/distributions.js';
+import type { ClusterScale } from '../../kit/definition.js';
 import { Feature } from './feature.js';
 import type { InstallSnapshotReply, Snapshot } from './messages.js';
 import type { RaftOptions } from './options.js';
@@ -23,10 +24,21 @@ const TIMEOUTS_PER_FAILOVER = 3;
 /** The snapshot that a follower is installing may be outdated, but the log cannot grow while the majority awaits the next. */
 const INSTALLS_PER_RECOVERY = 2;
 
-/** After a failover, the majority may need a follower that must first install a snapshot. */
-export function recoveryWithInstallUs({ snapshotInstall, electionTimeout }: RaftOptions): Microseconds | undefined {
-  if (snapshotInstall == null) return undefined;
-  return INSTALLS_PER_RECOVERY * snapshotInstall + TIMEOUTS_PER_FAILOVER * withinBounds(electionTimeout).max;
+const US_PER_SECOND = 1_000_000;
+
+/** After a failover, the majority may need a follower that must first receive and install a snapshot. */
+export function recoveryWithSnapshotUs(
+  options: RaftOptions,
+  { roundTripUs, bytesPerSecond }: ClusterScale,
+): Microseconds {
+  if (!hasLargeSnapshots(options)) return 0;
+  const transferUs = (US_PER_SECOND * (options.snapshotSize ?? 0)) / bytesPerSecond + chunksOf(options) * roundTripUs;
+  const snapshotUs = transferUs + (options.snapshotInstall ?? 0);
+  return INSTALLS_PER_RECOVERY * snapshotUs + TIMEOUTS_PER_FAILOVER * withinBounds(options.electionTimeout).max;
+}
+
+function chunksOf({ snapshotSize, snapshotChunk }: RaftOptions): number {
+  return Math.ceil((snapshotSize ?? 0) / snapshotChunk);
 }
 
 /** Above this number of chunks, round trips usually take longer than the bandwidth accounts for. */
@@ -37,7 +49,7 @@ export function largeSnapshotWarnings(options: RaftOptions): readonly string[] {
   if (options.snapshotEvery === null) {
     return ["'snapshotSize', 'snapshotInstall' and 'trailingEntries' have no effect without 'snapshotEvery'"];
   }
-  const chunks = Math.ceil((options.snapshotSize ?? 0) / options.snapshotChunk);
+  const chunks = chunksOf(options);
   if (chunks <= MANY_CHUNKS) return [];
   return [`a snapshot of 'snapshotSize' has ${chunks} chunks, and each takes a round trip. Raise 'snapshotChunk'`];
 }

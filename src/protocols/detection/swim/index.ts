@@ -1,6 +1,7 @@
 import { eventualStrongAccuracy } from '../../../checkers/liveness/eventual-strong-accuracy.js';
 import { strongCompleteness } from '../../../checkers/liveness/strong-completeness.js';
 import { defineBuiltInProtocol } from '../../kit/built-in.js';
+import type { ClusterScale } from '../../kit/definition.js';
 import { detectorPicture } from '../shared/picture.js';
 import { trustedAgain } from '../shared/suspicions.js';
 import { swimBugs } from './bugs.js';
@@ -10,12 +11,21 @@ import { incarnationOrder } from './properties/incarnation-order.js';
 import { Swim } from './swim.js';
 
 /** These periods allow for a probe to reach the member, and for the news to spread. */
-const SPREAD_PERIODS = 6;
+const SPREAD_PERIODS = 7;
 
-/** Only a ping of a member that was declared dead ends a partition, and poor health lengthens every period. */
 function recoversWithinUs(options: Readonly<Record<string, unknown>>): number {
+  const { period, suspicion } = options as SwimOptions;
+  return (SPREAD_PERIODS + suspicion) * period;
+}
+
+/**
+ * A member that the gossip misses probes the failed one itself within two passes through the group (section 4.3 of the
+ * paper). A partition ends likewise, but with one ping in `reconnect` periods. Poor health lengthens every period.
+ */
+function slowestRecoveryUs(options: Readonly<Record<string, unknown>>, { servers }: ClusterScale): number {
   const { period, suspicion, reconnect, localHealth } = options as SwimOptions;
-  return (SPREAD_PERIODS + reconnect + suspicion) * (1 + localHealth) * period;
+  const pings = Math.max(SPREAD_PERIODS, 2 * (servers - 1));
+  return (pings * reconnect + suspicion) * (1 + localHealth) * period;
 }
 
 export const swim = defineBuiltInProtocol<SwimMessage, 'Period' | 'Direct' | 'Suspicion'>({
@@ -54,6 +64,7 @@ export const swim = defineBuiltInProtocol<SwimMessage, 'Period' | 'Direct' | 'Su
       ? []
       : ["'timeout' is not shorter than 'period', so each period will end before indirect probes are sent"],
   recoversWithinUs,
+  slowestRecoveryUs,
   survives: ['crash', 'restart', 'pause', 'partition', 'isolate', 'block', 'heal', 'link', 'clock', 'message'],
   picture: detectorPicture,
   bugs: swimBugs,

@@ -1,4 +1,6 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { raft } from '../../../../src/protocols/consensus/raft/index.js';
+import { Raft } from '../../../../src/protocols/consensus/raft/raft.js';
 import { runSeed } from '../../../../src/runner/run.js';
 import { recorded, scenariosOf } from '../../../runner/scenario-of.js';
 
@@ -90,4 +92,39 @@ run: { for: 4s }
 faults: [{ at: 500ms, crash: follower, for: 2s }, { at: 3s, crash: leader, for: forever }]
 ${expectation}`);
   expect(runSeed(scenario!, 1).result.verdict).toBe(verdict);
+});
+
+describe('if the majority needs a follower that is receiving a snapshot', () => {
+  function verdictOf(network: string, node: typeof Raft) {
+    const text = `scenario: transfer
+protocol: { use: ./test.js, snapshotEvery: 10, trailingEntries: 10, snapshotSize: 20MB, snapshotChunk: 100000 }
+nodes: 3
+clients: { count: 1, rate: 50/s, mix: { write: 1 } }
+network: ${network}
+run: { for: 4s }
+faults: [{ at: 500ms, crash: follower, for: 2s }, { at: 3s, crash: leader, for: forever }]`;
+    const [scenario] = scenariosOf(text, { ...raft, node });
+    return runSeed(scenario!, 1).result.verdict;
+  }
+
+  it.each(['{ bandwidth: 2MB/s }', '{ latency: 20ms }'])(
+    'the default deadline allows for a network of %s',
+    (network) => {
+      expect(verdictOf(network, Raft)).toBe('pass');
+    },
+  );
+
+  it('a follower that ignores the snapshot misses the default deadline', () => {
+    class IgnoresSnapshots extends Raft {
+      override onInstallSnapshot() {}
+    }
+    expect(verdictOf('{ bandwidth: 2MB/s }', IgnoresSnapshots)).toBe('fail');
+  });
+});
+
+it('the time to install a snapshot does not lengthen the phases', () => {
+  const [quick, slow] = scenariosOf(`scenario: phases
+protocol: { preset: consul, snapshotEvery: 10 }
+matrix: { protocol.snapshotInstall: [1ms, 10m] }`);
+  expect(slow!.run).toEqual(quick!.run);
 });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { hardCase } from '../../../runner/scenario-of.js';
+import { hardCase, scenariosOf } from '../../../runner/scenario-of.js';
 
 it.each([2, 3])('a joining member still receives the full list if its first ping is lost (seed %i)', (seed) => {
   const { result } = hardCase(
@@ -42,11 +42,33 @@ it('preserves the precedence of updates without rejoin', () => {
 });
 
 it.each(['reconnect: 50', 'localHealth: 7'])('the default deadline allows for %s', (option) => {
-  const { result } = hardCase(
-    1,
-    `protocol: { use: swim, ${option} }`,
-    'nodes: 6',
-    'faults: [{ at: 1s, isolate: all, for: settle }, { at: 9900ms, crash: n1, for: forever }]',
-  );
-  expect(result.verdict).toBe('pass');
+  const verdictOf = (seed: number) =>
+    hardCase(
+      seed,
+      `protocol: { use: swim, ${option} }`,
+      'nodes: 6',
+      'faults: [{ at: 1s, isolate: all, for: settle }, { at: 9900ms, crash: n1, for: forever }]',
+    ).result.verdict;
+  expect([1, 2, 3, 4, 5].map(verdictOf)).toEqual(Array(5).fill('pass'));
+});
+
+it.each([
+  ['the default deadline allows for a large group', '', 'pass'],
+  [
+    'a large group misses the deadline of a small one',
+    'expect: { eventually: [{ strong-completeness: true, within: 2s, after: settle }] }',
+    'fail',
+  ],
+])('%s', (_, expectation, verdict) => {
+  const faults = 'faults: [{ at: 900ms, crash: minority, for: forever }]';
+  const { result } = hardCase(1, 'protocol: swim', 'nodes: 100', 'run: { for: 1s }', faults, expectation);
+  expect(result.verdict).toBe(verdict);
+});
+
+it('a long `reconnect` does not lengthen the phases', () => {
+  const [usual, slow] = scenariosOf(`scenario: phases
+protocol: swim
+faults: [{ at: 9s, crash: n1, for: forever }]
+matrix: { protocol.reconnect: [1, 100] }`);
+  expect(slow!.run).toEqual(usual!.run);
 });
