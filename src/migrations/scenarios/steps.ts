@@ -3,6 +3,7 @@ import { commonStart } from './common-start.js';
 import { completedSyncs } from './completed-syncs.js';
 import { fixedTimeout, unplacedNearby } from './distant-clients.js';
 import { embeddedFiles } from './embedded-files.js';
+import { emptyCollections } from './empty-collections.js';
 import { firstRole } from './first-role.js';
 import { fixedPhases } from './fixed-phases.js';
 import { ignoredPeriods } from './ignored-periods.js';
@@ -34,6 +35,7 @@ const STEPS: readonly ScenarioStep[] = [
   firstRole,
   ignoredPeriods,
   completedSyncs,
+  emptyCollections,
   commonStart,
 ];
 
