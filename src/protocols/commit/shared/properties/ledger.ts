@@ -4,7 +4,7 @@ import { eachOf } from '../../../../sim/each-of.js';
 import type { Hears, Listener } from '../../../../sim/listening/listener.js';
 import type { Message, Microseconds, NodeId } from '../../../../sim/message.js';
 import type { World } from '../../../../sim/world.js';
-import type { CommitMessage, Outcome, TransactionId, Vote } from '../messages.js';
+import type { CommitMessage, Decision, Outcome, TransactionId, Vote } from '../messages.js';
 import type { Decided, OfTransaction } from '../observations.js';
 
 /**
@@ -128,9 +128,22 @@ export class Ledger
         if (!sent.done) this.vote(from, sent.transaction, 'no');
         break;
       case 'Decision':
-        this.confirm(from, sent.transaction, sent.outcome);
+        if (!this.isTooLate(from, to, sent)) this.confirm(from, sent.transaction, sent.outcome);
     }
     this.notify();
+  }
+
+  /**
+   * Returns true if the sender, the receiver and every participant that voted yes already have the other outcome. The
+   * sender may then forget the transaction, and answer a late inquiry by presumption (R*, section 3). That answer is no
+   * decision, because nobody waits for it. A node that acts on it still reverses its own decision.
+   */
+  private isTooLate(from: NodeId, to: NodeId, { transaction, outcome }: Decision): boolean {
+    const entry = this.entryOf(transaction);
+    const hasOther = (node: NodeId) => this.hasDecided(node, entry, outcome === 'commit' ? 'abort' : 'commit');
+    return (
+      hasOther(from) && hasOther(to) && entry.votes.every((vote, node) => vote !== 'yes' || hasOther(node as NodeId))
+    );
   }
 
   /**

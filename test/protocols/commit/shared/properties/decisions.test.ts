@@ -271,6 +271,27 @@ describe('ac4-stability', () => {
     expect(story().decide(0, 'commit', { durable: false }).crash(0).announce(0, 'abort').messages).toEqual([]);
   });
 
+  it('ignores an Abort only if its sender, its receiver and all that voted yes have committed', () => {
+    const committed = (...nodes: number[]) => {
+      const run = story().vote(1, 'yes').vote(2, 'yes').vote(3, 'read-only');
+      for (const node of nodes) run.decide(node, 'commit');
+      return run;
+    };
+    expect(committed(0, 1, 2).announce(0, 'abort').messages).toEqual([]);
+    expect(committed(0, 1).announce(0, 'abort').messages).toHaveLength(1);
+    expect(committed(0, 1).decide(2, 'commit', { durable: false }).announce(0, 'abort').messages).toHaveLength(1);
+    expect(committed(1, 2).announce(0, 'abort').decide(0, 'commit').messages).toHaveLength(1);
+    expect(committed(0, 1, 2).decide(0, 'abort').messages).toHaveLength(1);
+    const toCoordinator = ['onSend', id(1), id(0), { type: 'Decision', transaction: 't', outcome: 'abort' }] as const;
+    expect(committed(1, 2).emit(...toCoordinator).messages).toHaveLength(1);
+  });
+
+  it('likewise ignores a Commit once all have aborted', () => {
+    const aborted = () => story().vote(1, 'yes').vote(2, 'yes').decide(0, 'abort').decide(1, 'abort');
+    expect(aborted().decide(2, 'abort').announce(0, 'commit').messages).toEqual([]);
+    expect(aborted().announce(0, 'commit').messages).toHaveLength(1);
+  });
+
   it('does not bind a read-only participant', () => {
     const reverses = (vote: string) => story().vote(1, vote).decide(1, 'commit').crash(1).decide(1, 'abort');
     expect(reverses('read-only').messages).toEqual([]);

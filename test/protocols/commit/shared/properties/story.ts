@@ -59,7 +59,7 @@ export class Story extends Trial {
   }
 
   announce(node: number, outcome: 'commit' | 'abort', transaction = 't'): this {
-    return this.emit('onSend', id(node), id(1), { type: 'Decision', transaction, outcome });
+    return this.emit('onSend', id(node), id(node === 1 ? 2 : 1), { type: 'Decision', transaction, outcome });
   }
 
   unlock(node: number, transaction = 't'): this {
