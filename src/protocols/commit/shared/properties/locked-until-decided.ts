@@ -7,6 +7,7 @@ import type { TransactionId } from '../messages.js';
 import type { Accessed, Decided } from '../observations.js';
 import type { AfterImages, ParticipantRecord } from '../records.js';
 import { takeOut } from '../short-lists.js';
+import { Redos } from './redos.js';
 
 /** A transaction that a participant has prepared but whose outcome it does not know. */
 interface Undecided {
@@ -25,11 +26,13 @@ class LockedUntilDecided
   implements Listener, Hears<'transaction:accessed', Accessed>, Hears<'transaction:decided', Decided>
 {
   private readonly context: PropertyContext;
+  private readonly redos: Redos;
   /** The in-doubt transactions of each node. */
   private readonly undecided: Undecided[][];
 
   constructor(context: PropertyContext) {
     this.context = context;
+    this.redos = context.shared('commit redos', (world) => new Redos(world));
     this.undecided = eachOf(context.world.servers, () => []);
   }
 
@@ -54,7 +57,10 @@ class LockedUntilDecided
     this.undecided[node] = undecided.filter(({ index }) => index <= survivingLength);
   }
 
-  onTransactionAccessed(node: NodeId, { transaction, account, mode }: Accessed): void {
+  onTransactionAccessed(node: NodeId, accessed: Accessed): void {
+    // A redo restores the value on which a prepared transaction has worked, so it needs no lock.
+    if (this.redos.isRedo(node, accessed)) return;
+    const { transaction, account, mode } = accessed;
     for (const other of this.undecided[node]!) {
       if (other.transaction === transaction || !Object.hasOwn(other.writes, account)) continue;
       const { world } = this.context;

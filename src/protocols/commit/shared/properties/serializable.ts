@@ -6,6 +6,7 @@ import { transactionName } from '../../../../text/transaction-name.js';
 import type { TransactionId } from '../messages.js';
 import type { Accessed, Decided } from '../observations.js';
 import { DECIDED, Ledger } from './ledger.js';
+import { Redos } from './redos.js';
 
 /** A read of an account by a transaction. */
 interface Read {
@@ -40,6 +41,8 @@ interface AccountHistory {
   lastWrite: Moment | null;
   /** The reads since the last write. */
   readers: Read[];
+  /** The latest redo, if it has left the account with an earlier value than that of `lastWriter`. */
+  staleRedo: { readonly by: Conflicting; readonly when: Moment } | null;
 }
 
 /**
@@ -49,6 +52,7 @@ interface AccountHistory {
 class Serializable implements Listener, Hears<'transaction:accessed', Accessed>, Hears<'transaction:decided', Decided> {
   private readonly context: PropertyContext;
   private readonly ledger: Ledger;
+  private readonly redos: Redos;
   private readonly accounts = new Map<string, AccountHistory>();
   private readonly transactions = new Map<TransactionId, Conflicting>();
   /** The reads on each node since it last started. */
@@ -57,6 +61,7 @@ class Serializable implements Listener, Hears<'transaction:accessed', Accessed>,
   constructor(context: PropertyContext) {
     this.context = context;
     this.ledger = context.shared('commit ledger', (world) => new Ledger(world));
+    this.redos = context.shared('commit redos', (world) => new Redos(world));
     this.reads = eachOf(context.world.servers, () => []);
   }
 
@@ -67,27 +72,31 @@ class Serializable implements Listener, Hears<'transaction:accessed', Accessed>,
     if (this.reads[node] !== undefined) this.reads[node] = [];
   }
 
-  onTransactionAccessed(node: NodeId, { transaction, account, mode }: Accessed): void {
+  onTransactionAccessed(node: NodeId, accessed: Accessed): void {
+    const { transaction, account, mode } = accessed;
     const later = this.conflictingOf(transaction);
     const history = this.historyOf(account);
-    if (mode === 'read') this.read(node, later, account, history);
-    else this.write(node, later, account, history);
+    const when = { node, atUs: this.context.world.now() };
+    if (mode === 'read') this.read(when, later, account, history);
+    else if (this.redos.isRedo(node, accessed))
+      history.staleRedo = later === history.lastWriter ? null : { by: later, when };
+    else this.write(when, later, account, history);
   }
 
-  private read(node: NodeId, by: Conflicting, account: string, history: AccountHistory): void {
+  private read(when: Moment, by: Conflicting, account: string, history: AccountHistory): void {
+    // Recovery passes through earlier values, so a redo counts as a write only if its stale value is read.
+    if (history.staleRedo !== null) this.write(history.staleRedo.when, history.staleRedo.by, account, history);
     const { lastWriter, lastWrite, readers } = history;
-    const when = { node, atUs: this.context.world.now() };
     const read = { by, when, isLost: false };
-    this.reads[node]!.push(read);
+    this.reads[when.node]!.push(read);
     readers.push(read);
     if (lastWriter === null || lastWriter === by) return;
     this.context.compared?.();
     lastWriter.conflicts.push({ later: by, account, kind: 'wr', read, when: [lastWrite!, when] });
   }
 
-  private write(node: NodeId, later: Conflicting, account: string, history: AccountHistory): void {
+  private write(when: Moment, later: Conflicting, account: string, history: AccountHistory): void {
     const { lastWriter, lastWrite, readers } = history;
-    const when = { node, atUs: this.context.world.now() };
     if (lastWriter !== null || readers.some(({ by }) => by !== later)) this.context.compared?.();
     if (lastWriter !== null && lastWriter !== later) {
       lastWriter.conflicts.push({ later, account, kind: 'ww', read: null, when: [lastWrite!, when] });
@@ -99,7 +108,8 @@ class Serializable implements Listener, Hears<'transaction:accessed', Accessed>,
     history.lastWriter = later;
     history.lastWrite = when;
     history.readers = [];
-    this.findCycle(node, later);
+    history.staleRedo = null;
+    this.findCycle(when.node, later);
   }
 
   onTransactionDecided(node: NodeId, { transaction, outcome }: Decided): void {
@@ -118,7 +128,7 @@ class Serializable implements Listener, Hears<'transaction:accessed', Accessed>,
   private historyOf(account: string): AccountHistory {
     const known = this.accounts.get(account);
     if (known !== undefined) return known;
-    const created = { lastWriter: null, lastWrite: null, readers: [] };
+    const created = { lastWriter: null, lastWrite: null, readers: [], staleRedo: null };
     this.accounts.set(account, created);
     return created;
   }

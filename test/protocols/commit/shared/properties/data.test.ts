@@ -110,6 +110,18 @@ describe('locked-until-decided', () => {
     expect(prepared().crash(1).access('u', 'a', 'read').messages).toEqual([]);
   });
 
+  it('allows a redo of an earlier write, but no other access by its transaction', () => {
+    const earlier = () =>
+      new Story(lockedUntilDecided)
+        .access('u', 'a', 'write')
+        .logs(1, 'prepared', { writes: { a: 1 } })
+        .sync(1);
+    expect(earlier().crash(1).access('u', 'a', 'write').messages).toEqual([]);
+    expect(earlier().crash(1).access('u', 'a', 'read').messages).toHaveLength(1);
+    expect(earlier().crash(1).access('v', 'a', 'write').messages).toHaveLength(1);
+    expect(earlier().crash(2).access('u', 'a', 'write').messages).toHaveLength(1);
+  });
+
   it('requires locks only for a prepare record', () => {
     const reads = (record: string) =>
       new Story(lockedUntilDecided).logs(1, record, { writes: { a: 1 } }).access('u', 'a', 'read');
@@ -207,6 +219,39 @@ describe('serializable', () => {
       run.access('u', 'a', 'write').crash(1).access('t', 'a', 'read').vote(1, 'yes').crash(1);
     expect(commit(rereads(read()), 't', 'u')).toEqual([]);
     expect(commit(rereads(read().vote(1, 'yes')), 't', 'u')).toHaveLength(1);
+  });
+
+  /** Transaction t and then u have committed a write to account a. */
+  const overwritten = () => {
+    const run = story().access('t', 'a', 'write').access('u', 'a', 'write');
+    commit(run, 't', 'u');
+    return run;
+  };
+  const writes = (run: Story, ...writers: string[]) => writers.reduce((told, by) => told.access(by, 'a', 'write'), run);
+
+  it('counts a redo as a write only if a transaction reads its stale value', () => {
+    const recovers = (...writers: string[]) => writes(overwritten().crash(1), ...writers).access('r', 'a', 'read');
+    expect(recovers('t', 'u').messages).toEqual([]);
+    expect(commit(recovers('t', 'v'), 'v')).toEqual([]);
+    expect(recovers('t').messages).toEqual([expect.stringContaining('t overwrote account a after u')]);
+    expect(recovers('u', 't').messages).toHaveLength(1);
+  });
+
+  it('does not order a redo after those who read the write before the crash', () => {
+    const read = overwritten().access('r', 'a', 'read').vote(1, 'read-only', 'r');
+    expect(commit(writes(read.crash(1), 'u').access('v', 'a', 'read'), 'r')).toEqual([]);
+  });
+
+  it('accepts a recovery that a crash interrupts', () => {
+    const interrupted = writes(overwritten().crash(1), 't').crash(1);
+    expect(writes(interrupted, 't', 'u').access('r', 'a', 'read').messages).toEqual([]);
+  });
+
+  it('takes a repeated write for a redo only between a crash and the next read of the account', () => {
+    expect(writes(overwritten(), 't').messages).toHaveLength(1);
+    const reads = (account: string) => writes(overwritten().crash(1).access('r', account, 'read'), 'u');
+    expect(commit(reads('b'), 'r')).toEqual([]);
+    expect(commit(reads('a'), 'r')).toHaveLength(1);
   });
 
   it('does not blame a transaction that only precedes a cycle', () => {

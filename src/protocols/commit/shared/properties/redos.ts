@@ -1,0 +1,41 @@
+import { entryOf } from '../../../../collections/maps.js';
+import { eachOf } from '../../../../sim/each-of.js';
+import type { Hears, Listener } from '../../../../sim/listening/listener.js';
+import type { NodeId } from '../../../../sim/message.js';
+import type { World } from '../../../../sim/world.js';
+import type { TransactionId } from '../messages.js';
+import type { Accessed } from '../observations.js';
+
+/** The writes to one account on one node. */
+interface Writes {
+  readonly writers: Set<TransactionId>;
+  /** The writers before the node's last crash, or null if the account is not being recovered. */
+  redoable: ReadonlySet<TransactionId> | null;
+}
+
+/**
+ * Recognises a redo, which repeats a write from before a crash (Bernstein, Hadzilacos & Goodman 1987, section 6.4).
+ * The recovery of an account ends when a transaction reads it, because that reader would miss any later redo.
+ */
+export class Redos implements Listener, Hears<'transaction:accessed', Accessed> {
+  /** The accounts that each node has accessed. */
+  private readonly accounts: Map<string, Writes>[];
+
+  constructor(world: World) {
+    this.accounts = eachOf(world.servers, () => new Map());
+  }
+
+  isRedo(node: NodeId, { transaction, account, mode }: Accessed): boolean {
+    return mode === 'write' && this.accounts[node]!.get(account)?.redoable?.has(transaction) === true;
+  }
+
+  onCrash(node: NodeId): void {
+    for (const writes of this.accounts[node]?.values() ?? []) writes.redoable = new Set(writes.writers);
+  }
+
+  onTransactionAccessed(node: NodeId, { transaction, account, mode }: Accessed): void {
+    const writes = entryOf(this.accounts[node]!, account, (): Writes => ({ writers: new Set(), redoable: null }));
+    if (mode === 'write') writes.writers.add(transaction);
+    else writes.redoable = null;
+  }
+}
