@@ -58,7 +58,7 @@ export const KINDS = {
     optional: {},
   },
   'transaction:decided': {
-    when: 'has stored its own `commit` or `abort`, or receives one',
+    when: 'has stored its own `commit` or `abort`, or adopts one that it receives',
     required: { transaction, outcome: [['commit', 'abort'], 'commit'] },
     optional: { cause: 'name' },
   },
