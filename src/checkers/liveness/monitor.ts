@@ -54,4 +54,9 @@ export interface LivenessMonitor extends Listener {
    * once for each window of the settle phase in which the property was satisfied.
    */
   stillHolds?(window: Window): WindowOutcome;
+  /**
+   * @internal A fault is about to start, or the run ends, so the window no longer covers further work that shows no sign
+   * of a stall. Returns true if only such work had postponed its deadline, so that it can end now.
+   */
+  cutShort?(window: Window): boolean;
 }

@@ -111,8 +111,28 @@ function judgeClient(all: readonly Operation[], start: Event, withinUs: number):
   return mayProveNothing ? [first, judgeWait(operations.slice(1), start.timeUs, withinUs)] : [first];
 }
 
+/**
+ * Judges the waits that begin in the window, follow a response and last too long.
+ *
+ * @param cutUs the time at which the next fault starts or the run ends
+ */
+function judgeLaterWaits(all: readonly Operation[], fromUs: number, withinUs: number, cutUs: number): Judgement[] {
+  return all.flatMap((operation, index) => {
+    const followsResponse = all[index - 1]?.isAnswered && operation.fromUs > fromUs;
+    const wait = judgeWait(all.slice(index), fromUs, withinUs);
+    if (!followsResponse || wait.status !== 'missed' || cutUs - operation.fromUs < withinUs / 2) return [];
+    const isCertain = wait.dueUs < Math.min(cutUs, operation.untilUs);
+    return [{ ...wait, status: isCertain ? 'missed' : 'unclear' }];
+  });
+}
+
 function judgeProgress(run: RecordedRun, start: Event, withinUs: number): Judgement {
-  const waits = run.clients.flatMap((operations) => judgeClient(operations, start, withinUs));
+  const isFurther = (event: Event) => startsFault(event) && (event.timeUs > start.timeUs || start.phase === 'end');
+  const cutUs = run.events.slice(run.events.indexOf(start) + 1).find(isFurther)?.timeUs ?? run.endUs;
+  const waits = run.clients.flatMap((operations) => [
+    ...judgeClient(operations, start, withinUs),
+    ...judgeLaterWaits(operations, start.timeUs, withinUs, cutUs),
+  ]);
   const missed = waits.filter(({ status }) => status === 'missed');
   const dueTimes = (some: readonly Judgement[]) => some.map(({ dueUs }) => dueUs);
   return {

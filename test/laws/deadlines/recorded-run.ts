@@ -15,6 +15,8 @@ export interface Operation {
 }
 
 export interface RecordedRun {
+  /** The time of the last event. */
+  readonly endUs: number;
   readonly servers: ReadonlySet<string>;
   readonly events: readonly Event[];
   /** The operations of each client, in order. */
@@ -77,7 +79,7 @@ export function recordedRunOf(trace: readonly Event[]): RecordedRun {
       operation.isAnswered = kind === 'ok' || refused === true;
     }
   }
-  return { servers, events: trace.filter(isRelevant), clients: [...clients.values()] };
+  return { endUs: trace.at(-1)!.timeUs, servers, events: trace.filter(isRelevant), clients: [...clients.values()] };
 }
 
 /** The state just before the first event that matches. */

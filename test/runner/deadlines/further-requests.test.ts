@@ -1,0 +1,110 @@
+// The deadline of `progress` covers every request in its window. The rule is in docs/reference/liveness.md.
+import { describe, expect, it } from 'vitest';
+import { runSeed } from '../../../src/runner/run.js';
+import { Sweep } from '../../../src/runner/sweep/sweep.js';
+import { type Behaviour, damagedStore } from '../extra-time/damaged-store.js';
+import { scenarioOf } from '../scenario-of.js';
+import { checked, eventually, faults, RAFT } from './checked.js';
+
+const AFTER_CRASH = eventually('{ progress: true, within: 1s, after: crash }');
+const CRASH = '{ at: 1s, crash: n1, for: 100ms }';
+/** In these seeds, the client's first request after 2 s is a read. */
+const SEEDS = [1, 2, 5];
+const CLIENT = 'clients: { count: 1, rate: 20/s }';
+
+const blocksWrites =
+  (fromSeconds: number, untilSeconds: number): Behaviour =>
+  ({ f, seconds }) =>
+    f === 'write' && seconds >= fromSeconds && seconds < untilSeconds ? 'ignore' : 'serve';
+
+function sweepOf(behaviour: Behaviour, ...lines: readonly string[]) {
+  const scenario = scenarioOf(lines.join('\n'), damagedStore(behaviour));
+  const sweep = new Sweep(scenario, { seedsArePartial: false });
+  const runs = SEEDS.map((seed) => runSeed(scenario, seed).result);
+  for (const run of runs) sweep.add(run);
+  return {
+    verdict: sweep.finish().verdict,
+    messages: runs.flatMap((run) => run.violations.map((each) => each.message)),
+  };
+}
+
+describe("a request that follows a client's first response", () => {
+  const afterCrash = (behaviour: Behaviour, ...lines: readonly string[]) =>
+    sweepOf(behaviour, 'run: { for: 8s }', faults(CRASH), ...lines);
+
+  it('must get its response within the limit too', () => {
+    const { messages } = afterCrash(blocksWrites(1.5, 6), CLIENT, AFTER_CRASH);
+    expect(messages).toEqual(SEEDS.map(() => expect.stringMatching(/^not within 1 s after .* c1 \(write of/)));
+  });
+
+  it('has the whole limit, even if that ends after the window', () => {
+    expect(afterCrash(blocksWrites(1.5, 2.3), CLIENT, AFTER_CRASH).verdict).toBe('pass');
+  });
+
+  it('is not covered if it is sent after the window', () => {
+    expect(afterCrash(blocksWrites(2.1, 6), CLIENT, AFTER_CRASH).verdict).toBe('pass');
+  });
+
+  it('may be blocked if mayStop allows that', () => {
+    const allowed = 'expect: { mayStop: [updates], eventually: [{ progress: true, within: 1s, after: crash }] }';
+    expect(afterCrash(blocksWrites(1.5, 6), CLIENT, allowed).verdict).toBe('pass');
+  });
+
+  it('passes its wait on to the next request if its client gives up', () => {
+    const impatient = 'clients: { count: 1, rate: 100/s, timeout: 300ms, retry: { attempts: 1 } }';
+    const silent: Behaviour = ({ seconds }) => (seconds >= 1.5 && seconds < 6 ? 'ignore' : 'serve');
+    expect(afterCrash(silent, impatient, AFTER_CRASH).verdict).toBe('fail');
+  });
+
+  it('is not blamed for the time in which its client asks nothing', () => {
+    const stopping = 'clients: { count: 1, rate: 20/s, until: settle, retry: { attempts: 1 } }';
+    const silent: Behaviour = ({ seconds }) => (seconds >= 1.5 && seconds < 2.5 ? 'ignore' : 'serve');
+    expect(sweepOf(silent, stopping, 'run: { for: 1900ms }', faults(CRASH), AFTER_CRASH).verdict).toBe('pass');
+  });
+
+  it('is not blamed for the loss of its own messages', () => {
+    const lines = [
+      'run: { for: 8s }',
+      'clients: { count: 1, rate: 50/s, timeout: 1100ms }',
+      'faults: [{ at: 0s, link: { from: n1, to: c1 }, loss: 5%, for: 7s }]',
+      eventually('{ progress: true, within: 1s, after: start }'),
+    ];
+    expect(sweepOf(() => 'serve', ...lines).verdict).toBe('pass');
+  });
+});
+
+describe('a further fault', () => {
+  it.each(['1500ms', '2001ms'])('at %s does not put a deadline in doubt that the clients had met', (at) => {
+    const lines = [
+      ...RAFT.slice(0, 2),
+      'clients: { count: 5, rate: 200/s }',
+      'run: { for: 5s }',
+      faults('{ at: 1s, crash: follower, for: 100ms }', `{ at: ${at}, pause: all, for: 2s }`),
+      AFTER_CRASH,
+    ];
+    const { verdict, check } = checked(lines);
+    expect(verdict).toBe('pass');
+    expect(check.detail).not.toContain('waived');
+  });
+
+  it('does not excuse a write that had been blocked for most of the limit', () => {
+    const both = faults('{ at: 2s, clock: n1, drift: 1ppm, for: forever }', '{ at: 2900ms, pause: n1, for: 1ms }');
+    const lines = [CLIENT, 'run: { for: 10s }', both, eventually('{ progress: true, within: 1s, after: clock }')];
+    expect(sweepOf(blocksWrites(2, 9), ...lines).verdict).toBe('inconclusive');
+  });
+});
+
+describe('the default deadline', () => {
+  it('is missed by a write that is blocked for longer than its limit', () => {
+    expect(sweepOf(blocksWrites(2, 9), CLIENT, 'run: { for: 2s }').verdict).toBe('fail');
+  });
+
+  it('is not met if the run ends while writes have been blocked since the faults', () => {
+    expect(sweepOf(blocksWrites(2, 9), CLIENT, 'run: { for: 2s, settle: 2s }').verdict).toBe('inconclusive');
+  });
+
+  it('is met by a slow system that always has requests in flight', () => {
+    const slow = ['network: { latency: 700..900ms }', 'clients: { count: 8, rate: 100/s, timeout: 2s }'];
+    expect(sweepOf(() => 'serve', ...slow, 'run: { for: 5700ms, settle: 2s }').verdict).toBe('pass');
+  });
+});
