@@ -109,5 +109,5 @@ export function sharedWindowFact(property: string, faults: number, atUs: Microse
 }
 
 export function unwatchedFact(property: string): SeedFact {
-  return idleFact('lasting', property, 'a later fault or restart cancelled the rule to keep holding');
+  return idleFact('lasting', property, 'a later fault or restart ended the rule to keep holding');
 }

@@ -38,7 +38,7 @@ export class EndedDeadlines {
   /** The properties that met a deadline and must last, but were not checked at the end of the run. */
   readonly unwatched = new Set<string>();
   private readonly setting: Setting;
-  private readonly lasting: LastingDeadline[] = [];
+  private lasting: LastingDeadline[] = [];
 
   constructor(setting: Setting) {
     this.setting = setting;
@@ -63,27 +63,44 @@ export class EndedDeadlines {
     }
   }
 
-  /** At the end of the run, appends a miss to each met deadline whose property had to last, and did not. */
-  checkLasting(): void {
+  /**
+   * A fault that starts or ends may rightly break a property, but it does not excuse the time before it. Only a
+   * deadline of the settle phase stays in force.
+   */
+  checkBeforeFault(): void {
+    const isOfSettle = ({ deadline }: LastingDeadline) => deadline.check.entry.after.kind === 'settle';
+    const ending = this.lasting.filter((each) => !isOfSettle(each));
+    this.lasting = this.lasting.filter(isOfSettle);
+    for (const ended of ending)
+      if (!this.setting.recentFaults.excusesMistakes(ended.deadline)) this.checkLasting(ended);
+  }
+
+  checkAtEnd(): void {
+    for (const ended of this.lasting.splice(0)) {
+      if (this.checkLasting(ended)) this.unwatched.delete(ended.deadline.check.entry.property);
+    }
+  }
+
+  /** Appends a miss to a met deadline if its property has not lasted. Returns whether every server had to hold it. */
+  private checkLasting(ended: LastingDeadline): boolean {
     const { checks, recentFaults, world, ledger } = this.setting;
+    const { deadline, record, down } = ended;
+    const sinceUs = recentFaults.mustHoldSince(deadline, down);
+    if (sinceUs === null) return false;
     const nowUs = world.now();
-    for (const ended of this.lasting) {
-      const { deadline, record, down } = ended;
-      const sinceUs = recentFaults.mustHoldSince(deadline, down);
-      if (sinceUs === null) continue;
-      const { check } = deadline;
-      const dueUs = recentFaults.detectionsDue(deadline);
-      if ([...dueUs.values()].every((atUs) => atUs <= nowUs)) this.unwatched.delete(check.entry.property);
-      const window = { ...deadline.window, toUs: sinceUs };
-      const current =
-        check.monitor instanceof StrongCompleteness
-          ? check.monitor.stillHolds(window, dueUs)
-          : checks.outcomeOf(check, window, 'stillHolds');
-      if (current.kind !== 'late') continue;
+    const { check } = deadline;
+    const dueUs = recentFaults.detectionsDue(deadline);
+    const window = { ...deadline.window, toUs: sinceUs };
+    const current =
+      check.monitor instanceof StrongCompleteness
+        ? check.monitor.stillHolds(window, dueUs)
+        : checks.outcomeOf(check, window, 'stillHolds');
+    if (current.kind === 'late') {
       const missed: Missed = { kind: 'missed', late: current, atUs: nowUs, dueUs: nowUs };
       ledger.append(record, missed);
       this.reportMiss(ended, missed);
     }
+    return [...dueUs.values()].every((atUs) => atUs <= nowUs);
   }
 
   private watchIfMustLast(ended: EndedDeadline): void {
