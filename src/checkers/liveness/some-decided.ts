@@ -18,20 +18,35 @@ class Decisions {
   readonly values = new Set<unknown>();
   /** The time at which each node first worked towards a new decision, since the latest one. */
   readonly waiting = new Map<NodeId, Microseconds>();
+  /** The time of the latest decision. */
+  decidedUs: Microseconds = 0;
 }
+
+interface OpenWindow {
+  readonly boundUs: Microseconds;
+  /** The window covers no wait that begins after this time. */
+  closesUs: Microseconds;
+  /** The time of its first decision. */
+  decidedUs: Microseconds | null;
+  /** True if only waits that began within the window keep it open. */
+  isPostponed: boolean;
+  /** Once the window has been cut short, the only groups whose later waits it still covers. */
+  kept?: readonly Decisions[];
+}
+
+type Wait = readonly [node: NodeId, sinceUs: Microseconds];
 
 const ONLY_SLOT = 1;
 
 /**
  * Checks that proposals and votes are followed by a decision. Any new decision suffices, because a correct protocol may
- * abandon a single proposal.
+ * abandon a single proposal. The limit counts from the start of the window or from the proposal, whichever is later.
  */
 class SomeDecided implements LivenessMonitor {
   private readonly world: World;
   private readonly groups = new Map<string | undefined, Decisions>();
   private readonly transactions = new Decisions();
-  /** For each open window, the time of its first decision. */
-  private readonly open = new Map<number, Microseconds | null>();
+  private readonly open = new Map<number, OpenWindow>();
   private hasDecided = false;
   /** Under load, some vote is always undecided, so the extra time waits only for those of the run. */
   private endUs = Number.POSITIVE_INFINITY;
@@ -82,23 +97,46 @@ class SomeDecided implements LivenessMonitor {
     this.endUs = Math.min(this.endUs, this.world.now());
   }
 
-  begin({ id, fromUs }: Window): void {
-    this.open.set(id, this.waitingAt(fromUs).length === 0 ? fromUs : null);
+  begin({ id, fromUs, toUs }: Window): void {
+    const decidedUs = this.waitingAt(fromUs).length === 0 ? fromUs : null;
+    this.open.set(id, { boundUs: toUs - fromUs, closesUs: toUs, decidedUs, isPostponed: false });
   }
 
-  end({ id, fromUs }: Window): WindowOutcome {
-    const decidedUs = this.open.get(id) ?? fromUs;
+  end({ id, fromUs, toUs }: Window): WindowOutcome {
+    const open = this.open.get(id)!;
+    const covered = [...this.waitingAt(fromUs), ...this.waitingAt(open.closesUs, open.kept)];
+    const dueUsOf = ([, sinceUs]: Wait) => Math.max(fromUs, sinceUs) + open.boundUs;
+    const late = covered.filter((wait) => dueUsOf(wait) <= toUs);
+    if (late.length === 0 && covered.length > 0) {
+      open.isPostponed = true;
+      return { kind: 'pending', untilUs: Math.min(...covered.map(dueUsOf)) };
+    }
     this.open.delete(id);
-    const waiting = this.waitingAt(fromUs);
-    if (waiting.length === 0) return this.hasDecided ? { kind: 'met', tookUs: decidedUs - fromUs } : { kind: 'idle' };
-    const [first, sinceUs] = waiting[0]!;
+    const tookUs = (open.decidedUs ?? fromUs) - fromUs;
+    if (late.length === 0) return this.hasDecided ? { kind: 'met', tookUs } : { kind: 'idle' };
+    const [first, sinceUs] = late[0]!;
     const message = `no node has reported a decision since ${this.world.nameOf(first)} proposed or voted at ${instant(sinceUs)}.`;
-    return { kind: 'late', nodes: [...new Set(waiting.map(([node]) => node))], message };
+    return { kind: 'late', nodes: [...new Set(late.map(([node]) => node))], message };
   }
 
-  private waitingAt(timeUs: Microseconds) {
+  /**
+   * Under load, some vote is always undecided. That suggests a stall only if it has used half of its time, and its group
+   * has decided nothing in the window.
+   */
+  cutShort({ id, fromUs }: Window): boolean {
+    const open = this.open.get(id)!;
+    open.closesUs = Math.min(open.closesUs, this.world.now() - open.boundUs / 2);
+    open.kept = (open.kept ?? this.sequences).filter(({ decidedUs }) => decidedUs <= fromUs);
+    return open.isPostponed && this.waitingAt(open.closesUs, open.kept).length === 0;
+  }
+
+  private get sequences(): readonly Decisions[] {
+    return [...this.groups.values(), this.transactions];
+  }
+
+  private waitingAt(timeUs: Microseconds, sequences = this.sequences): readonly Wait[] {
     const { servers } = this.world;
-    return [...this.groups.values(), this.transactions]
+    return sequences
       .flatMap(({ waiting }) => [...waiting])
       .filter(([node, sinceUs]) => sinceUs <= Math.min(timeUs, this.endUs) && servers.includes(node));
   }
@@ -111,12 +149,14 @@ class SomeDecided implements LivenessMonitor {
     if (!waiting.has(node)) waiting.set(node, this.world.now());
   }
 
-  private decide({ decided, waiting }: Decisions, slot: number): void {
+  private decide(sequence: Decisions, slot: number): void {
+    const { decided, waiting } = sequence;
     if (decided.has(slot)) return;
     decided.add(slot);
     waiting.clear();
     this.hasDecided = true;
-    for (const [id, decidedUs] of this.open) this.open.set(id, decidedUs ?? this.world.now());
+    sequence.decidedUs = this.world.now();
+    for (const open of this.open.values()) open.decidedUs ??= sequence.decidedUs;
   }
 }
 
