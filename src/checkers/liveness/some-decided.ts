@@ -44,6 +44,7 @@ const ONLY_SLOT = 1;
  */
 class SomeDecided implements LivenessMonitor {
   private readonly world: World;
+  private readonly coversLaterProposals: boolean;
   private readonly groups = new Map<string | undefined, Decisions>();
   private readonly transactions = new Decisions();
   private readonly open = new Map<number, OpenWindow>();
@@ -51,8 +52,9 @@ class SomeDecided implements LivenessMonitor {
   /** Under load, some vote is always undecided, so the extra time waits only for those of the run. */
   private endUs = Number.POSITIVE_INFINITY;
 
-  constructor(world: World) {
+  constructor(world: World, coversLaterProposals: boolean) {
     this.world = world;
+    this.coversLaterProposals = coversLaterProposals;
   }
 
   onPaxosPropose(node: NodeId, step: Step): void {
@@ -99,7 +101,8 @@ class SomeDecided implements LivenessMonitor {
 
   begin({ id, fromUs, toUs }: Window): void {
     const decidedUs = this.waitingAt(fromUs).length === 0 ? fromUs : null;
-    this.open.set(id, { boundUs: toUs - fromUs, closesUs: toUs, decidedUs, isPostponed: false });
+    const closesUs = this.coversLaterProposals ? toUs : fromUs;
+    this.open.set(id, { boundUs: toUs - fromUs, closesUs, decidedUs, isPostponed: false });
   }
 
   end({ id, fromUs, toUs }: Window): WindowOutcome {
@@ -168,5 +171,5 @@ export const someDecided: LivenessProperty = {
   whyIdle:
     'no reported proposal or vote was pending when the check began, ' +
     "and no node had reported a decision, such as 'paxos:learn' or 'transaction:decided', when it ended",
-  create: ({ remaining }) => new SomeDecided(remaining),
+  create: ({ remaining, laterWork }) => new SomeDecided(remaining, laterWork !== undefined),
 };

@@ -94,17 +94,27 @@ describe('a further fault', () => {
   });
 });
 
-describe('the default deadline', () => {
-  it('is missed by a write that is blocked for longer than its limit', () => {
-    expect(sweepOf(blocksWrites(2, 9), CLIENT, 'run: { for: 2s }').verdict).toBe('fail');
+describe('a limit that counts from the settle phase', () => {
+  const WRITTEN = eventually('{ progress: true, within: 2s, after: settle }');
+
+  it('is missed by a write that is blocked for longer', () => {
+    expect(sweepOf(blocksWrites(2, 9), CLIENT, 'run: { for: 2s }', WRITTEN).verdict).toBe('fail');
   });
 
   it('is not met if the run ends while writes have been blocked since the faults', () => {
-    expect(sweepOf(blocksWrites(2, 9), CLIENT, 'run: { for: 2s, settle: 2s }').verdict).toBe('inconclusive');
+    expect(sweepOf(blocksWrites(2, 9), CLIENT, 'run: { for: 2s, settle: 2s }', WRITTEN).verdict).toBe('inconclusive');
   });
 
   it('is met by a slow system that always has requests in flight', () => {
     const slow = ['network: { latency: 700..900ms }', 'clients: { count: 8, rate: 100/s, timeout: 2s }'];
-    expect(sweepOf(() => 'serve', ...slow, 'run: { for: 5700ms, settle: 2s }').verdict).toBe('pass');
+    expect(sweepOf(() => 'serve', ...slow, 'run: { for: 5700ms, settle: 2s }', WRITTEN).verdict).toBe('pass');
   });
+});
+
+it.each([
+  ['the default limit does not blame', '', 'pass'],
+  ['a written limit is missed by', eventually('{ progress: true, within: 2s, after: settle }'), 'fail'],
+])('%s a later request that goes to dead servers several times in a row', (_, expectation, verdict) => {
+  const lines = ['clients: { ask: any, timeout: 400ms }', faults('{ at: 2s, crash: [n1, n2], for: forever }')];
+  expect(runSeed(scenarioOf([...lines, expectation].join('\n')), 38).result.verdict).toBe(verdict);
 });
