@@ -1,3 +1,4 @@
+import type { ClusterScale } from '../protocols/kit/definition.js';
 import type { Microseconds } from '../sim/message.js';
 import type { Distribution } from '../sim/random/distribution.js';
 import { withinBounds } from '../sim/random/distributions.js';
@@ -64,20 +65,35 @@ export function withOwnAllowance(choice: ProtocolChoice): ProtocolChoice {
   return { ...choice, recoveryUs: Math.max(Math.ceil(ownUs), recoveryAllowanceUs(choice)) };
 }
 
+type Cluster = Pick<Scenario, 'nodes' | 'network' | 'nodeOptions' | 'faults'>;
+
 /** Applies the protocol's formula for its slowest recovery to the options of each node. */
 export function slowestRecoveryOf(
   { protocol, options }: ProtocolChoice,
-  { nodes, network, nodeOptions = {} }: Pick<Scenario, 'nodes' | 'network' | 'nodeOptions'>,
+  cluster: Cluster,
 ): Pick<Scenario, 'slowestRecoveryUs'> {
   const { slowestRecoveryUs } = protocol;
   if (slowestRecoveryUs === undefined) return {};
-  const links = [network, ...network.links, ...(network.between ?? [])];
-  const cluster = {
-    servers: nodes.length,
-    roundTripUs: 2 * Math.max(...links.map(({ latency }) => latency?.mean ?? 0)),
-    bytesPerSecond: network.bandwidth ?? Number.POSITIVE_INFINITY,
-  };
-  const timesUs = [{}, ...Object.values(nodeOptions)].map((own) => slowestRecoveryUs({ ...options, ...own }, cluster));
-  const slowestUs = Math.ceil(Math.max(...timesUs));
+  const scale = scaleOf(cluster);
+  const overrides = [{}, ...Object.values(cluster.nodeOptions ?? {})];
+  const slowestUs = Math.ceil(Math.max(...overrides.map((own) => slowestRecoveryUs({ ...options, ...own }, scale))));
   return slowestUs > 0 ? { slowestRecoveryUs: slowestUs } : {};
+}
+
+/** Only a permanent fault can slow a link after the settle phase has begun. */
+function scaleOf({ nodes, network, faults }: Cluster): ClusterScale {
+  const slowed = faults
+    .filter(({ subject, lasts }) => subject.kind === 'link' && lasts === 'forever')
+    .map(({ modifiers }) => modifiers as { readonly delay?: Distribution; readonly rate?: number });
+  const links = [network, ...network.links, ...(network.between ?? [])];
+  const latencyUs = Math.max(...links.map(({ latency }) => latency?.mean ?? 0));
+  const delayUs = Math.max(0, ...slowed.map(({ delay }) => delay?.mean ?? 0));
+  return {
+    servers: nodes.length,
+    roundTripUs: 2 * (latencyUs + delayUs),
+    bytesPerSecond: Math.min(
+      network.bandwidth ?? Number.POSITIVE_INFINITY,
+      ...slowed.flatMap(({ rate }) => rate ?? []),
+    ),
+  };
 }

@@ -95,14 +95,14 @@ ${expectation}`);
 });
 
 describe('if the majority needs a follower that is receiving a snapshot', () => {
-  function verdictOf(network: string, node: typeof Raft) {
+  function verdictOf(network: string, node: typeof Raft, furtherFault = '') {
     const text = `scenario: transfer
 protocol: { use: ./test.js, snapshotEvery: 10, trailingEntries: 10, snapshotSize: 20MB, snapshotChunk: 100000 }
 nodes: 3
 clients: { count: 1, rate: 50/s, mix: { write: 1 } }
 network: ${network}
 run: { for: 4s }
-faults: [{ at: 500ms, crash: follower, for: 2s }, { at: 3s, crash: leader, for: forever }]`;
+faults: [{ at: 500ms, crash: follower, for: 2s }, { at: 3s, crash: leader, for: forever }, ${furtherFault}]`;
     const [scenario] = scenariosOf(text, { ...raft, node });
     return runSeed(scenario!, 1).result.verdict;
   }
@@ -113,6 +113,10 @@ faults: [{ at: 500ms, crash: follower, for: 2s }, { at: 3s, crash: leader, for: 
       expect(verdictOf(network, Raft)).toBe('pass');
     },
   );
+
+  it.each(['rate: 2MB/s', 'delay: 20ms'])('the default deadline allows for a permanent fault with %s', (trouble) => {
+    expect(verdictOf('{}', Raft, `{ at: 0s, link: { from: all, to: all }, ${trouble}, for: forever }`)).toBe('pass');
+  });
 
   it('a follower that ignores the snapshot misses the default deadline', () => {
     class IgnoresSnapshots extends Raft {
