@@ -118,3 +118,20 @@ it.each([
   const lines = ['clients: { ask: any, timeout: 400ms }', faults('{ at: 2s, crash: [n1, n2], for: forever }')];
   expect(runSeed(scenarioOf([...lines, expectation].join('\n')), 38).result.verdict).toBe(verdict);
 });
+
+describe('with clients that ask any server, and two servers that are lost for good', () => {
+  const LINES = [
+    'clients: { ask: any }',
+    'network: { latency: 50ms }',
+    faults('{ at: 2s, crash: [n1, n2], for: forever }'),
+  ];
+
+  it('the default limit does not blame a first request that goes to those servers several times in a row', () => {
+    expect(runSeed(scenarioOf(LINES.join('\n')), 142).result.verdict).toBe('pass');
+  });
+
+  it('servers that no longer answer still fail', () => {
+    const silent: Behaviour = ({ seconds }) => (seconds >= 2 ? 'ignore' : 'serve');
+    expect(sweepOf(silent, 'nodes: 5', ...LINES).verdict).toBe('fail');
+  });
+});
