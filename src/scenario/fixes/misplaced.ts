@@ -8,6 +8,9 @@ import { type Fix, offering, removing, renamedTo, rewriting } from './fix.js';
 const OPTION_MAPS =
   /^(params|parameters|config|configuration|settings|opts|args|arguments|tuning|(protocol|raft)[-_]?\w*)$/i;
 
+/** A larger map holds data rather than options, and trying to move it would parse the file once for each entry. */
+const MOST_OPTIONS = 50;
+
 /** Fields that mean the same in any section: a few words, and compounds such as `electionTimeout`. */
 const SPECIFIC = /^(seeds?|settle|workload|always|eventually)$|[a-z][A-Z]/;
 
@@ -52,7 +55,7 @@ export function otherPlaces(entry: MapEntry, section: string): readonly Fix[] {
   const optionRank = section === '' && exact.length === 0 ? 0 : rank;
   if (section !== 'protocol')
     fixes.push(moved(['protocol', key], { isGuess: isGuess || exact.length > 0, rank: optionRank }));
-  if (section === '' && value.kind === 'map') {
+  if (section === '' && value.kind === 'map' && value.entries.length <= MOST_OPTIONS) {
     const isCertain = OPTION_MAPS.test(key);
     fixes.push({
       edits: [{ kind: 'move', at, path: ['protocol'], isSpread: true }],
