@@ -132,3 +132,17 @@ protocol: { preset: consul, snapshotEvery: 10 }
 matrix: { protocol.snapshotInstall: [1ms, 10m] }`);
   expect(slow!.run).toEqual(quick!.run);
 });
+
+it('late replies after a slow transfer do not make a client wait for a dead server until the deadline', () => {
+  const [scenario] = scenariosOf(`scenario: late-replies
+protocol: { use: raft, snapshotEvery: 20, snapshotSize: 2MB, snapshotChunk: 20000 }
+nodes: 3
+clients: { count: 2, rate: 10/s }
+run: { for: 5s }
+faults:
+  - { at: 1s, crash: n3, for: 3s }
+  - { at: 4s, crash: n2, for: forever }
+  - { at: 0.5s, link: { from: all, to: n3 }, delay: 30ms, for: forever }
+  - { at: 0.6s, link: { from: all, to: n3 }, rate: 500KB/s, for: forever }`);
+  expect(runSeed(scenario!, 17).result.verdict).toBe('pass');
+});
