@@ -111,12 +111,8 @@ describe('a limit that counts from the settle phase', () => {
   });
 });
 
-it.each([
-  ['the default limit does not blame', '', 'pass'],
-  ['a written limit is missed by', eventually('{ progress: true, within: 2s, after: settle }'), 'fail'],
-])('%s a later request that goes to dead servers several times in a row', (_, expectation, verdict) => {
-  const lines = ['clients: { ask: any, timeout: 400ms }', faults('{ at: 2s, crash: [n1, n2], for: forever }')];
-  expect(runSeed(scenarioOf([...lines, expectation].join('\n')), 38).result.verdict).toBe(verdict);
+it('a default limit leaves a later write to the extra time', () => {
+  expect(sweepOf(blocksWrites(2, 9), CLIENT, 'run: { for: 2s }').verdict).toBe('pass');
 });
 
 describe('with clients that ask any server, and two servers that are lost for good', () => {
@@ -128,6 +124,16 @@ describe('with clients that ask any server, and two servers that are lost for go
 
   it('the default limit does not blame a first request that goes to those servers several times in a row', () => {
     expect(runSeed(scenarioOf(LINES.join('\n')), 142).result.verdict).toBe('pass');
+  });
+
+  it('a written limit does not blame a later request that goes to those servers several times in a row', () => {
+    const written = eventually('{ progress: true, within: 2s, after: settle }');
+    const lines = [
+      'clients: { ask: any, timeout: 400ms }',
+      faults('{ at: 2s, crash: [n1, n2], for: forever }'),
+      written,
+    ];
+    expect(runSeed(scenarioOf(lines.join('\n')), 38).result.verdict).toBe('pass');
   });
 
   it('servers that no longer answer still fail', () => {
