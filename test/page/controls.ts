@@ -37,10 +37,17 @@ export async function copied(page: Page, name: string): Promise<string> {
 const ignoringNext = (condition: string) => `{
   const post = Worker.prototype.postMessage;
   Worker.prototype.postMessage = function (message) {
-    if (${condition}) Worker.prototype.postMessage = post;
-    else post.call(this, message);
+    if (!(${condition})) return post.call(this, message);
+    Worker.prototype.postMessage = post;
+    globalThis.hasIgnored = true;
   };
 }`;
+
+/** Waits until such a script has dropped its message. */
+export async function untilIgnored(page: Page): Promise<void> {
+  await expect.poll(() => page.evaluate('globalThis.hasIgnored'), { timeout: 30_000 }).toBe(true);
+}
+
 export const IGNORE_NEXT_ACTION = ignoringNext('message.steer?.action !== undefined');
 export const IGNORE_NEXT_BRANCH = ignoringNext('message.steer !== undefined');
 

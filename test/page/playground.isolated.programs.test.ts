@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { accessibilityProblems } from './audit.js';
 import { missing, secondTab, visit } from './browser.js';
-import { copied, IGNORE_NEXT_BRANCH } from './controls.js';
+import { copied, HOLD_FIRST_RUN, IGNORE_NEXT_BRANCH, untilIgnored } from './controls.js';
 
 const site = mkdtempSync(join(tmpdir(), 'splitbrain-playground-'));
 beforeAll(() => {
@@ -85,13 +85,16 @@ describe.skipIf(missing !== null)('a sweep in the playground', () => {
     expect(troubles).toEqual([]);
   });
 
-  it('lets Undo return to a branch that Run has replaced while a reload was restoring it', async () => {
+  it.each([
+    ['restoring it', IGNORE_NEXT_BRANCH, untilIgnored],
+    ['simulating the run before it', HOLD_FIRST_RUN, (page: Page) => page.locator('.cluster svg').first().waitFor()],
+  ])('lets Undo return to a branch that Run has replaced while a reload was %s', async (_, script, untilHeld) => {
     const { page } = await playground('#scenario=raft/split-brain&at=500ms');
     await button(page, 'Crash n3').click();
     await page.waitForURL(/do=crash/);
-    await page.addInitScript(IGNORE_NEXT_BRANCH);
+    await page.addInitScript(script);
     await page.reload();
-    await page.locator('main[aria-busy=true] .cluster svg').waitFor();
+    await untilHeld(page);
     await button(page, 'Run').click();
     await page.waitForURL(({ hash }) => !hash.includes('do='));
     await button(page, 'Undo').click();
