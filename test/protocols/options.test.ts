@@ -81,7 +81,9 @@ const OUTSIDE_DEADLINES: Readonly<Record<string, string>> = {
 };
 
 it.each(protocols)('the default deadlines allow for each duration of $name, unless it is exempt', (protocol) => {
-  const scenario = scenariosOf(`scenario: test\nprotocol: ${protocol.name}`)[0]!;
+  // Raft installs no snapshot unless it takes some.
+  const use = protocol.name === 'raft' ? '{ use: raft, snapshotEvery: 10 }' : protocol.name;
+  const scenario = scenariosOf(`scenario: test\nprotocol: ${use}`)[0]!;
   const outside = Object.entries(protocol.options).flatMap(([name, { kind }]) => {
     if (!(kind in LONG_DELAYS)) return [];
     const choice = withOwnAllowance({ protocol, options: { ...scenario.options, [name]: LONG_DELAYS[kind] } });

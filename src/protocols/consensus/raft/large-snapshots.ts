@@ -31,7 +31,7 @@ export function recoveryWithSnapshotUs(
   options: RaftOptions,
   { roundTripUs, bytesPerSecond }: ClusterScale,
 ): Microseconds {
-  if (!hasLargeSnapshots(options)) return 0;
+  if (!hasLargeSnapshots(options) || options.snapshotEvery === null) return 0;
   const transferUs = (US_PER_SECOND * (options.snapshotSize ?? 0)) / bytesPerSecond + chunksOf(options) * roundTripUs;
   const snapshotUs = transferUs + (options.snapshotInstall ?? 0);
   return INSTALLS_PER_RECOVERY * snapshotUs + TIMEOUTS_PER_FAILOVER * withinBounds(options.electionTimeout).max;

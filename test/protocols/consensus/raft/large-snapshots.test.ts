@@ -146,3 +146,10 @@ faults:
   - { at: 0.6s, link: { from: all, to: n3 }, rate: 500KB/s, for: forever }`);
   expect(runSeed(scenario!, 17).result.verdict).toBe('pass');
 });
+
+it('the time to install a snapshot does not lengthen a deadline if no server takes one', () => {
+  const [quick, slow] = scenariosOf(
+    'scenario: unused\nprotocol: raft\nmatrix: { protocol.snapshotInstall: [1ms, 10m] }',
+  );
+  expect(slow!.expect.eventually).toEqual(quick!.expect.eventually);
+});
