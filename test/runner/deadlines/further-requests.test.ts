@@ -136,6 +136,20 @@ describe('with clients that ask any server, and two servers that are lost for go
     expect(runSeed(scenarioOf(lines.join('\n')), 38).result.verdict).toBe('pass');
   });
 
+  it.each([
+    ['none', 'pass'],
+    ['timeout-not-randomised', 'fail'],
+  ])('a request to such a server does not excuse the time without a leader (bug %s)', (bug, verdict) => {
+    const lines = [
+      `bug: ${bug}`,
+      'network: { latency: 1..3ms }',
+      'clients: { count: 3, rate: 10/s, ask: any }',
+      'run: { for: 2s }',
+      faults('{ at: 1900ms, crash: n1, for: forever }', '{ at: 1900ms, restart: [n2, n3, n4, n5] }'),
+    ];
+    expect(runSeed(scenarioOf(lines.join('\n')), 1).result.verdict).toBe(verdict);
+  });
+
   it('servers that no longer answer still fail', () => {
     const silent: Behaviour = ({ seconds }) => (seconds >= 2 ? 'ignore' : 'serve');
     expect(sweepOf(silent, 'nodes: 5', ...LINES).verdict).toBe('fail');
