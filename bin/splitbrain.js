@@ -17,9 +17,7 @@ if (process.versions.deno) {
 
 function start() {
   const root = require('node:path').dirname(__dirname);
-  // The check looks at every source, which takes longer than printing the version, and no source affects that.
-  const isVersion = process.argv.length === 3 && process.argv[2] === '--version';
-  const changed = isVersion ? null : require('./built-sources.js').changedSource(root);
+  const changed = require('./built-sources.js').changedSource(root);
   if (changed !== null) {
     console.error(`splitbrain's build is out of date, because ${changed} has changed. In ${root}, run: npm run build`);
     process.exitCode = 70;

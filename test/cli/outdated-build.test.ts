@@ -8,7 +8,7 @@ import { directoryWith, root } from './binary.js';
 const { readSources } = createRequire(import.meta.url)('../../bin/built-sources.js');
 
 /** Changes a checkout after its build, and starts its command. */
-function startAfter(change: (source: string, checkout: string) => void): string {
+function startAfter(change: (source: string, checkout: string) => void, ...args: string[]): string {
   const checkout = directoryWith({
     'src/a.ts': 'built',
     'dist/precompiled.cjs': "exports.importBuilt = () => ({ main: () => console.log('ran') });",
@@ -16,7 +16,8 @@ function startAfter(change: (source: string, checkout: string) => void): string 
   cpSync(join(root, 'bin'), join(checkout, 'bin'), { recursive: true });
   readSources(checkout, ['src/a.ts'])();
   change(join(checkout, 'src/a.ts'), checkout);
-  const { status, stdout, stderr } = spawnSync(process.execPath, [join(checkout, 'bin/splitbrain.js')], { env: {} });
+  const command = [join(checkout, 'bin/splitbrain.js'), ...args];
+  const { status, stdout, stderr } = spawnSync(process.execPath, command, { env: {} });
   return `${status} ${stdout}${stderr}`;
 }
 
@@ -28,6 +29,10 @@ function edit(source: string): void {
 describe('a checkout', () => {
   it.each([edit, (source: string) => rmSync(source)])('does not run after a source has changed (%#)', (change) => {
     expect(startAfter(change)).toMatch(/^70 .* because src\/a\.ts has changed\. .* npm run build\n$/);
+  });
+
+  it('does not print the version of an earlier build', () => {
+    expect(startAfter(edit, '--version')).toMatch(/^70 /);
   });
 
   it('runs if only the time of a source has changed', () => {
