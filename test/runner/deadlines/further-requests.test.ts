@@ -1,9 +1,13 @@
 // The deadline of `progress` covers every request in its window. The rule is in docs/reference/liveness.md.
 import { describe, expect, it } from 'vitest';
+import type { Request } from '../../../src/models/client.js';
+import { raft } from '../../../src/protocols/consensus/raft/index.js';
+import { Raft } from '../../../src/protocols/consensus/raft/raft.js';
 import { runSeed } from '../../../src/runner/run.js';
 import { Sweep } from '../../../src/runner/sweep/sweep.js';
+import type { NodeId } from '../../../src/sim/message.js';
 import { type Behaviour, damagedStore } from '../extra-time/damaged-store.js';
-import { scenarioOf } from '../scenario-of.js';
+import { scenarioOf, scenariosOf } from '../scenario-of.js';
 import { checked, eventually, faults, RAFT } from './checked.js';
 
 const AFTER_CRASH = eventually('{ progress: true, within: 1s, after: crash }');
@@ -150,8 +154,45 @@ describe('with clients that ask any server, and two servers that are lost for go
     expect(runSeed(scenarioOf(lines.join('\n')), 1).result.verdict).toBe(verdict);
   });
 
-  it('servers that no longer answer still fail', () => {
-    const silent: Behaviour = ({ seconds }) => (seconds >= 2 ? 'ignore' : 'serve');
-    expect(sweepOf(silent, 'nodes: 5', ...LINES).verdict).toBe('fail');
+  describe('if the default deadline lies after the run', () => {
+    const LOST_SERVER = 0;
+    const CRASH_US = 4_900_000;
+
+    function resultOf(node: typeof Raft) {
+      const text = `scenario: late
+protocol: { use: ./test.js, electionTimeout: 1..2s }
+clients: { ask: any, timeout: 2s }
+run: { for: 5s }
+${faults('{ at: 1s, crash: n1, for: forever }', '{ at: 4900ms, crash: leader, for: forever }')}`;
+      const { verdict, violations } = runSeed(scenariosOf(text, { ...raft, node })[0]!, 18).result;
+      return { verdict, properties: violations.map(({ property }) => property) };
+    }
+
+    it('requests to those servers extend it', () => {
+      expect(resultOf(Raft)).toEqual({ verdict: 'pass', properties: [] });
+    });
+
+    it('servers that no longer answer still fail', () => {
+      class FallsSilent extends Raft {
+        override onRequest(from: NodeId, request: Request) {
+          if (this.wallClock() < CRASH_US) super.onRequest(from, request);
+        }
+      }
+      expect(resultOf(FallsSilent)).toEqual({ verdict: 'fail', properties: ['progress'] });
+    });
+
+    it('servers that always redirect to a lost one cannot extend it for ever', () => {
+      let lastRequestUs = 0;
+      class RedirectsToLostServer extends Raft {
+        override onRequest(from: NodeId, request: Request) {
+          lastRequestUs = this.wallClock();
+          if (lastRequestUs < CRASH_US) return super.onRequest(from, request);
+          const { session, sequence } = request;
+          this.send(from, { type: 'Reply', session, sequence, result: { outcome: 'redirect', hint: LOST_SERVER } });
+        }
+      }
+      expect(resultOf(RedirectsToLostServer)).toEqual({ verdict: 'fail', properties: ['progress'] });
+      expect(lastRequestUs).toBeLessThan(120_000_000);
+    });
   });
 });
