@@ -74,9 +74,8 @@ export function slowestRecoveryOf(
 ): Pick<Scenario, 'slowestRecoveryUs'> {
   const { slowestRecoveryUs } = protocol;
   if (slowestRecoveryUs === undefined) return {};
-  const scale = scaleOf(cluster);
-  const overrides = [{}, ...Object.values(cluster.nodeOptions ?? {})];
-  const slowestUs = Math.ceil(Math.max(...overrides.map((own) => slowestRecoveryUs({ ...options, ...own }, scale))));
+  const nodes = [options, ...Object.values(cluster.nodeOptions ?? {}).map((own) => ({ ...options, ...own }))];
+  const slowestUs = Math.ceil(slowestRecoveryUs(nodes, scaleOf(cluster)));
   return slowestUs > 0 ? { slowestRecoveryUs: slowestUs } : {};
 }
 

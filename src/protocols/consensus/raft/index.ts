@@ -138,7 +138,7 @@ export const raft = defineBuiltInProtocol<RaftMessage | Reconfigure | Request, R
     ...warningsFor(options, surroundings),
     ...largeSnapshotWarnings(options as unknown as RaftOptions),
   ],
-  slowestRecoveryUs: (options, cluster) => recoveryWithSnapshotUs(options as unknown as RaftOptions, cluster),
+  slowestRecoveryUs: (nodes, cluster) => recoveryWithSnapshotUs(nodes as unknown as readonly RaftOptions[], cluster),
   survives: [...crashRecovery, 'reconfigure'],
   driftBound: ({ reads }) => (reads === 'lease' ? 'clockDrift' : null),
   // Unless both PreVote and CheckQuorum are enabled, a partly connected server can hold on to leadership or keep

@@ -26,15 +26,22 @@ const INSTALLS_PER_RECOVERY = 2;
 
 const US_PER_SECOND = 1_000_000;
 
-/** After a failover, the majority may need a follower that must first receive and install a snapshot. */
+/**
+ * After a failover, the majority may need a follower that must first receive and install a snapshot. One node may
+ * have taken the snapshot, a second may send it and a third install it, so each step takes the slowest node's time.
+ */
 export function recoveryWithSnapshotUs(
-  options: RaftOptions,
+  nodes: readonly RaftOptions[],
   { roundTripUs, bytesPerSecond }: ClusterScale,
 ): Microseconds {
-  if (!hasLargeSnapshots(options) || options.snapshotEvery === null) return 0;
-  const transferUs = (US_PER_SECOND * (options.snapshotSize ?? 0)) / bytesPerSecond + chunksOf(options) * roundTripUs;
-  const snapshotUs = transferUs + (options.snapshotInstall ?? 0);
-  return INSTALLS_PER_RECOVERY * snapshotUs + TIMEOUTS_PER_FAILOVER * withinBounds(options.electionTimeout).max;
+  if (!nodes.some(hasLargeSnapshots) || nodes.every(({ snapshotEvery }) => snapshotEvery === null)) return 0;
+  const slowest = (timeOf: (options: RaftOptions) => Microseconds): Microseconds => Math.max(...nodes.map(timeOf));
+  const transferUs = slowest(
+    (options) => (US_PER_SECOND * (options.snapshotSize ?? 0)) / bytesPerSecond + chunksOf(options) * roundTripUs,
+  );
+  const installUs = slowest(({ snapshotInstall }) => snapshotInstall ?? 0);
+  const electionUs = slowest(({ electionTimeout }) => withinBounds(electionTimeout).max);
+  return INSTALLS_PER_RECOVERY * (transferUs + installUs) + TIMEOUTS_PER_FAILOVER * electionUs;
 }
 
 function chunksOf({ snapshotSize, snapshotChunk }: RaftOptions): number {

@@ -64,7 +64,7 @@ export const swim = defineBuiltInProtocol<SwimMessage, 'Period' | 'Direct' | 'Su
       ? []
       : ["'timeout' is not shorter than 'period', so each period will end before indirect probes are sent"],
   recoversWithinUs,
-  slowestRecoveryUs,
+  slowestRecoveryUs: (nodes, cluster) => Math.max(...nodes.map((options) => slowestRecoveryUs(options, cluster))),
   survives: ['crash', 'restart', 'pause', 'partition', 'isolate', 'block', 'heal', 'link', 'clock', 'message'],
   picture: detectorPicture,
   bugs: swimBugs,

@@ -10,6 +10,10 @@ const TRAILING_ENTRIES = 40;
 /** Writes per second, by the condition in hashicorp/consul pull 6186. */
 const THRESHOLD = TRAILING_ENTRIES / SNAPSHOT_SECONDS;
 
+class IgnoresSnapshots extends Raft {
+  override onInstallSnapshot() {}
+}
+
 function scenarioAt(rate: number, { loss = '0%', more = '', eventually = '' } = {}) {
   const [scenario] = scenariosOf(`scenario: large-snapshots
 protocol:
@@ -119,9 +123,6 @@ faults: [{ at: 500ms, crash: follower, for: 2s }, { at: 3s, crash: leader, for: 
   });
 
   it('a follower that ignores the snapshot misses the default deadline', () => {
-    class IgnoresSnapshots extends Raft {
-      override onInstallSnapshot() {}
-    }
     expect(verdictOf('{ bandwidth: 2MB/s }', IgnoresSnapshots)).toBe('fail');
   });
 });
@@ -152,4 +153,24 @@ it('the time to install a snapshot does not lengthen a deadline if no server tak
     'scenario: unused\nprotocol: raft\nmatrix: { protocol.snapshotInstall: [1ms, 10m] }',
   );
   expect(slow!.expect.eventually).toEqual(quick!.expect.eventually);
+});
+
+describe('if one server installs snapshots slowly, and only the others take them', () => {
+  function verdictOf(node: typeof Raft) {
+    const text = `scenario: separate
+protocol: { use: ./test.js }
+nodes: 3
+options: { n1: { snapshotInstall: 3s }, n2: { snapshotEvery: 20 }, n3: { snapshotEvery: 20 } }
+run: { for: 4s }
+faults: [{ at: 1s, crash: n1, for: 2900ms }, { at: 3950ms, crash: n2, for: forever }]`;
+    return runSeed(scenariosOf(text, { ...raft, node })[0]!, 2).result.verdict;
+  }
+
+  it('the default deadline allows for the installation', () => {
+    expect(verdictOf(Raft)).toBe('pass');
+  });
+
+  it('a follower that ignores the snapshot still fails', () => {
+    expect(verdictOf(IgnoresSnapshots)).toBe('fail');
+  });
 });
