@@ -1,4 +1,5 @@
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
+import type { Microseconds } from '../../sim/message.js';
 import type { WorkloadDefinition } from '../../workloads/workload.js';
 import { namesFrom } from '../answers.js';
 import type { Registry } from '../registry.js';
@@ -60,6 +61,8 @@ export interface ServerPlan {
 
 /** The servers, clients, roles and regions of a scenario, which faults and expectations can refer to. */
 export interface Topology extends Pick<ProtocolChoice, 'roleOptions' | 'preset' | 'slowestRecoveryUs'> {
+  /** @internal */
+  readonly slowestNodeUs?: Microseconds;
   /** @internal */
   readonly optionsOfSettings?: ProtocolChoice['optionsOfSettings'];
   /** @internal */
