@@ -2,7 +2,6 @@ import type { ClusterScale } from '../protocols/kit/definition.js';
 import type { Microseconds } from '../sim/message.js';
 import type { Distribution } from '../sim/random/distribution.js';
 import { withinBounds } from '../sim/random/distributions.js';
-import { optionsInUse } from './options-in-use.js';
 import type { Scenario } from './scenario.js';
 import type { ProtocolChoice } from './sections/topology.js';
 
@@ -64,22 +63,6 @@ export function withOwnAllowance(choice: ProtocolChoice): ProtocolChoice {
   const ownUs = choice.protocol.recoversWithinUs?.(choice.options);
   if (ownUs === undefined) return choice;
   return { ...choice, recoveryUs: Math.max(Math.ceil(ownUs), recoveryAllowanceUs(choice)) };
-}
-
-/** A node with a longer timeout is meant never to act, and waiting for it would make every failing seed slow. */
-const LONGEST_NODE_TIMEOUT_US = 60_000_000;
-
-/** A recovery may depend on any node, for example on the only one whose log lets it win an election. */
-export function slowestNodeOf(
-  choice: ProtocolChoice,
-  setting: Pick<Scenario, 'nodeOptions' | 'faults' | 'nemesis'>,
-): Pick<Scenario, 'slowestNodeUs'> {
-  const nodes = optionsInUse(choice, setting)
-    .map((options) => withOwnAllowance({ protocol: choice.protocol, options }))
-    .filter((node) => longestTimeoutUs(node) <= Math.max(LONGEST_NODE_TIMEOUT_US, longestTimeoutUs(choice)));
-  const [commonUs, ...ownUs] = nodes.map(recoveryAllowanceUs);
-  const slowestNodeUs = Math.max(0, ...ownUs);
-  return slowestNodeUs > commonUs! ? { slowestNodeUs } : {};
 }
 
 type Cluster = Pick<Scenario, 'nodes' | 'network' | 'nodeOptions' | 'faults'>;
