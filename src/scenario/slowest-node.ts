@@ -2,35 +2,49 @@
 // A user may also set such a timeout to choose the leader, and a needlessly late deadline would then hide a stall.
 
 import type { FaultEntry, NemesisEntry, Target } from '../faults/fault.js';
-import { faultOf } from '../faults/traits.js';
+import { faultOf, stopsNodes } from '../faults/traits.js';
 import { majorityOf } from '../protocols/kit/quorum.js';
 import type { Microseconds } from '../sim/message.js';
 import { optionsInUse } from './options-in-use.js';
-import { longestTimeoutUs, recoveryAllowanceUs, withOwnAllowance } from './recovery-allowance.js';
+import { recoveryAllowanceUs, withOwnAllowance } from './recovery-allowance.js';
 import type { Scenario } from './scenario.js';
 import type { ProtocolChoice } from './sections/topology.js';
 
 type Cluster = Pick<Scenario, 'nodes' | 'nodeOptions' | 'faults' | 'nemesis'>;
 
-/** A node with a longer timeout is meant never to act, and waiting for it would make every failing seed slow. */
-const LONGEST_NODE_TIMEOUT_US = 60_000_000;
+/** A node that needs longer is meant never to act, and waiting for it would make every failing seed slow. */
+const LONGEST_NODE_ALLOWANCE_US = 180_000_000;
 
 const ANY_NUMBER = Number.POSITIVE_INFINITY;
 
 export function slowestNodeOf(choice: ProtocolChoice, cluster: Cluster): Pick<Scenario, 'slowestNodeUs'> {
-  const allowanceOf = (options: Scenario['options']): Microseconds => {
-    const node = withOwnAllowance({ protocol: choice.protocol, options });
-    const neverActs = longestTimeoutUs(node) > Math.max(LONGEST_NODE_TIMEOUT_US, longestTimeoutUs(choice));
-    return neverActs ? Number.POSITIVE_INFINITY : recoveryAllowanceUs(node);
-  };
+  const { protocol } = choice;
+  const allowanceOf = (options: Scenario['options']): Microseconds =>
+    recoveryAllowanceUs(withOwnAllowance({ protocol, options }));
+  const survivors = Object.entries(cluster.nodeOptions ?? {}).filter(([name]) => !isStoppedForGood(name, cluster));
+  const nodeOptions = Object.fromEntries(survivors);
   const ascending = cluster.nodes
-    .map(({ name }) => allowanceOf({ ...choice.options, ...cluster.nodeOptions?.[name] }))
+    .map(({ name }) => allowanceOf({ ...choice.options, ...nodeOptions[name] }))
     .sort((one, other) => one - other);
   const enough = enoughServers(choice, cluster);
   const needed =
-    enough <= ascending.length ? ascending.slice(0, enough) : optionsInUse(choice, cluster).map(allowanceOf);
-  const slowestNodeUs = Math.max(0, ...needed.filter(Number.isFinite));
+    enough <= ascending.length
+      ? ascending.slice(0, enough)
+      : optionsInUse(choice, { ...cluster, nodeOptions }).map(allowanceOf);
+  // Every detector has to act, however long it takes.
+  const acting = needed.filter((allowanceUs) => protocol.isDetector || allowanceUs <= LONGEST_NODE_ALLOWANCE_US);
+  const slowestNodeUs = Math.max(0, ...acting);
   return slowestNodeUs > allowanceOf(choice.options) ? { slowestNodeUs } : {};
+}
+
+/** Whether every run stops this node for ever. */
+function isStoppedForGood(name: string, { faults }: Cluster): boolean {
+  if (faults.some((entry) => faultOf(entry).endsOthers)) return false;
+  const names = (target: Target): boolean =>
+    target.kind === 'list' ? target.targets.some(names) : target.kind === 'node' && target.name === name;
+  return faults
+    .filter((entry) => stopsNodes(entry) && entry.lasts === 'forever' && entry.timing.kind === 'at')
+    .some(({ subject }) => subject.kind === 'target' && names(subject.target));
 }
 
 /**

@@ -72,6 +72,18 @@ it("one detector's long timeout does not excuse the mistakes of another", () => 
   expect(violated('heartbeat', [options])).toEqual(['fail', 'eventual-strong-accuracy']);
 });
 
+it.each([
+  ['none', []],
+  ['own-pause-counted', ['fail', 'strong-completeness']],
+])("a dead detector's long timeout does not excuse a late detection (bug %s)", (bug, expected) => {
+  const lines = [
+    `bug: ${bug}`,
+    'options: { n3: { acceptablePause: 5s } }',
+    faults('{ at: 500ms, pause: n1, for: 3300ms }', '{ at: 3990ms, crash: n3, for: forever }'),
+  ];
+  expect(violated('{ use: phi-accrual, acceptablePause: 100ms }', lines)).toEqual(expected);
+});
+
 it('a timeout that keeps a node from ever acting does not lengthen the deadline', () => {
   const { eventually } = scenarioWith('raft', ['options: { n3: { electionTimeout: 1h } }', faults(LATE_CRASH)]).expect;
   expect(eventually).toEqual(scenarioWith('raft', [faults(LATE_CRASH)]).expect.eventually);
