@@ -25,7 +25,7 @@ async function bundle(input) {
     platform: 'browser',
     tsconfig: 'web/tsconfig.json',
     resolve: { alias: browserPackages },
-    transform: { target: 'es2022' },
+    transform: { target: 'es2026' },
     // Library modules have no side effects.
     treeshake: { moduleSideEffects: (id) => !id.startsWith(join(root, 'src')) && !id.includes('cli-table3') },
     checks: { ineffectiveDynamicImport: false },

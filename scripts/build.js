@@ -122,7 +122,7 @@ async function bundle() {
     // Use the copy of Vitest that is running the tests.
     external: ['vitest'],
     platform: 'node',
-    transform: { target: 'node20' },
+    transform: { target: 'node26' },
     resolve: { alias: browserPackages },
     plugins: [requireBuiltins],
     // Modules have no side effects, so a module whose exports are unused can be dropped.

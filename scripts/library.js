@@ -9,7 +9,7 @@ export const root = fileURLToPath(new URL('..', import.meta.url));
 /** Bundles a module with its imports from this repository. Packages stay external. */
 export async function bundleModule(input, file, plugins = []) {
   const external = (name, importer) => importer !== undefined && !name.startsWith('.') && !isAbsolute(name);
-  const bundled = await rolldown({ input, external, plugins, platform: 'node', transform: { target: 'node20' } });
+  const bundled = await rolldown({ input, external, plugins, platform: 'node', transform: { target: 'node26' } });
   await bundled.write({ file, codeSplitting: false });
 }
 

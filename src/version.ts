@@ -1,2 +1,2 @@
 /** The version of this package, as in package.json. A file of its own so that the library needs no file system to know it. */
-export const version = '2.0.0';
+export const version = '3.0.0';

@@ -1,8 +1,8 @@
 // A Vitest runner that runs tests on request, so that the source is loaded and optimised only once.
 import { on } from 'node:events';
 import { resolve } from 'node:path';
-import { startTests } from '@vitest/runner';
 import { type RunnerTask, TestRunner, vi } from 'vitest';
+import { startTests } from 'vitest/internal/browser';
 import { CHANNEL, cpuSeconds, type Request, type Response, type TestResult } from './messages.js';
 import { MutantSwitch } from './switch.js';
 

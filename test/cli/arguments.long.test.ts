@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type CommandOutcome, exitCodeOf } from '../../src/cli-kit/exit-code.js';
 import { parseReporters } from '../../src/cli-kit/reporters.js';
@@ -62,8 +62,8 @@ describe('shards', () => {
     starts.map((start) => ({ first: start * 100, last: start * 100 + ((start * 7) % 90) })),
   );
 
-  it('partition the seeds evenly and in order', () => {
-    fc.assert(
+  it('partition the seeds evenly and in order', async () => {
+    await fc.assert(
       fc.property(ranges, fc.integer({ min: 1, max: 20 }), (all, of) => {
         const parts = Array.from({ length: of }, (_, index) => selectSeeds(all, {}, { index: index + 1, of }));
         expect(parts.flatMap((part) => [...eachSeed(part.ranges)])).toEqual([...eachSeed(all)]);

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readProject } from '../../src/platform/project/project-file.js';
 import { csvCell } from '../../src/report/reporters/csv.js';
@@ -124,14 +124,14 @@ it('converts the JSON report of an unsharded run, unless the scenario has change
   expect(run('merge', 'ran.json')).toMatchObject({ code: 2, stderr: expect.stringContaining('has changed since') });
 });
 
-it('writes no CSV text that a spreadsheet could evaluate', () => {
+it('writes no CSV text that a spreadsheet could evaluate', async () => {
   const texts = fc.string({ unit: fc.constantFrom(...'=+-@;,"\t\r\n a') });
   const property = fc.property(texts, (text) => {
     const cell = csvCell(text);
     expect(cell).toMatch(/^([^",\r\n]*|"([^"\r\n]|"")*")$/);
     expect(cell.replaceAll('"', '')).not.toMatch(/(^|[;\t])\s*[=+\-@]/);
   });
-  fc.assert(property, { seed: 1, numRuns: 1000 });
+  await fc.assert(property, { seed: 1, numRuns: 1000 });
   expect([csvCell(-1.5), csvCell(Number.POSITIVE_INFINITY)]).toEqual(['-1.5', '']);
 });
 

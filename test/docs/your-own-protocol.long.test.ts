@@ -44,7 +44,7 @@ describe('the examples for protocol authors', () => {
     const typed = readFileSync(join(folder.path, 'typed.ts'), 'utf8');
     folder.write('misspelled.ts', typed.replace("broadcast({ type: 'Beat'", "broadcast({ type: 'Baet'"));
     const output = folder.run(
-      'npx tsc --ignoreConfig --noEmit --strict --module nodenext --target es2023 misspelled.ts',
+      'npx tsc --ignoreConfig --noEmit --strict --module nodenext --target es2026 misspelled.ts',
     );
     expect(output).toContain(`Type '"Baet"' is not assignable to type '"Beat"'`);
   });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { runSeed } from '../../src/runner/run.js';
@@ -146,7 +146,7 @@ it('an option that is set wins over textbook', () => {
   });
 });
 
-it('any value in a state or a step gives a scenario or a located error', () => {
+it('any value in a state or a step gives a scenario or a located error', async () => {
   const field = fc.constantFrom(
     'term',
     'log',
@@ -177,5 +177,5 @@ it('any value in a state or a step gives a scenario or a located error', () => {
       }
     },
   );
-  fc.assert(rule, { seed: 7, numRuns: sized(60, 2000) });
+  await fc.assert(rule, { seed: 7, numRuns: sized(60, 2000) });
 });

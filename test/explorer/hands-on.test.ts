@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { takenOverScenario } from '../../src/features/explore/explored-scenario.js';
 import { HandsOnSession, takeoverAt } from '../../src/features/explore/interactive/hands-on.js';
@@ -44,7 +44,7 @@ describe('a hands-on session', () => {
 
   it.each([['raft'], ['paxos', ''], ['two-phase-commit'], ['primary-backup'], ['heartbeat', ''], ['zab']])(
     'replays any commands with the same hash, and finds no violation in a correct %s',
-    (protocol, rest?) => {
+    async (protocol, rest?) => {
       const scenario = scenarioOf(protocol, rest);
       const choices = fc.array(fc.nat(), { minLength: 25, maxLength: 25 });
       const property = fc.property(fc.nat(300), choices, (events, picks) => {
@@ -58,7 +58,7 @@ describe('a hands-on session', () => {
         const stored = JSON.parse(JSON.stringify(session.schedule));
         expect(playSchedule(takenOverScenario(scenario), stored).result).toEqual(result);
       });
-      fc.assert(property, { seed: 1, numRuns: 6 });
+      await fc.assert(property, { seed: 1, numRuns: 6 });
     },
   );
 

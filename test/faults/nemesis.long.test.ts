@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { drawFaults, drawNetwork } from '../../src/faults/nemesis.js';
 import { pinned } from '../../src/jobs/shrink/pin.js';
@@ -67,8 +67,8 @@ const wild = `  - { crash: any, every: 700ms, for: 200ms..2s, keep: majority }
 `;
 
 describe('keep: majority', () => {
-  it('always leaves a connected, running majority', () => {
-    fc.assert(
+  it('always leaves a connected, running majority', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 1e6 }), fc.integer({ min: 3, max: 6 }), (seed, nodes) => {
         let least = nodes;
         const { result, trace } = run(wild, seed, nodes);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Groups, Target } from '../../src/faults/fault.js';
 import { cutBy, type Pair } from '../../src/faults/groups.js';
@@ -16,8 +16,11 @@ function reachable(nodes: number, cut: readonly Pair[]): NodeId[][] {
   );
 }
 
-function shapes(shape: Shape, check: (reach: NodeId[][], nodes: number, cut: readonly Pair[]) => void): void {
-  fc.assert(
+async function shapes(
+  shape: Shape,
+  check: (reach: NodeId[][], nodes: number, cut: readonly Pair[]) => void,
+): Promise<void> {
+  await fc.assert(
     fc.property(fc.integer({ min: 3, max: 7 }), fc.integer(), (nodes, seed) => {
       const cut = cutBy(followers(nodes, `${seed}`), { kind: 'shape', shape });
       expect(cut.every(([from, to]) => from !== to)).toBe(true);
@@ -43,12 +46,14 @@ function sizes(reach: readonly NodeId[][]): number[] {
 }
 
 describe('partition shapes', () => {
-  it('halves: two groups, as equal as possible', () => {
-    shapes('halves', (reach, nodes) => expect(sizes(reach)).toEqual([Math.floor(nodes / 2), Math.ceil(nodes / 2)]));
+  it('halves: two groups, as equal as possible', async () => {
+    await shapes('halves', (reach, nodes) =>
+      expect(sizes(reach)).toEqual([Math.floor(nodes / 2), Math.ceil(nodes / 2)]),
+    );
   });
 
-  it('majority-minority: a majority and the rest', () => {
-    shapes('majority-minority', (reach, nodes) => {
+  it('majority-minority: a majority and the rest', async () => {
+    await shapes('majority-minority', (reach, nodes) => {
       const minority = Math.floor((nodes - 1) / 2);
       expect(sizes(reach)).toEqual([minority, nodes - minority]);
     });
@@ -68,8 +73,8 @@ describe('partition shapes', () => {
     expect(sides.size).toBeGreaterThan(5);
   });
 
-  it('random: two groups, neither empty', () => {
-    shapes('random', (reach) => expect(sizes(reach)).toHaveLength(2));
+  it('random: two groups, neither empty', async () => {
+    await shapes('random', (reach) => expect(sizes(reach)).toHaveLength(2));
   });
 
   it('random: of every size', () => {
@@ -81,8 +86,8 @@ describe('partition shapes', () => {
     expect(seen).toEqual(new Set(['1,4', '2,3']));
   });
 
-  it('bridge: two halves connected only through one node', () => {
-    shapes('bridge', (reach, nodes, cut) => {
+  it('bridge: two halves connected only through one node', async () => {
+    await shapes('bridge', (reach, nodes, cut) => {
       const bridges = reach.filter((seen) => seen.length === nodes);
       expect(bridges).toHaveLength(1);
       const bridge = reach.findIndex((seen) => seen.length === nodes);
@@ -94,8 +99,8 @@ describe('partition shapes', () => {
     });
   });
 
-  it('majorities-ring: every node sees a different majority', () => {
-    shapes('majorities-ring', (reach, nodes, cut) => {
+  it('majorities-ring: every node sees a different majority', async () => {
+    await shapes('majorities-ring', (reach, nodes, cut) => {
       expect(cut.length).toBeGreaterThan(0);
       for (const seen of reach) expect(seen.length).toBeGreaterThan(nodes / 2);
       expect(new Set(reach.map(String)).size).toBe(nodes);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { HistoryReader, type ParsedEvent } from '../../src/histories/index.js';
 
@@ -13,7 +13,7 @@ function read(text: string, chunk = text.length) {
 const eventsOf = (text: string, chunk?: number) => read(text, chunk).events;
 
 describe('a CSV history', () => {
-  it('has the events of the same history in JSON, for any delimiter, line ending and chunk size', () => {
+  it('has the events of the same history in JSON, for any delimiter, line ending and chunk size', async () => {
     const word = fc.string({ unit: fc.constantFrom(...'ab,;"\n|') }).map((text) => `x${text}`);
     const event = fc.record({
       process: fc.nat(3),
@@ -46,7 +46,7 @@ describe('a CSV history', () => {
         expect(eventsOf(lines.map((cells) => cells.join(by)).join(end), chunk)).toEqual(eventsOf(json));
       },
     );
-    fc.assert(property, { seed: 1, numRuns: 300 });
+    await fc.assert(property, { seed: 1, numRuns: 300 });
   });
 
   it('may have one row per operation', () => {
@@ -70,7 +70,7 @@ describe('a CSV history', () => {
 describe('the times of a CSV history with semicolons', () => {
   const calls = (...times: string[]) => ['op;value;start;end', ...times.map((each) => `write;1;${each}`)].join('\n');
 
-  it('give the same events and warnings with decimal commas as with points, and leave values as they are', () => {
+  it('give the same events and warnings with decimal commas as with points, and leave values as they are', async () => {
     const time = fc
       .tuple(
         fc.oneof(
@@ -106,7 +106,7 @@ describe('the times of a CSV history with semicolons', () => {
         expect(String(withCommas.events[0]!.value)).toBe(value);
       },
     );
-    fc.assert(property, { seed: 1, numRuns: 200 });
+    await fc.assert(property, { seed: 1, numRuns: 200 });
   });
 
   it.each([[['1,000;2,500', '2,600;2,7']], [['0,125;2,500']], [['1,000;1000,500']], [['-1,5;1,5E+3']], [['1.5;2,5']]])(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ColumnHistory, HistoryProblem } from '../../src/histories/index.js';
 import { modelNamed } from '../../src/models/registry.js';
@@ -6,8 +6,8 @@ import type { HistoryEvent } from '../../src/workloads/history.js';
 import { eventsOf, readHistory } from './read.js';
 
 describe('JSON', () => {
-  it('is read as --history writes it', () => {
-    fc.assert(
+  it('is read as --history writes it', async () => {
+    await fc.assert(
       fc.property(fc.array(anyEvent()), fc.integer({ min: 1, max: 99 }), (events, piece) => {
         const inOrder = events.map((event, index) => ({ ...event, timeUs: index }));
         const text = inOrder.map((event) => `${JSON.stringify(event)}\n`).join('');
@@ -278,8 +278,8 @@ describe('malformed records', () => {
   });
 });
 
-it('columns give back every event as it was', () => {
-  fc.assert(
+it('columns give back every event as it was', async () => {
+  await fc.assert(
     fc.property(fc.array(anyEvent(), { maxLength: 3000 }), (events) => {
       const history = new ColumnHistory();
       events.forEach((event, index) => {

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sized } from '../size.js';
 import { fixed, load } from './fixes/fixed.js';
@@ -66,11 +66,11 @@ describe('after one slip and --fix, a scenario loads as the original does, or is
     expect(changed.map(({ broken }) => [broken, fixed(broken)])).toEqual([]);
   });
 
-  it('for a bundled scenario, which is often restored', () => {
+  it('for a bundled scenario, which is often restored', async () => {
     const files = readdirSync('scenarios', { recursive: true, encoding: 'utf8' }).filter((file) =>
       file.endsWith('.yaml'),
     );
-    const draws = fc.sample(fc.tuple(fc.constantFrom(...files.sort()), fc.nat()), {
+    const draws = await fc.sample(fc.tuple(fc.constantFrom(...files.sort()), fc.nat()), {
       numRuns: sized(80, 3000),
       seed: 7,
     });

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { checkHistory } from '../../src/features/check/node/index.js';
 import { UsageError } from '../../src/options/usage-error.js';
@@ -29,7 +29,7 @@ async function check(text: string): Promise<{ readonly verdict: string; readonly
 async function forAllTwins(
   test: (history: readonly Operation[], cleanVerdict: string) => Promise<void>,
 ): Promise<void> {
-  const property = fc.asyncProperty(anyTwins, async ({ correct, faulty }) => {
+  const property = fc.property(anyTwins, async ({ correct, faulty }) => {
     await test(correct, 'pass');
     for (const history of faulty) await test(history, 'fail');
   });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkLesson } from '../../src/features/lessons/check-lesson.js';
 import { withoutAnswers } from '../../src/features/lessons/lesson.js';
@@ -135,7 +135,7 @@ describe('the lesson checker', () => {
     expect(readLesson('test', saved)).toEqual(readLesson('test', right));
   });
 
-  it('accepts any input and reports the position of each problem', () => {
+  it('accepts any input and reports the position of each problem', async () => {
     const pieces = fc.constantFrom(
       '# a',
       '## b',
@@ -148,7 +148,7 @@ describe('the lesson checker', () => {
       '',
       '[e](# "f")',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.oneof(pieces, fc.string()), { maxLength: 20 }), (lines) => {
         const { mistakes } = readLesson('any', lines.join('\n'));
         for (const { line } of mistakes)

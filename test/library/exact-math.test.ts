@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { exactMath } from '../../src/api/exact-math.js';
 import { firstInexactUse } from '../../src/platform/load/inexact-math.js';
 
-it.each(['log', 'exp', 'sin', 'cos', 'pow'] as const)('%s agrees with Math', (name) => {
-  const numbers = fc.sample(fc.integer({ min: -50_000, max: 50_000 }), { seed: 1, numRuns: 200 });
+it.each(['log', 'exp', 'sin', 'cos', 'pow'] as const)('%s agrees with Math', async (name) => {
+  const numbers = await fc.sample(fc.integer({ min: -50_000, max: 50_000 }), { seed: 1, numRuns: 200 });
   for (const x of [0, 1, Infinity, Number.NaN, ...numbers.map((each) => each / 1000)]) {
     for (const y of [-4, 0, 2.5, 7]) {
       const [actual, expected] = [exactMath[name](x, y), Math[name](x, y)];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { intervalOf, pairedDifference, pValueOf, unpairedDifference } from '../../src/metrics/statistics/difference.js';
 import { criticalValue, twoSidedTail } from '../../src/metrics/statistics/student.js';
@@ -24,7 +24,7 @@ describe(`agreement with SciPy ${scipy.scipy}`, () => {
 });
 
 describe('a difference of means', () => {
-  it('is significant exactly if its interval excludes zero', () => {
+  it('is significant exactly if its interval excludes zero', async () => {
     const values = fc.array(fc.integer({ min: 0, max: 50 }), { minLength: 2, maxLength: 20 });
     const property = fc.property(values, values, fc.nat(60), (before, after, shift) => {
       const shifted = after.map((value) => value + shift);
@@ -32,7 +32,7 @@ describe('a difference of means', () => {
       const { low, high } = intervalOf(difference, 0.01);
       expect(pValueOf(difference) < 0.01).toBe(low > 0 || high < 0);
     });
-    fc.assert(property, { seed: 1, numRuns: 200 });
+    await fc.assert(property, { seed: 1, numRuns: 200 });
   });
 
   it('is zero for a constant that has no exact binary form', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { protocols } from '../../src/protocols/registry.js';
 import type { RunResult, TraceRow } from '../../src/runner/result.js';
@@ -83,15 +83,15 @@ function expectAgreement({ result, reference }: ReturnType<typeof run>): void {
 describe.each(protocols.filter(({ workloads, runsPrograms }) => workloads.length > 0 && !runsPrograms))(
   '$name',
   ({ name }) => {
-    it('agrees with a second implementation that reads only the client history', () => {
+    it('agrees with a second implementation that reads only the client history', async () => {
       const faults = fc.oneof(fc.tuple(fault), fc.array(fault, { minLength: 1, maxLength: 3 }));
       const deadline = fc.constantFrom('200ms', '1s');
-      const agrees = fc.property(clients, faults, fc.nat(1000), deadline, (...given) => {
+      const agrees = fc.property(fc.tuple(clients, faults, fc.nat(1000), deadline), (given) => {
         const outcome = run(name, ...given);
         fc.pre(outcome.result.metrics.throughput !== undefined);
         expectAgreement(outcome);
       });
-      fc.assert(agrees, { numRuns: sized(4, 60), seed: name.length, endOnFailure: true });
+      await fc.assert(agrees, { numRuns: sized(4, 60), seed: name.length, endOnFailure: true });
     });
 
     it('has no outage after start-up and loses no write in a run without faults', () => {

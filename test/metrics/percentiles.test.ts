@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { percentileOf, percentOf } from '../../src/metrics/statistics/statistics.js';
 import { library } from '../platform/built.js';
@@ -8,14 +8,14 @@ it('reads the usual spellings of a percentile', () => {
   expect(names.map(percentOf)).toEqual([0, 1, 0.1, 95, 99.9, 99.9, 99.99, 100, null, null, null, null]);
 });
 
-it('is the smallest sample that the given fraction of samples does not exceed', () => {
+it('is the smallest sample that the given fraction of samples does not exceed', async () => {
   const counts = fc.oneof(fc.integer({ min: 1, max: 300 }), fc.constant(1000));
   const property = fc.property(counts, fc.integer({ min: 0, max: 1000 }), (count, permille) => {
     const values = Float64Array.from({ length: count }, (_, index) => index + 1);
     const expected = values.find((value) => value * 1000 >= permille * count);
     expect(percentileOf({ values, counts: values.map(() => 1) }, permille / 10, 'count')).toBe(expected);
   });
-  fc.assert(property, { seed: 1, numRuns: 500 });
+  await fc.assert(property, { seed: 1, numRuns: 500 });
 });
 
 it('checks a bound on any percentile, over a list of seeds', async () => {

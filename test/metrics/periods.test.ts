@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { LongestDegradedPeriod } from '../../src/metrics/timeline/degraded-period.js';
 import { clipped, coverageOf, lengthOf, merged, type Period, totalOf } from '../../src/metrics/timeline/periods.js';
@@ -14,15 +14,15 @@ function covered(periods: readonly Period[], window: Period): number {
   return times.filter((time) => periods.some(({ fromUs, untilUs }) => fromUs <= time && time < untilUs)).length;
 }
 
-it('merged periods cover each instant of the original ones exactly once', () => {
+it('merged periods cover each instant of the original ones exactly once', async () => {
   const property = fc.property(sortedPeriods, period, (periods, window) => {
     expect(totalOf(clipped(merged(periods), window.fromUs, window.untilUs))).toBe(covered(periods, window));
     expect(coverageOf(merged(periods))(window.fromUs, window.untilUs)).toBe(covered(periods, window));
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
-it('the longest degraded period is the one that a search of all starts and ends finds', () => {
+it('the longest degraded period is the one that a search of all starts and ends finds', async () => {
   const property = fc.property(sortedPeriods.map(merged), (stalls) => {
     const degraded = new LongestDegradedPeriod(0);
     for (const stall of stalls) degraded.add(stall);
@@ -31,5 +31,5 @@ it('the longest degraded period is the one that a search of all starts and ends 
       .filter((each) => 2 * covered(stalls, each) >= lengthOf(each));
     expect(lengthOf(degraded.longest)).toBe(Math.max(0, ...halfFilled.map(lengthOf)));
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });

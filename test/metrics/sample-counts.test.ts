@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SampleCounts, together } from '../../src/metrics/statistics/sample-counts.js';
 import { statisticsOf } from './one-by-one.js';
@@ -13,16 +13,16 @@ function countsOf(samples: Iterable<number | null>): SampleCounts {
 }
 
 describe('counted samples', () => {
-  it('give the same statistics as individual samples', () => {
-    fc.assert(
+  it('give the same statistics as individual samples', async () => {
+    await fc.assert(
       fc.property(times, (samples) => {
         expect(countsOf(samples).statistics('ms')).toEqual(statisticsOf(samples, 'ms'));
       }),
     );
   });
 
-  it('give the same result whether added singly, at once or in parts', () => {
-    fc.assert(
+  it('give the same result whether added singly, at once or in parts', async () => {
+    await fc.assert(
       fc.property(times, finite, (some, many) => {
         const mixed = countsOf(some);
         mixed.addMany(Float64Array.from(many));
@@ -37,9 +37,9 @@ describe('counted samples', () => {
     );
   });
 
-  it('sum fractions independently of arrival order', () => {
+  it('sum fractions independently of arrival order', async () => {
     const shares = fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { minLength: 1 });
-    fc.assert(
+    await fc.assert(
       fc.property(shares, (samples) => {
         const forwards = countsOf(samples).statistics('share');
         expect(countsOf(samples.toReversed()).statistics('share')).toEqual(forwards);

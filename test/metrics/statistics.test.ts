@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { wilsonInterval } from '../../src/metrics/statistics/intervals.js';
 import { rankOf } from '../../src/metrics/statistics/statistics.js';
@@ -14,8 +14,8 @@ describe('percentiles by nearest rank', () => {
     expect([5, 30, 40, 50, 100].map((percent) => nearestRank(sorted, percent))).toEqual([15, 20, 20, 35, 50]);
   });
 
-  it('gives the smallest sample that percent % do not exceed', () => {
-    fc.assert(
+  it('gives the smallest sample that percent % do not exceed', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer(), { minLength: 1 }), fc.integer({ min: 1, max: 100 }), (values, percent) => {
         const sorted = values.toSorted((a, b) => a - b);
         const result = nearestRank(sorted, percent);
@@ -60,8 +60,8 @@ describe('statistics', () => {
     expect({ min, mean, p50, p90, max }).toEqual({ min: 1, mean: Infinity, p50: 2, p90: Infinity, max: Infinity });
   });
 
-  it('does not depend on the order of the samples', () => {
-    fc.assert(
+  it('does not depend on the order of the samples', async () => {
+    await fc.assert(
       fc.property(times, fc.array(fc.nat(), { minLength: 200, maxLength: 200 }), (samples, keys) => {
         const shuffled = samples
           .map((sample, i) => ({ sample, key: keys[i % 200]! }))
@@ -74,15 +74,15 @@ describe('statistics', () => {
         ).toEqual(statisticsOf(samples, 'ms'));
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { minLength: 1 }), (samples) => {
         expect(statisticsOf(samples.toReversed(), 'share')).toEqual(statisticsOf(samples, 'share'));
       }),
     );
   });
 
-  it('orders its figures', () => {
-    fc.assert(
+  it('orders its figures', async () => {
+    await fc.assert(
       fc.property(times, (samples) => {
         const { min, p50, p90, p99, max, mean, count, censored } = statisticsOf(samples, 'ms');
         const ordered = [min!, p50!, p90!, p99!, max!];
@@ -129,8 +129,8 @@ describe('Wilson interval', () => {
     expect(wilsonInterval(200, 200).high).toBe(1);
   });
 
-  it('contains the proportion, stays within [0, 1] and is symmetric', () => {
-    fc.assert(
+  it('contains the proportion, stays within [0, 1] and is symmetric', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 100_000 }), fc.double({ min: 0, max: 1, noNaN: true }), (trials, share) => {
         const successes = Math.floor(share * trials);
         const { low, high } = wilsonInterval(successes, trials);
@@ -161,9 +161,9 @@ describe('histogram', () => {
     expect(censored).toBe(1);
   });
 
-  it('counts every sample once, in the bin that holds it', () => {
+  it('counts every sample once, in the bin that holds it', async () => {
     const samples = fc.array(fc.integer({ min: -1_000, max: 1_000_000 }), { minLength: 1 });
-    fc.assert(
+    await fc.assert(
       fc.property(samples, fc.integer({ min: 1, max: 30 }), (values, atMost) => {
         const { bins } = histogramOf(values, atMost);
         expect(bins.length).toBeLessThanOrEqual(atMost);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { edited, fieldsOf, withDefault } from '../../src/migrations/scenarios/fields.js';
@@ -66,7 +66,7 @@ describe('a default', () => {
   });
 });
 
-it('an edit of the text equals the same edit of its data, in every style', () => {
+it('an edit of the text equals the same edit of its data, in every style', async () => {
   const key = fc.constantFrom('a', 'b', 'gone', 'old', 'changed');
   const { value } = fc.letrec((tie) => ({
     value: fc.oneof(
@@ -97,5 +97,5 @@ it('an edit of the text equals the same edit of its data, in every style', () =>
     });
     expect(parse(result.text)).toEqual(expected(data));
   });
-  fc.assert(property, { seed: 1, numRuns: 500 });
+  await fc.assert(property, { seed: 1, numRuns: 500 });
 });

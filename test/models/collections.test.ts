@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { hashJson } from '../../src/checkers/linearizability/hash-json.js';
 import { canonicalText, equalJson } from '../../src/models/json.js';
@@ -11,7 +11,7 @@ const members = fc.uniqueArray(fc.constantFrom<unknown>(2, 10, '2', null, -1), {
 it.each([
   ['Sets', (items: unknown[]) => new Set(items)],
   ['Maps', (items: unknown[]) => new Map(items.map((item) => [item, new Set([item])]))],
-])('%s are equal only if they have the same entries, in any order', (_, create) => {
+])('%s are equal only if they have the same entries, in any order', async (_, create) => {
   const property = fc.property(members, members, (some, others) => {
     const [left, right] = [{ all: create(some) } as never, { all: create(others) } as never];
     const areEqual = some.length === others.length && some.every((item) => others.includes(item));
@@ -20,7 +20,7 @@ it.each([
     expect(canonicalText(left) === canonicalText(right)).toBe(areEqual);
     expect(hashJson(left) === hashJson(right)).toBe(areEqual);
   });
-  fc.assert(property, { seed: 1, numRuns: 300 });
+  await fc.assert(property, { seed: 1, numRuns: 300 });
 });
 
 it('a signature covers the entries of a Set, but not their order', () => {

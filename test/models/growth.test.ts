@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json, Model } from '../../src/models/model.js';
 import { models } from '../../src/models/registry.js';
@@ -19,8 +19,8 @@ function walk(model: Model, seed: number, length: number, maySkip: (f: string, v
 }
 
 describe.each(growing.map((model) => [model.name, model] as const))('%s, its growth hints', (_, model) => {
-  it('allow every state to become each later state', () => {
-    fc.assert(
+  it('allow every state to become each later state', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.nat(30), (seed, length) => {
         const isLeftOut = (f: string, value: Json) =>
           !model.operations[f]!.readOnly && !model.growth!.grows({ f, key: '', value });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { hashJson } from '../../src/checkers/linearizability/hash-json.js';
 import { Interner } from '../../src/checkers/linearizability/interner.js';
@@ -19,8 +19,8 @@ function reordered(value: Json): Json {
 const json = fc.jsonValue({ maxDepth: 3 }).map((value) => JSON.parse(JSON.stringify(value)) as Json);
 
 describe('JSON data', () => {
-  it('compares, hashes and interns the same regardless of key order', () => {
-    fc.assert(
+  it('compares, hashes and interns the same regardless of key order', async () => {
+    await fc.assert(
       fc.property(json, (value) => {
         const same = reordered(value);
         const interner = new Interner();
@@ -32,8 +32,8 @@ describe('JSON data', () => {
     );
   });
 
-  it('is equal exactly when its canonical strings and interned IDs are equal', () => {
-    fc.assert(
+  it('is equal exactly when its canonical strings and interned IDs are equal', async () => {
+    await fc.assert(
       fc.property(json, json, (left, right) => {
         const interner = new Interner();
         const same = canonicalText(left) === canonicalText(right);
@@ -67,8 +67,8 @@ describe('JSON data', () => {
     expect(interner.values.length).toBe(values.length);
   });
 
-  it('has a total order', () => {
-    fc.assert(
+  it('has a total order', async () => {
+    await fc.assert(
       fc.property(json, json, json, (a, b, c) => {
         expect(Math.sign(compareJson(a, b))).toBe(-Math.sign(compareJson(b, a)) + 0);
         if (compareJson(a, b) <= 0 && compareJson(b, c) <= 0) expect(compareJson(a, c)).toBeLessThanOrEqual(0);

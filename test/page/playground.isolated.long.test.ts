@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { pack, unpack } from '../../web/playground/packed.js';
 import { aboutField, choicesAt, placeIn, type Schema } from '../../web/playground/schema.js';
@@ -36,8 +36,8 @@ describe('completion in the editor', () => {
     expect(aboutField(schema, text, text.indexOf('preVote'), 'raft')).toContain('Default: true');
   });
 
-  it('locates the cursor in any text', () => {
-    fc.assert(
+  it('locates the cursor in any text', async () => {
+    await fc.assert(
       fc.property(fc.string(), fc.nat(), (text, cursor) => {
         choicesAt(schema, placeIn(text, cursor % (text.length + 1)), null);
       }),
@@ -49,7 +49,7 @@ describe('completion in the editor', () => {
 describe('a scenario in a link', () => {
   it('round-trips through URL-safe characters', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.string({ unit: 'binary', maxLength: 500 }), async (text) => {
+      fc.property(fc.string({ unit: 'binary', maxLength: 500 }), async (text) => {
         const packed = await pack(text);
         expect(packed).toMatch(/^[\w-]*$/);
         expect(await unpack(packed)).toBe(text);

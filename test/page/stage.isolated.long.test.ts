@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { loadScenarios } from '../../src/scenario/index.js';
@@ -114,9 +114,9 @@ describe('the picture of the cluster agrees with the trace', () => {
   });
 });
 
-it('draws a link clear of a node that lies between its ends', () => {
+it('draws a link clear of a node that lies between its ends', async () => {
   const [a, b] = [0, 400].map((x) => ({ x, y: 0, size: 26 }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 120, max: 280 }), fc.integer({ min: -30, max: 30 }), (x, y) => {
       const middle = middleOfLink(a!, b!, [a!, b!, { x, y, size: 26 }]);
       const along = x / 400;

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
 import { withHome, withoutHome } from '../../src/environment/home.js';
@@ -144,12 +144,12 @@ describe('a secret', () => {
     expect(withoutSecrets(causeOfException(btoa(value)))).toBe('${KEY}');
   });
 
-  it('is masked however splitbrain escapes, quotes or folds its characters', () => {
+  it('is masked however splitbrain escapes, quotes or folds its characters', async () => {
     const character = fc.constantFrom(...'"\'`\\$!&<>|*_%+,#= \t\n\r\b\x1b\u00a0\u202eé😀');
     const gap = fc.array(character, { minLength: 1, maxLength: 3 }).map((characters) => characters.join(''));
     const inWindowsQuotes = (text: string) => `"${text.replaceAll('"', '""')}"`;
     const spellings = [String, printable, visible, quotedText, inWindowsQuotes, inspect, withoutNumbers];
-    fc.assert(
+    await fc.assert(
       fc.property(gap, gap, fc.constantFrom(...spellings), (first, second, spell) => {
         // A report may print each line alone, and a shorter line is not masked.
         const value = `FAKEhead${first}odd${second}FAKEtail`;

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { UsageError } from '../../src/options/usage-error.js';
 import { jsonLines } from '../../src/platform/formats/json-lines.js';
@@ -67,7 +67,7 @@ it.each([
 it('a trace with a changed field plays or is refused', async () => {
   const kinds = [...new Map(trace.map((each) => [each.kind, each])).values()].map((each) => ({ ...each, timeUs: 1 }));
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.nat(kinds.length - 1),
       fc.nat(),
       fc.constantFrom<unknown>(null, undefined, -1, 'x', [], {}),

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { LineSplitter } from '../../src/programs/servers/events/lines.js';
 
-it('yields the same lines however the writes cut the text', () => {
+it('yields the same lines however the writes cut the text', async () => {
   const line = fc.string({ unit: fc.constantFrom('a', '{', 'é', '🙂') });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(line),
       fc.constantFrom('\n', '\r\n'),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { shortenedApart } from '../../src/text/shorten.js';
 
@@ -10,9 +10,9 @@ it('different long strings stay different when shortened', () => {
   expect(shortenedApart(['short', long('x')], 60)).toEqual(['short', `${'a'.repeat(20)}…${'b'.repeat(40)}`]);
 });
 
-it('for any strings', () => {
+it('for any strings', async () => {
   const text = fc.string({ unit: fc.constantFrom('a', 'b'), maxLength: 60 });
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (one, other) => {
       const [left, right] = shortenedApart([one, other], 24);
       expect(left === right).toBe(one === other);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { chalkPainter, defaultReport, diagnose, type FailureDetail, plainPainter } from '../../src/report/index.js';
 import { widthOf } from '../../src/report/terminal/text.js';
@@ -246,8 +246,8 @@ describe('the layout', () => {
   const all = [passed, failed, nemesis, detector];
   const lines = (text: string) => text.split('\n').filter((line) => !/^(Reproduce|Artifact):/.test(line));
 
-  it('fits the width, with no trailing spaces and one blank line between blocks', () => {
-    fc.assert(
+  it('fits the width, with no trailing spaces and one blank line between blocks', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 60, max: 160 }),
         fc.subarray([0, 1, 2, 3], { minLength: 1 }),

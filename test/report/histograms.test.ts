@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { histogramOf } from '../../src/metrics/statistics/histogram.js';
 import { SampleCounts } from '../../src/metrics/statistics/sample-counts.js';
@@ -53,9 +53,9 @@ describe('the verbose report of several seeds', () => {
 });
 
 describe('a histogram of counted samples', () => {
-  it('equals the histogram of the individual samples', () => {
+  it('equals the histogram of the individual samples', async () => {
     const samples = fc.array(fc.option(fc.integer({ min: -500, max: 100_000 }), { nil: null, freq: 6 }));
-    fc.assert(
+    await fc.assert(
       fc.property(samples, fc.integer({ min: 1, max: 12 }), (values, atMost) => {
         const counts = new SampleCounts();
         for (const value of values) counts.add(value);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   cut,
@@ -42,8 +42,8 @@ describe('text', () => {
     expect(right('abcde', 4)).toBe('abcde');
   });
 
-  it('wraps without losing a word', () => {
-    fc.assert(
+  it('wraps without losing a word', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.stringMatching(/^[a-z]{1,12}$/), { maxLength: 40 }),
         fc.integer({ min: 12, max: 80 }),
@@ -119,10 +119,10 @@ describe('the usual gap', () => {
   });
 });
 
-it('shortens fields after a whole word, unless one word fills the width', () => {
+it('shortens fields after a whole word, unless one word fills the width', async () => {
   expect(cutAtWord('term 2 entries [1 2 3]', 12)).toBe('term 2 …');
   expect(cutAtWord('id 0123456789abcdef', 12)).toBe('id 01234567…');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.stringMatching(/^[ab 語]{0,40}$/), fc.integer({ min: 2, max: 30 }), (text, width) => {
       expect(widthOf(cutAtWord(text, width))).toBeLessThanOrEqual(width);
     }),

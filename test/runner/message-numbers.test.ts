@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { MessageNumbers } from '../../src/runner/recording/message-numbers.js';
 
 const messages = Array.from({ length: 60 }, () => ({ type: 'Note' }));
 
-it('remembers the last sequence number of a sent message, regardless of its age', () => {
+it('remembers the last sequence number of a sent message, regardless of its age', async () => {
   const message = fc.constantFrom(...messages);
   const steps = fc.array(fc.tuple(fc.array(message, { maxLength: 80, size: 'max' }), message));
   const property = fc.property(steps, (rounds) => {
@@ -15,7 +15,7 @@ it('remembers the last sequence number of a sent message, regardless of its age'
       expect(numbers.of(arriving) ?? -1).toBe(left.lastIndexOf(arriving));
     }
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 it('forgets messages sent before a given one', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runSeed } from '../../src/runner/run.js';
 import { Overlaps } from '../../src/runner/sweep/overlaps.js';
@@ -27,7 +27,7 @@ function overlapsOf(delays: readonly Delay[]): readonly (readonly string[])[] {
   return scenario.faults.map(({ path }) => [...overlaps.of(path).keys()].map(receiverOf).sort());
 }
 
-it('an entry overlaps a kind of fault if it overlaps any other entry of that kind', () => {
+it('an entry overlaps a kind of fault if it overlaps any other entry of that kind', async () => {
   const time = fc.integer({ min: 1, max: 9 }).map((tenths) => 100 * tenths);
   const delay = fc.record({ at: time, lasts: time, to: fc.constantFrom('n2', 'n3') });
   const agrees = fc.property(fc.array(delay, { minLength: 1, maxLength: 6 }), (delays) => {
@@ -35,7 +35,7 @@ it('an entry overlaps a kind of fault if it overlaps any other entry of that kin
     const expected = delays.map((own) => new Set(delays.filter((other) => meet(own, other)).map(({ to }) => to)));
     expect(overlapsOf(delays)).toEqual(expected.map((receivers) => [...receivers].sort()));
   });
-  fc.assert(agrees, { seed: 1, numRuns: 60 });
+  await fc.assert(agrees, { seed: 1, numRuns: 60 });
 });
 
 it('many entries of one kind have one overlap each, and not one for each pair', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { sized } from '../size.js';
 import { load } from './fixtures.js';
@@ -51,9 +51,9 @@ function problemsOf(field: string, value: string) {
   return load(`scenario: a\n${rest.startsWith('protocol') ? '' : 'protocol: raft\n'}${rest}\n`).problems;
 }
 
-test('every suggested correction is valid', () => {
+test('every suggested correction is valid', async () => {
   let suggestions = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...FIELDS), fc.oneof(one, many, quoted), (field, value) => {
       for (const { suggestion } of problemsOf(field, value)) {
         const meant = /^Did you mean (.+)\?$/.exec(suggestion ?? '')?.[1]?.split(' or ') ?? [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { FaultDefinition, Modifier, NamedParts } from '../../src/faults/definition.js';
 import type { FaultSubject } from '../../src/faults/fault.js';
 import { groupShapes } from '../../src/faults/groups.js';

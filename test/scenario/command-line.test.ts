@@ -1,6 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are the shell's variables.
 import { spawnSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseCommandLine } from '../../src/programs/scenario/command-line.js';
 import { expand } from '../../src/programs/servers/options.js';
@@ -51,9 +51,9 @@ it('removes quotes without starting a shell', () => {
   expect(parse(String.raw`a "" 'b; c' --d="e \"f\"" g\ h '$PORT'`)).toEqual({ words, shell: null, ambiguities: [] });
 });
 
-it('restores any arguments that are quoted as POSIX specifies', () => {
+it('restores any arguments that are quoted as POSIX specifies', async () => {
   const word = fc.string({ unit: fc.constantFrom(...'a \n\'"\\$(&|;>`#=') });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(word, { minLength: 1 }), (words) => {
       const text = words.map((each) => `'${each.replaceAll("'", String.raw`'\''`)}'`).join(' ');
       expect(parse(text)).toEqual({ words, shell: null, ambiguities: [] });
@@ -133,7 +133,7 @@ it.each([
 
 it.skipIf(process.platform === 'win32')(
   'gives the arguments and variables that sh gives, or reports a second reading',
-  () => {
+  async () => {
     const env = { PATH: process.env.PATH, HOME: '/no/home', PORT: '1  2' };
     const run = ([file, ...args]: readonly string[]) => {
       const { stdout, status } = spawnSync(file!, args, { env, encoding: 'utf8' });
@@ -166,7 +166,7 @@ it.skipIf(process.platform === 'win32')(
     );
     const numRuns = sized(100, 1000);
     let reported = 0;
-    for (const parts of fc.sample(command, { seed: 1, numRuns })) {
+    for (const parts of await fc.sample(command, { seed: 1, numRuns })) {
       const text = parts.flat(2).join('');
       const { words, shell, ambiguities } = parse(text);
       if (shell === null && ambiguities.length > 0) reported += 1;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isMap, isScalar, isSeq, parse, parseDocument } from 'yaml';
 import { configText } from '../../src/programs/systems/config-text.js';
@@ -9,8 +9,8 @@ describe.each(FORMATS)('a configuration file in the format %s', (format) => {
   const key = fc.constantFrom('a', 'ab', 'a-b', 'a_b', 'b1');
   const change = fc.tuple(key, fc.option(fc.stringMatching(/^[a-z0-9*][a-z0-9 ,:=#'*]{0,6}[a-z0-9]$/)));
 
-  it('behaves like a map, also after it is written and read again', () => {
-    fc.assert(
+  it('behaves like a map, also after it is written and read again', async () => {
+    await fc.assert(
       fc.property(fc.array(change), key, (changes, asked) => {
         const [text, model] = [configText(format, ''), new Map<string, string | null>()];
         for (const [name, value] of changes) {
@@ -78,8 +78,8 @@ describe('a YAML file', () => {
     return valueAt(document.contents);
   }
 
-  it('keeps the source of every key and value that is not changed, also behind aliases and merges', () => {
-    fc.assert(
+  it('keeps the source of every key and value that is not changed, also behind aliases and merges', async () => {
+    await fc.assert(
       fc.property(map, map, (base, own) => {
         const lines = [...own].map(([name, value]) => `  ${name}: ${flow(value)} # note\n`).join('');
         const text = configText('yaml', `base: &base ${flow(base)}\ncopy: *base\nown:\n${lines}  <<: *base\n`);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { runSeed } from '../../src/runner/run.js';
@@ -19,9 +19,9 @@ function parse(text: string): Scenario {
   return scenarios[0]!;
 }
 
-it('any scenario that the tables allow is valid and deterministic', () => {
+it('any scenario that the tables allow is valid and deterministic', async () => {
   const hashes = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(scenarioTexts, fc.integer({ min: 0, max: 2 ** 31 }), (text, seed) => {
       const first = runSeed(parse(text), seed).result;
       const second = runSeed(parse(text), seed, { strict: true, record: true }).result;

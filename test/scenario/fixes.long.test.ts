@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { edited } from '../../src/scenario/fixes/apply.js';
 import { sentences } from '../../src/scenario/text/frame.js';
@@ -176,9 +176,9 @@ describe('a damaged bundled scenario', () => {
   const countOf = (text: string, message: string) =>
     load(text).problems.filter((each) => each.message === message).length;
 
-  it('loses each error when its suggestion is followed', () => {
+  it('loses each error when its suggestion is followed', async () => {
     const seen = { edits: 0, words: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(damaged, (broken) => {
         for (const { message, edits, suggestion, line, column, length } of load(broken).problems) {
           const attempts = edits === undefined ? [] : [edited(broken, edits)!];

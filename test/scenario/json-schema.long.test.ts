@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { scenarioSchema } from '../../scripts/reference/json-schema.js';
@@ -100,8 +100,8 @@ describe('the JSON Schema agrees with the validator', () => {
     expect(load(text).problems.length === 0).toBe(valid);
   });
 
-  test('any scenario that the tables allow', () => {
-    fc.assert(
+  test('any scenario that the tables allow', async () => {
+    await fc.assert(
       fc.property(scenarioTexts, (text) => {
         const { problems } = loadScenarios({ file: 'made-up.yaml', text, registry: builtIn });
         // The tables do not relate the length of a fault to that of the run.
@@ -112,13 +112,13 @@ describe('the JSON Schema agrees with the validator', () => {
     );
   });
 
-  test('both reject any of them with a misspelled key', () => {
+  test('both reject any of them with a misspelled key', async () => {
     // Swap two letters in each field name and verb. Region names are free-form, so they are excluded.
     const words = (text: string) =>
       [...new Set(text.match(/(?<!where: \{ )\b[a-z]{4,}(?=: )/g))].filter(
         (word) => word !== 'east' && word !== 'west',
       );
-    fc.assert(
+    await fc.assert(
       fc.property(scenarioTexts, fc.nat(), (text, choice) => {
         const word = words(text)[choice % words(text).length]!;
         const wrong = text.replaceAll(`${word}: `, `${word.at(-1)}${word.slice(1, -1)}${word[0]}q: `);

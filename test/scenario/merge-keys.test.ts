@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { edited } from '../../src/scenario/fixes/apply.js';
@@ -79,7 +79,7 @@ describe('a fix in a map with a merge key', () => {
   });
 });
 
-test('a scenario with merge keys loads as its written-out twin does', () => {
+test('a scenario with merge keys loads as its written-out twin does', async () => {
   const ms = fc.integer({ min: 1, max: 900 }).map((count) => `${count}ms`);
   const values = { at: ms, for: ms, crash: fc.constantFrom('n1', 'n2', 'leader') };
   const fault = fc.record({
@@ -95,7 +95,7 @@ test('a scenario with merge keys loads as its written-out twin does', () => {
     const faults = scenarios[0]!.faults.map(({ verb, subject, timing, lasts }) => ({ verb, subject, timing, lasts }));
     return { document: documentOf({ file: 'test.yaml', text, registry }), faults: JSON.stringify(faults) };
   };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.record(values), fc.array(fault, { minLength: 1, maxLength: 5 }), (first, others) => {
       const writtenOut: object[] = [first];
       const lines = [`&f0 { ${fieldsOf(first).join(', ')} }`];

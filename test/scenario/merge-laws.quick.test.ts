@@ -1,6 +1,6 @@
 // Laws of the merge, on random files. The oracle is a table of fields by dotted path, which knows no sections.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { defaultRegistry } from '../../src/api/index.js';
 import { type LoadInput, loadScenarios } from '../../src/scenario/load.js';
@@ -78,7 +78,7 @@ function expected(...layers: (readonly Field[])[]): Data {
   return Object.fromEntries(latest.filter(([, value]) => value !== null));
 }
 
-it('extends, a variant, the matrix and --set change the fields that they name, and no others', () => {
+it('extends, a variant, the matrix and --set change the fields that they name, and no others', async () => {
   const law = fc.property(cases, fc.boolean(), ({ file, change }, isDotted) => {
     const base = fileWith(file);
     const settings = isDotted ? change : Object.entries(nested(change));
@@ -93,10 +93,10 @@ it('extends, a variant, the matrix and --set change the fields that they name, a
     };
     for (const [name, input] of Object.entries(sources)) expect(fieldsOf(input), name).toEqual(expected(file, change));
   });
-  fc.assert(law, OPTIONS);
+  await fc.assert(law, OPTIONS);
 });
 
-it('the flags that a scenario records reproduce it, even if a path was given several times', () => {
+it('the flags that a scenario records reproduce it, even if a path was given several times', async () => {
   const section = fc.constantFrom('network', 'clients', 'clients.retry', 'network.loss');
   const flags = fc.oneof(
     fields.map((some) => Object.entries(nested(some))),
@@ -109,5 +109,5 @@ it('the flags that a scenario records reproduce it, even if a path was given sev
     const overrides = Object.entries(scenario!.flags).map(([path, value]) => ({ path, value }));
     expect(fieldsOf({ ...input, overrides })).toEqual(fieldsOf(input));
   });
-  fc.assert(law, OPTIONS);
+  await fc.assert(law, OPTIONS);
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   BANDWIDTH,
@@ -67,8 +67,8 @@ describe('quantities', () => {
     expect(parseQuantity(text, quantity)).toMatchObject({ ok: false });
   });
 
-  test('whole microseconds round-trip through any unit', () => {
-    fc.assert(
+  test('whole microseconds round-trip through any unit', async () => {
+    await fc.assert(
       fc.property(fc.nat(2_000_000_000), (us) => {
         const seconds = `${Math.floor(us / 1_000_000)}.${String(us % 1_000_000).padStart(6, '0')}s`;
         expect(parseQuantity(seconds, DURATION)).toEqual({ ok: true, value: us });
@@ -77,8 +77,8 @@ describe('quantities', () => {
     );
   });
 
-  test('the parser never throws', () => {
-    fc.assert(
+  test('the parser never throws', async () => {
+    await fc.assert(
       fc.property(fc.string(), (text) => {
         for (const quantity of [DURATION, RATE, SHARE, DRIFT])
           expect(typeof parseRange(text, quantity).ok).toBe('boolean');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { customProtocolPath } from '../../src/scenario/load.js';
 import { parseCompactJson } from '../../src/scenario/text/json.js';
@@ -179,8 +179,8 @@ describe('any mutation of a valid file', () => {
     expect(load(WHOLE).scenarios.map(({ variant }) => variant)).toEqual(['lossy,nodes=5', 'lossy,nodes=7']);
   });
 
-  test('yields either scenarios or problems with positions', () => {
-    fc.assert(
+  test('yields either scenarios or problems with positions', async () => {
+    await fc.assert(
       fc.property(fc.array(mutation, { minLength: 1, maxLength: 5 }), (mutations) => {
         const text = mutations.reduce(
           (whole, { at, remove, insert }) => whole.slice(0, at) + insert + whole.slice(at + remove),
@@ -201,8 +201,8 @@ describe('any mutation of a valid file', () => {
     );
   });
 
-  test('reports problems in file order', () => {
-    fc.assert(
+  test('reports problems in file order', async () => {
+    await fc.assert(
       fc.property(fc.array(mutation, { minLength: 2, maxLength: 6 }), (mutations) => {
         const text = mutations.reduce(
           (whole, { at, remove, insert }) => whole.slice(0, at) + insert + whole.slice(at + remove),
@@ -228,7 +228,7 @@ test('only the first errors of a long list get suggestions', () => {
   expect(problems.filter(({ suggestion }) => suggestion !== null)).toHaveLength(50);
 });
 
-test('compact JSON gives the same tree as the YAML parser', () => {
+test('compact JSON gives the same tree as the YAML parser', async () => {
   const objects = fc.dictionary(fc.string(), fc.jsonValue({ maxDepth: 3 }), { minKeys: 1 });
   let parsed = 0;
   const property = fc.property(objects, (value) => {
@@ -241,7 +241,7 @@ test('compact JSON gives the same tree as the YAML parser', () => {
     const withoutSource = (each: unknown) => JSON.stringify(each, (key, part) => (key === 'source' ? null : part));
     expect(JSON.parse(withoutSource(tree))).toEqual(JSON.parse(withoutSource(expected)));
   });
-  fc.assert(property, { seed: 1, numRuns: sized(200, 5000) });
+  await fc.assert(property, { seed: 1, numRuns: sized(200, 5000) });
   // The others contain a number that is too large to be exact.
   expect(parsed).toBeGreaterThan(20);
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { NodeClock } from '../../src/sim/time/clock.js';
 
@@ -7,8 +7,8 @@ const time = fc.integer({ min: 0, max: 1_000_000_000 });
 const delay = fc.integer({ min: 0, max: 60_000_000 });
 
 describe('a drifting clock', () => {
-  it('has advanced by at least the delay, and barely more, when a timer expires', () => {
-    fc.assert(
+  it('has advanced by at least the delay, and barely more, when a timer expires', async () => {
+    await fc.assert(
       fc.property(drift, time, delay, (rate, start, wait) => {
         const clock = new NodeClock(rate, 0);
         const end = start + clock.virtualDelay(wait);
@@ -20,8 +20,8 @@ describe('a drifting clock', () => {
     );
   });
 
-  it('never goes backward, even when its rate changes', () => {
-    fc.assert(
+  it('never goes backward, even when its rate changes', async () => {
+    await fc.assert(
       fc.property(drift, fc.array(fc.tuple(fc.integer({ min: 0, max: 1_000_000 }), drift)), (first, changes) => {
         const clock = new NodeClock(first, 0);
         let now = 0;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Cell } from '../../src/sim/disk/disk-types.js';
 import type { NodeId } from '../../src/sim/message.js';
@@ -128,10 +128,10 @@ const troubles = fc.array(
 );
 
 describe('a connection', () => {
-  it('delivers everything once and in order, or breaks and reports it, under any faults', () => {
+  it('delivers everything once and in order, or breaks and reports it, under any faults', async () => {
     let messages = 0;
     let breaks = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(troubles, fc.integer(), (given, seed) => {
         const { heard } = run(given, true, String(seed));
         expect(faultsIn(heard)).toEqual([]);

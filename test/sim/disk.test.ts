@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { NodeDisk } from '../../src/sim/disk/node-disk.js';
 import { sized } from '../size.js';
@@ -88,15 +88,15 @@ function compare(disk: NodeDisk, model: DiskModel): void {
 }
 
 describe('a disk under random writes, syncs and crashes', () => {
-  it('matches the model: a crash keeps durable writes, plus a prefix of the rest if it is torn', () => {
-    fc.assert(
+  it('matches the model: a crash keeps durable writes, plus a prefix of the rest if it is torn', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => check(steps, false)),
       { numRuns: sized(150, 1000) },
     );
   });
 
-  it('makes writes durable immediately if syncs take no time', () => {
-    fc.assert(
+  it('makes writes durable immediately if syncs take no time', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 40, size: 'max' }), (steps) => {
         check(
           steps.filter((each) => !each.do.startsWith('sync')),
@@ -136,8 +136,8 @@ describe('the hash of a prefix', () => {
   const entries = fc.array(fc.integer({ min: 0, max: 1 }), { maxLength: 5 });
   const history = fc.array(fc.tuple(entries, fc.integer({ min: 0, max: 5 })), { maxLength: 3 });
 
-  it('is equal exactly when the prefixes are, regardless of truncations, compactions and crashes', () => {
-    fc.assert(
+  it('is equal exactly when the prefixes are, regardless of truncations, compactions and crashes', async () => {
+    await fc.assert(
       fc.property(history, history, fc.integer({ min: 1, max: 4 }), (a, b, dropped) => {
         const [one, other] = [grown(a), grown(b)];
         const common = Math.min(one.length, other.length);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Core } from '../../src/sim/core.js';
 import { BinaryHeap } from '../../src/sim/events/binary-heap.js';
@@ -35,8 +35,8 @@ function event(time: number, sequence: number): SimulationEvent {
 }
 
 describe.each(queues)('%s', (_, create) => {
-  it('matches a list sorted by time and then by sequence', () => {
-    fc.assert(
+  it('matches a list sorted by time and then by sequence', async () => {
+    await fc.assert(
       fc.property(fc.array(command, { maxLength: 300, size: 'max' }), (commands) => {
         const queue = create();
         const model: SimulationEvent[] = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { exponential, naturalLog, normalQuantile } from '../../src/sim/random/exact-math.js';
 
@@ -7,8 +7,8 @@ function relativeError(actual: number, expected: number): number {
 }
 
 describe('the natural logarithm', () => {
-  it('agrees with the platform over the whole range of a draw, and far beyond', () => {
-    fc.assert(
+  it('agrees with the platform over the whole range of a draw, and far beyond', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 2 ** -60, max: 2 ** 60, noNaN: true }), (x) => {
         expect(Math.abs(naturalLog(x) - Math.log(x))).toBeLessThan(1e-14);
       }),
@@ -23,8 +23,8 @@ describe('the natural logarithm', () => {
 });
 
 describe('the exponential function', () => {
-  it('agrees with the platform', () => {
-    fc.assert(
+  it('agrees with the platform', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: -50, max: 50, noNaN: true }), (x) => {
         expect(relativeError(exponential(x), Math.exp(x))).toBeLessThan(2e-14);
       }),
@@ -53,8 +53,8 @@ describe('the quantiles of the normal distribution', () => {
     expect(Math.abs(normalQuantile(p) - expected)).toBeLessThan(1e-8);
   });
 
-  it('is increasing and antisymmetric around one half', () => {
-    fc.assert(
+  it('is increasing and antisymmetric around one half', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 1e-9, max: 0.5, noNaN: true }), (p) => {
         expect(normalQuantile(1 - p)).toBeCloseTo(-normalQuantile(p), 6);
         expect(normalQuantile(p)).toBeGreaterThanOrEqual(normalQuantile(p * 0.999));

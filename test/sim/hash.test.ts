@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { hashName, hashOf as hashOfText, hashText, RollingHash } from '../../src/sim/hash.js';
 import { isEqual } from '../../src/sim/plain-data.js';
@@ -10,15 +10,15 @@ function hashOf(value: unknown): string {
 }
 
 describe('the hash of plain data', () => {
-  it('is equal for equal data', () => {
-    fc.assert(
+  it('is equal for equal data', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         expect(hashOf(structuredClone(value))).toBe(hashOf(value));
       }),
     );
   });
 
-  it('differs for different data', () => {
+  it('differs for different data', async () => {
     const key = fc.constantFrom('a', 'b');
     const { tree } = fc.letrec((tie) => ({
       leaf: fc.constantFrom<unknown>(0, 1, -1, 0.5, '', 'a', 'ab', true, false, null),
@@ -26,7 +26,7 @@ describe('the hash of plain data', () => {
       map: fc.uniqueArray(fc.tuple(key, tie('tree')), { selector: ([name]) => name, maxLength: 2 }).map(sortedObject),
       tree: fc.oneof({ maxDepth: 3 }, tie('leaf'), tie('list'), tie('map')),
     }));
-    fc.assert(
+    await fc.assert(
       fc.property(tree, tree, (a, b) => {
         expect(hashOf(a) === hashOf(b)).toBe(isEqual(a, b));
       }),
@@ -84,8 +84,8 @@ describe('the rolling hash', () => {
     expect(rolled(0)).not.toBe(rolled(0, 0));
   });
 
-  it('exposes 53 bits as a number', () => {
-    fc.assert(
+  it('exposes 53 bits as a number', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer()), (values) => {
         const [hash, twin] = [new RollingHash(), new RollingHash()];
         for (const value of values) {

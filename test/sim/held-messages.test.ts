@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Listener } from '../../src/sim/listening/listener.js';
 import type { Host } from '../../src/sim/node.js';
@@ -120,8 +120,8 @@ describe('the barrier under random handlers', () => {
   const action = fc.constantFrom('write', 'unforced', 'send', 'append');
   const handlers = fc.array(fc.array(action, { maxLength: 5 }), { minLength: 1, maxLength: 8 });
 
-  it('holds each message until earlier writes are durable, preserves order, and eventually releases everything', () => {
-    fc.assert(
+  it('holds each message until earlier writes are durable, preserves order, and eventually releases everything', async () => {
+    await fc.assert(
       fc.property(handlers, fc.integer({ min: 1, max: 3000 }), (plan, sync) => {
         let handler = 0;
         let writes = 0;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../src/sim/message.js';
 import { Signatures, type Signed } from '../../src/sim/signatures.js';
@@ -8,8 +8,8 @@ describe('a signature', () => {
   const signatures = new Signatures('1');
   const node = fc.integer({ min: 0, max: 5 }).map((number) => number as NodeId);
 
-  it('identifies the signer, even on a copy', () => {
-    fc.assert(
+  it('identifies the signer, even on a copy', async () => {
+    await fc.assert(
       fc.property(node, fc.jsonValue(), (by, content) => {
         const copy = JSON.parse(JSON.stringify(signatures.sign(by, content))) as Signed<unknown>;
         expect(signatures.signerOf(copy)).toBe(by);
@@ -18,8 +18,8 @@ describe('a signature', () => {
     );
   });
 
-  it('is invalid if the content or the signer is changed', () => {
-    fc.assert(
+  it('is invalid if the content or the signer is changed', async () => {
+    await fc.assert(
       fc.property(node, node, fc.jsonValue(), fc.jsonValue(), (by, other, content, changed) => {
         const signed = signatures.sign(by, content);
         if (other !== by) expect(signatures.signerOf({ ...signed, by: other })).toBeNull();

@@ -1,8 +1,8 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { NameTable } from '../../src/sim/name-table.js';
 
-it('creates one item per name, even if many names have the same length', () => {
+it('creates one item per name, even if many names have the same length', async () => {
   const name = fc.string({ unit: fc.constantFrom('a', 'b', 'c'), maxLength: 2 });
   const property = fc.property(fc.array(name, { minLength: 40 }), (names) => {
     const table = new NameTable((name, count) => ({ name, count }));
@@ -11,5 +11,5 @@ it('creates one item per name, even if many names have the same length', () => {
       names.map((name) => ({ name, count: different.indexOf(name) })),
     );
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import alea from 'seedrandom/lib/alea.js';
 import { describe, expect, it } from 'vitest';
 import { RollingHash } from '../../src/sim/hash.js';
@@ -63,8 +63,8 @@ describe('a stream', () => {
 });
 
 describe('drawing a sample', () => {
-  it('returns the requested number of distinct items, or all of them', () => {
-    fc.assert(
+  it('returns the requested number of distinct items, or all of them', async () => {
+    await fc.assert(
       fc.property(
         fc.integer(),
         fc.integer({ min: 0, max: 9 }),
@@ -94,9 +94,9 @@ describe('drawing a sample', () => {
 });
 
 describe('a table of streams', () => {
-  it('matches the individual streams of the same names, in any interleaving', () => {
+  it('matches the individual streams of the same names, in any interleaving', async () => {
     const turns = fc.array(fc.nat({ max: 3 }), { minLength: 40, maxLength: 200 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string(), fc.array(fc.string(), { minLength: 4, maxLength: 4 }), turns, (seed, names, order) => {
         const table = new StreamTable(4);
         const [a, b, c, d] = names.map((name) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Host } from '../../src/sim/node.js';
 import { constant, uniform } from '../../src/sim/random/distributions.js';
@@ -118,8 +118,8 @@ describe('timers that are set, reset and canceled at random', () => {
     delay: fc.option(fc.integer({ min: 0, max: 12 }), { freq: 4 }),
   });
 
-  it('expire as if each setting replaced the last', () => {
-    fc.assert(
+  it('expire as if each setting replaced the last', async () => {
+    await fc.assert(
       fc.property(fc.array(action, { maxLength: 20, size: 'max' }), (actions) => {
         const expected: number[] = [];
         let now = 0;
@@ -155,8 +155,8 @@ describe('timers that are set, reset and canceled at random', () => {
 });
 
 describe('clocks', () => {
-  it('that run fast make timers expire early, but never before the local deadline', () => {
-    fc.assert(
+  it('that run fast make timers expire early, but never before the local deadline', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: -400, max: 900 }), fc.integer({ min: 1, max: 1_000_000 }), (permille, delay) => {
         let started = 0;
         let shown = 0;

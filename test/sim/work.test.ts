@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Capacity } from '../../src/sim/process/work.js';
 import { id, type Script, Stage } from './harness.js';
@@ -48,13 +48,13 @@ function expected(jobs: readonly Job[], workers: number, queue: number): readonl
 }
 
 describe('work', () => {
-  it('is run by the workers in arrival order, and rejected if the queue is full', () => {
+  it('is run by the workers in arrival order, and rejected if the queue is full', async () => {
     // Each job has a unique offset within a millisecond, because the order of simultaneous events is up to the kernel.
     const thousands = fc.integer({ min: 0, max: 30 }).map((count) => 1000 * count);
     const jobs = fc
       .array(fc.record({ at: thousands, duration: thousands.map((duration) => duration + 1000) }), { maxLength: 25 })
       .map((given) => given.map(({ at, duration }, index) => ({ at: at + index + 1, duration })));
-    fc.assert(
+    await fc.assert(
       fc.property(jobs, fc.integer({ min: 1, max: 4 }), fc.integer({ min: 0, max: 5 }), (given, workers, queue) => {
         expect([...worked(given, { workers, queue })].sort()).toEqual(expected(given, workers, queue));
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   changeSize,
@@ -66,8 +66,8 @@ describe('quantities', () => {
     expect(share(value)).toBe(text);
   });
 
-  it('never rounds a percentage to 0 or 100', () => {
-    fc.assert(
+  it('never rounds a percentage to 0 or 100', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 0, max: 1, minExcluded: true, maxExcluded: true, noNaN: true }), (value) => {
         expect(share(value)).not.toMatch(/^(0|100)(\.0+)? %$/);
       }),
@@ -139,10 +139,10 @@ describe('a figure beside a bound', () => {
     '1/s': fc.tuple(digits, fc.constantFrom(1, 10, 60, 600, 3600)).map(([count, seconds]) => count / seconds),
   };
 
-  it.each(['ms', 'share', 'count', '1/s'] as const)('looks met exactly if it is met, in %s', (unit) => {
+  it.each(['ms', 'share', 'count', '1/s'] as const)('looks met exactly if it is met, in %s', async (unit) => {
     const offset = fc.tuple(fc.integer({ min: -9, max: 9 }), fc.integer({ min: 1, max: 17 }));
     const operator = fc.constantFrom('atMost', 'atLeast');
-    fc.assert(
+    await fc.assert(
       fc.property(limits[unit], limits[unit], offset, operator, (near, other, [steps, exponent], key) => {
         const value = Math.abs(near + (near || 1) * steps * 10 ** -exponent);
         const otherKey = key === 'atMost' ? 'atLeast' : 'atMost';

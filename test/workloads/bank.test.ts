@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Balances, bank, type Transfer } from '../../src/models/bank.js';
 import { bankWorkload } from '../../src/workloads/bank.js';
@@ -8,10 +8,10 @@ const draw = (chance: number) =>
     .value as unknown as Transfer;
 
 describe('the bank workload', () => {
-  it('transfers an integer amount from 1 to 40 between two different accounts', () => {
+  it('transfers an integer amount from 1 to 40 between two different accounts', async () => {
     const accounts = Object.keys(bank.initial as Balances);
     const chance = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(chance, (u) => {
         const { from, to, amount } = draw(u);
         expect(accounts).toContain(from);

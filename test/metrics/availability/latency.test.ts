@@ -1,5 +1,5 @@
 // The expected values are calculated by hand from the rules of docs/reference/metrics.md.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { dividedLatencies, latencyPartsOf } from '../../../src/metrics/availability/latency-parts.js';
 import { rangeOf, timedOperationsOf } from '../../../src/metrics/availability/operation-latency.js';
@@ -79,13 +79,13 @@ describe('the stored counts of a part', () => {
     counts: Float64Array.from(counts.filter((count) => count > 0)),
   });
 
-  it('decode to the same part', () => {
+  it('decode to the same part', async () => {
     const count = fc.oneof(fc.nat(2), fc.nat(5_000_000));
     const property = fc.property(fc.array(fc.tuple(count, count), { maxLength: 60 }), (pairs) => {
       const [part, whole] = [counted(pairs.map(([own]) => own)), counted(pairs.map(([own, other]) => own + other))];
       expect(decodeSubset(encodeSubset(part, whole), whole)).toEqual(part);
     });
-    fc.assert(property, { seed: 1 });
+    await fc.assert(property, { seed: 1 });
   });
 
   it.each(['E', 'CCC', '!'])('are refused if they are %j, and the whole has two single values', (text) => {

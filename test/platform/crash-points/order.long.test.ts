@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { FileNames, randomNamesIn } from '../../../src/features/hunt/crash-points/file-names.js';
 import { CrashPlan } from '../../../src/features/hunt/crash-points/plan.js';
@@ -39,24 +39,24 @@ it('finishes a rare operation before it tries a second append', () => {
   expect(new Set(times.slice(0, times.lastIndexOf(1000) + 1))).toEqual(new Set([0, 1000]));
 });
 
-it('gives each attempt to exactly one shard', () => {
+it('gives each attempt to exactly one shard', async () => {
   const sorted = (attempts: readonly object[]) => attempts.map((each) => JSON.stringify(each)).sort();
   const calls = fc.array(fc.constantFrom('write', 'sync', 'rename'));
   const property = fc.property(calls, fc.integer({ min: 1, max: 5 }), (each, of) => {
     const shards = Array.from({ length: of }, (_, index) => attemptsAt(each, { index: index + 1, of }));
     expect(sorted(shards.flat())).toEqual(sorted(attemptsAt(each)));
   });
-  fc.assert(property, { seed: 1, numRuns: 30 });
+  await fc.assert(property, { seed: 1, numRuns: 30 });
 });
 
-it('gives every path a pattern that matches it', () => {
+it('gives every path a pattern that matches it', async () => {
   const name = fc.string({ minLength: 1, unit: 'grapheme' }).filter((each) => !/\/|^\.+$/.test(each));
   const names = new FileNames();
   const property = fc.property(fc.array(name, { minLength: 1, maxLength: 3 }), (parts) => {
     const path = textOf(Buffer.from(`/${parts.join('/')}`));
     expect(matchesPath(names.patternOf(path), path)).toBe(true);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 it('treats numbered files as one, and limits the number of other names', () => {

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { temporaryDirectory } from '../../cli/binary.js';
@@ -125,7 +125,7 @@ async function expectSameCauses(file: string) {
   expect(usual.seeds.run).toBeLessThan(exhaustive.seeds.run);
 }
 
-it.each(fc.sample(generatedStores, { seed: 1, numRuns: sized(2, 24) }))(
+it.each(await fc.sample(generatedStores, { seed: 1, numRuns: sized(2, 24) }))(
   'finds the same causes as an exhaustive search in %j',
   async ({ mistakes, bytes, period, seed, ...model }) => {
     const protocol = { main: './store.mjs', options: { mistake: mistakes.join(' ') }, ...model };
@@ -135,7 +135,7 @@ it.each(fc.sample(generatedStores, { seed: 1, numRuns: sized(2, 24) }))(
   },
 );
 
-it.runIf(isSupported).each(fc.sample(generatedStores, { seed: 2, numRuns: sized(1, 24) }))(
+it.runIf(isSupported).each(await fc.sample(generatedStores, { seed: 2, numRuns: sized(1, 24) }))(
   'finds the same causes as an exhaustive search in the native store %j',
   async ({ mistakes, bytes, period, seed, ...protocol }) => {
     const source = readFileSync(new URL('store.c', import.meta.url), 'utf8');

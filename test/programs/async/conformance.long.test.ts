@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../cli/binary.js';
 import type { TestNode } from './programs/cases.js';
@@ -82,7 +82,7 @@ it('runs promise jobs and ticks in the same order as Node', async () => {
     const nested = fc.tuple(fc.constantFrom(...forms), block(depth - 1)).map(([form, inner]) => form(inner));
     return fc.tuple(log, nested, nested).map((parts) => parts.join(' '));
   };
-  const bodies = fc.sample(block(3), { seed: 1, numRuns: 100 });
+  const bodies = await fc.sample(block(3), { seed: 1, numRuns: 100 });
   const code = `async () => {
     const orders = [];
     for (const body of [${bodies.map((body) => `async (log) => { ${body} }`).join(',\n')}]) {

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { defineAsync } from '../../../src/programs/async/define.js';
 import { copyToKernel, copyToProgram } from '../../../src/programs/os/data.js';
@@ -297,8 +297,8 @@ it('defineAsync rejects the fields of classes and invalid paths', () => {
   expect(() => defineAsync(source as never)).toThrow(/'timers' does not apply.*'main' must be.*'replace' must map/s);
 });
 
-it('copies JSON data and bytes without change', () => {
-  fc.assert(
+it('copies JSON data and bytes without change', async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), fc.uint8Array({ maxLength: 5000, size: 'max' }), (json, bytes) => {
       expect(copyToProgram(copyToKernel({ json, bytes }))).toEqual({ json, bytes });
     }),

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { CALL_NAMES } from '../../../src/programs/native/abi/call-names.js';
 import * as constants from '../../../src/programs/native/abi/constants.js';
@@ -46,7 +46,7 @@ describe.runIf(isSupported && find('gcc'))('the C headers', () => {
   });
 });
 
-it('a structure encodes and decodes integers as a Buffer does', () => {
+it('a structure encodes and decodes integers as a Buffer does', async () => {
   const struct = new Struct('example', 18, { long: i64(0), int: i32(8), unsigned: u32(12), port: be16(16) });
   const record = { long: fc.maxSafeInteger(), int: fc.integer(), unsigned: fc.nat(2 ** 32 - 1), port: fc.nat(65_535) };
   const property = fc.property(fc.record(record), (values) => {
@@ -58,7 +58,7 @@ it('a structure encodes and decodes integers as a Buffer does', () => {
     expect([...struct.encode(values)]).toEqual([...bytes]);
     expect(struct.decode(bytes)).toEqual(values);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 it('every declared call exists, and its handler takes each argument that is neither checked nor declared as unused', () => {

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { temporaryDirectory } from '../../cli/binary.js';
 import { library } from '../../platform/built.js';
@@ -91,7 +91,7 @@ describe.runIf(isSupported && find('gcc'))('generated sequences have the same re
   }
 
   it.each(Object.entries(FAMILIES))('for %s', async (_, family) => {
-    const sequences = fc.sample(fc.noBias(sequencesOf(family)), { seed: 1, numRuns: sized(150, 2000) });
+    const sequences = await fc.sample(fc.noBias(sequencesOf(family)), { seed: 1, numRuns: sized(150, 2000) });
     let found = await differences(family, sequences);
     // A busy machine can delay a real packet, so only a difference that repeats counts.
     if (found.length > 0)

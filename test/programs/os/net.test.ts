@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { HttpLabeller } from '../../../src/programs/os/net/http-labels.js';
 import { LingeringConnections } from '../../../src/programs/os/net/lingering.js';
@@ -85,7 +85,7 @@ function connected(seed = 1, faultRate = 0, delayUs = 0) {
 const pattern = (length: number) => Uint8Array.from({ length }, (_, at) => (at * 31 + (at >> 8)) & 0xff);
 
 describe('TCP', () => {
-  it('delivers a stream once and in order to a slow reader on a faulty link', () => {
+  it('delivers a stream once and in order to a slow reader on a faulty link', async () => {
     const property = fc.property(fc.nat(), fc.nat(500_000), (seed, length) => {
       const { server, errors, run, upload } = connected(seed, 0.1);
       const [data, parts] = [pattern(length), [] as Uint8Array[]];
@@ -96,7 +96,7 @@ describe('TCP', () => {
       }
       expect([Buffer.concat(parts).equals(data), server.isAtEnd, errors]).toEqual([true, true, []]);
     });
-    fc.assert(property, { seed: 1, numRuns: sized(6, 200) });
+    await fc.assert(property, { seed: 1, numRuns: sized(6, 200) });
   });
 
   describe.each(['client', 'server'] as const)('with a round trip of 600 ms, the %s', (end) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodeNumber, Reader } from '../../../src/programs/wasm/binary.js';
 import { compileGo, UnsupportedModule } from '../../../src/programs/wasm/go-module.js';
@@ -10,12 +10,12 @@ const go = section(0, ...text('go:buildid'));
 const imports = (module: string, name: string) => section(2, 1, ...text(module), ...text(name), 0, 0);
 const names = (name: string) => section(0, ...text('name'), ...section(1, 1, 0, ...text(name)));
 
-it('reads the integers that it writes', () => {
+it('reads the integers that it writes', async () => {
   const property = fc.property(
     fc.nat(),
     (value) => new Reader(Uint8Array.from(encodeNumber(value))).number() === value,
   );
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
   expect(encodeNumber(624485)).toEqual([0xe5, 0x8e, 0x26]);
 });
 
@@ -35,13 +35,13 @@ describe('a module is refused', () => {
     expect(() => compileGo(Uint8Array.from(bytes))).toThrow(message);
   });
 
-  it('with a message, whatever its bytes are', () => {
+  it('with a message, whatever its bytes are', async () => {
     const part = fc.tuple(fc.constantFrom(2, 5, 6, 7, 10), fc.uint8Array({ maxLength: 12 }));
     const property = fc.property(fc.array(part, { maxLength: 4 }), (parts) => {
       const sections = parts.flatMap(([id, content]) => section(id, ...content));
       const bytes = Uint8Array.from([...HEADER, ...go, ...sections, ...names('wasm_pc_f_loop')]);
       expect(() => compileGo(bytes)).toThrow(UnsupportedModule);
     });
-    fc.assert(property, { seed: 1, numRuns: 200 });
+    await fc.assert(property, { seed: 1, numRuns: 200 });
   });
 });

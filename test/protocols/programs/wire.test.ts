@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseExact, stringifyExact } from '../../../src/models/exact-json.js';
 import { topologyOf } from '../../../src/programs/external/topologies.js';
@@ -88,13 +88,13 @@ describe('64-bit integers', () => {
     expect(runWith(ids(same), setup('unique-ids')).violations[0]!.message).toContain('the ID 4611686018427387905,');
   });
 
-  it('survive parsing and serialization, and leave other values alone', () => {
+  it('survive parsing and serialization, and leave other values alone', async () => {
     const big = fc.bigInt({ min: -(2n ** 80n), max: 2n ** 80n });
     const property = fc.property(big, fc.jsonValue(), (integer, other) => {
       const rest = JSON.stringify([other, `"${integer}\\`, { text: `{"$integer":"${integer}"}` }, 0.1234567890123456]);
       expect(stringifyExact(parseExact(`[${integer},${rest}]`))).toBe(`[${integer},${rest}]`);
     });
-    fc.assert(property, { seed: 1 });
+    await fc.assert(property, { seed: 1 });
   });
 });
 

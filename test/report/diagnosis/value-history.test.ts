@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { describeTrace } from '../../../src/report/counterexample/counterexample.js';
 import { faultyValueOf } from '../../../src/report/diagnosis/faulty-value.js';
@@ -163,9 +163,9 @@ describe('a value', () => {
     ]);
   });
 
-  it('occurs in a string of appends as often as in the list of them', () => {
+  it('occurs in a string of appends as often as in the list of them', async () => {
     const token = fc.nat(30).map((number) => `${number};`);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(token), token, (all, one) => {
         expect(occurrencesIn(all.join(''), one)).toBe(all.filter((each) => each === one).length);
       }),

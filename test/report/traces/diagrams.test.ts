@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { traceFormat } from '../../../src/platform/formats/trace-formats.js';
 import { mermaid } from '../../../src/report/traces/mermaid.js';
@@ -70,9 +70,9 @@ describe('a sequence diagram', () => {
   });
 });
 
-it("a user's text never becomes syntax", () => {
+it("a user's text never becomes syntax", async () => {
   const tags = (text: string) => write(svg, printing(text)).match(/<[^\s>]*|&(?!#\d+;)|[\0\uffff]/g);
-  fc.assert(
+  await fc.assert(
     fc.property(awkward, (text) => {
       expect(tags(text)).toEqual(tags('plain'));
       const lines = write(mermaid, printing(text)).trimEnd().split('\n').slice(4);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isEmptyState, isSameState } from '../../../src/checkers/liveness/same-state.js';
 import type { PropertyContext } from '../../../src/checkers/property.js';
@@ -41,7 +41,7 @@ function verdictsOf(scenario: Scenario): readonly string[] {
   return [swept(scenario).verdict, isOpen ? 'inconclusive' : 'pass', exploration.result().verdict];
 }
 
-it('passes a property in every command if, and only if, one of its callbacks ran', () => {
+it('passes a property in every command if, and only if, one of its callbacks ran', async () => {
   const callbacks = [
     'onTestBeat',
     'onSend',
@@ -72,7 +72,7 @@ it('passes a property in every command if, and only if, one of its callbacks ran
       expect(verdictsOf(scenario)).toEqual([expected, expected, expected]);
     },
   );
-  fc.assert(rule, { seed: 56, numRuns: sized(20, 300) });
+  await fc.assert(rule, { seed: 56, numRuns: sized(20, 300) });
 });
 
 it('warns about an idle default that a user wrote, if another check has evidence', () => {
@@ -145,14 +145,14 @@ it.each([
   expect([result.verdict, result.expectations[0]!.verdict === 'pass']).toEqual([verdict, verdict === 'pass']);
 });
 
-it('compares replica states by content, and Sets and Maps in any order', () => {
+it('compares replica states by content, and Sets and Maps in any order', async () => {
   const items = fc.uniqueArray(fc.nat(5), { maxLength: 4 });
   const rule = fc.property(items, items, (left, right) => {
     const stateOf = (list: number[]) => ({ set: new Set(list), map: new Map(list.map((item) => [item, { item }])) });
     expect(isSameState(stateOf(left), stateOf(right))).toBe(left.toSorted().join() === right.toSorted().join());
     expect(isSameState(stateOf(left), stateOf(left.toReversed()))).toBe(true);
   });
-  fc.assert(rule, { seed: 56 });
+  await fc.assert(rule, { seed: 56 });
   expect([isSameState(Number.NaN, Number.NaN), isEmptyState({ misspelled: undefined, set: new Set() })]).toEqual([
     false,
     true,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { compare } from '../../../src/features/compare/node/index.js';
 import { reportDocument } from '../../../src/report/reporters/json-report.js';
@@ -42,7 +42,7 @@ it('is inconclusive if any check or metric of the baseline is removed or loses i
     [...checks, ...compared.map((metric) => ({ metric }))],
     { minLength: 1, maxLength: 2 },
   );
-  const rule = fc.asyncProperty(items, fc.boolean(), async (removed, leavesEntry) => {
+  const rule = fc.property(items, fc.boolean(), async (removed, leavesEntry) => {
     const verdict = await verdictAfter((report) => {
       for (const { check, metric = '' } of removed) {
         const index = report.expectations.findIndex(({ name }) => name === check);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { defaultRegistry } from '../../../src/programs/default-registry.js';
 import { runSeed } from '../../../src/runner/run.js';
@@ -233,8 +233,8 @@ faults: [{ at: 100ms, partition: halves }]`);
   });
 });
 
-it('reads every line that it prints', () => {
-  fc.assert(
+it('reads every line that it prints', async () => {
+  await fc.assert(
     fc.property(
       fc.uniqueArray(fc.oneof(fc.string({ minLength: 1 }), fc.constantFrom('null', 'true', '007')), { minLength: 1 }),
       (keys) => {

@@ -1,5 +1,5 @@
 import { deserialize, serialize } from 'node:v8';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { PropertyContext } from '../../../src/checkers/property.js';
 import { defineProtocol } from '../../../src/protocols/kit/define.js';
@@ -79,7 +79,7 @@ function protocolOf(steps: readonly Step[], hasSet: boolean, carry: <T>(value: T
 const FAULTY = `run: { for: 80ms, settle: 0s }
 faults: [{ at: 35ms, crash: n1, for: 5ms }]`;
 
-it('gives a protocol the same run as one that serialises everything that it sends and stores', () => {
+it('gives a protocol the same run as one that serialises everything that it sends and stores', async () => {
   const steps = fc.array(fc.constantFrom(...STEPS), { minLength: 4, maxLength: 9 });
   const rule = fc.property(steps, fc.boolean(), fc.nat(1000), (program, hasSet, seed) => {
     const hashOf = (carry: <T>(value: T) => T, strict: boolean) => {
@@ -94,10 +94,10 @@ it('gives a protocol the same run as one that serialises everything that it send
     const expected = hashOf((value) => deserialize(serialize(value)), false);
     expect(hashOf((value) => value, !hasSet && seed % 2 === 0)).toBe(expected);
   });
-  fc.assert(rule, { seed: 56, numRuns: sized(40, 600) });
+  await fc.assert(rule, { seed: 56, numRuns: sized(40, 600) });
 });
 
-it('isolates the messages that cut links, healing triggers and duplicates affect', () => {
+it('isolates the messages that cut links, healing triggers and duplicates affect', async () => {
   const faults = `run: { for: 80ms, settle: 0s }
 network: { duplicate: 30% }
 disk: { sync: 6ms }
@@ -116,7 +116,7 @@ faults:
     };
     expect(receivedWith((value) => value)).toEqual(receivedWith((value) => deserialize(serialize(value))));
   });
-  fc.assert(rule, { seed: 56, numRuns: sized(20, 600) });
+  await fc.assert(rule, { seed: 56, numRuns: sized(20, 600) });
 });
 
 it.each(protocols.map((protocol) => [protocol.name, protocol] as const))(
@@ -191,7 +191,7 @@ describe('copyOf', () => {
     return found;
   }
 
-  it('returns an equal value that shares no object with the original', () => {
+  it('returns an equal value that shares no object with the original', async () => {
     const kinds = { withMap: true, withSet: true, withDate: true, withTypedArray: true, withBigInt: true };
     const rule = fc.property(fc.anything({ ...kinds, withNullPrototype: true, withSparseArray: true }), (value) => {
       const copy = copyOf(value, refusing);
@@ -199,7 +199,7 @@ describe('copyOf', () => {
       const originals = objectsIn(value);
       expect([...objectsIn(copy)].filter((part) => originals.has(part))).toEqual([]);
     });
-    fc.assert(rule, { seed: 56, numRuns: sized(200, 5000) });
+    await fc.assert(rule, { seed: 56, numRuns: sized(200, 5000) });
   });
 
   /** Sends, stores and reads a value until its shapes have generated functions, and returns the last copies. */
@@ -209,7 +209,7 @@ describe('copyOf', () => {
     return copies();
   }
 
-  it('copies a frequent shape like a rare one, whatever its field names are', () => {
+  it('copies a frequent shape like a rare one, whatever its field names are', async () => {
     const key = fc.constantFrom('type', '0', '', '__proto__', '"];\n', '\\', 'held');
     const rule = fc.property(fc.object({ key, maxKeys: 3, maxDepth: 2, withSet: true }), (value) => {
       const originals = objectsIn(value);
@@ -219,7 +219,7 @@ describe('copyOf', () => {
         expect([...objectsIn(copy)].filter((part) => originals.has(part))).toEqual([]);
       }
     });
-    fc.assert(rule, { seed: 56, numRuns: sized(60, 1000) });
+    await fc.assert(rule, { seed: 56, numRuns: sized(60, 1000) });
   });
 
   it('keeps the classes and symbols of objects that resemble a frequent shape, and adds no inherited field', () => {

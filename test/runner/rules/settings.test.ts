@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { BaseScenario } from '../../../src/features/hunt/generate/base-scenario.js';
 import { DEFAULT_PROFILE } from '../../../src/features/hunt/generate/profile.js';
@@ -78,7 +78,7 @@ it.each(['raft', './test.js'])('applies or refuses every field in a variant, a m
   expect([unchanged === null, ignored]).toEqual([false, []]);
 });
 
-it('orders the operations of a history exactly, however large their times are', () => {
+it('orders the operations of a history exactly, however large their times are', async () => {
   const formats = {
     json: (start: string, end: string, value: number) =>
       `{"process":${value},"f":"write","value":${value},"start":${start},"end":${end}}`,
@@ -99,7 +99,7 @@ it('orders the operations of a history exactly, however large their times are', 
       expect(types).toEqual(['invoke', 'ok', 'invoke', 'ok']);
     },
   );
-  fc.assert(rule, { seed: 56, numRuns: sized(100, 5000) });
+  await fc.assert(rule, { seed: 56, numRuns: sized(100, 5000) });
 });
 
 it('keeps one server in every scenario of a hunt if the protocol is defined for one', () => {

@@ -1,5 +1,5 @@
 /** Compares what crashes leave with an independent enumeration of the legal states. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Durability } from '../../../../src/programs/os/fs/durability.js';
 import type { CrashState } from '../../../../src/sim/disk/disk-health.js';
@@ -63,24 +63,24 @@ const operationOn = (...paths: string[]) =>
     length: fc.constantFrom(1, 2),
   });
 
-it.each(['posix', 'ext4'] as const)('a crash of %s leaves only legal states', (durability) => {
+it.each(['posix', 'ext4'] as const)('a crash of %s leaves only legal states', async (durability) => {
   const program = fc.array(operationOn('a', 'a', 'b', 'd/a'), { maxLength: 11, size: 'max' });
   const property = fc.property(program, fc.nat(), (operations, first) => {
     const legal = legalStates(operations, durability === 'ext4');
     const states = Array.from({ length: 20 }, (_, seed) => stateAfterCrash(operations, durability, first + seed));
     expect(states.filter((state) => !legal.has(state))).toEqual([]);
   });
-  fc.assert(property, { seed: 1, numRuns: sized(120, 3000) });
+  await fc.assert(property, { seed: 1, numRuns: sized(120, 3000) });
 });
 
-it.each(['posix', 'ext4'] as const)('each chosen state of %s is legal', (durability) => {
+it.each(['posix', 'ext4'] as const)('each chosen state of %s is legal', async (durability) => {
   const program = fc.array(operationOn('a', 'a', 'b', 'd/a'), { maxLength: 9, size: 'max' });
   const property = fc.property(program, (operations) => {
     const legal = legalStates(operations, durability === 'ext4');
     const isIllegal = (state: CrashState) => !legal.has(stateAfterCrash(operations, durability, 1, state));
     expect((['lost', 'kept', 'latest', 'partial', 1, 2] as const).filter(isIllegal)).toEqual([]);
   });
-  fc.assert(property, { seed: 1, numRuns: sized(150, 3000) });
+  await fc.assert(property, { seed: 1, numRuns: sized(150, 3000) });
 });
 
 it.each([
@@ -108,10 +108,10 @@ function expectEveryState(operations: readonly Operation[], durability: Durabili
   expect([...missing]).toEqual([]);
 }
 
-it.each(['posix', 'ext4'] as const)('crashes of %s leave every legal state of a short program', (durability) => {
+it.each(['posix', 'ext4'] as const)('crashes of %s leave every legal state of a short program', async (durability) => {
   const program = fc.array(operationOn('a', 'a', 'd/a'), { minLength: 3, maxLength: sized(3, 4) });
   const property = fc.property(program, (operations) => expectEveryState(operations, durability));
-  fc.assert(property, { seed: 1, numRuns: sized(20, 400), endOnFailure: true });
+  await fc.assert(property, { seed: 1, numRuns: sized(20, 400), endOnFailure: true });
 });
 
 it.each(['posix', 'ext4'] as const)(

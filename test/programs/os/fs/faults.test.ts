@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { RegularFile } from '../../../../src/programs/os/fs/inodes.js';
 import { matchesPath } from '../../../../src/sim/disk/path-pattern.js';
@@ -10,7 +10,7 @@ const PAGE = 4096;
 
 it.each(['posix', 'ext4'] as const)(
   'after failed syncs on %s, a crash loses the pages that were not written again',
-  (durability) => {
+  async (durability) => {
     const step = fc.oneof(
       fc.record({ at: fc.nat(3 * PAGE), length: fc.integer({ min: 1, max: 2 * PAGE }) }),
       fc.record({ size: fc.nat(3 * PAGE) }),
@@ -45,7 +45,7 @@ it.each(['posix', 'ext4'] as const)(
       expect(textIn(file.inode as RegularFile) === cache.toString('latin1', 0, size)).toBe(true);
       expect(machine.restart().contents.a === disk.toString('latin1', 0, size)).toBe(true);
     });
-    fc.assert(property, { seed: 1, numRuns: sized(200, 20_000) });
+    await fc.assert(property, { seed: 1, numRuns: sized(200, 20_000) });
   },
 );
 
@@ -98,10 +98,10 @@ it.each([
   expect(matchesPath(pattern, path)).toBe(expected);
 });
 
-it('a pattern matches the same names as a regular expression', () => {
+it('a pattern matches the same names as a regular expression', async () => {
   const text = (...letters: string[]) => fc.string({ unit: fc.constantFrom(...letters), minLength: 1, maxLength: 6 });
   const property = fc.property(text('a', 'b', '*'), text('a', 'b'), (pattern, name) => {
     expect(matchesPath(pattern, `/${name}`)).toBe(new RegExp(`^${pattern.replaceAll('*', '.*')}$`).test(name));
   });
-  fc.assert(property, { seed: 1, numRuns: 300 });
+  await fc.assert(property, { seed: 1, numRuns: 300 });
 });

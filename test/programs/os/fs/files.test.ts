@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SystemError } from '../../../../src/programs/os/errno.js';
 import type { Durability } from '../../../../src/programs/os/fs/durability.js';
@@ -17,7 +17,7 @@ function outcomesOf(program: (machine: Machine) => void, durability?: Durability
   return [...new Set(outcomes)].sort().map((text) => JSON.parse(text));
 }
 
-it('a sparse file behaves like an array of bytes', () => {
+it('a sparse file behaves like an array of bytes', async () => {
   const step = fc.record({ at: fc.nat(14_000), length: fc.integer({ min: 1, max: 2500 }), truncates: fc.boolean() });
   const property = fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
     const file = new RegularFile(9, fileImage(''), 0);
@@ -30,11 +30,11 @@ it('a sparse file behaves like an array of bytes', () => {
       expect(textIn(file)).toBe(model);
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 60 });
+  await fc.assert(property, { seed: 1, numRuns: 60 });
 });
 
 describe('a crash', () => {
-  it('keeps what was synced and a prefix of the rest, and a second crash loses nothing more', () => {
+  it('keeps what was synced and a prefix of the rest, and a second crash loses nothing more', async () => {
     const step = fc.tuple(fc.constantFrom('append', 'append', 'sync', 'crash'), fc.constantFrom('a', 'b'), fc.nat(900));
     const property = fc.property(fc.nat(), fc.array(step, { maxLength: 25 }), (seed, steps) => {
       const machine = new Machine(seed);
@@ -54,7 +54,7 @@ describe('a crash', () => {
         synced = recovered;
       }
     });
-    fc.assert(property, { seed: 1, numRuns: 100 });
+    await fc.assert(property, { seed: 1, numRuns: 100 });
   });
 
   it('may lose or keep a write if only a different file was synced', () => {
@@ -131,7 +131,7 @@ describe('with POSIX durability, a crash', () => {
     expect(outcomes).toHaveLength(expected.length);
   });
 
-  it('leaves a valid tree after any changes, and loses nothing if everything was synced', () => {
+  it('leaves a valid tree after any changes, and loses nothing if everything was synced', async () => {
     const path = fc.constantFrom('a', 'b', 'a/a', 'a/b', 'b/a', 'a/a/b');
     const action = fc.constantFrom('append', 'mkdir', 'rename', 'link', 'unlink', 'rmdir', 'sync');
     const steps = fc.array(fc.tuple(action, path, path), { maxLength: 60, size: 'max' });
@@ -165,7 +165,7 @@ describe('with POSIX durability, a crash', () => {
       if (syncsAll) expect(recovered).toEqual(written);
       expect(machine.restart().contents).toEqual(recovered);
     });
-    fc.assert(property, { seed: 1, numRuns: 300 });
+    await fc.assert(property, { seed: 1, numRuns: 300 });
   });
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Durability } from '../../../../src/programs/os/fs/durability.js';
 import { Fingerprints } from '../../../../src/programs/os/fs/fingerprint.js';
@@ -30,7 +30,7 @@ function afterCrash(durability: Durability, steps: readonly Step[], state: Crash
   return machine.restart().contents;
 }
 
-it('previews exactly what a power failure leaves, and gives different contents different fingerprints', () => {
+it('previews exactly what a power failure leaves, and gives different contents different fingerprints', async () => {
   const step = fc.tuple(fc.constantFrom(...CALLS), fc.constantFrom('a', 'b'), fc.integer({ min: 1, max: 6000 }));
   const property = fc.property(fc.constantFrom('posix', 'ext4'), fc.array(step), (durability, steps) => {
     const machine = new Machine(1, durability);
@@ -47,5 +47,5 @@ it('previews exactly what a power failure leaves, and gives different contents d
       }
     }
   });
-  fc.assert(property, { seed: 1, numRuns: sized(100, 3000) });
+  await fc.assert(property, { seed: 1, numRuns: sized(100, 3000) });
 });

@@ -1,5 +1,5 @@
 /** msync(2) and a write with O_DSYNC make only their own pages durable, and the size that is needed to read them. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Durability } from '../../../../src/programs/os/fs/durability.js';
 import { sized } from '../../../size.js';
@@ -52,7 +52,7 @@ describe.each(['posix', 'ext4'] as const)('after syncs of ranges on %s', (durabi
       );
   });
 
-  it('crashes leave every legal state of overwritten pages, and no other', () => {
+  it('crashes leave every legal state of overwritten pages, and no other', async () => {
     const step = fc.record<Step>({
       verb: fc.constantFrom('write', 'sync'),
       at: fc.constantFrom(0, PAGE),
@@ -67,10 +67,10 @@ describe.each(['posix', 'ext4'] as const)('after syncs of ranges on %s', (durabi
       }
       expect(seen).toEqual(legal);
     });
-    fc.assert(property, { seed: 1, numRuns: sized(15, 300), endOnFailure: true });
+    await fc.assert(property, { seed: 1, numRuns: sized(15, 300), endOnFailure: true });
   });
 
-  it('a synced page survives, whatever appends and truncations came before', () => {
+  it('a synced page survives, whatever appends and truncations came before', async () => {
     const step = fc.record<Step>({
       verb: fc.constantFrom('write', 'write', 'sync', 'truncate'),
       at: fc.nat(3 * PAGE),
@@ -84,7 +84,7 @@ describe.each(['posix', 'ext4'] as const)('after syncs of ranges on %s', (durabi
       machine.restart();
       expect(read()).toBe(synced);
     });
-    fc.assert(property, { seed: 1, numRuns: sized(400, 20_000) });
+    await fc.assert(property, { seed: 1, numRuns: sized(400, 20_000) });
   });
 
   it('an append can be lost although a later header was synced', () => {

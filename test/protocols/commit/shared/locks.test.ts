@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { acquire, type LockMode, type LockTable, release } from '../../../../src/protocols/commit/shared/locks.js';
 
@@ -34,14 +34,14 @@ describe('the lock table', () => {
     expect(table.size).toBe(0);
   });
 
-  it('never grants conflicting locks and never leaves a grantable request waiting', () => {
+  it('never grants conflicting locks and never leaves a grantable request waiting', async () => {
     const step = fc.record({
       transaction: fc.constantFrom('t1', 't2', 't3', 't4'),
       account: fc.constantFrom('a', 'b'),
       mode: fc.constantFrom<LockMode>('shared', 'exclusive'),
       gives: fc.boolean(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
         const table: LockTable = new Map();
         const has = (transaction: string, account: string) =>

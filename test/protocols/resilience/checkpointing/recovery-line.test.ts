@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Outline, recoveryLine } from '../../../../src/protocols/resilience/checkpointing/checkpoint.js';
 
@@ -61,9 +61,9 @@ describe('the recovery line', () => {
     expect(recoveryLine(outlinesOf([...events, [0, 0, 0]]), 'uncoordinated')).toEqual([0, 0, 0]);
   });
 
-  it('is the latest consistent set of checkpoints', () => {
+  it('is the latest consistent set of checkpoints', async () => {
     const process = fc.nat({ max: 2 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat({ max: 3 }), process, process), { maxLength: 40 }), (events) => {
         const outlines = outlinesOf(events);
         const lines = outlines[0]!.flatMap((a) => outlines[1]!.flatMap((b) => outlines[2]!.map((c) => [a, b, c])));
