@@ -1,4 +1,3 @@
-import { entryOf } from '../collections/maps.js';
 import { countBelow } from '../collections/sorted.js';
 import { hasLongInteger } from '../models/exact-json.js';
 import { canonicalText, isArray, isRecord } from '../models/json.js';
@@ -142,7 +141,7 @@ class NothingSkipped implements Listener {
   }
 
   private learn(key: string, offset: number, found: Known): void {
-    const log = entryOf(this.logs, key, () => new Map<number, Known>());
+    const log = this.logs.getOrInsertComputed(key, () => new Map<number, Known>());
     const known = log.get(offset);
     if (known === undefined || (found.isPromised && !known.isPromised)) log.set(offset, found);
     if (known === undefined || canonicalText(known.message) === canonicalText(found.message)) return;

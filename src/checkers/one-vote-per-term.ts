@@ -1,4 +1,3 @@
-import { entryOf } from '../collections/maps.js';
 import type { Listener } from '../sim/listening/listener.js';
 import type { Observations } from '../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../sim/message.js';
@@ -17,7 +16,7 @@ class OneVotePerTerm implements Listener {
     const { world } = this.context;
     const key = `${epoch}/${node}`;
     const nowUs = world.now();
-    const first = entryOf(this.votes, key, () => ({ candidate, atUs: nowUs }));
+    const first = this.votes.getOrInsertComputed(key, () => ({ candidate, atUs: nowUs }));
     if (first.candidate === candidate) return;
     // A program may name a candidate by an ID of its own.
     const [one, other] = [first.candidate, candidate].map((id) => (typeof id === 'number' ? world.nameOf(id) : id));

@@ -1,5 +1,3 @@
-import { entryOf } from '../collections/maps.js';
-
 /** A row of a trace. */
 interface TracedEvent {
   readonly timeUs: number;
@@ -35,7 +33,7 @@ export class DurableWrites {
   onEvent(event: TracedEvent): Readonly<Record<'durable' | 'lost', readonly TracedEvent[]>> {
     const { kind, node } = event;
     if (kind !== 'durable' && kind !== 'crash' && !DISK_WRITES.has(kind)) return NONE;
-    const pending = entryOf(this.pending, node, () => []);
+    const pending = this.pending.getOrInsert(node, []);
     if (kind === 'durable') return { durable: pending.splice(0, Number(event.writes)), lost: [] };
     if (kind === 'crash') {
       // A torn crash keeps a prefix of the unsynced writes.

@@ -1,4 +1,3 @@
-import { appendTo } from '../collections/maps.js';
 import { editDistance, nearest } from '../text/nearest.js';
 
 /**
@@ -276,7 +275,7 @@ function folded(word: string): string {
 
 /** The names that each word can mean, in order of preference. */
 const MEANINGS: ReadonlyMap<string, readonly string[]> = Object.entries(SYNONYMS).reduce((meanings, [name, words]) => {
-  for (const word of words.split(' ').map(folded)) appendTo(meanings, word, name);
+  for (const word of words.split(' ').map(folded)) meanings.getOrInsert(word, []).push(name);
   return meanings;
 }, new Map<string, string[]>());
 

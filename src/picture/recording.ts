@@ -1,4 +1,3 @@
-import { entryOf } from '../collections/maps.js';
 import { isEqual } from '../sim/plain-data.js';
 import type { Track } from './tracks.js';
 
@@ -26,6 +25,6 @@ export class Dictionary<T> {
   private readonly numbers = new Map<string, number>();
 
   numberOf(key: string, value: T): number {
-    return entryOf(this.numbers, key, () => this.values.push(value) - 1);
+    return this.numbers.getOrInsertComputed(key, () => this.values.push(value) - 1);
   }
 }

@@ -1,4 +1,3 @@
-import { appendTo } from '../collections/maps.js';
 import { type DescribedEntry, describeFault, faultNoun, onNodes } from '../faults/describe-fault.js';
 import { faultNamed } from '../faults/traits.js';
 import { lengthOf } from '../metrics/timeline/periods.js';
@@ -117,12 +116,12 @@ export function markSentence(seed: number, name: string, { node, timeUs }: Pick<
 export function sidesOf(cut: readonly (readonly string[])[]): readonly (readonly string[])[] | null {
   const unreachable = new Map<string, string[]>();
   for (const [from = '', to = ''] of cut) {
-    appendTo(unreachable, from, to);
+    unreachable.getOrInsert(from, []).push(to);
   }
   const sides = new Map<string, string[]>();
   for (const [node, others] of unreachable) {
     const key = others.toSorted().join(' ');
-    appendTo(sides, key, node);
+    sides.getOrInsert(key, []).push(node);
   }
   const sorted = [...sides.values()].map((side) => side.toSorted(byName));
   const isComplete = sorted.every((side) => new Set(unreachable.get(side[0]!)).size === unreachable.size - side.length);

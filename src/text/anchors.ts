@@ -1,5 +1,4 @@
 // Finds out in one pass which of many patterns can match a text, so that the others need no pass of their own.
-import { appendTo } from '../collections/maps.js';
 
 const WINDOW = 4;
 const BITS_PER_CHARACTER = 7;
@@ -19,7 +18,7 @@ export class AnchorIndex<Item extends Anchored> {
       const end = item.anchor.slice(-WINDOW).split('');
       const window = end.reduce((earlier, character) => shifted(earlier, character.charCodeAt(0)), 0);
       if (end.length < WINDOW) this.short.push(item);
-      else appendTo(this.byEnd, window, item);
+      else this.byEnd.getOrInsert(window, []).push(item);
     }
   }
 

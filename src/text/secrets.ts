@@ -1,5 +1,4 @@
 // Masks the secrets of the loaded scenarios in text that is about to leave the process. Runs never see masked text.
-import { entryOf } from '../collections/maps.js';
 import { type Anchored, AnchorIndex } from './anchors.js';
 import { type Masking, withoutCutSecrets, withoutStartOfSecret } from './cut-secrets.js';
 import { ENTITY, spellingsOf } from './spellings.js';
@@ -270,7 +269,9 @@ function createMatcher(): Matcher {
     .sort(longestFirst);
   const byEdge = new Map<string, readonly Form[]>();
   const formsWith = (edge: string) =>
-    edge.length < SHORTEST_SECRET ? [] : entryOf(byEdge, edge, () => forms.filter(({ value }) => value.includes(edge)));
+    edge.length < SHORTEST_SECRET
+      ? []
+      : byEdge.getOrInsertComputed(edge, () => forms.filter(({ value }) => value.includes(edge)));
   return { index: new AnchorIndex(forms), formsWith };
 }
 

@@ -1,4 +1,3 @@
-import { appendTo } from '../collections/maps.js';
 import { withCommas } from './quantities.js';
 
 /** The number of leading characters to keep when showing the middle of a string. */
@@ -11,7 +10,7 @@ const BEGINNING = 8;
  */
 export function shortenedApart(texts: readonly string[], width: number): readonly string[] {
   const alike = new Map<string, string[]>();
-  for (const text of new Set(texts)) appendTo(alike, shortened(text, width), text);
+  for (const text of new Set(texts)) alike.getOrInsert(shortened(text, width), []).push(text);
   return texts.map((text) => {
     const usual = shortened(text, width);
     const twin = alike.get(usual)!.find((other) => other !== text);

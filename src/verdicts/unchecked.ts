@@ -1,5 +1,4 @@
 // A result lists the checks that got no verdict. Every report words them with these functions.
-import { groupBy } from '../collections/maps.js';
 import { plural } from '../text/quantities.js';
 
 export const CHECK_KINDS = ['safety', 'liveness', 'mark', 'bound', 'violation'] as const;
@@ -42,7 +41,7 @@ export function groupedByReason(unchecked: readonly UncheckedProperty[]): readon
   const printed = unchecked.filter(({ hasOwnNote }) => !hasOwnNote);
   // A brief line counts the properties of one kind.
   const keyOf = ({ kind, cause, reason }: UncheckedProperty) => (cause === 'violated' ? kind + reason : reason);
-  return [...groupBy(printed, keyOf).values()];
+  return [...Map.groupBy(printed, keyOf).values()];
 }
 
 /** Formats a line, as in `progress, because no coordinator is left`. */

@@ -1,4 +1,3 @@
-import { groupBy } from '../../src/collections/maps.js';
 import type { PicturedOperation } from '../../src/report/page/history-picture.js';
 
 export const ROW = 24;
@@ -69,7 +68,7 @@ export function rowsOf(bars: readonly Bar[], span: Span): readonly Row[] {
   const rowOf = (own: readonly Bar[]): Row => ({ who: own[0]!.operation.who, bars: own.filter(isInView) });
   const conflict = bars.filter(isInConflict).map((bar) => [bar]);
   const others = bars.filter((bar) => !isInConflict(bar));
-  const processes = [...groupBy(others, ({ operation }) => operation.process)].sort(([a], [b]) => a - b);
+  const processes = [...Map.groupBy(others, ({ operation }) => operation.process)].sort(([a], [b]) => a - b);
   const rows = [...conflict, ...processes.map(([, own]) => own)].map(rowOf);
   return rows.length <= MOST_FIXED_ROWS ? rows : rows.filter((row) => row.bars.length > 0);
 }

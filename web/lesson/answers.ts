@@ -1,4 +1,3 @@
-import { entryOf } from '../../src/collections/maps.js';
 import { leavesIn, textOf } from '../../src/features/lessons/blocks.js';
 import type { Lesson, Step } from '../../src/features/lessons/lesson.js';
 import { keyOf, load, loadInTab, remove, save, saveInTab } from '../storage.js';
@@ -11,7 +10,7 @@ const keys = new Map<Step, string>();
 /** The key covers all that the step asks, so a step that was changed is open again, and one that was moved is not. */
 function answerKey({ name, runs, protocol }: Lesson, step: Step): string {
   const { before, run, question, exercise, puzzle } = step;
-  return entryOf(keys, step, () =>
+  return keys.getOrInsertComputed(step, () =>
     keyOf('splitbrain-answer', [
       name,
       leavesIn(before).map(({ text }) => text),

@@ -1,4 +1,3 @@
-import { appendTo, entryOf } from '../../collections/maps.js';
 import { canonicalText, isArray } from '../../models/json.js';
 import type { Json, Model } from '../../models/model.js';
 import { builtIn } from '../../models/origin.js';
@@ -85,7 +84,7 @@ class Log {
   add(step: KafkaStep, operation: ClientOperation): ConditionResult | null {
     if (step.kind === 'send') {
       const message = canonicalText(step.message);
-      appendTo(this.sends, message, operation);
+      this.sends.getOrInsert(message, []).push(operation);
       return operation.ok ? this.observe(step.offset, step.message, operation) : null;
     }
     if (!isArray(step.entries) || !step.entries.every(isArray)) {
@@ -156,7 +155,7 @@ function wrongOrder(operations: readonly ClientOperation[], logOf: (key: string)
   const clients = new Map<number, Record<KafkaStep['kind'], Map<string, Position>>>();
   for (const operation of operations) {
     const { process, f, ok } = operation;
-    const positions = entryOf(clients, process, () => ({ send: new Map(), poll: new Map() }));
+    const positions = clients.getOrInsertComputed(process, () => ({ send: new Map(), poll: new Map() }));
     // After a partition assignment or an error, a client may resume polling at any offset.
     if (f === 'assign' || f === 'subscribe' || (!ok && f !== 'send')) positions.poll.clear();
     for (const step of ok ? kafkaSteps(operation) : []) {

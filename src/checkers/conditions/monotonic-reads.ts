@@ -1,4 +1,3 @@
-import { entryOf } from '../../collections/maps.js';
 import type { Model } from '../../models/model.js';
 import { whoIs } from '../../text/process-names.js';
 import { type History, momentOf } from '../../workloads/history.js';
@@ -41,7 +40,7 @@ function checkVersions(history: History, operations: readonly ClientOperation[],
   for (const read of operations.filter(isKnownRead)) {
     const version = versions.of(read.returned);
     if (version === null) continue;
-    const session = entryOf(sessions, read.process, () => ({
+    const session = sessions.getOrInsertComputed(read.process, () => ({
       last: null,
       latest: new Map(),
       seen: new Set<Version>(),

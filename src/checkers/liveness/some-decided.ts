@@ -1,4 +1,3 @@
-import { entryOf } from '../../collections/maps.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 import { instant } from '../../text/quantities.js';
@@ -145,7 +144,7 @@ class SomeDecided implements LivenessMonitor {
   }
 
   private groupOf({ group }: Step): Decisions {
-    return entryOf(this.groups, group, () => new Decisions());
+    return this.groups.getOrInsertComputed(group, () => new Decisions());
   }
 
   private wait({ waiting }: Decisions, node: NodeId): void {

@@ -1,4 +1,3 @@
-import { appendTo } from '../../collections/maps.js';
 import { AnomalyExplainer } from './anomaly-explainer.js';
 import { type NamedCycle, nameCycles } from './cycle-anomalies.js';
 import type { CycleEdge } from './cycles.js';
@@ -75,7 +74,7 @@ function refutedBy(name: AnomalyName, cycle: readonly CycleEdge[]): readonly Lev
 function summarize(log: TransactionLog, found: readonly (ReadAnomaly | CycleFinding)[]): readonly Anomaly[] {
   const byName = new Map<AnomalyName, (ReadAnomaly | CycleFinding)[]>();
   for (const each of found) {
-    appendTo(byName, each.name, each);
+    byName.getOrInsert(each.name, []).push(each);
   }
   const anomalies = [...byName.values()].map((same) => {
     const example = same.reduce((best, each) =>

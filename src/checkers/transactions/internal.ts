@@ -1,4 +1,3 @@
-import { entryOf } from '../../collections/maps.js';
 import type { TransactionModel } from './micro-operations.js';
 
 /**
@@ -50,7 +49,7 @@ export function internalFaultOf(
   const views = new Map<number, View>();
   for (let index = 0; index < steps.length; index++) {
     const { key, isRead, content } = steps[index]!;
-    const view = entryOf(views, key, () => ({ base: null, own: [], found: [], read: 0 }));
+    const view = views.getOrInsertComputed(key, () => ({ base: null, own: [], found: [], read: 0 }));
     if (content === null) continue;
     if (!isRead) {
       if (view.found.includes(content[0]!))

@@ -1,4 +1,3 @@
-import { appendTo, entryOf } from '../../collections/maps.js';
 import type { DependencyGraph, Link } from './dependency-graph.js';
 import { RW, WR, WW, WW_UNSURE } from './digraph.js';
 import { DIVERGENT, UNKNOWN } from './list-orders.js';
@@ -80,7 +79,7 @@ export class ListDependencies {
       return;
     }
     if (!this.unread.has(key)) return;
-    appendTo(this.latestReaders, key, { transaction, reason: step });
+    this.latestReaders.getOrInsert(key, []).push({ transaction, reason: step });
   }
 
   private findUnread(): void {
@@ -88,7 +87,7 @@ export class ListDependencies {
       const version = this.log.version.at(step);
       const key = this.log.key.at(step);
       if (this.log.versions.placeOf(version) !== NONE || this.torn.has(key)) return;
-      const appends = entryOf(this.unread, key, () => []);
+      const appends = this.unread.getOrInsert(key, []);
       if (appends.at(-1)?.transaction !== transaction) appends.push({ transaction, reason: version });
     });
   }

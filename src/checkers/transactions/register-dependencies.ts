@@ -1,4 +1,3 @@
-import { appendTo } from '../../collections/maps.js';
 import { firstIndex } from '../../collections/sorted.js';
 import type { DependencyGraph, Link } from './dependency-graph.js';
 import { RW, RW_IN_SESSION, RW_IN_TIME, WR, WW_IN_SESSION } from './digraph.js';
@@ -48,7 +47,7 @@ export class RegisterDependencies {
   private addSessionOrder({ earlier, later, step }: SessionOrder): void {
     const { versions, role } = this.log;
     const transaction = versions.writerOf(later);
-    appendTo(this.inSession, earlier, { transaction, reason: later });
+    this.inSession.getOrInsert(earlier, []).push({ transaction, reason: later });
     // If the process wrote the later version, process order already leads to its writer.
     if (role.at(step) === READ) this.graph.addEdge(versions.writerOf(earlier), transaction, WW_IN_SESSION, step);
   }
@@ -57,10 +56,10 @@ export class RegisterDependencies {
     const version = this.log.version.at(step);
     if (this.log.versions.isIntermediate(version)) return;
     const key = this.log.key.at(step);
-    appendTo(this.successors, -1 - key, { transaction, reason: version });
+    this.successors.getOrInsert(-1 - key, []).push({ transaction, reason: version });
     const read = firstReadOf(this.log, transaction, key);
     if (read !== NONE && this.log.version.at(read) >= 0) {
-      appendTo(this.successors, this.log.version.at(read), { transaction, reason: version });
+      this.successors.getOrInsert(this.log.version.at(read), []).push({ transaction, reason: version });
     }
   }
 
@@ -68,14 +67,14 @@ export class RegisterDependencies {
     const version = this.log.version.at(step);
     if (version === UNKNOWN) return;
     if (version === INITIAL) {
-      appendTo(this.readers, -1 - this.log.key.at(step), { transaction, reason: step });
+      this.readers.getOrInsert(-1 - this.log.key.at(step), []).push({ transaction, reason: step });
       return;
     }
     const writer = this.log.versions.writerOf(version);
     if (writer === NONE || this.committed[writer] === 0) return;
     if (writer !== transaction) this.graph.addEdge(writer, transaction, WR, step);
     if (this.successors.has(version) || this.inSession.has(version))
-      appendTo(this.readers, version, { transaction, reason: step });
+      this.readers.getOrInsert(version, []).push({ transaction, reason: step });
     for (const later of this.nextInTime(writer, this.log.key.at(step))) {
       if (later !== transaction) this.graph.addEdge(transaction, later, RW_IN_TIME, step);
     }

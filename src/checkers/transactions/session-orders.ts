@@ -1,4 +1,3 @@
-import { entryOf } from '../../collections/maps.js';
 import { INITIAL } from './list-orders.js';
 import { OK, READ, type TransactionLog, WRITE } from './transaction-log.js';
 import { NONE } from './versions.js';
@@ -20,7 +19,7 @@ export function* sessionOrdersOf(log: TransactionLog, committed: Uint8Array): Ge
   for (let transaction = 0; transaction < log.length; transaction++) {
     if (committed[transaction] === 0) continue;
     const process = log.process.at(transaction);
-    const latest = entryOf(latestByProcess, process, () => new Map<number, number>());
+    const latest = latestByProcess.getOrInsertComputed(process, () => new Map<number, number>());
     const seen = new Set<number>();
     for (let step = log.firstStep.at(transaction); step < log.lastStepOf(transaction); step++) {
       const [key, later] = [log.key.at(step), log.version.at(step)];

@@ -1,7 +1,6 @@
 import { basename } from 'node:path';
 import { type ExitCode, exitCode } from '../../cli-kit/exit-code.js';
 import { print } from '../../cli-kit/terminal.js';
-import { appendTo } from '../../collections/maps.js';
 import { findReports } from '../../environment/files.js';
 import { metricsOf } from '../../metrics/registry.js';
 import { UsageError } from '../../options/usage-error.js';
@@ -29,7 +28,7 @@ export function trendCommand(files: readonly string[], metric: string): ExitCode
         revision,
         statistics: statistics ? withInfinity(statistics) : null,
       };
-      appendTo(trends, label, point);
+      trends.getOrInsert(label, []).push(point);
     }
   }
   if (!metrics.has(metric)) {

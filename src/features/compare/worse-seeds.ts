@@ -1,6 +1,5 @@
 // Finds single seeds that became much worse. A comparison of means overlooks a rare stall.
 
-import { appendTo } from '../../collections/maps.js';
 import { summaryIn } from '../../report/baseline/reported-run.js';
 import type { MetricComparison } from '../../report/results/comparison.js';
 import type { ReportedRun, ReportedScenario } from '../../report/results/reported-scenario.js';
@@ -36,7 +35,7 @@ export function worseSeeds(
       const value = worstOf([run], metric);
       if (value === null) continue;
       const ratio = badness(value, metric) / badness(worstBefore, metric);
-      if (ratio > FACTOR) appendTo(bySeed, run.seed, { name, unit, value, worstBefore, ratio });
+      if (ratio > FACTOR) bySeed.getOrInsert(run.seed, []).push({ name, unit, value, worstBefore, ratio });
     }
   }
   const byRatio = (a: WorseSample, b: WorseSample) => Number(b.ratio > a.ratio) - Number(b.ratio < a.ratio);

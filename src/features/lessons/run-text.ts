@@ -1,4 +1,3 @@
-import { groupBy } from '../../collections/maps.js';
 import { TraceContext } from '../../report/counterexample/trace-context.js';
 import { requestInWords } from '../../report/narration/clients.js';
 import type { TraceRow } from '../../runner/result.js';
@@ -76,7 +75,7 @@ export class RunText {
     for (const row of this.trace) if (row.timeUs <= timeUs) context.follow(row);
     const names = [...new Set(this.trace.flatMap(({ node }) => node ?? []))].sort();
     const unreachable = (from: string) => names.filter((to) => context.isCut(from, to)).join(', ');
-    const rows = [...groupBy(names, unreachable)]
+    const rows = [...Map.groupBy(names, unreachable)]
       .filter(([others]) => others !== '')
       .map(([others, group]) => [group.join(', '), `cannot reach ${others}`] as const);
     return sectionLines('Network', rows, this.columns);

@@ -1,4 +1,3 @@
-import { entryOf } from '../../collections/maps.js';
 import type { Json } from '../../models/model.js';
 import type { FieldName, Fields } from '../fields.js';
 import { refuseDeep } from '../limits.js';
@@ -111,7 +110,7 @@ export class CsvRecords implements RecordSource {
 
   /** The versions `1.1` and `1.10` are the same number. */
   private noteSpelling(cell: string, line: number): void {
-    const first = entryOf(this.spellings, Number(cell), () => cell);
+    const first = this.spellings.getOrInsert(Number(cell), cell);
     if (first === cell) return;
     const message = `${first} and ${cell} were read as the same number. If they differ, put a letter before each value.`;
     this.taker.warnings.addDoubt('spelling', line, message);

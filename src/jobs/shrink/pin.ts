@@ -1,4 +1,3 @@
-import { appendTo } from '../../collections/maps.js';
 import { faults as allFaults } from '../../faults/registry.js';
 import { faultNamed } from '../../faults/traits.js';
 import type { FaultEpisode, RunResult, TraceRow } from '../../runner/result.js';
@@ -100,11 +99,11 @@ function subjectOf(written: unknown, { verb, nodes }: FaultEpisode, cut: readonl
 /** Groups together the nodes that are cut off from the same peers. A fully connected node belongs to no group. */
 function groupsOf(cut: readonly Pair[]): readonly (readonly string[])[] {
   const unreachable = new Map<string, string[]>();
-  for (const [from, to] of cut) appendTo(unreachable, from, to);
+  for (const [from, to] of cut) unreachable.getOrInsert(from, []).push(to);
   const sides = new Map<string, string[]>();
   for (const [node, others] of unreachable) {
     const key = others.toSorted().join(' ');
-    appendTo(sides, key, node);
+    sides.getOrInsert(key, []).push(node);
   }
   return [...sides.values()];
 }

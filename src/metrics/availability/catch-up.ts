@@ -1,4 +1,3 @@
-import { entryOf } from '../../collections/maps.js';
 import { countBelow } from '../../collections/sorted.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
@@ -43,7 +42,8 @@ function catchUpStartOf({ id, endUs }: MeasuredEpisode, { timeline }: MeasuredRu
 
 function samplerOf(run: MeasuredRun): (episode: MeasuredEpisode, last: Arrival | undefined) => Sample {
   const clocks = new Map<string, QuorumClock>();
-  const clockOf = (nodes: readonly NodeId[]) => entryOf(clocks, nodes.join(), () => quorumClockOf(nodes, run.timeline));
+  const clockOf = (nodes: readonly NodeId[]) =>
+    clocks.getOrInsertComputed(nodes.join(), () => quorumClockOf(nodes, run.timeline));
   return (episode, last) => {
     const { id, nodes } = episode;
     const fromUs = catchUpStartOf(episode, run);
@@ -107,7 +107,7 @@ class ReportedCatchUp extends AppliedIndexes implements Meter {
   }
 
   private reportsOf(node: NodeId, group: string | undefined): Reports {
-    const replicas = entryOf(this.reports, group, () => new Map<NodeId, Reports>());
+    const replicas = this.reports.getOrInsertComputed(group, () => new Map<NodeId, Reports>());
     if (!replicas.has(node)) replicas.set(node, { times: [], indexes: [], crashes: [] });
     return replicas.get(node)!;
   }

@@ -1,5 +1,4 @@
 // Divides the latencies of a run by operation, by the client's region, and by whether a fault was active.
-import { entryOf } from '../../collections/maps.js';
 import { countBelow } from '../../collections/sorted.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { WorkloadDefinition } from '../../workloads/workload.js';
@@ -78,7 +77,7 @@ export function dividedLatencies(
     lists.operation.get(f)?.push(latencyUs);
     if (lists.region.size > 0) lists.region.get(names.regionOf(client))?.push(latencyUs);
     const fault = faultDuring(invokedUs, invokedUs + latencyUs);
-    if (fault !== null) entryOf(byEntry, names.entryOf(fault), () => []).push(latencyUs);
+    if (fault !== null) byEntry.getOrInsert(names.entryOf(fault), []).push(latencyUs);
     else if (isCalm(invokedUs)) calm.push(latencyUs);
   }
   const all = [

@@ -1,4 +1,3 @@
-import { groupBy } from '../../collections/maps.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
 import { firstAnswerAmong } from '../timeline/probes.js';
@@ -18,7 +17,7 @@ export function silencesOf(
 ): readonly Wait[] {
   const stops = faults.flatMap((fault) => (fault.stoppedReporters ?? []).map((client) => ({ client, fault })));
   if (stops.length === 0) return [];
-  const byClient = groupBy(answers, ({ client }) => client);
+  const byClient = Map.groupBy(answers, ({ client }) => client);
   return stops.flatMap(({ client, fault: { fromUs, untilUs: faultEndUs } }) => {
     const own = byClient.get(client);
     if (own === undefined) return [];

@@ -1,4 +1,3 @@
-import { entryOf } from '../../collections/maps.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 
 /**
@@ -13,7 +12,7 @@ export class FalseSuspicionTime {
   private readonly since = new Map<NodeId, Map<NodeId, Microseconds>>();
 
   suspects(observer: NodeId, subject: NodeId, isUp: boolean, now: Microseconds): void {
-    entryOf(this.suspected, observer, () => new Set()).add(subject);
+    this.suspected.getOrInsertComputed(observer, () => new Set()).add(subject);
     if (isUp) this.begin(observer, subject, now);
   }
 
@@ -43,7 +42,7 @@ export class FalseSuspicionTime {
   }
 
   private begin(observer: NodeId, subject: NodeId, now: Microseconds): void {
-    const since = entryOf(this.since, observer, () => new Map<NodeId, Microseconds>());
+    const since = this.since.getOrInsertComputed(observer, () => new Map<NodeId, Microseconds>());
     if (!since.has(subject)) since.set(subject, now);
   }
 

@@ -1,7 +1,6 @@
 // Keeps how each metric varies from seed to seed, so that a comparison can tell a difference from chance. The samples of
 // one seed are not independent, so each seed contributes one value. Averaging seeds in batches keeps the memory constant.
 
-import { entryOf } from '../../collections/maps.js';
 import { type LatencyRange, latencyRangesOf } from '../availability/operation-latency.js';
 import type { Sample } from '../metric.js';
 import { mean } from './difference.js';
@@ -37,8 +36,8 @@ export class SeedBatches {
   }
 
   private addSeed(metric: string, seed: number, values: Readonly<Record<SeedStatistic, number>>): void {
-    const batches = entryOf(this.byMetric, metric, () => new Map<number, Sums>());
-    const sums = entryOf(batches, seed % BATCHES, () => ({ seeds: 0, min: 0, mean: 0, max: 0 }));
+    const batches = this.byMetric.getOrInsertComputed(metric, () => new Map<number, Sums>());
+    const sums = batches.getOrInsertComputed(seed % BATCHES, () => ({ seeds: 0, min: 0, mean: 0, max: 0 }));
     sums.seeds += 1;
     sums.min += values.min;
     sums.mean += values.mean;

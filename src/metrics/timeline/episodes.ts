@@ -1,4 +1,3 @@
-import { groupBy } from '../../collections/maps.js';
 import type { MeasuredEpisode } from '../measured-episode.js';
 import type { Failure } from './failures.js';
 import { NEVER } from './periods.js';
@@ -11,8 +10,8 @@ export function episodesOf(
   vacancies: readonly Vacancy[],
   failures: readonly Failure[],
 ): readonly MeasuredEpisode[] {
-  const vacanciesByFault = groupBy(vacancies.keys(), (index) => vacancies[index]!.fault);
-  const failuresByFault = groupBy(failures, ({ fault }) => fault);
+  const vacanciesByFault = Map.groupBy(vacancies.keys(), (index) => vacancies[index]!.fault);
+  const failuresByFault = Map.groupBy(failures, ({ fault }) => fault);
   return timeline.faults.map((fault) => {
     const { id, nodes, members, impact, mayDisrupt, fromUs, untilUs } = fault;
     const position = vacanciesByFault.get(fault)?.[0] ?? vacancies.length;

@@ -1,5 +1,4 @@
 // For failure detectors: finds the periods in which a fault disabled a server, and when each observer suspected it.
-import { groupBy } from '../../collections/maps.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { Detectors } from '../protocol/is-detector.js';
 import { firstEndingAfter, NEVER, type Period } from './periods.js';
@@ -35,7 +34,7 @@ export function failuresOf(timeline: Timeline, { observers, subjects }: Detector
     return next === undefined || next.fromUs > Math.max(fromUs, untilUs);
   };
   const failures = subjects.flatMap((node) => {
-    const byObserver = groupBy(timeline.suspicions.get(node) ?? [], ({ observer }) => observer);
+    const byObserver = Map.groupBy(timeline.suspicions.get(node) ?? [], ({ observer }) => observer);
     const disabled = periodsIn(timeline, (state) => isDisabled(node, state));
     return disabled.flatMap(({ fromUs, untilUs }): Failure[] => {
       const state = stateAt(timeline, fromUs);

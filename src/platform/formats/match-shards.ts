@@ -1,4 +1,3 @@
-import { entryOf } from '../../collections/maps.js';
 import type { Shard } from '../../jobs/seeds/seeds.js';
 import { revisedBetween } from '../../metrics/metric.js';
 import { UsageError } from '../../options/usage-error.js';
@@ -95,7 +94,7 @@ function refuseMixedScenarios(shards: readonly ShardReport[]): void {
   for (const { file, scenarios } of shards) {
     for (const scenario of scenarios) {
       const key = JSON.stringify([scenario.file, scenario.name, scenario.variant]);
-      const first = entryOf(seen, key, () => ({ file, scenario }));
+      const first = seen.getOrInsertComputed(key, () => ({ file, scenario }));
       if (first.scenario.identity?.protocol !== scenario.identity?.protocol) {
         throw new UsageError(
           `${first.file} and ${file} ran different protocol code for ${scenario.file}.`,

@@ -1,4 +1,3 @@
-import { entryOf } from '../../collections/maps.js';
 import type { Override } from '../../scenario/load.js';
 import { Problems } from '../../scenario/text/problem.js';
 import { sourceOf, type Tree, textOf } from '../../scenario/text/tree.js';
@@ -26,7 +25,7 @@ export function variableAt(path: string): string | undefined {
 export function valuesIn({ path, value }: Layer, isAsWritten = false): readonly WrittenValue[] {
   if (trees.size > MOST_REMEMBERED_TREES) trees.clear();
   const parse = () => parseYaml(sourceOf('', value, null), new Problems(), isAsWritten);
-  const tree = entryOf(trees, `${isAsWritten} ${value}`, parse);
+  const tree = trees.getOrInsertComputed(`${isAsWritten} ${value}`, parse);
   return tree === null ? [] : valuesAt(path, tree);
 }
 

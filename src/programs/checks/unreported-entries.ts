@@ -1,6 +1,5 @@
 import { converged } from '../../checkers/liveness/converged.js';
 import { stateMachineSafety } from '../../checkers/state-machine-safety.js';
-import { entryOf } from '../../collections/maps.js';
 import type { ReportedFact } from '../../runner/checks/check-log.js';
 import type { PropertyChecker } from '../../runner/checks/property-checker.js';
 import type { Listener } from '../../sim/listening/listener.js';
@@ -74,7 +73,7 @@ export class UnreportedEntries implements Listener {
   }
 
   private reportsOf(group: string | undefined): GroupReports {
-    return entryOf(this.groups, group, () => ({ latest: new Map(), appliers: new Map(), jumps: [] }));
+    return this.groups.getOrInsertComputed(group, () => ({ latest: new Map(), appliers: new Map(), jumps: [] }));
   }
 
   /** Every replica skips an internal entry, so only an index that some replica has applied counts. */

@@ -3,7 +3,6 @@
  * those runtimes print their own stacks. They do so in a fork of the process, whose system calls have no effect.
  */
 
-import { appendTo } from '../../collections/maps.js';
 import type { Wait } from '../../sim/process/programs.js';
 import { LimitExceeded } from '../os/errno.js';
 import { callersInGo, goroutinesIn, pythonFrameOf } from '../shared/printed-stacks.js';
@@ -117,7 +116,7 @@ function pythonStacksOf(thread: Thread): ReadonlyMap<number, readonly string[]> 
   for (const line of lines) {
     id = Number(/^(?:Current t|T)hread (0x\w+)/.exec(line)?.[1] ?? id);
     const frame = pythonFrameOf(line);
-    if (frame !== null) appendTo(stacks, id, frame);
+    if (frame !== null) stacks.getOrInsert(id, []).push(frame);
   }
   return stacks;
 }

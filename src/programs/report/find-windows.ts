@@ -1,5 +1,4 @@
 // Finds the places among a program's file operations at which a fault stopped the program or made a call fail.
-import { entryOf, groupBy } from '../../collections/maps.js';
 import { faultNamed } from '../../faults/traits.js';
 import { DISK_WRITES } from '../../models/durable-writes.js';
 import { lossesIn, pathInWords, undoneIn } from '../../report/processes/file-records.js';
@@ -96,7 +95,7 @@ class SyncWatch {
 
   /** Returns the synced path if this row completes such a sync. */
   follow(row: TraceRow, node: string): string | null {
-    const pending = entryOf(this.pending, node, () => []);
+    const pending = this.pending.getOrInsert(node, []);
     if (DISK_WRITES.has(row.kind)) pending.push(row);
     if (row.kind === 'crash') this.pending.delete(node);
     if (row.kind !== 'durable') return null;
@@ -117,7 +116,7 @@ export function partOf({ op, inode }: FileOperation | UndoneChange): FilePart {
  */
 export function suspectsIn(crash: TraceRow, trace: readonly TraceRow[]): readonly Suspect[] {
   const changes = undoneIn(crash).filter(({ hasFailed, isDeleted }) => !hasFailed && !isDeleted);
-  return [...groupBy(changes, (change) => JSON.stringify(partOf(change))).values()]
+  return [...Map.groupBy(changes, (change) => JSON.stringify(partOf(change))).values()]
     .map((ofPart) => ofPart.findLast(({ op }) => op === 'rename') ?? ofPart[0]!)
     .flatMap((change) => operationBehind(change, crash, trace) ?? []);
 }

@@ -1,4 +1,3 @@
-import { groupBy } from '../../collections/maps.js';
 import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import { mean } from '../../metrics/statistics/difference.js';
 import { findingName } from '../../verdicts/verdicts.js';
@@ -27,7 +26,7 @@ export function reportedRun({ seed, hash, violations, metrics, latency, faults }
     name,
     range?.meanMs === undefined ? [] : [range.meanMs],
   ]);
-  const byId = groupBy(faults, ({ id }) => id);
+  const byId = Map.groupBy(faults, ({ id }) => id);
   return {
     seed,
     hash,

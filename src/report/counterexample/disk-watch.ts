@@ -1,4 +1,3 @@
-import { appendTo } from '../../collections/maps.js';
 import { faultNamed } from '../../faults/traits.js';
 import { DurableWrites } from '../../models/durable-writes.js';
 import type { TraceRow } from '../../runner/result.js';
@@ -123,7 +122,7 @@ function describe(rows: readonly TraceRow[], format: Format): string {
     const key = keyChangeOf(row)?.variable;
     if (key !== undefined) cells.set(key, format(key));
     else if (row.kind === 'cell') cells.set(name, `${name} = ${format(row.value)}`);
-    else if (row.kind === 'append') appendTo(appended, name, Number(row.index));
+    else if (row.kind === 'append') appended.getOrInsert(name, []).push(Number(row.index));
     else if (row.kind === 'map' && entries.size < MAP_ENTRIES_AT_MOST) entries.add(`${name}[${format(row.key)}]`);
     else others++;
   }

@@ -1,4 +1,3 @@
-import { appendTo, groupBy } from '../../collections/maps.js';
 import type { TraceRow } from '../../runner/result.js';
 import { printable } from '../../text/display.js';
 import { instant } from '../../text/quantities.js';
@@ -27,7 +26,7 @@ export function periodRows(periods: readonly ShownPeriod[], trace: readonly Trac
   // Several clients may get their responses at the same instant.
   const operationOf = ({ client }: ShownPeriod, timeUs: number) =>
     operations.get(timeUs)?.find(({ node }) => client === undefined || node === client)?.text;
-  const byStart = groupBy(periods, (period) => `${period.fromUs} ${operationOf(period, period.fromUs)}`);
+  const byStart = Map.groupBy(periods, (period) => `${period.fromUs} ${operationOf(period, period.fromUs)}`);
   const starts = [...byStart.values()].map((own) => {
     const timeUs = own[0]!.fromUs;
     const text = `start of ${own.map(({ name }) => name).join(', ')}`;
@@ -54,7 +53,7 @@ function operationsAt(
     if (!times.has(row.timeUs)) continue;
     const invocation = invocations.get(row.process);
     const text = invocation === undefined ? null : inWords(row, invocation, refusal(row));
-    if (text !== null) appendTo(descriptions, row.timeUs, { node: row.node, text: printable(text) });
+    if (text !== null) descriptions.getOrInsert(row.timeUs, []).push({ node: row.node, text: printable(text) });
   }
   return descriptions;
 }

@@ -1,4 +1,3 @@
-import { appendTo } from '../../collections/maps.js';
 import type { PicturedMessage } from '../../protocols/kit/picture.js';
 import type { TraceRow } from '../../runner/result.js';
 
@@ -58,7 +57,7 @@ export class ReceivedVotes {
     if (candidate === node) this.voters.set(candidacy, [String(node)]);
     else {
       this.supported.add(candidacy);
-      appendTo(this.cast, node, { vote, request: this.lastReceived.get(node) ?? {} });
+      this.cast.getOrInsert(node, []).push({ vote, request: this.lastReceived.get(node) ?? {} });
     }
   }
 

@@ -1,7 +1,6 @@
 // Finds the steps that a protocol repeats for every operation. They are recognised by their number, so that a user's own
 // protocol has nothing to declare.
 
-import { appendTo } from '../../collections/maps.js';
 import type { TraceRow } from '../../runner/result.js';
 import type { Reasons } from '../narration/reasons.js';
 import type { DescribedRow } from './counterexample.js';
@@ -58,8 +57,9 @@ function frequentSteps(events: readonly DescribedRow[], reasons: Reasons | undef
     const { kind } = line.row;
     const reason = reasons?.get(line.row);
     const isOwn = kind === 'measure' || (kind.includes(':') && !ALWAYS_SHOWN.has(kind));
-    if (isMark(line)) appendTo(byKind, `${kind} ${line.row.name}`, line);
-    else if ((isOwn || line.isReason) && reason?.importance !== 'breach') appendTo(byKind, reason?.kind ?? kind, line);
+    if (isMark(line)) byKind.getOrInsert(`${kind} ${line.row.name}`, []).push(line);
+    else if ((isOwn || line.isReason) && reason?.importance !== 'breach')
+      byKind.getOrInsert(reason?.kind ?? kind, []).push(line);
   }
   return new Set([...byKind.values()].filter(({ length }) => length > RARE).flat());
 }
@@ -86,7 +86,7 @@ function affectedSteps(
   momentsUs: readonly number[],
 ): readonly DescribedRow[] {
   const byTransaction = new Map<unknown, DescribedRow[]>();
-  for (const step of steps) appendTo(byTransaction, transactionOf(step.row), step);
+  for (const step of steps) byTransaction.getOrInsert(transactionOf(step.row), []).push(step);
   byTransaction.delete(undefined);
   const troubled = new Set(rare.filter(({ tone }) => tone !== 'plain').map(({ row }) => transactionOf(row)));
   return [...byTransaction].flatMap(([transaction, own]) => {

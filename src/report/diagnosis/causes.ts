@@ -1,4 +1,3 @@
-import { appendTo } from '../../collections/maps.js';
 import type { TraceRow } from '../../runner/result.js';
 import { changeOf } from '../counterexample/disk-changes.js';
 import { clientTypeOf } from '../counterexample/message-fields.js';
@@ -52,22 +51,22 @@ export class Causes {
     for (const step of steps) {
       for (const { row } of step.rows) this.note(step, row);
       const { kind, id } = triggerOf(step);
-      if (kind === 'deliver' && id !== undefined) appendTo(this.handled, id, step);
+      if (kind === 'deliver' && id !== undefined) this.handled.getOrInsert(id, []).push(step);
     }
   }
 
   private note(step: Step, row: TraceRow): void {
     const { kind, node } = row;
     if (node === null) return;
-    if (kind === 'role' && row.role === this.leaderRole) appendTo(this.entries, node, { step, row });
-    else if (kind === 'vote') appendTo(this.votes, row.epoch, { step, row });
-    else if (kind === 'truncate') appendTo(this.cuts, node, { step, row });
-    else if (kind === 'commit' || kind === 'apply') appendTo(this.commits, node, { step, row });
+    if (kind === 'role' && row.role === this.leaderRole) this.entries.getOrInsert(node, []).push({ step, row });
+    else if (kind === 'vote') this.votes.getOrInsert(row.epoch, []).push({ step, row });
+    else if (kind === 'truncate') this.cuts.getOrInsert(node, []).push({ step, row });
+    else if (kind === 'commit' || kind === 'apply') this.commits.getOrInsert(node, []).push({ step, row });
     else {
       const variable = variableOf(row);
       if (variable === null) return;
       this.nodes.add(node);
-      appendTo(this.written, `${node} ${variable}`, { step, row });
+      this.written.getOrInsert(`${node} ${variable}`, []).push({ step, row });
     }
   }
 

@@ -1,4 +1,3 @@
-import { groupBy } from '../../collections/maps.js';
 import type { TraceRow } from '../../runner/result.js';
 import type { DescribedRow } from '../counterexample/counterexample.js';
 import { isLoopback, isTransport } from '../processes/segments.js';
@@ -80,7 +79,7 @@ export function cycleOf(
   const hasSharedSync = steps.some(
     (step) => step.timeUs >= fromUs && triggerOf(step).kind === 'durable' && senders.sentBy(step).length > 0,
   );
-  const byName = groupBy([...actions.values()], nameOfAction);
+  const byName = Map.groupBy([...actions.values()], nameOfAction);
   const isInSeveralChains = (action: Repeated) => byName.get(nameOfAction(action))!.length > 1;
   return inCausalOrder(listed).map((action) => ({
     ...action,

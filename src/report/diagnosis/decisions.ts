@@ -1,4 +1,3 @@
-import { entryOf } from '../../collections/maps.js';
 import { clientTypeOf } from '../counterexample/message-fields.js';
 import type { FaultyValue } from './faulty-value.js';
 import type { Senders } from './senders.js';
@@ -57,7 +56,7 @@ export class Decisions {
       const origin = this.originOf(stored);
       return origin === null
         ? []
-        : entryOf(this.attempts, stored, () => [...new Set(this.attemptsAt(origin.server, origin.step))]);
+        : this.attempts.getOrInsertComputed(stored, () => [...new Set(this.attemptsAt(origin.server, origin.step))]);
     });
   }
 

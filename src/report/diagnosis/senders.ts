@@ -1,4 +1,3 @@
-import { appendTo } from '../../collections/maps.js';
 import { DISK_WRITES } from '../../models/durable-writes.js';
 import type { TraceRow } from '../../runner/result.js';
 import type { DescribedRow } from '../counterexample/counterexample.js';
@@ -79,7 +78,7 @@ export class Senders {
     const wrote = changes > 0;
     this.written.set(node, written);
     this.sendsOf(step, candidates);
-    appendTo(this.passed, node, { step, written, wrote });
+    this.passed.getOrInsert(node, []).push({ step, written, wrote });
   }
 
   private sendsOf(step: Step, candidates: readonly Passed[]): void {
@@ -92,7 +91,7 @@ export class Senders {
       if (row.kind !== 'send' || row.id === undefined) continue;
       const sender = senderAmong(candidates, row);
       this.byMessage.set(row.id, sender ?? step);
-      appendTo(this.byStep, handlers.length === 1 ? handlers[0]!.step : step, described);
+      this.byStep.getOrInsert(handlers.length === 1 ? handlers[0]!.step : step, []).push(described);
       this.sends.set(row.id, row);
       if (sender !== null) awaited.add(sender);
     }

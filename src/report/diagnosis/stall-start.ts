@@ -1,5 +1,4 @@
 // A stall is reported when the simulator stops waiting, which may be minutes after the events that explain it.
-import { appendTo } from '../../collections/maps.js';
 import type { RunViolation, TraceRow } from '../../runner/result.js';
 import { instant } from '../../text/quantities.js';
 import { operationInWords } from '../counterexample/narrate.js';
@@ -96,7 +95,7 @@ function unservedBy(rows: readonly TraceRow[], groupOf: (invocation: TraceRow) =
     if (isResult(row)) unserved.delete(groupOfProcess.get(row.process) ?? '');
     if (row.kind !== 'invoke') continue;
     groupOfProcess.set(row.process, groupOf(row));
-    appendTo(unserved, groupOf(row), row);
+    unserved.getOrInsert(groupOf(row), []).push(row);
   }
   return [...unserved.values()];
 }

@@ -1,6 +1,5 @@
 // Selects the diagram of a stall: how it began, and what each server did last before it fell silent or began to repeat
 // itself. Nothing here assumes that a message needs a reply or a retransmission.
-import { groupBy } from '../../collections/maps.js';
 import type { RunViolation, TraceRow } from '../../runner/result.js';
 import type { Case } from '../argument/case.js';
 import { clientTypeOf } from '../counterexample/message-fields.js';
@@ -123,7 +122,7 @@ function lastSteps(
   const histories = running.slice(0, SERVERS_AT_MOST).map((node) => {
     const isOwn = (step: Step) => step.node === node && isHandler(step, facts);
     const own = (concerned.some(isOwn) ? concerned : facts.steps).filter(isOwn);
-    const ofEachKind = [...groupBy(own, kindOf).values()].flatMap((alike) => {
+    const ofEachKind = [...Map.groupBy(own, kindOf).values()].flatMap((alike) => {
       const recent = alike.filter(({ timeUs }) => timeUs >= calmUs).map(({ rows }) => rows[0]!);
       if (!stillRepeats(recent, violation.atUs)) return alike.slice(-1);
       // The report lists what repeats. The diagram shows only how a new repetition between servers began.
@@ -142,7 +141,7 @@ function lastSteps(
 /** Returns the later calls of the handlers that keep running. A rare variation among them did not begin the stall. */
 function routineAmong(steps: readonly Step[], fromUs: number, untilUs: number): ReadonlySet<Step> {
   const recent = steps.filter(({ timeUs }) => timeUs >= fromUs);
-  const later = [...groupBy(recent, (step) => nameOf(triggerOf(step))).values()].flatMap((calls) => {
+  const later = [...Map.groupBy(recent, (step) => nameOf(triggerOf(step))).values()].flatMap((calls) => {
     const triggers = calls.map(({ rows }) => rows[0]!);
     return stillRepeats(triggers, untilUs) ? calls.slice(CALLS_BEFORE_ROUTINE) : [];
   });
@@ -176,7 +175,7 @@ function dropsNear({ timeUs }: StallStart, steps: readonly Step[], { status }: R
   const drops = steps
     .filter((step) => isDropBetweenServers(step) && status[step.node!] !== null)
     .toSorted((a, b) => Math.abs(a.timeUs - timeUs) - Math.abs(b.timeUs - timeUs));
-  const byType = groupBy(drops, (step) => messageTypeOf(triggerOf(step)));
+  const byType = Map.groupBy(drops, (step) => messageTypeOf(triggerOf(step)));
   return [...byType.values()].slice(0, DROPS_AT_MOST).map(([closest]) => closest!);
 }
 

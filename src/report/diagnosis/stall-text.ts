@@ -1,4 +1,3 @@
-import { appendTo } from '../../collections/maps.js';
 import type { TraceRow } from '../../runner/result.js';
 import type { Status } from '../../sim/world.js';
 import { instant, span } from '../../text/quantities.js';
@@ -116,8 +115,8 @@ function fieldsOf(sends: readonly TraceRow[]): readonly string[] {
   for (const { message, from } of sends) {
     for (const [name, value] of leavesOf(message)) {
       if ((isClientMessage && CLIENT_FIELDS.test(name)) || name === 'data.$bytes') continue;
-      appendTo(values, name, value);
-      appendTo(senders, name, String(from));
+      values.getOrInsert(name, []).push(value);
+      senders.getOrInsert(name, []).push(String(from));
     }
   }
   const senderCount = new Set(sends.map(({ from }) => from)).size;

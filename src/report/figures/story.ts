@@ -1,4 +1,3 @@
-import { appendTo } from '../../collections/maps.js';
 import type { MessageLabel, PicturedMessage } from '../../protocols/kit/picture.js';
 import type { TraceRow } from '../../runner/result.js';
 import { attempt } from '../counterexample/attempt.js';
@@ -42,7 +41,7 @@ export function storyOf(
     part.grep === undefined && (captions.length === 0 || setting.protocol.picture?.narrators === undefined);
   const messages = new ShownMessages(trace, setting);
   const captionsAt = new Map<number, Caption[]>();
-  for (const caption of captions) appendTo(captionsAt, Math.max(0, caption.row - 1), caption);
+  for (const caption of captions) captionsAt.getOrInsert(Math.max(0, caption.row - 1), []).push(caption);
   /** The rows in order. A message has a row of its own only until a caption takes it over. */
   const story = new Map<TraceRow | Caption, StoryRow>();
   let down: readonly string[] = [];

@@ -1,4 +1,3 @@
-import { entryOf } from '../../collections/maps.js';
 import { faultNamed } from '../../faults/traits.js';
 import type { PicturedMessage } from '../../protocols/kit/picture.js';
 import type { TraceRow } from '../../runner/result.js';
@@ -20,7 +19,7 @@ export const logs: Topic = ({ protocol: { replicatedLog }, words, context }) => 
       for (const name of row.nodes as readonly string[]) liars.add(name);
     }
     if (kind !== 'append' && kind !== 'truncate' && kind !== 'commit' && kind !== 'restore') return;
-    const log = entryOf(nodes, node, () => ({ held: [], truncated: [] }));
+    const log = nodes.getOrInsertComputed(node, () => ({ held: [], truncated: [] }));
     const index = Number(row.index);
     if (kind === 'restore') log.held.fill(undefined as never, 0, index + 1);
     if (kind === 'commit' && !liars.has(node)) {
@@ -86,7 +85,7 @@ export const doubts: Topic = () => {
     if (kind === 'crash') for (const { locked } of transactions.values()) locked.delete(node);
     if (!votesYes && !kind.startsWith('transaction:')) return;
     const { transaction } = votesYes ? message : row;
-    const { inDoubt, decided, locked } = entryOf(transactions, transaction, () => ({
+    const { inDoubt, decided, locked } = transactions.getOrInsertComputed(transaction, () => ({
       inDoubt: new Set(),
       decided: new Set(),
       locked: new Set(),

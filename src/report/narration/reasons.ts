@@ -1,4 +1,3 @@
-import { entryOf } from '../../collections/maps.js';
 import { faultNamed } from '../../faults/traits.js';
 import { DISK_WRITES } from '../../models/durable-writes.js';
 import type { Handler, Reason } from '../../protocols/kit/narration/reasons.js';
@@ -41,7 +40,7 @@ export function reasonsOf(
   const toldWaits = new Map<string | null, Set<string>>();
   const isRepeated = (node: string | null, { importance, action, because }: Reason) => {
     if (importance !== 'wait') return false;
-    const told = entryOf(toldWaits, node, () => new Set());
+    const told = toldWaits.getOrInsertComputed(node, () => new Set());
     const sentence = `${action}: ${because}`;
     const isTold = told.has(sentence);
     told.add(sentence);

@@ -1,4 +1,3 @@
-import { entryOf } from '../../collections/maps.js';
 import type { FaultDefinition } from '../../faults/definition.js';
 import { faultNamed } from '../../faults/traits.js';
 import type { TraceRow } from '../../runner/result.js';
@@ -42,7 +41,7 @@ class SuspicionWatch {
     }
     if (node === null || kind === 'drop') return;
     this.started.add(node);
-    if (kind === 'deliver') entryOf(this.heardFrom, node, () => new Set()).add(row.from);
+    if (kind === 'deliver') this.heardFrom.getOrInsertComputed(node, () => new Set()).add(row.from);
     if (kind === 'crash' || kind === 'restart' || kind === 'pause' || kind === 'resume') this.changes.set(node, row);
     if (kind === 'crash') {
       this.captioned.delete(node);

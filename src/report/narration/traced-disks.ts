@@ -1,4 +1,3 @@
-import { entryOf } from '../../collections/maps.js';
 import { DISK_WRITES } from '../../models/durable-writes.js';
 import type { TracedDisk } from '../../protocols/kit/narration/reasons.js';
 import type { TraceRow } from '../../runner/result.js';
@@ -28,7 +27,7 @@ export class TracedDisks {
 
   of(node: string | null): Disk | undefined {
     if (!this.isWhole || this.disks.get(node) === null) return undefined;
-    return entryOf(this.disks, node, () => new Disk(this.logName))!;
+    return this.disks.getOrInsertComputed(node, () => new Disk(this.logName))!;
   }
 
   follow(row: TraceRow): void {
@@ -75,7 +74,7 @@ class Disk implements TracedDisk {
   }
 
   private writeKey({ name, key, value }: TraceRow): void {
-    const map = entryOf(this.maps, String(name), () => new Map<string, unknown>());
+    const map = this.maps.getOrInsertComputed(String(name), () => new Map<string, unknown>());
     if (value == null) map.delete(String(key));
     else map.set(String(key), value);
   }

@@ -1,5 +1,4 @@
 // Finds the runs behind the maxima and minima of a sweep, so that the HTML report can open them.
-import { entryOf } from '../../collections/maps.js';
 import { latencyRangesOf } from '../../metrics/availability/operation-latency.js';
 import { NO_FAULT } from '../../metrics/metric.js';
 import type { RunResult, ScenarioResult } from '../../runner/result.js';
@@ -31,7 +30,7 @@ export function extremesOf({ runs, evidence }: ScenarioResult): FindExtreme {
   const extremes = new Map<string, Record<Extreme, Seen>>();
   for (const run of runs) {
     for (const seen of samplesOf(run)) {
-      const known = entryOf(extremes, `${seen.metric} ${seen.entry}`, () => ({ min: seen, max: seen }));
+      const known = extremes.getOrInsertComputed(`${seen.metric} ${seen.entry}`, () => ({ min: seen, max: seen }));
       if (seen.value < known.min.value) known.min = seen;
       if (seen.value > known.max.value) known.max = seen;
     }

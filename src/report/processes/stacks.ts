@@ -1,4 +1,3 @@
-import { groupBy } from '../../collections/maps.js';
 import type { Wait } from '../../sim/process/programs.js';
 import type { NodeStacks } from '../results/inspection.js';
 import { plural, printable } from '../terminal/text.js';
@@ -12,7 +11,7 @@ const LOCK = /mutex|semacquire|chan send|rwlock|flock|fcntl|lock_wait/i;
 export function stallStackLines(stacks: NodeStacks = []): readonly string[] {
   const nodes = stacks.filter(({ waits }) => waits?.length);
   if (nodes.length === 0) return [];
-  const alike = [...groupBy(nodes, ({ waits }) => JSON.stringify(waits)).values()];
+  const alike = [...Map.groupBy(nodes, ({ waits }) => JSON.stringify(waits)).values()];
   const merged = alike.map((same) => ({ ...same[0]!, name: same.map(({ name }) => name).join(', ') }));
   const lines = merged.slice(0, IN_A_STALL.nodes).flatMap((node) => nodeLines(node, IN_A_STALL));
   return ['where the programs wait (replay --stacks shows every frame)', ...lines.map((line) => `  ${line}`)];

@@ -1,4 +1,3 @@
-import { groupBy } from '../../collections/maps.js';
 import { isLatencyPart } from '../../metrics/availability/latency-parts.js';
 import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import { START_UP_TIME } from '../../metrics/availability/start-up.js';
@@ -162,7 +161,7 @@ const DIFFERENT_PARTS = { factor: 1.25, samples: 20 };
 function differingLatencies(result: ScenarioResult): readonly ServiceFigure[] {
   const { metrics, evidence } = result;
   const measured = evidence.metrics.filter(isLatencyPart).filter(({ name }) => metrics[name]?.count);
-  return [...groupBy(measured, ({ by }) => by).values()].flatMap((parts) => {
+  return [...Map.groupBy(measured, ({ by }) => by).values()].flatMap((parts) => {
     const medians = parts
       .map(({ name }) => metrics[name]!)
       .flatMap(({ count, p50 }) => (count >= DIFFERENT_PARTS.samples ? p50! : []));

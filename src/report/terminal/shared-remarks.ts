@@ -1,6 +1,5 @@
 // Prints the remarks on the scenarios that appear only in a table, each once for its file.
 
-import { groupBy } from '../../collections/maps.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { labelOf } from '../label.js';
 import type { Painter } from '../painter.js';
@@ -27,7 +26,7 @@ export function remarkBlocks(
 ): readonly (readonly string[])[] {
   const inFile = all.filter(({ scenario }) => scenario.file === variants[0]!.scenario.file);
   const remarks = variants.flatMap((result) => remarksOf(result, painter, columns));
-  const distinct = [...groupBy(remarks, ({ key }) => key).values()].map((alike) => {
+  const distinct = [...Map.groupBy(remarks, ({ key }) => key).values()].map((alike) => {
     const { lines } = alike[0]!;
     const same = alike.filter((each) => each.lines.join() === lines.join());
     const labels = labelsOf(same, inFile);
@@ -36,7 +35,7 @@ export function remarkBlocks(
     const others = `Likewise, with other figures: ${labelsOf(similar, inFile).join(', ')}`;
     return { labels, lines: [...lines, ...hang('  ', wrap(others, columns - 2))] };
   });
-  const blocks = groupBy(distinct, ({ labels }) => labels.join('\n'));
+  const blocks = Map.groupBy(distinct, ({ labels }) => labels.join('\n'));
   return [...blocks.values()].map((block) => [
     ...block[0]!.labels.map(painter.bold),
     ...block.flatMap(({ lines }) => lines),

@@ -1,5 +1,4 @@
 // Prints the checks that got no verdict.
-import { groupBy } from '../../collections/maps.js';
 import type { ExpectationResult, ScenarioResult } from '../../runner/result.js';
 import { briefLineText, groupedByReason } from '../../verdicts/unchecked.js';
 import { labelOf } from '../label.js';
@@ -25,7 +24,7 @@ export function sharedUncheckedLines(
   columns: number,
 ): readonly string[] {
   const lines = results.flatMap((result) => groupedByReason(result.unchecked ?? []).map((line) => ({ line, result })));
-  const texts = [...groupBy(lines, ({ line }) => briefLineText(line))].map(([text, alike]) => {
+  const texts = [...Map.groupBy(lines, ({ line }) => briefLineText(line))].map(([text, alike]) => {
     const affected = alike.map(({ result }) => result);
     return all.length === 1 ? text : `${text} (in ${labelsOf(affected, all).join(', ')})`;
   });
@@ -34,7 +33,7 @@ export function sharedUncheckedLines(
 
 /** A file's name stands for all its variants. */
 function labelsOf(affected: readonly ScenarioResult[], all: readonly ScenarioResult[]): readonly string[] {
-  return [...groupBy(affected, ({ scenario }) => scenario.file)].flatMap(([file, variants]) => {
+  return [...Map.groupBy(affected, ({ scenario }) => scenario.file)].flatMap(([file, variants]) => {
     const isWhole =
       variants.length > 1 && variants.length === all.filter(({ scenario }) => scenario.file === file).length;
     return isWhole ? [variants[0]!.scenario.name] : variants.map(({ scenario }) => labelOf(scenario));

@@ -1,4 +1,3 @@
-import { appendTo } from '../../collections/maps.js';
 import type { TraceRow } from '../../runner/result.js';
 import { jsonText } from '../../text/display.js';
 import { wordsOf } from '../counterexample/counterexample.js';
@@ -124,7 +123,7 @@ function* actionsOf(
     for (; next < trace.length && trace[next]!.timeUs === ts; next += 1) {
       const row = trace[next]!;
       if (row.node === null) continue;
-      appendTo(actions, row.node, row);
+      actions.getOrInsert(row.node, []).push(row);
     }
     for (const [node, rows] of actions) {
       const tid = threads.get(node)!;

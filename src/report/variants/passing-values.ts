@@ -1,6 +1,5 @@
 // Answers the question of a file with both variants and a matrix: which values of the matrix pass in every variant?
 
-import { groupBy } from '../../collections/maps.js';
 import type { ScenarioResult } from '../../runner/result.js';
 
 const VARIANT_AXIS = 'variant';
@@ -17,7 +16,7 @@ function matrixAxesOf({ scenario }: ScenarioResult): ScenarioResult['scenario'][
 /** Returns null unless several variants have run with several values. The row of verdicts is then the whole answer. */
 export function passingValuesInWords(family: readonly ScenarioResult[]): string | null {
   const variants = new Set(family.map(variantOf));
-  const byValues = [...groupBy(family, (result) => JSON.stringify(matrixAxesOf(result))).values()];
+  const byValues = [...Map.groupBy(family, (result) => JSON.stringify(matrixAxesOf(result))).values()];
   if (variants.size < 2 || byValues.length < 2) return null;
   const passing = byValues
     .filter((results) => results.length === variants.size && results.every(({ verdict }) => verdict === 'pass'))

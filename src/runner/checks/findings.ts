@@ -2,7 +2,6 @@
 
 import { livenessProperties } from '../../checkers/liveness/registry.js';
 import { genericProperties } from '../../checkers/registry.js';
-import { entryOf } from '../../collections/maps.js';
 import { TESTS } from '../../plugin/check-names.js';
 import type { Expectations } from '../../scenario/scenario.js';
 import { withoutSecrets } from '../../text/secrets.js';
@@ -96,5 +95,5 @@ export class Findings {
 
 function count(tallies: Findings['known'], { property, cause, window }: RunViolation, seed: number): void {
   const failure = { property, cause, ...(window !== undefined && { window }) };
-  entryOf(tallies, knownEntryOf(failure), () => Object.assign(new SeedTally(), failure)).add(seed);
+  tallies.getOrInsertComputed(knownEntryOf(failure), () => Object.assign(new SeedTally(), failure)).add(seed);
 }

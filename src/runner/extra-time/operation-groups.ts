@@ -1,5 +1,4 @@
 import { linearizable } from '../../checkers/linearizable.js';
-import { groupBy } from '../../collections/maps.js';
 import type { MayStop } from '../../scenario/scenario.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
@@ -153,7 +152,7 @@ function latestOfEach<Key>(
   recent: readonly ClientOperation[],
   keyOf: (operation: ClientOperation) => Key,
 ): readonly ClientOperation[] {
-  return [...groupBy(recent, keyOf).values()].map(([latest]) => latest!);
+  return [...Map.groupBy(recent, keyOf).values()].map(([latest]) => latest!);
 }
 
 function asOneGroup(

@@ -1,7 +1,6 @@
 import { AllTheSame } from '../../checkers/liveness/converged.js';
 import type { LivenessMonitor, Window, WindowOutcome } from '../../checkers/liveness/monitor.js';
 import type { LivenessProperty } from '../../checkers/liveness/property.js';
-import { entryOf } from '../../collections/maps.js';
 import type { EventuallyExpectation } from '../../scenario/scenario.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
@@ -88,7 +87,7 @@ export class Checks {
   }
 
   private noteWhetherUnfailable(property: string, outcome: WindowOutcome): void {
-    if ('whyUnfailable' in outcome) entryOf(this.unfailable, property, () => outcome.whyUnfailable);
+    if ('whyUnfailable' in outcome) this.unfailable.getOrInsert(property, outcome.whyUnfailable!);
     else this.unfailable.set(property, null);
   }
 
@@ -99,7 +98,7 @@ export class Checks {
 
   /** A monitor may change its window, or use it as a key, so it gets the same copy until the deadline moves. */
   private copyOf(window: Window): Window {
-    const copy = entryOf(this.copies, window.id, () => ({ ...window }));
+    const copy = this.copies.getOrInsertComputed(window.id, () => ({ ...window }));
     if (copy.toUs !== window.toUs) this.copies.set(window.id, { ...copy, toUs: window.toUs });
     return this.copies.get(window.id)!;
   }

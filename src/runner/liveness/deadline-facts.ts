@@ -1,7 +1,6 @@
 // What a seed reports about the deadlines that it has not met.
 
 import { isBuiltIn, type Violation } from '../../checkers/property.js';
-import { groupBy } from '../../collections/maps.js';
 import { describeFault } from '../../faults/describe-fault.js';
 import type { Microseconds } from '../../sim/message.js';
 import { duration, instant } from '../../text/quantities.js';
@@ -28,7 +27,7 @@ export function deadlineFacts(ended: readonly EndedDeadline[], hasViolation: boo
 }
 
 function firstOfEach(ended: readonly EndedDeadline[], key: 'index' | 'property'): readonly EndedDeadline[] {
-  return [...groupBy(ended, ({ record }) => record.obligation[key]).values()].map(([first]) => first!);
+  return [...Map.groupBy(ended, ({ record }) => record.obligation[key]).values()].map(([first]) => first!);
 }
 
 function needsLongerSettle({ deadline, atUs }: EndedDeadline): boolean {

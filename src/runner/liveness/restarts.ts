@@ -1,7 +1,6 @@
 import { progress } from '../../checkers/liveness/progress.js';
 import { usualWithinUs } from '../../checkers/liveness/property.js';
 import { isBuiltIn } from '../../checkers/property.js';
-import { entryOf } from '../../collections/maps.js';
 import type { Episode } from '../../faults/episode.js';
 import { disrupts } from '../../faults/traits.js';
 import { deadlineAllowanceUs } from '../../scenario/recovery-allowance.js';
@@ -38,7 +37,11 @@ export class Restarts {
       // A user's monitor may assume that its window has only one fault.
       if (testsOmittedAfter || !isBuiltIn(check.property)) continue;
       if (repeats === undefined) this.unmet.add(window.id);
-      const suspension = entryOf(this.suspended, check, () => ({ episode, windows: [], faults: new Set<Episode>() }));
+      const suspension = this.suspended.getOrInsertComputed(check, () => ({
+        episode,
+        windows: [],
+        faults: new Set<Episode>(),
+      }));
       suspension.windows.push(...(repeats ?? [window.id]));
     }
     if (fault.entry.lasts !== 'forever') for (const { faults } of this.suspended.values()) faults.add(fault);

@@ -1,4 +1,3 @@
-import { groupBy } from '../../collections/maps.js';
 import { dividedLatencies, latencyPartsOf } from '../../metrics/availability/latency-parts.js';
 import { rangeOf, timedOperationsOf } from '../../metrics/availability/operation-latency.js';
 import type { MeasuredRun } from '../../metrics/metric.js';
@@ -21,7 +20,7 @@ export function latenciesOf({ scenario, simulation, episodes }: ObservedRun, run
     regionOf: (client) => homes.get(simulation.nameOf(client)),
     entryOf: (fault) => entries.get(fault)!,
   });
-  const ranges = [...groupBy(partLatencies, ({ metric }) => metric)].map(([metric, parts]) => [
+  const ranges = [...Map.groupBy(partLatencies, ({ metric }) => metric)].map(([metric, parts]) => [
     metric,
     rangeOf(...parts.map(({ values }) => values)),
   ]);

@@ -1,4 +1,3 @@
-import { entryOf } from '../../collections/maps.js';
 import type { NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 
@@ -31,7 +30,7 @@ export class NodeNames {
   within(value: unknown): unknown {
     if (typeof value !== 'object' || value === null) return value;
     if (!Object.isFrozen(value)) return this.copyOf(value);
-    return entryOf(this.known, value, () => this.copyOf(value));
+    return this.known.getOrInsertComputed(value, () => this.copyOf(value));
   }
 
   private nameOf(value: unknown): unknown {

@@ -1,4 +1,3 @@
-import { entryOf } from '../../collections/maps.js';
 import { latencyRangesOf } from '../../metrics/availability/operation-latency.js';
 import type { Metric, Sample } from '../../metrics/metric.js';
 import { appliesToSamples } from '../../metrics/statistics/bounds.js';
@@ -50,7 +49,7 @@ export class BoundWatch {
     for (const name of this.names) {
       // A stored run has no list of latencies, so their extremes stand for them.
       const range = latencyRangesOf(run)[name];
-      entryOf(this.sizesBy, name, () => new SeedSizes()).add(range?.count ?? metrics[name]?.length ?? 0);
+      this.sizesBy.getOrInsertComputed(name, () => new SeedSizes()).add(range?.count ?? metrics[name]?.length ?? 0);
       const ends = range === undefined ? [] : [range.minUs, range.maxUs];
       const samples: readonly Sample[] = [...(metrics[name] ?? []), ...ends.map((value) => ({ value, fault: null }))];
       const surely = new SampleCounts();

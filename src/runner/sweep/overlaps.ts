@@ -1,6 +1,5 @@
 // Finds the other faults that were active in the periods that a report lists under one fault.
 
-import { entryOf, groupBy } from '../../collections/maps.js';
 import { describeFault } from '../../faults/describe-fault.js';
 import { disrupts } from '../../faults/traits.js';
 import type { Metric } from '../../metrics/metric.js';
@@ -44,10 +43,10 @@ export class Overlaps {
   add({ faults, metrics }: RunResult): void {
     const harmful = faults.filter(isHarmful);
     if (harmful.every(({ entry }) => entry === harmful[0]!.entry)) return;
-    const byKind = groupBy(harmful, ({ entry }) => this.kindOf(entry));
+    const byKind = Map.groupBy(harmful, ({ entry }) => this.kindOf(entry));
     const activities = [...byKind].map(([kind, episodes]) => [kind, new Activity(episodes)] as const);
     const samples = this.timeMetrics.flatMap((name) => metrics[name] ?? []);
-    const samplesByFault = groupBy(samples, ({ fault }) => fault);
+    const samplesByFault = Map.groupBy(samples, ({ fault }) => fault);
     for (const episode of harmful) {
       const own = periodOf(episode);
       // A fault that was never detected has a sample without a period.
@@ -58,8 +57,8 @@ export class Overlaps {
         const isInTimes = times.some(meets);
         const isInFault = meets(own);
         if (!(isInTimes || isInFault)) continue;
-        const overlaps = entryOf(this.byEntry, episode.entry, () => new Map<string, Overlap>());
-        const overlap = entryOf(overlaps, kind, () => ({ before: 0, times: 0, rates: 0, both: 0 }));
+        const overlaps = this.byEntry.getOrInsertComputed(episode.entry, () => new Map<string, Overlap>());
+        const overlap = overlaps.getOrInsertComputed(kind, () => ({ before: 0, times: 0, rates: 0, both: 0 }));
         overlap.both += 1;
         if (isInTimes) overlap.times += 1;
         if (isInFault) overlap.rates += 1;
@@ -69,7 +68,7 @@ export class Overlaps {
   }
 
   private kindOf(entry: string): string {
-    return entryOf(this.kinds, this.descriptions.get(entry) ?? entry, () => entry);
+    return this.kinds.getOrInsert(this.descriptions.get(entry) ?? entry, entry);
   }
 }
 

@@ -1,4 +1,3 @@
-import { entryOf } from '../../collections/maps.js';
 import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
 import type { Caveat } from '../../metrics/caveats/caveat.js';
 import type { RunResult } from '../run-result.js';
@@ -39,7 +38,7 @@ export class RecoveryContext {
     for (const { fault, otherFault } of overlaps) {
       const [main, other] = [entries.get(fault), entries.get(otherFault)];
       if (main !== undefined && other !== undefined && main !== other)
-        entryOf(this.sharedWith, main, () => new Set()).add(other);
+        this.sharedWith.getOrInsertComputed(main, () => new Set()).add(other);
     }
   }
 }

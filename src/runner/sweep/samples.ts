@@ -1,4 +1,3 @@
-import { entryOf } from '../../collections/maps.js';
 import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
 import { type Metric, NO_FAULT } from '../../metrics/metric.js';
@@ -39,13 +38,13 @@ export class Samples {
     for (const [metric, samples] of Object.entries(metrics)) {
       // Skip aliases, because stored results also list their samples under the metric that the alias resolved to.
       if (this.cases.has(metric)) continue;
-      const byEntry = entryOf(this.byMetric, metric, () => new Map<string, SampleCounts>());
+      const byEntry = this.byMetric.getOrInsertComputed(metric, () => new Map<string, SampleCounts>());
       for (const { value, fault, observedUs } of samples) {
         const entry = fault === null ? NO_FAULT : (entries.get(fault) ?? NO_FAULT);
-        entryOf(byEntry, entry, () => new SampleCounts()).add(value);
+        byEntry.getOrInsertComputed(entry, () => new SampleCounts()).add(value);
         if (value !== null || observedUs === undefined) continue;
-        const parts = entryOf(this.observedParts, metric, () => new Map<string, SampleCounts>());
-        entryOf(parts, entry, () => new SampleCounts()).add(observedUs);
+        const parts = this.observedParts.getOrInsertComputed(metric, () => new Map<string, SampleCounts>());
+        parts.getOrInsertComputed(entry, () => new SampleCounts()).add(observedUs);
         if (metric === RECOVERY_TIME && resumedUs !== undefined) this.addResumption(entry, resumedUs);
       }
     }
@@ -69,14 +68,14 @@ export class Samples {
   }
 
   private latencyPart(metric: string, entry: string): SampleCounts {
-    const byEntry = entryOf(this.byMetric, metric, () => new Map<string, SampleCounts>());
-    const counts = entryOf(byEntry, entry, () => new SampleCounts());
+    const byEntry = this.byMetric.getOrInsertComputed(metric, () => new Map<string, SampleCounts>());
+    const counts = byEntry.getOrInsertComputed(entry, () => new SampleCounts());
     this.latencyParts.set(counts, { metric, entry });
     return counts;
   }
 
   private addResumption(entry: string, timeUs: number): void {
-    const resumption = entryOf(this.resumptions, entry, () => ({ count: 0, latestUs: 0 }));
+    const resumption = this.resumptions.getOrInsertComputed(entry, () => ({ count: 0, latestUs: 0 }));
     resumption.count += 1;
     resumption.latestUs = Math.max(resumption.latestUs, timeUs);
   }
@@ -92,8 +91,8 @@ export class Samples {
 
   /** Returns the samples of a metric that are not attributed to a fault. */
   ofRuns(metric: string): SampleCounts {
-    const byEntry = entryOf(this.byMetric, metric, () => new Map<string, SampleCounts>());
-    return entryOf(byEntry, NO_FAULT, () => new SampleCounts());
+    const byEntry = this.byMetric.getOrInsertComputed(metric, () => new Map<string, SampleCounts>());
+    return byEntry.getOrInsertComputed(NO_FAULT, () => new SampleCounts());
   }
 
   /** Names of the metrics that were measured, including those without a sample. */

@@ -1,4 +1,3 @@
-import { entryOf } from '../../collections/maps.js';
 import { TESTS } from '../../plugin/check-names.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { whyUnfinished } from '../checks/unfinished-test.js';
@@ -40,7 +39,7 @@ export class TestTotals {
     for (const { role, hasReported } of waiting) if (hasReported) this.reportingRoles.add(role);
     if (verdict !== 'pass' || waiting.length === 0) return;
     const key = waiting.map(({ node }) => node).join();
-    entryOf(this.groups, key, () => ({ tally: new SeedTally(), waiting })).tally.add(seed);
+    this.groups.getOrInsertComputed(key, () => ({ tally: new SeedTally(), waiting })).tally.add(seed);
   }
 
   /** The seeds that passed by themselves although a test was waiting, or null if there are none. */

@@ -1,6 +1,5 @@
 // A file that extends another, a variant and `--set` each replace a list in `expect`, although they seem to add to it.
 
-import { groupBy } from '../../collections/maps.js';
 import type { EXPECT_FIELDS } from '../fields/table.js';
 import { type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
 import type { Omission, UsualCheck } from '../usual-checks.js';
@@ -53,7 +52,7 @@ export function replacedChecks(layers: readonly Overridden[], final: MapTree): r
     kept.some((each) => each.key === key && each.strictness >= strictness);
   const written = layers.flatMap(({ tree, by }) => writtenIn(tree).map((check) => ({ check, by })));
   const lost = written.filter(({ check }) => !isKept(check));
-  return [...groupBy(lost, ({ check }) => check.key).values()].map((alike) => {
+  return [...Map.groupBy(lost, ({ check }) => check.key).values()].map((alike) => {
     const { check, by } = alike.at(-1)!;
     const { name, kind, part, isImplied } = check;
     return { name, kind, ...(part && { part }), ...(isImplied && { isImplied }), omittedBy: { cause: 'replaced', by } };

@@ -1,4 +1,3 @@
-import { entryOf } from '../../collections/maps.js';
 import { TIMEOUT } from '../../sim/events/event.js';
 import type { Observation } from '../../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
@@ -103,7 +102,7 @@ export class IdleNodes extends IdleRun {
 
   private historyOf(node: NodeId, { name, about }: Timer, isSetAtStart: boolean): TimerHistory {
     const create = (): TimerHistory => ({ node, name, isSetAtStart, intervals: [], expiredUs: null });
-    return entryOf(this.histories, `${node} ${name} ${about}`, create);
+    return this.histories.getOrInsertComputed(`${node} ${name} ${about}`, create);
   }
 }
 

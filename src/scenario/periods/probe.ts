@@ -1,6 +1,5 @@
 // The user's code does not declare its periods, so short runs without clients or faults find them.
 
-import { entryOf } from '../../collections/maps.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { Microseconds } from '../../sim/message.js';
 import { constant, uniform } from '../../sim/random/distributions.js';
@@ -54,7 +53,7 @@ export function probedTimers(scenario: Scenario, probe: Probe): readonly ServerT
   const clientsAsSeen = [clients.workload?.name, clients.from, clients.maelstrom !== undefined];
   const servers = [bug?.name, nodes, regions, clientsAsSeen, options, roleOptions, nodeOptions];
   const key = JSON.stringify([servers, run.startRole, run.tests, startsFirst, startsAfter]);
-  return entryOf(ofProtocol.get(protocol)!, key, () => {
+  return ofProtocol.get(protocol)!.getOrInsertComputed(key, () => {
     const search = () => probing.run(() => new TimerSearch(scenario, probe).timers());
     const cache = timerCaches.get(protocol.node);
     return (cache?.(key, search) ?? search()).map((timers) => serverTimersOf(timers, probe));

@@ -1,4 +1,3 @@
-import { appendTo } from '../../../collections/maps.js';
 import type { Ruling } from '../../../protocols/kit/examples.js';
 import { TraceContext } from '../../../report/counterexample/trace-context.js';
 import { SEPARATOR } from '../../../report/terminal/answer.js';
@@ -144,7 +143,7 @@ function votersInWords({ outcome, played }: SearchedOutcomes['possible'][number]
 /** Outcomes that have the same reason share a line. */
 function grouped(reasons: readonly (readonly [outcome: string, reason: string])[]): readonly string[] {
   const outcomes = new Map<string, string[]>();
-  for (const [outcome, reason] of reasons) appendTo(outcomes, reason, outcome);
+  for (const [outcome, reason] of reasons) outcomes.getOrInsert(reason, []).push(outcome);
   return [...outcomes].map(([reason, names]) => `${names.join(', ')}: ${reason}`);
 }
 

@@ -1,4 +1,3 @@
-import { entryOf } from '../../../collections/maps.js';
 import { storageOf } from '../../../jobs/programs/windows.js';
 import type { ByteRange } from '../../../programs/os/fs/file-crash.js';
 import type { RegularFile } from '../../../programs/os/fs/inodes.js';
@@ -150,7 +149,7 @@ export class Activity {
       return;
     }
     const isWrite = record.op === 'write';
-    const operations = entryOf(this.operations, simulation.nameOf(node), () => []);
+    const operations = this.operations.getOrInsert(simulation.nameOf(node), []);
     this.onOperation(node, operations.length);
     const operation: FileOperation = {
       timeUs: simulation.now(),
@@ -165,7 +164,7 @@ export class Activity {
     };
     operations.push(operation);
     const sync = storage.syncBehind;
-    if (sync !== null) entryOf(this.ahead, node, () => new Map()).set(operation, sync);
+    if (sync !== null) this.ahead.getOrInsertComputed(node, () => new Map()).set(operation, sync);
   }
 
   private errorOf(

@@ -1,4 +1,3 @@
-import { entryOf } from '../../../collections/maps.js';
 import type { RunResult } from '../../../runner/result.js';
 import type { Fact } from '../../../runner/verdict/facts.js';
 import { findingName } from '../../../verdicts/verdicts.js';
@@ -14,8 +13,8 @@ export class FailingPoints {
   add({ name, point }: Attempt, { violations }: RunResult): void {
     const place = `${point.isStore ? 'store' : point.call} ${point.file}`;
     for (const violation of violations.filter(({ known, window }) => known && window === undefined)) {
-      const places = entryOf(this.faults, findingName(violation), () => new Map());
-      entryOf(places, place, () => new Set()).add(name);
+      const places = this.faults.getOrInsertComputed(findingName(violation), () => new Map());
+      places.getOrInsertComputed(place, () => new Set()).add(name);
     }
   }
 

@@ -1,5 +1,3 @@
-import { entryOf, groupBy } from '../../../collections/maps.js';
-
 /** A directory with more names than this has random names, or a file for each key. */
 const MOST_NAMES = 24;
 /** Digits, long hexadecimal numbers, and characters that a pattern cannot safely contain. */
@@ -21,7 +19,7 @@ export function randomNamesIn(paths: readonly string[], otherPaths: readonly str
   const general = [own, other].map((names) => new Set([...names].map(withoutNumbers)));
   const isFixed = (name: string) => general.every((names) => names.has(withoutNumbers(name)));
   const all = [...new Set([...own, ...other])];
-  const groups = groupBy(
+  const groups = Map.groupBy(
     all.filter((name) => !isFixed(name)),
     (name) => `${name.length} ${EXTENSION.exec(name)}`,
   );
@@ -60,7 +58,7 @@ export class FileNames {
   patternOf(path: string): string {
     let pattern = '';
     for (const name of path.split('/').slice(1)) {
-      const known = entryOf(this.byDirectory, pattern, () => new Set<string>());
+      const known = this.byDirectory.getOrInsertComputed(pattern, () => new Set<string>());
       const general = withoutNumbers(this.withoutRandomPart(name));
       if (known.size < MOST_NAMES) known.add(general);
       pattern += `/${known.has(general) ? general : '*'}`;

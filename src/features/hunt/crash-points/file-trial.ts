@@ -1,4 +1,3 @@
-import { appendTo } from '../../../collections/maps.js';
 import { callOn, storageOf } from '../../../jobs/programs/windows.js';
 import { partOf } from '../../../programs/report/find-windows.js';
 import { pathInWords, UNDONE } from '../../../report/processes/file-records.js';
@@ -55,7 +54,7 @@ export class FileTrial {
         const call = isSite ? callOn(simulation, node) : undefined;
         if (call?.frames.length) this.calls.push(call);
         if (!this.spared.includes(labelOf(operation, this.names))) return;
-        appendTo(parts, node, partOf(operation));
+        parts.getOrInsert(node, []).push(partOf(operation));
         storageOf(simulation, node)!.sparedParts = () => parts.get(node)!;
       },
     };

@@ -1,4 +1,3 @@
-import { entryOf } from '../../../collections/maps.js';
 import type { Shard } from '../../../jobs/seeds/seeds.js';
 import type { Document } from '../../../scenario/index.js';
 import type { CrashPointKind } from '../generate/result.js';
@@ -126,7 +125,13 @@ export class CrashPlan {
   get coverage(): Readonly<Record<string, CrashPointKind>> {
     const kinds = new Map<string, Record<keyof CrashPointKind, number>>();
     for (const { kind, attempts, complete } of this.points.values()) {
-      const totals = entryOf(kinds, kind, () => ({ points: 0, tried: 0, partlyTried: 0, attempts: 0, done: 0 }));
+      const totals = kinds.getOrInsertComputed(kind, () => ({
+        points: 0,
+        tried: 0,
+        partlyTried: 0,
+        attempts: 0,
+        done: 0,
+      }));
       totals.points += 1;
       totals.attempts += attempts;
       totals.done += complete;

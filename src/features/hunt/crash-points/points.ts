@@ -1,4 +1,3 @@
-import { entryOf } from '../../../collections/maps.js';
 import { eventOf, isChangeOf } from '../../../faults/trigger-watch.js';
 import { tearingPointOf } from '../../../programs/os/fs/file-crash.js';
 import type { Document } from '../../../scenario/index.js';
@@ -79,7 +78,7 @@ function triggersFor(node: string, operations: readonly FileOperation[]): (index
   const counts = new Map<string, { examined: number; matches: number }>();
   return (index, subject) => {
     const event = eventOf(operations[index]!.record.op);
-    const count = entryOf(counts, `${event} ${subject}`, () => ({ examined: 0, matches: 0 }));
+    const count = counts.getOrInsertComputed(`${event} ${subject}`, () => ({ examined: 0, matches: 0 }));
     const added = operations.slice(count.examined, index + 1);
     count.matches += added.filter(({ record }) => isChangeOf({ event, subject }, record)).length;
     count.examined = index + 1;

@@ -1,5 +1,4 @@
 import { findLiveness } from '../../../checkers/liveness/registry.js';
-import { entryOf } from '../../../collections/maps.js';
 import { crash } from '../../../faults/verbs/crash.js';
 import { disk } from '../../../faults/verbs/disk.js';
 import { kill } from '../../../faults/verbs/terminate.js';
@@ -38,7 +37,9 @@ export class PointScenarios {
 
   static of(subject: Subject, variation: Variation = {}): PointScenarios {
     if (!instances.has(subject)) instances.set(subject, new Map());
-    return entryOf(instances.get(subject)!, JSON.stringify(variation), () => new PointScenarios(subject, variation));
+    return instances
+      .get(subject)!
+      .getOrInsertComputed(JSON.stringify(variation), () => new PointScenarios(subject, variation));
   }
 
   private constructor({ scenario, document, source, registry }: Subject, { watchesMappings, isCreation }: Variation) {

@@ -1,6 +1,5 @@
 // Works out what many kills and power failures would leave behind, from one run in which none of them fires.
 
-import { groupBy } from '../../../collections/maps.js';
 import type { Job } from '../../../jobs/job.js';
 import { storageOf } from '../../../jobs/programs/windows.js';
 import type { ScratchFiles } from '../../../programs/os/fs/fingerprint.js';
@@ -41,7 +40,7 @@ class StateWatch {
 
   constructor(input: StatesInput) {
     this.input = input;
-    this.byOperation = groupBy(input.questions, ({ point }) => `${point.node} ${point.index}`);
+    this.byOperation = Map.groupBy(input.questions, ({ point }) => `${point.node} ${point.index}`);
   }
 
   listeners(simulation: Simulation, scenario: Scenario): readonly Listener[] {

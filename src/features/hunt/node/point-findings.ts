@@ -1,6 +1,5 @@
 // Turns the failures of `hunt --crash-points` into findings.
 
-import { groupBy } from '../../../collections/maps.js';
 import { describeRerun } from '../../../platform/corpus/rerun.js';
 import { signatureOf } from '../../../platform/corpus/signature.js';
 import { writeRegression } from '../../../platform/formats/regression-file.js';
@@ -34,7 +33,7 @@ export async function pointFindingsOf(
   plan: SavingPlan,
   onStart: (count: number) => void,
 ): Promise<SavedFindings> {
-  const chosen = worthShrinking([...groupBy(failures, knownEntryOf).values()].map(([first]) => first!));
+  const chosen = worthShrinking([...Map.groupBy(failures, knownEntryOf).values()].map(([first]) => first!));
   if (chosen.length > 0) onStart(chosen.length);
   return saveDrafts(await Promise.all(chosen.map((failure) => draftOf(failure, plan))), plan);
 }

@@ -1,6 +1,5 @@
 // Decides what the hunt of a configuration takes from the expectations of the scenarios that share it.
 import { findLiveness } from '../../../checkers/liveness/registry.js';
-import { groupBy } from '../../../collections/maps.js';
 import type { Subject } from '../../../jobs/subject.js';
 import { labelOf } from '../../../report/label.js';
 import { hasPermanentFault } from '../../../runner/liveness/permanent-faults.js';
@@ -50,7 +49,7 @@ export function droppedExpectations(sources: readonly Subject[], reached: Readon
       .filter(({ mark, scope }) => scope === undefined && reached.has(mark) && !enforced.includes(mark))
       .map(({ mark }) => ({ mark, label: labelOf(scenario) })),
   );
-  const marks = [...groupBy(ambiguous, ({ mark }) => mark)].map(
+  const marks = [...Map.groupBy(ambiguous, ({ mark }) => mark)].map(
     ([mark, entries]): Fact => ({
       // The mark may describe only its own scenario, so it must not fail a gate that denies warnings.
       kind: 'expectation-omitted',

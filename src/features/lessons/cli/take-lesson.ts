@@ -1,6 +1,5 @@
 import { createInterface } from 'node:readline';
 import { columnsOf, print } from '../../../cli-kit/terminal.js';
-import { entryOf } from '../../../collections/maps.js';
 import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { Painter } from '../../../report/painter.js';
 import { paragraph, plural, wrap } from '../../../report/terminal/text.js';
@@ -128,7 +127,10 @@ class Teacher {
 
   private runOf(index: number): RunText {
     const { text, moments } = this.lesson.runs[index]!;
-    return entryOf(this.runs, index, () => new RunText(scenarioOf(text, this.custom), moments, this.columns - 2));
+    return this.runs.getOrInsertComputed(
+      index,
+      () => new RunText(scenarioOf(text, this.custom), moments, this.columns - 2),
+    );
   }
 
   private async puzzle(puzzle: Puzzle, text: string): Promise<void> {

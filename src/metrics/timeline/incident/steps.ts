@@ -1,4 +1,3 @@
-import { groupBy } from '../../../collections/maps.js';
 import type { Microseconds } from '../../../sim/message.js';
 import type { Service } from '../../availability/service.js';
 import { overlapping, type Period } from '../periods.js';
@@ -25,7 +24,7 @@ export interface Step extends Period {
 
 export function stepsOf(faults: readonly Fault[], vacancies: readonly Vacancy[], service: Service): readonly Step[] {
   const probeFrom = probesOf(service);
-  const vacanciesByFault = groupBy(vacancies, ({ fault }) => fault);
+  const vacanciesByFault = Map.groupBy(vacancies, ({ fault }) => fault);
   const interrupting = vacancies
     .filter(({ fault }) => fault !== null)
     .filter((vacancy) => !outlastsAnswers(vacancy, service) && !worksWithoutLeader(vacancy, service, probeFrom));

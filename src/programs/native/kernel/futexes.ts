@@ -1,4 +1,3 @@
-import { appendTo } from '../../../collections/maps.js';
 import { assert } from '../../../internal-errors/assert.js';
 import * as C from '../abi/constants.js';
 import { RobustListHead } from '../abi/structs.js';
@@ -99,7 +98,7 @@ export class Futexes {
   }
 
   private enqueue(waiter: Waiter): void {
-    appendTo(this.queues, waiter.key, waiter);
+    this.queues.getOrInsert(waiter.key, []).push(waiter);
   }
 
   private dequeue(waiter: Waiter): void {

@@ -1,7 +1,6 @@
-import { entryOf } from '../../../collections/maps.js';
 import { Tally } from '../../../sim/tally.js';
 
 /** Returns the vote tally for a sequence number, and creates the tally on first use. */
 export function tallyOf<Vote>(tallies: Map<number, Tally<Vote>>, number: number): Tally<Vote> {
-  return entryOf(tallies, number, () => new Tally<Vote>());
+  return tallies.getOrInsertComputed(number, () => new Tally<Vote>());
 }

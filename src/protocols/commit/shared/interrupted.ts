@@ -1,4 +1,3 @@
-import { entryOf } from '../../../collections/maps.js';
 import { startsFault } from '../../kit/narration/interrupted.js';
 import type { PicturedEvent } from '../../kit/picture.js';
 
@@ -41,7 +40,7 @@ export function interruptedTransactions(trace: readonly PicturedEvent[]): Readon
       takesNext = false;
     }
     if (kind === 'transaction:begun' || kind === 'transaction:locked') {
-      entryOf(open, name, () => ({ unfinished: new Set(), activity: new Map() })).unfinished.add(node);
+      open.getOrInsertComputed(name, () => ({ unfinished: new Set(), activity: new Map() })).unfinished.add(node);
     }
     open
       .get(name)

@@ -1,4 +1,3 @@
-import { entryOf } from '../../../collections/maps.js';
 import { DurableWrites } from '../../../models/durable-writes.js';
 import { plural } from '../../../text/quantities.js';
 import { transactionName } from '../../../text/transaction-name.js';
@@ -99,7 +98,7 @@ class TransactionPainter implements ClusterPainter<State> {
       this.byName.set(name, transaction);
       this.all.push(transaction);
     }
-    const progress = entryOf(transaction.sites, site, (): Progress => ({ accounts: new Set() }));
+    const progress = transaction.sites.getOrInsertComputed(site, (): Progress => ({ accounts: new Set() }));
     return { transaction, progress };
   }
 
@@ -208,7 +207,7 @@ function isInconsistent({ sites }: Transaction): boolean {
 }
 
 function include<T>(sets: Map<string, Set<T>>, site: string, item: T, isIncluded: boolean): void {
-  const set = entryOf(sets, site, () => new Set());
+  const set = sets.getOrInsertComputed(site, () => new Set());
   if (isIncluded) set.add(item);
   else set.delete(item);
 }

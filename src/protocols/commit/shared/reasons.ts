@@ -1,4 +1,3 @@
-import { entryOf } from '../../../collections/maps.js';
 import { transactionName } from '../../../text/transaction-name.js';
 import {
   breach,
@@ -163,7 +162,7 @@ class ParticipantReasons {
     if (event.kind === 'mark' || event === trigger) this.mark = event.name;
     const name = transactionOf(event.kind === 'mark' && trigger ? trigger : event);
     if (name === undefined) return;
-    const part = entryOf(this.parts, name, (): Part => ({}));
+    const part = this.parts.getOrInsertComputed(name, (): Part => ({}));
     switch (labelOf(event)) {
       case 'deliver Execute':
         part.order ??= event;

@@ -1,4 +1,3 @@
-import { entryOf } from '../../../collections/maps.js';
 import { transactionName } from '../../../text/transaction-name.js';
 import {
   type Explainer,
@@ -63,7 +62,7 @@ class PreCommitReasons {
     if (event.kind === 'crash') this.transactions.clear();
     const name = transactionOf(event);
     if (name === undefined) return;
-    const { yesVotes, acknowledgements } = entryOf(this.transactions, name, () => ({
+    const { yesVotes, acknowledgements } = this.transactions.getOrInsertComputed(name, () => ({
       yesVotes: new Set(),
       acknowledgements: new Acknowledgements(),
     }));
@@ -120,7 +119,10 @@ class TerminationReasons {
     // A mark does not name its transaction, but the next write or message does.
     const name = event.kind === 'mark' ? rest().map(transactionOf).find(Boolean) : transactionOf(event);
     if (name === undefined) return;
-    const doubt = entryOf(this.doubts, name, (): Doubt => ({ states: null, acknowledgements: new Acknowledgements() }));
+    const doubt = this.doubts.getOrInsertComputed(
+      name,
+      (): Doubt => ({ states: null, acknowledgements: new Acknowledgements() }),
+    );
     doubt.acknowledgements.follow(event);
     switch (label) {
       case 'deliver PreCommit':

@@ -1,4 +1,3 @@
-import { appendTo } from '../../../collections/maps.js';
 import type { Request } from '../../../models/client.js';
 import { eachOf } from '../../../sim/each-of.js';
 import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
@@ -129,7 +128,7 @@ export class MultiPaxos
     const bySlot = new Map<number, SlotVote[]>();
     for (const { votes } of this.promises.values()) {
       for (const vote of votes) {
-        appendTo(bySlot, vote.slot, vote);
+        bySlot.getOrInsert(vote.slot, []).push(vote);
       }
     }
     return new Map([...bySlot].map(([slot, votes]) => [slot, this.valueToPropose(votes)]));

@@ -1,4 +1,3 @@
-import { entryOf } from '../../../collections/maps.js';
 import { isEqual } from '../../../sim/plain-data.js';
 import {
   breach,
@@ -177,7 +176,7 @@ class LeaderReasons {
   private count(attempt: Attempt, { from, message }: PicturedEvent, { leadsTo }: Handler): Reason | undefined {
     const { first } = message as Fields;
     const { options, servers } = this.context;
-    const voters = entryOf(attempt.voters, first, () => new Set<unknown>([this.name]));
+    const voters = attempt.voters.getOrInsertComputed(first, () => new Set<unknown>([this.name]));
     const needed = quorumOf(2, options, servers.length);
     if (voters.has(from) || voters.add(from).size >= needed || leadsTo('paxos:learn')) return;
     const because = `it has ${voters.size} of the ${needed} votes that it needs`;

@@ -1,4 +1,3 @@
-import { entryOf } from '../../../collections/maps.js';
 import type { Request } from '../../../models/client.js';
 import { DurableWrites } from '../../../models/durable-writes.js';
 import type {
@@ -88,7 +87,7 @@ export class VoteCount {
   }
 
   proposalOf(slot: number, ballot: NamedBallot, value: Value): Proposal {
-    const proposals = entryOf(this.slots, slot, () => []);
+    const proposals = this.slots.getOrInsert(slot, []);
     const known = proposals.find(
       (each) => formatBallot(each.ballot) === formatBallot(ballot) && nameOfValue(each.value) === nameOfValue(value),
     );

@@ -1,4 +1,3 @@
-import { appendTo } from '../../../collections/maps.js';
 import type { Losses } from '../../../metrics/measured-protocol.js';
 import { canonicalText, isArray } from '../../../models/json.js';
 import type { Json } from '../../../models/model.js';
@@ -32,7 +31,7 @@ export class LostUpdates extends UpdateLog implements Losses {
     const done = new Set(commands.map(({ process, sequence }) => `${process} ${sequence}`));
     const byKey = new Map<string, LoggedUpdate[]>();
     for (const update of this.updates.flat()) {
-      appendTo(byKey, update.key, update);
+      byKey.getOrInsert(update.key, []).push(update);
     }
     let lost = 0;
     for (const [key, updates] of byKey) {

@@ -1,4 +1,3 @@
-import { entryOf } from '../../../collections/maps.js';
 import type { Losses } from '../../../metrics/measured-protocol.js';
 import { Column } from '../../../models/column.js';
 import { equalJson } from '../../../models/json.js';
@@ -57,7 +56,7 @@ export class AcknowledgedWrites implements Listener {
     const key = this.writing.get(process) ?? null;
     const version = key === null ? null : versionOf(this.world, process, sequence);
     if (key === null || version === null) return;
-    const known = entryOf(this.versions, key, () => new Versions());
+    const known = this.versions.getOrInsertComputed(key, () => new Versions());
     known.add(version);
   }
 }

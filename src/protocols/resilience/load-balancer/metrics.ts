@@ -1,4 +1,3 @@
-import { entryOf } from '../../../collections/maps.js';
 import type { MeasuredRun, MetricsContext, MetricsDefinition } from '../../../metrics/metric.js';
 import type { Reply } from '../../../models/client.js';
 import { EXTRA_LOAD_SESSIONS } from '../../../models/extra-load.js';
@@ -50,8 +49,7 @@ class Load implements Listener {
   /** Returns a server's load, updated to the current time. */
   private at(server: NodeId): ServerLoad {
     const now = this.world.now();
-    const load = entryOf(
-      this.servers,
+    const load = this.servers.getOrInsertComputed(
       server,
       () => new ServerLoad((this.world.statusOf(server) as LoadBalancerOptions | null)?.workers ?? 1, 0),
     );

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../collections/maps.js';
 import type { FactTally } from '../../sweep/fact-totals.js';
 import { whichSeeds } from '../../sweep/wording.js';
 import { IN_REASON } from '../../verdict/facts.js';
@@ -20,7 +19,10 @@ export const undecidedSeeds: Rule<Found> = {
 };
 
 function finish({ evidence }: Totals): readonly Found[] {
-  const alike = groupBy(evidence.seedFacts.where(isUndecided), ({ seeds, lowest, why }) => `${seeds} ${lowest} ${why}`);
+  const alike = Map.groupBy(
+    evidence.seedFacts.where(isUndecided),
+    ({ seeds, lowest, why }) => `${seeds} ${lowest} ${why}`,
+  );
   return [...alike.values()].map((checks) => ({ kind: checks[0]!.kind, code: 'undecided', checks }));
 }
 

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../collections/maps.js';
 import { describeFault } from '../../../faults/describe-fault.js';
 import type { FaultEntry, NemesisEntry } from '../../../faults/fault.js';
 import { metricNamed } from '../../../metrics/metric.js';
@@ -58,7 +57,7 @@ function diluted(bound: MetricExpectation, { scenario, evidence: { metrics, samp
 function faultGroupsOf({ faults, nemesis }: Scenario): readonly FaultGroup[] {
   const random = nemesis?.entries ?? [];
   const isNamed = nemesis?.mix !== undefined;
-  const written = groupBy([...faults, ...(isNamed ? [] : random)], ({ verb, subject, modifiers, lasts }) =>
+  const written = Map.groupBy([...faults, ...(isNamed ? [] : random)], ({ verb, subject, modifiers, lasts }) =>
     JSON.stringify([verb, subject, modifiers, lasts]),
   );
   const groups = [...written.values()].map((entries) => ({ entries, isNamedNemesis: false }));

@@ -1,4 +1,3 @@
-import { entryOf } from '../../../collections/maps.js';
 import type { FaultEntry } from '../../../faults/fault.js';
 import { type Metric, metricNamed } from '../../../metrics/metric.js';
 import type { MetricExpectation } from '../../../scenario/scenario.js';
@@ -38,7 +37,7 @@ class Reruns implements Tally<Found> {
     if (shifted === undefined) return;
     this.bySeed.set(seed, shifted);
     for (const [name, values] of Object.entries(shifted.samples))
-      if (values.length > 0) entryOf(this.byMetric, name, () => new ExtraSamples()).add(seed, values);
+      if (values.length > 0) this.byMetric.getOrInsertComputed(name, () => new ExtraSamples()).add(seed, values);
   }
 
   finish(totals: Totals): readonly Found[] {

@@ -1,4 +1,3 @@
-import { entryOf } from '../../../collections/maps.js';
 import { type Metric, metricNamed } from '../../../metrics/metric.js';
 import { type Omission, omissionsFor } from '../../../metrics/omissions.js';
 import { together } from '../../../metrics/statistics/sample-counts.js';
@@ -26,7 +25,7 @@ export const omittedEvents: Rule<Found> = {
     return {
       add({ seed, omitted = {} }) {
         for (const [name, values] of Object.entries(omitted))
-          entryOf(byOmission, name, () => new ExtraSamples()).add(seed, values);
+          byOmission.getOrInsertComputed(name, () => new ExtraSamples()).add(seed, values);
       },
       finish: (totals) => finish(byOmission, totals),
     };

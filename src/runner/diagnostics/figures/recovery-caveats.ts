@@ -1,7 +1,6 @@
 // Says in one diagnostic why the recovery figures of a sweep are not the whole answer. It is a note, or inconclusive
 // if a bound holds only by the narrower reading. test/metrics/caveat-limits.test.ts has a sweep on each side of every constant.
 
-import { entryOf } from '../../../collections/maps.js';
 import { ABORTS, AVAILABLE_TIME } from '../../../metrics/availability/availability.js';
 import { GOODPUT } from '../../../metrics/availability/goodput-recovery.js';
 import { LATENCY } from '../../../metrics/availability/operation-latency.js';
@@ -176,7 +175,7 @@ class CaveatTally {
     }
     for (const metric of qualifies) {
       for (const { value, fault } of metrics[metric] ?? []) {
-        const counts = entryOf(this.reread, metric, () => new SampleCounts());
+        const counts = this.reread.getOrInsertComputed(metric, () => new SampleCounts());
         counts.add(value === null ? null : Math.max(value, evidentUs.get(fault) ?? 0));
       }
     }

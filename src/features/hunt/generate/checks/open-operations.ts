@@ -1,6 +1,5 @@
 // The verdict retries each kind of operation whose last attempt has failed. The probe cannot direct its clients, so it
 // waits until they have repeated these operations.
-import { entryOf } from '../../../../collections/maps.js';
 import type { OutageRule } from '../../../../metrics/availability/stalls.js';
 import type { NodeId } from '../../../../sim/message.js';
 import type { ClientOperation } from '../../../../workloads/history-recorder.js';
@@ -78,7 +77,11 @@ class RepeatedTypes {
   }
 
   noteEnd({ client, f }: ClientOperation, isAnswered: boolean): void {
-    const types = entryOf(this.clients, client, () => ({ ever: new Set(), lately: new Set(), answersInRow: 0 }));
+    const types = this.clients.getOrInsertComputed(client, () => ({
+      ever: new Set(),
+      lately: new Set(),
+      answersInRow: 0,
+    }));
     types.answersInRow = isAnswered ? types.answersInRow + 1 : 0;
     if (isAnswered) {
       types.ever.add(f);

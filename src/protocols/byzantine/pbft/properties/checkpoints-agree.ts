@@ -1,5 +1,4 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import { entryOf } from '../../../../collections/maps.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { NodeId } from '../../../../sim/message.js';
 import type { StableCheckpoint } from '../messages.js';
@@ -15,7 +14,7 @@ class CheckpointsAgree implements Listener {
   onCell(node: NodeId, name: string, value: unknown): void {
     if (name !== 'checkpoint') return;
     const { number, digest } = value as StableCheckpoint;
-    const first = entryOf(this.first, number, () => ({ node, digest }));
+    const first = this.first.getOrInsertComputed(number, () => ({ node, digest }));
     if (first.digest === digest) return;
     const { world } = this.context;
     this.context.violate(

@@ -1,4 +1,3 @@
-import { entryOf } from '../../../../collections/maps.js';
 import type { Losses } from '../../../../metrics/measured-protocol.js';
 import type { Message, NodeId } from '../../../../sim/message.js';
 import type { World } from '../../../../sim/world.js';
@@ -22,7 +21,7 @@ export class LostCommits implements Losses {
   onSend(_from: NodeId, to: NodeId, message: Message): void {
     const sent = message as CommitMessage;
     if (sent.type !== 'Execute' || Object.keys(sent.changes).length === 0) return;
-    entryOf(this.asked, to, () => new Set<string>()).add(commandOf(sent.session, sent.sequence));
+    this.asked.getOrInsertComputed(to, () => new Set<string>()).add(commandOf(sent.session, sent.sequence));
   }
 
   countLost(commands: readonly { readonly process: number; readonly sequence: number }[]): number {

@@ -1,4 +1,3 @@
-import { entryOf } from '../../../../collections/maps.js';
 import { eachOf } from '../../../../sim/each-of.js';
 import type { Hears, Listener } from '../../../../sim/listening/listener.js';
 import type { NodeId } from '../../../../sim/message.js';
@@ -34,7 +33,10 @@ export class Redos implements Listener, Hears<'transaction:accessed', Accessed> 
   }
 
   onTransactionAccessed(node: NodeId, { transaction, account, mode }: Accessed): void {
-    const writes = entryOf(this.accounts[node]!, account, (): Writes => ({ writers: new Set(), redoable: null }));
+    const writes = this.accounts[node]!.getOrInsertComputed(
+      account,
+      (): Writes => ({ writers: new Set(), redoable: null }),
+    );
     if (mode === 'write') writes.writers.add(transaction);
     else writes.redoable = null;
   }

@@ -1,5 +1,4 @@
 import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
-import { appendTo } from '../../../../collections/maps.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { NodeId } from '../../../../sim/message.js';
@@ -18,7 +17,7 @@ class ElectedByMajority implements Listener {
   }
 
   onVote(voter: NodeId, { epoch, candidate }: Observations['vote']): void {
-    appendTo(this.votes, epoch, [voter, candidate]);
+    this.votes.getOrInsert(epoch, []).push([voter, candidate]);
   }
 
   onRole(node: NodeId, { role, epoch }: Observations['role']): void {

@@ -1,5 +1,4 @@
 import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
-import { entryOf } from '../../../../collections/maps.js';
 import { eachOf } from '../../../../sim/each-of.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { NodeId } from '../../../../sim/message.js';
@@ -215,7 +214,7 @@ class LogMatching implements Listener {
   }
 
   private branchesNear(index: number): Branch[] {
-    return entryOf(this.branchesByBlock, blockOf(index), () => []);
+    return this.branchesByBlock.getOrInsert(blockOf(index), []);
   }
 
   /** Finds a branch whose entry at `index` satisfies the predicate. */

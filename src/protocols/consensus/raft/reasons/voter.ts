@@ -1,4 +1,3 @@
-import { appendTo } from '../../../../collections/maps.js';
 import {
   breach,
   type ExplainerContext,
@@ -74,7 +73,7 @@ export class VoterReasons {
     const votedFor = this.vote?.epoch === term ? this.vote.candidate : (stored ?? this.sentVotes.get(term));
     const isTaken = votedFor != null && votedFor !== event.from;
     const rival = votedFor === event.node ? 'itself' : votedFor;
-    appendTo(this.unanswered, `${request.type}Reply ${event.from}`, {
+    this.unanswered.getOrInsert(`${request.type}Reply ${event.from}`, []).push({
       term,
       otherVote: isTaken ? `it has voted for ${rival} in term ${term}` : undefined,
       logs: disk && compareLogs(disk, request, String(event.from)),

@@ -1,6 +1,5 @@
 import type { PropertyContext } from '../../../../checkers/property.js';
 import { commandName } from '../../../../checkers/state-machine-safety.js';
-import { entryOf } from '../../../../collections/maps.js';
 import type { Log } from '../../../../sim/disk/disk-types.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
@@ -54,7 +53,9 @@ export abstract class Deliveries implements Listener {
   protected delivers(_node: NodeId, _transaction: Placed): void {}
 
   private epochAt(node: NodeId, index: number): number {
-    const history = entryOf(this.histories, node, () => this.context.world.diskOf(node).log<Transaction>('history'));
+    const history = this.histories.getOrInsertComputed(node, () =>
+      this.context.world.diskOf(node).log<Transaction>('history'),
+    );
     return history.at(index)?.epoch ?? 0;
   }
 

@@ -1,5 +1,4 @@
 import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
-import { entryOf } from '../../../../collections/maps.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { Message, NodeId } from '../../../../sim/message.js';
@@ -17,7 +16,7 @@ class EpochIsNew implements Listener {
 
   onDeliver(from: NodeId, to: NodeId, message: Message, type = message.type): void {
     if (type !== 'FollowerInfo') return;
-    const reported = entryOf(this.reported, to, () => new Map<NodeId, number>());
+    const reported = this.reported.getOrInsertComputed(to, () => new Map<NodeId, number>());
     const { acceptedEpoch } = message as FollowerInfo;
     // Any report counts, and a delayed one may follow a report of a later epoch.
     reported.set(from, Math.min(acceptedEpoch, reported.get(from) ?? acceptedEpoch));

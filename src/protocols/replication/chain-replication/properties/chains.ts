@@ -1,5 +1,4 @@
 import type { PropertyContext } from '../../../../checkers/property.js';
-import { entryOf } from '../../../../collections/maps.js';
 import type { Log } from '../../../../sim/disk/disk-types.js';
 import type { Hears, Listener } from '../../../../sim/listening/listener.js';
 import type { NodeId } from '../../../../sim/message.js';
@@ -36,7 +35,7 @@ export abstract class Chains implements Pick<Listener, 'onCrash'>, Hears<'chain:
   }
 
   protected historyOf(server: NodeId): Log<Entry> {
-    return entryOf(this.histories, server, () => this.context.world.diskOf(server).log<Entry>('history'));
+    return this.histories.getOrInsertComputed(server, () => this.context.world.diskOf(server).log<Entry>('history'));
   }
 
   protected namesOf(nodes: readonly NodeId[]): string {

@@ -1,5 +1,4 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import { entryOf } from '../../../../collections/maps.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Message, Microseconds, NodeId } from '../../../../sim/message.js';
 import { duration } from '../../../../text/quantities.js';
@@ -36,7 +35,7 @@ class ReadLeaseSafety implements Listener {
     if (type !== 'Ping') return;
     const { sentUs } = message as Ping;
     const atUs = this.context.world.now();
-    const servers = entryOf(this.pings, master, () => new Map<NodeId, LastPing>());
+    const servers = this.pings.getOrInsertComputed(master, () => new Map<NodeId, LastPing>());
     const before = servers.get(server);
     // Skip duplicated and reordered pings, as the masters do.
     if (before !== undefined && sentUs <= before.sentUs) return;

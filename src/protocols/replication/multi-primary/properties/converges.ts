@@ -1,5 +1,4 @@
 import type { Moment, PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import { entryOf } from '../../../../collections/maps.js';
 import { canonicalText } from '../../../../models/json.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { NodeId } from '../../../../sim/message.js';
@@ -45,7 +44,7 @@ class Converges implements Listener {
   onMap(node: NodeId, name: string, key: string | number, object: unknown): void {
     if (name !== 'objects' || this.type === null) return;
     const { vector, content } = object as Held;
-    const known = entryOf(this.values, String(key), () => new Map<string, Seen>());
+    const known = this.values.getOrInsertComputed(String(key), () => new Map<string, Seen>());
     const { world } = this.context;
     const now = { node, atUs: world.now(), content, own: vector[node]! };
     const first = known.get(vector.join());

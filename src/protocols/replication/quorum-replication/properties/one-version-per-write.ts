@@ -1,6 +1,5 @@
 import type { Moment, PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
 import { commandName } from '../../../../checkers/state-machine-safety.js';
-import { entryOf } from '../../../../collections/maps.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Message, NodeId } from '../../../../sim/message.js';
 import { majorityOf } from '../../../kit/quorum.js';
@@ -75,8 +74,8 @@ class OneVersionPerWrite implements Listener {
   }
 
   private writesOf(key: string | number, session: number): Writes {
-    const sessions = entryOf(this.writes, key, () => new Map<number, Writes>());
-    return entryOf(sessions, session, () => ({ sequences: new Map(), numbers: new Map() }));
+    const sessions = this.writes.getOrInsertComputed(key, () => new Map<number, Writes>());
+    return sessions.getOrInsertComputed(session, () => ({ sequences: new Map(), numbers: new Map() }));
   }
 
   private report(node: NodeId, message: string): void {

@@ -1,5 +1,4 @@
 import type { Moment, PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import { entryOf } from '../../../../collections/maps.js';
 import type { Reply } from '../../../../models/client.js';
 import { eachOf } from '../../../../sim/each-of.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
@@ -74,7 +73,7 @@ class OutputOnce implements Listener {
 
   private checkReceipt(account: string, { node, atUs, client, number }: Output, request: string): void {
     const { world } = this.context;
-    const given = entryOf(this.receipts, account, () => []);
+    const given = this.receipts.getOrInsert(account, []);
     given[number] ??= request;
     if (given[number] === request) return;
     this.context.violate(

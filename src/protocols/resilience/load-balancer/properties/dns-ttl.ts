@@ -1,5 +1,4 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import { entryOf } from '../../../../collections/maps.js';
 import type { Reply } from '../../../../models/client.js';
 import type { Hears, Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
@@ -34,7 +33,7 @@ class DnsTtl implements Listener, Hears<'dns:cached', AgedRecord> {
     if (type !== 'Reply' || !world.plays(from, 'dns')) return;
     const { result } = message as Reply;
     const balancer = (result.outcome === 'redirect' ? result.hint : null) as NodeId | null;
-    const all = entryOf(this.cached, from, () => new Map<NodeId, CachedAddress>());
+    const all = this.cached.getOrInsertComputed(from, () => new Map<NodeId, CachedAddress>());
     const before = all.get(client);
     const isKept = before !== undefined && world.now() - before.sinceUs < this.ttl;
     if (balancer !== null && isKept && before.balancer === balancer) return;

@@ -1,5 +1,4 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import { entryOf } from '../../../../collections/maps.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { Message, NodeId } from '../../../../sim/message.js';
@@ -31,7 +30,7 @@ class HealthCheckThresholds implements Listener {
   }
 
   private between(checker: NodeId, node: NodeId): Checked {
-    const all = entryOf(this.byChecker, checker, () => new Map<NodeId, Checked>());
+    const all = this.byChecker.getOrInsertComputed(checker, () => new Map<NodeId, Checked>());
     const usual = { round: 0, isAnswered: true, row: 0, wentWell: true, shouldBeHealthy: true, isHealthy: true };
     const checked = all.get(node) ?? usual;
     all.set(node, checked);

@@ -1,5 +1,4 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import { entryOf } from '../../../../collections/maps.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { Message, NodeId } from '../../../../sim/message.js';
@@ -50,7 +49,7 @@ class PolicyConformance implements Listener {
   }
 
   private of(balancer: NodeId): Passed {
-    return entryOf(this.byBalancer, balancer, () => new Passed());
+    return this.byBalancer.getOrInsertComputed(balancer, () => new Passed());
   }
 
   onSend(from: NodeId, to: NodeId, message: Message, type = message.type): void {

@@ -1,5 +1,4 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import { entryOf } from '../../../../collections/maps.js';
 import type { Reply, Request } from '../../../../models/client.js';
 import { equalJson } from '../../../../models/json.js';
 import type { Json } from '../../../../models/model.js';
@@ -38,7 +37,7 @@ class ResponseForwarding implements Listener {
   }
 
   private stateOf(balancer: NodeId): BalancerState {
-    return entryOf(this.states, balancer, () => new BalancerState());
+    return this.states.getOrInsertComputed(balancer, () => new BalancerState());
   }
 
   onDeliver(from: NodeId, to: NodeId, message: Message, type = message.type): void {

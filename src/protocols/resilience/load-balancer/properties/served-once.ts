@@ -1,5 +1,4 @@
 import type { Moment, PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import { entryOf } from '../../../../collections/maps.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Message, NodeId } from '../../../../sim/message.js';
 import type { Done, Work } from '../messages.js';
@@ -72,7 +71,7 @@ class ServedOnce implements Listener {
   }
 
   private givenTo(server: NodeId): Set<string> {
-    return entryOf(this.given, server, () => new Set());
+    return this.given.getOrInsertComputed(server, () => new Set());
   }
 
   private reportTwice(server: NodeId, balancer: NodeId): void {
