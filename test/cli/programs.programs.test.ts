@@ -213,7 +213,7 @@ it('splitbrain node acts as a Maelstrom node', async () => {
   const node = spawn(process.execPath, [binary, 'node', '--protocol', 'raft'], { stdio: ['pipe', 'pipe', 'ignore'] });
   const say = (body: object) => node.stdin.write(`${JSON.stringify({ src: 'c1', dest: 'n1', body })}\n`);
   const answers = createInterface({ input: node.stdout })[Symbol.asyncIterator]();
-  const next = async () => JSON.parse((await answers.next()).value).body;
+  const next = async () => JSON.parse((await answers.next()).value!).body;
   say({ type: 'init', msg_id: 1, node_id: 'n1', node_ids: ['n1'] });
   expect(await next()).toEqual({ type: 'init_ok', in_reply_to: 1 });
   // The node knows no leader until it has elected itself.

@@ -114,7 +114,7 @@ async function boot({ version, load }: Installation, inputs: VirtualInputs): Pro
     files = Buffer.from(await (await fresh.dumpDataDir('none')).arrayBuffer());
     writeCached(key, files);
   }
-  const loadDataDir = new Blob([files]);
+  const loadDataDir = new Blob([files as Buffer<ArrayBuffer>]);
   const engine = await inputs.during(1, () => PGlite.create({ startParams, loadDataDir }));
   // Replace `/dev/urandom`, because the default device keeps a buffer of random bytes that a snapshot cannot restore.
   engine.Module.FS.unlink('/dev/urandom');

@@ -142,7 +142,7 @@ export default (node: TestNode) =>
           results.push(await readEvents(act, isLate));
         }
       }
-      return [results, (await on(AbortSignal.timeout(1), 'abort').next()).value[0].type];
+      return [results, (await on(AbortSignal.timeout(1), 'abort').next()).value![0].type];
     },
     isDeepStrictEqual: () => {
       const others = values();

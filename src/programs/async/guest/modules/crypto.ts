@@ -93,7 +93,7 @@ function delivering(compute: (...args: never[]) => unknown) {
 /** The offset and size count the elements of a typed array. */
 function randomFillSync(view: Uint8Array, offset = 0, size = Number.POSITIVE_INFINITY): Uint8Array {
   const width = view.BYTES_PER_ELEMENT ?? 1;
-  crypto.getRandomValues(bufferOf(view).subarray(offset * width, (offset + size) * width));
+  crypto.getRandomValues(bufferOf(view).subarray(offset * width, (offset + size) * width) as Buffer<ArrayBuffer>);
   return view;
 }
 

@@ -20,7 +20,12 @@ type Refused<Options, Simulated extends keyof Options, WithoutEffect extends key
 type KeepAlive = 'keepAlive' | 'keepAliveInitialDelay';
 /** Simulated TLS connections are not encrypted, so the options for certificates and sessions have no effect. */
 type Certificates =
-  keyof tls.SecureContextOptions | 'secureContext' | 'rejectUnauthorized' | 'SNICallback' | 'enableTrace';
+  | keyof tls.SecureContextOptions
+  | 'secureContext'
+  | 'rejectUnauthorized'
+  | 'SNICallback'
+  | 'requestOCSP'
+  | 'enableTrace';
 type Terminal = 'completer' | 'history' | 'historySize' | 'removeHistoryDuplicates' | 'escapeCodeTimeout' | 'tabSize';
 type StreamOptions = Exclude<
   Parameters<typeof fs.createReadStream>[1] & Parameters<typeof fs.createWriteStream>[1],
@@ -28,10 +33,10 @@ type StreamOptions = Exclude<
 >;
 
 export const REFUSED_OPTIONS = {
-  'net.Socket': { fd: [], handle: [] } satisfies Refused<
-    net.SocketConstructorOpts & net.ConnectOpts,
-    'allowHalfOpen' | 'signal' | 'onread',
-    'readable' | 'writable'
+  'net.Socket': { fd: [], handle: [], blockList: [] } satisfies Refused<
+    net.SocketConstructorOpts,
+    'allowHalfOpen' | 'signal' | 'onread' | KeepAlive,
+    'readable' | 'writable' | 'noDelay' | 'typeOfService'
   >,
   'net.connect': {
     localAddress: [],
@@ -41,8 +46,8 @@ export const REFUSED_OPTIONS = {
     blockList: [],
   } satisfies Refused<
     net.TcpSocketConnectOpts,
-    'port' | 'host' | 'onread' | KeepAlive,
-    'hints' | 'noDelay' | 'autoSelectFamily' | 'autoSelectFamilyAttemptTimeout'
+    'port' | 'host',
+    'hints' | 'autoSelectFamily' | 'autoSelectFamilyAttemptTimeout'
   >,
   'net.createServer': { blockList: [] } satisfies Refused<
     net.ServerOpts,
@@ -69,6 +74,10 @@ export const REFUSED_OPTIONS = {
     joinDuplicateHeaders: [],
     uniqueHeaders: [],
     rejectNonStandardBodyWrites: [],
+    httpValidation: ['strict'],
+    keepAliveTimeoutBuffer: [1000],
+    optimizeEmptyRequests: [],
+    shouldUpgradeCallback: [],
   } satisfies Refused<
     http.ServerOptions,
     | 'IncomingMessage'
@@ -86,6 +95,7 @@ export const REFUSED_OPTIONS = {
     insecureHTTPParser: [],
     joinDuplicateHeaders: [],
     uniqueHeaders: [],
+    httpValidation: ['strict'],
   } satisfies Refused<
     Omit<http.ClientRequestArgs, keyof net.TcpNetConnectOpts>,
     | '_defaultAgent'
@@ -99,15 +109,19 @@ export const REFUSED_OPTIONS = {
     | 'method'
     | 'path'
     | 'protocol'
-    | 'setHost'
+    | 'setHost',
+    // Simulated programs see Node 20, which ignores this option.
+    'setDefaultHeaders'
   >,
-  'http.Agent': { proxyEnv: [] } satisfies Refused<
+  'http.Agent': { proxyEnv: [], agentKeepAliveTimeoutBuffer: [1000] } satisfies Refused<
     Omit<http.AgentOptions, keyof net.TcpNetConnectOpts>,
-    'keepAliveMsecs' | `max${'' | 'Total' | 'Free'}Sockets` | 'scheduling'
+    'keepAliveMsecs' | `max${'' | 'Total' | 'Free'}Sockets` | 'scheduling',
+    // Simulated programs see Node 20, which ignores these options.
+    'defaultPort' | 'protocol'
   >,
   fetch: { dispatcher: [], integrity: [], referrer: ['about:client'] } satisfies Refused<
     RequestInit,
-    'method' | 'headers' | 'body' | 'redirect' | 'signal' | 'duplex' | 'mode',
+    'method' | 'headers' | 'body' | 'redirect' | 'signal' | 'duplex' | 'mode' | 'cache',
     'keepalive' | 'credentials' | 'referrerPolicy' | 'window'
   >,
   'dgram.createSocket': { lookup: [], reusePort: [], receiveBlockList: [], sendBlockList: [] } satisfies Refused<
@@ -131,7 +145,7 @@ export const REFUSED_OPTIONS = {
     | 'highWaterMark'
     | 'flush'
   >,
-  'node:zlib': { info: [] } satisfies Refused<
+  'node:zlib': { info: [], rejectGarbageAfterEnd: [] } satisfies Refused<
     zlib.ZlibOptions,
     'flush' | 'finishFlush' | 'windowBits' | 'level' | 'memLevel' | 'strategy' | 'dictionary' | 'maxOutputLength',
     'chunkSize'

@@ -2,7 +2,7 @@ import { bufferOf, waitForEnd } from './support.js';
 
 type Source = AsyncIterable<unknown>;
 
-async function buffer(source: Source): Promise<Buffer> {
+async function buffer(source: Source): Promise<Buffer<ArrayBuffer>> {
   const chunks = [];
   for await (const chunk of source) chunks.push(bufferOf(chunk));
   return Buffer.concat(chunks);

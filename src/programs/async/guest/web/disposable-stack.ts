@@ -49,6 +49,5 @@ export class AsyncDisposableStack {
 }
 
 function suppress(suppressed: unknown, error: unknown): Error {
-  const fields = { name: 'SuppressedError', message: 'An error was suppressed during disposal', error, suppressed };
-  return Object.assign(new (Reflect.get(globalThis, 'SuppressedError') ?? Error)(), fields);
+  return new SuppressedError(error, suppressed, 'An error was suppressed during disposal');
 }
