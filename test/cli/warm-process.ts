@@ -12,12 +12,15 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { compilerFlags } from '../ci/engine-flags.js';
 
 export interface Answer {
   readonly code: number | null;
   readonly stdout: string;
   readonly stderr: string;
 }
+
+const MAIN = join(import.meta.dirname, 'warm-main.js');
 
 /** A synchronous caller cannot wait for an `exit` event, so a shell reports the exit code. */
 const REPORT_EXIT = '"$@"; echo "$? exited" >&4';
@@ -45,7 +48,7 @@ export class WarmProcess {
       this.responses = responses.read;
       this.stdout = openSync(join(directory, 'stdout'), 'a+');
       this.stderr = openSync(join(directory, 'stderr'), 'a+');
-      spawn('/bin/sh', ['-c', REPORT_EXIT, 'sh', process.execPath, join(import.meta.dirname, 'warm-main.js')], {
+      spawn('/bin/sh', ['-c', REPORT_EXIT, 'sh', process.execPath, MAIN, ...compilerFlags], {
         cwd: import.meta.dirname,
         env: environment,
         stdio: ['ignore', this.stdout, this.stderr, requests.read, responses.write],
