@@ -220,9 +220,7 @@ function propertyEntries(protocols: Protocols): readonly Entry[] {
   );
   for (const protocol of protocols) {
     for (const property of protocol.properties) {
-      const owner = owners.get(property.about) ?? { property, names: new Set<string>() };
-      owner.names.add(protocol.name);
-      owners.set(property.about, owner);
+      owners.getOrInsert(property.about, { property, names: new Set() }).names.add(protocol.name);
     }
   }
   return [...owners.values()].map(({ property, names }) => ({

@@ -8,7 +8,7 @@ const listed = (names: readonly string[]) => names.join(', ');
 
 function keysByValue(entries: readonly (readonly [string, string])[]): Map<string, string[]> {
   const groups = new Map<string, string[]>();
-  for (const [key, value] of entries) groups.set(value, [...(groups.get(value) ?? []), key]);
+  for (const [key, value] of entries) groups.getOrInsert(value, []).push(key);
   return groups;
 }
 

@@ -118,12 +118,11 @@ export class Follower {
   private onWrite(count: number, { kind, name, key, value }: TraceRow): void {
     if (this.stored === null) return;
     const shown = kind === 'map' ? `${name}[${key}]` : String(name);
-    const field = this.stored.get(shown) ?? {
+    const field = this.stored.getOrInsertComputed(shown, () => ({
       name: String(name),
       key: key as StoredField['key'],
       track: new Recording(),
-    };
-    this.stored.set(shown, field);
+    }));
     field.track.set(count, this.painter.withNotation(value));
   }
 

@@ -115,9 +115,7 @@ export function markSentence(seed: number, name: string, { node, timeUs }: Pick<
  */
 export function sidesOf(cut: readonly (readonly string[])[]): readonly (readonly string[])[] | null {
   const unreachable = new Map<string, string[]>();
-  for (const [from = '', to = ''] of cut) {
-    unreachable.getOrInsert(from, []).push(to);
-  }
+  for (const [from = '', to = ''] of cut) unreachable.getOrInsert(from, []).push(to);
   const sides = new Map<string, string[]>();
   for (const [node, others] of unreachable) {
     const key = others.toSorted().join(' ');

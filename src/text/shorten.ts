@@ -9,8 +9,7 @@ const BEGINNING = 8;
  * around their first difference is shown instead.
  */
 export function shortenedApart(texts: readonly string[], width: number): readonly string[] {
-  const alike = new Map<string, string[]>();
-  for (const text of new Set(texts)) alike.getOrInsert(shortened(text, width), []).push(text);
+  const alike = Map.groupBy(new Set(texts), (text) => shortened(text, width));
   return texts.map((text) => {
     const usual = shortened(text, width);
     const twin = alike.get(usual)!.find((other) => other !== text);

@@ -16,10 +16,8 @@ export function sidesAt(animation: Animation, timeUs: number): Sides {
     if (startUs <= timeUs) sinceUs = Math.max(sinceUs, startUs);
     if (endUs !== null && endUs <= timeUs) sinceUs = Math.max(sinceUs, endUs);
   }
-  const found = known.get(animation) ?? new Map<number, readonly (readonly number[])[]>();
-  known.set(animation, found);
-  const groups = found.get(sinceUs) ?? groupsAt(animation, sinceUs);
-  found.set(sinceUs, groups);
+  const found = known.getOrInsertComputed(animation, () => new Map());
+  const groups = found.getOrInsertComputed(sinceUs, () => groupsAt(animation, sinceUs));
   return { groups, sinceUs };
 }
 

@@ -88,8 +88,7 @@ export class TracedNode {
   }
 
   private write(count: number, field: string, value: unknown): void {
-    const track = this.status.get(field) ?? new Recording();
-    this.status.set(field, track);
+    const track = this.status.getOrInsertComputed(field, () => new Recording());
     if (this.syncs) this.unsynced.push({ field, before: track.values.at(-1) });
     track.set(count, value);
   }

@@ -62,8 +62,7 @@ function finalReads(operations: readonly ClientOperation[], end: number): KnownR
   for (const read of operations.filter(isKnownRead)) {
     if (read.call < quietFrom) continue;
     const question = `${read.f} ${canonicalText(read.asked)}`;
-    const last = byQuestion.get(question) ?? new Map<number, KnownRead>();
-    byQuestion.set(question, last.set(read.process, read));
+    byQuestion.getOrInsertComputed(question, () => new Map()).set(read.process, read);
   }
   return [...byQuestion.values()].map((last) => [...last.values()]);
 }

@@ -72,10 +72,7 @@ function refutedBy(name: AnomalyName, cycle: readonly CycleEdge[]): readonly Lev
  * go to the example with the fewest transactions.
  */
 function summarize(log: TransactionLog, found: readonly (ReadAnomaly | CycleFinding)[]): readonly Anomaly[] {
-  const byName = new Map<AnomalyName, (ReadAnomaly | CycleFinding)[]>();
-  for (const each of found) {
-    byName.getOrInsert(each.name, []).push(each);
-  }
+  const byName = Map.groupBy(found, ({ name }) => name);
   const anomalies = [...byName.values()].map((same) => {
     const example = same.reduce((best, each) =>
       each.refutes.length > best.refutes.length ||

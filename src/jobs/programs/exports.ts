@@ -37,8 +37,7 @@ export class FileWatch {
   } as Listener;
 
   private log(node: NodeId, line: string): void {
-    if (!this.logs.has(node)) this.logs.set(node, []);
-    this.logs.get(node)!.push(line);
+    this.logs.getOrInsert(node, []).push(line);
   }
 
   attach(simulation: Simulation): void {

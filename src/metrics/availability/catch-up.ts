@@ -108,8 +108,7 @@ class ReportedCatchUp extends AppliedIndexes implements Meter {
 
   private reportsOf(node: NodeId, group: string | undefined): Reports {
     const replicas = this.reports.getOrInsertComputed(group, () => new Map<NodeId, Reports>());
-    if (!replicas.has(node)) replicas.set(node, { times: [], indexes: [], crashes: [] });
-    return replicas.get(node)!;
+    return replicas.getOrInsertComputed(node, () => ({ times: [], indexes: [], crashes: [] }));
   }
 
   samples(run: MeasuredRun) {

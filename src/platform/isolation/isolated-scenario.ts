@@ -13,8 +13,7 @@ const known = new WeakMap<Subject, Promise<Isolation | null>>();
 
 /** Returns null if the scenario has no user-defined classes, or if their file cannot be evaluated once per node. */
 export function isolationOf(subject: Subject): Promise<Isolation | null> {
-  if (!known.has(subject)) known.set(subject, isolate(subject));
-  return known.get(subject)!;
+  return known.getOrInsertComputed(subject, isolate);
 }
 
 async function isolate({ scenario, source, changes }: Subject): Promise<Isolation | null> {

@@ -323,10 +323,9 @@ export function nativeServer(program: NativeProgram): ServerProgram {
     resolvesRoles: true,
     start(context) {
       const { machine } = context;
-      const { storage } = machine;
-      if (!boots.has(machine)) boots.set(machine, bootOf(context, program));
-      if (!survivedOn.has(storage)) survivedOn.set(storage, new Map());
-      return new NativeGuest(context, program, survivedOn.get(storage)!, boots.get(machine)!);
+      const boot = boots.getOrInsertComputed(machine, () => bootOf(context, program));
+      const survived = survivedOn.getOrInsertComputed(machine.storage, () => new Map());
+      return new NativeGuest(context, program, survived, boot);
     },
   };
 }

@@ -72,8 +72,7 @@ export class DiskWatch {
 
   private settle(node: string, row: TraceRow): void {
     if (row.kind !== 'cell') return;
-    const cells = this.durable.get(node) ?? new Map<string, unknown>();
-    this.durable.set(node, cells.set(String(row.name), row.value));
+    this.durable.getOrInsertComputed(node, () => new Map()).set(String(row.name), row.value);
   }
 
   private describeCrash(node: string, row: TraceRow): DiskNote | null {

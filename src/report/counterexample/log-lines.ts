@@ -32,8 +32,7 @@ export function unusualLogLines(trace: readonly TraceRow[], fromUs: number, unti
     if (!isLogged(row) || row.timeUs < fromUs || row.timeUs >= untilUs) continue;
     const pattern = patternOf(row);
     if (usual.has(pattern)) continue;
-    if (!unusual.has(pattern)) unusual.set(pattern, { row, count: 0 });
-    unusual.get(pattern)!.count += 1;
+    unusual.getOrInsert(pattern, { row, count: 0 }).count += 1;
   }
   return [...unusual.values()]
     .map(({ row, count }, index) => ({ row, count, index, isWarning: WARNING.test(String(row.text)) }))

@@ -85,8 +85,7 @@ function affectedSteps(
   rare: readonly DescribedRow[],
   momentsUs: readonly number[],
 ): readonly DescribedRow[] {
-  const byTransaction = new Map<unknown, DescribedRow[]>();
-  for (const step of steps) byTransaction.getOrInsert(transactionOf(step.row), []).push(step);
+  const byTransaction = Map.groupBy(steps, ({ row }) => transactionOf(row));
   byTransaction.delete(undefined);
   const troubled = new Set(rare.filter(({ tone }) => tone !== 'plain').map(({ row }) => transactionOf(row)));
   return [...byTransaction].flatMap(([transaction, own]) => {

@@ -40,8 +40,7 @@ export function storyOf(
   const showsAll =
     part.grep === undefined && (captions.length === 0 || setting.protocol.picture?.narrators === undefined);
   const messages = new ShownMessages(trace, setting);
-  const captionsAt = new Map<number, Caption[]>();
-  for (const caption of captions) captionsAt.getOrInsert(Math.max(0, caption.row - 1), []).push(caption);
+  const captionsAt = Map.groupBy(captions, ({ row }) => Math.max(0, row - 1));
   /** The rows in order. A message has a row of its own only until a caption takes it over. */
   const story = new Map<TraceRow | Caption, StoryRow>();
   let down: readonly string[] = [];

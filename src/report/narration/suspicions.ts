@@ -61,9 +61,9 @@ class SuspicionWatch {
 
   private suspect(by: string, suspect: string, timeUs: number): Draft | undefined {
     if (this.comesFromGivenState(by, suspect)) return;
-    const observers = this.suspectedBy.get(suspect) ?? new Set<string>();
+    const observers = this.suspectedBy.getOrInsertComputed(suspect, () => new Set());
     const isNew = !observers.has(by);
-    this.suspectedBy.set(suspect, observers.add(by));
+    observers.add(by);
     const isDetector = this.narration.protocol.isDetector === true;
     const isFirst = !this.captioned.has(suspect);
     this.captioned.add(suspect);

@@ -48,8 +48,7 @@ export function isProbed({ protocol }: Scenario): boolean {
 const ofScenario = new WeakMap<Scenario, readonly ServerTimers[]>();
 
 function timersOf(scenario: Scenario): readonly ServerTimers[] {
-  if (!ofScenario.has(scenario)) ofScenario.set(scenario, findTimers(scenario));
-  return ofScenario.get(scenario)!;
+  return ofScenario.getOrInsertComputed(scenario, findTimers);
 }
 
 function findTimers(scenario: Scenario): readonly ServerTimers[] {

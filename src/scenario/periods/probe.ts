@@ -49,11 +49,11 @@ const ofProtocol = new WeakMap<ProtocolDefinition, Map<string, readonly ServerTi
 export function probedTimers(scenario: Scenario, probe: Probe): readonly ServerTimers[] {
   const { protocol, bug, nodes, regions, clients, options, roleOptions, nodeOptions } = scenario;
   const { run, startsFirst, startsAfter } = scenario;
-  if (!ofProtocol.has(protocol)) ofProtocol.set(protocol, new Map());
+  const known = ofProtocol.getOrInsertComputed(protocol, () => new Map());
   const clientsAsSeen = [clients.workload?.name, clients.from, clients.maelstrom !== undefined];
   const servers = [bug?.name, nodes, regions, clientsAsSeen, options, roleOptions, nodeOptions];
   const key = JSON.stringify([servers, run.startRole, run.tests, startsFirst, startsAfter]);
-  return ofProtocol.get(protocol)!.getOrInsertComputed(key, () => {
+  return known.getOrInsertComputed(key, () => {
     const search = () => probing.run(() => new TimerSearch(scenario, probe).timers());
     const cache = timerCaches.get(protocol.node);
     return (cache?.(key, search) ?? search()).map((timers) => serverTimersOf(timers, probe));

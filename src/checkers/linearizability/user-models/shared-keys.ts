@@ -21,8 +21,7 @@ export function sharingKeys<Result>(model: Model, check: (model: Model, sharesKe
   const watched = new WeakMap<Operation, Operation>();
   const apply: Model['apply'] = (state, operation) => {
     if (hasReadKey) throw new ModelError('The model reads keys.');
-    if (!watched.has(operation)) watched.set(operation, watching(operation));
-    return model.apply(state, watched.get(operation)!);
+    return model.apply(state, watched.getOrInsertComputed(operation, watching));
   };
   try {
     const result = check(modelWith(model, { apply }), true);

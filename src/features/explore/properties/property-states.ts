@@ -207,8 +207,7 @@ export class PropertyStates {
     for (const listener of this.listeners) listener.onEnd?.();
     this.current = -1;
     const reads = this.leave();
-    const entry = known.get(reads.join()) ?? { reads, results: new Map() };
-    known.set(reads.join(), entry);
+    const entry = known.getOrInsertComputed(reads.join(), () => ({ reads, results: new Map() }));
     entry.results.set(statesOf(reads), this.violation());
     return { violation: this.violation(), readsNodes: reads.length > 0 };
   }

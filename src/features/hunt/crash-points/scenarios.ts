@@ -36,10 +36,8 @@ export class PointScenarios {
   private readonly loaded = new WeakMap<Document, ReturnType<BaseScenario['load']>>();
 
   static of(subject: Subject, variation: Variation = {}): PointScenarios {
-    if (!instances.has(subject)) instances.set(subject, new Map());
-    return instances
-      .get(subject)!
-      .getOrInsertComputed(JSON.stringify(variation), () => new PointScenarios(subject, variation));
+    const ofSubject = instances.getOrInsertComputed(subject, () => new Map());
+    return ofSubject.getOrInsertComputed(JSON.stringify(variation), () => new PointScenarios(subject, variation));
   }
 
   private constructor({ scenario, document, source, registry }: Subject, { watchesMappings, isCreation }: Variation) {
@@ -140,8 +138,7 @@ export class PointScenarios {
   }
 
   private loadOnce(document: Document) {
-    if (!this.loaded.has(document)) this.loaded.set(document, this.base.load(document));
-    return this.loaded.get(document)!;
+    return this.loaded.getOrInsertComputed(document, () => this.base.load(document));
   }
 
   private get hasSchedule(): boolean {

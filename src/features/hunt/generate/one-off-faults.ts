@@ -52,8 +52,8 @@ export function oneOffFaults(draws: Draws, context: FaultContext, hasEvents: boo
     const candidate: Candidate | null = isEvent ? eventFault(draws, context) : timedFault(draws, context, latest);
     if (candidate === null) continue;
     const { kind, timing, entry }: Candidate = candidate;
-    if (!kinds.has(kind)) kinds.set(kind, !draws.chance(KIND_OFF));
-    if (!kinds.get(kind)) continue;
+    const isEnabled = kinds.getOrInsertComputed(kind, () => !draws.chance(KIND_OFF));
+    if (!isEnabled) continue;
     if (timing !== 'timed') {
       faults.push({ when: timing, ...entry });
       continue;

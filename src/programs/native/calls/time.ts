@@ -78,8 +78,7 @@ function setTimer(
 
 function alarmOf({ process }: Thread): Timer {
   const fire = () => sendSignal(process, { number: C.SIGALRM, code: C.SI_KERNEL, sender: 0 });
-  if (!process.timers.has(ALARM)) process.timers.set(ALARM, { deadline: NEVER, interval: 0, fire });
-  return process.timers.get(ALARM)!;
+  return process.timers.getOrInsert(ALARM, { deadline: NEVER, interval: 0, fire });
 }
 
 /** The clock of another thread or process has a negative ID. */

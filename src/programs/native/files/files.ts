@@ -43,8 +43,7 @@ export class Files {
 
   /** Returns the inode number of a description that has no path. */
   numberOf(description: Description): number {
-    if (!this.numbers.has(description)) this.numbers.set(description, ++this.lastNumber);
-    return this.numbers.get(description)!;
+    return this.numbers.getOrInsertComputed(description, () => ++this.lastNumber);
   }
 
   /** Returns the node's file system, as one process sees it. */

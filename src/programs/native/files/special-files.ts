@@ -153,7 +153,7 @@ const DIRECTORIES = new Map<string, Set<string>>();
 for (const path of FILES) {
   for (let end = 0; end >= 0; end = path.indexOf('/', end + 1)) {
     const parent = path.slice(0, end) || '/';
-    DIRECTORIES.set(parent, (DIRECTORIES.get(parent) ?? new Set()).add(path.slice(end + 1).split('/')[0]!));
+    DIRECTORIES.getOrInsert(parent, new Set()).add(path.slice(end + 1).split('/')[0]!);
   }
 }
 

@@ -62,8 +62,7 @@ function plainImage(image: Image, seen = new Map<Image, Image>()): Image {
     const pages = [...image.pages].map(([at, page]) => [at, Buffer.compare(page, ZEROS) === 0 ? ZEROS : page] as const);
     return { ...image, pages: new Map(pages) };
   };
-  if (!seen.has(image)) seen.set(image, convert());
-  return seen.get(image)!;
+  return seen.getOrInsertComputed(image, convert);
 }
 
 function progressOf(command: readonly string[]): () => void {

@@ -20,8 +20,7 @@ export class SystemFiles {
   private keptBytes = 0;
 
   list(path: string): readonly string[] {
-    if (!this.names.has(path)) this.names.set(path, readdirSync(path, 'latin1'));
-    return this.names.get(path)!;
+    return this.names.getOrInsertComputed(path, () => readdirSync(path, 'latin1'));
   }
 
   /** Returns undefined if there is no room for the file. */

@@ -125,10 +125,7 @@ export class Unsynced {
       needs: earlier.filter((each): each is Transaction => each?.isDurable === false),
     };
     this.transactions.push(transaction);
-    for (const inode of touched) {
-      if (!this.touching.has(inode)) this.touching.set(inode, []);
-      this.touching.get(inode)!.push(transaction);
-    }
+    for (const inode of touched) this.touching.getOrInsert(inode, []).push(transaction);
     return transaction;
   }
 

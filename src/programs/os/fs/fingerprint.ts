@@ -50,7 +50,6 @@ export class Fingerprints {
   }
 
   private ofPage(page: Uint8Array): string {
-    if (!this.pages.has(page)) this.pages.set(page, hashText(textOf(page)));
-    return this.pages.get(page)!;
+    return this.pages.getOrInsertComputed(page, () => hashText(textOf(page)));
   }
 }

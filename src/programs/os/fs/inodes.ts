@@ -323,6 +323,5 @@ export function imageOf(inode: Inode, seen = new Map<Inode, Image>()): Image {
     if (inode.isVolatile) return { ...attributes, type: 'directory', entries: new Map(), isVolatile: true };
     return { ...attributes, type: 'directory', entries: inode.snapshot((each) => imageOf(each, seen)) };
   };
-  if (!seen.has(inode)) seen.set(inode, convert());
-  return seen.get(inode)!;
+  return seen.getOrInsertComputed(inode, convert);
 }

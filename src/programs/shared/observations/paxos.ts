@@ -55,8 +55,7 @@ class ReportedPromises {
   }
 
   private promisesFor(slot: number | undefined): PromiseKept {
-    if (!this.bySlot.has(slot)) this.bySlot.set(slot, new PromiseKept(this.context, false));
-    return this.bySlot.get(slot)!;
+    return this.bySlot.getOrInsertComputed(slot, () => new PromiseKept(this.context, false));
   }
 }
 
@@ -69,9 +68,8 @@ class ReportedProposals extends ProposalIsSafe {
   private readonly promised = new Map<number | undefined, Map<NodeId, Ballot>>();
 
   onPaxosPromise(node: NodeId, { ballot, slot }: ReportedPromise): void {
-    const highest = this.promised.get(slot) ?? new Map<NodeId, Ballot>();
+    const highest = this.promised.getOrInsertComputed(slot, () => new Map());
     if (compareBallots(ballot, highest.get(node) ?? ballot) >= 0) highest.set(node, ballot);
-    this.promised.set(slot, highest);
   }
 
   override voteCast(vote: CastVote, before: readonly CastVote[]): void {

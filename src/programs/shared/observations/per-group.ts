@@ -85,10 +85,8 @@ class PerGroup implements Listener {
     if (known !== undefined) return known;
     const { world } = this.context;
     const common = new Map<string, Listener>();
-    const shared: PropertyContext['shared'] = (name, create) => {
-      if (!common.has(name)) common.set(name, create(world));
-      return common.get(name) as never;
-    };
+    const shared: PropertyContext['shared'] = (name, create) =>
+      common.getOrInsertComputed(name, () => create(world)) as never;
     const violate: PropertyContext['violate'] = (nodes, message, atUs = world.now(), evidence = () => [], ...rest) => {
       const moments = evidence();
       const prefix = group === undefined ? '' : `in group ${group}, `;

@@ -127,9 +127,7 @@ export class MultiPaxos
   private reportedValues(): ReadonlyMap<number, Command> {
     const bySlot = new Map<number, SlotVote[]>();
     for (const { votes } of this.promises.values()) {
-      for (const vote of votes) {
-        bySlot.getOrInsert(vote.slot, []).push(vote);
-      }
+      for (const vote of votes) bySlot.getOrInsert(vote.slot, []).push(vote);
     }
     return new Map([...bySlot].map(([slot, votes]) => [slot, this.valueToPropose(votes)]));
   }

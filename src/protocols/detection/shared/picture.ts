@@ -31,7 +31,7 @@ export class SuspicionPainter implements ClusterPainter {
   private readonly suspects = new Map<string | null, Set<unknown>>();
 
   onEvent({ kind, node, suspect, trusted }: PicturedEvent): boolean {
-    if (kind === 'suspect') this.suspects.set(node, (this.suspects.get(node) ?? new Set()).add(suspect));
+    if (kind === 'suspect') this.suspects.getOrInsertComputed(node, () => new Set()).add(suspect);
     else if (kind === 'trust') this.suspects.get(node)?.delete(trusted);
     else if (kind === 'crash') this.suspects.delete(node);
     else return false;

@@ -29,10 +29,7 @@ export class LostUpdates extends UpdateLog implements Losses {
 
   countLost(commands: readonly { readonly process: number; readonly sequence: number }[]): number {
     const done = new Set(commands.map(({ process, sequence }) => `${process} ${sequence}`));
-    const byKey = new Map<string, LoggedUpdate[]>();
-    for (const update of this.updates.flat()) {
-      byKey.getOrInsert(update.key, []).push(update);
-    }
+    const byKey = Map.groupBy(this.updates.flat(), ({ key }) => key);
     let lost = 0;
     for (const [key, updates] of byKey) {
       const isDone = ({ session, sequence }: LoggedUpdate) => done.has(`${session} ${sequence}`);

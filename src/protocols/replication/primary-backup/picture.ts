@@ -52,8 +52,7 @@ class ReplicationPainter implements ClusterPainter<State> {
     if (kind === 'append' && name === 'log') {
       const { command } = entry as Entry;
       if (this.model?.operations[command.operation.f]?.readOnly) return false;
-      const write = this.writes.get(idOf(command)) ?? { id: idOf(command), indexes: new Set() };
-      this.writes.set(write.id, write);
+      const write = this.writes.getOrInsertComputed(idOf(command), (id) => ({ id, indexes: new Set() }));
       write.indexes.add(Number(index));
     } else if (kind === 'send' && (message as Reply).type === 'Reply' && (message as Reply).result.outcome === 'ok') {
       const write = this.writes.get(idOf(message as Reply));

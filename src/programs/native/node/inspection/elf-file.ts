@@ -35,8 +35,7 @@ export class ElfFile {
         const bytes = Buffer.alloc(Math.max(0, Math.min(length, size - offset)));
         return bytes.subarray(0, readSync(fd!, bytes, 0, bytes.length, offset));
       };
-      if (!cache.has(key)) cache.set(key, new ElfFile(read));
-      return cache.get(key)!;
+      return cache.getOrInsertComputed(key, () => new ElfFile(read));
     } catch {
       return null;
     } finally {
@@ -90,8 +89,8 @@ export class ElfFile {
   /** Returns the address of a section or a function. */
   find(name: string): number | null {
     if (name.startsWith('.')) return this.sections.get(name) ?? null;
-    if (!this.found.has(name)) this.found.set(name, this.functions.find((each) => each.name() === name)?.start ?? null);
-    return this.found.get(name)!;
+    const search = () => this.functions.find((each) => each.name() === name)?.start ?? null;
+    return this.found.getOrInsertComputed(name, search);
   }
 }
 

@@ -35,7 +35,8 @@ export abstract class Chains implements Pick<Listener, 'onCrash'>, Hears<'chain:
   }
 
   protected historyOf(server: NodeId): Log<Entry> {
-    return this.histories.getOrInsertComputed(server, () => this.context.world.diskOf(server).log<Entry>('history'));
+    const { histories, context } = this;
+    return histories.get(server) ?? histories.getOrInsert(server, context.world.diskOf(server).log<Entry>('history'));
   }
 
   protected namesOf(nodes: readonly NodeId[]): string {

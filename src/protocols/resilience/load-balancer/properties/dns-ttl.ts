@@ -60,7 +60,7 @@ class DnsTtl implements Listener, Hears<'dns:cached', AgedRecord> {
   }
 
   onSuspect(node: NodeId, { suspect }: Observations['suspect']): void {
-    this.unhealthy.set(node, (this.unhealthy.get(node) ?? new Set()).add(suspect));
+    this.unhealthy.getOrInsertComputed(node, () => new Set()).add(suspect);
   }
 
   onTrust(node: NodeId, { trusted }: Observations['trust']): void {

@@ -49,7 +49,7 @@ class PolicyConformance implements Listener {
   }
 
   private of(balancer: NodeId): Passed {
-    return this.byBalancer.getOrInsertComputed(balancer, () => new Passed());
+    return this.byBalancer.get(balancer) ?? this.byBalancer.getOrInsert(balancer, new Passed());
   }
 
   onSend(from: NodeId, to: NodeId, message: Message, type = message.type): void {

@@ -37,7 +37,7 @@ class ResponseForwarding implements Listener {
   }
 
   private stateOf(balancer: NodeId): BalancerState {
-    return this.states.getOrInsertComputed(balancer, () => new BalancerState());
+    return this.states.get(balancer) ?? this.states.getOrInsert(balancer, new BalancerState());
   }
 
   onDeliver(from: NodeId, to: NodeId, message: Message, type = message.type): void {

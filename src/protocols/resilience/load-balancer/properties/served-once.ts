@@ -71,7 +71,7 @@ class ServedOnce implements Listener {
   }
 
   private givenTo(server: NodeId): Set<string> {
-    return this.given.getOrInsertComputed(server, () => new Set());
+    return this.given.get(server) ?? this.given.getOrInsert(server, new Set());
   }
 
   private reportTwice(server: NodeId, balancer: NodeId): void {
