@@ -19,7 +19,7 @@ export const earlierWork = signal<Entry | undefined>(undefined);
 function hasWork({ fragment }: Entry, reported: Order): boolean {
   const [shown, usual] = [parametersOf(fragment), parametersOf(linkTo(reported, null, null))];
   const isChanged = (name: string) => !VIEWING.includes(name) && `${shown.getAll(name)}` !== `${usual.getAll(name)}`;
-  return [...shown.keys()].some(isChanged) || state.withBranchReplaced().length > 0;
+  return shown.keys().some(isChanged) || state.withBranchReplaced().length > 0;
 }
 
 /**

@@ -56,7 +56,7 @@ export const kafkaOffsets: Condition = {
       if (anomaly !== null) return anomaly;
       polled += log.polled.size;
     }
-    const summary = `${polled} polled of ${[...logs.values()].reduce((sum, log) => sum + log.entries.size, 0)} messages`;
+    const summary = `${polled} polled of ${logs.values().reduce((sum, log) => sum + log.entries.size, 0)} messages`;
     return wrongOrder(operations, logOf) ?? (polled === 0 ? undecided(summary) : passes(summary));
   },
 };
@@ -122,7 +122,7 @@ class Log {
   }
 
   lostWrite(): ConditionResult | null {
-    const highest = [...this.polled.keys()].reduce((most, offset) => Math.max(most, offset), -1);
+    const highest = this.polled.keys().reduce((most, offset) => Math.max(most, offset), -1);
     for (const [offset, { message, seenBy }] of this.entries) {
       if (offset > highest || this.polled.has(offset)) continue;
       const detail = `lost write: ${message} at offset ${offset} of ${this.key} was never polled, but offset ${highest} was`;

@@ -23,7 +23,7 @@ export function unsuccessfulOperations(history: History, model: Model, checksRef
     if (type === 'invoke') invoked.add(access);
     if (type === 'ok' || isCheckedRefusal) succeeded.add(access);
   }
-  return [...invoked].filter((access) => !succeeded.has(access)).map(warningOf);
+  return [...invoked.difference(succeeded)].map(warningOf);
 }
 
 /** Gives a doubt if no transaction that writes has succeeded. Without a successful read, the check is already inconclusive. */

@@ -82,7 +82,7 @@ export function isTestable(series: Series): boolean {
 }
 
 function hasPairs({ before, after }: Series): boolean {
-  return before.size === after.size && [...before.keys()].every((seed) => after.has(seed));
+  return before.size === after.size && before.keys().every((seed) => after.has(seed));
 }
 
 function worstSeedOf({ before, after, moreIsBetter }: Series, isPaired: boolean, replayOf: MetricPlan['replayOf']) {

@@ -29,8 +29,8 @@ export function slowSeeds(series: Series, worse: readonly WorseSeed[], plan: Met
     name: name + SLOW_SEEDS,
     unit: 'share',
     moreIsBetter: false,
-    before: new Map([...before.keys()].map((seed) => [seed, 0])),
-    after: new Map([...after.keys()].map((seed) => [seed, Number(seeds.has(seed))])),
+    before: new Map(before.keys().map((seed) => [seed, 0])),
+    after: new Map(after.keys().map((seed) => [seed, Number(seeds.has(seed))])),
   };
   const estimate = slow.length / after.size;
   const change = { estimate, low: estimate, high: estimate };

@@ -87,7 +87,7 @@ export class FileFields {
   }
 
   get hasUnknownNames(): boolean {
-    return [...this.fields.values()].some(({ meaning, timesIgnored }) => meaning === null && timesIgnored > 0);
+    return this.fields.values().some(({ meaning, timesIgnored }) => meaning === null && timesIgnored > 0);
   }
 
   /** @throws Error if the names of the start and the end give different units */

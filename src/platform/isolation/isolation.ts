@@ -45,7 +45,7 @@ export async function compileSubmission(
 ): Promise<CompiledSubmission> {
   const reached = new Set([protocol]);
   for (const file of reached) if (labFiles.has(file)) for (const imported of importsOf(file)) reached.add(imported);
-  const files = [...reached].filter((file) => !labFiles.has(file));
+  const files = [...reached.difference(labFiles)];
   const labModules: Exports[] = [];
   const { code, externals, awaits } = await bundle(files, labModulesPlugin(labFiles, labModules));
   const body = `return function (__exports, __load, __lab, __finish, ${Object.keys(COMMON_GLOBALS)}) { 'use strict';\n${code}\n};`;
@@ -70,7 +70,7 @@ export async function compileSubmission(
   };
   try {
     // Node is about to import the files with the real modules, so a top-level use must be refused first.
-    if (awaits || ![...nodeModules.keys()].every(isPure)) evaluate();
+    if (awaits || !nodeModules.keys().every(isPure)) evaluate();
   } catch (error) {
     // Node's import reports any other error, with its position.
     if (error instanceof UnfinishedAwait) refusal ??= error.message;

@@ -74,6 +74,6 @@ export function withParts(variable: Secret): readonly Secret[] {
   return [
     variable,
     ...[...passwords].map((value) => ({ name: `${variable.name}:password`, value })),
-    ...[...others].filter((value) => !passwords.has(value)).map((value) => ({ name: variable.name + PART, value })),
+    ...[...others.difference(passwords)].map((value) => ({ name: variable.name + PART, value })),
   ];
 }

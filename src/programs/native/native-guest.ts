@@ -165,7 +165,7 @@ class NativeGuest implements Guest {
   }
 
   private endsNode(process: Process): boolean {
-    const isLast = [...this.kernel.processes.values()].every(({ status }) => status !== null);
+    const isLast = this.kernel.processes.values().every(({ status }) => status !== null);
     return isLast || (process === this.first && process.status !== 0 && !this.isFirstKilled);
   }
 

@@ -128,7 +128,7 @@ function shellFor(words: readonly Word[], comment: string, variables: readonly s
     REDIRECTION.exec(bare) ??
     /#/.exec(comment) ??
     SUBSTITUTION.exec(expanded) ??
-    [...expanded.matchAll(VARIABLE)].find(([, name]) => variables.includes(name!));
+    expanded.matchAll(VARIABLE).find(([, name]) => variables.includes(name!));
   if (syntax === undefined) return null;
   const script = withExec(words) + comment;
   return { syntax: `'${syntax[0].trim()}'`, isCertain: certain !== null, command: ['sh', '-c', script] };

@@ -118,7 +118,7 @@ export function expandSystems(root: MapTree, { problems, registry }: Reading): E
       roleOptions: withEditors(choice, [...built.values()]),
       systems,
       software: softwareOf(systems),
-      recoveryUs: Math.max(...[...built.values()].map(({ recoveryUs }) => recoveryUs)),
+      recoveryUs: Math.max(...built.values().map(({ recoveryUs }) => recoveryUs)),
       protocol: {
         ...choice.protocol,
         roles: counts,

@@ -59,7 +59,7 @@ const done: Readonly<Record<string, { readonly one: string; readonly many: strin
 function sumUpWork(work: readonly DescribedRow[], reached: Map<string | null, number>): readonly TimelineRow[] {
   const last = work.at(-1);
   if (last === undefined) return [];
-  const before = [...reached.values()].reduce((most, index) => Math.max(most, index), 0);
+  const before = reached.values().reduce((most, index) => Math.max(most, index), 0);
   const spans = [...spansOf(work, reached)].toSorted(([a], [b]) => (String(a) < String(b) ? -1 : 1));
   const furthest = Math.max(...spans.map(([, span]) => span.last));
   // A program may be stuck one entry behind, so its timeline accounts for every replica.

@@ -61,7 +61,7 @@ function frequentSteps(events: readonly DescribedRow[], reasons: Reasons | undef
     else if ((isOwn || line.isReason) && reason?.importance !== 'breach')
       byKind.getOrInsert(reason?.kind ?? kind, []).push(line);
   }
-  return new Set([...byKind.values()].filter(({ length }) => length > RARE).flat());
+  return new Set(byKind.values().flatMap((lines) => (lines.length > RARE ? lines : [])));
 }
 
 function stepsAround(steps: readonly DescribedRow[], momentsUs: readonly number[]): readonly DescribedRow[] {

@@ -79,7 +79,7 @@ export function cycleOf(
   const hasSharedSync = steps.some(
     (step) => step.timeUs >= fromUs && triggerOf(step).kind === 'durable' && senders.sentBy(step).length > 0,
   );
-  const byName = Map.groupBy([...actions.values()], nameOfAction);
+  const byName = Map.groupBy(actions.values(), nameOfAction);
   const isInSeveralChains = (action: Repeated) => byName.get(nameOfAction(action))!.length > 1;
   return inCausalOrder(listed).map((action) => ({
     ...action,

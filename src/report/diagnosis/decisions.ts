@@ -24,7 +24,7 @@ export class Decisions {
     this.servers = servers;
     this.value = value;
     this.senders = senders;
-    const isStored = servers.some(({ standings }) => [...standings.values()].some(({ copy }) => copy === 'stored'));
+    const isStored = servers.some(({ standings }) => standings.values().some(({ copy }) => copy === 'stored'));
     this.copy = isStored ? 'stored' : 'received';
   }
 
@@ -64,7 +64,7 @@ export class Decisions {
     const { acknowledged } = this.value;
     const sent = acknowledged && this.senders.sendOf(triggerOf(acknowledged));
     const server = this.servers.find(({ name }) => name === sent?.node);
-    const step = [...(server?.standings.keys() ?? [])].find(({ rows }) => rows.some(({ row }) => row === sent));
+    const step = server?.standings.keys().find(({ rows }) => rows.some(({ row }) => row === sent));
     return server === undefined || step === undefined ? null : { server, step };
   }
 

@@ -179,7 +179,7 @@ function ofTheWorld(steps: readonly Step[], first: number, involved: ReadonlySet
     // The end of an instantaneous fault is not worth showing.
     else if (open.get(row.fault)?.timeUs !== step.timeUs) found.push({ step, distance: FAR });
   }
-  return [...found, ...[...open.values()].map((step) => ({ step, distance: NEAR }))];
+  return [...found, ...open.values().map((step) => ({ step, distance: NEAR }))];
 }
 
 /**

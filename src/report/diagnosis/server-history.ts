@@ -76,7 +76,7 @@ export class ServerHistory {
   }
 
   get wasUncertain(): boolean {
-    return [...this.standings.values()].some(({ isUncertain }) => isUncertain);
+    return this.standings.values().some(({ isUncertain }) => isUncertain);
   }
 
   shown(): readonly ValueEvent[] {
@@ -132,7 +132,7 @@ export class ServerHistory {
     this.followEarlyResponse(step);
     const copy = copies.holders.size > 0 || this.files.hasCopy ? 'stored' : this.receipt && 'received';
     const isUncertain = this.hidden.inMemory || this.hidden.onDisk;
-    const isRewritten = [...removed].some((variable) => copies.holders.has(variable));
+    const isRewritten = !removed.isDisjointFrom(copies.holders);
     if (copy !== 'stored') this.storedIn = [];
     else if (isRewritten || events.some(({ effect }) => effect === 'stores')) this.storedIn = [...this.storedIn, step];
     this.standings.set(step, { role: this.role, copy, storedIn: this.storedIn, isUncertain });

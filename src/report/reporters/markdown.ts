@@ -233,7 +233,7 @@ function code(text: string): string {
 }
 
 function longestTicks(text: string): number {
-  return Math.max(0, ...[...text.matchAll(/`+/g)].map(([ticks]) => ticks.length));
+  return Math.max(0, ...text.matchAll(/`+/g).map(([ticks]) => ticks.length));
 }
 
 /** Escapes untrusted text so that it cannot add formatting, entities or formulas, or break a table. */

@@ -69,7 +69,7 @@ function slowStartUp(result: ScenarioResult): readonly ServiceFigure[] {
   const statistics = metrics[START_UP_TIME];
   if (statistics?.unit !== 'ms' || statistics.max! * 1000 <= expect.outageThresholdUs) return [];
   // A fault before the first answer prolongs this time, and `available-time` does count the time after that fault.
-  if ([...evidence.fired.values()].some(({ firstUs }) => firstUs < statistics.max! * 1000)) return [];
+  if (evidence.fired.values().some(({ firstUs }) => firstUs < statistics.max! * 1000)) return [];
   const longest = statisticFigure(result, START_UP_TIME, 'max');
   const ofSeveral = statistics.censored === 0 ? `up to ${longest}` : `${longest} in the worst seed`;
   return [{ name: START_UP_TIME, value: statistics.count > 1 ? ofSeveral : longest, maximumIn: 'value' }];

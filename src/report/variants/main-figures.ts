@@ -42,7 +42,7 @@ export function mainFiguresOf(results: readonly ScenarioResult[]): readonly Figu
     for (const metric of [...ranked, ...others]) found.set(metric.name, metric);
   }
   // Unless some client waited while others were served, that figure only repeats the longest outage.
-  const hasClientOutage = results.some(({ evidence }) => [...evidence.outages.keys()].some((key) => key !== null));
+  const hasClientOutage = results.some(({ evidence }) => evidence.outages.keys().some((key) => key !== null));
   if (!hasClientOutage) found.delete(CLIENT_OUTAGE);
   const hasTransactions = results.some(({ scenario }) => scenario.protocol.transactions !== undefined);
   for (const name of hasTransactions ? MISLEADING_FOR_TRANSACTIONS : [GOODPUT]) found.delete(name);

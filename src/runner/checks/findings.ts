@@ -82,7 +82,7 @@ export class Findings {
 
   /** @internal Whether a property was violated, and only in ways that the scenario lists as known. */
   isOnlyKnown(name: string): boolean {
-    const isIn = (findings: Findings['known']) => [...findings.values()].some(({ property }) => property === name);
+    const isIn = (findings: Findings['known']) => findings.values().some(({ property }) => property === name);
     return isIn(this.known) && !isIn(this.unknown);
   }
 

@@ -70,7 +70,7 @@ export class UserListener {
    * `bad && violate(…)` always returns false in a correct run.
    */
   get ignoredVerdict(): { readonly problem: string; readonly isConstant: boolean } | null {
-    const varying = [...this.verdicts].find(([method]) => this.returnedOther.has(method));
+    const varying = this.verdicts.entries().find(([method]) => this.returnedOther.has(method));
     const [method, verdict] = varying ?? [...this.verdicts][0] ?? [];
     if (method === undefined) return null;
     const remedy = 'Call violate(nodes, message) to report a violation, and return nothing';

@@ -134,7 +134,7 @@ function made(entry: MapEntry, values: ReadonlyMap<string, number>, problems: Pr
 
 function impossibility(name: string, values: ReadonlyMap<string, number>): string | null {
   const of = (parameterName: string): number => values.get(parameterName) ?? 0;
-  if ([...values.values()].some((value) => value < 0)) return `the parameters of ${name} must not be negative`;
+  if (values.values().some((value) => value < 0)) return `the parameters of ${name} must not be negative`;
   if (name === 'exponential' && of('mean') < of('min')) return 'the mean is below the minimum';
   if (name !== 'lognormal') return null;
   if (of('median') === 0) return 'the median of a lognormal distribution must be greater than 0';

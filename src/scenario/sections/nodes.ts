@@ -75,7 +75,7 @@ function readCounts(map: MapTree, protocol: ProtocolDefinition, problems: Proble
     if (count === null) whole = false;
     else counts.set(key, count);
   }
-  if ([...counts.values()].every((count) => count === 0)) {
+  if (counts.values().every((count) => count === 0)) {
     problems.error(map.span, 'there are no nodes', { expected: `a positive count for ${listed(Object.keys(roles))}` });
     return null;
   }

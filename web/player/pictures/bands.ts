@@ -36,7 +36,7 @@ export function spansOf(shown: Animation, actor: Actor, colours: Theme): readonl
           : isByzantine
             ? { colour: colours.bad, weight: 1 as const, word: `Byzantine ${text}` }
             : { colour, weight: isHighlighted ? (1 as const) : (0 as const), word: isHighlighted ? text : '' };
-    const last = spans[spans.length - 1];
+    const last = spans.at(-1);
     if (last !== undefined) last.endUs = startUs;
     if (last !== undefined && last.colour === span.colour && last.weight === span.weight && last.word === span.word)
       continue;

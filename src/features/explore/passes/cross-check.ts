@@ -17,7 +17,7 @@ export function* crossCheck(setup: Setup, before: Progress): Interruptible<Progr
   const mostStates = CROSS_CHECK_STATES[opaqueConstruct(setup, before) === null ? 'plain' : 'opaque'];
   const isDone = yield* repeated.runUpTo(mostStates);
   const { search, monitor, runner } = repeated;
-  const missed = [...search.outcomes.keys()].find((outcome) => !main.search.outcomes.has(outcome));
+  const missed = search.outcomes.keys().find((outcome) => !main.search.outcomes.has(outcome));
   if (missed !== undefined) throw missedOutcome(missed);
   if (search.finding !== null) return { ...withMain(before, repeated), fallback: { kind: 'missed-run' } };
   const progress = {

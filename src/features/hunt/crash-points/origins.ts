@@ -63,7 +63,7 @@ export function* recordOrigin(
 function keep(tapes: Map<number, RunTapes>, origin: Origin, latest: RunTapes): RunTapes {
   tapes.delete(origin.number);
   tapes.set(origin.number, latest);
-  while ([...tapes.values()].reduce((sum, { bytes }) => sum + bytes, 0) > MOST_KEPT_BYTES)
+  while (tapes.values().reduce((sum, { bytes }) => sum + bytes, 0) > MOST_KEPT_BYTES)
     tapes.delete(tapes.keys().next().value!);
   return latest;
 }

@@ -35,7 +35,10 @@ export function createLab(nameOrPath: string, options: CreateLabOptions = {}): C
   const missing = submit.find((file) => !files.has(file));
   if (missing !== undefined)
     throw new UsageError(`The lab ${lab.lab} is missing the skeleton file languages/${language}/${missing}.`);
-  const taken = [...files.keys()].map((file) => join(directory, file)).find((file) => existsSync(file));
+  const taken = files
+    .keys()
+    .map((file) => join(directory, file))
+    .find((file) => existsSync(file));
   if (taken !== undefined)
     throw new UsageError(`${taken} already exists.`, 'Choose a different directory with -o DIRECTORY.');
   for (const [file, source] of files) {

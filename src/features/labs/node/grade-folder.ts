@@ -66,7 +66,7 @@ export async function gradeFolder(folder: string, name: string, plan: GradingPla
     }
     const files = gradedFiles(lab, language, source);
     outcomes = await runSubmission(files, language, { ...plan, onHint });
-    const needsCopy = [...(outcomes?.values() ?? [])].some(({ reproduction, artifact }) => reproduction ?? artifact);
+    const needsCopy = outcomes?.values().some(({ reproduction, artifact }) => reproduction ?? artifact);
     // Commands that reproduce a failure need the graded files, but the folder may hold only the solution, or edited
     // scenarios. In that case, write a copy to a hidden directory, which is never submitted.
     if (output !== null && needsCopy && !hasSameFiles(files, source))

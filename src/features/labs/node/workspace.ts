@@ -56,7 +56,7 @@ export function gradedFiles(lab: Lab, language: string, folder: string): Readonl
   const { submit } = lab.languages[language]!;
   const submitted = submittedFiles(folder, (file) => SOURCE_FILE.test(file) || submit.includes(file));
   if (!submit.some((file) => submitted.has(file))) throw new SubmissionError(`${submit[0]} is not a regular file.`);
-  if ([...submitted.values()].reduce((sum, file) => sum + statSync(file).size, 0) > MAX_BYTES)
+  if (submitted.values().reduce((sum, file) => sum + statSync(file).size, 0) > MAX_BYTES)
     throw new SubmissionError('The source files are larger than 10 MB in total.');
   return new Map([...submitted, ...[...labFiles(lab, language)].filter(([file]) => !submit.includes(file))]);
 }

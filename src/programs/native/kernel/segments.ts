@@ -29,7 +29,7 @@ export class Segments {
   }
 
   withKey(key: number): Segment | undefined {
-    return [...this.byId.values()].find((segment) => segment.key === key);
+    return this.byId.values().find((segment) => segment.key === key);
   }
 
   create(key: number, size: number, mode: number): number {

@@ -249,7 +249,7 @@ export class Unsynced {
 
   /** Saves a part of one file, so that it alone can be brought back after a crash. */
   checkpointOf({ inode: number, part }: FilePart): Restore {
-    const file = [...this.data.keys()].find((each) => each.number === number);
+    const file = this.data.keys().find((each) => each.number === number);
     if (part === 'contents') return file?.checkpoint() ?? (() => {});
     const pending = this.transactions.flatMap(({ names, isDurable }) => (isDurable ? [] : (names ?? [])));
     // A name is of no use without the directories that lead to it.

@@ -15,7 +15,7 @@ export class FailedPages {
     const pages = this.onDisk.get(file) ?? new Map<number, Uint8Array>();
     // A truncation is part of the metadata, which does not fail. The bytes that it has removed stay removed.
     let end = file.size;
-    for (const { at, length, before, syncedPages } of [...changes].reverse()) {
+    for (const { at, length, before, syncedPages } of changes.toReversed()) {
       if (length === null) end = Math.min(end, at);
       const last = Math.min(at + (length ?? 0), end);
       for (let from = at; from < last;) {

@@ -64,7 +64,7 @@ export function undoDataChanges(
   choices: Choices | null,
 ): DataChange[] {
   const written = new Map<DataChange, Uint8Array>();
-  for (const change of [...changes].reverse()) {
+  for (const change of changes.toReversed()) {
     if ((choices?.random || change.syncedPages) && change.length !== null)
       written.set(change, file.slice(change.at, change.length));
     for (const [at, bytes] of change.before) file.write(at, bytes);

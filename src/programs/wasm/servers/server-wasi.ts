@@ -236,7 +236,7 @@ export class ServerWasi extends Wasi {
     const inode = this.opened(fd).inode.number;
     this.locks.delete(fd);
     if (how & LOCK.unlock) return;
-    const isTaken = [...this.locks.values()].some((lock) => lock.inode === inode && (lock.how | how) & LOCK.exclusive);
+    const isTaken = this.locks.values().some((lock) => lock.inode === inode && (lock.how | how) & LOCK.exclusive);
     if (!isTaken) this.locks.set(fd, { inode, how });
     else if (how & LOCK.nonblocking) fail('EAGAIN');
     else throw new NotSimulatedError(`waited for a file lock, which is not simulated. ${USE_NATIVE_HOST}`);

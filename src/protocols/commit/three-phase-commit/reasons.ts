@@ -44,7 +44,7 @@ class Acknowledgements {
   }
 
   describe(): string {
-    const missing = [...this.asked].filter((site) => !this.received.has(site));
+    const missing = [...this.asked.difference(this.received)];
     if (missing.length === 0) return `${namesOf(this.asked)} acknowledged its ${this.type}`;
     return `${namesOf(missing)} did not acknowledge its ${this.type} in time, and may have crashed`;
   }

@@ -43,5 +43,5 @@ function faultyUnless(healthyNode: NodeId, syndrome: Syndrome, nodes: readonly N
   believe();
   for (const node of nodes) if (!faulty.has(node)) healthy.add(node);
   believe();
-  return [...faulty].some((node) => healthy.has(node)) ? null : faulty;
+  return faulty.isDisjointFrom(healthy) ? faulty : null;
 }

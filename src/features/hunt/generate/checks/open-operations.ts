@@ -64,9 +64,9 @@ class RepeatedTypes {
   private readonly clients = new Map<NodeId, ClientTypes>();
 
   get areAllRepeated(): boolean {
-    return [...this.clients.values()].every(
-      ({ ever, lately, answersInRow }) => lately.size === ever.size || answersInRow >= CONVINCING_ANSWERS,
-    );
+    return this.clients
+      .values()
+      .every(({ ever, lately, answersInRow }) => lately.size === ever.size || answersInRow >= CONVINCING_ANSWERS);
   }
 
   noteFault(): void {
