@@ -3,7 +3,7 @@
  *
  *   npm run bench -- --against c4f7044 [row filters]
  */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { histories } from './histories.js';
@@ -36,14 +36,10 @@ function command(name: string, args: readonly string[]): Comparison {
 function check(form: string, text: () => string): Comparison {
   const name = `check of 300,000 events, ${form}`;
   const measure = async () => {
-    const directory = mkdtempSync(join(tmpdir(), 'splitbrain-bench-'));
-    const file = join(directory, 'history');
-    try {
-      writeFileSync(file, text());
-      return await command(name, ['check', file]).measure();
-    } finally {
-      rmSync(directory, { recursive: true });
-    }
+    using directory = mkdtempDisposableSync(join(tmpdir(), 'splitbrain-bench-'));
+    const file = join(directory.path, 'history');
+    writeFileSync(file, text());
+    return await command(name, ['check', file]).measure();
   };
   return { name, unit: 'ms', measure };
 }

@@ -1,6 +1,6 @@
 // Measures commands whose cost can easily grow faster than their input. Each runs once at each size.
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { costOf } from './command.js';
@@ -106,15 +106,11 @@ const CASES: readonly Case[] = [
 
 async function cpuMsOf({ name, job, exitCode }: Case, size: number): Promise<number> {
   const { args, files } = job(size);
-  const directory = mkdtempSync(join(tmpdir(), 'splitbrain-growth-'));
-  try {
-    for (const [file, text] of Object.entries(files)) writeFileSync(join(directory, file), text);
-    const cost = await costOf([SPLITBRAIN, ...args], directory);
-    if (cost.exitCode !== exitCode) throw new Error(`${size} ${name}: exit code ${cost.exitCode}, not ${exitCode}`);
-    return cost.ms;
-  } finally {
-    rmSync(directory, { recursive: true });
-  }
+  using directory = mkdtempDisposableSync(join(tmpdir(), 'splitbrain-growth-'));
+  for (const [file, text] of Object.entries(files)) writeFileSync(join(directory.path, file), text);
+  const cost = await costOf([SPLITBRAIN, ...args], directory.path);
+  if (cost.exitCode !== exitCode) throw new Error(`${size} ${name}: exit code ${cost.exitCode}, not ${exitCode}`);
+  return cost.ms;
 }
 
 /** Prints how much more CPU time each command takes for ten times the input, without the time for a tiny input. */

@@ -45,8 +45,7 @@ async function printed(action: () => Promise<unknown>): Promise<string> {
 describe('a reporter added to the registry', () => {
   it('writes its lines and its summary, with control characters escaped', async () => {
     const text = await printed(async () => {
-      const stop = new Stop(undefined);
-      stop.release();
+      using stop = new Stop(undefined);
       const reporting = new Reporting({
         ...{ reporters: parseReporters(['tally']), painter: plainPainter, columns: 80, quiet: true, shard: null },
         explanations: async () => new Map(),

@@ -117,31 +117,26 @@ async function search(
     : DEFAULT_RUNS.inProcess;
   const maxRuns = atLeastOne(String(given ?? usual), '--max-runs');
   const budgetMs = budgetMsOf(timeBudget);
-  const budget = new Stop(undefined, budgetMs);
-  const stop = new Stop(signal, budgetMs === null ? null : budgetMs + FIRST_RUN_GRACE_MS);
+  using budget = new Stop(undefined, budgetMs);
+  using stop = new Stop(signal, budgetMs === null ? null : budgetMs + FIRST_RUN_GRACE_MS);
   let best = null as Shrunk | null;
   const onUpdate = (shrunk: Shrunk) => {
     if (best === null) void budget.when.then(() => stop.expire());
     best = shrunk;
     onProgress?.(shrunk);
   };
-  try {
-    const input = { seed, strict, maxRuns, isBudgeted, stop: wanted };
-    const end = await pool.run(basicJobs.shrink, subject, input, { signal: stop.signal, onUpdate });
-    if (end.kind === 'done') {
-      const { found, unshrinkable } = end.result;
-      if (unshrinkable !== null) throw nothingToShrink(subject.scenario, seed, unshrinkable);
-      return { best: found, stopped: null, lost: null };
-    }
-    return {
-      best: best && { ...best, end: stop.reason === 'budget' ? 'time-up' : 'interrupted' },
-      stopped: stop.reason ?? (end.kind === 'stopped' ? 'interrupt' : null),
-      lost: end.kind === 'lost' ? end.reason : null,
-    };
-  } finally {
-    budget.release();
-    stop.release();
+  const input = { seed, strict, maxRuns, isBudgeted, stop: wanted };
+  const end = await pool.run(basicJobs.shrink, subject, input, { signal: stop.signal, onUpdate });
+  if (end.kind === 'done') {
+    const { found, unshrinkable } = end.result;
+    if (unshrinkable !== null) throw nothingToShrink(subject.scenario, seed, unshrinkable);
+    return { best: found, stopped: null, lost: null };
   }
+  return {
+    best: best && { ...best, end: stop.reason === 'budget' ? 'time-up' : 'interrupted' },
+    stopped: stop.reason ?? (end.kind === 'stopped' ? 'interrupt' : null),
+    lost: end.kind === 'lost' ? end.reason : null,
+  };
 }
 
 /**

@@ -115,70 +115,63 @@ export async function withSweep<Result>(
   const filter = filterOf(options);
   const choice = { seed: options.seed?.toString(), seeds: options.seeds?.toString() };
   selectSeeds([], choice, shard);
-  const pool = options.pool ?? new WorkerPool({ size: jobs });
-  const stops: Stop[] = [];
-  try {
-    const written = forSweep(await selectScenarios(inputs, changes, { ...options, pool }), filter, options.onWarning);
-    refuseWithFind(written.scenarios, { '--seed': options.seed });
-    const searches = written.subjects.filter(({ scenario }) => scenario.find !== undefined);
-    if (searches.length > 0) options.onSearch?.(written.scenarios);
-    const common = { strict, checkDeterminism, denyWarnings, jobs, pool };
-    const sweeps: Searched[] = [];
-    const notes = new Map<Scenario, Diagnostic>();
-    const fraction = searches.length < written.subjects.length ? SEARCH_FRACTION : 1;
-    const searchStop = new Stop(options.signal, budgetMs && fraction * budgetMs);
-    stops.push(searchStop);
-    const searchStartMs = performance.now();
-    for (const subject of written.subjects) {
-      const own = ownSeedsOf(subject.scenario, options.defaultSeeds);
-      const position = searches.indexOf(subject);
-      // A shard leaves the search to `merge`, and `--seed` asks for one exact run.
-      const mayLook = shard === null && choice.seed === undefined;
-      const look = mayLook ? await secondLookAt(subject, { strict, pool, stop: searchStop }) : null;
-      if (look !== null) notes.set((look.failure?.subject ?? subject).scenario, look.note);
-      if (look?.failure) {
-        const { subject: failing, seed } = look.failure;
-        sweeps.push({ subject: failing, seeds: { ranges: [{ first: seed, last: seed }], partial: true } });
-      } else if (position < 0) sweeps.push({ subject, seeds: selectSeeds(own, choice, shard) });
-      // Each step of a search needs all seeds, so the shards divide the searches instead.
-      else if (shard !== null && position % shard.of !== shard.index - 1) sweeps.push({ subject, seeds: NO_SEEDS });
-      else {
-        const runTrial = trialRunner({ ...common, stop: searchStop }, options);
-        sweeps.push(await findThreshold({ subject, seeds: selectSeeds(own, choice) }, runTrial, { pool }));
-      }
+  await using resources = new AsyncDisposableStack();
+  const pool = options.pool ?? resources.adopt(new WorkerPool({ size: jobs }), (own) => own.close());
+  const written = forSweep(await selectScenarios(inputs, changes, { ...options, pool }), filter, options.onWarning);
+  refuseWithFind(written.scenarios, { '--seed': options.seed });
+  const searches = written.subjects.filter(({ scenario }) => scenario.find !== undefined);
+  if (searches.length > 0) options.onSearch?.(written.scenarios);
+  const common = { strict, checkDeterminism, denyWarnings, jobs, pool };
+  const sweeps: Searched[] = [];
+  const notes = new Map<Scenario, Diagnostic>();
+  const fraction = searches.length < written.subjects.length ? SEARCH_FRACTION : 1;
+  using searchStop = new Stop(options.signal, budgetMs && fraction * budgetMs);
+  const searchStartMs = performance.now();
+  for (const subject of written.subjects) {
+    const own = ownSeedsOf(subject.scenario, options.defaultSeeds);
+    const position = searches.indexOf(subject);
+    // A shard leaves the search to `merge`, and `--seed` asks for one exact run.
+    const mayLook = shard === null && choice.seed === undefined;
+    const look = mayLook ? await secondLookAt(subject, { strict, pool, stop: searchStop }) : null;
+    if (look !== null) notes.set((look.failure?.subject ?? subject).scenario, look.note);
+    if (look?.failure) {
+      const { subject: failing, seed } = look.failure;
+      sweeps.push({ subject: failing, seeds: { ranges: [{ first: seed, last: seed }], partial: true } });
+    } else if (position < 0) sweeps.push({ subject, seeds: selectSeeds(own, choice, shard) });
+    // Each step of a search needs all seeds, so the shards divide the searches instead.
+    else if (shard !== null && position % shard.of !== shard.index - 1) sweeps.push({ subject, seeds: NO_SEEDS });
+    else {
+      const runTrial = trialRunner({ ...common, stop: searchStop }, options);
+      sweeps.push(await findThreshold({ subject, seeds: selectSeeds(own, choice) }, runTrial, { pool }));
     }
-    const leftMs = budgetMs && Math.max(0, budgetMs - (performance.now() - searchStartMs));
-    const subjects = sweeps.map(({ subject }) => subject);
-    const selection = withSubjects(written, subjects);
-    const sweepOf = (scenario: Scenario) => sweeps[selection.scenarios.indexOf(scenario)];
-    const completed = (result: ScenarioResult) => {
-      const { threshold, known = result } = sweepOf(result.scenario) ?? {};
-      const whole = withThreshold(known.seeds.run > result.seeds.run ? known : result, threshold, denyWarnings);
-      return withNote(whole, notes.get(result.scenario));
-    };
-    const total = sweeps.reduce((sum, { seeds }) => sum + countSeeds(seeds.ranges), 0);
-    for (const line of forecastMemory(selection.scenarios, getHeapStatistics().heap_size_limit))
-      options.onWarning?.(line);
-    const start: PreparedSweep['start'] = async ({ record = false, ...hooks }) => {
-      const stop = new Stop(options.signal, leftMs);
-      stops.push(stop);
-      const onSeed = progressOf(total, options);
-      const onScenario = (result: ScenarioResult) => hooks.onScenario?.(completed(result));
-      const plan = { ...common, record, maxFailures, stop, onSeed, onScenario };
-      const outcome = await runScenarios(sweeps, { ...hooks, ...plan, onWarning: options.onWarning });
-      const unfinished = sweeps.flatMap(({ seeds, known }) => (seeds === NO_SEEDS && known) || []);
-      for (const result of unfinished) onScenario(result);
-      const positionOf = ({ scenario }: ScenarioResult) => selection.scenarios.indexOf(scenario);
-      const results = [...outcome.results, ...unfinished].sort((a, b) => positionOf(a) - positionOf(b)).map(completed);
-      const shortfalls = outcome.shortfalls.filter(({ scenario }) => sweepOf(scenario)?.known === undefined);
-      const stopped = stop.reason ?? (unfinished.length > 0 ? searchStop.reason : null);
-      return { ...outcome, results, shortfalls, stopped, stop };
-    };
-    return await use({ selection, changes, filter, shard, strict, jobs, total, pool, start });
-  } finally {
-    for (const stop of stops) stop.release();
-    if (options.pool === undefined) await pool.close();
   }
+  const leftMs = budgetMs && Math.max(0, budgetMs - (performance.now() - searchStartMs));
+  const subjects = sweeps.map(({ subject }) => subject);
+  const selection = withSubjects(written, subjects);
+  const sweepOf = (scenario: Scenario) => sweeps[selection.scenarios.indexOf(scenario)];
+  const completed = (result: ScenarioResult) => {
+    const { threshold, known = result } = sweepOf(result.scenario) ?? {};
+    const whole = withThreshold(known.seeds.run > result.seeds.run ? known : result, threshold, denyWarnings);
+    return withNote(whole, notes.get(result.scenario));
+  };
+  const total = sweeps.reduce((sum, { seeds }) => sum + countSeeds(seeds.ranges), 0);
+  for (const line of forecastMemory(selection.scenarios, getHeapStatistics().heap_size_limit))
+    options.onWarning?.(line);
+  const start: PreparedSweep['start'] = async ({ record = false, ...hooks }) => {
+    const stop = resources.use(new Stop(options.signal, leftMs));
+    const onSeed = progressOf(total, options);
+    const onScenario = (result: ScenarioResult) => hooks.onScenario?.(completed(result));
+    const plan = { ...common, record, maxFailures, stop, onSeed, onScenario };
+    const outcome = await runScenarios(sweeps, { ...hooks, ...plan, onWarning: options.onWarning });
+    const unfinished = sweeps.flatMap(({ seeds, known }) => (seeds === NO_SEEDS && known) || []);
+    for (const result of unfinished) onScenario(result);
+    const positionOf = ({ scenario }: ScenarioResult) => selection.scenarios.indexOf(scenario);
+    const results = [...outcome.results, ...unfinished].sort((a, b) => positionOf(a) - positionOf(b)).map(completed);
+    const shortfalls = outcome.shortfalls.filter(({ scenario }) => sweepOf(scenario)?.known === undefined);
+    const stopped = stop.reason ?? (unfinished.length > 0 ? searchStop.reason : null);
+    return { ...outcome, results, shortfalls, stopped, stop };
+  };
+  return await use({ selection, changes, filter, shard, strict, jobs, total, pool, start });
 }
 
 function trialRunner(

@@ -35,8 +35,8 @@ export class Stop {
     this.stop('budget');
   }
 
-  /** Removes the timer and the listener. Call this method when the work has ended. */
-  release(): void {
+  /** Removes the timer and the listener. */
+  [Symbol.dispose](): void {
     clearTimeout(this.timer);
     this.outer?.removeEventListener('abort', this.interrupt);
   }

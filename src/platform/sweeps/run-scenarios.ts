@@ -154,12 +154,11 @@ class SweepRun {
 
   private async runOnWorkers(pool: WorkerPool): Promise<void> {
     // Also cancels batches that are no longer needed, since the pool may outlive this sweep.
-    const batches = new Stop(this.plan.stop.signal);
+    using batches = new Stop(this.plan.stop.signal);
     try {
       await this.takeInOrder((batch) => ({ job: batch.job, result: this.submit(batch, pool, batches.signal) }));
     } finally {
       batches.interrupt();
-      batches.release();
     }
   }
 

@@ -99,7 +99,7 @@ export class RunSpool {
   }
 
   /** Deletes the file. */
-  discard(): void {
+  [Symbol.dispose](): void {
     closeSync(this.file);
     this.remove();
   }

@@ -106,21 +106,17 @@ export async function exploreUnformatted(input: ScenarioInput, options: ExploreO
   outputDirOf(options);
   const maxBytes = bytesOf(options.memory);
   const changes = parseChanges(withStateToReach(options));
-  const stop = new Stop(options.signal, budgetMsOf(options.timeBudget ?? '1m'));
-  try {
-    return await withPool(options.pool, { size: 1 }, async (pool) => {
-      // Loading may run the user's nodes. In the worker of the search, that would hide a change to a module variable.
-      const selection = await selectScenarios(input, changes, { ...options, pool: undefined });
-      const subject = onlySubject(selection, 'explore');
-      const question = withGoalOf(subject, asked);
-      refuseUnexplorable(subject, question);
-      if (question.walks !== undefined && goalOf(subject.scenario) !== null)
-        options.onWarning?.("note: --walks looks only for violations. To search for 'explore.reach', omit --walks.");
-      return resultOf(subject, question, await search(subject, question, { pool, stop, maxBytes }, options), options);
-    });
-  } finally {
-    stop.release();
-  }
+  using stop = new Stop(options.signal, budgetMsOf(options.timeBudget ?? '1m'));
+  return await withPool(options.pool, { size: 1 }, async (pool) => {
+    // Loading may run the user's nodes. In the worker of the search, that would hide a change to a module variable.
+    const selection = await selectScenarios(input, changes, { ...options, pool: undefined });
+    const subject = onlySubject(selection, 'explore');
+    const question = withGoalOf(subject, asked);
+    refuseUnexplorable(subject, question);
+    if (question.walks !== undefined && goalOf(subject.scenario) !== null)
+      options.onWarning?.("note: --walks looks only for violations. To search for 'explore.reach', omit --walks.");
+    return resultOf(subject, question, await search(subject, question, { pool, stop, maxBytes }, options), options);
+  });
 }
 
 interface Searched extends Pick<ExploreResult, 'stopped' | 'lost'> {

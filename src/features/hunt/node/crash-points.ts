@@ -175,7 +175,7 @@ class PointSearch {
       // This also cancels the attempts that are still queued.
       for (const each of [stop, this.reductions]) {
         each.expire();
-        each.release();
+        each[Symbol.dispose]();
       }
     }
   }

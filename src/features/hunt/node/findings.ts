@@ -257,10 +257,12 @@ async function save(draft: Draft, explain: boolean, plan: SavingPlan): Promise<F
   const unsaved = { ...finding, file: artifact, isKnown: false, counterexample: null };
   if (!corpus?.accepts(subject))
     return { ...unsaved, counterexample: explain && draft.describe ? await draft.describe() : null };
-  const again: RerunPlan = { pool, strict, stop: new Stop(plan.signal, RERUN_MS) };
+  using limited = new Stop(plan.signal, RERUN_MS);
+  const again: RerunPlan = { pool, strict, stop: limited };
   // Rerun the new finding without a time limit, so that its counterexample is not lost on a slow machine. The rerun
   // cannot hang, because the same run has already finished once.
-  const unhurried: RerunPlan = { pool, strict, stop: new Stop(plan.signal) };
+  using unlimited = new Stop(plan.signal);
+  const unhurried: RerunPlan = { pool, strict, stop: unlimited };
   try {
     const { scenario, document } = subject;
     const names = draft.name === undefined ? { name: scenario.name, alias: subject.derivedFrom } : { name: draft.name };
@@ -285,21 +287,16 @@ async function save(draft: Draft, explain: boolean, plan: SavingPlan): Promise<F
   } catch (error) {
     warn(error, plan);
     return unsaved;
-  } finally {
-    again.stop.release();
-    unhurried.stop.release();
   }
 }
 
 async function saveOriginal(file: string, original: Original, plan: SavingPlan): Promise<void> {
   const { corpus, pool, strict, signal, untilMs = Number.POSITIVE_INFINITY } = plan;
-  const stop = new Stop(signal, Math.max(0, untilMs - performance.now()));
+  using stop = new Stop(signal, Math.max(0, untilMs - performance.now()));
   try {
     await corpus?.addOriginal(file, original, { pool, strict, stop });
   } catch (error) {
     warn(error, plan);
-  } finally {
-    stop.release();
   }
 }
 

@@ -161,8 +161,8 @@ async function search(subject: Subject, next: number, limits: HuntLimits, plan: 
   const untilMs = performance.now() + budgetMs;
   const reserveMs = Math.max(budgetMs * SHRINKING.fraction, Math.min(budgetMs / 2, SHRINKING.leastMs));
   const isTimed = Number.isFinite(budgetMs);
-  const stop = new Stop(signal, isTimed ? budgetMs : null);
-  const searching = new Stop(undefined, isTimed ? budgetMs - reserveMs : null);
+  using stop = new Stop(signal, isTimed ? budgetMs : null);
+  using searching = new Stop(undefined, isTimed ? budgetMs - reserveMs : null);
   const hasOwnLimit = options.bail || options.maxFailures !== undefined;
   const skipsRepeats = () => !hasOwnLimit && hasCostlySeeds(subject.scenario.protocol, tally.profile);
   let budget: SeedBudget | null = null;
@@ -172,73 +172,68 @@ async function search(subject: Subject, next: number, limits: HuntLimits, plan: 
     if (isFull() || (tally.failures.length > 0 && searching.reason !== null)) stop.expire();
   };
   void searching.when.then(stopIfDue);
-  try {
-    // If the protocol crashes or hangs during the probe, continue with the default profile. The seeds will then fail in
-    // the same way and report the cause.
-    const probed = await probe(subject, pool, stop.signal);
-    const settings: GeneratorSettings = {
-      name,
-      profile: probed.kind === 'done' ? probed.result : DEFAULT_PROFILE,
-    };
-    tally.profile = settings.profile;
-    const warning = uncheckedWarning(subject.scenario, settings.profile);
-    if (warning !== null) onWarning?.(warning);
-    const areCostly = hasCostlySeeds(subject.scenario.protocol, settings.profile);
-    const { offset, count: planned } = (areCostly && limits.ifCostly?.()) || limits;
-    const first = offset + next;
-    if (limits.work !== undefined && !areCostly) budget = new SeedBudget(planned, limits.work);
-    const count = budget === null ? planned : ENDLESS;
-    const sweep = { subject, seeds: { ranges: [{ first, last: first + count - 1 }], partial: true } };
-    const outcome = await runScenarios([sweep], {
-      stop,
-      pool,
-      strict,
-      maxFailures: skipsRepeats() ? Number.POSITIVE_INFINITY : maxFailures,
-      jobs: pool.size,
-      source: generatedSeeds(subject, settings),
-      record: false,
-      checkDeterminism: false,
-      createStore: () => discardingStore,
-      onRun: ({ name: scenario }, run) => {
-        // Ignore runs that were in flight when the limit was reached. Counting those runs would make the result depend
-        // on the number of workers.
-        if (isFull()) return;
-        tally.add(run);
-        checks.add(run);
-        budget?.charge(run);
-        const failure = tally.failures.find(({ seed }) => seed === run.seed);
-        if (failure !== undefined) early.save(failure, { ...savingPlanOf(subject, plan, options), settings });
-        onProgress?.({
-          phase: 'search',
-          scenario,
-          done: tally.seeds.run,
-          failed: tally.seeds.failed,
-          ...(failure && { found: { seed: run.seed, property: failure.property } }),
-          leftMs: timeUntil(untilMs),
-        });
-        stopIfDue();
-      },
-    });
-    // If the hunt was stopped while the probe hung, report the hang here, because no seed has run.
-    const lostInProbe =
-      probed.kind === 'lost' && stop.reason !== null && tally.seeds.run + outcome.lost.length === 0
-        ? [{ scenario: subject.scenario, seeds: [first], reason: `${probed.reason} (in the probe before this seed)` }]
-        : [];
-    const lost = [...outcome.lost, ...lostInProbe].flatMap(({ seeds: each, reason }) =>
-      each.map((seed): Failure => ({ property: 'lost-seed', message: reason, seed, run: null })),
-    );
-    // Only the diagnostics are used. The rest of this result is meaningless, because it checks runs of generated
-    // scenarios against the expectations of the fixed scenario.
-    const reported = [...(outcome.results[0]?.diagnostics ?? []), ...lostInProbe.map(lostSeedsDiagnostic)].filter(
-      ({ code }) => code === 'lost-seeds' || code === 'nondeterminism',
-    );
-    if (outcome.divergence !== null) onWarning?.(outcome.divergence);
-    const stopped = isFull() ? null : stop.reason;
-    return { tally, checks, lost, early, reported, settings, planned, endMs: untilMs, stopped };
-  } finally {
-    stop.release();
-    searching.release();
-  }
+  // If the protocol crashes or hangs during the probe, continue with the default profile. The seeds will then fail in
+  // the same way and report the cause.
+  const probed = await probe(subject, pool, stop.signal);
+  const settings: GeneratorSettings = {
+    name,
+    profile: probed.kind === 'done' ? probed.result : DEFAULT_PROFILE,
+  };
+  tally.profile = settings.profile;
+  const warning = uncheckedWarning(subject.scenario, settings.profile);
+  if (warning !== null) onWarning?.(warning);
+  const areCostly = hasCostlySeeds(subject.scenario.protocol, settings.profile);
+  const { offset, count: planned } = (areCostly && limits.ifCostly?.()) || limits;
+  const first = offset + next;
+  if (limits.work !== undefined && !areCostly) budget = new SeedBudget(planned, limits.work);
+  const count = budget === null ? planned : ENDLESS;
+  const sweep = { subject, seeds: { ranges: [{ first, last: first + count - 1 }], partial: true } };
+  const outcome = await runScenarios([sweep], {
+    stop,
+    pool,
+    strict,
+    maxFailures: skipsRepeats() ? Number.POSITIVE_INFINITY : maxFailures,
+    jobs: pool.size,
+    source: generatedSeeds(subject, settings),
+    record: false,
+    checkDeterminism: false,
+    createStore: () => discardingStore,
+    onRun: ({ name: scenario }, run) => {
+      // Ignore runs that were in flight when the limit was reached. Counting those runs would make the result depend
+      // on the number of workers.
+      if (isFull()) return;
+      tally.add(run);
+      checks.add(run);
+      budget?.charge(run);
+      const failure = tally.failures.find(({ seed }) => seed === run.seed);
+      if (failure !== undefined) early.save(failure, { ...savingPlanOf(subject, plan, options), settings });
+      onProgress?.({
+        phase: 'search',
+        scenario,
+        done: tally.seeds.run,
+        failed: tally.seeds.failed,
+        ...(failure && { found: { seed: run.seed, property: failure.property } }),
+        leftMs: timeUntil(untilMs),
+      });
+      stopIfDue();
+    },
+  });
+  // If the hunt was stopped while the probe hung, report the hang here, because no seed has run.
+  const lostInProbe =
+    probed.kind === 'lost' && stop.reason !== null && tally.seeds.run + outcome.lost.length === 0
+      ? [{ scenario: subject.scenario, seeds: [first], reason: `${probed.reason} (in the probe before this seed)` }]
+      : [];
+  const lost = [...outcome.lost, ...lostInProbe].flatMap(({ seeds: each, reason }) =>
+    each.map((seed): Failure => ({ property: 'lost-seed', message: reason, seed, run: null })),
+  );
+  // Only the diagnostics are used. The rest of this result is meaningless, because it checks runs of generated
+  // scenarios against the expectations of the fixed scenario.
+  const reported = [...(outcome.results[0]?.diagnostics ?? []), ...lostInProbe.map(lostSeedsDiagnostic)].filter(
+    ({ code }) => code === 'lost-seeds' || code === 'nondeterminism',
+  );
+  if (outcome.divergence !== null) onWarning?.(outcome.divergence);
+  const stopped = isFull() ? null : stop.reason;
+  return { tally, checks, lost, early, reported, settings, planned, endMs: untilMs, stopped };
 }
 
 /** Runs each seed in its generated scenario. */

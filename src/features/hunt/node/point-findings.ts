@@ -90,11 +90,7 @@ async function describeArtifact(
   const scenario = { ...PointScenarios.of(plan.subject).load(document), name, artifact };
   const sweep = new Sweep(scenario, { seedsArePartial: true });
   sweep.add(result);
-  const stop = new Stop(plan.signal);
-  try {
-    const outcome = { subjects: [derivedSubject(scenario, document, plan)], results: [sweep.finish()] };
-    return (await describeRerun(outcome, { ...plan, stop }))[0]!;
-  } finally {
-    stop.release();
-  }
+  using stop = new Stop(plan.signal);
+  const outcome = { subjects: [derivedSubject(scenario, document, plan)], results: [sweep.finish()] };
+  return (await describeRerun(outcome, { ...plan, stop }))[0]!;
 }

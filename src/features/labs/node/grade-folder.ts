@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, posix, sep } from 'node:path';
 import { makeDirectory, writeFileAtomically } from '../../../environment/sink.js';
@@ -159,7 +159,8 @@ async function runSubmission(
 ): Promise<Outcomes | null> {
   const { timeout = '30s', build: command } = plan.lab.languages[language]!;
   const timeoutMs = parseDuration(plan.timeout ?? timeout, '--timeout') / 1000;
-  const workspace = mkdtempSync(join(tmpdir(), 'splitbrain-grade-'));
+  using directory = mkdtempDisposableSync(join(tmpdir(), 'splitbrain-grade-'));
+  const workspace = directory.path;
   const grader = new GraderProcess({ ...plan, workspace, env: environmentFor(language), timeoutMs });
   try {
     copyFiles(files, workspace);
@@ -168,7 +169,6 @@ async function runSubmission(
     return await runStages(grader, language, plan);
   } finally {
     await grader.close();
-    rmSync(workspace, { recursive: true, force: true });
   }
 }
 

@@ -21,13 +21,9 @@ interface LessonOrigin {
 
 /** Runs a lesson in the terminal. Each step shows a state, asks a question, and explains what the run did. */
 export async function takeLesson(lesson: Lesson, painter: Painter, origin: LessonOrigin): Promise<void> {
-  const reader = createInterface({ input: process.stdin });
-  try {
-    const columns = Math.min(80, columnsOf(process.stdout));
-    await new Teacher(lesson, painter, columns, reader[Symbol.asyncIterator](), origin).teach();
-  } finally {
-    reader.close();
-  }
+  using reader = createInterface({ input: process.stdin });
+  const columns = Math.min(80, columnsOf(process.stdout));
+  await new Teacher(lesson, painter, columns, reader[Symbol.asyncIterator](), origin).teach();
 }
 
 /** Thrown when the student types `q` or the input ends. */

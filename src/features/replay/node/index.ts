@@ -78,11 +78,9 @@ export function inspectChosen(
   { pool: given, signal }: Pick<ReplayOptions, 'pool' | 'signal'>,
 ): Promise<Inspection | null> {
   return withPool(given, { size: 1 }, async (pool) => {
-    const stop = new Stop(signal, undefined);
+    using stop = new Stop(signal);
     const how = { pool, signal: stop.signal, maxBytes: Number.POSITIVE_INFINITY };
-    const end = await runJob(basicJobs.inspect, subject, { seed, strict, ...wanted }, how).finally(() =>
-      stop.release(),
-    );
+    const end = await runJob(basicJobs.inspect, subject, { seed, strict, ...wanted }, how);
     return end.kind === 'done' ? end.result : null;
   });
 }
@@ -106,13 +104,12 @@ export async function recordChosen(
   { pool, signal, isForPage }: Pick<ReplayOptions, 'pool' | 'signal'> & { readonly isForPage?: boolean },
   budgetMs?: ReturnType<typeof budgetMsOf>,
 ): Promise<Ending & { readonly ran: SeedRun | null }> {
-  const stop = new Stop(signal, budgetMs);
+  using stop = new Stop(signal, budgetMs);
   const how = { pool, signal: stop.signal, maxBytes: Number.POSITIVE_INFINITY };
   const schedule = artifact?.schedule;
-  const running = schedule
-    ? runJob(exploreJobs.play, subject, schedule, how)
-    : runJob(basicJobs.record, subject, { seed, strict, isForPage }, how);
-  const end = await running.finally(() => stop.release());
+  const end = schedule
+    ? await runJob(exploreJobs.play, subject, schedule, how)
+    : await runJob(basicJobs.record, subject, { seed, strict, isForPage }, how);
   if (end.kind === 'done') return { ran: end.result, stopped: null, lost: null };
   const lost = end.kind === 'lost' ? end.reason : end.cause === 'memory' ? NO_ROOM : null;
   return { ran: null, stopped: stop.reason, lost };
