@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { resolve } from 'node:path';
 import { warn } from './terminal.js';
 
@@ -7,13 +8,7 @@ const openers: Readonly<Partial<Record<NodeJS.Platform, string>>> = { darwin: 'o
 /** Opens a file with the system's default application. */
 export async function openFile(file: string): Promise<void> {
   const opener = openers[process.platform] ?? 'xdg-open';
-  await new Promise<void>((done) => {
-    const child = spawn(opener, [resolve(file)], { detached: true, stdio: 'ignore' });
-    child.once('spawn', done);
-    child.once('error', () => {
-      warn(`Cannot run ${opener}. Open ${file} in a browser yourself.`);
-      done();
-    });
-    child.unref();
-  });
+  const child = spawn(opener, [resolve(file)], { detached: true, stdio: 'ignore' });
+  child.unref();
+  await once(child, 'spawn').catch(() => warn(`Cannot run ${opener}. Open ${file} in a browser yourself.`));
 }

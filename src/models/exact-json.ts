@@ -1,6 +1,9 @@
 /**
  * JSON that preserves 64-bit integers. `JSON.parse` rounds integers above 2^53, so distinct IDs or timestamps can
  * become equal. Such an integer is held as `{ $integer: 'digits' }`, which is still plain data.
+ *
+ * A reviver could read each number's source text, but it takes about twice as long as these patterns, and overflows the
+ * stack on deeply nested input.
  */
 
 import { keepingContents } from './json.js';

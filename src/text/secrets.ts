@@ -256,7 +256,7 @@ export function placeholderOf(name: string): string {
 /** Whether two texts can be the same, if one was written on a machine that masks a value and the other was not. */
 export function isSameIfUnmasked(one: string, other: string): boolean {
   const fits = (masked: string, plain: string) => {
-    const parts = masked.split(new RegExp(PLACEHOLDER)).map((part) => part.replace(/[^\w\s]/g, '\\$&'));
+    const parts = masked.split(new RegExp(PLACEHOLDER)).map(RegExp.escape);
     return parts.length > 1 && new RegExp(`^${parts.join(`(?:(?!${PLACEHOLDER}).)+`)}$`).test(plain);
   };
   return one === other || fits(one, other) || fits(other, one);

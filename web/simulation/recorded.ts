@@ -10,7 +10,7 @@ import { TracedNode } from './traced-node.js';
 
 /** Unpacks `Order.recording`. */
 export async function unpackRecording(packed: string): Promise<{ run: RecordedRun; rows: readonly TraceRow[] }> {
-  const bytes = Uint8Array.from(atob(packed), (letter) => letter.charCodeAt(0));
+  const bytes = Uint8Array.fromBase64(packed);
   const text = await new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).text();
   const [run, ...rows] = text
     .trimEnd()

@@ -127,7 +127,7 @@ function valuesOf(name: string, variables: readonly Secret[]): readonly string[]
 /** Replaces texts within the strings of scenarios, the longest first. */
 function replacing(scenarios: Scenarios, texts: readonly string[], replace: (text: string) => string): Scenarios {
   if (texts.length === 0) return scenarios;
-  const escaped = texts.toSorted((a, b) => b.length - a.length).map((text) => text.replace(/[^\w\s]/g, '\\$&'));
+  const escaped = texts.toSorted((a, b) => b.length - a.length).map(RegExp.escape);
   const pattern = new RegExp(escaped.join('|'), 'g');
   return mapLayers(scenarios, (layer) =>
     withValues(layer, ({ tree }) => {

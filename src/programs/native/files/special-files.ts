@@ -58,7 +58,6 @@ const kilobytes = (fraction: number) => `${(REPORTED_MEMORY_BYTES * fraction) / 
 const eachCpu = ({ kernel }: Caller, line: (cpu: number) => string) =>
   Array.from({ length: kernel.parts.cpus }, (_, cpu) => line(cpu)).join('\n');
 const cpuRange = ({ kernel }: Caller) => `0-${kernel.parts.cpus - 1}`;
-const hex = (bytes: Uint8Array) => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 const uuid = (digits: string) => digits.replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 const machineId = ({ kernel }: Caller) => kernel.parts.sockets.net.id.toString(16).padStart(32, 'a');
 const bootId = (thread: Caller) =>
@@ -126,7 +125,7 @@ const TEXTS: Readonly<Record<string, string | ((thread: Caller) => string)>> = {
   '/proc/sys/kernel/random/boot_id': (thread) => uuid(bootId(thread)),
   '/proc/sys/kernel/random/entropy_avail': '256',
   '/proc/sys/kernel/random/poolsize': '256',
-  '/proc/sys/kernel/random/uuid': ({ kernel }) => uuid(hex(kernel.randomBytes(16))),
+  '/proc/sys/kernel/random/uuid': ({ kernel }) => uuid(kernel.randomBytes(16).toHex()),
   '/proc/sys/kernel/threads-max': `${LIMITS.threads}`,
   '/proc/sys/net/core/somaxconn': '4096',
   '/proc/sys/net/ipv4/ip_local_port_range': '49152\t65535',
