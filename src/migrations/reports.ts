@@ -3,13 +3,14 @@ import type { FactSubject } from '../verdicts/fact-details.js';
 import type { FactKind } from '../verdicts/table.js';
 import { migrate } from './formats.js';
 import { type NamesInUse, withNewName } from './names.js';
-import { isStored, type Stored } from './stored.js';
+import { withoutGaps } from './report-gaps.js';
+import { isStored, type Stored, withEach } from './stored.js';
 
 /** @throws UsageError if the report has no version, or a newer one than this release supports */
 export function migrateReport(report: Stored, file: string, inUse: NamesInUse): Stored {
   const toVersion2 = (older: Stored): Stored =>
     renamed(withEach(older, 'scenarios', upgradeScenario), '', inUse) as Stored;
-  return migrate(report, [toVersion2], file);
+  return withoutGaps(migrate(report, [toVersion2], file));
 }
 
 function upgradeScenario(scenario: Stored): Stored {
@@ -146,11 +147,4 @@ function renamed(value: unknown, field: string, inUse: NamesInUse): unknown {
     return [KEYED_BY_NAME.includes(field) ? withNewName(key, inUse) : key, renamed(inner, key, inUse)];
   });
   return Object.fromEntries(entries);
-}
-
-/** Upgrades the objects in a list, if the document has that list. */
-function withEach(document: Stored, field: string, upgrade: (item: Stored, index: number) => Stored): Stored {
-  const list = document[field];
-  if (!Array.isArray(list)) return document;
-  return { ...document, [field]: list.map((item, index) => (isStored(item) ? upgrade(item, index) : item)) };
 }

@@ -12,3 +12,10 @@ export function isBefore(version: string, other: string): boolean {
   const sortable = (text: string) => text.replace(/\d+/g, (digits) => digits.padStart(MOST_DIGITS, '0'));
   return sortable(version) < sortable(other);
 }
+
+/** Upgrades the objects in a list, if the document has that list. */
+export function withEach(document: Stored, field: string, upgrade: (item: Stored, index: number) => Stored): Stored {
+  const list = document[field];
+  if (!Array.isArray(list)) return document;
+  return { ...document, [field]: list.map((item, index) => (isStored(item) ? upgrade(item, index) : item)) };
+}

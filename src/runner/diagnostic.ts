@@ -14,8 +14,8 @@ export interface Diagnostic {
   readonly message: string;
   /** The line in the scenario file, if there is one. */
   readonly line: number | null;
-  /** The kind of fact, as in the tables of `docs/reference/diagnostics.md`. Reports of earlier releases lack it. */
-  readonly kind?: string;
+  /** The kind of fact, as in the tables of `docs/reference/diagnostics.md`. */
+  readonly kind: string;
   /** The name of the check that the diagnostic concerns, if it concerns only one. */
   readonly subject?: string;
   /** The first seed in which something has stopped for good, if the diagnostic reports a stop. */

@@ -25,8 +25,6 @@ export interface UncheckedProperty {
   readonly cause: (typeof CAUSES)[number];
   /** Completes the sentence "It was not checked, because …". */
   readonly reason: string;
-  /** Only a report from an earlier release has a remedy. */
-  readonly remedy?: string;
   /** Set if another diagnostic describes this entry, so that a report does not print it twice. */
   readonly hasOwnNote?: true;
 }

@@ -69,9 +69,10 @@ describe('a stored report', () => {
 
   it('gets the kind of the answer of a search, and of no other note', () => {
     const diagnostics = [{ severity: 'note' }, { severity: 'note' }];
+    const unknown = { severity: 'note', kind: 'unknown' };
     expect(upgradeReport({ scenarios: [{ threshold: {}, diagnostics }, { diagnostics }] }).scenarios).toEqual([
-      { threshold: {}, diagnostics: [{ severity: 'note', kind: 'search-answer' }, { severity: 'note' }] },
-      { diagnostics },
+      { threshold: {}, diagnostics: [{ severity: 'note', kind: 'search-answer' }, unknown] },
+      { diagnostics: [unknown, unknown] },
     ]);
   });
 
@@ -112,5 +113,37 @@ describe('a stored report', () => {
   it('is left to the validation where it is malformed', () => {
     const report = { scenarios: [null, { runs: 3 }, { runs: [{ idle: ['a'], facts: [null, { kind: 'toString' }] }] }] };
     expect(upgradeReport(report)).toEqual(report);
+  });
+});
+
+describe('a report of format version 2 with the gaps of an earlier release', () => {
+  const read = (fields: object) => migrateReport({ schemaVersion: 2, ...fields }, 'r.json', new Set());
+
+  it("gets a kind for each of a hunt's diagnostics", () => {
+    const stored = { diagnostics: [{}, { kind: 'undecided' }] };
+    const complete = { diagnostics: [{ kind: 'unknown' }, { kind: 'undecided' }] };
+    expect(read({ ...stored, hunt: { ...stored, configurations: [stored] } })).toMatchObject({
+      ...complete,
+      hunt: { ...complete, configurations: [complete] },
+    });
+  });
+
+  it('keeps the remedy of an unchecked property in its reason', () => {
+    const unchecked = [{ reason: 'there are no clients', remedy: "To add load, set 'clients.count'" }];
+    expect(read({ scenarios: [{ unchecked }] }).scenarios).toEqual([
+      { unchecked: [{ reason: "there are no clients. To add load, set 'clients.count'" }] },
+    ]);
+  });
+
+  it('counts the operations of a run under one type', () => {
+    expect(read({ scenarios: [{ runs: [{ operations: { ok: 4, fail: 2, info: 1 } }] }] }).scenarios).toMatchObject([
+      { runs: [{ invoked: { operation: 7 }, succeeded: { operation: 4 } }] },
+    ]);
+  });
+
+  it("takes a shard's files as its paths, unless it has recorded them", () => {
+    const sources = [{ file: 'tests/a.yaml' }];
+    expect(read({ shard: { sources } }).shard).toEqual({ sources, paths: ['tests/a.yaml'] });
+    expect(read({ shard: { sources, paths: ['tests'] } }).shard).toEqual({ sources, paths: ['tests'] });
   });
 });

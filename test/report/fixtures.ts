@@ -142,6 +142,8 @@ export function runOf(seed: number, changes: Partial<RunResult> = {}): RunResult
     events: 18_000 + between(0, 900),
     virtualTimeUs: 18_000_000,
     operations: { ok: 1_780, fail: 3, info: 2 },
+    invoked: { operation: 1_785 },
+    succeeded: { operation: 1_780 },
     faults: [
       {
         id: 0,
@@ -234,6 +236,7 @@ export function resultOf(runs: readonly RunResult[], changes: Partial<ScenarioRe
       ...{ passed: count('pass'), failed: count('fail'), inconclusive: count('inconclusive') },
     },
     expectations: passing,
+    unchecked: [],
     // The unqualified name refers to the leader's samples, if there are any.
     metrics: {
       ...Object.fromEntries(names.map(statistics)),

@@ -106,7 +106,7 @@ describe('asynchronous primary-backup that loses writes', () => {
 
   it('prints warnings before notes', () => {
     const result = sweepOf(lenient, [withFacts(run!, [codeWarning('a warning')])]);
-    const note = { code: 'scenario', severity: 'note', message: 'a note', line: null } as const;
+    const note = { code: 'scenario', severity: 'note', message: 'a note', line: null, kind: 'scenario-note' } as const;
     const report = reportOf({ ...result, diagnostics: [note, ...result.diagnostics] });
     expect(report).toMatch(/^[^◌]*(◌ warning.*\n)+(◌ (?!warning).*\n)+[^◌]*$/);
   });

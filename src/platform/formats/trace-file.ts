@@ -1,6 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { readText } from '../../environment/text-file.js';
+import { migrateTrace } from '../../migrations/traces.js';
 import { UsageError } from '../../options/usage-error.js';
 import { byName } from '../../report/faults-in-words.js';
 import type { TraceSetting } from '../../report/traces/trace-setting.js';
@@ -46,7 +47,7 @@ export function readTrace(file: string): readonly TraceRow[] {
       throw new UsageError(`${file}, line ${index + 1}, is not a trace event: ${problem}.`, howToWrite());
     rows.push(row as TraceRow);
   });
-  return rows;
+  return migrateTrace(rows);
 }
 
 function parsed(line: string): unknown {

@@ -53,8 +53,13 @@ export function isTransport(row: TraceRow): boolean {
 export function summaryOf(row: TraceRow): string | null {
   const decoded = decodedIn(row);
   if (decoded?.length) return errorsFirst(decoded)[0]!.text;
-  const { type, summary, data } = segmentOf(row) ?? {};
-  if (summary !== undefined || data === undefined || !/^Http(Request|Response)$/.test(type!)) return summary ?? null;
+  const segment = segmentOf(row);
+  return segment && (segment.summary ?? wholeMessageOf(segment));
+}
+
+/** `node.http` sends each request and response as one value. Returns its summary, or null for any other segment. */
+function wholeMessageOf({ type, data }: Segment): string | null {
+  if (!/^Http(Request|Response)$/.test(type) || data === undefined || data.$bytes !== undefined) return null;
   const head =
     data.url === undefined ? `HTTP ${data.status}` : `${data.method} ${data.url.replace(/^\w+:\/\/[^/]*/, '')}`;
   const body = typeof data.body === 'string' ? ` ${data.body}` : '';
@@ -109,10 +114,10 @@ export class Exchanges {
       }));
   }
 
-  /** `node.http` sends each message as one value, and the traces of earlier releases have only summaries. */
   #wholeMessageIn(row: TraceRow): readonly Decoded[] {
-    const [segment, summary] = [segmentOf(row), summaryOf(row)];
-    if (row.kind !== 'deliver' || summary === null || !segment!.type.startsWith('Http')) return [];
+    const segment = segmentOf(row);
+    const summary = segment && wholeMessageOf(segment);
+    if (row.kind !== 'deliver' || summary === null) return [];
     const { type, $from, $to, $seq } = segment!;
     const id = `${row.from}/${$from}/${$seq}`;
     if (this.#seen.has(id)) return [];

@@ -23,7 +23,7 @@ export function sharedUncheckedLines(
   painter: Painter,
   columns: number,
 ): readonly string[] {
-  const lines = results.flatMap((result) => groupedByReason(result.unchecked ?? []).map((line) => ({ line, result })));
+  const lines = results.flatMap((result) => groupedByReason(result.unchecked).map((line) => ({ line, result })));
   const texts = [...Map.groupBy(lines, ({ line }) => briefLineText(line))].map(([text, alike]) => {
     const affected = alike.map(({ result }) => result);
     return all.length === 1 ? text : `${text} (in ${labelsOf(affected, all).join(', ')})`;
@@ -46,7 +46,7 @@ export function withoutUnchecked(result: ScenarioResult): ScenarioResult {
 }
 
 /** Returns the kinds of property of which one got no verdict, and none has been checked. */
-export function uncheckedKinds({ unchecked = [], expectations, scenario }: ScenarioResult): readonly string[] {
+export function uncheckedKinds({ unchecked, expectations, scenario }: ScenarioResult): readonly string[] {
   const whole = unchecked.filter(({ part }) => part === undefined);
   const isLiveness = ({ name }: ExpectationResult) => scenario.expect.eventually.some((each) => each.property === name);
   const checked = expectations

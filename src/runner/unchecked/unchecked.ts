@@ -77,12 +77,12 @@ export function expectedChecks({ expect }: Scenario): readonly UsualCheck[] {
 /**
  * A default property is exempt if it declares a feature that the scenario does not use.
  *
- * @param observed the kinds of observation that the nodes have reported, or null if an earlier release ran them
+ * @param observed the kinds of observation that the nodes have reported
  */
 export function isExempt(
   { name, kind, needs, omittedBy }: UsualCheck,
   scenario: Scenario,
-  observed: readonly string[] | null,
+  observed: readonly string[],
 ): boolean {
   const { protocol, expect } = scenario;
   const own = [...expect.always, ...expect.eventually].filter(({ property }) => property === name);
@@ -94,7 +94,7 @@ export function isExempt(
   const isAskedFor = kind === 'safety' && !isOptional;
   // A log pattern asks for the property, even if no line matches it.
   if (isAskedFor && capabilitiesOf(protocol).readsLogs) return false;
-  return observed === null ? !isAskedFor || own.length > 0 : !areMet(needs, observed);
+  return !areMet(needs, observed);
 }
 
 function hasVerdict({ kind, name, verdict }: ExpectationResult, { evidence }: Totals): boolean {

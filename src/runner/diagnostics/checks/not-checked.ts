@@ -8,7 +8,7 @@ interface Found extends Finding<'not-checked'> {
 /** Repeats a result's `unchecked` for the reports that list only its diagnostics. */
 export const notChecked: Rule<Found> = {
   start: () => ({
-    finish: ({ unchecked = [] }) => groupedByReason(unchecked).map((group) => ({ kind: 'not-checked', group })),
+    finish: ({ unchecked }) => groupedByReason(unchecked).map((group) => ({ kind: 'not-checked', group })),
   }),
   word: ({ group }) => ({ message: `not checked: ${lineText(group)}` }),
 };
