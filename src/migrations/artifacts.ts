@@ -1,15 +1,18 @@
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
+import type { ScenarioText } from '../scenario/text/scenario-text.js';
 import { migrate } from './formats.js';
 import { namesOf, withNewName } from './names.js';
 import { withSeparateFiles } from './scenarios/embedded-files.js';
 import { fieldsOf, withDefault } from './scenarios/fields.js';
-import type { StoredScenario } from './scenarios/step.js';
-import { LAST_OF_1, migrateScenario } from './scenarios/steps.js';
-import type { Stored } from './stored.js';
+import type { Origin, StoredScenario } from './scenarios/step.js';
+import { LAST_OF_1, migrateScenario, needsMigration } from './scenarios/steps.js';
+import { isBefore, isStored, type Stored } from './stored.js';
+
+const FIRST_OF_FORMAT_2 = '2.0.0';
 
 /** The fields of a validated artifact that a migration reads. */
 interface ValidArtifact {
-  readonly source: { readonly file: string; readonly text: string };
+  readonly source: ScenarioText;
   readonly changes: Pick<StoredScenario, 'overrides' | 'variant' | 'bug'>;
   readonly violation: { readonly property: string } | null;
   readonly schedule?: Stored & { readonly steps: readonly Stored[] };
@@ -26,8 +29,32 @@ export async function migrateArtifact(
   file: string,
   prepare: () => Promise<ProtocolDefinition | null>,
 ): Promise<Stored> {
-  const protocol = artifact.schemaVersion === 1 ? await prepare() : null;
-  return migrate(artifact, [(older) => toVersion2(older as Stored & ValidArtifact, protocol)], file);
+  const release = releaseOf(artifact);
+  const isOlder = release !== null && needsMigration(release);
+  const protocol = isOlder ? await prepare() : null;
+  const current = migrate(artifact, [(older) => toVersion2(older as Stored & ValidArtifact, protocol)], file);
+  return isOlder ? withMigratedScenario(current as Stored & ValidArtifact, { release, protocol }) : current;
+}
+
+/** Returns the release whose language and defaults the scenario has, or null if the artifact is invalid or too new. */
+function releaseOf(artifact: Stored): string | null {
+  const { schemaVersion, tool } = artifact;
+  if (schemaVersion === 1) return releaseOfDefaults(artifact);
+  if (schemaVersion !== 2 || !isStored(tool) || typeof tool.version !== 'string') return null;
+  return isBefore(tool.version, FIRST_OF_FORMAT_2) ? FIRST_OF_FORMAT_2 : tool.version;
+}
+
+function withMigratedScenario(artifact: Stored & ValidArtifact, origin: Origin): Stored {
+  const { text, files } = artifact.source;
+  return withScenario(artifact, migrateScenario({ text, files, ...artifact.changes }, origin));
+}
+
+function withScenario(artifact: Stored & ValidArtifact, { text, files, overrides, variant }: StoredScenario): Stored {
+  return {
+    ...artifact,
+    source: { ...artifact.source, text, ...(files && { files }) },
+    changes: { ...artifact.changes, overrides, variant },
+  };
 }
 
 function toVersion2(artifact: Stored & ValidArtifact, protocol: ProtocolDefinition | null): Stored {
@@ -38,14 +65,8 @@ function toVersion2(artifact: Stored & ValidArtifact, protocol: ProtocolDefiniti
     artifact,
     protocol,
   );
-  const { text, files, overrides, variant } = migrateScenario(pinned, {
-    release: releaseOfDefaults(artifact),
-    protocol,
-  });
   return {
-    ...artifact,
-    source: { ...source, text, ...(files && { files }) },
-    changes: { ...changes, overrides, variant },
+    ...withScenario(artifact, pinned),
     violation: violation && { ...violation, property: withNewName(violation.property, namesOf(protocol)) },
   };
 }

@@ -27,8 +27,8 @@ export function releaseOfRegression(text: string, hasOriginal: boolean): string 
 }
 
 /** The overrides of a command line are written for this release, so only the file is migrated. */
-export function migrateRegression(source: ScenarioText, origin: Origin): ScenarioText {
+export function migrateRegression(source: ScenarioText, origin: Origin, target?: string): ScenarioText {
   const recorded = withDefault({ ...source, overrides: [] }, 'savedBy', UNRECORDED);
-  const { text, files } = migrateScenario(recorded, origin);
+  const { text, files } = migrateScenario(recorded, origin, target);
   return { text, files };
 }

@@ -256,6 +256,11 @@ const ELSEWHERE: readonly (readonly [words: RegExp, advice: string])[] = [
     /^needs control$/,
     "'calmLatency' and 'calmSync' in 'expect' set the timing of the extra time, as in 'calmLatency: 1..5ms'.",
   ],
+  [/^count collections$/, "Delete this field. The entries of a Map or a Set always count towards a message's size."],
+  [
+    /^interrupt syncs$/,
+    'Delete this field. Synchronous syncs always complete one at a time, and a crash can interrupt them.',
+  ],
   [/^stale reads?$/, "A stale read violates a property, so write 'expect: { always: [linearizable] }'."],
   [
     /^detector$/,

@@ -17,16 +17,13 @@ const FOR_PROGRAMS = [
   ...['when.change', 'when.create', 'when.rename', 'when.truncate', 'when.remove'],
 ];
 
-/** A probe sends no `Map` or `Set`. See `test/sim/link-queue.test.ts`, and the stored `failure-map-size.json`. */
-const FOR_COLLECTIONS = ['network.countCollections'];
-
 const laws = [...traceLaws, ...experiments];
 const coveredBy = (some: readonly Law[]) => distinct(some.flatMap(({ covers = [] }) => covers));
 
 describe('the laws', () => {
   it('cover every fault, modifier, trigger and network setting', () => {
     const advice = 'Write a law for each missing name, and list the name in its `covers`';
-    expect(coveredBy(laws), advice).toEqual(distinct(without(FEATURES, [...FOR_PROGRAMS, ...FOR_COLLECTIONS])));
+    expect(coveredBy(laws), advice).toEqual(distinct(without(FEATURES, FOR_PROGRAMS)));
   });
 
   it('meet each fault and modifier in the grid, or else in an experiment', () => {

@@ -2,6 +2,7 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { version } from '../../src/version.js';
 import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 
 const STORED = join(root, 'test/released/stored/1.4.6');
@@ -17,6 +18,6 @@ it.each(NAMES)('%s fails, but passes with the defaults of this release', (name) 
   const [, seed] = /seeds: (\d+)/.exec(text)!;
   const exitCode = () => splitbrain(['run', file, '--seed', seed!, '--set', 'run.start=0'], { directory }).code;
   expect(exitCode()).toBe(1);
-  writeFileSync(file, `${text}savedBy: 2.0.0\n`);
+  writeFileSync(file, `${text}savedBy: ${version}\n`);
   expect(exitCode()).toBe(0);
 });

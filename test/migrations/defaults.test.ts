@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { migrateScenario } from '../../src/migrations/scenarios/steps.js';
-import { raft } from '../../src/protocols/consensus/raft/index.js';
 import { scenariosOf } from '../runner/scenario-of.js';
 import { asStoredBy } from './as-stored.js';
 
@@ -45,13 +44,3 @@ it.each(['etcd', 'consul', 'zookeeper', 'patroni'])(
     expect(scenariosOf(stored('faults: [{ at: 1s, crash: any, for: 1s }]', `{ preset: ${preset} }`))).toHaveLength(1);
   },
 );
-
-it.each([
-  ['a bandwidth', 'network: { bandwidth: 1KB/s }', true],
-  ['a slow link', 'nemesis: [{ link: { from: n1, to: n2 }, rate: 1KB/s, every: 1s }]', true],
-  ['only a rate of requests', 'clients: { rate: 5/s }', false],
-])("a user's protocol of 1.x with %s keeps the sizes of its messages", (_, lines, isPinned) => {
-  const scenario = { text: `scenario: a\nprotocol: ./test.js\n${lines}`, overrides: [] };
-  const { text } = migrateScenario(scenario, { release: '1.4.6', protocol: raft });
-  expect(text.includes('countCollections: false')).toBe(isPinned);
-});

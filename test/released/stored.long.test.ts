@@ -7,7 +7,11 @@ import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 
 const STORED = join(root, 'test', 'released', 'stored');
 const all = readdirSync(STORED, { recursive: true, encoding: 'utf8' }).map((path) => path.replaceAll('\\', '/'));
-const filesLike = (pattern: RegExp) => all.filter((path) => pattern.test(path)).sort();
+/** These failures depended on bugs of the simulator, which no scenario can restore. */
+const CHANGED_ARTIFACTS = ['1.4.6/failure-map-size.json', '1.4.6/failure-triggered-crash.json'];
+const CHANGED_REGRESSION = '1.4.6/regressions/triggered-crash.yaml';
+const unchanged = all.filter((path) => !CHANGED_ARTIFACTS.includes(path) && path !== CHANGED_REGRESSION);
+const filesLike = (pattern: RegExp) => unchanged.filter((path) => pattern.test(path)).sort();
 const newName = (name: string) => withNewName(name, new Set());
 
 /** Copies a release's folder, and returns the path of one of its files in the copy. */
@@ -39,6 +43,20 @@ it.each(filesLike(/\/(regressions|corpus)\/.*\.yaml$/))('the regression %s fails
   const [, seed] = /seeds: (\d+)/.exec(read(file))!;
   const { code, stdout, stderr } = cli(`run ${file} --seed ${seed} --quiet`);
   expect(code, stdout + stderr).toBe(1);
+});
+
+it.each(CHANGED_ARTIFACTS)('the artifact %s opens, and replay says that its run has changed', (path) => {
+  const { file, cli, json } = projectOf(path);
+  const { code, stdout } = cli(`replay ${file} --until 1ms`);
+  const text = stdout.replace(/\s+/g, ' ');
+  expect(code).toBe(0);
+  expect(text).toContain('This run differs from the artifact');
+  expect(text).toContain(`The artifact recorded a violation of ${json(file).violation.property}`);
+});
+
+it(`the regression ${CHANGED_REGRESSION} opens, and its own seed passes`, () => {
+  const { file, cli } = projectOf(CHANGED_REGRESSION);
+  expect(cli(`run ${file} --seed 1 --quiet`).code).toBe(0);
 });
 
 it.each(filesLike(/\.original$/))('the original scenario %s still finds its failure', (path) => {

@@ -30,6 +30,8 @@ it.each([
   ['protocol: { use: hash-ring, patience: 1s }', "Did you mean 'retryTimeout'"],
   ['protocol: raft\nexpect: { deadline: 1s }', "'outageThreshold' sets"],
   ['protocol: raft\nexpect: { needsControl: true }', "'calmLatency' and 'calmSync'"],
+  ['protocol: raft\nnetwork: { countCollections: false }', 'Delete this field. The entries of a Map'],
+  ['protocol: raft\ndisk: { interruptSyncs: false }', 'Delete this field. Synchronous syncs'],
 ])('the scenario %j is refused with a hint', (fields, hint) => {
   expect(() => scenariosOf(`scenario: test\n${fields}`)).toThrow(hint);
 });

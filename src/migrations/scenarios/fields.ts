@@ -190,6 +190,7 @@ class Editor {
   }
 
   private visitMap(map: YAMLMap, position: Position): void {
+    let removed = 0;
     for (const pair of map.items) {
       if (!isScalar(pair.key)) continue;
       const key = String(pair.key.source);
@@ -200,9 +201,14 @@ class Editor {
         continue;
       }
       const change = this.visit(pair.value, key, { ...position, keys: [...position.keys, key] });
-      if (change?.isRemoved) this.remove(pair as Pair<Node, Node>, map);
-      else if (change?.key !== undefined) this.replace(pair.key, change.key);
+      if (change?.isRemoved) {
+        this.remove(pair as Pair<Node, Node>, map);
+        removed += 1;
+      } else if (change?.key !== undefined) this.replace(pair.key, change.key);
     }
+    // A variant must have a value, even if it has lost all its fields.
+    const isVariant = position.keys.length === 2 && position.keys[0] === 'variants';
+    if (isVariant && !map.flow && removed === map.items.length) this.edit(map.range![0], map.range![0], '{}');
   }
 
   private replace(node: Node, text: string): void {

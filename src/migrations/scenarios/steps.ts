@@ -1,9 +1,8 @@
 import { isBefore } from '../stored.js';
+import { addedSwitches, droppedSwitches } from './bug-switches.js';
 import { commonStart } from './common-start.js';
-import { completedSyncs } from './completed-syncs.js';
 import { fixedTimeout, unplacedNearby } from './distant-clients.js';
 import { embeddedFiles } from './embedded-files.js';
-import { emptyCollections } from './empty-collections.js';
 import { firstRole } from './first-role.js';
 import { fixedPhases } from './fixed-phases.js';
 import { ignoredPeriods } from './ignored-periods.js';
@@ -34,24 +33,29 @@ const STEPS: readonly ScenarioStep[] = [
   fixedTimeout,
   firstRole,
   ignoredPeriods,
-  completedSyncs,
-  emptyCollections,
+  addedSwitches,
   commonStart,
+  keepingLabels(droppedSwitches),
 ];
 
+/** @param target the release whose language the scenario should get, if not the present one */
+function stepsAfter(release: string, target?: string): readonly ScenarioStep[] {
+  const later = STEPS.filter(({ changedIn }) => isBefore(release, changedIn));
+  return target === undefined ? later : later.filter(({ changedIn }) => !isBefore(target, changedIn));
+}
+
 /** Returns the scenario as it was stored, and after each step that its release needs. */
-export function stagesOf(stored: StoredScenario, origin: Origin): readonly StoredScenario[] {
+export function stagesOf(stored: StoredScenario, origin: Origin, target?: string): readonly StoredScenario[] {
   const stages = [stored];
-  for (const step of STEPS)
-    if (isBefore(origin.release, step.changedIn)) stages.push(step.apply(stages.at(-1)!, origin));
+  for (const step of stepsAfter(origin.release, target)) stages.push(step.apply(stages.at(-1)!, origin));
   return stages;
 }
 
-export function needsMigration(release: string): boolean {
-  return STEPS.some(({ changedIn }) => isBefore(release, changedIn));
+export function needsMigration(release: string, target?: string): boolean {
+  return stepsAfter(release, target).length > 0;
 }
 
-/** Rewrites a stored scenario in today's language, and states each default that has changed since. */
-export function migrateScenario(stored: StoredScenario, origin: Origin): StoredScenario {
-  return stagesOf(stored, origin).at(-1)!;
+/** Rewrites a stored scenario in the language of today or of `target`, and states each default that has changed since. */
+export function migrateScenario(stored: StoredScenario, origin: Origin, target?: string): StoredScenario {
+  return stagesOf(stored, origin, target).at(-1)!;
 }

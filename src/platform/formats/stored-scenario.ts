@@ -24,11 +24,15 @@ export async function protocolOf(
   }
 }
 
-/** Migrates a file that `shrink`, `--keep` or `hunt` wrote. Any other scenario is returned as it is. */
-export async function withMigratedRegression(source: ScenarioSource): Promise<ScenarioSource> {
+/**
+ * Migrates a file that `shrink`, `--keep` or `hunt` wrote. Any other scenario is returned as it is.
+ *
+ * @param target an earlier release, to get the file as that release loaded it
+ */
+export async function withMigratedRegression(source: ScenarioSource, target?: string): Promise<ScenarioSource> {
   const release = releaseOfRegression(source.text, existsSync(originalPathOf(source.file)));
-  if (release === null || !needsMigration(release)) return source;
-  return { ...source, ...migrateRegression(source, { release, protocol: await protocolOf(source, []) }) };
+  if (release === null || !needsMigration(release, target)) return source;
+  return { ...source, ...migrateRegression(source, { release, protocol: await protocolOf(source, []) }, target) };
 }
 
 /** A scenario's source, and the flags with which a sweep ran it. */

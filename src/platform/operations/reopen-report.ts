@@ -128,10 +128,7 @@ async function subjectOf(
 async function stagesOfFile(file: string, changes: Changes, version: string): Promise<readonly SweptSource[]> {
   const { source } = readSources([file], changes.overrides)[0]!;
   if (source instanceof UsageError) throw source;
-  return stagesOfSwept(
-    { source: needsMigration(version) ? source : await withMigratedRegression(source), changes },
-    version,
-  );
+  return stagesOfSwept({ source: await withMigratedRegression(source, version), changes }, version);
 }
 
 /** A migration may spell out every field of a variant, but a report shows only those that its author wrote. */

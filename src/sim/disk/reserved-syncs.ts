@@ -28,11 +28,4 @@ export class ReservedSyncs {
     this.totalUs -= sync.expectedUs;
     return sync;
   }
-
-  /** Removes all syncs, and returns the duration of one that stands for them, or null if there are none. */
-  takeMerged(): Microseconds | null {
-    const { totalUs } = this;
-    this.totalUs = 0;
-    return this.queue.drain().length === 0 ? null : totalUs;
-  }
 }

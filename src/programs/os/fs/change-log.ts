@@ -18,9 +18,9 @@ export interface StartedSync {
   readonly dataOnly: boolean;
   readonly blocks: boolean;
   readonly range: ByteRange | undefined;
-  /** How far into a merged sync this one would end; see `interruptSyncs`. */
+  /** For a blocking sync, the expected duration of all syncs that were waiting when it was reserved, including itself. */
   endsAfterUs?: number | undefined;
-  /** Set if this sync is known to have ended before the merged sync. A lying disk only claims to persist the data. */
+  /** Set if this sync counts as ended before the journal says so. A lying disk only claims to persist the data. */
   earlyEnd?: 'persisted' | 'claimed';
   /** Set if the process was killed in an earlier blocking sync, so that it never began this one. */
   isUndone?: true;

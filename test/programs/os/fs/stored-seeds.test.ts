@@ -39,14 +39,14 @@ const PROGRAMS = {
   },
 };
 
-// Release 0.6.0 produced these digests.
+// Release 2.0.0 produced these digests.
 it.each([
   ['data', 'ext4', 8, 'b519f1aead21'],
   ['data', 'posix', 8, '05b8452b9291'],
   ['names', 'ext4', 20, '7f90a0741767'],
   ['names', 'posix', 30, 'da70d53194eb'],
-  ['syncs', 'ext4', 8, '7078c84b55f2'],
-  ['syncs', 'posix', 8, 'cd219476d42a'],
+  ['syncs', 'ext4', 8, '9379fca78b4c'],
+  ['syncs', 'posix', 8, 'bfc9bf8a9fef'],
 ] as const)(
   'crashes after random changes to %s on %s leave what they always have',
   (program, durability, steps, digest) => {
@@ -55,8 +55,6 @@ it.each([
       const random = randomStream(String(seed), 'program');
       const pick: Choose = (items) => drawOne(random, items);
       const shell = new Shell({ seed, durability, syncsTakeTime: program === 'syncs' });
-      // The migration of a stored scenario sets this.
-      shell.disk.health.interruptsSyncs = false;
       for (let step = 0; step < steps; step += 1) codeOf(() => shell.run(PROGRAMS[program](pick)));
       const undone = shell.storage.crash(pick([0, 3]), pick([false, true]));
       hash.update(JSON.stringify([shell.contents, undone.map(({ op, path, at }) => [op, path, at])]));
