@@ -17,10 +17,15 @@ import { buildTypes } from './build-types.js';
 const root = fileURLToPath(new URL('..', import.meta.url));
 
 /**
- * commander requires this module at startup but uses it only for standalone executable subcommands. splitbrain has
- * none, so the module is loaded lazily.
+ * commander imports `node:child_process` at startup, but uses it only for standalone executable subcommands. splitbrain
+ * has none, so the import is replaced by an empty object.
  */
-const SELDOM = 'node:child_process';
+const withoutSubprocesses = {
+  name: 'without-subprocesses',
+  resolveId: (name, importer = '') =>
+    name === 'node:child_process' && /[\\/]node_modules[\\/]commander[\\/]/.test(importer) ? '\0no-subprocesses' : null,
+  load: (id) => (id === '\0no-subprocesses' ? 'export default {};' : null),
+};
 
 /**
  * Lets CommonJS packages `require` Node's built-in modules from an ES module. The shim is added only to the files that
@@ -34,9 +39,7 @@ const requireBuiltins = {
   },
   load(id) {
     const [, name] = id.split('\0builtin:');
-    if (name === undefined) return null;
-    const loaded = `process.getBuiltinModule(${JSON.stringify(name)})`;
-    return name === SELDOM ? `exports.spawn = (...args) => ${loaded}.spawn(...args);` : `module.exports = ${loaded};`;
+    return name === undefined ? null : `module.exports = process.getBuiltinModule(${JSON.stringify(name)});`;
   },
 };
 
@@ -124,7 +127,7 @@ async function bundle() {
     platform: 'node',
     transform: { target: 'node26' },
     resolve: { alias: browserPackages },
-    plugins: [requireBuiltins],
+    plugins: [withoutSubprocesses, requireBuiltins],
     // Modules have no side effects, so a module whose exports are unused can be dropped.
     treeshake: { moduleSideEffects: false },
     // The library statically imports some modules that the CLI imports lazily.
