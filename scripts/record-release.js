@@ -72,10 +72,10 @@ function shortenTrace(file) {
 
 async function recordPrograms() {
   for (const name of readdirSync(programs)) if (name !== 'tsconfig.json') rmSync(join(programs, name));
-  // A later release may accept a command that this one refuses, and older versions of Node cannot load TypeScript.
+  // A later release may accept a command that this one refuses.
   const answers = (await writeProtocolFiles())
     .map((command) => ({ command, code: run(command, programs).status }))
-    .filter(({ command, code }) => code !== REFUSED && !command.includes('typed'));
+    .filter(({ code }) => code !== REFUSED);
   rmSync(join(programs, FAILURES), { recursive: true, force: true });
   writeFileSync(join(programs, 'commands.json'), `${JSON.stringify({ options: flags(), answers }, null, 2)}\n`);
 }

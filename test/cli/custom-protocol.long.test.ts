@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { splitbrain, temporaryDirectory } from './binary.js';
@@ -137,23 +137,13 @@ describe('a custom protocol', () => {
     expect(code, stderr).toBe(0);
   });
 
-  it('may be several TypeScript files in a CommonJS package that has tsx', () => {
+  it('may be several TypeScript files in a CommonJS package', () => {
     const directory = directoryWith('ring.ts', "export { default } from './first.ts';");
-    // Like tsx, this loader treats a file as CommonJS unless a resolve hook has given it a format.
-    const loader = `export const load = (url, context, next) =>
-      next(url, url.endsWith('.ts') ? { ...context, format: context.format ?? 'commonjs' } : context);`;
     const files = {
       'package.json': '{}',
-      'first.ts': "export { default } from './second.ts';",
+      'first.ts': "export { default } from './second';",
       'second.ts': ring,
-      'node_modules/tsx/package.json': JSON.stringify({
-        exports: { './package.json': './package.json', './esm/api': { import: { default: './api.mjs' } } },
-      }),
-      'node_modules/tsx/loader.mjs': loader,
-      'node_modules/tsx/api.mjs': `import module from 'node:module';
-        export const register = () => module.register('./loader.mjs', import.meta.url);`,
     };
-    mkdirSync(join(directory, 'node_modules/tsx'), { recursive: true });
     for (const [name, text] of Object.entries(files)) writeFileSync(join(directory, name), text);
     const { code, stderr } = splitbrain(['run', 'ring.yaml'], { directory });
     expect(code, stderr).toBe(0);

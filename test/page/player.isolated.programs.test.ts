@@ -1,5 +1,4 @@
 import { writeFileSync } from 'node:fs';
-import module from 'node:module';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
@@ -149,9 +148,7 @@ describe.skipIf(missing !== null)('a page of `view`', () => {
     expect(troubles).toEqual([]);
   });
 
-  // Older versions of Node need a package to read TypeScript.
-  const own = ['lock.js', ...('stripTypeScriptTypes' in module ? ['typed.ts'] : [])];
-  it.each(own)("embeds a user's protocol file and its imports: %s", async (name) => {
+  it.each(['lock.js', 'typed.ts'])("embeds a user's protocol file and its imports: %s", async (name) => {
     const output = join(temporaryDirectory(), 'own.html');
     const protocol = JSON.stringify({ use: join(root, 'test/released/programs', name) });
     const file = join(

@@ -5,13 +5,11 @@ import type { BuildFailure } from 'esbuild';
 import { CustomProtocolError } from '../../environment/custom-protocol-error.js';
 import { asTyped } from '../../environment/files.js';
 import { userCode } from '../../environment/load-settings.js';
-import { entryModule } from '../../environment/package-root.js';
 import { ProtocolSourceError } from '../../protocols/kit/check-source.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { forgetLocalModules, forgetModulesOf } from './commonjs-cache.js';
 import { problemsOfDefinition } from './custom-definition.js';
 import { withChangedModule } from './fixed-modules.js';
-import { HOOKS_NEED_THREAD } from './module-hooks.js';
 import { importWithHooks, REVISION_MARK } from './protocol-hooks.js';
 import { enableTypeScript } from './typescript.js';
 
@@ -36,7 +34,7 @@ export async function loadCustomProtocol(path: string, scenarioFile: string): Pr
  * @throws CustomProtocolError if it cannot be loaded
  */
 export async function importUserFile(path: string, file: string): Promise<{ readonly default?: unknown }> {
-  if (/\.[cm]?tsx?$/.test(file)) await enableTypeScript(dirname(file));
+  if (/\.[cm]?tsx?$/.test(file)) enableTypeScript();
   userCode.beforeLoad?.(path);
   await prepareReload(file);
   const { loaded, changed } = await withChangedModule(() => importRevision(path, file));
@@ -52,7 +50,7 @@ async function importRevision(path: string, file: string): Promise<{ readonly de
   const query = userCode.revision === 0 ? '' : `${REVISION_MARK}${userCode.revision}`;
   const url = pathToFileURL(file).href + query;
   try {
-    return (await importStandalone(file, query)) ?? (await importWithHooks(url));
+    return await importWithHooks(url);
   } catch (error) {
     userCode.loadErrors.add(error);
     const place = placeOf(error, file, url);
@@ -73,30 +71,6 @@ async function syntaxErrorIn(file: string, path: string): Promise<string | null>
     const place = `${join(dirname(path), location.file)}:${location.line}:${location.column + 1}`;
     return `loading ${path} failed: SyntaxError: ${text} (${place})`;
   }
-}
-
-/** The `data:` URL of each file and revision, so that a file is evaluated once even if it is edited meanwhile. */
-const standaloneUrls = new Map<string, string | null>();
-
-/**
- * Imports a file without module hooks, or returns null if that is impossible or no faster. It also returns null when
- * splitbrain is used as a library, because the caller may import the same file itself.
- */
-async function importStandalone(file: string, query: string): Promise<{ readonly default?: unknown } | null> {
-  if (!HOOKS_NEED_THREAD || userCode.beforeLoad === null) return null;
-  const key = file + query;
-  if (!standaloneUrls.has(key)) {
-    const { standaloneUrl } = await import('./standalone-module.js');
-    const library = { whole: entryModule('index.js').href, core: entryModule('core.js').href };
-    standaloneUrls.set(key, await standaloneUrl(file, library, query));
-  }
-  const url = standaloneUrls.get(key);
-  if (url == null) return null;
-  return import(url).catch((error) => {
-    // A syntax error would name the `data:` URL, so let the caller import the real file instead.
-    if (error instanceof SyntaxError) return null;
-    throw error;
-  });
 }
 
 /** The revision at which each file was last loaded. */
