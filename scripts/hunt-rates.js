@@ -36,7 +36,6 @@ const source = `
   export { SEEDS_PER_SCENARIO } from './src/features/hunt/generate/result.js';
   export { ScenarioGenerator } from './src/features/hunt/generate/scenario-generator.js';
   export { isVacuous } from './src/features/hunt/generate/tally.js';
-  export { allowEngineFlags, tuneEngine } from './src/environment/engine.js';
   export { withoutPause } from './src/runner/turns.js';
   export { defaultRegistry } from './src/programs/default-registry.js';
 `;
@@ -137,9 +136,6 @@ function rateOf(failuresByScenario, seconds) {
 }
 
 await withLibrary(source, (library) => {
-  // Use the same V8 settings as the workers of a real hunt.
-  library.allowEngineFlags('worker');
-  library.tuneEngine();
   const cap = Number(values.cap);
   const counts = { found: 0, measured: 0, invisible: 0 };
   for (const protocol of chosenProtocols(library.protocols, positionals)) {

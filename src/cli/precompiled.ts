@@ -37,9 +37,7 @@ for (const size of ['--max-semi-space-size=', '--max-old-space-size='])
  */
 export async function importBuilt(file: string, mayCacheAll = true): Promise<Exports> {
   if (!process.env.NODE_DISABLE_COMPILE_CACHE && isUpToDate(storedAs(file))) return load(file);
-  // Node 22.8 and later have their own compile cache.
-  if (mayCacheAll)
-    (process.getBuiltinModule('node:module') as { enableCompileCache?: () => void }).enableCompileCache?.();
+  if (mayCacheAll) process.getBuiltinModule('node:module').enableCompileCache();
   return import(urlOf(file));
 }
 

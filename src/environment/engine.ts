@@ -12,60 +12,22 @@ const LARGE = 96 * 2 ** 20;
  */
 const FRUGAL = ['--optimize-for-size', '--heap-growing-percent=30', '--semi-space-growth-factor=1'];
 
-/**
- * With these flags, objects that are created once per run get their final V8 shape in the second run. By default, they
- * get it in the ninth run, and optimised code then has to be discarded. The flags also allow more polymorphism, because
- * protocols have more than four kinds of messages and listeners.
- */
-const FOR_RUNS = ['--no-lazy-feedback-allocation', '--max-valid-polymorphic-map-count=10', '--no-turbo-loop-peeling'];
-
-/** Much code runs only once per seed and is never optimised. This flag takes it out of the interpreter sooner. */
-const EARLY_BASELINE_CODE = '--no-baseline-batch-compilation';
-
-/**
- * A worker delays optimisation until it has seen most of a run, because code that is optimised earlier is soon discarded.
- * The other cores have workers of their own, so collecting garbage in parallel only adds work.
- */
-const FOR_WORKERS = ['--interrupt-budget=200000', '--no-parallel-scavenge'];
-
-/**
- * Delays JIT optimisation. Most commands finish too soon to benefit from optimising every frequently called function,
- * and the optimisation would take a quarter of the time of a single-seed run.
- */
-const FOR_SHORT_WORK = ['--interrupt-budget=400000'];
-
 const BASELINE_WEB_ASSEMBLY = ['--no-wasm-dynamic-tiering', '--no-wasm-tier-up'];
 
-/**
- * The kind of process that may change V8 flags. Null if splitbrain is used as a library, because a library must not
- * change its host's V8 flags.
- */
-let owner: 'command' | 'worker' | null = null;
-let isTuned = false;
+/** False if splitbrain is used as a library, because a library must not change its host's V8 flags. */
+let mayChangeFlags = false;
 
 /** Allows V8 flags to be changed in this process. */
-export function allowEngineFlags(by: 'command' | 'worker'): void {
-  owner = by;
+export function allowEngineFlags(): void {
+  mayChangeFlags = true;
 }
 
 /**
- * Reduces wasted JIT compilation on Node 20; later versions have a mid-tier compiler. Call this function after loading
- * code, because V8 rejects cached bytecode once a flag has changed.
- */
-export function tuneEngine(): void {
-  if (owner === null || isTuned || !process.versions.node.startsWith('20.')) return;
-  isTuned = true;
-  const ownFlags = owner === 'command' ? FOR_SHORT_WORK : FOR_WORKERS;
-  for (const flag of [...ownFlags, EARLY_BASELINE_CODE, ...FOR_RUNS]) setFlagsFromString(flag);
-}
-
-/**
- * Call this function before compiling a Go server. On Node 20, optimising such a large module costs more than it gains.
- * Later versions of Node run the module faster if they optimise it earlier than they do by default.
+ * Call this function before compiling a Go server. V8 runs such a large module faster if it optimises the module earlier
+ * than it does by default.
  */
 export function tuneWebAssembly(): void {
-  const flags = process.versions.node.startsWith('20.') ? BASELINE_WEB_ASSEMBLY : ['--wasm-tiering-budget=1000000'];
-  if (owner !== null) for (const flag of flags) setFlagsFromString(flag);
+  if (mayChangeFlags) setFlagsFromString('--wasm-tiering-budget=1000000');
 }
 
 /**
@@ -73,7 +35,7 @@ export function tuneWebAssembly(): void {
  * time than it saves.
  */
 export function skipWebAssemblyOptimisation(): void {
-  if (owner !== null) for (const flag of BASELINE_WEB_ASSEMBLY) setFlagsFromString(flag);
+  if (mayChangeFlags) for (const flag of BASELINE_WEB_ASSEMBLY) setFlagsFromString(flag);
 }
 
 /**
@@ -81,13 +43,13 @@ export function skipWebAssemblyOptimisation(): void {
  * long enough to reach the old generation. By default, V8 lets that generation grow fourfold before collecting it.
  */
 export function limitHeapGrowth(): void {
-  if (owner !== null) setFlagsFromString('--heap-growing-percent=50');
+  if (mayChangeFlags) setFlagsFromString('--heap-growing-percent=50');
 }
 
 /** Whether the heap has room for more work, and the process uses at most `maxBytes`. */
 export function hasRoom(maxBytes: number): boolean {
   const { used_heap_size: used } = getHeapStatistics();
-  if (owner !== null && used > LARGE) for (const flag of FRUGAL) setFlagsFromString(flag);
+  if (mayChangeFlags && used > LARGE) for (const flag of FRUGAL) setFlagsFromString(flag);
   return used <= heapLimit() * FULL && (!Number.isFinite(maxBytes) || process.memoryUsage.rss() <= maxBytes);
 }
 

@@ -1,4 +1,4 @@
-import { hasRoom, tuneEngine } from '../../environment/engine.js';
+import { hasRoom } from '../../environment/engine.js';
 import type { JobEnd, StopCause } from '../../jobs/job.js';
 import type { Subject } from '../../jobs/subject.js';
 import type { Turn } from '../../runner/turns.js';
@@ -43,7 +43,6 @@ export async function drive(
 ): Promise<JobEnd<unknown>> {
   const job = (await load(subject, input)) as AnyJob;
   if (isAborted()) return { kind: 'stopped', cause: 'aborted', started: false };
-  tuneEngine();
   const control = {
     stop: null as StopCause | null,
     beat: (turn: Turn) => onTurn?.(turn),

@@ -22,7 +22,7 @@ export function serveJobs(jobs: Readonly<Record<string, NamedJob>>): void {
   // Ctrl-C reaches the whole process group, but the pool decides when a worker stops.
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => {});
   process.on('disconnect', () => process.exit());
-  allowEngineFlags('worker');
+  allowEngineFlags();
   containUserCode((reason) => void send({ kind: 'end', end: { kind: 'lost', reason, isRepeatable: true } }));
 
   beat = startHeartbeat();

@@ -1,7 +1,7 @@
 import { createReadStream, statSync } from 'node:fs';
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
-import { hasRoom, tuneEngine } from '../../../environment/engine.js';
+import { hasRoom } from '../../../environment/engine.js';
 import { EncodingProblem, TextReader } from '../../../environment/text-file.js';
 import { type ChooseTaker, type HistoryFile, HistoryProblem, HistoryReader } from '../../../histories/index.js';
 import { migrate } from '../../../migrations/formats.js';
@@ -27,7 +27,6 @@ export async function readHistoryFile(
   const reader = new HistoryReader(choose);
   const text = new TextReader();
   const { stream, size } = stdin === undefined ? open(file) : { stream: Readable.from([stdin]), size: stdin.length };
-  tuneEngine();
   let read = 0;
   const counted = async function* () {
     for await (const chunk of stream as AsyncIterable<Buffer>) {

@@ -14,7 +14,7 @@ import { Submission, type Trial } from './submission.js';
 import { searchSystematically } from './systematic-search.js';
 import { runSeeds } from './trial-seeds.js';
 
-allowEngineFlags('worker');
+allowEngineFlags();
 startCpuMeter();
 const opened = Submission.open(shortTimerWatch((text) => void send({ kind: 'hint', text })));
 process.on('disconnect', () => process.exit());

@@ -72,7 +72,7 @@ export function createGlobals(): Readonly<Record<string, unknown>> {
   fixClockAndLocale();
   identifyAsyncFunctions();
   simulateWebAssembly();
-  // Node 20 adds these symbols only to its main realm.
+  // Some browsers lack these symbols.
   for (const name of ['dispose', 'asyncDispose'])
     if (!(name in Symbol)) Object.defineProperty(Symbol, name, { value: Symbol.for(`nodejs.${name}`) });
   Reflect.set(AsyncDisposableStack.prototype, Symbol.asyncDispose, AsyncDisposableStack.prototype.disposeAsync);

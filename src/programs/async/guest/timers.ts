@@ -104,7 +104,7 @@ class Timer {
     return !current.unreferenced.has(this.#fire);
   }
 
-  // On Node 20, this class is defined before `createGlobals` adds the symbol.
+  // In a browser that lacks the symbol, this class is defined before `createGlobals` adds it.
   [Symbol.dispose ?? Symbol.for('nodejs.dispose')](): void {
     Timer.cancel(this);
   }

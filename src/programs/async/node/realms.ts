@@ -26,8 +26,8 @@ interface Realm {
 }
 
 function createRealm(runtime: vm.Script, program: vm.Script): Realm {
-  // A context without interceptors has much faster globals. Node 22 supports such contexts from version 22.8.
-  const context = vm.createContext(vm.constants.DONT_CONTEXTIFY ?? {});
+  // A context without interceptors has much faster globals.
+  const context = vm.createContext(vm.constants.DONT_CONTEXTIFY);
   Object.assign(context, { URL, URLSearchParams, TextDecoder, atob, btoa });
   const start = runtime.runInContext(context).inPrivateRealm();
   return { start, code: program.runInContext(context), pristine: new Snapshot(vm.runInContext('globalThis', context)) };
