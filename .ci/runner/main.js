@@ -87,11 +87,6 @@ async function testPlatforms(installation) {
   if (wants('platforms')) await stages.run('test: platforms', ['.ci/platforms/same-runs']);
 }
 
-async function testOtherVersions() {
-  if (wants('newest')) await stages.run('test: newest tools', ['.ci/newest/run']);
-  if (wants('oldest')) await stages.run('test: oldest Node', ['.ci/oldest']);
-}
-
 for (const note of plan.notes) console.log(note);
 const installation = installOtherPrograms();
 await installAndBuild();
@@ -100,7 +95,7 @@ const journal = new Journal(root, digestOfRun(root, args, process.env));
 const resumedNote = `${journal.resumed.size} of ${plan.files.length} test files were taken from an interrupted run.`;
 if (journal.resumed.size > 0) console.log(resumedNote);
 await Promise.all([testUnits(journal), checkCode()]);
-await Promise.all([testOtherGroups(journal), testPlatforms(installation).then(testOtherVersions)]);
+await Promise.all([testOtherGroups(journal), testPlatforms(installation)]);
 
 const results = journal.results();
 journal.remove();

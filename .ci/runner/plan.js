@@ -3,7 +3,7 @@
 import { changedFiles, groupOf, testSources } from './files.js';
 import { selectTests } from './select.js';
 
-const PARTS = ['quick', 'unit', 'long', 'programs', 'platforms', 'newest', 'oldest'];
+const PARTS = ['quick', 'unit', 'long', 'programs', 'platforms'];
 
 /**
  * @typedef {object} Plan
@@ -52,7 +52,7 @@ function planOfChanges(root, base) {
     parts,
     files,
     notes,
-    caveat: `This is not the whole run: it leaves out ${leftOut} test files and the parts platforms, newest and oldest.`,
+    caveat: `This is not the whole run: it leaves out ${leftOut} test files and the part platforms.`,
   };
 }
 

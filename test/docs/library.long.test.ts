@@ -6,6 +6,8 @@ import { Folder, root } from './shell.js';
 
 it.skipIf(process.platform === 'win32')('docs/ci/library.md shows what its scripts print', async () => {
   const folder = new Folder();
+  // `npm init` writes this type.
+  folder.write('package.json', '{ "type": "commonjs" }');
   folder.run('npm install splitbrain');
   onTestFinished(() => folder.remove());
   const path = join(root, 'docs', 'ci/library.md');

@@ -6,13 +6,17 @@ import { buffer } from 'node:stream/consumers';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../cli/binary.js';
+import { KNOWN_DIFFERENCES } from './known-differences.js';
 import type { TestNode } from './programs/cases.js';
-import { isSimulatedVersion, project, scenarioOf, simulate } from './simulate.js';
+import { project, scenarioOf, simulate } from './simulate.js';
+
+/** The result of each case of a program. */
+type Results = Readonly<Record<string, unknown>>;
 
 /** Runs a program on real Node. Its `node.http` is a real server on the loopback interface. */
-async function realResults(name: string): Promise<unknown> {
+async function realResults(name: string): Promise<Results> {
   let handler: Parameters<TestNode['http']>[0];
-  let results: unknown;
+  let results: Results = {};
   const server = createServer(async (incoming, outgoing) => {
     const body = await buffer(incoming);
     const init = { method: incoming.method!, headers: incoming.headers as Record<string, string> };
@@ -42,13 +46,14 @@ async function realResults(name: string): Promise<unknown> {
 describe('the same program gives the same results on real Node and in the simulation', () => {
   const unreliable = { latency: '1..30ms', loss: '10%', duplicate: '20%' };
 
-  it.runIf(isSimulatedVersion).each([
+  it.each([
     ['builtins', {}],
     ['dgram', {}],
     ['net', unreliable],
     ['fetch', unreliable],
   ])('%s', async (name, network) => {
     const expected = await realResults(name);
+    const differences = KNOWN_DIFFERENCES[name] ?? [];
     const scenario = await scenarioOf(join(root, 'test/programs/async/programs'), {
       protocol: { main: `./${name}.ts`, options: { origin: 'http://n1:8080' } },
       network,
@@ -57,7 +62,11 @@ describe('the same program gives the same results on real Node and in the simula
     for (const seed of [1, 2, 3]) {
       const { result, trace } = simulate(scenario, seed);
       expect([result.violations, result.inconclusive]).toEqual([[], []]);
-      expect(JSON.parse(trace.find(({ kind }) => kind === 'test:results')?.json as string)).toEqual(expected);
+      const actual = JSON.parse(trace.find(({ kind }) => kind === 'test:results')?.json as string);
+      expect(Object.keys(actual)).toEqual(Object.keys(expected));
+      for (const key of Object.keys(expected).filter((key) => !differences.includes(key)))
+        expect(actual[key], key).toEqual(expected[key]);
+      for (const key of differences) expect(actual[key], `${key} is a known difference`).not.toEqual(expected[key]);
     }
   });
 });

@@ -8,9 +8,6 @@ import { temporaryDirectory } from '../../cli/binary.js';
 
 export type Files = Readonly<Record<string, string>>;
 
-/** The simulator follows Node 20, so only that version can tell a test what to expect of Node's own modules. */
-export const isSimulatedVersion = process.versions.node.startsWith('20.');
-
 export function project(files: Files): string {
   const directory = temporaryDirectory();
   for (const [name, text] of Object.entries(files)) {

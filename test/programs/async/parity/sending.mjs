@@ -19,7 +19,7 @@ const CALLS = {
   flushHeaders: (message) => message.flushHeaders(),
   cork: (message) => message.cork(),
   uncork: (message) => message.uncork(),
-  // Node.js 22 and 24 reorder the chunks of a message that ends while it is corked, so such cases avoid chunks.
+  // Node's versions order the chunks of a message that ends while it is corked differently, so such cases avoid chunks.
   length: (message) => message.setHeader('Content-Length', 2),
   writeContinue: (res) => res.writeContinue(),
   'status 204': (res) => res.writeHead(204),
