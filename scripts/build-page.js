@@ -52,6 +52,10 @@ export function licencesOf(modules) {
 const inert = (text) => text.replaceAll('</', '<\\/').replaceAll('<!--', '<\\!--');
 const hash = (text) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
 
+/** Tests for the newest feature that the pages use. It is a separate script, because an old browser may not parse theirs. */
+const BROWSER_CHECK = `if (!Map.prototype.getOrInsertComputed)
+  document.body.textContent = 'This browser is too old for this page. Open it in a current Chrome, Edge, Firefox or Safari.';`;
+
 /**
  * Builds a page with the simulator embedded, from an entry script and the styles in `folders`. The `{{opening}}`
  * placeholder is left for the caller to fill. `rules` are additional content security policy directives.
@@ -64,7 +68,7 @@ async function pageFrom(simulator, entry, folders, rules) {
     // The worker and users' protocol files load from blobs. The page has no network access.
     policy: [
       `default-src 'none'`,
-      `script-src ${hash(script)} blob:`,
+      `script-src ${hash(script)} ${hash(BROWSER_CHECK)} blob:`,
       `worker-src blob:`,
       `style-src ${hash(style)}`,
       `img-src data:`,
@@ -76,6 +80,7 @@ async function pageFrom(simulator, entry, folders, rules) {
     simulator: simulator.compressed,
     licences: licencesOf([...simulator.modules, ...player.modules]).join('\n\n---\n\n'),
     script,
+    check: BROWSER_CHECK,
   };
   const template = readFileSync(join(root, 'web/page.template'), 'utf8');
   return template.replace(/\{\{(\w+)\}\}/g, (mark, name) => parts[name] ?? mark);
