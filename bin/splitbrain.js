@@ -1,14 +1,11 @@
 #!/usr/bin/env node
 // Starts the command line. This file uses only syntax that old Node versions can parse, so that they can print the
 // version message. It is CommonJS because Node starts that faster.
-const [major, minor] = process.versions.node.split('.').map(Number);
-// Node 21 and early releases of Node 22 lack process.getBuiltinModule.
-const isRecent = (major === 20 && minor >= 19) || (major === 22 && minor >= 3) || major > 22;
 if (process.versions.deno) {
   console.error('splitbrain does not support Deno. Install Node, and run: npx splitbrain');
   process.exitCode = 2;
-} else if (!isRecent) {
-  console.error(`splitbrain needs Node 20.19 or newer (except 21.0 to 22.2); this is Node ${process.versions.node}.`);
+} else if (Number.parseInt(process.versions.node, 10) < 26) {
+  console.error(`splitbrain needs Node 26 or newer, but this is Node ${process.versions.node}.`);
   process.exitCode = 2;
 } else {
   if (process.versions.bun) console.error('warning: splitbrain does not support Bun. If this command fails, use Node.');

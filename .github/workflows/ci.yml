@@ -19,7 +19,7 @@ jobs:
         with:
           node-version: 26
           cache: npm
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@v7
         with:
           go-version: '1.27'
           cache: false
@@ -27,7 +27,7 @@ jobs:
         with:
           init-shell: none
       # Go keys both caches by content, so an older copy is safe to use.
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: |
             ~/.cache/go-build
@@ -42,20 +42,19 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
-        node: [20, 22, 24, 26]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: npm test
       # Counted, not timed: to compare with the commit before.
       - run: node scripts/executed.js
-        if: matrix.os == 'ubuntu-latest' && matrix.node == 26
+        if: matrix.os == 'ubuntu-latest'
       # scenarios/planning is left out: some of its variants are meant to miss their target.
       - run: node bin/splitbrain.js run scenarios/raft scenarios/faults --reporter default --reporter json=report.json
       # Each commit fuzzes with different generated scenarios.
@@ -63,10 +62,10 @@ jobs:
           for protocol in $(node -p "require('./dist/index.js').protocols.map(({ name }) => name).join(' ')"); do
             node bin/splitbrain.js hunt "$protocol" --time-budget 10s --name ${{ github.sha }}
           done
-        if: matrix.os == 'ubuntu-latest' && matrix.node == 26
+        if: matrix.os == 'ubuntu-latest'
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
-          name: report-${{ matrix.os }}-${{ matrix.node }}
+          name: report-${{ matrix.os }}
           path: report.json
           if-no-files-found: ignore

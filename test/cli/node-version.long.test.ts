@@ -4,13 +4,10 @@ import { expect, it } from 'vitest';
 import { binary } from './binary.js';
 
 it.each([
-  ['18.20.0', false],
-  ['20.18.3', false],
-  ['20.19.0', true],
-  ['21.7.3', false],
-  ['22.2.0', false],
-  ['22.3.0', true],
-  ['24.0.0', true],
+  ['8.17.0', false],
+  ['25.9.0', false],
+  ['26.0.0', true],
+  ['27.1.0', true],
 ])('starts on Node %s: %s', (node, isSupported) => {
   const errors: string[] = [];
   runInNewContext(readFileSync(binary, 'utf8'), {

@@ -83,25 +83,23 @@ it.runIf(process.env.CI || isInPath('actionlint'))(
   },
 );
 
-describe('the actions of the workflows', () => {
-  /** The first major versions that run on Node 24: GitHub removes Node 20 from its runners. */
-  const least: Readonly<Record<string, number>> = {
-    ...{ cache: 5, checkout: 5, 'setup-go': 6, 'setup-node': 5, 'upload-artifact': 6, 'download-artifact': 7 },
-  };
+it('the page and the repository use one version of each action', () => {
+  const own = ['.github/workflows/ci.yml', 'action.yml'].map((file) => readFileSync(join(root, file), 'utf8'));
+  const used = new Set([text, workflowText, ...own].join('').match(/(?<=uses: )actions\/[\w-]+@v\d+/g));
+  const names = [...used].map((each) => each.split('@')[0]);
+  expect(names).toContain('actions/checkout');
+  expect(names).toEqual([...new Set(names)]);
+});
 
-  it('use a supported Node version, and match between the page and the repository', () => {
-    const files = ['.github/workflows/ci.yml', 'action.yml'];
-    const own = files.map((file) => readFileSync(join(root, file), 'utf8')).join('');
-    const versions = new Map<string, Set<number>>();
-    for (const [, name = '', version] of (text + workflowText + own).matchAll(/uses: actions\/([\w-]+)@v(\d+)/g)) {
-      versions.set(name, (versions.get(name) ?? new Set()).add(Number(version)));
-    }
-    expect([...versions.keys()].sort()).toEqual(Object.keys(least).sort());
-    for (const [name, [version, ...others]] of versions) {
-      expect(version, name).toBeGreaterThanOrEqual(least[name]!);
-      expect(others, name).toEqual([]);
-    }
-  });
+it('the action and every job select the required Node before they run it', () => {
+  type Step = { uses?: string; run?: string; with?: { 'node-version'?: number } };
+  const { engines } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const jobs = [workflow, ...blocks].flatMap(({ jobs = {} }) => Object.values<{ steps: readonly Step[] }>(jobs));
+  const involvesNode = ({ uses = '', run = '' }: Step) => /setup-node|splitbrain@/.test(uses) || /\bnp[mx] /.test(run);
+  for (const { steps } of [action.runs, ...jobs]) {
+    const first: Step = steps.find(involvesNode);
+    if (!first.uses?.includes('splitbrain@')) expect(`>=${first.with?.['node-version']}`).toBe(engines.node);
+  }
 });
 
 it('every upload survives a rerun of its job', () => {

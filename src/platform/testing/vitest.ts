@@ -1,4 +1,4 @@
-import { describe, it, type TestContext } from 'vitest';
+import { describe, it } from 'vitest';
 import { NothingSelected, UsageError } from '../../options/usage-error.js';
 import type { SimulationBody, SimulationSetup } from '../../programs/async/guest/modules/testing/api.js';
 import { skipText } from '../../report/skipped.js';
@@ -23,20 +23,13 @@ export interface ScenarioOptions extends Omit<CheckOptions, 'signal'> {
   readonly timeout?: number;
 }
 
-/** Returns a signal that stops the workers of a test that has timed out. Vitest has its own from version 3.2. */
-function signalOf(context: TestContext): AbortSignal {
-  const finished = new AbortController();
-  context.onTestFinished(() => finished.abort());
-  return context.signal ?? finished.signal;
-}
-
 /**
  * Defines a test that runs its hosts and its body as simulated nodes, once per seed. Each node evaluates the test file
  * separately, so nodes share no variables.
  */
 export function simulation(name: string, setup: SimulationSetup, _body: SimulationBody): void {
   const file = callerOf(simulation);
-  it(name, (context) => runSimulation(name, setup, file, signalOf(context)), setup.timeout ?? TIMEOUT_MS);
+  it(name, ({ signal }) => runSimulation(name, setup, file, signal), setup.timeout ?? TIMEOUT_MS);
 }
 
 /**
@@ -53,9 +46,9 @@ export function scenario(input: ScenarioInput, { timeout = TIMEOUT_MS, ...option
     const test = (name: string, which: ScenarioInput, only: CheckOptions) =>
       it(
         name,
-        async (context) => {
+        async ({ signal }) => {
           const onWarning = options.onWarning ?? leaveToRemarks;
-          const results = await check(which, { ...options, ...only, onWarning, signal: signalOf(context) });
+          const results = await check(which, { ...options, ...only, onWarning, signal });
           for (const result of results) printRemarks(result.name, result.diagnostics.filter(isUnreported));
         },
         timeout,
