@@ -15,6 +15,8 @@ const base = scenarioOf('run: { for: 1s, settle: 2s, seeds: 1..2 }\nexpect: { al
 const EMPTY_RUN = {
   verdict: 'pass',
   operations: { ok: 0, fail: 0, info: 0 },
+  invoked: {},
+  succeeded: {},
   faults: [],
   violations: [],
   inconclusive: [],
