@@ -32,6 +32,14 @@ const clock = async (page: Page) => Number.parseFloat((await page.textContent('o
 const command = async (page: Page) => (await page.textContent('.command code'))!;
 
 describe.skipIf(missing !== null)('a page of `view`', () => {
+  it('says so if the browser is too old', async () => {
+    const { page } = await visit(pageFor(passing).file);
+    expect(await page.innerText('body')).not.toContain('too old');
+    await page.addInitScript('delete Map.prototype.getOrInsertComputed');
+    await page.reload();
+    expect(await page.innerText('body')).toMatch(/^This browser is too old for this page\./);
+  });
+
   it("reproduces the terminal's run, and steps through it in both directions", async () => {
     const { directory, file } = pageFor(passing);
     const { page, troubles } = await visit(file, '#at=0.9s');
