@@ -1,5 +1,14 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -27,6 +36,8 @@ const WARM_COMMANDS = /^(run|replay|view|shrink|validate|hunt|explore|check|merg
 const STREAM = /(^|=)(-$|\/dev\/|\/proc\/)/;
 /** Loading such a file would end the warm process, and the next command would have to warm up another. */
 const SOURCE_FILE = /\.([cm]?[jt]s|go|py)$/;
+/** The ways in which a scenario, an artifact or a report refers to a source file or a program. */
+const USER_CODE = /\.([cm]?[jt]s|go|py)\b|\b(speaks|system)\W{0,2}:/;
 
 let warm: WarmProcess | null = null;
 let canStartWarm = process.platform !== 'win32' && sized(true, false);
@@ -63,7 +74,14 @@ export function neutralEnvironment(): NodeJS.ProcessEnv {
 function mayShareProcess(args: readonly string[], { directory = root, environment }: RunConditions): boolean {
   if (environment !== undefined || !WARM_COMMANDS.test(args[0] ?? '')) return false;
   if (args.some((arg) => STREAM.test(arg) || SOURCE_FILE.test(arg))) return false;
+  const inputs = args.map((arg) => resolve(directory, arg)).filter(isFile);
+  if (inputs.length > 0) return !inputs.some((file) => USER_CODE.test(readFileSync(file, 'utf8')));
   return directory === root || !readdirSync(directory).some((name) => SOURCE_FILE.test(name));
+}
+
+/** Unlike `statSync`, `existsSync` accepts an argument that cannot be a path. */
+function isFile(path: string): boolean {
+  return existsSync(path) && statSync(path).isFile();
 }
 
 function warmProcess(): WarmProcess | null {

@@ -17,8 +17,9 @@ function bundled(name: string, changes: object = {}): string {
   return stringify({ ...fields, run: { for: '3s', settle: '1s', seeds: SEEDS }, expect: {}, ...changes });
 }
 
+const LIGHT = { nodes: 3, clients: { count: 1, rate: '10/s' } };
 const raft = (changes?: object) =>
-  bundled('raft/leader-crash', { faults: [{ at: '2s', crash: 'leader', for: '1s' }], ...changes });
+  bundled('raft/leader-crash', { ...LIGHT, faults: [{ at: '2s', crash: 'leader', for: '1s' }], ...changes });
 const tooTight = { metrics: { 'first-leader-time.max': { atMost: '1ms' } } };
 const idleHeal = { faults: [{ at: '1s', heal: 'all' }] };
 const unusedSetting = { clients: { count: 1, arrivals: 'open', rate: '10/s', think: '10ms' } };
@@ -127,8 +128,7 @@ describe.each(Object.entries(cases))('the verdict on %s', (title, each) => {
   const exitCode = isUnreliable ? 70 : { pass: 0, fail: 1, inconclusive: 3 }[verdict];
 
   function prepare(): string {
-    // A command can use the warm process only in a directory without protocol files.
-    return directoryWith({ 'a.yaml': text, ...(isUnreliable && { 'exits.js': exits }) });
+    return directoryWith({ 'a.yaml': text, 'exits.js': exits });
   }
 
   function expectAgreement(command: readonly string[], directory: string): void {

@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { project } from './project.js';
+import { builtInProject } from './project.js';
 
 const detector = (name: string, timeout = '300ms') => `scenario: ${name}
 protocol: { use: heartbeat, timeout: ${timeout} }
@@ -12,7 +12,7 @@ variants: { one: {}, two: { nodes: 3 } }
 `;
 
 function recordedProject() {
-  const created = project({
+  const created = builtInProject({
     'splitbrain.yaml': 'scenarios: [tests]\njobs: 1\nbaseline: base.json\n',
     'tests/a.yaml': detector('a'),
     'tests/b.yaml': detector('b'),
@@ -42,7 +42,7 @@ it('no printed command drops a scenario that did not run', () => {
 });
 
 it("the command that is printed for a project's missing baseline records it", () => {
-  const { cli } = project({
+  const { cli } = builtInProject({
     'splitbrain.yaml': 'scenarios: [tests]\njobs: 1\nbaseline: base.json\n',
     'tests/a.yaml': detector('a'),
   });
@@ -52,7 +52,7 @@ it("the command that is printed for a project's missing baseline records it", ()
 });
 
 it('the command that is printed for a misspelt field corrects it', () => {
-  const { cli } = project({ 'tests/a.yaml': `${detector('a')}netwrok: { latency: 1ms }\n` });
+  const { cli } = builtInProject({ 'tests/a.yaml': `${detector('a')}netwrok: { latency: 1ms }\n` });
   const [, command] = /run:\s+npx splitbrain (.*)/.exec(cli('run').stderr)!;
   cli(command!);
   expect(cli('validate tests').code).toBe(0);
@@ -96,7 +96,7 @@ it.each(['baseline=base.json', 'json=base.json', 'baseline=full.json'])(
 );
 
 it('a large change that is not significant is shown, and passes', () => {
-  const { cli } = project({
+  const { cli } = builtInProject({
     'tests/a.yaml': `scenario: a
 protocol: paxos
 network: { latency: 1..40ms }
@@ -137,7 +137,7 @@ it.each([
   ['two-phase-commit', 'coordinator'],
   ['raft', 'leader'],
 ])('a baseline of %s is small, and gives the same comparison as the full report', (protocol, target) => {
-  const { cli, json, read } = project({
+  const { cli, json, read } = builtInProject({
     'tests/a.yaml': `scenario: a
 protocol: ${protocol}
 run: { for: 2s, settle: 1s, seeds: 1..10 }

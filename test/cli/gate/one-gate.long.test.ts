@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { sampled, sized } from '../../size.js';
 import { neutralEnvironment, root } from '../binary.js';
-import { project } from './project.js';
+import { builtInProject } from './project.js';
 
 type Verdict = 'pass' | 'fail' | 'inconclusive';
-type Project = ReturnType<typeof project>;
+type Project = ReturnType<typeof builtInProject>;
 
 const CODES: Readonly<Record<Verdict, number>> = { pass: 0, fail: 1, inconclusive: 3 };
 const SETTINGS = 'scenarios: [tests, more]\njobs: 1\nbaseline: base.json\n';
@@ -124,8 +124,7 @@ const cases = CHANGES.flatMap((change) => SCOPES.map((scope) => ({ ...change, ..
 it.each(sampled(cases, 3))('every way to ask agrees on $name, for $scope', (each) => {
   const { paths, options, isSelection } = each;
   const files = { 'tests/a.yaml': detector('a'), 'tests/b.yaml': detector('b'), 'more/c.yaml': detector('c') };
-  const created = project({ 'splitbrain.yaml': SETTINGS, ...files });
-  rmSync(join(created.directory, 'store.js'));
+  const created = builtInProject({ 'splitbrain.yaml': SETTINGS, ...files });
   const cli = (command: string) => created.cli(command.trim().replace(/ +/g, ' '));
   expect(cli('run --reporter baseline=base.json').code).toBe(0);
   each.apply(created);

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { HuntResult } from '../../../src/features/hunt/generate/result.js';
-import { project } from './project.js';
+import { builtInProject, project } from './project.js';
 import { calmScenario, store } from './store.js';
 
 it('hunts each configuration once, says what it skipped, and gives the same result in shards', () => {
@@ -143,7 +143,9 @@ it('denies a warning of a hunt that is not about a stop, also in a stored report
 });
 
 it('takes a directory of bundled scenarios', () => {
-  expect(project().json('hunt scenarios/paxos --grep happy-path --seeds 4 --jobs 1').configurations).toHaveLength(1);
+  expect(
+    builtInProject({}).json('hunt scenarios/paxos --grep happy-path --seeds 4 --jobs 1').configurations,
+  ).toHaveLength(1);
 });
 
 it('is inconclusive if the time budget ends before the seeds do', () => {
@@ -163,12 +165,12 @@ it.each([
   ['hunt: { seed: 5 }', "'seeds'"],
   ['hunt: true', '{ seeds: 1000'],
 ])('refuses `%s` in the project file', (setting, message) => {
-  const { cli } = project({ 'splitbrain.yaml': `scenarios: [tests]\n${setting}\n` });
+  const { cli } = builtInProject({ 'splitbrain.yaml': `scenarios: [tests]\n${setting}\n` });
   expect(cli('hunt')).toMatchObject({ code: 2, stderr: expect.stringContaining(message) });
 });
 
 it('a passing gate names files and variants, and says once what its hunts did and did not check', () => {
-  const { cli } = project({
+  const { cli } = builtInProject({
     'tests/a.yaml': `scenario: detector
 protocol: heartbeat
 run: { for: 1s, seeds: 1 }
@@ -185,6 +187,6 @@ variants: { two: { nodes: 2 }, three: { nodes: 3 } }`,
 });
 
 it('a hunt notes where its preset was not compared with the product', () => {
-  const { json } = project({ 'tests/a.yaml': 'scenario: a\nprotocol: { preset: etcd, snapshotEvery: 100 }' });
+  const { json } = builtInProject({ 'tests/a.yaml': 'scenario: a\nprotocol: { preset: etcd, snapshotEvery: 100 }' });
   expect(JSON.stringify(json('hunt tests/a.yaml --seeds 1').diagnostics)).toContain("compared for 'snapshotEvery'");
 });

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { library, written } from '../../platform/built.js';
 
@@ -45,10 +45,16 @@ export async function firstFailure<Result extends { readonly verdict: string }>(
 
 export const shell = (script: string) => ['sh', '-c', script];
 
+/** The executables that this process has compiled, by their flags and source. The rows of a table often share one. */
+const executables = new Map<string, Buffer>();
+
 export function compiled(source: string, fields = {}, run: object = ['./program'], flags: readonly string[] = []) {
   const file = scenario(run, { files: { 'program.c': source }, ...fields });
-  execFileSync('gcc', ['-w', '-pthread', '-include', PRELUDE, ...flags, 'program.c', '-o', 'program'], {
-    cwd: dirname(file),
+  const cwd = dirname(file);
+  const executable = executables.getOrInsertComputed(JSON.stringify([flags, source]), () => {
+    execFileSync('gcc', ['-w', '-pthread', '-include', PRELUDE, ...flags, 'program.c', '-o', 'program'], { cwd });
+    return readFileSync(join(cwd, 'program'));
   });
+  writeFileSync(join(cwd, 'program'), executable, { mode: 0o755 });
   return file;
 }
