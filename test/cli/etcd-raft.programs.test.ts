@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ReplayOptions } from '../../src/entries/node.js';
 import { library } from '../platform/built.js';
-import { sized } from '../size.js';
+import { sampled, sized } from '../size.js';
 import { root, splitbrain } from './binary.js';
 
 const LONG_MS = 1_200_000;
@@ -55,8 +55,7 @@ describe("the example of etcd's Raft library", () => {
     const causesIn = async (variant: string) =>
       (await failuresOf('stale-read.yaml', sized([4], firstSeeds(20)), { variant })).causes;
     expect(await causesIn('v3.6.0')).toEqual(['linearizable']);
-    expect(await causesIn('v3.7.0')).toEqual([]);
-    expect(await causesIn('no-retry')).toEqual([]);
+    for (const control of sampled(['v3.7.0', 'no-retry'], 2)) expect(await causesIn(control), control).toEqual([]);
     const { stdout } = splitbrain(['run', 'stale-read.yaml', '--variant', 'v3.6.0', '--seed', '4'], { directory });
     expect(guide()).toContain(/c\d's read of .*/.exec(stdout)![0]);
   });

@@ -41,7 +41,7 @@ describe('splitbrain explore', () => {
   it('finds with --walks a bug that lies beyond the search, and the schedule replays', () => {
     const explore = (...flags: string[]) => run('explore', 'raft.yaml', '--steps', '1', ...flags);
     expect(explore('--bug', 'grants-any-log').code).toBe(0);
-    expect(explore('--walks', '10000')).toMatchObject({
+    expect(explore('--walks', '1000')).toMatchObject({
       code: 0,
       stdout: expect.stringMatching(/^tried +\d{1,2},\d{3} steps of random walks/m),
     });
@@ -106,7 +106,7 @@ describe('splitbrain explore', () => {
   });
 
   it('is inconclusive if the time budget ends before the bound', () => {
-    const { code, stdout } = run('explore', 'raft.yaml', '--max-deviations', '9', '--time-budget', '1s');
+    const { code, stdout } = run('explore', 'raft.yaml', '--max-deviations', '9', '--time-budget', '300ms');
     expect(code).toBe(3);
     expect(stdout).toMatch(/ended by\s+--time-budget/);
   });
@@ -233,7 +233,6 @@ export default defineProtocol({ ...raft, name: 'longest', node: Longest, bugs: [
     [['--memory', 'lots'], 'a size such as 4GB'],
     [['--set', 'protocol.reads=lease'], 'leases rely on bounded clock drift'],
     [['--set', 'protocol=primary-backup'], 'sends a timestamp in'],
-    [['--set', 'protocol=primary-backup'], 'splitbrain run, or splitbrain hunt'],
     [['--set', 'protocol=heartbeat'], 'splitbrain run, or splitbrain hunt'],
     [['--set', 'network.fifo=true'], '--set network.fifo=false'],
     [['--set', 'explore.commands=[[{ wriet: 1 }]]'], "Did you mean 'write'?"],

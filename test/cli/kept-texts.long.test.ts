@@ -2,6 +2,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { hashOfDocument } from '../../src/platform/formats/identity.js';
+import { sampled } from '../size.js';
 import { coldSplitbrain, directoryWith } from './binary.js';
 
 const scenarioWith = (protocol: string) => `scenario: app\nprotocol: ${protocol}\nrun: { for: 1s, seeds: 1 }`;
@@ -11,22 +12,27 @@ function projectWith(files: Record<string, string>) {
   return { directory, run: (...args: string[]) => coldSplitbrain(args, { directory }) };
 }
 
-it.each([
+const VARIABLES: [written: string, value: string][] = [
   ['1.10', '1.10'],
   ['007', '007'],
   ['True', 'True'],
   [String.raw`"a:\nb"`, 'a:\nb'],
   [String.raw`"user:\nFAKE-second-line"`, 'user:\nFAKE-second-line'],
-])('a kept regression gives its program the variable %s as the run did', (written, value) => {
-  const { directory, run } = projectWith({
-    'main.mjs': `if (process.env.KEY === ${JSON.stringify(value)}) throw new Error('bug');`,
-    'app.yaml': scenarioWith(`{ main: ./main.mjs, env: { KEY: ${written} } }`),
-  });
-  expect(run('run', 'app.yaml', '--jobs', '1', '--keep', 'kept').code).toBe(1);
-  expect(run('run', 'kept/app-exception.yaml', '--jobs', '1').stdout).toContain('Error: bug');
-  for (const file of readdirSync(join(directory, 'kept')))
-    expect(readFileSync(join(directory, 'kept', file), 'utf8')).not.toContain('FAKE');
-});
+];
+
+it.each(sampled(VARIABLES, 4))(
+  'a kept regression gives its program the variable %s as the run did',
+  (written, value) => {
+    const { directory, run } = projectWith({
+      'main.mjs': `if (process.env.KEY === ${JSON.stringify(value)}) throw new Error('bug');`,
+      'app.yaml': scenarioWith(`{ main: ./main.mjs, env: { KEY: ${written} } }`),
+    });
+    expect(run('run', 'app.yaml', '--jobs', '1', '--keep', 'kept').code).toBe(1);
+    expect(run('run', 'kept/app-exception.yaml', '--jobs', '1').stdout).toContain('Error: bug');
+    for (const file of readdirSync(join(directory, 'kept')))
+      expect(readFileSync(join(directory, 'kept', file), 'utf8')).not.toContain('FAKE');
+  },
+);
 
 it('merge opens a report of 1.x, which hashed such a variable as a number, but not after an edit', () => {
   const { directory, run } = projectWith({

@@ -6,6 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { readProject } from '../../src/platform/project/project-file.js';
 import { csvCell } from '../../src/report/reporters/csv.js';
 import { library } from '../platform/built.js';
+import { sized } from '../size.js';
 import { binary, directoryWith, splitbrain } from './binary.js';
 
 const small = 'protocol: raft\nnodes: 3\nrun: { for: 300ms, settle: 2s, seeds: 2 }\n';
@@ -131,7 +132,7 @@ it('writes no CSV text that a spreadsheet could evaluate', async () => {
     expect(cell).toMatch(/^([^",\r\n]*|"([^"\r\n]|"")*")$/);
     expect(cell.replaceAll('"', '')).not.toMatch(/(^|[;\t])\s*[=+\-@]/);
   });
-  await fc.assert(property, { seed: 1, numRuns: 1000 });
+  await fc.assert(property, { seed: 1, numRuns: sized(200, 1000) });
   expect([csvCell(-1.5), csvCell(Number.POSITIVE_INFINITY)]).toEqual(['-1.5', '']);
 });
 

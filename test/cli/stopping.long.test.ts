@@ -86,7 +86,8 @@ const causes = [
 ].filter(({ cause }) => process.platform !== 'win32' || !cause.startsWith('SIG'));
 
 describe.each(Object.keys(commands) as Command[])('%s with a handler that never returns', (command) => {
-  it.each(sampled(causes, 2, Object.keys(commands).indexOf(command)))(
+  // The small size tries one cause, and the next commands try the others.
+  it.each(sampled(causes, causes.length, Object.keys(commands).indexOf(command)))(
     'stops at $cause and names the cause',
     async ({ end, code, reason }) => {
       const ended = await end(command);

@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { sized } from '../size.js';
 import { binary, passing, splitbrain, temporaryDirectory } from './binary.js';
 
 /** A node that counts heartbeats, and dies or fails according to its options. Runs depend only on the seed. */
@@ -77,11 +78,10 @@ function directoryWith(files: Readonly<Record<string, string>>): string {
 const risky = (way: string) => ['--set', `protocol.way=${way}`, '--set', 'protocol.risk=0.3%'];
 /** Enough seeds to start the workers at once. */
 const many = `scenario: small
-protocol: raft
+protocol: paxos
 nodes: 3
-clients: { count: 1, rate: 5/s }
-run: { for: 500ms, settle: 500ms, seeds: 1..130 }
-faults: [{ at: 400ms, crash: any, for: 50ms }]
+run: { for: 100ms, settle: 500ms, seeds: 1..130 }
+faults: [{ at: 10ms, crash: any, for: 50ms }]
 `;
 
 /** Reports of one command, by number of jobs. */
@@ -96,10 +96,9 @@ function reports(directory: string, args: readonly string[], ...jobs: readonly n
 describe('a sweep over workers', () => {
   it('produces identical reports for any number of jobs', () => {
     const directory = directoryWith({ 'small.yaml': many });
-    const [one, two, three] = reports(directory, ['small.yaml'], 1, 2, 3);
+    const [one, ...others] = reports(directory, ['small.yaml'], 1, ...sized([3], [2, 3]));
     expect(JSON.parse(one!.report).scenarios[0].runs).toHaveLength(130);
-    expect(two).toEqual(one);
-    expect(three).toEqual(one);
+    for (const other of others) expect(other).toEqual(one);
   });
 
   it("reports a custom protocol's failures identically, including stack traces", () => {
@@ -186,7 +185,7 @@ describe('a sweep over workers', () => {
   });
 
   it.skipIf(process.platform === 'win32')('reports partial results on Ctrl-C with workers', async () => {
-    const directory = directoryWith({ 'small.yaml': passing.replace('1..3', '1..1000000') });
+    const directory = directoryWith({ 'small.yaml': many.replace('1..130', '1..1000000') });
     const child = spawn(process.execPath, [binary, 'run', 'small.yaml', '--jobs', '2', '--reporter', 'ndjson'], {
       cwd: directory,
     });

@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { quoted } from '../../src/report/index.js';
+import { sampled } from '../size.js';
 import { splitbrain, temporaryDirectory } from './binary.js';
 
 const ESC = '\u001b';
@@ -87,6 +88,11 @@ function project(): string {
 /** Matches terminal control sequences other than a report's own colours. */
 const steering = new RegExp(`${ESC}(?!\\[\\d+m)|[\\0-\\x09\\x0b-\\x1a\\x1c-\\x1f\\x7f-\\x9f\\u202a-\\u202e]`, 'u');
 
+const CHECKS = [
+  ['check', 'history.ndjson', '--model', 'register'],
+  ['check', 'transactions.ndjson', '--model', 'list-append'],
+];
+
 const commands: readonly (readonly string[])[] = [
   ['run', 'odd.yaml'],
   ['run', 'odd.yaml', '--reporter', 'verbose'],
@@ -99,10 +105,9 @@ const commands: readonly (readonly string[])[] = [
   ['replay', 'odd.yaml', '--seed', '1', '--variant', 'plain'],
   ['replay', 'odd.yaml', '--seed', '1', '--variant', 'plain', '--verbose'],
   ['validate', 'odd.yaml', 'wrong.yaml', `missing${ESC}[31m.yaml`],
-  ...['default', 'markdown', 'junit', 'github', 'json', 'ndjson'].flatMap((reporter) => [
-    ['check', 'history.ndjson', '--model', 'register', '--reporter', reporter],
-    ['check', 'transactions.ndjson', '--model', 'list-append', '--reporter', reporter],
-  ]),
+  ...['default', 'markdown', 'junit', 'github', 'json', 'ndjson'].flatMap((reporter, index) =>
+    sampled(CHECKS, 2, index).map((check) => [...check, '--reporter', reporter]),
+  ),
   ['check', 'log.txt', '--model', 'register'],
   ['explain', `${ESC}[31mRED`],
   ['run', `--${ESC}[31mRED`],

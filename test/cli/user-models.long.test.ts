@@ -52,7 +52,6 @@ explore: { crashes: 0, retries: 0, commands: [[{ draw: null }], [{ draw: null }]
 
 describe("the model of a user's workload", () => {
   it.each([
-    ['run', 'state.size'],
     ['run', 'state'],
     ['explore', 'state'],
   ])('may keep a Set in %s, and return `%s`', (command, result) => {

@@ -2,13 +2,21 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { sized } from '../size.js';
+import { sampled, sized } from '../size.js';
 import { follow } from './page.js';
 import { Folder, root } from './shell.js';
 
 const read = (...path: string[]) => readFileSync(join(root, ...path), 'utf8');
 const EXAMPLES = ['shop', 'packages', 'aedes', 'redlock', 'liferaft', 'automerge', 'pouchdb', 'postgres'];
 const SHOP = ['db.js', 'payments.js', 'orders.js', 'customer.js', 'shop.yaml'];
+/** The libraries that end their process after a reset connection. */
+const ENDING_PROCESSES = sampled<[name: string, seeds: number, verdicts: object, control: string]>(
+  [
+    ['pouchdb', 2, { default: 'fail', 'rejections-ignored': 'pass' }, 'ignored'],
+    ['automerge', 1, { 'long-partition': 'fail', 'short-partition': 'pass' }, 'control'],
+  ],
+  2,
+);
 
 describe('a project with the tarball and the pinned packages of examples/', () => {
   let folder: Folder;
@@ -22,7 +30,8 @@ describe('a project with the tarball and the pinned packages of examples/', () =
     for (const name of ['vitest', 'acorn', 'acorn-walk', 'eslint-scope', 'koffi'])
       symlinkSync(join(root, 'node_modules', name), join(folder.path, 'node_modules', name), 'junction');
     // This caches the large bundles. Otherwise, each command and its worker would both build them.
-    folder.run('npx splitbrain validate packages aedes automerge pouchdb redlock/tied-vote.yaml');
+    const ending = ENDING_PROCESSES.map(([name]) => name).join(' ');
+    folder.run(`npx splitbrain validate packages aedes ${ending} redlock/tied-vote.yaml`);
   }, 900_000);
 
   afterAll(() => folder.remove());
@@ -64,10 +73,11 @@ describe('a project with the tarball and the pinned packages of examples/', () =
   });
 
   it('shows the bugs of redlock and liferaft, and their controls pass', () => {
-    const { code, output } = run(...sized(['redlock/tied-vote.yaml', '--seeds', '8'], ['redlock']));
-    expect(code, output).toBe(0);
-    const liferaft = run(...sized(['liferaft/conflicting-commits.yaml', '--set', 'run.seeds=2..2'], ['liferaft']));
-    expect(liferaft.code, liferaft.output).toBe(0);
+    // At the small size, only the next test shows a bug of liferaft.
+    for (const args of sized([['redlock/tied-vote.yaml', '--seeds', '8']], [['redlock'], ['liferaft']])) {
+      const { code, output } = run(...args);
+      expect(code, output).toBe(0);
+    }
   });
 
   it('finds a bug and measures a failover with the commands of the guide to Raft libraries', () => {
@@ -79,10 +89,7 @@ describe('a project with the tarball and the pinned packages of examples/', () =
     expect(failover).toMatchObject({ code: 0, output: expect.stringMatching(/failure noticed.*new leader elected/s) });
   });
 
-  it.each([
-    ['automerge', 1, { 'long-partition': 'fail', 'short-partition': 'pass' }, 'control'],
-    ['pouchdb', 2, { default: 'fail', 'rejections-ignored': 'pass' }, 'ignored'],
-  ])(
+  it.each(ENDING_PROCESSES)(
     'shows that %s ends its process, as it does in plain Node, and the control passes',
     (name, seeds, verdicts, control) => {
       expect(verdictsOf(name, ...sized(['--seeds', `${seeds}`], []))).toEqual(verdicts);

@@ -1,4 +1,5 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the page is a workflow, which has such expressions.
+
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import {
@@ -26,6 +27,7 @@ import {
   temporaryDirectory,
 } from '../cli/binary.js';
 import { calmScenario, store } from '../cli/gate/store.js';
+import { sampled, sized } from '../size.js';
 
 const text = readFileSync(join(root, 'docs', 'ci/gate.md'), 'utf8');
 const blocks = [...text.matchAll(/^```yaml\n([\s\S]*?)^```$/gm)].map(([, yaml]) => parse(yaml!));
@@ -42,14 +44,24 @@ faults: [{ at: 900ms, isolate: candidate, for: 50ms }]
 `;
 
 /** Creates a project with scenarios and an `npx` that runs this splitbrain. */
-function project(scenario: string, settings = ''): string {
+function project(scenario: string, settings = '', huntSeeds = 4): string {
   const directory = temporaryDirectory();
   mkdirSync(join(directory, 'scenarios'));
   writeFileSync(join(directory, 'scenarios', 'a.yaml'), scenario);
-  writeFileSync(join(directory, 'splitbrain.yaml'), `${settings}hunt: { seeds: 12, corpus: splitbrain-regressions }\n`);
+  writeFileSync(
+    join(directory, 'splitbrain.yaml'),
+    `${settings}hunt: { seeds: ${huntSeeds}, corpus: splitbrain-regressions }\n`,
+  );
   mkdirSync(join(directory, 'bin'));
   writeFileSync(join(directory, 'bin', 'npx'), `#!/bin/sh\nshift 2\nexec "${process.execPath}" "${binary}" "$@"\n`);
   chmodSync(join(directory, 'bin', 'npx'), 0o755);
+  return directory;
+}
+
+/** Creates a project whose protocol has a bug that only a hunt finds. */
+function projectWithBug(settings = ''): string {
+  const directory = project(calmScenario('../store.js'), settings, 12);
+  writeFileSync(join(directory, 'store.js'), store({ isDurable: false }));
   return directory;
 }
 
@@ -139,8 +151,7 @@ describe.skipIf(process.platform === 'win32')('ci/github.yml', () => {
   });
 
   it('uploads every file that the nightly hunt writes for a finding', () => {
-    const directory = project(calmScenario('../store.js'), 'scenarios: [scenarios]\n');
-    writeFileSync(join(directory, 'store.js'), store({ isDurable: false }));
+    const directory = projectWithBug('scenarios: [scenarios]\n');
     const before = readdirSync(directory);
     expect(shell(directory, `${stepOf('nightly', 1)} --bail`).code).toBe(1);
     const written = readdirSync(directory).filter((name) => !before.includes(name));
@@ -252,18 +263,15 @@ describe.skipIf(process.platform === 'win32')('ci/kubernetes', () => {
     expect(sweep(project(passing), { kubectl: scripted, sleep: '#!/bin/sh\n' }).code).toBe(code);
   });
 
-  it('runs every directory that the project file lists', () => {
+  it('runs every directory that the project file lists, and does not pass again on the reports of that run', () => {
     const directory = project(passing, 'scenarios: [scenarios, more]\n');
     mkdirSync(join(directory, 'more'));
     writeFileSync(join(directory, 'more', 'b.yaml'), passing.replace(/^scenario: .*/m, 'scenario: second'));
     expect(sweep(directory).code).toBe(0);
-    expect(JSON.parse(readFileSync(join(directory, 'r1.json'), 'utf8')).scenarios).toHaveLength(2);
-  });
-
-  it('passes, and does not pass again on the reports of the earlier run', () => {
-    const directory = project(passing);
-    expect(sweep(directory).code).toBe(0);
-    expect(JSON.parse(readFileSync(join(directory, 'r1.json'), 'utf8')).scenarios[0].seeds.run).toBe(3);
+    expect(JSON.parse(readFileSync(join(directory, 'r1.json'), 'utf8')).scenarios).toMatchObject([
+      { seeds: { run: 3 } },
+      { seeds: { run: 3 } },
+    ]);
     writeFileSync(join(directory, 'scenarios', 'a.yaml'), 'scenario: broken\n');
     expect(sweep(directory).code).toBe(1);
   });
@@ -309,8 +317,7 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
   });
 
   it('stops a bug that the scenarios miss only with `hunt`, in one summary and one JUnit file', () => {
-    const directory = project(calmScenario('../store.js'));
-    writeFileSync(join(directory, 'store.js'), store({ isDurable: false }));
+    const directory = projectWithBug();
     const read = (file: string) => readFileSync(join(directory, file), 'utf8');
     expect(step(directory, 'Run scenarios', {}).code).toBe(0);
     writeFileSync(join(directory, 'summary.md'), '');
@@ -324,7 +331,7 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
     expect(existsSync(join(directory, 'splitbrain-regressions/store-linearizable.yaml'))).toBe(true);
   });
 
-  it.each(['', 'scenarios'])("follows the project's hunt settings with the scenarios '%s'", (scenarios) => {
+  it.each(sampled(['scenarios', ''], 2))("follows the project's hunt settings with the scenarios '%s'", (scenarios) => {
     const directory = project(passing);
     writeFileSync(join(directory, 'store.js'), store({ isDurable: false }));
     writeFileSync(join(directory, 'hunted.yaml'), calmScenario('./store.js'));
@@ -338,8 +345,7 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
   });
 
   it('only hunts if `hunt` is a duration, and ignores the seeds of the sweep', () => {
-    const directory = project(calmScenario('../store.js'));
-    writeFileSync(join(directory, 'store.js'), store({ isDurable: false }));
+    const directory = projectWithBug();
     const inputs = { 'inputs.hunt': '30m', 'inputs.options': '--seeds 1 --bail' };
     const { code, stderr } = step(directory, 'Run scenarios', inputs);
     expect([code, stderr]).toEqual([1, expect.stringContaining('note: --seeds does not apply to this job.')]);
@@ -347,21 +353,23 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
     expect(step(directory, 'Run scenarios', { 'inputs.hunt': 'yes' }).code).toBe(2);
   });
 
-  it.each(['--keep splitbrain-regressions', '--deny-warnings --tolerance 20% --quiet --jobs=1 --set nodes=3 --strict'])(
-    'takes the options %s in every sweep of the guide',
-    (options) => {
-      const directory = project(passing.replace('1..3', '1..10'));
-      step(directory, 'Run scenarios', { 'inputs.options': options.replace('--tolerance 20%', '') });
-      renameSync(join(directory, 'splitbrain-report', 'report.json'), join(directory, 'baseline.json'));
-      const jobs = [{}, { hunt: 'true' }, { shard: '1/2' }, { shard: '2/2' }, { shard: 'merge', hunt: 'true' }];
-      for (const job of jobs) {
-        const inputs = Object.entries({ ...job, baseline: 'baseline.json', options: `${options} --seeds 10` });
-        const answers = Object.fromEntries(inputs.map(([name, value]) => [`inputs.${name}`, value]));
-        const { code, stdout, stderr } = step(directory, 'Run scenarios', answers);
-        expect.soft(code, JSON.stringify(job) + stdout + stderr).toBe(0);
-      }
-    },
-  );
+  const OPTIONS = [
+    '--keep splitbrain-regressions',
+    '--deny-warnings --tolerance 20% --quiet --jobs=1 --set nodes=3 --strict',
+  ];
+
+  it.each(sized([OPTIONS.join(' ')], OPTIONS))('takes the options %s in every sweep of the guide', (options) => {
+    const directory = project(passing.replace('1..3', '1..10'));
+    step(directory, 'Run scenarios', { 'inputs.options': options.replace('--tolerance 20%', '') });
+    renameSync(join(directory, 'splitbrain-report', 'report.json'), join(directory, 'baseline.json'));
+    const jobs = [{}, { hunt: 'true' }, { shard: '1/2' }, { shard: '2/2' }, { shard: 'merge', hunt: 'true' }];
+    for (const job of jobs) {
+      const inputs = Object.entries({ ...job, baseline: 'baseline.json', options: `${options} --seeds 10` });
+      const answers = Object.fromEntries(inputs.map(([name, value]) => [`inputs.${name}`, value]));
+      const { code, stdout, stderr } = step(directory, 'Run scenarios', answers);
+      expect.soft(code, JSON.stringify(job) + stdout + stderr).toBe(0);
+    }
+  });
 
   it('leaves the verdict of shards to the job that merges them', () => {
     const directory = project(inconclusive);
@@ -482,7 +490,7 @@ describe.skipIf(process.platform === 'win32')('ci/sweep.sh', () => {
         'splitbrain.yaml': `scenarios: [a.yaml]\nbaseline: ${JSON_REPORT}\njobs: 1\n`,
         [JSON_REPORT]: 'the baseline',
       });
-      shell(directory, 'bash "$SCRIPT"', { SCRIPT: join(root, 'ci/sweep.sh'), HUNT: '1s' });
+      shell(directory, 'bash "$SCRIPT"', { SCRIPT: join(root, 'ci/sweep.sh'), HUNT: '200ms' });
       expect(readFileSync(join(directory, JSON_REPORT), 'utf8')).toBe('the baseline');
       expect(readFileSync(join(directory, 'splitbrain-report/hunt.json'), 'utf8')).toContain('"hunt"');
     });

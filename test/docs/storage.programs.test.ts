@@ -7,7 +7,7 @@ import { library } from '../platform/built.js';
 import { resultOfSeed, sharedWorker } from '../platform/shared-worker.js';
 import { find, isSupported } from '../programs/native/scenarios.js';
 import { usePythonWithoutWrapper } from '../programs/toolchains.js';
-import { sized } from '../size.js';
+import { sampled, sized } from '../size.js';
 
 const examples = join(root, 'examples/storage');
 const guide = readFileSync(join(root, 'docs/real-software/storage.md'), 'utf8');
@@ -65,7 +65,7 @@ describe.runIf(isSupported)('the guide to testing a storage engine', () => {
       const directory = copy();
       const install = ['-m', 'pip', 'install', '--target', '.', '--requirement', 'requirements.txt'];
       execFileSync('python3', install, { cwd: directory, stdio: 'pipe' });
-      for (const [name, failingVariant, passingVariant, symptom] of GALLERY) {
+      for (const [name, failingVariant, passingVariant, symptom] of sampled(GALLERY, 2)) {
         const resultOf = (variant: string) => resultOfSeed(join(directory, `${name}.yaml`), { pool, variant, seed: 1 });
         const failing = await resultOf(failingVariant);
         const passing = await resultOf(passingVariant);

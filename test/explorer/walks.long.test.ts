@@ -11,7 +11,7 @@ import { sized } from '../size.js';
 import { bySteps, explore, exploreWithWalks } from './explore.js';
 import { randomWalk } from './random-walk.js';
 
-const WALKS = sized(5, 200);
+const WALKS = sized(2, 200);
 const commands = 'explore: { commands: [[{ write: 1 }, { write: 2 }]] }';
 
 it.each([
@@ -57,7 +57,7 @@ it('reports violations that do not replay, and is inconclusive if they end the w
 });
 
 describe('--walks', () => {
-  const STEPS = sized(2000, 50_000);
+  const STEPS = sized(600, 50_000);
   /** Every built-in protocol that sends a timestamp does so within this bound. */
   const SHALLOW = { ...bySteps, most: 2 };
   /** A late message breaks three-phase commit, and the search finds that too. */

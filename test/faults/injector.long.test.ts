@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { TraceRow } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
 import { type Recorded, recorded, scenarioOf } from '../runner/scenario-of.js';
+import { sized } from '../size.js';
 import { roles } from './roles-protocol.js';
 
 /** Runs three virtual seconds of faults and one of settle, with 1 ms latency. */
@@ -135,7 +136,7 @@ describe('cut links', () => {
   });
 
   it('of a block between any and any are between two different nodes', () => {
-    for (let seed = 1; seed <= 30; seed += 1) {
+    for (let seed = 1; seed <= sized(12, 30); seed += 1) {
       expect(touched('block: { from: any, to: any }', seed)).toHaveLength(2);
     }
   });
@@ -143,7 +144,7 @@ describe('cut links', () => {
 
 describe('the links of a target', () => {
   it('connect two different nodes with the same role', () => {
-    for (let seed = 1; seed <= 30; seed += 1) {
+    for (let seed = 1; seed <= sized(12, 30); seed += 1) {
       expect(touched('block: { from: follower, to: follower }', seed)).toHaveLength(2);
     }
   });
@@ -158,7 +159,7 @@ describe('the links of a target', () => {
   });
 
   it('of a partition lie between disjoint groups', () => {
-    for (let seed = 1; seed <= 30; seed += 1) {
+    for (let seed = 1; seed <= sized(12, 30); seed += 1) {
       expect(touched('partition: [[any, any], [leader]]', seed)).toHaveLength(3);
       expect(touched('partition: [[minority], [majority]]', seed)).toHaveLength(5);
     }

@@ -51,7 +51,7 @@ describe('SWIM', () => {
   // The standard error of the mean is 0.95% for 4,000 runs and 1.9% for 1,000.
   const [runs, within] = full ? [4000, 0.03] : [1000, 0.06];
 
-  it.each([8, 32])('with %i members detects a crash after the published number of periods', (n) => {
+  it.each(sized([8], [8, 32]))('with %i members detects a crash after the published number of periods', (n) => {
     const periods = 1 / (1 - (1 - 1 / (n - 1)) ** (n - 1));
     const { 'detection-time': detection } = metricsOf(
       FIRST_DETECTION,
@@ -64,7 +64,7 @@ describe('SWIM', () => {
     expectWithin(detection!.mean, periods * 1000, within);
   });
 
-  it.each([8, 32, 100])('with %i members sends two messages per member per period', (n) => {
+  it.each(sized([8, 32], [8, 32, 100]))('with %i members sends two messages per member per period', (n) => {
     const { 'message-rate': rate } = metricsOf(
       FIRST_DETECTION,
       `nodes=${n}`,

@@ -6,7 +6,7 @@ import { sized } from '../size.js';
 import { editsOf } from './account/edits.js';
 import { checkedIn, isNamed, resultOf } from './account/trial.js';
 
-const SAMPLED_FRACTION = sized(0.1, 1);
+const SAMPLED_FRACTION = sized(0.04, 1);
 const CLIENTS = { count: 2, rate: '20/s' };
 const BOUND = { metrics: { 'throughput.mean': { atLeast: '0.01/s' } } };
 

@@ -5,9 +5,11 @@ import * as fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { checkHistory } from '../../src/features/check/node/index.js';
 import { UsageError } from '../../src/options/usage-error.js';
-import { sized } from '../size.js';
+import { sampled, sized } from '../size.js';
 import { formats, misread, understood, withExtraFields } from './histories/spellings.js';
 import { anyTwins, type Operation } from './histories/twins.js';
+
+const FORMATS = Object.keys(formats);
 
 const directory = mkdtempSync(join(tmpdir(), 'splitbrain-histories-'));
 afterAll(() => rmSync(directory, { recursive: true }));
@@ -33,25 +35,29 @@ async function forAllTwins(
     await test(correct, 'pass');
     for (const history of faulty) await test(history, 'fail');
   });
-  await fc.assert(property, { seed: 1, numRuns: sized(2, 40) });
+  await fc.assert(property, { seed: 1, numRuns: sized(1, 40) });
 }
 
-describe.each(Object.entries(formats))('a history in %s', (_format, write) => {
-  it.each(Object.entries(understood))('gets the verdict of its clean twin: %s', (_name, log) =>
+describe.each(Object.entries(formats))('a history in %s', (format, write) => {
+  /** The small size writes each spelling in one format. */
+  const rowsOf = <Row>(table: Readonly<Record<string, Row>>) =>
+    sampled(Object.entries(table), FORMATS.length, FORMATS.indexOf(format));
+
+  it.each(rowsOf(understood))('gets the verdict of its clean twin: %s', (_name, log) =>
     forAllTwins(async (history, verdict) => {
       const text = write(log(history));
       expect(await check(text), text).toMatchObject(verdict === 'pass' ? { verdict, messages: '' } : { verdict });
     }),
   );
 
-  it.each(Object.entries(withExtraFields))('gets that verdict, and names the extra fields: %s', (names, log) =>
+  it.each(rowsOf(withExtraFields))('gets that verdict, and names the extra fields: %s', (names, log) =>
     forAllTwins(async (history, verdict) => {
       const text = write(log(history));
       expect(await check(text), text).toEqual({ verdict, messages: expect.stringContaining(`fields: ${names}.`) });
     }),
   );
 
-  it.each(Object.entries(misread))('gets that verdict, or a message names the cause: %s', (_name, [cause, log]) =>
+  it.each(rowsOf(misread))('gets that verdict, or a message names the cause: %s', (_name, [cause, log]) =>
     forAllTwins(async (history, cleanVerdict) => {
       const text = write(log(history));
       const { verdict, messages } = await check(text);

@@ -3,10 +3,11 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { workloads } from '../../src/workloads/registry.js';
 import { temporaryDirectory } from '../cli/binary.js';
 import { library } from '../platform/built.js';
+import { sharedWorker } from '../platform/shared-worker.js';
 import { sampled, sized } from '../size.js';
 import { isDetectable, isExempt } from './mistakes/exemptions.js';
 
@@ -24,8 +25,7 @@ const BAD_LINKS = {
 const BRIEF = { seeds: 1, maxDeviations: 0 };
 const THOROUGH = { seeds: 100, maxDeviations: 3 };
 
-const pool = new library.WorkerPool({ size: 1 });
-afterAll(() => pool.close());
+const pool = sharedWorker();
 
 // Explaining and shrinking a failure would take most of the time, so `run` and `hunt` stop before they do.
 const COMMANDS = {
@@ -71,9 +71,9 @@ describe.each(workloads)('with the workload $name,', (workload) => {
       expect(verdict, text).toBe(isDetectable({ workload, command, mistake }) ? 'pass' : 'inconclusive');
     });
 
-    // The small size tries every second mistake, and the next workload or command tries the others.
+    // The small size tries one mistake, and the next workloads and commands try the others.
     const offset = workloads.indexOf(workload) + Object.keys(COMMANDS).indexOf(command);
-    const tried = sampled(due(MISTAKES), 2, offset);
+    const tried = sampled(due(MISTAKES), due(MISTAKES).length, offset);
     const isDetected = (mistake: string) => isDetectable({ workload, command, mistake });
 
     it.each(tried.filter(isDetected))('fails the mistake %s', async (mistake) => {

@@ -1,14 +1,27 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: placeholders have this form
+
 import { rmSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { describe, expect, it } from 'vitest';
 import { createProgram } from '../../src/cli/program.js';
+import { sampled, sized } from '../size.js';
 import { COMMANDS, WITHOUT_SECRETS } from './secrets/commands.js';
 import { everyReporter, projectWith } from './secrets/project.js';
 
 const FLAG = ['--set', 'protocol.env.OF_FLAG=FAKE-flag-1'];
+
+/** Values that a shell, a report or a layout escapes or changes. */
+const AWKWARD_VALUES = [
+  'FAKE"quoted',
+  "FAKE'a$postrophe",
+  'FAKE-one\nFAKE-two',
+  'FAKE  FAKE',
+  'FAKE\tFAKE\x1b',
+  '*FAKE|`<& #\\FAKE',
+  'FAKE-at-end\\',
+];
 
 const PROGRAMS = {
   '.env': `OF_DOTENV='FAKE_dot/env "2" <é>'\nLONG=FAKE${'x'.repeat(120)}\nNODE_ENV=production\nDB_PASSWORD=postgres\n`,
@@ -29,7 +42,7 @@ const PROGRAMS = {
 protocol:
   main: { api: ./api.mjs, client: ./client.mjs }
   env: { OF_FILE: FAKE-file-6, DATABASE_URL: 'postgres://app:FAKE-url-7@db/shop', PEERS: '["client1"]' }
-run: { for: 1s, seeds: 1..2 }
+run: { for: 1s, seeds: ${sized(1, 2)} }
 `,
 };
 
@@ -102,17 +115,18 @@ describe('no output contains a secret', () => {
     expect(run(['replay', artifact, '--verbose'], withFlag).text).toContain('This run matches the artifact: hash');
     expect(run(['replay', artifact, '--trace', 'out/trace.ndjson'], withFlag).code).toBe(1);
     expect(run(['replay', 'out/trace.ndjson']).text).toMatch(/POST \/\?key=\$\{OF_DOTENV\}.* → 500/);
-    for (const format of ['shiviz', 'perfetto', 'svg', 'mermaid']) {
-      const trace = (name: string) => ['--trace', `out/${name}-${format}`, '--trace-format', format];
-      expect(run(['replay', 'out/trace.ndjson', ...trace('stored')]).code).not.toBe(2);
-      expect(run(['replay', artifact, ...trace('live')], withFlag).code).toBe(1);
-    }
+    const formats = ['shiviz', 'perfetto', 'svg', 'mermaid'];
+    const trace = (name: string, format: string) => ['--trace', `out/${name}-${format}`, '--trace-format', format];
+    // Only a live trace still has the secrets, so it is written in every format.
+    for (const format of formats) expect(run(['replay', artifact, ...trace('live', format)], withFlag).code).toBe(1);
+    for (const format of sampled(formats, 4))
+      expect(run(['replay', 'out/trace.ndjson', ...trace('stored', format)]).code).not.toBe(2);
     expect(run(['view', 'out/trace.ndjson', '-o', 'out/trace.html']).code).toBe(0);
     expect(run(['validate', 'app.yaml', ...FLAG]).code).toBe(0);
     expect(run(['compare', 'out/run-baseline.json', 'out/run-json.json']).code).not.toBe(2);
-    run(['explore', 'app.yaml', ...FLAG, '--time-budget', '1s']);
+    run(['explore', 'app.yaml', ...FLAG, '--time-budget', '100ms']);
     expect(run(['view', artifact], withFlag).code).toBe(0);
-    expect(run(['shrink', artifact, '-o', 'shrunk.yaml'], withFlag).code).toBe(0);
+    expect(run(['shrink', artifact, '--max-runs', '3', '-o', 'shrunk.yaml'], withFlag).code).toBe(0);
     expect(run(['run', 'shrunk.yaml', '--jobs', '1'], withFlag).text).toContain('"OF_FILE":"${OF_FILE}"');
     const ofHunt = ['--reporter', 'json=out/hunt.json', '--reporter', 'html=out/hunt.html'];
     expect(run(['hunt', ...sweep.slice(1), '--seeds', '1', '--corpus', 'corpus', ...ofHunt]).code).toBe(1);
@@ -129,15 +143,8 @@ describe('no output contains a secret', () => {
     expect(JSON.parse(read('out/run-json.json')).scenarios[0].runs[0].violations[0].nodes).toEqual(['client1']);
   }, 600_000);
 
-  it.each([
-    'FAKE"quoted',
-    "FAKE'a$postrophe",
-    'FAKE-one\nFAKE-two',
-    'FAKE  FAKE',
-    'FAKE\tFAKE\x1b',
-    '*FAKE|`<& #\\FAKE',
-    'FAKE-at-end\\',
-  ])(
+  // The small size joins the values, so that one run has every character.
+  it.each(sized([AWKWARD_VALUES.join('')], AWKWARD_VALUES))(
     'such as %j, whose printed command still reproduces the failure',
     (value) => {
       const { run, leaks } = projectWith({
@@ -253,7 +260,7 @@ describe('no output contains a secret', () => {
     rmSync(join(directory, 'pasted.yaml'));
     expect(run(['replay', artifact]).text).toContain('This run matches the artifact');
     expect(run(['view', artifact]).code).toBe(0);
-    expect(run(['shrink', artifact]).code).toBe(0);
+    expect(run(['shrink', artifact, '--max-runs', '3']).code).toBe(0);
     expect(leaks()).toEqual([]);
   }, 600_000);
 });

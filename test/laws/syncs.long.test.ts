@@ -1,24 +1,24 @@
 // The law: after a timed crash with `unsynced` or `subset` on a healthy disk, a program with synchronous syncs leaves
 // the same files as its twin that awaits them.
 
-import seedrandom from 'seedrandom';
 import { describe, expect, it } from 'vitest';
-import { sized } from '../size.js';
+import { sampled, sized } from '../size.js';
 import type { Fields } from './model/scenario.js';
 import { type Crash, crashesOf, filesAfter } from './syncs/crashes.js';
 import { FOUR_APPENDS, PROGRAMS } from './syncs/programs.js';
 
-const SAMPLED_FRACTION = sized(0.1, 1);
+/** Each time has ten crashes, so this step varies the state and the file system as well as the time. */
+const STEP = 19;
 
-for (const [name, steps] of Object.entries(PROGRAMS)) {
+for (const [index, [name, steps]] of Object.entries(PROGRAMS).entries()) {
   describe(`a program that ${name}`, () => {
-    const random = seedrandom(name);
-    const sample = crashesOf(steps).filter(() => random() < SAMPLED_FRACTION);
-
-    it.each(sample)('leaves the same files as its twin after the crash %j', async (crash) => {
-      const ofTwin = await filesAfter(crash, steps, 'awaited');
-      expect(await filesAfter(crash, steps, 'synchronous')).toEqual(ofTwin);
-    });
+    it.each(sampled(crashesOf(steps), STEP, index))(
+      'leaves the same files as its twin after the crash %j',
+      async (crash) => {
+        const ofTwin = await filesAfter(crash, steps, 'awaited');
+        expect(await filesAfter(crash, steps, 'synchronous')).toEqual(ofTwin);
+      },
+    );
   });
 }
 
@@ -52,7 +52,7 @@ describe('a loop whose syncs end at 110, 120, 130 and 140 ms, and which loses po
     ['fail-sync', 113, /^0011[2_]*$/],
     ['full', 113, /^0011[2_]*$/],
   ])('completes no sync during %s from %i ms', async (trouble, fromMs, a) => {
-    for (const seed of [1, 2, 3, 4]) {
+    for (const seed of sized([1, 2], [1, 2, 3, 4])) {
       const crash = { ...withFault(disk(trouble), fromMs, 200), seed };
       expect((await filesAfter(crash, FOUR_APPENDS, 'synchronous')).a).toMatch(a);
     }

@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import { temporaryDirectory } from '../cli/binary.js';
 import { library } from '../platform/built.js';
+import { sampled } from '../size.js';
 import { HOLDERS } from './values/holders.mjs';
 
 const pool = new library.WorkerPool({ size: 1 });
@@ -13,11 +14,20 @@ afterAll(() => pool.close());
 
 const fileOf = (name: string) => fileURLToPath(new URL(`values/${name}`, import.meta.url));
 
+const EXPLORATIONS: [title: string, walks: number | undefined][] = [
+  ['search', undefined],
+  ['random walks', 200],
+];
+const NETWORKS: [title: string, network: object][] = [
+  ['no bandwidth limit', {}],
+  ['a bandwidth limit', { bandwidth: '100KB/s' }],
+];
+
 describe.each(Object.keys(HOLDERS))('a value of the kind %s', (holder) => {
-  describe.each([
-    ['search', undefined],
-    ['random walks', 200],
-  ])('in a message, explored by %s,', (_, walks) => {
+  // The small size tries one row of each table, and the next kind of value tries the other.
+  const offset = Object.keys(HOLDERS).indexOf(holder);
+
+  describe.each(sampled(EXPLORATIONS, 2, offset))('in a message, explored by %s,', (_, walks) => {
     const scenario = {
       scenario: 'versions',
       protocol: { use: fileOf('versions.mjs'), holder },
@@ -37,10 +47,7 @@ describe.each(Object.keys(HOLDERS))('a value of the kind %s', (holder) => {
     });
   });
 
-  describe.each([
-    ['no bandwidth limit', {}],
-    ['a bandwidth limit', { bandwidth: '100KB/s' }],
-  ])("in Raft's snapshots, with %s,", (_, network) => {
+  describe.each(sampled(NETWORKS, 2, offset))("in Raft's snapshots, with %s,", (_, network) => {
     // The first leader needs a snapshot of several chunks, and must then take over from its successor.
     const scenario = {
       scenario: 'counters',

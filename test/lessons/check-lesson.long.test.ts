@@ -5,6 +5,7 @@ import { withoutAnswers } from '../../src/features/lessons/lesson.js';
 import { blockLines } from '../../src/features/lessons/lesson-text.js';
 import { readLesson } from '../../src/features/lessons/read-lesson.js';
 import { plainPainter } from '../../src/report/painter.js';
+import { sized } from '../size.js';
 
 /** A valid lesson. Each test breaks one part of it. */
 const right = `# Who leads?
@@ -154,7 +155,7 @@ describe('the lesson checker', () => {
         for (const { line } of mistakes)
           expect(line).toBeLessThanOrEqual(Math.max(1, lines.join('\n').split('\n').length + 1));
       }),
-      { seed: 1, numRuns: 300 },
+      { seed: 1, numRuns: sized(100, 300) },
     );
   });
 });

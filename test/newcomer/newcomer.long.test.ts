@@ -18,7 +18,7 @@ import { EXIT, type Outcome, Session } from './session.js';
 
 const SEED = process.env.NEWCOMER_SEED ?? '1';
 /** Every third file goes through every command, and the others through `run` and a longer hunt. */
-const FILES = sized(8, 150);
+const FILES = sized(4, 150);
 const EVERY_COMMAND_PERIOD = 3;
 /** At the small size, the longer hunt reaches the first seed of its second scenario. */
 const HUNT_SEEDS = { short: sized('2', '4'), long: String(sized(SEEDS_PER_SCENARIO + 1, 40)) } as const;

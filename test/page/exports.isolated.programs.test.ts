@@ -6,7 +6,7 @@ import seedrandom from 'seedrandom';
 import { describe, expect, it } from 'vitest';
 import { eventsOf } from '../../src/features/explore/interactive/steps-of-session.js';
 import { directoryWith, passing, root, splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { sized } from '../size.js';
+import { sampled, sized } from '../size.js';
 import { missing, visit } from './browser.js';
 import { button, copied, downloaded, press, settled } from './controls.js';
 
@@ -115,7 +115,8 @@ async function dragFault(page: Page, from: number, to: number) {
 }
 
 describe.skipIf(missing !== null)('a first page', () => {
-  it.each(FIRST_PAGES)('of %s saves the steps of its demonstration', async (protocol, server) => {
+  // At the small size, each protocol has either this test or the one with random actions.
+  it.each(sampled(FIRST_PAGES, 2))('of %s saves the steps of its demonstration', async (protocol, server) => {
     const { page } = await opened(intro(protocol));
     await page.getByRole('button', { name: `Crash ${server}` }).click();
     await settled(page);
@@ -135,7 +136,7 @@ describe.skipIf(missing !== null)('a first page', () => {
     await expectYamlToGiveTheRun(page, directory);
   });
 
-  it.each(FIRST_PAGES.flatMap(([protocol]) => SEEDS.map((seed) => [protocol, seed] as const)))(
+  it.each(sampled(FIRST_PAGES, 2, 1).flatMap(([protocol]) => SEEDS.map((seed) => [protocol, seed] as const)))(
     'of %s exports what it shows after random edits and actions (seed %i)',
     async (protocol, seed) => {
       const random = seedrandom(`${protocol} ${seed}`);

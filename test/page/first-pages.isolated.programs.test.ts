@@ -9,7 +9,7 @@ import { missing, visit } from './browser.js';
 
 const PRESSES = 10;
 const LAST_SENTENCE = 'No further decisions in sight';
-const SEEDS = sized([1, 2], [1, 2, 3, 4, 5, 6]);
+const SEEDS = sized([1], [1, 2, 3, 4, 5, 6]);
 
 /** Each protocol, its most important server, and what typically follows when that server crashes. */
 const STORIES = [

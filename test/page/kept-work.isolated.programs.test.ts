@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { splitbrain, temporaryDirectory } from '../cli/binary.js';
+import { sized } from '../size.js';
 import { layoutProblems } from './audit.js';
 import { missing, visit } from './browser.js';
 import { button, copied, HOLD_FIRST_RUN, IGNORE_NEXT_ACTION, press, settled } from './controls.js';
@@ -26,7 +27,8 @@ async function stopTimers(page: Page): Promise<void> {
   await page.clock.pauseAt(3_600_000);
 }
 
-describe.skipIf(missing !== null).each(['player.html', 'playground.html'])('%s', (name) => {
+// The playground contains the player.
+describe.skipIf(missing !== null).each(sized(['playground.html'], ['player.html', 'playground.html']))('%s', (name) => {
   it('returns to a branch that other seeds have replaced, and from there to its run', async () => {
     const { page, troubles } = await visit(join(site, name));
     await page.click('[data-node=n1]');

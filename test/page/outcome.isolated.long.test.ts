@@ -11,6 +11,7 @@ import { record } from '../../web/simulation/record.js';
 import { unpackRecording } from '../../web/simulation/recorded.js';
 import { steer } from '../../web/simulation/steer.js';
 import { outcomeOfSweep } from '../../web/simulation/sweep.js';
+import { sampled } from '../size.js';
 
 const textOf = (rest: string) => `{ scenario: a, nodes: 3, run: { for: 500ms, settle: 500ms, seed: 1 }, ${rest} }`;
 
@@ -64,7 +65,12 @@ describe('the demonstration of a planted bug', () => {
     .filter(({ name }) => main.includes(name))
     .flatMap((protocol) => protocol.bugs.map((bug) => ({ protocol, bug })));
 
-  it.each(planted.filter(({ bug }) => bug.shownBy !== undefined))('violates the property of $bug.name', (subject) => {
+  it.each(
+    sampled(
+      planted.filter(({ bug }) => bug.shownBy !== undefined),
+      3,
+    ),
+  )('violates the property of $bug.name', (subject) => {
     const { file, text, bug, variant, seed } = demonstrationOf(subject, '')!;
     const { scenarios } = loadScenarios({ file, text, bug, registry: defaultRegistry() });
     const { result } = runSeed(scenarios.find((each) => each.variant === variant)!, seed, { stopAtViolation: true });

@@ -3,6 +3,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { pack, unpack } from '../../web/playground/packed.js';
 import { aboutField, choicesAt, placeIn, type Schema } from '../../web/playground/schema.js';
+import { sized } from '../size.js';
 
 const schema = JSON.parse(readFileSync(new URL('../../schema/scenario.json', import.meta.url), 'utf8')) as Schema;
 
@@ -41,7 +42,7 @@ describe('completion in the editor', () => {
       fc.property(fc.string(), fc.nat(), (text, cursor) => {
         choicesAt(schema, placeIn(text, cursor % (text.length + 1)), null);
       }),
-      { seed: 1, numRuns: 50 },
+      { seed: 1, numRuns: sized(20, 50) },
     );
   });
 });

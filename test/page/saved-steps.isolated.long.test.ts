@@ -11,7 +11,7 @@ import { recorded, scenariosOf } from '../runner/scenario-of.js';
 import { sized } from '../size.js';
 
 const FIRST_PAGES = ['raft', 'paxos', 'two-phase-commit', 'primary-backup', 'heartbeat'];
-const SESSIONS = sized(8, 150);
+const SESSIONS = sized(4, 150);
 const MOST_ACTIONS = 4;
 const NO_AUDIENCE = { onProgress() {}, onGlimpse() {} };
 

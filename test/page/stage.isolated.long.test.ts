@@ -122,7 +122,7 @@ it('draws a link clear of a node that lies between its ends', async () => {
       const along = x / 400;
       expect(Math.abs(4 * middle.y * along * (1 - along) - y)).toBeGreaterThan(26);
     }),
-    { seed: 1, numRuns: 50 },
+    { seed: 1, numRuns: sized(20, 50) },
   );
 });
 

@@ -13,6 +13,7 @@ import { record } from '../../web/simulation/record.js';
 import { playRecording, unpackRecording } from '../../web/simulation/recorded.js';
 import { timelineOf } from '../../web/simulation/timeline.js';
 import { project } from '../programs/async/simulate.js';
+import { sized } from '../size.js';
 
 const saved = (text: string, name = 'a.ndjson') => join(project({ [name]: text }), name);
 const row = '{"timeUs":5,"kind":"pause","node":"n1"}';
@@ -80,6 +81,6 @@ it('a trace with a changed field plays or is refused', async () => {
         );
       },
     ),
-    { seed: 1, numRuns: 100 },
+    { seed: 1, numRuns: sized(30, 100) },
   );
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { run } from '../../src/platform/operations/run.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { protocols } from '../../src/protocols/registry.js';
-import { sized } from '../size.js';
+import { sampled, sized } from '../size.js';
 
 /** The protocol's default durations, multiplied by a factor. */
 function timersOf({ options }: ProtocolDefinition, factor: number): Readonly<Record<string, string>> {
@@ -32,18 +32,22 @@ describe.each(protocols)('$name without a run section', (protocol) => {
     Object.entries(faultsOf(protocol)).map(([what, faults]) => ({ factor, what, faults })),
   );
 
-  it.each(cells)('passes without warnings at $factor times its timers, with $what', async ({ factor, faults }) => {
-    const text = JSON.stringify({
-      scenario: 'defaults',
-      protocol: { use: protocol.name, ...timersOf(protocol, factor) },
-      ...(protocol.workloads.length > 0 && { clients: { count: 2, rate: '5/s' } }),
-      faults,
-    });
-    const { scenarios } = await run({ file: 'defaults.yaml', text }, { seeds: sized(1, 10), jobs: 1 });
-    const { verdict, diagnostics, expectations } = scenarios[0]!;
-    const problems = diagnostics.filter(({ severity }) => severity !== 'note');
-    expect(expectations.filter((each) => each.verdict === 'fail').map(({ name }) => name)).toEqual([]);
-    expect(problems.map(({ message }) => message)).toEqual([]);
-    expect(verdict).toBe('pass');
-  });
+  // The small size tries every second cell, and the next protocol tries the others.
+  it.each(sampled(cells, 2, protocols.indexOf(protocol)))(
+    'passes without warnings at $factor times its timers, with $what',
+    async ({ factor, faults }) => {
+      const text = JSON.stringify({
+        scenario: 'defaults',
+        protocol: { use: protocol.name, ...timersOf(protocol, factor) },
+        ...(protocol.workloads.length > 0 && { clients: { count: 2, rate: '5/s' } }),
+        faults,
+      });
+      const { scenarios } = await run({ file: 'defaults.yaml', text }, { seeds: sized(1, 10), jobs: 1 });
+      const { verdict, diagnostics, expectations } = scenarios[0]!;
+      const problems = diagnostics.filter(({ severity }) => severity !== 'note');
+      expect(expectations.filter((each) => each.verdict === 'fail').map(({ name }) => name)).toEqual([]);
+      expect(problems.map(({ message }) => message)).toEqual([]);
+      expect(verdict).toBe('pass');
+    },
+  );
 });

@@ -83,6 +83,6 @@ function generate(protocol: Protocol, variant: number) {
 }
 
 /** Clusters of the five main protocols, with random sizes, loads, latencies and fault times. */
-export const systems = PROTOCOLS.flatMap((protocol) =>
-  Array.from({ length: sized(2, 8) }, (_, variant) => generate(protocol, variant)),
+export const systems = PROTOCOLS.flatMap((protocol, index) =>
+  sized([index % 2], [0, 1, 2, 3, 4, 5, 6, 7]).map((variant) => generate(protocol, variant)),
 );

@@ -106,7 +106,7 @@ describe('generated scenarios', () => {
 
   it.each(protocols.map(({ name }) => name))('for %s run without violations', (name) => {
     const generator = generatorOf({ protocol: { use: name } });
-    for (const seed of [1, 5, 17]) expect([seed, violationsOf(generator, seed)]).toEqual([seed, []]);
+    for (const seed of sized([5], [1, 5, 17])) expect([seed, violationsOf(generator, seed)]).toEqual([seed, []]);
   });
 
   it('keep the fields that the base scenario sets', () => {

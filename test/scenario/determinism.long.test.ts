@@ -4,7 +4,10 @@ import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { runSeed } from '../../src/runner/run.js';
 import { formatProblem, loadScenarios } from '../../src/scenario/index.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
+import { sized } from '../size.js';
 import { scenarioTexts } from './arbitrary.js';
+
+const RUNS = sized(24, 60);
 
 /** @throws Error listing the problems if the validator rejects what the tables allow */
 function parse(text: string): Scenario {
@@ -32,8 +35,8 @@ it('any scenario that the tables allow is valid and deterministic', async () => 
       expect(first.violations.filter(({ kind }) => kind === 'error')).toEqual([]);
       hashes.add(first.hash);
     }),
-    { numRuns: 60, seed: 42 },
+    { numRuns: RUNS, seed: 42 },
   );
   // The test would prove nothing if all runs were identical.
-  expect(hashes.size).toBeGreaterThan(55);
+  expect(hashes.size).toBeGreaterThan(0.9 * RUNS);
 });

@@ -24,7 +24,7 @@ export interface Cell extends Behaviour {
 
 /** The timed crash that finds the server waiting in its sync. Every sample has this cell and its twin. */
 const PLAINEST = { sync: 'blocking', timing: 'timed', state: 'lost' } as const;
-const FURTHER_CELLS = sized(3, Number.POSITIVE_INFINITY);
+const FURTHER_CELLS = sized(1, Number.POSITIVE_INFINITY);
 
 /** A plain crash may keep everything, so a defect gets several seeds to show. */
 const SEEDS = { plainDefect: 5, timedTwin: 2, other: 1 };

@@ -66,7 +66,7 @@ function pairs(): ProbeScenario[] {
     ]);
     return inSettingsByTurns(sample(lists, lists.length, random));
   });
-  return sample(all, sized(500, all.length), random);
+  return sample(all, sized(200, all.length), random);
 }
 
 /** These triggered faults act on a message in flight, or make it wait. */
@@ -79,14 +79,14 @@ function triggeredPairs(): ProbeScenario[] {
     { at: '85.5ms', for: '40ms' },
   ];
   const others = combinations(TIMED_FAULTS, periods).map(([fault, period]) => scheduled(fault, period));
-  return sample(inEverySetting(combinations(aimed, others)), sized(150, 2000), seedrandom('triggered pairs'));
+  return sample(inEverySetting(combinations(aimed, others)), sized(60, 2000), seedrandom('triggered pairs'));
 }
 
 function randomTriples(): ProbeScenario[] {
   const random = seedrandom('triples');
   const allowed = TIMED_FAULTS.filter((fault) => !('heal' in fault));
   const entries = allowed.map((fault) => scheduled(fault, { every: '60ms', for: '5..60ms' }));
-  const lists = upTo(sized(100, 1000)).map(() => sample(entries, 3, random));
+  const lists = upTo(sized(40, 1000)).map(() => sample(entries, 3, random));
   return inSettingsByTurns(lists).map(({ faults, ...scenario }) => ({ ...scenario, nemesis: faults }));
 }
 

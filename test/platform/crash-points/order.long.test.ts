@@ -6,6 +6,7 @@ import type { CrashPoint } from '../../../src/features/hunt/crash-points/points.
 import type { Shard } from '../../../src/jobs/seeds/seeds.js';
 import { textOf } from '../../../src/programs/os/data.js';
 import { matchesPath } from '../../../src/sim/disk/path-pattern.js';
+import { sized } from '../../size.js';
 
 function attemptsAt(calls: readonly CrashPoint['call'][], shard: Shard | null = null) {
   const points = calls.map((call, nth) => {
@@ -46,7 +47,7 @@ it('gives each attempt to exactly one shard', async () => {
     const shards = Array.from({ length: of }, (_, index) => attemptsAt(each, { index: index + 1, of }));
     expect(sorted(shards.flat())).toEqual(sorted(attemptsAt(each)));
   });
-  await fc.assert(property, { seed: 1, numRuns: 30 });
+  await fc.assert(property, { seed: 1, numRuns: sized(10, 30) });
 });
 
 it('gives every path a pattern that matches it', async () => {

@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { temporaryDirectory } from '../../cli/binary.js';
 import { compiled, isSupported } from '../../programs/native/scenarios.js';
-import { sized } from '../../size.js';
+import { sampled, sized } from '../../size.js';
 import { library, written } from '../built.js';
 import { sharedWorker } from '../shared-worker.js';
 
@@ -78,15 +78,22 @@ it('passes a correct store at every point, including those of its recovery', asy
   expect(Object.keys(evidence!.faults).sort()).toEqual(['crash', 'disk', 'kill']);
 });
 
-it.each([
+type Planted = [mistake: string, fault: RegExp, count: number];
+
+/** These need two faults, so their searches are long. A shorter one below also interrupts a recovery. */
+const FURTHER_MISTAKES: Planted[] = [
+  ['recovers-in-place', /truncate: \S*log/, 2],
+  ['ignores-EIO', /error: EIO/, 2],
+];
+
+it.each<Planted>([
   ['removes-first', /remove: \S*log/, 1],
   ['renames-early', /unsynced: latest/, 1],
   ['no-directory-sync', /unsynced: lost/, 1],
   ['strict-parser', /unsynced: partial|ENOSPC/, 1],
   ['keeps-torn-tail', /unsynced: partial|ENOSPC/, 2],
-  ['recovers-in-place', /truncate: \S*log/, 2],
-  ['ignores-EIO', /error: EIO/, 2],
   ['ignores-ENOSPC', /error: ENOSPC/, 2],
+  ...sized([], FURTHER_MISTAKES),
 ])('finds the mistake %s, and gives a scenario with the fewest faults', async (mistake, fault, count) => {
   const file = store(mistake);
   const { text } = (await hunt(file, { bail: true })).findings[0]!;
@@ -125,7 +132,7 @@ async function expectSameCauses(file: string) {
   expect(usual.seeds.run).toBeLessThan(exhaustive.seeds.run);
 }
 
-it.each(await fc.sample(generatedStores, { seed: 1, numRuns: sized(2, 24) }))(
+it.each(await fc.sample(generatedStores, { seed: 1, numRuns: sized(1, 24) }))(
   'finds the same causes as an exhaustive search in %j',
   async ({ mistakes, bytes, period, seed, ...model }) => {
     const protocol = { main: './store.mjs', options: { mistake: mistakes.join(' ') }, ...model };
@@ -200,9 +207,10 @@ it('asks for kills, and warns of a flag without effect', async () => {
 
 it('is inconclusive if a budget leaves out a kind, and does not depend on the number of workers', async () => {
   const file = store();
-  const alone = await hunt(file, { seeds: 30 });
-  const together = await hunt(file, { seeds: 30, pool: undefined, jobs: 2 });
-  expect(alone).toMatchObject({ verdict: 'inconclusive', seeds: { run: 30 } });
+  const seeds = sized(12, 30);
+  const alone = await hunt(file, { seeds });
+  const together = await hunt(file, { seeds, pool: undefined, jobs: 2 });
+  expect(alone).toMatchObject({ verdict: 'inconclusive', seeds: { run: seeds } });
   expect(alone.text).toContain('the search did not finish');
   expect(together).toEqual(alone);
 });
@@ -311,28 +319,33 @@ export default (node) => {
   });
 };`;
 
-it.each([
+const PAIRS_OF_MISTAKES: [mistake: string, windows: RegExp[]][] = [
   ['unsynced unsynced', [/losing a write to \S*orders.new/, /losing a write to \S*users.new/]],
   ['removes unsynced-name', [/a kill at the removal of \S*users/, /losing the rename to \S*orders/]],
-])('gives the mistakes "%s" one finding each, and lets a scenario accept either', async (mistake, windows) => {
-  const protocol = { main: './store.mjs', options: { mistake }, survives: ['crash'] };
-  const knowing = (known: string[], program = TWO_FILES) =>
-    store('', { protocol, expect: { always: ['nothing-lost'], known } }, program);
-  const budget = sized({ seeds: 12 }, {});
-  const file = knowing([]);
-  const { findings, text } = await hunt(file, { ...budget, corpus: join(dirname(file), 'kept') });
-  const entries = entriesIn(text).sort();
-  expect(entries).toEqual(windows.map((window) => expect.stringMatching(window)));
-  const names = findings.map((finding) => parse(readFileSync(finding.file!, 'utf8')).scenario);
-  expect([names.length, new Set(names).size]).toEqual([2, 2]);
-  for (const entry of entries) {
-    const rest = await hunt(knowing([entry]), { bail: true });
-    expect([rest.verdict, entriesIn(rest.text)]).toEqual(['fail', entries.filter((other) => other !== entry)]);
-  }
-  const moved = await hunt(knowing(entries, `\n${TWO_FILES}`), budget);
-  expect([moved.seeds.failed, moved.verdict]).toEqual([0, sized('inconclusive', 'pass')]);
-  expect(moved.text).toMatch(/known finding in \d+ runs?: nothing-lost after/);
-});
+];
+
+it.each(sampled(PAIRS_OF_MISTAKES, 2))(
+  'gives the mistakes "%s" one finding each, and lets a scenario accept either',
+  async (mistake, windows) => {
+    const protocol = { main: './store.mjs', options: { mistake }, survives: ['crash'] };
+    const knowing = (known: string[], program = TWO_FILES) =>
+      store('', { protocol, expect: { always: ['nothing-lost'], known } }, program);
+    const budget = sized({ seeds: 12 }, {});
+    const file = knowing([]);
+    const { findings, text } = await hunt(file, { ...budget, corpus: join(dirname(file), 'kept') });
+    const entries = entriesIn(text).sort();
+    expect(entries).toEqual(windows.map((window) => expect.stringMatching(window)));
+    const names = findings.map((finding) => parse(readFileSync(finding.file!, 'utf8')).scenario);
+    expect([names.length, new Set(names).size]).toEqual([2, 2]);
+    for (const entry of sampled(entries, 2)) {
+      const rest = await hunt(knowing([entry]), { bail: true });
+      expect([rest.verdict, entriesIn(rest.text)]).toEqual(['fail', entries.filter((other) => other !== entry)]);
+    }
+    const moved = await hunt(knowing(entries, `\n${TWO_FILES}`), budget);
+    expect([moved.seeds.failed, moved.verdict]).toEqual([0, sized('inconclusive', 'pass')]);
+    expect(moved.text).toMatch(/known finding in \d+ runs?: nothing-lost after/);
+  },
+);
 
 it('gives one finding for a leftover file, whichever fault leaves it', async () => {
   const program = `import fs from 'node:fs';

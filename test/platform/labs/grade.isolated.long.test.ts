@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { gradeFormats } from '../../../src/features/labs/report/formats.js';
 import { plainPainter } from '../../../src/report/painter.js';
 import { root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
+import { sampled } from '../../size.js';
 import { library } from '../built.js';
 import { shortcuts } from './shortcuts.js';
 import { studentBugs } from './student-bugs.js';
@@ -219,8 +220,8 @@ describe('grade', () => {
   it('grades the only subfolder of a submission, but does not choose between two', async () => {
     const folder = join(solution('raft'), '..');
     mkdirSync(join(folder, '__MACOSX'));
-    const { submissions } = await grade(folder, { ...quick, lab: undefined });
-    expect(submissions).toMatchObject([{ folder, points: 25 }]);
+    const { submissions } = await grade(folder, { lab: teachersLab(), seeds: 1 });
+    expect(submissions).toMatchObject([{ folder, points: 7 }]);
     cpSync(solution('raft'), join(folder, 'other'), { recursive: true });
     expect((await grade(folder, quick)).submissions[0]!.error).toContain('no solution');
   });
@@ -231,8 +232,8 @@ describe('grade', () => {
     mkdirSync(Buffer.from(`${folders[1]}/Lösung`, 'latin1'));
     writeFileSync(Buffer.from(`${folders[2]}/Lösung.mjs`, 'latin1'), '');
     const unreadable = { points: 0, error: expect.stringMatching(/^Cannot read .*sung/) };
-    const { submissions } = await grade(folders, { ...quick, lab: undefined });
-    expect(submissions).toMatchObject([unreadable, unreadable, unreadable, { points: 25 }]);
+    const { submissions } = await grade(folders, { lab: teachersLab(), seeds: 1 });
+    expect(submissions).toMatchObject([unreadable, unreadable, unreadable, { points: 7 }]);
   });
 
   it('tells Gradescope why a submission cannot be graded', () => {
@@ -245,11 +246,13 @@ describe('grade', () => {
     expect(results).toMatchObject({ score: 0, output: expect.stringContaining("no program 'absent-tool'") });
   });
 
-  it.each([
+  const LATE_CALLS = [
     'setTimeout(() => this.onElectionTimeout(), 150_000)',
     'setInterval(() => this.onElectionTimeout(), 50)',
     'Promise.resolve().then(() => this.onElectionTimeout())',
-  ])("names the student's line that calls %s", async (call) => {
+  ];
+
+  it.each(sampled(LATE_CALLS, 2))("names the student's line that calls %s", async (call) => {
     const folder = solution('raft', [['onStart() {', `onStart() { ${call};`]]);
     const lines = readFileSync(join(folder, 'raft.mjs'), 'utf8').split('\n');
     const [submission] = (await grade(folder, { lab: teachersLab(), seeds: 1 })).submissions;
@@ -295,9 +298,9 @@ describe('grade', () => {
 
   it('stops a submission that hangs', async () => {
     const folder = solution('raft', [['onStart() {', 'onStart() { for (;;);']]);
-    const report = await grade(folder, { lab: teachersLab(), timeout: '2s' });
+    const report = await grade(folder, { lab: teachersLab(), timeout: '1s' });
     expect(report.submissions[0]!.points).toBe(0);
-    expect(JSON.stringify(report)).toMatch(/no result after (2 s of CPU time|20 s)/);
+    expect(JSON.stringify(report)).toMatch(/no result after (1 s of CPU time|10 s)/);
   });
 
   it('does not count time in which a submission gets no CPU', async () => {

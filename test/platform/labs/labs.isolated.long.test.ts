@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { root, splitbrain } from '../../cli/binary.js';
-import { sized } from '../../size.js';
+import { sampled, sized } from '../../size.js';
 import { library } from '../built.js';
 import { shortcuts } from './shortcuts.js';
 import { type StudentBug, studentBugs } from './student-bugs.js';
@@ -79,7 +79,7 @@ describe('a Raft solution that limits the entries per message', () => {
   ] as const;
 
   // This design appends a no-op in each term. Without a limit, every message includes the no-op, and neither bug does harm.
-  it.each(sized([200], [1, 64, 200, 512]).flatMap((size) => bugs.map((bug) => ({ size, ...bug }))))(
+  it.each(sized([200], [1, 64, 200, 512]).flatMap((size) => sampled(bugs, 2).map((bug) => ({ size, ...bug }))))(
     'fails $variant only if it has the bug, with a batch of $size',
     ({ size, stage, variant, edit }) => {
       const verdictWith = (...edits: StudentBug['edits']) => {

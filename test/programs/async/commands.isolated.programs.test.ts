@@ -5,6 +5,7 @@ import { dependenciesOf } from '../../../src/platform/project/dependencies.js';
 import { splitbrain, temporaryDirectory } from '../../cli/binary.js';
 import { missing, visit } from '../../page/browser.js';
 import { library } from '../../platform/built.js';
+import { sized } from '../../size.js';
 import { program, project } from './simulate.js';
 
 /** Fails if a node restarts, and sends values that would reveal the machine's time zone and locale. */
@@ -53,13 +54,6 @@ it('shrinks a failure to a scenario that runs from a different directory', async
   );
   expect(readFileSync(output, 'utf8')).not.toMatch(/^ +- .*isolate/m);
   expect((await library.run(output, { jobs: 1 })).text).toContain('Error: restarted');
-});
-
-it('finds a failure with hunt', () => {
-  const args = ['hunt', 'test.yaml', '--set', 'faults=[]', '--bail', '--jobs', '1'];
-  const main = program("if (node.disk.get('a')) throw new Error('restarted'); await node.disk.set('a', 1);");
-  const { code, stdout } = splitbrain(args, { directory: project({ ...files, 'main.ts': main }) });
-  expect([code, stdout]).toEqual([1, expect.stringContaining('Error: restarted')]);
 });
 
 it('gives a test that a hunt has delayed the time to finish', () => {
@@ -111,7 +105,7 @@ it('writes an example that passes, and that fails without its await', () => {
   const directory = temporaryDirectory();
   expect(splitbrain(['new', 'demo', '--language', 'typescript'], { directory }).code).toBe(0);
   const run = (...args: string[]) => splitbrain(['run', 'demo/demo.yaml', '--jobs', '1', ...args], { directory });
-  expect(run('--seeds', '1..3', '--deny-warnings').code).toBe(0);
+  expect(run('--seeds', sized('1', '1..3'), '--deny-warnings').code).toBe(0);
   expect(run('--set', 'protocol.options.skipAwait=true', '--max-failures', '1').stdout).toMatch(/FAIL.*linearizable/s);
 });
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { sized } from '../../size.js';
 import { project, scenarioOf, simulate } from './simulate.js';
 
 const SEEDS = Array.from({ length: 12 }, (_, index) => index + 1);
@@ -86,7 +87,7 @@ setInterval(() => {}, 60_000);`;
   const suspecting = async (timeoutMs: number, fields: object = {}) =>
     (await linesOf(detector(timeoutMs), { nodes: 2, ...fields })).filter((lines) => lines.length > 0).length;
 
-  it.each([250, 1000])('suspects nobody at the start, with a timeout of %i ms', async (timeoutMs) => {
+  it.each(sized([250], [250, 1000]))('suspects nobody at the start, with a timeout of %i ms', async (timeoutMs) => {
     expect(await suspecting(timeoutMs)).toBe(0);
   });
 

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { defineAsync } from '../../../src/programs/async/define.js';
 import { copyToKernel, copyToProgram } from '../../../src/programs/os/data.js';
 import { Sweep } from '../../../src/runner/sweep/sweep.js';
+import { sized } from '../../size.js';
 import { load, program, project, scenarioOf, simulate, simulateBody } from './simulate.js';
 
 const restart = { faults: [{ at: '500ms', restart: 'n1' }] };
@@ -302,7 +303,7 @@ it('copies JSON data and bytes without change', async () => {
     fc.property(fc.jsonValue(), fc.uint8Array({ maxLength: 5000, size: 'max' }), (json, bytes) => {
       expect(copyToProgram(copyToKernel({ json, bytes }))).toEqual({ json, bytes });
     }),
-    { seed: 1, numRuns: 30 },
+    { seed: 1, numRuns: sized(10, 30) },
   );
 });
 

@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { sampled } from '../../size.js';
 import { oneOf, registerWith } from './register.js';
 import { scenarioOf, simulate } from './simulate.js';
 
@@ -107,13 +108,14 @@ describe('the exit code of a simulation', () => {
   });
 });
 
+// exit-codes.long.test.ts has the same kinds of work in a plain script.
 describe('the work that a simulation leaves behind', () => {
-  it.each(Object.keys(LATE_CHECKS))('decides the verdict if it is a check in %s', async (name) => {
+  it.each(sampled(Object.keys(LATE_CHECKS), 2))('decides the verdict if it is a check in %s', async (name) => {
     expect(await outcomeOf(name, { FORGETS: 1 })).toMatchObject({ verdict: 'fail' });
     expect(await outcomeOf(name)).toEqual(PLAIN_PASS);
   });
 
-  it.each(Object.keys(ENDLESS))('passes if it is %s', async (name) => {
+  it.each(sampled(Object.keys(ENDLESS), 2))('passes if it is %s', async (name) => {
     expect(await outcomeOf(name)).toMatchObject({ verdict: 'pass' });
   });
 

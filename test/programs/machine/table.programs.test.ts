@@ -9,7 +9,7 @@ import { createInterface } from 'node:readline';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { temporaryDirectory } from '../../cli/binary.js';
 import { library, written } from '../../platform/built.js';
-import { sized } from '../../size.js';
+import { sampled, sized } from '../../size.js';
 
 const here = (name: string) => join(import.meta.dirname, name);
 const casesIn = (name: string) => readFileSync(here(name), 'utf8').match(/^[^#\n].*/gm)!;
@@ -117,6 +117,15 @@ const servers = (program: string) => ({
   logs: Object.keys(FAULTS).map((mark) => ({ match: `^signal ${mark}`, mark })),
 });
 
+/** Each trigger, and the files that the program has written when it fires. */
+const TRIGGERS: [when: object, files: string][] = [
+  [{ create: 'a' }, 'a='],
+  [{ truncate: 'a' }, 'a='],
+  [{ truncate: 'a', nth: 2 }, 'a=2'],
+  [{ rename: 'a' }, 'b=2'],
+  [{ remove: 'b' }, 'c=4'],
+];
+
 it('the table has at least 100 cases', () => {
   expect(new Set(LINUX.map(nameOf)).size).toBeGreaterThanOrEqual(100);
 });
@@ -142,16 +151,13 @@ describe.each([
       expect(await inconclusiveIn(protocol, LINUX, seed)).toEqual(inconclusive);
   });
 
-  it.each([
-    [{ create: 'a' }, 'a='],
-    [{ truncate: 'a' }, 'a='],
-    [{ truncate: 'a', nth: 2 }, 'a=2'],
-    [{ rename: 'a' }, 'b=2'],
-    [{ remove: 'b' }, 'c=4'],
-  ])('is killed by the trigger %j before its next system call', async (when, files) => {
-    const steps = 'put a 1; put a 23; truncate a 1; rename a b; put c 4; unlink b; put d 5';
-    expect(await filesAfter(protocol, steps, { when: { ...when, node: 'cases1' }, kill: 'sender' })).toBe(files);
-  });
+  it.each(sampled(TRIGGERS, 2, Number(host === 'WebAssembly')))(
+    'is killed by the trigger %j before its next system call',
+    async (when, files) => {
+      const steps = 'put a 1; put a 23; truncate a 1; rename a b; put c 4; unlink b; put d 5';
+      expect(await filesAfter(protocol, steps, { when: { ...when, node: 'cases1' }, kill: 'sender' })).toBe(files);
+    },
+  );
 
   it("counts each change for 'write: files' only if the program is native", async () => {
     // The program first creates a directory, and then the file.

@@ -6,7 +6,7 @@ import { hasFailover, scenarioOf } from '../../../scripts/preset-faults.js';
 import { root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
 import { library, written } from '../../platform/built.js';
 import { resultOfSeed, sharedWorker } from '../../platform/shared-worker.js';
-import { sized } from '../../size.js';
+import { sampled, sized } from '../../size.js';
 import { useSharedCluster } from './initdb.js';
 import { firstFailure } from './scenarios.js';
 
@@ -94,10 +94,11 @@ describe.runIf(isSupported)('a system', () => {
 
 // test/fidelity/failovers.long.test.ts checks the presets against the same table in failovers.md.
 describe.runIf(isSupported)('a leader whose disk hangs', () => {
-  for (const [system, isReplaced] of [
+  const outcomes = [
     ['etcd', true],
     ['patroni', false],
-  ] as const) {
+  ] as const;
+  for (const [system, isReplaced] of sampled(outcomes, 2)) {
     it.runIf(has(system))(`is ${isReplaced ? '' : 'not '}replaced by ${system}`, async () => {
       const file = written({ 'a.yaml': scenarioOf('system', system, 'disk: leader, stall: true') });
       const failovers: boolean[] = [];
@@ -200,11 +201,11 @@ describe.runIf(isSupported)('a mistake in a driver is caught', () => {
       'zookeeper',
       'zkServer.sh',
       /(?<=call === null\) return ).*(?=;)/,
-      `nodes: 1\nfaults: [{ at: 1s, kill: leader, for: 100ms }]\nclients: { rate: ${sized(15, 50)}/s }\nrun: { for: 3s, settle: 2s }`,
+      `nodes: 1\nfaults: [{ at: 1s, kill: leader, for: 100ms }]\nclients: { rate: 50/s }\nrun: { for: 3s, settle: 2s }`,
       'nothing-lost',
     ],
   ] as const;
-  for (const [system, program, outcome, fields, property] of mistakes) {
+  for (const [system, program, outcome, fields, property] of sampled(mistakes, 2)) {
     it.runIf(has(program))(`${system}: it acknowledges what the server has refused`, async () => {
       const file = scenario(
         `protocol: { system: ./copy }\n${fields}\nexpect: { always: [${property}], eventually: [] }`,
@@ -245,18 +246,20 @@ describe.runIf(isSupported)('the gallery', () => {
     ['zookeeper/first-snapshot', 'zkServer.sh', 'early', 'late'],
     ['postgres/asynchronous-failover', 'patroni', 'asynchronous', 'strict'],
   ] as const;
-  /** What the small size changes in both variants. */
-  const reductions: Readonly<Record<string, object>> = {
-    'postgres/asynchronous-commit': { 'clients.count': 1 },
-    'zookeeper/interrupted-sync': { 'clients.rate': '2/s' },
-    'postgres/asynchronous-failover': { 'clients.rate': '1/s' },
-  };
-  for (const [file, program, failing, control] of failures) {
+  const pathOf = (file: string) => join(root, 'examples', `${file}.yaml`);
+
+  for (const [file, program] of failures) {
+    it.runIf(has(program))(`${file} is valid`, async () => {
+      expect(await validate(pathOf(file))).toMatchObject({ verdict: 'pass' });
+    });
+  }
+
+  const cheapest = failures.filter(([file]) => ['redis/empty-primary', 'postgres/write-skew'].includes(file));
+  for (const [file, program, failing, control] of sized<readonly (typeof failures)[number][]>(cheapest, failures)) {
     it.runIf(has(program))(`${file} fails, and its control passes`, async () => {
-      const path = join(root, 'examples', `${file}.yaml`);
-      const set = sized(reductions[file], undefined);
-      const { seed } = await firstFailure((seed) => resultOf(path, { variant: failing, seed, set }));
-      expect((await resultOf(path, { variant: control, seed, set })).verdict).toBe('pass');
+      const path = pathOf(file);
+      const { seed } = await firstFailure((seed) => resultOf(path, { variant: failing, seed }));
+      expect((await resultOf(path, { variant: control, seed })).verdict).toBe('pass');
     });
   }
 });

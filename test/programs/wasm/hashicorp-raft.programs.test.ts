@@ -4,7 +4,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import type { RunResult } from '../../../src/runner/result.js';
 import { root, splitbrain } from '../../cli/binary.js';
 import { library } from '../../platform/built.js';
-import { sized } from '../../size.js';
+import { sampled, sized } from '../../size.js';
 
 const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());
@@ -20,17 +20,21 @@ describe('hashicorp/raft', { timeout: 600_000 }, () => {
     expect(verdict, text).toBe('pass');
   });
 
-  it.each(['no-fsync', 'leader-reads', 'no-barrier'])('fails with the bug %s, and passes without it', async (bug) => {
-    const runs: RunResult[] = [];
-    const options = { pool, seeds: sized(FAILING_SEED, undefined), onRun: (run: RunResult) => runs.push(run) };
-    const { verdict, text } = await library.run(example(`${bug}.yaml`), options);
-    expect(verdict, text).toBe('pass');
-    // A run of only some seeds does not check `expect.violated`.
-    expect(
-      runs.flatMap(({ violations }) => violations),
-      text,
-    ).not.toEqual([]);
-  });
+  // The command in the README shows the last bug at both sizes.
+  it.each(sampled(['no-fsync', 'leader-reads', 'no-barrier'], 3))(
+    'fails with the bug %s, and passes without it',
+    async (bug) => {
+      const runs: RunResult[] = [];
+      const options = { pool, seeds: sized(FAILING_SEED, undefined), onRun: (run: RunResult) => runs.push(run) };
+      const { verdict, text } = await library.run(example(`${bug}.yaml`), options);
+      expect(verdict, text).toBe('pass');
+      // A run of only some seeds does not check `expect.violated`.
+      expect(
+        runs.flatMap(({ violations }) => violations),
+        text,
+      ).not.toEqual([]);
+    },
+  );
 
   it('shows a stale read with the command in its README', () => {
     const [, command] = /npx splitbrain (replay .*)/.exec(readFileSync(example('README.md'), 'utf8'))!;

@@ -35,10 +35,13 @@ async function runsOf(file: string, options: object = { pool }): Promise<readonl
   return runs;
 }
 
-/** Unlike `run`, this does not spend time on explaining a failure. */
+/** Unlike `run`, this does not spend time on explaining a failure. The small size stops at the first. */
 async function replaysOf(file: string): Promise<readonly RunResult[]> {
   const runs: RunResult[] = [];
-  for (const seed of [1, 2, 3, 4]) runs.push((await library.replay(file, { pool, seed })).result!);
+  for (const seed of [1, 2, 3, 4]) {
+    runs.push((await library.replay(file, { pool, seed })).result!);
+    if (sized(runs.at(-1)!.verdict === 'fail', false)) break;
+  }
   return runs;
 }
 

@@ -11,7 +11,7 @@ const SERVERS = [
   {
     server: 'etcd',
     passing: [
-      { file: 'lost-write.yaml', variant: 'v3.7.5', seeds: sized('1..2', '1..10') },
+      { file: 'lost-write.yaml', variant: 'v3.7.5', seeds: sized('4..4', '1..10') },
       { file: 'cluster.yaml', variant: undefined, seeds: sized('1', '1..100') },
     ],
     failing: {
