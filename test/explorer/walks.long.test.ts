@@ -76,7 +76,10 @@ describe('--walks', () => {
   const SLOPPY = '{ use: quorum-replication, sloppy: true }\nnodes: 5\nclients: { workload: register }';
   const scenarioFor = (protocol: string) => scenariosOf(`scenario: walk\nprotocol: ${protocol}`)[0]!;
 
-  it.each([...protocols.map(({ name }) => name), SLOPPY])(
+  // The searches of these two take the longest, and resemble that of Raft.
+  const LEFT_OUT = sized(['multi-paxos', 'zab'], []);
+
+  it.each([...protocols.map(({ name }) => name).filter((name) => !LEFT_OUT.includes(name)), SLOPPY])(
     'blames no correct node, and then refuses what the search does: %s',
     (protocol) => {
       const scenario = scenarioFor(protocol);

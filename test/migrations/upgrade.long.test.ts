@@ -1,5 +1,5 @@
 // What a project of 1.4.6 meets when it upgrades. The files were stored by that release, and some are then edited.
-import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { version } from '../../src/version.js';
@@ -12,6 +12,9 @@ const FAILING_SWEEP = 'run zab/epoch-promised-twice --seed 1 --bug forgets-accep
 function project() {
   const directory = temporaryDirectory();
   cpSync(join(root, 'test/released/stored/1.4.6'), directory, { recursive: true });
+  // `--keep` runs every regression in its folder.
+  for (const name of readdirSync(join(directory, 'regressions')))
+    if (!name.startsWith('zab-')) rmSync(join(directory, 'regressions', name));
   const read = (file: string) => readFileSync(join(directory, file), 'utf8');
   return {
     read,

@@ -128,10 +128,11 @@ it.each(filesLike(/\/(history|stale-read)\.ndjson$/))('the history %s keeps its 
   expect(cli(`check ${file} --model register`).code).toBe(basename(file) === 'history.ndjson' ? 0 : 1);
 });
 
+let fieldsOfToday: readonly string[] | undefined;
+
 it.each(filesLike(/\/trace\.ndjson$/))("%s opens, and today's traces have its fields", (path) => {
   const { file, cli, read } = projectOf(path);
   expect(cli(`replay ${file}`).stdout).toContain('leader of term');
-  cli('run raft/leader-crash --seed 1 --trace today.ndjson');
   const fieldsIn = (name: string) => {
     const events = read(name)
       .trimEnd()
@@ -139,5 +140,9 @@ it.each(filesLike(/\/trace\.ndjson$/))("%s opens, and today's traces have its fi
       .map((line) => JSON.parse(line));
     return [...new Set(events.flatMap((event) => Object.keys(event).map((field) => `${event.kind}.${field}`)))];
   };
-  expect(fieldsIn('today.ndjson')).toEqual(expect.arrayContaining(fieldsIn(file)));
+  if (fieldsOfToday === undefined) {
+    cli('run raft/leader-crash --seed 1 --trace today.ndjson');
+    fieldsOfToday = fieldsIn('today.ndjson');
+  }
+  expect(fieldsOfToday).toEqual(expect.arrayContaining(fieldsIn(file)));
 });
