@@ -78,12 +78,14 @@ export const glossary: Readonly<Record<string, string>> = {
   warning: 'A remark about something that may be wrong. It fails a run only with `--deny-warnings`.',
   note: 'A remark that qualifies a result, and never changes the verdict.',
   deadline: 'The time `within` which a liveness property must hold.',
+  'default limit':
+    'The time that splitbrain allows for a recovery if a scenario has no `within`. It is an estimate, so a later recovery is only inconclusive.',
   interrupted:
     'A deadline that counts from a fault is interrupted if another fault starts before it. A miss is then waived: the report names it, but the seed does not fail.',
   'extra time':
     'Time that a run gets after its settle phase if something has not recovered yet. No message is lost at random in it, so it shows whether the system is slow or stuck. Metrics do not cover it.',
-  'recovery period':
-    "The unit of extra time: 2 s, unless three protocol timeouts, the clients' timeout or the `within` of `progress` is longer.",
+  horizon:
+    'The end of the wait for a goal in the extra time, after at least 150 s. A goal that is not reached by then fails the seed.',
   'quiet time':
     'The time for which a failure detector must be right without a break, after the last fault. It follows from the timeouts of the detector.',
   'permanent outage':

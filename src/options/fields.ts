@@ -16,6 +16,8 @@ export type Field = FieldOfKind & {
    * produces a warning.
    */
   readonly delaysRecovery?: true;
+  /** @internal Only some recoveries wait for the option. It lengthens the default limits, but not the phases of a run. */
+  readonly mayDelayRecovery?: true;
   /** @internal Marks a timeout that abandons an attempt if one round trip, or two in a row, take longer. */
   readonly limitsRoundTrip?: true | 'two';
   /**

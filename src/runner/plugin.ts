@@ -18,7 +18,7 @@ import type { World } from '../sim/world.js';
 import type { ProgramChecks } from './checks/program-checks.js';
 import type { PropertyChecker } from './checks/property-checker.js';
 import type { RunawayGuard } from './checks/runaway-guard.js';
-import type { Experiment } from './extra-time/experiment.js';
+import type { Goal } from './extra-time/goal.js';
 import type { ObservedRun } from './observed-run.js';
 
 /** Runs one kind of program as nodes. */
@@ -64,7 +64,7 @@ export interface PluginRun extends ProgramChecks {
   /** The phase before time 0, or null if the run begins at once. */
   readonly startUp: StartUpPhase | null;
   /** The experiments that precede and follow the wait for pending deployments. */
-  readonly experiments: { readonly first: readonly Experiment[]; readonly afterDeployments: readonly Experiment[] };
+  readonly goals: { readonly first: readonly Goal[]; readonly afterDeployments: readonly Goal[] };
 }
 
 export interface StartUpPhase {

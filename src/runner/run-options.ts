@@ -21,6 +21,8 @@ export interface RunOptions {
   readonly searchBudget?: number | undefined;
   /** @internal If true, a loss or a divergence that a long wait in the extra time repairs is not a violation. */
   readonly awaitsRepairs?: boolean | undefined;
+  /** @internal Brings the horizon forward to this time, because an earlier run has shown that the stall lasts. */
+  readonly horizonAtUs?: number | undefined;
   /** Lets the caller choose the next event; see `SimulationPlan.direct`. */
   readonly direct?: SimulationPlan['direct'];
   /** An additional observer of the run. */

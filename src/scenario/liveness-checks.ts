@@ -3,8 +3,9 @@ import { allDecided, decidesOneValue } from '../checkers/liveness/all-decided.js
 import { oneLeader } from '../checkers/liveness/one-leader.js';
 import { progress } from '../checkers/liveness/progress.js';
 import type { LivenessProperty } from '../checkers/liveness/property.js';
-import { findLiveness, reportedLivenessOf } from '../checkers/liveness/registry.js';
+import { findLiveness, livenessProperties, reportedLivenessOf } from '../checkers/liveness/registry.js';
 import { someDecided } from '../checkers/liveness/some-decided.js';
+import { capabilitiesOf } from '../plugin/capabilities-of.js';
 import { hasBuiltInNodes } from '../protocols/kit/built-in.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 import { namesFrom } from './answers.js';
@@ -18,8 +19,10 @@ export interface LivenessChecks {
   readonly reported: readonly string[];
   /** Only the scenario asks for these. */
   readonly listed: readonly string[];
-  /** Nobody has declared these, but they follow from what the nodes do. A violation is a warning. */
+  /** Nobody has declared these, but they follow from what the nodes do. */
   readonly implied: readonly string[];
+  /** These follow from other fields of the definition, such as `replicatedLog`. */
+  readonly derived: readonly string[];
 }
 
 /** @param listed the properties in the scenario's `expect.eventually` */
@@ -37,16 +40,27 @@ export function livenessChecks(
     promised: take(namesFrom('promisesEventually', () => protocol.promisesEventually?.(options)) ?? protocol.liveness),
     reported: take(reportedLivenessOf(protocol, protocol.observes)),
     listed: take(listed),
-    implied: take(impliedBy(protocol).map(({ name }) => name)),
+    implied: take(namesOf(impliedBy(protocol), protocol)),
+    derived: take(namesOf(derivedFrom(protocol, hasHistory), protocol)),
   };
+}
+
+/** A user's property with the same name has a meaning of its own. */
+function namesOf(properties: readonly LivenessProperty[], protocol: ProtocolDefinition): readonly string[] {
+  return properties.filter((each) => findLiveness(each.name, protocol) === each).map(({ name }) => name);
+}
+
+function derivedFrom(protocol: ProtocolDefinition, hasClients: boolean): readonly LivenessProperty[] {
+  if (!capabilitiesOf(protocol).isDeclared || protocol.promisesEventually !== undefined) return [];
+  // If there are clients, `progress` shows whether a leader is needed.
+  const leader = !hasClients && electsLeader(protocol) ? [oneLeader] : [];
+  return [...leader, ...livenessProperties.filter(({ followsFrom }) => followsFrom?.(protocol))];
 }
 
 function impliedBy(protocol: ProtocolDefinition): readonly LivenessProperty[] {
   // Both kinds of definition say exactly what they guarantee.
   if (hasBuiltInNodes(protocol) || protocol.promisesEventually !== undefined) return [];
-  const implied = [progress, ...(electsLeader(protocol) ? [oneLeader] : []), ...decisionsOf(protocol)];
-  // A user's property with the same name has a meaning of its own.
-  return implied.filter((property) => findLiveness(property.name, protocol) === property);
+  return [progress, ...(electsLeader(protocol) ? [oneLeader] : []), ...decisionsOf(protocol)];
 }
 
 function electsLeader({ leaderRole = null, roles = {}, singleLeader, observes }: ProtocolDefinition): boolean {

@@ -59,7 +59,7 @@ function electsAfterTimeout(choice: ProtocolChoice): boolean {
 
 /**
  * Whether a correct protocol is expected to fail with the usual phases. A recovery that only might take longer does not
- * count, because the run is continued for it; see `EventuallyExpectation.graceUs`.
+ * count, because the run is continued for it.
  */
 function needsLongerSettle(choice: ProtocolChoice, faults: readonly PlannedFault[], usual: Phases): boolean {
   const { protocol } = choice;

@@ -2,6 +2,7 @@ import type { ClusterScale } from '../protocols/kit/definition.js';
 import type { Microseconds } from '../sim/message.js';
 import type { Distribution } from '../sim/random/distribution.js';
 import { withinBounds } from '../sim/random/distributions.js';
+import { optionsInUse } from './options-in-use.js';
 import type { Scenario } from './scenario.js';
 import type { ProtocolChoice } from './sections/topology.js';
 
@@ -11,15 +12,30 @@ import type { ProtocolChoice } from './sections/topology.js';
  */
 export const TIMEOUTS_PER_RECOVERY = 3;
 
+/** A longer time is a retention or means "never", and is no step of a recovery. */
+export const LONGEST_WAIT_US = 3_600_000_000;
+
 /** How long a correct protocol may need to recover with its configured timeouts. The default phases allow for this time. */
 export function recoveryAllowanceUs(choice: ProtocolChoice): Microseconds {
   if (choice.recoveryUs !== undefined) return choice.recoveryUs;
   return TIMEOUTS_PER_RECOVERY * longestTimeoutUs(choice);
 }
 
-/** The time that the default deadlines allow. It also covers a slow recovery, such as one that waits for a snapshot. */
+/** Like `recoveryAllowanceUs`, but also covers a slow recovery, such as one that waits for a lease or a snapshot. */
 export function deadlineAllowanceUs(choice: ProtocolChoice): Microseconds {
-  return Math.max(recoveryAllowanceUs(choice), choice.slowestRecoveryUs ?? 0);
+  const delays = timedOptions(choice, ({ mayDelayRecovery }) => mayDelayRecovery === true);
+  const delayUs = TIMEOUTS_PER_RECOVERY * Math.max(0, ...delays.map(({ timeUs }) => timeUs));
+  return Math.max(recoveryAllowanceUs(choice), choice.slowestRecoveryUs ?? 0, delayUs);
+}
+
+/** The time that the default limits allow for the servers, with the longest timeouts that any of them ever has. */
+export function slowestAllowanceUs(choice: ProtocolChoice, cluster: Parameters<typeof optionsInUse>[1]): Microseconds {
+  const { protocol } = choice;
+  const allowancesUs = optionsInUse(choice, cluster).map((options) =>
+    deadlineAllowanceUs(withOwnAllowance({ protocol, options })),
+  );
+  const slowestUs = Math.min(Math.max(deadlineAllowanceUs(choice), ...allowancesUs), LONGEST_WAIT_US);
+  return Math.max(recoveryAllowanceUs(choice), slowestUs);
 }
 
 export function longestTimeoutUs(choice: ProtocolChoice): Microseconds {

@@ -15,13 +15,22 @@ export const bankWorkload: WorkloadDefinition = {
   model: bank as unknown as Model,
   mix: { transfer: 4, read: 1 },
   properties: ['conservation', 'linearizable'],
-  draw(f, key, { chance }) {
+  draw(f, key, { chance, item }) {
     if (f === 'read') return { f, key, value: null };
     const others = accounts.length - 1;
     const choice = Math.floor(chance * accounts.length * others * MAX_AMOUNT);
     const pair = Math.floor(choice / MAX_AMOUNT);
-    const from = Math.floor(pair / others);
-    const to = (from + 1 + (pair % others)) % accounts.length;
+    // The item receives the money, because it may have none to give.
+    const distance = 1 + (pair % others);
+    const from =
+      item === undefined
+        ? Math.floor(pair / others)
+        : (accounts.indexOf(item) + accounts.length - distance) % accounts.length;
+    const to = (from + distance) % accounts.length;
     return { f, key, value: { from: accounts[from]!, to: accounts[to]!, amount: 1 + (choice % MAX_AMOUNT) } };
+  },
+  updatedItems(value) {
+    const transfer = value as { readonly from: string; readonly to: string } | null;
+    return transfer === null ? [] : [transfer.from, transfer.to];
   },
 };

@@ -9,19 +9,20 @@ const MAX_STEPS = 4;
 /** After this many transactions, the oldest list is retired and a new list is started, so that lists stay short. */
 const ROTATION = 12;
 
+type Step = readonly [f: string, key: string, value: number | null];
+
 /** Generates the steps of a transaction at random. Each `write` step has a unique value. */
-function stepsFrom(
-  { unique, keys, chance }: DrawSource,
-  write: string,
-): readonly (readonly [string, string, number | null])[] {
+function stepsFrom({ unique, keys, chance, item }: DrawSource, write: string): readonly Step[] {
+  const firstValue = MAX_STEPS * (unique - 1) + 1;
+  if (item !== undefined) return [[write, item, firstValue]];
   const oldest = Math.floor(unique / ROTATION);
   const dice = new Dice(chance);
   const length = 1 + dice.roll(MAX_STEPS);
-  const steps: [string, string, number | null][] = [];
+  const steps: Step[] = [];
   while (steps.length < length) {
     const name = `x${oldest + dice.roll(keys) + 1}`;
     const reads = dice.roll(2) === 0;
-    steps.push(reads ? ['r', name, null] : [write, name, MAX_STEPS * (unique - 1) + steps.length + 1]);
+    steps.push(reads ? ['r', name, null] : [write, name, firstValue + steps.length]);
   }
   return steps;
 }
@@ -53,6 +54,7 @@ export const txnWorkload: WorkloadDefinition = {
     'strong-session-serializable',
   ],
   draw: (f, key, source) => ({ f, key, value: stepsFrom(source, 'append') }),
+  updatedItems: (steps) => (steps as readonly Step[]).flatMap(([f, key]) => (f === 'r' ? [] : key)),
 };
 
 /** The `txn` workload under its Maelstrom name. */

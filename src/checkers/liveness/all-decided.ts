@@ -56,6 +56,7 @@ export const allDecided: LivenessProperty = {
       ? null
       : `${protocol.name} has no single decision`,
   isState: true,
+  isDecision: true,
   waitsFor: ({ ballots }) => ballots?.role ?? null,
   create: ({ remaining }) => new AllDecided(remaining),
 };

@@ -1,7 +1,7 @@
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 import { AppliedIndexes, type Lag } from '../../workloads/reported/applied-indexes.js';
-import { areInTouch } from './in-touch.js';
+import { wellConnected } from './in-touch.js';
 import type { LivenessMonitor, Window, WindowOutcome } from './monitor.js';
 
 /** Checks that every replica of a program applies what one of them had applied when the window began. */
@@ -16,11 +16,8 @@ export class AppliedEverywhere extends AppliedIndexes implements LivenessMonitor
     this.remaining = remaining;
   }
 
-  /** A replica that is cut off from another one may be cut off from its leader. */
   private get available(): readonly NodeId[] {
-    const { remaining } = this;
-    const up = remaining.members.filter((node) => remaining.isUp(node));
-    return up.filter((node) => up.every((other) => areInTouch(this.world, node, other)));
+    return wellConnected(this.world, this.remaining.members);
   }
 
   onEnd(): void {

@@ -1,8 +1,9 @@
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { ReplicatedLogs } from '../../sim/replicated-logs.js';
 import type { World } from '../../sim/world.js';
+import { wellConnected } from './in-touch.js';
 import type { LivenessMonitor, Window, WindowOutcome } from './monitor.js';
-import type { LivenessProperty } from './property.js';
+import type { LivenessContext, LivenessProperty } from './property.js';
 import { ConvergesOnError, isEmptyState, isSameState, undefinedField } from './same-state.js';
 
 function replicasUp(world: World): readonly NodeId[] {
@@ -14,18 +15,21 @@ function replicasUp(world: World): readonly NodeId[] {
 export class Converged implements LivenessMonitor {
   private readonly world: World;
   private readonly logs: ReplicatedLogs;
-  /** The liveness windows that began before any log entry was committed. */
+  /** The liveness windows that began without a committed entry, or without a replica that needs one. */
   private readonly empty = new Set<number>();
+  private readonly owed: () => readonly NodeId[];
 
   /** @param logs a tracker that listens to the run and is used only by this monitor */
-  constructor(world: World, logs: ReplicatedLogs) {
+  constructor(world: World, logs: ReplicatedLogs, owed = () => replicasUp(world)) {
     this.world = world;
     this.logs = logs;
+    this.owed = owed;
   }
 
   begin({ id }: Window): void {
-    if (this.logs.length === 0) this.empty.add(id);
-    this.logs.aim(id, replicasUp(this.world));
+    const owed = this.owed();
+    if (this.logs.length === 0 || owed.length === 0) this.empty.add(id);
+    this.logs.aim(id, owed);
   }
 
   end({ id, fromUs, toUs }: Window): WindowOutcome {
@@ -42,7 +46,7 @@ export class Converged implements LivenessMonitor {
     return {
       kind: 'late',
       nodes: missing,
-      message: `the ${this.logs.goal(id)} entries that were committed when the window began are not durable on ${names}.`,
+      message: `the first ${this.logs.goal(id)} committed entries are not durable on ${names}.`,
     };
   }
 }
@@ -53,7 +57,7 @@ export class AllTheSame implements LivenessMonitor {
   warning: string | null = null;
   private readonly world: World;
   private readonly held: (node: NodeId) => unknown;
-  private readonly clientsGoOn: boolean;
+  private clientsGoOn: boolean;
   /**
    * For each open liveness window, the time at which all replicas had the same state, or null if that has not happened
    * yet.
@@ -72,6 +76,11 @@ export class AllTheSame implements LivenessMonitor {
   begin({ id }: Window): void {
     this.open.set(id, null);
     this.look();
+  }
+
+  /** The extra time has silenced the clients. */
+  noteQuiet(): void {
+    this.clientsGoOn = false;
   }
 
   // A node's state changes only in handlers, so compare the replicas before the next handler runs.
@@ -129,6 +138,12 @@ export class AllTheSame implements LivenessMonitor {
   }
 }
 
+/** Unless the scenario lists the property, it asks nothing of a replica that the network keeps from its leader. */
+function monitorOfLogs({ remaining, isImplied, losesForGood, replicatedLogs }: LivenessContext): Converged {
+  const reachable = () => (losesForGood ? [] : wellConnected(remaining, remaining.membersAndLearners));
+  return new Converged(remaining, replicatedLogs(), isImplied ? reachable : undefined);
+}
+
 export const converged: LivenessProperty = {
   name: 'converged',
   about: 'all replicas that are up have the same log or state',
@@ -137,6 +152,9 @@ export const converged: LivenessProperty = {
     replicatedLog === null && convergesOn === undefined ? `${name} has no replicated log that could converge` : null,
   whyIdle: "fewer than two servers were up, their states are empty, or no server observes 'commit'",
   mustLast: true,
-  create: ({ remaining, held, clientsGoOn, replicatedLogs }) =>
-    held === null ? new Converged(remaining, replicatedLogs()) : new AllTheSame(remaining, held, clientsGoOn),
+  followsFrom: ({ replicatedLog }) => replicatedLog !== null,
+  create: (context) =>
+    context.held === null
+      ? monitorOfLogs(context)
+      : new AllTheSame(context.remaining, context.held, context.clientsGoOn),
 };

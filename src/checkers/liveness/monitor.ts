@@ -25,11 +25,16 @@ export type WindowOutcome =
       readonly topics?: ViolationTopics;
       /** @internal True if a correct protocol can have this outcome for as long as its clients keep writing. */
       readonly mayBeLoad?: boolean;
+      /** @internal Set if the window does not show that the system is to blame. It says how to find out. */
+      readonly doubt?: string;
       /** The events that the counterexample should show. They are given if the cause is a wrong result, not a stall. */
       readonly evidence?: readonly Moment[];
     }
   | { readonly kind: 'pending'; readonly untilUs: Microseconds }
   | ({ readonly kind: 'idle' } & Exemption);
+
+/** @internal */
+export type Late = Extract<WindowOutcome, { kind: 'late' }>;
 
 interface Exemption {
   /** @internal What has not happened in the window, and why the property does not require it. Reports print it as a note. */

@@ -9,7 +9,7 @@ import { instant } from '../../text/quantities.js';
 import { ofKey } from '../conditions/operations.js';
 import type { Moment } from '../property.js';
 import { boundsOfSum } from '../sums.js';
-import type { LivenessMonitor, Window, WindowOutcome } from './monitor.js';
+import type { Late, LivenessMonitor, Window, WindowOutcome } from './monitor.js';
 import type { LivenessProperty } from './property.js';
 
 /**
@@ -38,8 +38,6 @@ interface Read {
   /** Undefined if the read was refused. */
   readonly value: Json | undefined;
 }
-
-type Late = Extract<WindowOutcome, { kind: 'late' }>;
 
 /**
  * Checks the reads in the second half of a window, using only the clients' history. A key is checked only if all its

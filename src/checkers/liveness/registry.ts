@@ -2,12 +2,14 @@ import { areMet, builtIn } from '../property.js';
 import { allDecided } from './all-decided.js';
 import { converged } from './converged.js';
 import { eventualStrongAccuracy } from './eventual-strong-accuracy.js';
+import { membersChanged } from './members-changed.js';
 import { oneLeader } from './one-leader.js';
 import { progress } from './progress.js';
 import type { LivenessProperty } from './property.js';
 import { readsConverge } from './reads-converge.js';
 import { someDecided } from './some-decided.js';
 import { strongCompleteness } from './strong-completeness.js';
+import { transactionsDecided } from './transactions-decided.js';
 
 /** The protocol-independent liveness properties, in display order. */
 export const livenessProperties: readonly LivenessProperty[] = builtIn([
@@ -19,6 +21,8 @@ export const livenessProperties: readonly LivenessProperty[] = builtIn([
   strongCompleteness,
   eventualStrongAccuracy,
   someDecided,
+  transactionsDecided,
+  membersChanged,
 ]);
 
 /** The part of a protocol definition that holds its custom liveness properties. */

@@ -11,7 +11,7 @@ export function amongDetectors(
 ): LivenessMonitor {
   const { world, leaderRole } = context;
   const detectors = new ReportedDetectors(world, leaderRole);
-  const monitor = property.create(context) as SuspicionWatch & Required<LivenessMonitor>;
+  const monitor = property.create({ ...context, protocol: undefined }) as SuspicionWatch & Required<LivenessMonitor>;
   monitor.scope = detectors;
   const applies = () => detectors.observers.length > 0 && (detectors.reportsTrust || !needsTrust);
   return {
@@ -30,6 +30,7 @@ export function amongDetectors(
       if (needsTrust || !world.servers.includes(node)) return;
       for (const suspect of world.servers) if (world.isDown(suspect)) monitor.onSuspect(node, { suspect });
     },
+    onEnd: () => monitor.onEnd?.(),
     begin: (window) => monitor.begin(window),
     end: (window) => (applies() ? monitor.end(window) : { kind: 'idle' }),
     stillHolds: (window) => monitor.stillHolds(window),

@@ -43,7 +43,6 @@ const ONLY_SLOT = 1;
  */
 class SomeDecided implements LivenessMonitor {
   private readonly world: World;
-  private readonly coversLaterProposals: boolean;
   private readonly groups = new Map<string | undefined, Decisions>();
   private readonly transactions = new Decisions();
   private readonly open = new Map<number, OpenWindow>();
@@ -51,9 +50,8 @@ class SomeDecided implements LivenessMonitor {
   /** Under load, some vote is always undecided, so the extra time waits only for those of the run. */
   private endUs = Number.POSITIVE_INFINITY;
 
-  constructor(world: World, coversLaterProposals: boolean) {
+  constructor(world: World) {
     this.world = world;
-    this.coversLaterProposals = coversLaterProposals;
   }
 
   onPaxosPropose(node: NodeId, step: Step): void {
@@ -100,8 +98,7 @@ class SomeDecided implements LivenessMonitor {
 
   begin({ id, fromUs, toUs }: Window): void {
     const decidedUs = this.waitingAt(fromUs).length === 0 ? fromUs : null;
-    const closesUs = this.coversLaterProposals ? toUs : fromUs;
-    this.open.set(id, { boundUs: toUs - fromUs, closesUs, decidedUs, isPostponed: false });
+    this.open.set(id, { boundUs: toUs - fromUs, closesUs: toUs, decidedUs, isPostponed: false });
   }
 
   end({ id, fromUs, toUs }: Window): WindowOutcome {
@@ -121,13 +118,10 @@ class SomeDecided implements LivenessMonitor {
     return { kind: 'late', nodes: [...new Set(late.map(([node]) => node))], message };
   }
 
-  /**
-   * Under load, some vote is always undecided. That suggests a stall only if it has used half of its time, and its group
-   * has decided nothing in the window.
-   */
+  /** Under load, some vote is always undecided. That suggests a stall only if its group has decided nothing in the window. */
   cutShort({ id, fromUs }: Window): boolean {
     const open = this.open.get(id)!;
-    open.closesUs = Math.min(open.closesUs, this.world.now() - open.boundUs / 2);
+    open.closesUs = Math.min(open.closesUs, this.world.now());
     open.kept = (open.kept ?? this.sequences).filter(({ decidedUs }) => decidedUs <= fromUs);
     return open.isPostponed && this.waitingAt(open.closesUs, open.kept).length === 0;
   }
@@ -167,8 +161,9 @@ export const someDecided: LivenessProperty = {
   about: 'after nodes have reported a proposal or a vote, some node reports a decision',
   source: 'Lamport, "Paxos Made Simple", 2001, section 2.4',
   isState: true,
+  isDecision: true,
   whyIdle:
     'no reported proposal or vote was pending when the check began, ' +
     "and no node had reported a decision, such as 'paxos:learn' or 'transaction:decided', when it ended",
-  create: ({ remaining, laterWork }) => new SomeDecided(remaining, laterWork !== undefined),
+  create: ({ remaining }) => new SomeDecided(remaining),
 };

@@ -31,10 +31,15 @@ export const explainJob: Job<Failure & { readonly strict: boolean }, Explanation
   const again = yield* runSeedInterruptibly(scenario, first.seed, {
     strict,
     record: { untilUs: first.violation.atUs },
+    // The first run has shown that the stall lasts, and the explanation needs only its beginning.
+    horizonAtUs: first.violation.kind === 'liveness' ? first.violation.atUs : undefined,
   });
   const ofProperty = again.result.violations.filter(({ property }) => property === first.violation.property);
   // A stored result may have no cause.
-  const violation = ofProperty.find(({ cause }) => cause === first.violation.cause) ?? ofProperty[0] ?? null;
+  const found = ofProperty.find(({ cause }) => cause === first.violation.cause) ?? ofProperty[0] ?? null;
+  // Only the first run can say how long the stall has lasted.
+  const isSameStall = found?.kind === 'liveness' && found.atUs === first.violation.atUs;
+  const violation = isSameStall ? { ...found, message: first.violation.message } : found;
   const isGone = violation === null && first.violation.property !== 'determinism';
   const trace = again.record?.trace ?? [];
   const { kind, atUs } = violation ?? first.violation;

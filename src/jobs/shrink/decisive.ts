@@ -2,6 +2,7 @@ import { faultNamed } from '../../faults/traits.js';
 import { valueInWords } from '../../report/counterexample/states.js';
 import { entryAt } from '../../report/faults-in-words.js';
 import type { Decisive, Failing, NeededFault, Needs } from '../../report/results/shrinking.js';
+import { timeLimitsOf } from '../../runner/extra-time/time-limits.js';
 import type { FaultEpisode, Intercepted, RunRecord, RunResult, TraceRow } from '../../runner/result.js';
 import type { Interruptible } from '../../runner/turns.js';
 import type { Document, Registry } from '../../scenario/index.js';
@@ -58,6 +59,8 @@ export function* findDependence(
   const trial: Trial = new Trial({
     ...{ wanted, strict, registry, file: scenario.file },
     maxRuns: runsAtMost,
+    // The whole horizon would make every failing attempt many times as costly as the run.
+    horizonAtUs: wanted.kind === 'liveness' ? wanted.atUs + timeLimitsOf(scenario).giveUpUs : undefined,
   });
   const trace = record?.trace ?? [];
   const scripted = yield* trial.attempt(pinned(document, result, trace, scenario), [seed]);

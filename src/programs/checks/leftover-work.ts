@@ -28,7 +28,7 @@ const MOST_EVENTS_FOR_POLLING = 2000;
 
 /** Gives the timers and requests that the tests of one run have left behind the extra time. */
 export class LeftoverWork implements Listener {
-  /** What the wait has shown. It is reported last, because later experiments withdraw what is undecided about tests. */
+  /** What the wait has shown. It is reported last, because later goals withdraw what is undecided about tests. */
   facts: readonly SeedFact[] = [];
   private readonly lastSendUs: Microseconds[] = [];
   private readonly lastReceiptUs: Microseconds[] = [];

@@ -2,7 +2,7 @@
 
 import { TESTS } from '../../plugin/check-names.js';
 import type { ExtraTime } from '../../runner/extra-time/extra-time.js';
-import { type Goal, pursue } from '../../runner/extra-time/goal.js';
+import { type Condition, continueUntil } from '../../runner/extra-time/goal.js';
 import { continuedUntil, explanationOf, waiverOf } from '../../runner/extra-time/stop-wording.js';
 import type { Answer } from '../../runner/liveness/ledger.js';
 import { promisedObligation, type Stop } from '../../runner/liveness/obligation.js';
@@ -15,7 +15,7 @@ import { hasFinished, placeOf } from './tests.js';
 /** Waits for the tests that had not finished when the run ended. */
 export function* awaitTests(run: ExtraTime, programs: readonly ProgramEnd[]): Interruptible<readonly Answer[]> {
   const { scenario, simulation } = run;
-  const { giveUpUs, waitUs } = run.limits;
+  const { giveUpUs, horizonUs } = run.limits;
   // A test that is down may still be waiting for the roles that start before it.
   const mayStart = simulation.serviceManager.describeStuck().length > 0;
   const waiting = programs.filter(({ isFinished, endedBy }) => !isFinished && (endedBy === undefined || mayStart));
@@ -29,12 +29,12 @@ export function* awaitTests(run: ExtraTime, programs: readonly ProgramEnd[]): In
 
   const endUs = simulation.now();
   const isRunning = (node: NodeId) => !hasFinished(simulation, node);
-  yield* pursue(run, finishing(run, known), giveUpUs);
+  yield* continueUntil(run, finishing(run, known), giveUpUs);
   const open = possible.map(idOf).filter(isRunning);
   const control = run.canContinue && open.length > 0 ? yield* run.control() : null;
-  if (control !== null) yield* pursue(control, finishing(control, known.filter(isRunning)), giveUpUs);
+  if (control !== null) yield* continueUntil(control, finishing(control, known.filter(isRunning)), giveUpUs);
   const owed = open.filter((node) => control !== null && hasFinished(control.simulation, node));
-  yield* pursue(run, finishing(run, owed), endUs + waitUs - simulation.now());
+  yield* continueUntil(run, finishing(run, owed), endUs + horizonUs - simulation.now());
   if (simulation.now() === endUs || !run.canContinue) return [];
 
   const obligation = promisedObligation(TESTS);
@@ -60,6 +60,6 @@ export function* awaitTests(run: ExtraTime, programs: readonly ProgramEnd[]): In
   return [{ ...record, report: { message, nodes: [hanging], awaitsNoMessage: true } }];
 }
 
-function finishing({ simulation }: ExtraTime, tests: readonly NodeId[]): Goal {
+function finishing({ simulation }: ExtraTime, tests: readonly NodeId[]): Condition {
   return { isReached: () => tests.every((node) => hasFinished(simulation, node)) };
 }

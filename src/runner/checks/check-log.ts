@@ -25,7 +25,12 @@ export interface RecordedViolation extends Omit<Violation, 'evidence'> {
 /** The nodes and the evidence are used if the fact fails the seed. */
 export interface ReportedFact extends SeedFact, Pick<Violation, 'topics' | 'evidence' | 'awaitsNoMessage'> {
   readonly nodes?: readonly NodeId[];
+  /** The moment that the violation shows. Default: the present. */
+  readonly seen?: Snapshot | undefined;
 }
+
+/** The state of every server at one moment. */
+export type Snapshot = Pick<RecordedViolation, 'atUs' | 'status' | 'timers'>;
 
 export type TimersOf = (node: NodeId) => readonly PendingTimer[];
 
@@ -51,18 +56,18 @@ export class CheckLog {
   }
 
   /** Records a violation, unless the run already has the same finding. */
-  record(violation: Violation): void {
+  record(violation: Violation, seen?: Snapshot): void {
     if (this.violations.some((each) => isSameFinding(each, violation))) return;
-    this.violations.push(this.withState(violation));
+    this.violations.push({ ...this.withState(violation), ...seen });
   }
 
   /** Records a fact as its severity requires. */
-  report({ nodes = [], topics = {}, evidence, awaitsNoMessage, ...fact }: ReportedFact): void {
+  report({ nodes = [], topics = {}, evidence, awaitsNoMessage, seen, ...fact }: ReportedFact): void {
     if (severityOf(fact.kind) !== 'fail') {
       this.facts.push(fact);
       return;
     }
-    this.record({ ...fact, kind: 'liveness', nodes, topics, evidence, awaitsNoMessage, atUs: this.world.now() });
+    this.record({ ...fact, kind: 'liveness', nodes, topics, evidence, awaitsNoMessage, atUs: this.world.now() }, seen);
   }
 
   withdrawFacts(isOutdated: (fact: SeedFact) => boolean): void {
@@ -82,11 +87,19 @@ export class CheckLog {
 
   /** Adds the state that the servers have now. */
   withState(violation: Violation): RecordedViolation {
-    const status = this.world.servers.map((node) => ({ name: this.world.nameOf(node), status: this.statusOf(node) }));
     const evidence = this.isRecorded ? (violation.evidence?.() ?? []) : [];
     this.recorded += 1;
-    const timers = this.isRecorded && violation.kind === 'liveness' ? this.pendingTimers() : undefined;
+    const { status, timers } = this.snapshot(violation.kind === 'liveness');
     return { ...violation, status, evidence, timers, order: this.recorded };
+  }
+
+  snapshot(needsTimers = true): Snapshot {
+    const status = this.world.servers.map((node) => ({ name: this.world.nameOf(node), status: this.statusOf(node) }));
+    return {
+      atUs: this.world.now(),
+      status,
+      timers: this.isRecorded && needsTimers ? this.pendingTimers() : undefined,
+    };
   }
 
   private pendingTimers(): RunViolation['timers'] {

@@ -18,11 +18,11 @@ export function checkedEntriesOf(scenario: Scenario, results: readonly Expectati
   return scenario.expect.eventually.flatMap((entry, index) => {
     if (unpaired[0]?.name !== entry.property) return [];
     const result = unpaired.shift()!;
-    return { index, title: titleOf(entry, result, scenario), result };
+    return { index, title: titleOf(entry, scenario), result };
   });
 }
 
-function titleOf(entry: EventuallyExpectation, { verdict }: ExpectationResult, { protocol }: Scenario): string {
+function titleOf(entry: EventuallyExpectation, { protocol }: Scenario): string {
   const { property, after, withinUs } = entry;
   if (!hasDeadline(entry)) return property;
   if (after.kind === 'anytime') {
@@ -30,7 +30,5 @@ function titleOf(entry: EventuallyExpectation, { verdict }: ExpectationResult, {
     return `${property} ${when} each window of ${duration(withinUs)}`;
   }
   const since = after.kind !== 'fault' ? after.kind : `${after.edge === 'end' ? 'the end of ' : ''}${after.verb}`;
-  // A seed may have passed only in the part of the deadline that follows the end of the run.
-  const graceUs = verdict === 'pass' ? (entry.graceUs ?? 0) : 0;
-  return `${property} within ${duration(withinUs + graceUs)} after ${since}`;
+  return `${property} within ${duration(withinUs)} after ${since}`;
 }

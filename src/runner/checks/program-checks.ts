@@ -21,7 +21,7 @@ export interface ProgramChecks {
   withdrawProgramChecks(): void;
   /** Called at the end of the settle phase, even if the run has failed. */
   onFinished(): void;
-  onExperimentsEnded(): void;
+  onExtraTimeEnded(): void;
   /** Adds how far each program has got. */
   addTo(result: RunResult): RunResult;
 }

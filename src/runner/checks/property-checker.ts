@@ -49,7 +49,7 @@ export class PropertyChecker extends CheckLog {
   violate(violation: Violation): void {
     if (this.repairable.includes(violation.property)) {
       const record = this.ledger.open(promisedObligation(violation.property), { kind: 'missed' });
-      this.ledger.reportMiss(record, violation, violation.atUs);
+      this.ledger.reportMiss(record, violation);
     } else this.record(violation);
   }
 

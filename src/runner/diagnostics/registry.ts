@@ -31,7 +31,6 @@ import { leaderCounts } from './figures/leader-counts.js';
 import { omittedEvents } from './figures/omitted-events.js';
 import { rareMistakes } from './figures/rare-mistakes.js';
 import { recoveryCaveats } from './figures/recovery-caveats.js';
-import { replicaBehind } from './figures/replica-behind.js';
 import { unblockedParticipants } from './figures/unblocked-participants.js';
 import { uncertainPercentiles } from './figures/uncertain-percentiles.js';
 import type { AnyRule } from './rule.js';
@@ -81,7 +80,6 @@ export const rules: readonly AnyRule[] = [
   unfailableChecks,
   briefFaults,
   presetCaveats,
-  replicaBehind,
   learningDetector,
   tightDeadline,
   recoveryCaveats,

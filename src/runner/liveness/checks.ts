@@ -19,7 +19,10 @@ export interface Check {
   readonly obligation: Obligation;
 }
 
-export type Late = Extract<WindowOutcome, { kind: 'late' }>;
+/** Whether a check applies only because of other fields of the protocol's definition. */
+export function isDerived({ obligation, property }: Check): boolean {
+  return obligation.source === 'implied' && property.followsFrom !== undefined;
+}
 
 /** Calls the monitors of a run, which may be a user's code, and remembers what they have exempted. */
 export class Checks {

@@ -17,13 +17,20 @@ export function deadlineFacts(ended: readonly EndedDeadline[], hasViolation: boo
   const waived = judgedAs('waived').filter(({ isWithinSteps }) => !isWithinSteps);
   const unreached = hasViolation ? [] : judgedAs('unreached').filter(needsLongerSettle);
   return [
-    ...judgedAs('undecided').map(({ deadline }) =>
-      deadline.testsOmittedAfter ? missingAfterFact(deadline) : missedAgainFact(deadline),
-    ),
+    ...judgedAs('undecided').flatMap((each) => undecidedFacts(each)),
     ...firstOfEach(withinSteps, 'index').map(inStepsFact),
     ...firstOfEach(waived, 'property').map(waivedFact),
     ...firstOfEach(unreached, 'index').map(unreachedFact),
   ];
+}
+
+/** A miss that the extra time has left undecided has its fact already. */
+function undecidedFacts({ deadline, ending }: EndedDeadline): readonly SeedFact[] {
+  if (isTrial(deadline)) return [deadline.testsOmittedAfter ? missingAfterFact(deadline) : missedAgainFact(deadline)];
+  if (ending.kind !== 'unknown') return [];
+  const { late } = ending;
+  const message = `${late.message} The limit is ${limitOf(deadline)}. ${late.doubt}`;
+  return [{ kind: 'undecided', property: deadline.check.entry.property, message }];
 }
 
 function firstOfEach(ended: readonly EndedDeadline[], key: 'index' | 'property'): readonly EndedDeadline[] {
@@ -38,18 +45,24 @@ function needsLongerSettle({ deadline, atUs }: EndedDeadline): boolean {
   return !isRecent && after.kind !== 'anytime';
 }
 
-export function violationOf({ check: { entry, property }, window }: Deadline, { late, atUs }: Missed): Violation {
+/** Such as "2 s after settle (3.000 s)". */
+function limitOf({ check: { entry }, window }: Deadline): string {
   const { withinUs, after } = entry;
-  const { name, awaitsNoMessage } = property;
   const event = after.kind !== 'fault' ? after.kind : `the ${after.edge} of ${after.verb}`;
   const since = after.kind === 'anytime' ? instant(window.fromUs) : `${event} (${instant(window.fromUs)})`;
+  return `${duration(withinUs)} after ${since}`;
+}
+
+export function violationOf(deadline: Deadline, { late, atUs }: Missed): Violation {
+  const { property } = deadline.check;
+  const { name, awaitsNoMessage } = property;
   // A user's monitor that cites a wrong result has not waited for anything.
   const isWrongResult = !isBuiltIn(property) && awaitsNoMessage && late.evidence !== undefined;
   return {
     property: name,
     kind: 'liveness',
     nodes: late.nodes,
-    message: isWrongResult ? late.message : `not within ${duration(withinUs)} after ${since}: ${late.message}`,
+    message: isWrongResult ? late.message : `not within ${limitOf(deadline)}: ${late.message}`,
     atUs,
     topics: isBuiltIn(property) ? (late.topics ?? {}) : undefined,
     evidence: () => late.evidence ?? [],
@@ -96,9 +109,10 @@ function missedAgainFact({ check: { entry }, window, episode }: Deadline): SeedF
 
 function missingAfterFact({ check: { entry }, episode }: Deadline): SeedFact {
   const { property, withinUs } = entry;
+  const [event, after] = episode === null ? ['start', 'start'] : [describeFault(episode.entry), episode.entry.verb];
   const message =
-    `${property} did not hold ${duration(withinUs)} after the ${describeFault(episode!.entry)}, and its entry does not say ` +
-    `from when 'within' counts. Add 'after: ${episode!.entry.verb}', or 'after: settle' to count from the end of all faults`;
+    `${property} did not hold ${duration(withinUs)} after the ${event}, and its entry does not say ` +
+    `from when 'within' counts. Add 'after: ${after}', or 'after: settle' to count from the end of all faults`;
   return { kind: 'undecided', property, message };
 }
 

@@ -1,10 +1,9 @@
 import { StrongCompleteness } from '../../checkers/liveness/strong-completeness.js';
-import type { Violation } from '../../checkers/property.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
+import type { NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 import type { Checks } from './checks.js';
-import { type Deadline, type EndedDeadline, type Ending, isTrial, type Missed } from './deadline.js';
+import { type Deadline, type EndedDeadline, type Ending, endingIfLate, isTrial, type Missed } from './deadline.js';
 import { violationOf } from './deadline-facts.js';
 import { isFailure, judge } from './judge.js';
 import type { Ledger } from './ledger.js';
@@ -14,13 +13,6 @@ import type { RecentFaults } from './recent-faults.js';
 interface LastingDeadline extends EndedDeadline {
   /** The servers that were down at the deadline. */
   readonly down: readonly NodeId[];
-}
-
-export interface Miss {
-  readonly violation: Violation;
-  readonly fromUs: Microseconds;
-  /** The time by which the property must hold. A default deadline may go on in the extra time. */
-  readonly dueUs: Microseconds;
 }
 
 interface Setting {
@@ -34,7 +26,6 @@ interface Setting {
 /** Gives each deadline that ends its record in the ledger. */
 export class EndedDeadlines {
   readonly all: EndedDeadline[] = [];
-  readonly misses: Miss[] = [];
   /** The properties that met a deadline and must last, but were not checked at the end of the run. */
   readonly unwatched = new Set<string>();
   private readonly setting: Setting;
@@ -54,7 +45,7 @@ export class EndedDeadlines {
         : ledger.open(obligation, { kind: 'interrupted' }, ending);
     // Steps do not pause at a deadline, so the clock has passed it by the time that it ends.
     const isWithinSteps = Boolean(scenario.steps?.length) && world.now() > window.toUs;
-    const ended = { deadline, record, atUs: world.now(), isWithinSteps };
+    const ended = { deadline, record, atUs: world.now(), isWithinSteps, ending };
     this.all.push(ended);
     if (ending.kind === 'met' && !isTrial(deadline)) this.watchIfMustLast(ended);
     if (ending.kind === 'missed' && isFailure(record)) {
@@ -73,6 +64,16 @@ export class EndedDeadlines {
     this.lasting = this.lasting.filter(isOfSettle);
     for (const ended of ending)
       if (!this.setting.recentFaults.excusesMistakes(ended.deadline)) this.checkLasting(ended);
+  }
+
+  /** A rollout is one fault, but each of its restarts may rightly break a property as a further fault would. */
+  checkBeforeRestart(): void {
+    const { recentFaults } = this.setting;
+    for (const ended of this.lasting) {
+      const { deadline } = ended;
+      if (deadline.check.entry.after.kind !== 'settle' && !recentFaults.excusesMistakes(deadline))
+        this.checkLasting(ended);
+    }
   }
 
   checkAtEnd(): void {
@@ -95,8 +96,8 @@ export class EndedDeadlines {
       check.monitor instanceof StrongCompleteness
         ? check.monitor.stillHolds(window, dueUs)
         : checks.outcomeOf(check, window, 'stillHolds');
-    if (current.kind === 'late') {
-      const missed: Missed = { kind: 'missed', late: current, atUs: nowUs, dueUs: nowUs };
+    if (current.kind === 'late' && judge(record) === 'met') {
+      const missed = endingIfLate(deadline, current, nowUs) as Missed;
       ledger.append(record, missed);
       this.reportMiss(ended, missed);
     }
@@ -114,9 +115,6 @@ export class EndedDeadlines {
   }
 
   private reportMiss({ deadline, record }: EndedDeadline, missed: Missed): void {
-    const violation = violationOf(deadline, missed);
-    const dueUs = missed.dueUs + (deadline.check.entry.graceUs ?? 0);
-    this.misses.push({ violation, fromUs: deadline.window.fromUs, dueUs });
-    this.setting.ledger.reportMiss(record, violation, dueUs);
+    this.setting.ledger.reportMiss(record, violationOf(deadline, missed), deadline.window);
   }
 }

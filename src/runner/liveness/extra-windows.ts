@@ -5,7 +5,7 @@ import type { World } from '../../sim/world.js';
 import type { Check, Checks } from './checks.js';
 
 /**
- * The windows that have no deadline. The experiments end them, and return the outcomes as evidence.
+ * The windows that have no deadline. The extra time ends them, and returns the outcomes as evidence.
  *
  * - An *attempt* asks whether an entry has held yet. If not, another attempt may follow.
  * - A *trial* asks whether some properties hold if they are given more time.
@@ -29,6 +29,10 @@ export class ExtraWindows {
     return () => named.map(({ monitor }) => monitor.end(window));
   }
 
+  hasAttempt(check: Check): boolean {
+    return this.attempts.has(check);
+  }
+
   /** Opens a window for a check, unless it has one that is still open. */
   beginAttempt(check: Check, lengthUs: Microseconds): void {
     if (this.attempts.has(check)) return;
@@ -45,6 +49,14 @@ export class ExtraWindows {
     return outcome;
   }
 
+  /** Returns the time since which a state has held, as far as its monitor can tell. */
+  reachedAt(check: Check, fromUs: Microseconds): Microseconds {
+    const window = this.newWindow(fromUs, this.world.now() - fromUs);
+    this.checks.begin(check, window);
+    const outcome = this.checks.outcomeOf(check, window);
+    return outcome.kind === 'met' ? fromUs + outcome.tookUs : this.world.now();
+  }
+
   /** Checks that a condition that holds now has not lapsed since the given time. Returns null if its monitor cannot tell. */
   heldSince(check: Check, sinceUs: Microseconds): WindowOutcome | null {
     if (check.monitor.stillHolds === undefined) return null;
@@ -58,7 +70,7 @@ export class ExtraWindows {
     return monitor instanceof OneLeader ? monitor.heldFor(sinceUs) : null;
   }
 
-  private newWindow(fromUs: Microseconds, lengthUs: Microseconds): Window {
+  newWindow(fromUs: Microseconds, lengthUs: Microseconds): Window {
     return { id: this.checks.newWindowId(), fromUs, toUs: fromUs + lengthUs };
   }
 }

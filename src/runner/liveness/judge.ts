@@ -12,7 +12,6 @@ const SILENT_RESULTS = [
   'unreached',
   // The seed fails, unless further evidence follows.
   'overdue',
-  'lost-keys',
   'simulator-gap',
 ] as const;
 
@@ -33,37 +32,29 @@ export function judge(record: ObligationRecord): Result {
   if (has('interrupted')) return has('met') ? 'met-despite-fault' : 'waived';
   if (has('unreached')) return 'unreached';
 
-  // Rows 6 to 8: it did not hold in the run.
-  if (has('recovered')) return 'needed-more-time';
-  const retries = evidenceOf(record, 'retried');
-  // The lost keys are reported as a stop, which says more than a missed default deadline.
-  if (retries?.hasLostOnlyKeys && source !== 'listed') return 'lost-keys';
-  if (has('missed')) return isExpected || retries !== undefined ? 'late' : 'overdue';
+  // Rows 6 to 8: it did not hold in time.
+  if (has('unknown')) return source === 'implied' ? 'not-covered' : 'undecided';
+  const recovery = evidenceOf(record, 'recovered');
+  if (recovery !== undefined) return !recovery.isLate ? 'needed-more-time' : isExpected ? 'late' : 'slow-recovery';
+  const miss = evidenceOf(record, 'missed');
+  if (miss !== undefined) return has('confirmed') || (isExpected && !miss.isGuess) ? 'late' : 'overdue';
 
-  // Rows 9 to 12: the extra time has not seen it stop.
-  if (has('unfinished')) return source === 'implied' ? 'not-covered' : 'undecided';
-  if (has('left-out')) return 'not-covered';
-  if (has('wrong-much-later')) return 'probable-mistake';
+  // Row 9: the extra time has not seen it stop.
   const stop = evidenceOf(record, 'stopped');
   if (stop === undefined) return 'met';
 
-  // Rows 13 to 15: the stop is allowed, or may be harmless.
+  // Rows 10 to 12: the stop is allowed, or may be harmless.
   if (stop.isDeclared || stop.tolerance === 'exceeded') return 'may-stop';
   if (has('control-ignores-clients')) return 'same-in-control';
   if (stop.isUnconfirmed || has('control-never-works')) return 'undeclared-stop';
 
-  // Row 16: nothing shows that the system should work. If every request hangs, that may be a deadlock or an empty queue.
+  // Row 13: nothing shows that the system should work. If every request hangs, that may be a deadlock or an empty queue.
   const isGuessed = stop.isGuessed || has('control-no-better');
-  if (isGuessed && source === 'implied') return stop.isTotal ? 'undecided' : 'undeclared-stop';
-  if (isGuessed && source === 'promised' && stop.isRejected) return 'undeclared-stop';
+  if (isGuessed && (source === 'implied' || stop.isRejected)) return stop.isTotal ? 'undecided' : 'undeclared-stop';
 
-  // Row 17: rejecting requests is a right response to a permanent fault, unless the protocol claims to tolerate it.
-  const isTolerated = stop.tolerance === 'tolerated';
-  if (stop.isRejected) return stop.isWhole && isTolerated ? 'stopped-working' : 'undeclared-stop';
-
-  // Row 18. Total silence misses a default deadline, even if a late request has moved that past the end of the run.
+  // Row 14: rejecting requests is a right response to a permanent fault, unless the protocol claims to tolerate it.
   const isAskedFor = source === 'listed' ? stop.isWhole : source === 'promised' && hasDeadline && stop.isTotal;
-  return isTolerated || isAskedFor ? 'stopped-working' : 'undeclared-stop';
+  return stop.tolerance === 'tolerated' || (isAskedFor && !stop.isRejected) ? 'stopped-working' : 'undeclared-stop';
 }
 
 export function isFact(result: Result): result is FactKind {

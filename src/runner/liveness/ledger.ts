@@ -1,9 +1,9 @@
+import type { Window } from '../../checkers/liveness/monitor.js';
 import type { Violation } from '../../checkers/property.js';
-import type { Microseconds } from '../../sim/message.js';
 import type { CheckLog, RecordedViolation, ReportedFact } from '../checks/check-log.js';
 import { isSameFinding } from '../checks/findings.js';
 import { isFact, judge, type Result } from './judge.js';
-import type { Obligation, ObligationEvidence, ObligationRecord } from './obligation.js';
+import { evidenceOf, type Obligation, type ObligationEvidence, type ObligationRecord } from './obligation.js';
 
 /** A record in the ledger. Only the ledger appends to it. */
 export interface LedgerRecord extends ObligationRecord {
@@ -14,11 +14,11 @@ export interface LedgerRecord extends ObligationRecord {
 export interface Overdue {
   readonly record: LedgerRecord;
   readonly violation: RecordedViolation;
-  /** The time by which the check must hold. A default deadline may lie after the end of the run. */
-  readonly dueUs: Microseconds;
+  /** A safety property that awaits a repair has none. */
+  readonly window: Window | undefined;
 }
 
-/** What an experiment returns: evidence about a new obligation or an overdue one. It has no severity. */
+/** What the pursuit of a goal returns: evidence about a new obligation or an overdue one. It has no severity. */
 export type Answer = ({ readonly obligation: Obligation } | { readonly overdue: Overdue }) & {
   readonly evidence: readonly ObligationEvidence[];
   /** What to report if the result is a fact. */
@@ -48,15 +48,28 @@ export class Ledger {
   }
 
   /** Keeps the violation of a record that has just become a failure, with the state of the servers at this moment. */
-  reportMiss(record: LedgerRecord, violation: Violation, dueUs: Microseconds): void {
+  reportMiss(record: LedgerRecord, violation: Violation, window?: Window): void {
     const isSame = (each: Overdue) =>
       each.record.obligation.index === record.obligation.index && isSameFinding(each.violation, violation);
     if (judge(record) === 'late') this.log.record(violation);
     else if (!this.overdue.some(isSame))
-      this.overdue = [...this.overdue, { record, violation: this.log.withState(violation), dueUs }];
+      this.overdue = [...this.overdue, { record, violation: this.log.withState(violation), window }];
   }
 
-  /** Appends the evidence of an experiment, and reports the result. */
+  /** The overdue checks that have missed only a default limit. */
+  get guesses(): readonly Overdue[] {
+    return this.overdue.filter(({ record }) => evidenceOf(record, 'missed')!.isGuess);
+  }
+
+  /** Leaves those undecided, because the run gets no more time. */
+  closeGuesses(): void {
+    for (const overdue of this.guesses) {
+      const message = `${overdue.violation.message} That limit is a default, and the run could not go on. To make it binding, write 'within'`;
+      this.enter({ overdue, evidence: [{ kind: 'unknown' }], report: { message } });
+    }
+  }
+
+  /** Appends the evidence of the extra time, and reports the result. */
   enter(answer: Answer): Result {
     const { evidence, report } = answer;
     const record = 'overdue' in answer ? answer.overdue.record : this.open(answer.obligation);
@@ -68,11 +81,8 @@ export class Ledger {
     return result;
   }
 
-  /**
-   * The violation keeps the time and the state of its deadline. It counts as a finding of the extra time only if its
-   * message says more than was known then.
-   */
+  /** The violation keeps the time and the state of its deadline. */
   private confirm({ violation }: Overdue, message: string): void {
-    this.log.violations.push(message === violation.message ? violation : { ...violation, message });
+    this.log.violations.push({ ...violation, message });
   }
 }

@@ -32,8 +32,10 @@ type DeadlineEvidence =
   | { readonly kind: 'interrupted' }
   | { readonly kind: 'met'; readonly tookUs: Microseconds }
   /** The property did not hold at the deadline. After `met`, it did not last. */
-  | { readonly kind: 'missed' }
-  /** There was nothing to check. */
+  | { readonly kind: 'missed'; readonly isGuess?: boolean }
+  /** Nothing shows whether the system was in time, for example because the clients gave up or the budget ran out. */
+  | { readonly kind: 'unknown' }
+  /** There was nothing to check, or another record says more. */
   | { readonly kind: 'idle' }
   /** The run ended first, and the property had not held yet. */
   | { readonly kind: 'unreached' }
@@ -42,16 +44,10 @@ type DeadlineEvidence =
 
 type ExtraTimeEvidence =
   | Stop
-  /** It held within the time that it was owed, but only after the end of the run. */
-  | { readonly kind: 'recovered'; readonly tookUs?: Microseconds | undefined }
-  /** The operations were retried after a miss. A client that waits for a lost key misses although all else works. */
-  | { readonly kind: 'retried'; readonly hasLostOnlyKeys: boolean }
-  /** The retries had not finished when their time ran out. */
-  | { readonly kind: 'unfinished' }
-  /** The extra time could not examine a part of it. */
-  | { readonly kind: 'left-out' }
-  /** A detector was wrong, but only in a quiet time whose length rests on a guess of its timeout. */
-  | { readonly kind: 'wrong-much-later' }
+  /** It held, but only after the end of the run or after its limit. */
+  | { readonly kind: 'recovered'; readonly tookUs?: Microseconds | undefined; readonly isLate?: boolean }
+  /** The extra time has found nothing that excuses the miss. */
+  | { readonly kind: 'confirmed' }
   /** A real program needed something that is not simulated, which may be why it did not work. */
   | { readonly kind: 'not-simulated' };
 

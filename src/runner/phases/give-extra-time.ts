@@ -4,25 +4,25 @@
 import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import { isWaivedByGap } from '../checks/failures.js';
 import { RunawayGuard } from '../checks/runaway-guard.js';
-import { conditionsOf } from '../extra-time/conditions.js';
-import { runExperiments } from '../extra-time/experiments.js';
 import { ExtraTime, type ExtraTimeWatch } from '../extra-time/extra-time.js';
+import { propertiesHold } from '../extra-time/goals/properties.js';
+import { pursueGoals } from '../extra-time/goals.js';
 import type { LiveRun } from '../live-run.js';
 import type { Control } from '../reruns/control.js';
 import type { Interruptible } from '../turns.js';
 
-/** Continues a run whose figures are sealed. What the experiments find is entered in the ledger. */
+/** Continues a run whose figures are sealed. What the pursuit of its goals shows is entered in the ledger. */
 export function* giveExtraTime(run: LiveRun, control: Control, watch: ExtraTimeWatch): Interruptible<void> {
   run.extraTime = new ExtraTime(run, control, watch);
   // The extra time has its own allowance of events.
   run.runawayGuard = new RunawayGuard(run.scenario.nodes.length);
   try {
-    yield* runExperiments(run.extraTime, run.pluginRun, run.options.awaitsRepairs ?? false);
+    yield* pursueGoals(run.extraTime, run.pluginRun, run.options.awaitsRepairs ?? false);
   } finally {
     run.workOfControl = control.work;
     control.stop();
   }
-  run.observers.programs?.onExperimentsEnded();
+  run.observers.programs?.onExtraTimeEnded();
 }
 
 /** Returns false if a finished run cannot be continued, or certainly need not be. */
@@ -34,6 +34,6 @@ export function mayNeedExtraTime({ scenario, observers }: LiveRun): boolean {
   return (
     hasOperationsOrTests ||
     observers.checker.ledger.overdue.length > 0 ||
-    conditionsOf(observers.liveness.checks).length > 0
+    propertiesHold(observers.liveness.checks).length > 0
   );
 }

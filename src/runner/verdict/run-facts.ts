@@ -2,9 +2,6 @@ import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import { ignoredResponses, isOptional } from '../checks/examined.js';
 import { endsAtKnownFinding } from '../checks/findings.js';
 import { ignoredVerdicts } from '../checks/property-mistakes.js';
-import { allowedMisses } from '../liveness/allowed-misses.js';
-import { gaveUpFacts } from '../liveness/gave-up.js';
-import { waitsAcrossWindows } from '../liveness/long-waits.js';
 import type { ObservedRun } from '../observed-run.js';
 import type { RunViolation } from '../run-result.js';
 import { codeWarning, isUndecided, type SeedFact } from './seed-facts.js';
@@ -13,13 +10,11 @@ import { codeWarning, isUndecided, type SeedFact } from './seed-facts.js';
  * Collects everything other than violations that the nodes, the checks and the experiments have reported.
  *
  * @param idle the facts about properties that had nothing to examine
- * @param hasKnownCause whether the run shows what stopped the servers, so that asking again would not have helped
  */
 export function factsOfRun(
   run: ObservedRun,
   violations: readonly RunViolation[],
   idle: readonly SeedFact[],
-  hasKnownCause: boolean,
 ): readonly SeedFact[] {
   const { simulation, observers } = run;
   const { checker, liveness, definition } = observers;
@@ -35,9 +30,6 @@ export function factsOfRun(
     ...ignoredResponses(observers),
     ...observers.formation.facts,
     ...liveness.facts,
-    ...allowedMisses(run),
-    ...waitsAcrossWindows(run),
-    ...(hasKnownCause ? [] : gaveUpFacts(run, violations)),
     ...(observers.redirects?.facts ?? []),
     ...[...definition.warnings(), ...liveness.checks.warnings].map(codeWarning),
     ...ignored,

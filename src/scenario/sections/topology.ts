@@ -60,9 +60,11 @@ export interface ServerPlan {
 }
 
 /** The servers, clients, roles and regions of a scenario, which faults and expectations can refer to. */
-export interface Topology extends Pick<ProtocolChoice, 'roleOptions' | 'preset' | 'slowestRecoveryUs'> {
+export interface Topology extends Pick<ProtocolChoice, 'roleOptions' | 'preset'> {
   /** @internal */
-  readonly slowestNodeUs?: Microseconds;
+  readonly slowestAllowanceUs?: Microseconds;
+  /** @internal */
+  readonly clientTimeoutUs?: Microseconds;
   /** @internal */
   readonly optionsOfSettings?: ProtocolChoice['optionsOfSettings'];
   /** @internal */

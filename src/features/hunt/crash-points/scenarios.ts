@@ -7,6 +7,7 @@ import { isOptional } from '../../../runner/checks/examined.js';
 import type { Document } from '../../../scenario/index.js';
 import { survives } from '../../../scenario/model-boundary.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import { hasDeadline } from '../../../scenario/sections/eventually.js';
 import type { Microseconds } from '../../../sim/message.js';
 import { asDuration } from '../../../text/written-durations.js';
 import { BaseScenario } from '../generate/base-scenario.js';
@@ -72,7 +73,7 @@ export class PointScenarios {
 
   /**
    * @param untilUs the end of the added faults
-   * @param graceUs the time that a restart adds to the settle phase and to each liveness bound
+   * @param graceUs the time that a restart adds to the settle phase and to each written limit
    */
   with(faults: readonly Document[], untilUs: Microseconds, graceUs: Microseconds): Document {
     const { run, clients } = this.original;
@@ -107,9 +108,10 @@ export class PointScenarios {
         ({ after, property, position }) =>
           after.kind === 'settle' && (position !== null || !isOptional(property, protocol)),
       )
-      .map(({ property, withinUs }) => ({
-        [property]: findLiveness(property, protocol)?.value ?? true,
-        within: asDuration(Number.isFinite(withinUs) ? Math.min(withinUs + graceUs, settleUs) : withinUs),
+      .map((entry) => ({
+        [entry.property]: findLiveness(entry.property, protocol)?.value ?? true,
+        ...(!hasDeadline(entry) && { within: 'forever' }),
+        ...(entry.hasWrittenLimit && { within: asDuration(Math.min(entry.withinUs + graceUs, settleUs)) }),
         after: 'settle',
       }));
     const document = {

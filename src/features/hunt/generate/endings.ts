@@ -95,6 +95,7 @@ function withEventually({ document, scenario }: Draft, expectations: readonly Ev
   const eventually = expectations.map(({ property, withinUs }) => ({
     [property]: findLiveness(property, scenario.protocol)!.value ?? true,
     within: inUs(withinUs),
+    after: 'settle',
   }));
   return { ...document, expect: { ...(document.expect as Document), eventually } };
 }

@@ -22,7 +22,7 @@ export interface Hunted extends Checked {
 }
 
 /** A hunt chooses its own deadlines and settle phase. */
-const OF_DEADLINES: readonly FactKind[] = ['waived-deadline', 'unreached-deadline', 'long-wait'];
+const OF_DEADLINES: readonly FactKind[] = ['waived-deadline', 'unreached-deadline'];
 
 interface IdleCheck extends Finding<'idle-check'> {
   readonly name: string;

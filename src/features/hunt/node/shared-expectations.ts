@@ -27,10 +27,9 @@ function entryFor(expectation: EventuallyExpectation, { protocol }: Scenario): D
   const { property, withinUs, after } = expectation;
   const entry = { [property]: findLiveness(property, protocol)!.value ?? true };
   if (!hasDeadline(expectation)) return { ...entry, within: 'forever' };
-  // Without a settle phase, the default bound is 0, which cannot be written.
   return {
     ...entry,
-    ...(withinUs > 0 && { within: inUs(withinUs) }),
+    within: inUs(withinUs),
     after: after.kind === 'fault' ? after.verb : after.kind,
   };
 }

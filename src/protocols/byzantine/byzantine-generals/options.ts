@@ -18,6 +18,7 @@ export const generalsOptions = {
   order: { kind: 'choice', default: 'attack', of: ['attack', 'retreat'], about: 'the order that the commander gives' },
   round: {
     kind: 'duration',
+    mayDelayRecovery: true,
     default: '50ms',
     positive: true,
     about: 'length of a synchronous round; a message that takes longer is treated as missing',

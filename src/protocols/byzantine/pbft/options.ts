@@ -12,6 +12,7 @@ export const pbftOptions = {
   },
   progress: {
     kind: 'duration',
+    mayDelayRecovery: true,
     default: '50ms',
     positive: true,
     about: 'interval at which replicas report their progress, so that peers can retransmit lost messages',

@@ -15,6 +15,7 @@ export const multiPaxosOptions = {
   },
   heartbeat: {
     kind: 'duration',
+    mayDelayRecovery: true,
     default: '50ms',
     positive: true,
     about: 'interval at which the leader sends heartbeats and retransmits unacknowledged proposals',

@@ -11,6 +11,7 @@ export const paxosOptions = {
   },
   start: {
     kind: 'durations',
+    mayDelayRecovery: true,
     default: '0..20ms',
     about: 'how long a proposer waits after starting or restarting before its first ballot',
   },
@@ -24,6 +25,7 @@ export const paxosOptions = {
   },
   backoff: {
     kind: 'durations',
+    mayDelayRecovery: true,
     default: '10..100ms',
     about: 'how long a preempted proposer waits before it starts a higher ballot',
   },

@@ -24,6 +24,7 @@ export const raftOptions = {
   },
   heartbeat: {
     kind: 'duration',
+    mayDelayRecovery: true,
     default: '50ms',
     positive: true,
     about: 'interval at which an idle leader sends AppendEntries to its followers',
@@ -42,6 +43,7 @@ export const raftOptions = {
   },
   quorumTimeout: {
     kind: 'duration',
+    mayDelayRecovery: true,
     default: null,
     positive: true,
     about:

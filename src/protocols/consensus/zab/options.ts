@@ -14,6 +14,7 @@ export const zabOptions = {
   },
   tickTime: {
     kind: 'duration',
+    mayDelayRecovery: true,
     default: '50ms',
     positive: true,
     about: "interval between the leader's pings, and between retransmissions of unacknowledged messages",

@@ -27,6 +27,7 @@ export const diagnosisOptions = {
   },
   wait: {
     kind: 'duration',
+    mayDelayRecovery: true,
     default: '25ms',
     positive: true,
     about: 'how long a tester waits for a response before the test fails',

@@ -9,6 +9,7 @@ export const swimOptions = {
   },
   timeout: {
     kind: 'duration',
+    mayDelayRecovery: true,
     default: '60ms',
     positive: true,
     about:

@@ -11,6 +11,7 @@ export const chainOptions = {
   },
   pingInterval: {
     kind: 'duration',
+    mayDelayRecovery: true,
     default: '20ms',
     positive: true,
     about: 'interval at which a server pings the masters and reports its progress to its predecessor',

@@ -27,11 +27,13 @@ export const hashRingOptions = {
   },
   copyTime: {
     kind: 'duration',
+    mayDelayRecovery: true,
     default: '1ms',
     about: 'time that a node needs to load the data of one newly assigned range; a node loads one range at a time',
   },
   pingInterval: {
     kind: 'duration',
+    mayDelayRecovery: true,
     default: '20ms',
     positive: true,
     about: 'interval at which nodes ping the coordinator and the coordinator checks whether to rebalance',
@@ -45,6 +47,7 @@ export const hashRingOptions = {
   },
   retryTimeout: {
     kind: 'duration',
+    mayDelayRecovery: true,
     default: '50ms',
     positive: true,
     about: 'how long an owner waits for a response before it retransmits a request',

@@ -17,6 +17,7 @@ export const quorumOptions = {
   },
   retryTimeout: {
     kind: 'duration',
+    mayDelayRecovery: true,
     default: '50ms',
     positive: true,
     about:

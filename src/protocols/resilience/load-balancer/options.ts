@@ -62,11 +62,13 @@ export const loadBalancerOptions = {
   },
   slowStart: {
     kind: 'duration',
+    mayDelayRecovery: true,
     default: '0',
     about: 'period over which traffic to a returning server ramps up; 0 disables slow start',
   },
   drain: {
     kind: 'duration',
+    mayDelayRecovery: true,
     default: '100ms',
     positive: true,
     about:
@@ -74,6 +76,7 @@ export const loadBalancerOptions = {
   },
   ttl: {
     kind: 'duration',
+    mayDelayRecovery: true,
     default: '2s',
     about: 'how long clients cache the balancer address that DNS returned',
   },

@@ -1,4 +1,4 @@
-import { findLiveness } from '../../../checkers/liveness/registry.js';
+import { oneLeader } from '../../../checkers/liveness/one-leader.js';
 import { losesAtRandom } from '../../../scenario/loses-messages.js';
 import { hasDeadline } from '../../../scenario/sections/eventually.js';
 import type { Finding, Rule, Totals } from '../rule.js';
@@ -20,8 +20,8 @@ function finish({ scenario, seeds, evidence }: Totals): readonly Found[] {
   if (seeds.failed > 0 || !losesAtRandom(scenario)) return [];
   return scenario.expect.eventually.flatMap((entry, index) => {
     const { slowest } = evidence.windows[index]!;
-    // A property that must prevail is always watched for a while after the end, and has its own note.
-    if (hasDeadline(entry) || findLiveness(entry.property, scenario.protocol)?.mustPrevail) return [];
+    // A leader is always watched for a while after the end, and has its own note.
+    if (hasDeadline(entry) || entry.property === oneLeader.name) return [];
     if (slowest === null || slowest.tookUs <= scenario.run.settleUs) return [];
     return [{ kind: 'needed-more-time', property: entry.property, seed: slowest.seed }];
   });

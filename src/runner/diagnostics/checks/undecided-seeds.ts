@@ -29,5 +29,6 @@ function finish({ evidence }: Totals): readonly Found[] {
 function whatIsUndecided(checks: readonly FactTally[]): string {
   if (checks.every(({ subject }) => subject === 'run')) return 'the run is incomplete';
   if (checks.every(({ kind }) => kind === 'test-unfinished')) return 'tests did not finish';
-  return `${checks.map(({ property }) => property).join(', ')} not checked`;
+  const names = checks.map(({ property }) => property).join(', ');
+  return checks.every(({ kind }) => kind === 'slow-recovery') ? `${names} recovered late` : `${names} not checked`;
 }

@@ -1,16 +1,18 @@
-import { linearizable } from '../../checkers/linearizable.js';
-import type { MayStop } from '../../scenario/scenario.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { ClientOperation } from '../../workloads/history-recorder.js';
-import type { Extent } from '../run-result.js';
-import type { ExtraTime } from './extra-time.js';
+import { linearizable } from '../../../checkers/linearizable.js';
+import type { MayStop } from '../../../scenario/scenario.js';
+import type { NodeId } from '../../../sim/message.js';
+import type { ClientOperation } from '../../../workloads/history-recorder.js';
+import type { Extent } from '../../run-result.js';
+import type { ExtraTime } from '../extra-time.js';
 
 /** The operations that have one of some types, and that match the other fields that are set. */
 export interface OperationFilter {
   readonly types: readonly string[];
-  /** Set if only updates count. Whether a transaction is one depends on its steps. */
-  readonly isOfUpdates?: boolean;
+  /** Set if only updates count, or only reads. Whether a transaction is an update depends on its steps. */
+  readonly isOfUpdates?: boolean | undefined;
   readonly key?: string;
+  /** An account or a list that a transaction updates. */
+  readonly item?: string;
   readonly client?: NodeId;
   /** The name that a program gives one of its processes in the events file. */
   readonly thread?: string | undefined;
@@ -33,21 +35,26 @@ export interface OperationGroup extends OperationFilter {
 /** How many groups are retried only because no client has tried them since the faults ended. */
 export const MOST_UNTRIED = 32;
 
-export function extentOf({ key, client, waiver }: OperationGroup): Extent {
-  if (key !== undefined) return 'key';
+export function extentOf({ key, item, client, waiver }: OperationGroup): Extent {
+  if (key !== undefined || item !== undefined) return 'key';
   if (client !== undefined) return 'client';
   return waiver.classes?.includes('all') ? 'everything' : 'type';
 }
 
 export function includes(run: ExtraTime, group: OperationFilter, operation: ClientOperation): boolean {
-  const { types, isOfUpdates, key, client, thread } = group;
+  const { types, isOfUpdates, key, item, client, thread } = group;
   return (
     types.includes(operation.f) &&
-    (!isOfUpdates || run.outageRule.isWrite(operation)) &&
+    (isOfUpdates === undefined || isOfUpdates === run.outageRule.isWrite(operation)) &&
+    (item === undefined || itemsOf(run, operation).includes(item)) &&
     (key === undefined || key === operation.key) &&
     (client === undefined || client === operation.client) &&
     (thread === undefined || thread === threadOf(run, operation))
   );
+}
+
+function itemsOf({ scenario }: ExtraTime, { value }: ClientOperation): readonly string[] {
+  return scenario.clients.workload!.updatedItems!(value);
 }
 
 function threadOf({ simulation }: ExtraTime, { process }: ClientOperation): string | undefined {
@@ -61,7 +68,7 @@ export function widestOf(groups: readonly OperationGroup[]): readonly OperationG
     const contains = ({ types, client = group.client }: OperationFilter) =>
       client === group.client && group.types.every((f) => types.includes(f));
     if (wide.some(contains)) return false;
-    if (group.key === undefined && group.thread === undefined) wide.push(group);
+    if (extentOf(group) !== 'key' && group.thread === undefined) wide.push(group);
     return true;
   });
 }
@@ -77,20 +84,15 @@ export function isSuccess(run: ExtraTime, group: OperationGroup, operation: Clie
   return run.observers.history.findLast((each) => each.outcome === 'ok' && includes(run, group, each)) === undefined;
 }
 
-/** A success from before this time does not show that anything works again. */
-export function endOfFaults({ episodes }: ExtraTime): Microseconds {
-  return episodes.reduce((last, { startUs, endUs }) => Math.max(last, endUs ?? startUs), 0);
-}
-
 /** Lists the groups that the run has not shown to work at its end, the widest first, and those beyond the limit. */
 export function openGroups(
   run: ExtraTime,
   isOnlyReads: boolean,
 ): Record<'open' | 'omitted', readonly OperationGroup[]> {
   const groups = groupsOf(run, isOnlyReads);
-  const faultsEndUs = endOfFaults(run);
-  const isOutdated = ({ latest, key }: OperationGroup) =>
-    latest.invokedUs < (key === undefined ? run.scenario.run.forUs : faultsEndUs);
+  // A transaction that has succeeded has found no lock in its way, and a retired list is never updated again.
+  const isOutdated = ({ latest, key, item }: OperationGroup) =>
+    item === undefined && latest.invokedUs < (key === undefined ? run.scenario.run.forUs : run.faultsEndUs);
   const untried = run.canRetry ? groups.filter(isOutdated) : [];
   const chosen = untried.slice(0, MOST_UNTRIED);
   const hasSucceeded = (group: OperationGroup) => isSuccess(run, group, group.latest);
@@ -140,8 +142,44 @@ function groupsOf(run: ExtraTime, isOnlyReads: boolean): readonly OperationGroup
     ...byType,
     ...[...byClient, ...byThread].filter(({ client }) => served.includes(client!)),
     ...byKey.filter(({ key }) => key !== ''),
+    ...(isOnlyReads ? [] : hiddenGroups(run, recent)),
     ...asOneGroup('updates', 'updates', checksRejections ? [] : updates, 'success'),
   ];
+}
+
+/**
+ * The successes of other clients and on other items hide these. A permanent fault may rightly stop them, for example by
+ * leaving locks behind, and only clients that can be told what to try can show that they have stopped.
+ */
+function hiddenGroups(run: ExtraTime, recent: readonly ClientOperation[]): readonly OperationGroup[] {
+  const { scenario, simulation, episodes, observers, outageRule } = run;
+  const { history, remaining } = observers;
+  if (episodes.length === 0 || !run.canRetry || run.tolerance !== 'tolerated') return [];
+  const kinds = Map.groupBy(recent, outageRule.isWrite);
+  const ofClients = remaining.clients.flatMap((client) =>
+    [...kinds].flatMap(([isOfUpdates, operations]): readonly OperationGroup[] => {
+      const latest = history.findLast((each) => each.client === client && outageRule.isWrite(each) === isOfUpdates);
+      // A group whose latest operation has succeeded after the faults needs no retry, however long ago that was.
+      if (latest === undefined || (latest.outcome === 'ok' && latest.invokedUs >= run.faultsEndUs)) return [];
+      const owner = simulation.nameOf(client);
+      const name = `the ${isOfUpdates ? 'updates' : 'reads'} of ${owner}`;
+      const waiver = { clients: [owner] };
+      return [{ name, owner, types: typesOf(operations), isOfUpdates, client, needs: 'answer', latest, waiver }];
+    }),
+  );
+  const { workload } = scenario.clients;
+  const hasLocks = scenario.protocol.transactions !== undefined || workload?.model.mayAbort === true;
+  if (!hasLocks || workload?.updatedItems === undefined) return ofClients;
+  const ofItems = new Map<string, OperationGroup>();
+  for (const latest of history.endedSince(episodes[0]!.startUs)) {
+    for (const item of itemsOf(run, latest)) {
+      if (ofItems.has(item)) continue;
+      const { f } = latest;
+      const waiver = { operations: [f] };
+      ofItems.set(item, { name: `the updates of ${item}`, types: [f], item, needs: 'answer', latest, waiver });
+    }
+  }
+  return [...ofClients, ...ofItems.values()];
 }
 
 export function typesOf(operations: readonly ClientOperation[]): readonly string[] {
@@ -164,7 +202,7 @@ function asOneGroup(
   return recent.slice(0, 1).map((latest) => ({
     name,
     types: typesOf(recent),
-    isOfUpdates: word === 'updates',
+    isOfUpdates: word === 'updates' || undefined,
     needs,
     latest,
     waiver: { classes: [word] },

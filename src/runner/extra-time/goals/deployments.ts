@@ -1,20 +1,26 @@
 // A release starts only when the old process has ended, and a graceful shutdown may outlast the run.
 
-import { isOnlyShown } from '../../metrics/statistics/bounds.js';
-import { instant } from '../../text/quantities.js';
-import type { ExtraTime } from './extra-time.js';
-import type { Wait } from './goal.js';
+import { isOnlyShown } from '../../../metrics/statistics/bounds.js';
+import { instant } from '../../../text/quantities.js';
+import type { ExtraTime } from '../extra-time.js';
+import { type Goal, type Wait, waitFor } from '../goal.js';
 
 const DEPLOYMENT = 'deployment';
 
-/** Waits for the releases that had not started when the run ended, so that the later experiments test them. */
-export function pendingDeployments({ scenario, simulation, limits }: ExtraTime): Wait | null {
+export const deploymentsFinish: Goal = {
+  property: DEPLOYMENT,
+  pursue: waitFor(pendingDeployments),
+  completesScenario: true,
+};
+
+/** Waits for the releases that had not started when the run ended, so that the later goals test them. */
+function pendingDeployments({ scenario, simulation, limits }: ExtraTime): Wait | null {
   const { deployments } = simulation;
   const waiting = deployments.waiting;
   if (waiting.length === 0) return null;
-  const { waitUs, recoveryPeriodUs } = limits;
+  const { horizonUs, recoveryPeriodUs } = limits;
   return {
-    limitUs: waitUs,
+    limitUs: horizonUs,
     afterwardsUs: recoveryPeriodUs,
     isReached: () => deployments.waiting.length === 0,
     facts(hasStarted, atUs) {

@@ -1,20 +1,23 @@
 // The default clients keep to the server that last answered them, so they may never read from a follower.
 
-import { linearizable } from '../../checkers/linearizable.js';
-import type { NodeId } from '../../sim/message.js';
-import type { ClientCommand } from '../../workloads/client.js';
-import { finalReadOf } from '../../workloads/workload.js';
-import type { Answer } from '../liveness/ledger.js';
-import type { Interruptible } from '../turns.js';
-import type { ExtraTime } from './extra-time.js';
+import { linearizable } from '../../../checkers/linearizable.js';
+import type { NodeId } from '../../../sim/message.js';
+import type { ClientCommand } from '../../../workloads/client.js';
+import { finalReadOf } from '../../../workloads/workload.js';
+import type { Answer } from '../../liveness/ledger.js';
+import type { Interruptible } from '../../turns.js';
+import type { ExtraTime } from '../extra-time.js';
+import type { Goal } from '../goal.js';
 
 /** A follower may by chance have heard of a write before the read arrives. */
 const ROUNDS = 3;
 /** How often the wait for a read checks whether that has ended, in one timeout of the clients. */
 const CHECKS_PER_TIMEOUT = 50;
 
-/** Writes through the usual server, and at once reads from each server. `runExperiment` then checks the longer history. */
-export function* readFromEveryServer(run: ExtraTime): Interruptible<readonly Answer[]> {
+export const readsAreFresh: Goal = { property: linearizable.name, pursue: readFromEveryServer };
+
+/** Writes through the usual server, and at once reads from each server. The longer history is checked afterwards. */
+function* readFromEveryServer(run: ExtraTime): Interruptible<readonly Answer[]> {
   const { remaining } = run.observers;
   const [client] = remaining.clients;
   const pair = client !== undefined && run.canRetry ? writeAndReadOf(run) : null;

@@ -1,12 +1,12 @@
-import { progress } from '../../checkers/liveness/progress.js';
-import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { ClientCommand } from '../../workloads/client.js';
-import type { ClientOperation } from '../../workloads/history-recorder.js';
-import { obligationOf } from '../liveness/obligation.js';
-import type { Interruptible } from '../turns.js';
-import type { ExtraTime } from './extra-time.js';
-import { pursue } from './goal.js';
-import { includes, isSuccess, type OperationGroup, widestOf } from './operation-groups.js';
+import { progress } from '../../../checkers/liveness/progress.js';
+import type { Microseconds, NodeId } from '../../../sim/message.js';
+import type { ClientCommand } from '../../../workloads/client.js';
+import type { ClientOperation } from '../../../workloads/history-recorder.js';
+import { obligationOf } from '../../liveness/obligation.js';
+import type { Interruptible } from '../../turns.js';
+import type { ExtraTime } from '../extra-time.js';
+import { continueUntil } from '../goal.js';
+import { includes, isSuccess, type OperationGroup, widestOf } from './groups.js';
 
 /** Makes the clients try some groups of operations, and tracks which of them have succeeded. */
 export class Retries {
@@ -38,7 +38,7 @@ export class Retries {
         this.update();
         return this.open.length === 0 || (run.canRetry && this.work < before);
       };
-      if (!(yield* pursue(run, { isReached, retry: () => this.retry() }, quietUs))) break;
+      if (!(yield* continueUntil(run, { isReached, retry: () => this.retry() }, quietUs))) break;
     }
     return true;
   }
@@ -74,7 +74,14 @@ export class Retries {
       if (others.length === 0) continue;
       const group = pending.find(suits) ?? run.draws.pick(others);
       unassigned.delete(group);
-      retry(run, client, { f: run.draws.pick(group.types), key: group.key, server: this.firstServer() });
+      retry(run, client, {
+        f: run.draws.pick(group.types),
+        key: group.key,
+        item: group.item,
+        server: this.firstServer(),
+      });
+      // While the other clients are quiet, each operation runs alone.
+      if (run.contacts.isQuiet) return;
     }
   }
 

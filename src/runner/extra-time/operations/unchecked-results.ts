@@ -1,17 +1,16 @@
-import type { Microseconds } from '../../sim/message.js';
-import type { ClientOperation } from '../../workloads/history-recorder.js';
-import type { Answer } from '../liveness/ledger.js';
-import { promisedObligation } from '../liveness/obligation.js';
-import { hasLaterUpdates, OF_FINAL_READS } from './convergence.js';
-import type { ExtraTime } from './extra-time.js';
-import { endOfFaults, isSuccess, type OperationGroup } from './operation-groups.js';
+import type { Microseconds } from '../../../sim/message.js';
+import type { ClientOperation } from '../../../workloads/history-recorder.js';
+import type { SeedFact } from '../../verdict/seed-facts.js';
+import type { ExtraTime } from '../extra-time.js';
+import { hasLaterUpdates, OF_FINAL_READS } from '../goals/final-reads.js';
+import { isSuccess, type OperationGroup } from './groups.js';
 
 /** Names the final checks that cannot be repeated after the retries that began at `fromUs`. */
 export function uncheckedResults(
   run: ExtraTime,
   retried: readonly OperationGroup[],
   fromUs: Microseconds,
-): readonly Answer[] {
+): readonly SeedFact[] {
   const { checker } = run.observers;
   const finalChecks = checker.properties.filter(
     ({ name, user, listener }) => listener.onEnd !== undefined && (user !== null || OF_FINAL_READS.includes(name)),
@@ -22,16 +21,15 @@ export function uncheckedResults(
     const message =
       `the final check of ${name} did not see the operations that were retried after the end of the run. ` +
       "To include them, increase 'run.settle'";
-    return { obligation: promisedObligation(name), evidence: [{ kind: 'left-out' }], report: { message } };
+    return { kind: 'not-covered', property: name, message };
   });
 }
 
 /** Returns false if the extra time has only completed the operations that a healthy system had in flight. */
 function hasRecoveredSince(run: ExtraTime, retried: readonly OperationGroup[], fromUs: Microseconds): boolean {
   if (run.simulation.now() - fromUs >= run.limits.recoveryPeriodUs) return true;
-  const faultsEndUs = endOfFaults(run);
   return retried.some((group) => {
     const isEarlierSuccess = (each: ClientOperation) => each.endedUs! <= fromUs && isSuccess(run, group, each);
-    return run.observers.history.findLast(isEarlierSuccess, faultsEndUs) === undefined;
+    return run.observers.history.findLast(isEarlierSuccess, run.faultsEndUs) === undefined;
   });
 }

@@ -1,5 +1,7 @@
 // The evidence and the message about a liveness property other than `progress` that never holds.
 
+import { onlyUsesDetector } from '../../checkers/liveness/eventual-strong-accuracy.js';
+import type { Late } from '../../checkers/liveness/monitor.js';
 import { oneLeader } from '../../checkers/liveness/one-leader.js';
 import type { LivenessProperty } from '../../checkers/liveness/property.js';
 import { isBuiltIn } from '../../checkers/property.js';
@@ -7,7 +9,8 @@ import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import { livenessChecks } from '../../scenario/liveness-checks.js';
 import type { MayStop, Scenario } from '../../scenario/scenario.js';
 import type { NodeId } from '../../sim/message.js';
-import type { Check, Late } from '../liveness/checks.js';
+import type { Snapshot } from '../checks/check-log.js';
+import { type Check, isDerived } from '../liveness/checks.js';
 import type { Answer } from '../liveness/ledger.js';
 import type { Obligation, ObligationRecord, Stop, Tolerance } from '../liveness/obligation.js';
 import type { ExtraTime } from './extra-time.js';
@@ -20,7 +23,7 @@ export function recordOfStop(run: ExtraTime, check: Check, nodes: readonly NodeI
     isDeclared: isDeclared(run, nodes),
     tolerance: toleranceAtEnd(run, check.property),
     isWhole: true,
-    isGuessed: isGuessed(run, check.property, nodes),
+    isGuessed: !isDerived(check) && isGuessed(run, check.property, nodes),
   };
   return { obligation: obligationAtEnd(run.scenario, check), evidence: [stop] };
 }
@@ -51,7 +54,8 @@ function obligationAtEnd(scenario: Scenario, { property, obligation }: Check): O
 function toleranceAtEnd(run: ExtraTime, property: LivenessProperty): Tolerance {
   const { scenario, episodes } = run;
   // A detector is made for permanent faults, unless it declares a limit.
-  if (property.mustLast && property.awaitsNoMessage && scenario.protocol.tolerates === undefined) return 'tolerated';
+  const isDetector = property.mustLast && property.awaitsNoMessage && !onlyUsesDetector(scenario.protocol);
+  if (isDetector && scenario.protocol.tolerates === undefined) return 'tolerated';
   const tolerance = run.toleranceFor(property.name);
   // A protocol that tolerates a cut link promises progress, but not that the node behind that link keeps up.
   const staysCut = episodes.some(({ cut, endUs }) => cut.length > 0 && endUs === null);
@@ -64,13 +68,29 @@ function isDeclared({ waivers, scenario }: ExtraTime, nodes: readonly NodeId[]):
   return nodes.every((node) => waivers.coversNode('servers', node));
 }
 
-export function describeCondition(run: ExtraTime, check: Check, record: ObligationRecord, late: Late): Answer {
+export function describeStop(
+  run: ExtraTime,
+  check: Check,
+  record: ObligationRecord,
+  late: Late,
+  seen?: Snapshot,
+): Answer {
   const { nodes, topics = {} } = late;
   const { awaitsNoMessage } = check.property;
   const waivers = suggestedWaivers(run, check, nodes);
   const sentences = [`The run was ${continuedUntil(run)}`, ...explanationOf(run, record, waivers)];
   const message = waiverOf(run, record) ?? `${late.message} ${sentences.join('. ')}`;
-  return { ...record, report: { message, nodes, topics, ...(awaitsNoMessage && { awaitsNoMessage }) } };
+  return {
+    ...record,
+    report: {
+      message,
+      nodes,
+      topics,
+      seen,
+      ...(late.evidence && { evidence: () => late.evidence! }),
+      ...(awaitsNoMessage && { awaitsNoMessage }),
+    },
+  };
 }
 
 /** Returns the entries of `mayStop` that would allow the stop of these nodes. */

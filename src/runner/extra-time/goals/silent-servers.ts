@@ -1,15 +1,15 @@
 // Clients that retry on another server hide a server that has stopped responding.
 
-import type { NodeId } from '../../sim/message.js';
-import { givesOnlyNote } from '../liveness/judge.js';
-import type { Answer } from '../liveness/ledger.js';
-import type { Obligation, ObligationEvidence } from '../liveness/obligation.js';
-import type { Interruptible } from '../turns.js';
-import type { ExtraTime } from './extra-time.js';
-import { pursue } from './goal.js';
-import { typesOf } from './operation-groups.js';
-import { retry } from './retries.js';
-import { continuedUntil, explanationOf, waiverOf } from './stop-wording.js';
+import type { NodeId } from '../../../sim/message.js';
+import { givesOnlyNote } from '../../liveness/judge.js';
+import type { Answer } from '../../liveness/ledger.js';
+import type { Obligation, ObligationEvidence } from '../../liveness/obligation.js';
+import type { Interruptible } from '../../turns.js';
+import type { ExtraTime } from '../extra-time.js';
+import { continueUntil } from '../goal.js';
+import { typesOf } from '../operations/groups.js';
+import { retry } from '../operations/retries.js';
+import { continuedUntil, explanationOf, waiverOf } from '../stop-wording.js';
 
 /** Sends requests to each running server that has not responded since a request to it timed out. */
 export function* checkSilentServers(run: ExtraTime, obligation: Obligation): Interruptible<readonly Answer[]> {
@@ -53,8 +53,7 @@ function responds(run: ExtraTime, server: NodeId, withinUs: number): Interruptib
   const types = typesOf(run.observers.history.latestOperations);
   const ask = () =>
     retry(run, run.draws.pick(run.observers.remaining.clients), { f: run.draws.pick(types), key: undefined, server });
-  const goal = { isReached: () => !run.contacts.silent.has(server), retry: ask };
-  return pursue(run, goal, withinUs);
+  return continueUntil(run, { isReached: () => !run.contacts.silent.has(server), retry: ask }, withinUs);
 }
 
 /**

@@ -1,0 +1,104 @@
+// A default limit is a guess, so missing it fails no seed. The run goes on until the property holds or the horizon passes.
+
+import { Progress, progress } from '../../../checkers/liveness/progress.js';
+import { losesAtRandom } from '../../../scenario/loses-messages.js';
+import type { Microseconds } from '../../../sim/message.js';
+import type { Check } from '../../liveness/checks.js';
+import type { Answer, Overdue } from '../../liveness/ledger.js';
+import type { Interruptible } from '../../turns.js';
+import type { ExtraTime } from '../extra-time.js';
+import { continueUntil, type Goal } from '../goal.js';
+import { awaitHolding, awaitState, outcomeNow } from '../holding.js';
+import { retry } from '../operations/retries.js';
+import { continuedUntil, slowRecovery } from '../stop-wording.js';
+
+export const missedLimitsRecover: Goal = {
+  property: progress.name,
+  *pursue(run) {
+    const { ledger, simulation, limits } = run;
+    // A written limit has already failed the seed.
+    if (ledger.guesses.length < ledger.overdue.length) return [];
+    // More time is unlikely to make up for faults that the protocol does not tolerate.
+    const horizonUs =
+      simulation.now() + Math.min(run.horizonUs, run.tolerance === 'exceeded' ? limits.giveUpUs : Infinity);
+    const answers: Answer[] = [];
+    for (const overdue of ledger.guesses) {
+      const check = checkOf(run, overdue);
+      // An expected violation needs only a missed limit.
+      const untilUs = check.obligation.isExpected ? overdue.window!.fromUs + check.entry.withinUs : horizonUs;
+      const tookUs = yield* timeToHold(run, check, overdue, untilUs - simulation.now());
+      if (!run.canContinue) break;
+      // A permanent fault may have taken only some keys, which the retries of the operations will show.
+      const isInQuestion = check.monitor instanceof Progress && run.tolerance === 'unknown';
+      if (!isInQuestion || check.obligation.isExpected) answers.push(answerMiss(run, overdue, tookUs));
+    }
+    return answers;
+  },
+};
+
+export function checkOf({ checks }: ExtraTime, { record }: Overdue): Check {
+  return checks[record.obligation.index!]!;
+}
+
+/**
+ * @param tookUs null if the property has not held
+ * @param remedy how to allow that
+ */
+export function answerMiss(
+  run: ExtraTime,
+  overdue: Overdue,
+  tookUs: Microseconds | null,
+  remedy: string | null = null,
+): Answer {
+  const { entry, obligation } = checkOf(run, overdue);
+  const { message: miss } = overdue.violation;
+  if (tookUs === null) {
+    const hasHadHorizon = !obligation.isExpected && !entry.hasWrittenLimit;
+    const message = [miss, hasHadHorizon ? 'It never recovered in the extra time.' : [], remedy ?? []].flat().join(' ');
+    return { overdue, evidence: [{ kind: 'confirmed' }], report: { message } };
+  }
+  // No limit can allow for every lost message, so this one counts from the end of the random loss.
+  const lossUs = losesAtRandom(run.scenario) && !obligation.isExpected ? run.endUs - overdue.window!.fromUs : 0;
+  if (tookUs > entry.withinUs + lossUs) {
+    const message = obligation.isExpected ? miss : slowRecovery(run, entry, miss, tookUs);
+    return { overdue, evidence: [{ kind: 'recovered', tookUs, isLate: true }], report: { message } };
+  }
+  const evidence = [{ kind: 'recovered', tookUs } as const];
+  if (overdue.window!.fromUs + tookUs <= run.endUs) return { overdue, evidence };
+  const message = `the run ended before the system had recovered. It was ${continuedUntil(run)}, when ${entry.property} held. To measure that recovery, increase 'run.settle'`;
+  return { overdue, evidence, report: { message } };
+}
+
+/** The longest wait in a window of `progress`, or null if some client is still waiting. */
+export function longestWaitUs(monitor: Progress, windowId: number): Microseconds | null {
+  const { waiting, slowestUs } = monitor.waitsIn(windowId);
+  return waiting.length === 0 ? slowestUs : null;
+}
+
+/** Returns null if the property does not hold within `mostUs`. */
+function* timeToHold(
+  run: ExtraTime,
+  check: Check,
+  overdue: Overdue,
+  mostUs: Microseconds,
+): Interruptible<Microseconds | null> {
+  const { monitor, property } = check;
+  const { id, fromUs } = overdue.window!;
+  if (monitor instanceof Progress) {
+    const askAgain = (): void => {
+      for (const { client, f } of run.canRetry ? monitor.waitsIn(id).waiting : [])
+        retry(run, client, { f, key: undefined, server: undefined });
+    };
+    yield* continueUntil(run, { isReached: () => longestWaitUs(monitor, id) !== null, retry: askAgain }, mostUs);
+    return longestWaitUs(monitor, id);
+  }
+  // A deadline needs a leader at one instant, even if that instant lies in the extra time.
+  const needsOneInstant = property.isState && !property.mustLast;
+  const outcome = needsOneInstant
+    ? yield* awaitState(run, () => outcomeNow(run, check), mostUs)
+    : yield* awaitHolding(run, check, mostUs);
+  if (outcome.kind === 'late') return null;
+  const reachedUs = property.isState ? run.observers.liveness.extra.reachedAt(check, fromUs) : 0;
+  // A monitor that has forgotten the miss cannot tell when the property came to hold.
+  return (reachedUs > overdue.window!.toUs ? reachedUs : run.simulation.now()) - fromUs;
+}

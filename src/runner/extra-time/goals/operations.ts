@@ -1,0 +1,110 @@
+// Every client is served again, for each kind of operation and on each key.
+
+import { beyondTolerance } from '../../../checkers/liveness/not-checked.js';
+import { Progress, progress } from '../../../checkers/liveness/progress.js';
+import { readsConverge } from '../../../checkers/liveness/reads-converge.js';
+import { hasDeadline } from '../../../scenario/sections/eventually.js';
+import type { ClientOperation } from '../../../workloads/history-recorder.js';
+import { isFailure } from '../../liveness/judge.js';
+import type { Answer, Overdue } from '../../liveness/ledger.js';
+import { type Obligation, obligationOf } from '../../liveness/obligation.js';
+import { excessOf } from '../../liveness/tolerance.js';
+import type { Interruptible } from '../../turns.js';
+import type { SeedFact } from '../../verdict/seed-facts.js';
+import type { ExtraTime } from '../extra-time.js';
+import type { Goal } from '../goal.js';
+import { extentOf, includes, MOST_UNTRIED, type OperationGroup, openGroups } from '../operations/groups.js';
+import { Recovery } from '../operations/recovery.js';
+import { uncheckedResults } from '../operations/unchecked-results.js';
+import { continuedUntil, namesOf, slowRecovery } from '../stop-wording.js';
+import { answerMiss, checkOf, longestWaitUs } from './missed-limits.js';
+import { checkSilentServers } from './silent-servers.js';
+
+export const operationsWork: Goal = { property: progress.name, pursue: retryOperations };
+
+/** The property that asks whether operations work again, if the scenario has one. */
+function obligationOfOperations({ scenario }: ExtraTime): Obligation | null {
+  const obligations = [progress, readsConverge].flatMap(({ name }) => obligationOf(name, scenario) ?? []);
+  return obligations.find(({ source }) => source !== 'implied') ?? obligations[0] ?? null;
+}
+
+function* retryOperations(run: ExtraTime): Interruptible<readonly Answer[]> {
+  const { checker, remaining } = run.observers;
+  const obligation = obligationOfOperations(run);
+  if (obligation === null || remaining.clients.length === 0) return [];
+  if (checker.violations.some(({ property }) => property === obligation.property)) return [];
+  const fromUs = run.simulation.now();
+  const recovery = new Recovery(run, obligation);
+  const isOnlyReads = obligation.property === readsConverge.name;
+  const { open, omitted } = openGroups(run, isOnlyReads);
+  const answerIfSlow = timeRetries(run, obligation);
+  const works = yield* recovery.check(open);
+  if (!run.canContinue) return [];
+  const slow = answerIfSlow(recovery.slow);
+  const waiver = isOnlyReads ? null : whyAllAreWaived(run, recovery.beyondTolerance);
+  if (waiver !== null) run.observers.liveness.checks.waive(progress.name, waiver);
+  if (works && omitted.length > 0) checker.report(omittedFact(obligation, omitted));
+  const silent = works && !isOnlyReads ? yield* checkSilentServers(run, obligation) : [];
+  const hasNewResults = run.simulation.now() > fromUs && run.canContinue && !recovery.answers.some(isFailure);
+  for (const fact of hasNewResults ? uncheckedResults(run, open, fromUs) : []) checker.report(fact);
+  const missed = run.ledger.overdue.map((overdue) => explainMiss(run, overdue, recovery));
+  // After a missed deadline, the other answers would describe the same stop again.
+  if (missed.some(({ evidence }) => evidence[0]!.kind === 'confirmed')) return missed;
+  return [...missed, ...slow, ...recovery.answers, ...silent];
+}
+
+/**
+ * The deadlines of the run may have seen no operation of some kind, so the retries are timed too. No written limit covers
+ * them, and they cannot fail the seed by being late.
+ */
+function timeRetries(run: ExtraTime, obligation: Obligation): (slow: readonly OperationGroup[]) => readonly Answer[] {
+  const { recoveryPeriodUs } = run.limits;
+  const limitUs = recoveryPeriodUs + run.scenario.clients.timeoutUs + (run.scenario.slowestAllowanceUs ?? 0);
+  const check = run.checks.find(({ entry, monitor }) => monitor instanceof Progress && hasDeadline(entry));
+  const window = run.observers.liveness.extra.newWindow(run.simulation.now(), recoveryPeriodUs);
+  check?.monitor.begin(window);
+  return (slow) => {
+    if (slow.length === 0) return [];
+    const tookUs = check === undefined ? 0 : (check.monitor as Progress).waitsIn(window.id).slowestUs;
+    const isLate = tookUs > limitUs && run.ledger.overdue.length === 0;
+    const message = isLate
+      ? slowRecovery(run, check!.entry, `${namesOf(slow)} got no response when the run had ended.`, tookUs)
+      : `the run was ${continuedUntil(run)}, because ${namesOf(slow)} had not succeeded before`;
+    return [{ obligation, evidence: [{ kind: 'recovered', isLate }], report: { message } }];
+  };
+}
+
+/** Returns null if `progress` demands something of at least one operation. */
+function whyAllAreWaived(run: ExtraTime, stopped: readonly OperationGroup[]): string | null {
+  const { scenario, waivers, observers } = run;
+  const lastWhere = (matches: (operation: ClientOperation) => boolean) => observers.history.findLast(matches);
+  if (lastWhere(() => true) === undefined) return null;
+  if (lastWhere((each) => !waivers.coversOperation(each)) === undefined)
+    return "'expect.mayStop' covers every operation";
+  // A stop at the end of the run does not waive an earlier deadline.
+  const deadlines = scenario.expect.eventually.filter(({ property }) => property === progress.name);
+  if (deadlines.some(({ after }) => after.kind !== 'settle')) return null;
+  const isRequired = (each: ClientOperation) =>
+    !waivers.coversOperation(each) && !stopped.some((group) => includes(run, group, each));
+  return lastWhere(isRequired) === undefined ? beyondTolerance(excessOf(run)) : null;
+}
+
+/** Answers a missed deadline of `progress` with what the retries have shown. */
+function explainMiss(run: ExtraTime, overdue: Overdue, { unwaived, unsupported }: Recovery): Answer {
+  const { entry, monitor, obligation } = checkOf(run, overdue);
+  const isPartial = (group: OperationGroup) =>
+    extentOf(group) === 'key' || (unsupported.includes(group) && extentOf(group) !== 'everything');
+  // The lost keys are reported as a stop, which says more than a missed default deadline.
+  if (unwaived.length > 0 && unwaived.every(isPartial) && obligation.source !== 'listed')
+    return { overdue, evidence: [{ kind: 'idle' }] };
+  const hasRecovered = !entry.hasWrittenLimit && unwaived.length === 0;
+  const tookUs = hasRecovered ? longestWaitUs(monitor as Progress, overdue.window!.id) : null;
+  return answerMiss(run, overdue, tookUs, run.waivers.suggest(unwaived.map(({ waiver }) => waiver)));
+}
+
+function omittedFact(obligation: Obligation, omitted: readonly OperationGroup[]): SeedFact {
+  const message =
+    `${obligation.property} retries at most ${MOST_UNTRIED} groups of operations that no client has tried since the faults. ` +
+    `It left out ${omitted.length}, such as ${omitted[0]!.name}. To check them, use fewer keys or increase 'run.settle'`;
+  return { kind: 'not-covered', property: obligation.property, message, hasTooManyKeys: true };
+}
