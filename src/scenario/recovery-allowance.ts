@@ -21,19 +21,18 @@ export function recoveryAllowanceUs(choice: ProtocolChoice): Microseconds {
   return TIMEOUTS_PER_RECOVERY * longestTimeoutUs(choice);
 }
 
-/** Like `recoveryAllowanceUs`, but also covers a slow recovery, such as one that waits for a lease or a snapshot. */
+/** Like `recoveryAllowanceUs`, but also covers a slow recovery, such as one that waits for a snapshot. */
 export function deadlineAllowanceUs(choice: ProtocolChoice): Microseconds {
-  const delays = timedOptions(choice, ({ mayDelayRecovery }) => mayDelayRecovery === true);
-  const delayUs = TIMEOUTS_PER_RECOVERY * Math.max(0, ...delays.map(({ timeUs }) => timeUs));
-  return Math.max(recoveryAllowanceUs(choice), choice.slowestRecoveryUs ?? 0, delayUs);
+  return Math.max(recoveryAllowanceUs(choice), choice.slowestRecoveryUs ?? 0);
 }
 
 /** The time that the default limits allow for the servers, with the longest timeouts that any of them ever has. */
 export function slowestAllowanceUs(choice: ProtocolChoice, cluster: Parameters<typeof optionsInUse>[1]): Microseconds {
-  const { protocol } = choice;
-  const allowancesUs = optionsInUse(choice, cluster).map((options) =>
-    deadlineAllowanceUs(withOwnAllowance({ protocol, options })),
-  );
+  const allowancesUs = optionsInUse(choice, cluster).flatMap((options) => {
+    const own = withOwnAllowance({ protocol: choice.protocol, options });
+    const delays = timedOptions(own, ({ mayDelayRecovery }) => mayDelayRecovery === true);
+    return [recoveryAllowanceUs(own), ...delays.map(({ timeUs }) => TIMEOUTS_PER_RECOVERY * timeUs)];
+  });
   const slowestUs = Math.min(Math.max(deadlineAllowanceUs(choice), ...allowancesUs), LONGEST_WAIT_US);
   return Math.max(recoveryAllowanceUs(choice), slowestUs);
 }

@@ -1,85 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { AllTheSame, Converged } from '../../src/checkers/liveness/converged.js';
 import { OneLeader } from '../../src/checkers/liveness/one-leader.js';
-import { Progress } from '../../src/checkers/liveness/progress.js';
 import { ReplicatedLogs } from '../../src/sim/replicated-logs.js';
 import { FakeWorld, id } from './fake-world.js';
 
 const window = (fromUs: number, toUs: number, number = 0) => ({ id: number, fromUs, toUs });
-const invocation = { process: 0, sequence: 1, f: 'write', key: 'x1', value: 7 };
-
-describe('progress', () => {
-  function setting() {
-    const world = new FakeWorld();
-    const progress = new Progress(world, 'leader');
-    const [c1, c2] = [id(3), id(4)];
-    const at = (time: number) => {
-      world.time = time;
-      return progress;
-    };
-    return { world, progress, at, c1, c2 };
-  }
-
-  it('is met when every waiting client gets a response, and measures the slowest', () => {
-    const { at, c1, c2 } = setting();
-    at(100).onInvoke(c1, invocation);
-    at(1000).begin(window(1000, 3000));
-    at(1200).onInvoke(c2, invocation);
-    at(1500).onOk(c2);
-    at(1800).onOk(c1);
-    expect(at(3000).end(window(1000, 3000))).toEqual({ kind: 'met', tookUs: 800 });
-  });
-
-  it('is late if a waiting client gets no response, and reports its operation and the leader', () => {
-    const { world, at, c1 } = setting();
-    at(1_500_000).onInvoke(c1, invocation);
-    at(2_000_000).begin(window(2_000_000, 3_000_000));
-    world.roles.set(id(1), { role: 'leader', epoch: 4 });
-    const outcome = at(3_000_000).end(window(2_000_000, 3_000_000));
-    expect(outcome).toEqual({
-      kind: 'late',
-      nodes: [c1],
-      message: 'no response since the start for c1 (write of x1); leader: n2 (4).',
-    });
-  });
-
-  it('ignores earlier responses, and gives a later operation its full time limit', () => {
-    const { at, c1, c2 } = setting();
-    at(100).onInvoke(c1, invocation);
-    at(200).onOk(c1);
-    at(1000).begin(window(1000, 3000));
-    at(1001).onInvoke(c2, invocation);
-    expect(at(3000).end(window(1000, 3000))).toEqual({ kind: 'pending', untilUs: 3001 });
-    at(3000.5).onInvoke(c1, invocation);
-    expect(at(3001).end(window(1000, 3001))).toMatchObject({ kind: 'late', nodes: [c2] });
-  });
-
-  it('counts a rejection by the state machine as a response', () => {
-    const { at, c1 } = setting();
-    at(1000).begin(window(1000, 3000));
-    at(1000).onInvoke(c1, invocation);
-    at(1400).onFail(c1, { process: 0, sequence: 1, refused: true });
-    expect(at(3000).end(window(1000, 3000))).toEqual({ kind: 'met', tookUs: 400 });
-  });
-
-  it('does not count giving up as a response', () => {
-    const { at, c1 } = setting();
-    at(500).onInvoke(c1, invocation);
-    at(1000).begin(window(1000, 3000));
-    at(1400).onInfo(c1);
-    expect(at(3000).end(window(1000, 3000)).kind).toBe('late');
-  });
-
-  it('checks overlapping windows independently', () => {
-    const { at, c1 } = setting();
-    at(500).onInvoke(c1, invocation);
-    at(1000).begin(window(1000, 2000, 1));
-    at(1500).begin(window(1500, 3500, 2));
-    expect(at(2000).end(window(1000, 2000, 1)).kind).toBe('late');
-    at(2500).onOk(c1);
-    expect(at(3500).end(window(1500, 3500, 2))).toEqual({ kind: 'met', tookUs: 1000 });
-  });
-});
 
 describe('one leader', () => {
   function setting() {

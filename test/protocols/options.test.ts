@@ -5,7 +5,7 @@ import { defineProtocol } from '../../src/protocols/kit/define.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { runSeed } from '../../src/runner/run.js';
-import { deadlineAllowanceUs, slowestRecoveryOf, withOwnAllowance } from '../../src/scenario/recovery-allowance.js';
+import { slowestAllowanceUs, slowestRecoveryOf, withOwnAllowance } from '../../src/scenario/recovery-allowance.js';
 import { optionsFor } from '../../src/scenario/server-plans.js';
 import { Node } from '../../src/sim/node.js';
 import { constant } from '../../src/sim/random/distributions.js';
@@ -61,36 +61,27 @@ const HOUR_US = 3_600_000_000;
 /** A value of each kind of option that would delay a recovery by an hour. */
 const LONG_DELAYS: Partial<Record<Field['kind'], unknown>> = { duration: HOUR_US, durations: constant(HOUR_US) };
 
-/** The durations that do not lengthen the default deadlines, such as periods below a timeout, and the costs of work. */
+/** The costs of work, which slow a healthy cluster as much as a recovery. */
 const OUTSIDE_DEADLINES: Readonly<Record<string, string>> = {
-  raft: 'heartbeat quorumTimeout serviceTime',
-  paxos: 'start backoff',
-  'multi-paxos': 'heartbeat serviceTime',
-  zab: 'tickTime serviceTime',
-  'primary-backup':
-    'lease pingInterval minDeviation failbackPause replicaTimeout disconnectAfter demoteAfter demotedRetry serviceTime',
-  'chain-replication': 'pingInterval',
-  'quorum-replication': 'retryTimeout',
-  'hash-ring': 'copyTime pingInterval retryTimeout',
-  pbft: 'progress',
-  'byzantine-generals': 'round',
-  diagnosis: 'wait',
+  raft: 'serviceTime',
+  'multi-paxos': 'serviceTime',
+  zab: 'serviceTime',
+  'primary-backup': 'serviceTime',
   checkpointing: 'load',
-  swim: 'timeout',
-  'load-balancer': 'service slowStart drain ttl',
+  'load-balancer': 'service',
 };
 
-it.each(protocols)('the default deadlines allow for each duration of $name, unless it is exempt', (protocol) => {
+it.each(protocols)('the default limits allow for each duration of $name, unless it is exempt', (protocol) => {
   // Raft installs no snapshot unless it takes some.
   const use = protocol.name === 'raft' ? '{ use: raft, snapshotEvery: 10 }' : protocol.name;
   const scenario = scenariosOf(`scenario: test\nprotocol: ${use}`)[0]!;
   const outside = Object.entries(protocol.options).flatMap(([name, { kind }]) => {
     if (!(kind in LONG_DELAYS)) return [];
     const choice = withOwnAllowance({ protocol, options: { ...scenario.options, [name]: LONG_DELAYS[kind] } });
-    return deadlineAllowanceUs({ ...choice, ...slowestRecoveryOf(choice, scenario) }) >= HOUR_US ? [] : [name];
+    return slowestAllowanceUs({ ...choice, ...slowestRecoveryOf(choice, scenario) }, scenario) >= HOUR_US ? [] : [name];
   });
   const remedy =
-    "If a recovery or a detection can wait for an option, give it 'delaysRecovery: true', or add it to the protocol's " +
+    "If a recovery or a detection can wait for an option, give it 'delaysRecovery' or 'mayDelayRecovery', or add it to the protocol's " +
     "'recoversWithinUs'. Otherwise, list it in OUTSIDE_DEADLINES in this file";
   expect(outside.join(' '), remedy).toBe(OUTSIDE_DEADLINES[protocol.name] ?? '');
 });

@@ -56,7 +56,7 @@ export class Ledger {
       this.overdue = [...this.overdue, { record, violation: this.log.withState(violation), window }];
   }
 
-  /** The overdue checks that have missed only a default limit. */
+  /** The overdue checks whose miss proves nothing yet, because their limit is a default or has not passed. */
   get guesses(): readonly Overdue[] {
     return this.overdue.filter(({ record }) => evidenceOf(record, 'missed')!.isGuess);
   }
@@ -64,7 +64,7 @@ export class Ledger {
   /** Leaves those undecided, because the run gets no more time. */
   closeGuesses(): void {
     for (const overdue of this.guesses) {
-      const message = `${overdue.violation.message} That limit is a default, and the run could not go on. To make it binding, write 'within'`;
+      const message = `${overdue.violation.message} The run could not go on, so a later recovery is possible. To demand one within the run, write 'within' and a longer 'run.settle'`;
       this.enter({ overdue, evidence: [{ kind: 'unknown' }], report: { message } });
     }
   }

@@ -1,4 +1,5 @@
 // A default limit is a guess, so missing it fails no seed. The run goes on until the property holds or the horizon passes.
+// A request that was sent just before the end of the run also gets the rest of its written limit here.
 
 import { Progress, progress } from '../../../checkers/liveness/progress.js';
 import { losesAtRandom } from '../../../scenario/loses-messages.js';
@@ -25,12 +26,14 @@ export const missedLimitsRecover: Goal = {
     for (const overdue of ledger.guesses) {
       const check = checkOf(run, overdue);
       // An expected violation needs only a missed limit.
-      const untilUs = check.obligation.isExpected ? overdue.window!.fromUs + check.entry.withinUs : horizonUs;
+      const dueUs = (check.monitor instanceof Progress ? run.endUs : overdue.window!.fromUs) + check.entry.withinUs;
+      const untilUs = check.obligation.isExpected ? dueUs : horizonUs;
       const tookUs = yield* timeToHold(run, check, overdue, untilUs - simulation.now());
       if (!run.canContinue) break;
       // A permanent fault may have taken only some keys, which the retries of the operations will show.
       const isInQuestion = check.monitor instanceof Progress && run.tolerance === 'unknown';
-      if (!isInQuestion || check.obligation.isExpected) answers.push(answerMiss(run, overdue, tookUs));
+      if (!isInQuestion || check.obligation.isExpected || check.entry.hasWrittenLimit)
+        answers.push(answerMiss(run, overdue, tookUs));
     }
     return answers;
   },
@@ -52,7 +55,7 @@ export function answerMiss(
 ): Answer {
   const { entry, obligation } = checkOf(run, overdue);
   const { message: miss } = overdue.violation;
-  if (tookUs === null) {
+  if (tookUs === null || (entry.hasWrittenLimit && tookUs > entry.withinUs)) {
     const hasHadHorizon = !obligation.isExpected && !entry.hasWrittenLimit;
     const message = [miss, hasHadHorizon ? 'It never recovered in the extra time.' : [], remedy ?? []].flat().join(' ');
     return { overdue, evidence: [{ kind: 'confirmed' }], report: { message } };
@@ -64,7 +67,7 @@ export function answerMiss(
     return { overdue, evidence: [{ kind: 'recovered', tookUs, isLate: true }], report: { message } };
   }
   const evidence = [{ kind: 'recovered', tookUs } as const];
-  if (overdue.window!.fromUs + tookUs <= run.endUs) return { overdue, evidence };
+  if (entry.hasWrittenLimit || overdue.window!.fromUs + tookUs <= run.endUs) return { overdue, evidence };
   const message = `the run ended before the system had recovered. It was ${continuedUntil(run)}, when ${entry.property} held. To measure that recovery, increase 'run.settle'`;
   return { overdue, evidence, report: { message } };
 }
