@@ -73,7 +73,7 @@ describe('a liveness property added to the registry', () => {
     const { scenarios } = load('', 'comeback');
     const sweep = new Sweep(scenarios[0]!, { seedsArePartial: false });
     sweep.add(runSeed(scenarios[0]!, 1).result);
-    expect(sweep.finish().expectations.slice(-1)).toMatchObject([
+    expect(sweep.finish().expectations.filter(({ name }) => name === 'comeback')).toMatchObject([
       { name: 'comeback', detail: expect.stringContaining('nothing to check: nobody had left. Make the scenario') },
     ]);
     const problems = (text: string, protocol?: string) =>

@@ -120,7 +120,7 @@ describe('convergence', () => {
     expect(monitor.end(window(1000, 3000))).toEqual({
       kind: 'late',
       nodes: [1, 2],
-      message: 'the 1 entries that were committed when the window began are not durable on n2, n3.',
+      message: 'n2, n3 did not durably store the log up to entry 1, which is committed.',
     });
   });
 

@@ -116,7 +116,7 @@ describe('a client that gives up', () => {
 
   it('hides no stall of its writes behind a quick read', () => {
     const run = blockedWrite().read(1400).respond(1410).write(1410);
-    expect(run.end(2100)).toEqual(LATE);
+    expect(run.end(2110)).toEqual(LATE);
     expect(blockedWrite().read(1400).respond(1410).write(1410).respond(1420).end()).toEqual(met(310));
   });
 
@@ -183,11 +183,11 @@ describe('an operation that may stop', () => {
     const exemption = expect.stringContaining("for c1, because 'expect.mayStop' waives the deadline");
     expect(new Clients().ask(500, 'cas').begin().end()).toEqual({ kind: 'idle', exemption });
     expect(idle().ask(1100, 'cas').respond(2200).end(2200)).toEqual({ kind: 'idle', exemption });
-    expect(idle().ask(1100, 'cas').respond(1200).end()).toEqual({ kind: 'idle' });
+    expect(idle().ask(1100, 'cas').respond(1200).end()).toEqual(met(100));
   });
 
   it('leaves the whole time to the next request', () => {
-    expect(idle().ask(1100, 'cas').giveUp(1400).write(1500).end()).toEqual(dueAt(2500));
+    expect(idle().ask(1100, 'cas').giveUp(1400).write(1500).end(2499)).toEqual(dueAt(2500));
   });
 });
 
@@ -218,6 +218,6 @@ describe('a dropped message', () => {
 it('a missed window goes on measuring until its clients are served', () => {
   const run = reading();
   run.end();
-  expect(run.monitor.waitsIn(WINDOW.id).waiting).toMatchObject([{ client: C1, f: 'read' }]);
+  expect(run.monitor.waitsIn(WINDOW.id).waiting).toMatchObject([{ request: { client: C1, f: 'read' } }]);
   expect(run.respond(5000).monitor.waitsIn(WINDOW.id)).toEqual({ waiting: [], slowestUs: 4000 });
 });

@@ -85,8 +85,8 @@ it('does not wait for a node that is lost for good', () => {
 
 it.each([
   [1000, 'late'],
-  [1001, 'idle'],
-])('covers only a vote that had the whole window (at %i: %s)', (timeUs, kind) => {
+  [1001, 'pending'],
+])('gives a vote the whole limit (at %i: %s)', (timeUs, kind) => {
   const run = newRun().begin();
   run.when(timeUs).emit(...vote(1));
   expect(run.end().kind).toBe(kind);

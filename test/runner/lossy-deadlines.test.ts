@@ -16,22 +16,22 @@ function outcomeOf(timeout: string, rest: string) {
 
 describe('the timeout of the clients', () => {
   const lossy = 'network: { loss: 10% }';
+  const written = 'expect: { eventually: [{ progress: true, within: 2s, after: settle }] }';
 
-  it('is named if correct servers miss a listed deadline of progress on a lossy network', () => {
-    const listed = `${lossy}\nexpect: { eventually: [progress] }`;
-    expect(outcomeOf('5s', listed)).toEqual({ verdict: 'fail', hasRemark: true });
+  it('is named if correct servers miss a written limit of progress on a lossy network', () => {
+    expect(outcomeOf('5s', `${lossy}\n${written}`)).toEqual({ verdict: 'fail', hasRemark: true });
   });
 
   it.each([
-    ['a shorter timeout', '200ms', `${lossy}\nexpect: { eventually: [progress] }`, 'pass'],
+    ['a shorter timeout', '200ms', `${lossy}\n${written}`, 'pass'],
     // In this short run, every client still waits for its first response at the end.
-    ['no deadline', '5s', `${lossy}\nexpect: { eventually: [{ progress: true, within: forever }] }`, 'inconclusive'],
+    ['the default limit', '5s', `${lossy}\nexpect: { eventually: [progress] }`, 'inconclusive'],
   ])('causes no failure with %s, as the remedy says', (_remedy, timeout, rest, verdict) => {
     expect(outcomeOf(timeout, rest)).toEqual({ verdict, hasRemark: false });
   });
 
   it('is not named if the network loses nothing', () => {
-    const rest = 'faults: [{ at: 500ms, crash: all, for: forever }]\nexpect: { eventually: [progress] }';
+    const rest = `faults: [{ at: 500ms, crash: all, for: forever }]\n${written}`;
     expect(outcomeOf('5s', rest)).toEqual({ verdict: 'fail', hasRemark: false });
   });
 });
@@ -73,12 +73,11 @@ expect: { eventually: [{ strong-completeness: true, within: ${within}, after: cr
   expect(expectations.find(({ name }) => name === 'strong-completeness')!.detail).toContain(reason);
 });
 
-it('a failure states a default deadline that ends after the run', () => {
+it('a failure states the whole default limit, even if that ends after the run', () => {
   const scenario = scenarioOf(`protocol: { use: primary-backup, pingInterval: 1s, deadAfter: 5s, minInSync: 3 }
 clients: { count: 1, rate: 2/s }
 faults: [{ at: 9s, crash: backup, for: forever }]`);
-  const { diagnostics } = resultOfSeed(scenario, runSeed(scenario, 1).result);
-  expect(diagnostics.map(({ message }) => message).join('\n')).toContain('the default deadline of progress is 15 s');
+  expect(runSeed(scenario, 1).result.violations[0]!.message).toMatch(/^not within 15.1 s .* never recovered/);
 });
 
 it.each([

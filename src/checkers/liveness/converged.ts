@@ -46,7 +46,7 @@ export class Converged implements LivenessMonitor {
     return {
       kind: 'late',
       nodes: missing,
-      message: `the first ${this.logs.goal(id)} committed entries are not durable on ${names}.`,
+      message: `${names} did not durably store the log up to entry ${this.logs.goal(id)}, which is committed.`,
     };
   }
 }

@@ -70,7 +70,7 @@ export class Waits {
       wait.request = request;
       wait.inFlight += 1;
       wait.hasAsked ||= hasAsked;
-    } else if (nowUs <= this.closesUs && !(this.servedBeforeCut !== null && this.servedSlots.has(request.slot))) {
+    } else if (nowUs <= this.closesUs && (this.servedBeforeCut === null || this.awaitsEvidence(request))) {
       this.open.set(request.slot, {
         request,
         sinceUs: nowUs,
@@ -84,13 +84,14 @@ export class Waits {
     }
   }
 
-  noteResponse({ slot, client, kind }: Request, nowUs: Microseconds): void {
+  noteResponse({ slot, client }: Request, nowUs: Microseconds): void {
     const wait = this.open.get(slot);
     if (wait === undefined) return;
     const waitedUs = this.waitedUs(wait, nowUs);
     if (waitedUs > this.limitUs) this.overrun.push(wait);
     this.close(wait, nowUs);
-    if (kind !== 'waived') this.slowestUs = Math.max(this.slowestUs ?? 0, waitedUs);
+    if (wait.request.kind !== 'waived' || waitedUs <= this.limitUs)
+      this.slowestUs = Math.max(this.slowestUs ?? 0, waitedUs);
     // A response that was already in flight when the fault started shows no recovery.
     if (this.beginsWithFault && !wait.hasAsked) return;
     this.servedSlots.add(slot);
@@ -130,16 +131,22 @@ export class Waits {
   /**
    * A busy client always has a request in flight when a fault starts or the run ends. The window goes on covering it
    * only if it has timed out, or if the client has had no response of its kind.
+   *
+   * @param asksAgain whether the clients that have given up are about to be told to ask again
    */
-  cutShort(nowUs: Microseconds): void {
+  cutShort(nowUs: Microseconds, asksAgain: boolean): void {
     this.servedBeforeCut ??= new Set(this.servedClients);
     for (const wait of this.open.values()) {
       const waitedUs = this.waitedUs(wait, nowUs);
       if (waitedUs >= this.limitUs) continue;
-      const isRoutine = this.servedSlots.has(wait.request.slot) && waitedUs < this.rules.timeoutUs;
-      const isAbandoned = wait.inFlight === 0 && (!wait.hasAskedInVain || this.isInDoubt(wait, nowUs));
-      if (isRoutine || isAbandoned) this.close(wait, nowUs);
+      const hasTimedOut = waitedUs >= this.rules.timeoutUs && wait.request.kind !== 'waived';
+      const isAbandoned = wait.inFlight === 0 && (wait.hasAskedInVain ? this.isInDoubt(wait, nowUs) : !asksAgain);
+      if (isAbandoned || !(hasTimedOut || this.awaitsEvidence(wait.request))) this.close(wait, nowUs);
     }
+  }
+
+  private awaitsEvidence({ slot, kind }: Request): boolean {
+    return kind !== 'waived' && !this.servedSlots.has(slot);
   }
 
   private close(wait: Wait, nowUs: Microseconds): void {

@@ -1,11 +1,12 @@
 import { AllTheSame } from '../../checkers/liveness/converged.js';
 import type { LivenessMonitor, Window, WindowOutcome } from '../../checkers/liveness/monitor.js';
+import { progress } from '../../checkers/liveness/progress.js';
 import type { LivenessProperty } from '../../checkers/liveness/property.js';
 import type { EventuallyExpectation } from '../../scenario/scenario.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 import type { CheckLog } from '../checks/check-log.js';
-import { idleFact, type SeedFact } from '../verdict/seed-facts.js';
+import { idleFact, isStop, type SeedFact } from '../verdict/seed-facts.js';
 import { leftOutBy } from './left-out.js';
 import type { Obligation } from './obligation.js';
 
@@ -33,6 +34,8 @@ export class Checks {
   private readonly checker: CheckLog;
   /** The first exemption that each property has made. */
   private readonly exemptions = new Map<string, string>();
+  /** The note on the lost nodes that each property has ignored. */
+  private readonly leftOut = new Map<string, string>();
   /** Why each property could not have failed. The reason is null once a window could have. */
   private readonly unfailable = new Map<string, string | null>();
   private readonly waived = new Map<string, string>();
@@ -50,7 +53,10 @@ export class Checks {
   }
 
   get facts(): readonly SeedFact[] {
-    const exempted = [...this.exemptions].map(
+    // A permanent outage has its own note, which says more.
+    const hasStopped = (name: string) => this.checker.facts.some((fact) => isStop(fact) && fact.property === name);
+    const ofMonitors = [...this.exemptions].filter(([name]) => name !== progress.name || !hasStopped(name));
+    const exempted = [...new Map([...ofMonitors, ...this.leftOut])].map(
       ([property, message]): SeedFact => ({ kind: 'may-stop', subject: 'role', property, message }),
     );
     const unfailable = [...this.unfailable, ...this.waived].flatMap(([property, why]) =>
@@ -115,7 +121,7 @@ export class Checks {
   noteLeftOut(remaining: World): void {
     for (const { entry } of this.all) {
       const note = leftOutBy(entry.property, this.world, remaining);
-      if (note !== null) this.exemptions.set(entry.property, note);
+      if (note !== null) this.leftOut.set(entry.property, note);
     }
   }
 }

@@ -1,20 +1,17 @@
 import { expect, it } from 'vitest';
 import { checked, eventually, faults } from './checked.js';
 
-const outageOf = (length: string, metrics = '{}') =>
+const outageOf = (length: string) =>
   checked([
     'protocol: two-phase-commit',
     'clients: { count: 2, rate: 20/s }',
     'run: { for: 5s }',
     faults(`{ at: 2200ms, crash: coordinator, for: ${length} }`),
-    `expect: { eventually: [{ progress: true, within: 1s, after: anytime }], metrics: ${metrics} }`,
+    eventually('{ progress: true, within: 1s, after: anytime }'),
   ]);
 
-it('a wait that passes only because it spans two windows is inconclusive, and the advice makes it fail', () => {
-  const { verdict, ofKind } = outageOf('1600ms');
-  expect(verdict).toBe('inconclusive');
-  const [, bound] = /add '(.+?)' to 'expect.metrics'/.exec(ofKind('long-wait')[0]!.message)!;
-  expect(outageOf('1600ms', `{ ${bound} }`).verdict).toBe('fail');
+it('a wait that spans two windows misses the limit', () => {
+  expect(outageOf('1600ms').verdict).toBe('fail');
 });
 
 it('a wait that is shorter than a window gets no warning', () => {

@@ -60,10 +60,10 @@ describe("a request that follows a client's first response", () => {
     expect(afterCrash(silent, impatient, AFTER_CRASH).verdict).toBe('fail');
   });
 
-  it('is not blamed for the time in which its client asks nothing', () => {
+  it('is in doubt if its client gives up and asks nothing more', () => {
     const stopping = 'clients: { count: 1, rate: 20/s, until: settle, retry: { attempts: 1 } }';
     const silent: Behaviour = ({ seconds }) => (seconds >= 1.5 && seconds < 2.5 ? 'ignore' : 'serve');
-    expect(sweepOf(silent, stopping, 'run: { for: 1900ms }', faults(CRASH), AFTER_CRASH).verdict).toBe('pass');
+    expect(sweepOf(silent, stopping, 'run: { for: 1900ms }', faults(CRASH), AFTER_CRASH).verdict).toBe('inconclusive');
   });
 
   it('is not blamed for the loss of its own messages', () => {
@@ -105,8 +105,8 @@ describe('a limit that counts from the settle phase', () => {
     expect(sweepOf(blocksWrites(2, 9), CLIENT, 'run: { for: 2s }', WRITTEN).verdict).toBe('fail');
   });
 
-  it('is not met if the run ends while writes have been blocked since the faults', () => {
-    expect(sweepOf(blocksWrites(2, 9), CLIENT, 'run: { for: 2s, settle: 2s }', WRITTEN).verdict).toBe('inconclusive');
+  it('is missed even if the run ends before that write is due', () => {
+    expect(sweepOf(blocksWrites(2, 9), CLIENT, 'run: { for: 2s, settle: 2s }', WRITTEN).verdict).toBe('fail');
   });
 
   it('is met by a slow system that always has requests in flight', () => {
@@ -115,8 +115,20 @@ describe('a limit that counts from the settle phase', () => {
   });
 });
 
-it('a default limit leaves a later write to the extra time', () => {
-  expect(sweepOf(blocksWrites(2, 9), CLIENT, 'run: { for: 2s }').verdict).toBe('pass');
+it.each([
+  [3, 'pass'],
+  [9, 'inconclusive'],
+  [Number.POSITIVE_INFINITY, 'fail'],
+])(
+  'under the default limit, writes that are blocked from 2 s until %d s give the verdict %s',
+  (untilSeconds, verdict) => {
+    expect(sweepOf(blocksWrites(2, untilSeconds), CLIENT, 'run: { for: 2s }').verdict).toBe(verdict);
+  },
+);
+
+it('a stall that begins only after the default deadline is timed in the extra time', () => {
+  expect(sweepOf(blocksWrites(4.5, 6), CLIENT, 'run: { for: 2s }').verdict).toBe('pass');
+  expect(sweepOf(blocksWrites(4.5, 15), CLIENT, 'run: { for: 2s }').verdict).toBe('inconclusive');
 });
 
 describe('with clients that ask any server, and two servers that are lost for good', () => {
@@ -142,7 +154,7 @@ describe('with clients that ask any server, and two servers that are lost for go
 
   it.each([
     ['none', 'pass'],
-    ['timeout-not-randomised', 'fail'],
+    ['timeout-not-randomised', 'inconclusive'],
   ])('a request to such a server does not excuse the time without a leader (bug %s)', (bug, verdict) => {
     const lines = [
       `bug: ${bug}`,
@@ -192,7 +204,7 @@ ${faults('{ at: 1s, crash: n1, for: forever }', '{ at: 4900ms, crash: leader, fo
         }
       }
       expect(resultOf(RedirectsToLostServer)).toEqual({ verdict: 'fail', properties: ['progress'] });
-      expect(lastRequestUs).toBeLessThan(120_000_000);
+      expect(lastRequestUs).toBeLessThan(200_000_000);
     });
   });
 });

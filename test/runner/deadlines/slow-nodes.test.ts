@@ -1,5 +1,5 @@
 // A default deadline allows for the timeouts of single nodes. The rule is in docs/reference/liveness.md.
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { raft } from '../../../src/protocols/consensus/raft/index.js';
 import { Raft } from '../../../src/protocols/consensus/raft/raft.js';
 import { runSeed } from '../../../src/runner/run.js';
@@ -43,50 +43,18 @@ it('nodes with long timeouts that never get a vote still fail', () => {
   expect(violated('{ use: ./test.js }', lines, NeverVotesAgain)).toEqual(['fail', 'progress']);
 });
 
-describe('a long timeout that only keeps a node from leading', () => {
-  const fiveWith = (...lines: readonly string[]) =>
-    scenariosOf(['scenario: steered', 'protocol: raft', 'nodes: 5', 'run: { for: 3s }', ...lines].join('\n'))[0]!;
-  const STEERED = `options: { n5: ${SLOW} }`;
-
-  it.each([
-    ['none', 'pass'],
-    ['timeout-not-randomised', 'fail'],
-  ])('does not excuse the split votes of the others (bug %s)', (bug, verdict) => {
-    const lines = ['network: { latency: 5..6ms }', 'disk: { sync: 0 }', faults('{ at: 2s, crash: all }')];
-    expect(runSeed(fiveWith(`bug: ${bug}`, STEERED, ...lines), 1).result.verdict).toBe(verdict);
-  });
-
-  it.each([
-    ['crash: leader', false],
-    ['crash: [n1, n2]', true],
-    ['crash: minority', true],
-    ['crash: leader, repeatEvery: 1s, times: 2', true],
-  ])('counts only if the majority may need that node (%s)', (fault, counts) => {
-    const { eventually } = fiveWith(STEERED, faults(`{ at: 1s, ${fault}, for: forever }`)).expect;
-    expect(eventually[0]!.graceUs !== undefined).toBe(counts);
-  });
+it('the default limit follows the longest timeout of any node, whatever the settle phase is', () => {
+  const limitOf = (...lines: readonly string[]) =>
+    scenariosOf(['scenario: a', 'protocol: raft', ...lines].join('\n'))[0]!.expect.eventually[0]!.withinUs;
+  expect(limitOf()).toBe(2_100_000);
+  expect(limitOf('run: { settle: 500ms }', 'clients: { timeout: 5s }')).toBe(7_000_000);
+  expect(limitOf('options: { n3: { electionTimeout: 61s..70s } }')).toBe(210_100_000);
+  expect(limitOf('options: { n3: { electionTimeout: 10h } }')).toBe(3_600_100_000);
 });
 
 it("one detector's long timeout does not excuse the mistakes of another", () => {
   const options = 'options: { n2: { timeout: 8s }, n3: { timeout: 50ms } }';
   expect(violated('heartbeat', [options])).toEqual(['fail', 'eventual-strong-accuracy']);
-});
-
-it.each([
-  ['none', []],
-  ['own-pause-counted', ['fail', 'strong-completeness']],
-])("a dead detector's long timeout does not excuse a late detection (bug %s)", (bug, expected) => {
-  const lines = [
-    `bug: ${bug}`,
-    'options: { n3: { acceptablePause: 5s } }',
-    faults('{ at: 500ms, pause: n1, for: 3300ms }', '{ at: 3990ms, crash: n3, for: forever }'),
-  ];
-  expect(violated('{ use: phi-accrual, acceptablePause: 100ms }', lines)).toEqual(expected);
-});
-
-it('a timeout that keeps a node from ever acting does not lengthen the deadline', () => {
-  const { eventually } = scenarioWith('raft', ['options: { n3: { electionTimeout: 1h } }', faults(LATE_CRASH)]).expect;
-  expect(eventually).toEqual(scenarioWith('raft', [faults(LATE_CRASH)]).expect.eventually);
 });
 
 it('the timeouts of single nodes do not lengthen the phases', () => {

@@ -38,11 +38,8 @@ describe('a deadline that a late request moves past the end of the run', () => {
       [1, 2],
     );
 
-  it('gets a note if the client has had no response, and fails with a longer settle phase', () => {
-    const { verdict, ofKind } = raft('2..6s', '3s');
-    expect(verdict).toBe('pass');
-    expect(ofKind('waived-deadline')).toMatchObject([{ severity: 'note' }]);
-    expect(raft('2..6s', '4s').verdict).toBe('fail');
+  it.each(['3s', '4s'])('is missed if the response is late, with a settle phase of %s', (settle) => {
+    expect(raft('2..6s', settle).verdict).toBe('fail');
   });
 
   it('gets no note if the system recovers in time', () => {

@@ -127,9 +127,12 @@ describe('the calm phase', () => {
 describe('the default deadline of progress on a lossy network', () => {
   const fields = 'clients: { count: 2, rate: 10/s, timeout: 500ms }\nrun: { for: 1s, settle: 3s }';
 
-  it('is still missed by a server that recovers too late', () => {
-    const slow = damagedStore(({ seconds }) => (seconds > 0.5 && seconds < 3.9 ? 'ignore' : 'serve'));
-    expect(outcomeOf(scenarioOf(`${fields}\nnetwork: { loss: 1% }`, slow)).found).toEqual(['progress']);
+  it.each([
+    [6, 'pass'],
+    [8, 'inconclusive'],
+  ])('counts from the end of the loss: a recovery at %i s gives the verdict %s', (recoverySeconds, verdict) => {
+    const slow = damagedStore(({ seconds }) => (seconds > 0.5 && seconds < recoverySeconds ? 'ignore' : 'serve'));
+    expect(outcomeOf(scenarioOf(`${fields}\nnetwork: { loss: 1% }`, slow)).result.verdict).toBe(verdict);
   });
 
   it('is still missed after a permanent fault, even if every request is lost before it would be ignored', () => {

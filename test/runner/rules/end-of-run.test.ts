@@ -93,20 +93,19 @@ describe('a property that is listed only for an early window', () => {
     const text = `protocol: ./own.mjs\nnodes: 3\n${SHORT}expect: { eventually: [{ early: true, within: 1s, after: start }] }`;
     const { verdict, remarks } = sweepOf(text, derived('raft', { liveness: [early], monitors: undefined }));
     expect(verdict).toBe('pass');
-    expect(remarks).toMatch(/warning: .*too late.*implied: \[\]/);
+    expect(remarks).toMatch(/warning: .*too late.*implied: \[.*converged\]/);
   });
 });
 
 describe('replicas that differ at the end of the run', () => {
   const goesDeaf = deafFrom('multi-primary', 1500, ['onPush', 'onNews']);
 
-  it('get a note instead of a failure if clients are still writing', () => {
+  it('fail if they still differ once the clients pause', () => {
     const text =
       'protocol: ./own.mjs\nnodes: 2\nclients: { count: 1, rate: 5/s }\nrun: { for: 1s, settle: 2s }\n' +
       'expect: { eventually: [converged], implied: [] }';
-    const { verdict, remarks } = sweepOf(text, goesDeaf);
-    expect(verdict).toBe('pass');
-    expect(remarks).toContain('converged was not checked for the end of the run');
+    expect(sweepOf(text, goesDeaf).violated).toEqual(['converged']);
+    expect(sweepOf(text, derived('multi-primary', {})).verdict).toBe('pass');
   });
 });
 
@@ -144,11 +143,11 @@ describe('a detector that declares no timeout', () => {
     expect(sweepOf(text, silent)).toMatchObject({ verdict: 'pass', violated: [] });
   });
 
-  it('is told how to lengthen a default deadline that it misses', () => {
+  it('is told which limit to write if it misses the default one', () => {
     const text =
       'protocol: { use: ./own.mjs, period: 30s, timeout: 90s }\nnodes: 2\nrun: { for: 200s }\n' +
       'faults: [{ at: 199s, crash: n2, for: forever }]';
-    expect(sweepOf(text, silent).remarks).toContain("the option 'period' is at least as long as the default deadline");
+    expect(sweepOf(text, silent).remarks).toMatch(/^inconclusive: .*strong-completeness: true, within: \d+s/);
     expect(sweepOf(text, derived('heartbeat', {})).verdict).toBe('pass');
   });
 

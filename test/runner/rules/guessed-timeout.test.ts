@@ -83,9 +83,7 @@ describe('a detector whose longest option is not its timeout', () => {
   it('gets a warning that names the option if it was right for as long as the run lasted', () => {
     const { verdict, remarks } = sweepOf(scenario('defect: accuses'), detector());
     expect(verdict).toBe('pass');
-    expect(remarks).toMatch(
-      /^warning: .*still wrong long after the run.*run\.settle.*the option 'cleanup'.*delaysRecovery/,
-    );
+    expect(remarks).toMatch(/^warning: .*still wrong long after the run.*the option 'cleanup'.*delaysRecovery/);
   });
 
   it('has that mistake as a violation if the scenario expects one', () => {
@@ -98,7 +96,7 @@ describe('a detector whose longest option is not its timeout', () => {
     expect(expecting('none')).toMatchObject({ verdict: 'fail', violated: [] });
   });
 
-  it('fails with the longer settle phase that the warning advises', () => {
+  it('does not pass if its settle phase includes the mistake', () => {
     expect(sweepOf(scenario('defect: accuses', '12s'), detector()).violated).toEqual([ACCURACY]);
   });
 
@@ -124,22 +122,20 @@ describe('a detector that is still learning when the run ends', () => {
   const SEED_WITH_LATE_MISTAKES = 2;
   const marked = detector({ marksTimeout: true });
 
-  it('has the whole wait of the guess to learn', () => {
-    expect(sweepOf(learner, detector(), SEED_WITH_LATE_MISTAKES)).toMatchObject({ verdict: 'pass', remarks: '' });
+  const listing = (within: string) => `expect: { eventually: [{ ${ACCURACY}: true, ${within} }] }`;
+  const WRITTEN = listing('within: 2s, after: settle');
+
+  it.each([false, true])('does not fail a default limit (marked timeout: %s)', (marksTimeout) => {
+    expect(sweepOf(learner, detector({ marksTimeout }), SEED_WITH_LATE_MISTAKES).violated).toEqual([]);
   });
 
-  it.each(['forever', '500ms'])('passes with the advice that its failure gets, after a crash for %s', (length) => {
-    const text = learner.replace('for: forever', `for: ${length}`);
-    const { violated, remarks } = sweepOf(text, marked, SEED_WITH_LATE_MISTAKES);
-    expect(violated).toEqual([ACCURACY]);
-    const [, list] = /still learning.*set 'expect.eventually' to (\[.*\])/.exec(remarks)!;
-    expect(list!.includes('strong-completeness')).toBe(length === 'forever');
-    expect(sweepOf(`${text}expect: { eventually: ${list} }`, marked, SEED_WITH_LATE_MISTAKES).verdict).toBe('pass');
+  it('passes without a limit', () => {
+    expect(sweepOf(learner + listing('within: forever'), marked, SEED_WITH_LATE_MISTAKES).verdict).toBe('pass');
   });
 
   it('may be a subclass of heartbeat, but not the built-in detector', () => {
     const using = (name: string) =>
-      `protocol: { use: ${name}, period: 30s, timeout: 30s }\nnodes: 2\nnetwork: { latency: 1..20ms }\nrun: { for: 2h }`;
+      `protocol: { use: ${name}, period: 30s, timeout: 30s }\nnodes: 2\nnetwork: { latency: 1..20ms }\nrun: { for: 2h }\n${WRITTEN}`;
     expect(sweepOf(using('heartbeat')).remarks).toMatch(/failed only in the extra time$/m);
     const subclass = derived('heartbeat', { node: class extends builtIn('heartbeat').node {} });
     expect(sweepOf(using('./own.js'), subclass).remarks).toContain('still learning');

@@ -67,7 +67,7 @@ run: { for: 1s, settle: 12s }\nexpect: { always: [nothing-lost], eventually: [] 
     it('a late repair is slow convergence only if the run may wait for it', () => {
       expect(resultOf('period: 60s', true)).toMatchObject({ verdict: 'pass', facts: [{ kind: 'needed-more-time' }] });
       expect(resultOf('period: 60s', false).verdict).toBe('fail');
-      expect(resultOf('period: 900s', true).verdict).toBe('fail');
+      expect(resultOf('period: 2h', true).verdict).toBe('fail');
     });
 
     it('a final read that succeeds in the extra time decides the verdict', () => {

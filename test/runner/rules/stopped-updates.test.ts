@@ -43,29 +43,32 @@ ${more}`;
 }
 
 it.each(['closed', 'open'])('progress fails if only reads get a response, with %s arrivals', (arrivals) => {
-  expect(violationsOf({ clients: `arrivals: ${arrivals}` })).toEqual([
-    expect.stringContaining('updates stopped working'),
-  ]);
+  expect(violationsOf({ clients: `arrivals: ${arrivals}` })).toEqual([expect.stringContaining('(write of')]);
 });
 
 it('a deployment does not excuse what it breaks', () => {
   const more = 'faults: [{ at: 1s, deploy: all, set: { from: 1 }, for: forever }]';
-  expect(violationsOf({ options: 'from: 99', more })).toEqual([expect.stringContaining('updates stopped working')]);
+  expect(violationsOf({ options: 'from: 99', more })).toEqual([expect.stringContaining('(write of')]);
 });
 
 it('a permanent fault does not excuse a stop of all updates if progress is listed', () => {
   const more = 'faults: [{ at: 1s, block: { from: n1, to: n2 }, for: forever }]';
-  expect(violationsOf({ more })).toEqual([expect.stringContaining('updates stopped working')]);
+  expect(violationsOf({ more })).toEqual([expect.stringContaining('(write of')]);
 });
 
 it.each([
-  ['writes resume late', { options: 'until: 7' }],
+  ['writes resume after the limit', { options: 'until: 7' }],
   ['no write has ever succeeded', { options: 'from: 0' }],
+])('progress fails although the reads are quick, if %s', (_, fields) => {
+  expect(violationsOf(fields)).toEqual([expect.stringMatching(/^not within 2 s .* \(write of/)]);
+});
+
+it.each([
+  ['writes resume within the limit', { options: 'until: 3' }],
   [
     'only the writes from before the settle phase fail',
     { options: 'until: 3', clients: 'finalReads: true', count: 40 },
   ],
-  ['writes resume only after the run', { options: 'until: 15' }],
 ])('progress holds if %s', (_, fields) => {
   expect(violationsOf(fields)).toEqual([]);
 });

@@ -30,6 +30,11 @@ export const missedLimitsRecover: Goal = {
       const untilUs = check.obligation.isExpected ? dueUs : horizonUs;
       const tookUs = yield* timeToHold(run, check, overdue, untilUs - simulation.now());
       if (!run.canContinue) break;
+      if (tookUs === null && haveStoppedAsking(run, check, overdue)) {
+        const message = `${overdue.violation.message} The clients then gave up. To see whether the servers recover, make them retry`;
+        answers.push({ overdue, evidence: [{ kind: 'unknown' }], report: { message } });
+        continue;
+      }
       // A permanent fault may have taken only some keys, which the retries of the operations will show.
       const isInQuestion = check.monitor instanceof Progress && run.tolerance === 'unknown';
       if (!isInQuestion || check.obligation.isExpected || check.entry.hasWrittenLimit)
@@ -38,6 +43,13 @@ export const missedLimitsRecover: Goal = {
     return answers;
   },
 };
+
+/** Whether only clients that choose their own operations are waiting, and none of them has asked for a long time. */
+function haveStoppedAsking(run: ExtraTime, { monitor }: Check, { window }: Overdue): boolean {
+  if (run.canRetry || !(monitor instanceof Progress)) return false;
+  const sinceUs = run.simulation.now() - run.limits.giveUpUs;
+  return monitor.waitsIn(window!.id).waiting.every(({ inFlight, gaveUpUs }) => inFlight === 0 && gaveUpUs < sinceUs);
+}
 
 export function checkOf({ checks }: ExtraTime, { record }: Overdue): Check {
   return checks[record.obligation.index!]!;
@@ -89,10 +101,11 @@ function* timeToHold(
   const { id, fromUs } = overdue.window!;
   if (monitor instanceof Progress) {
     const askAgain = (): void => {
-      for (const { client, f } of run.canRetry ? monitor.waitsIn(id).waiting : [])
-        retry(run, client, { f, key: undefined, server: undefined });
+      for (const { request } of run.canRetry ? monitor.waitsIn(id).waiting : [])
+        retry(run, request.client, { f: request.f, key: undefined, server: undefined });
     };
-    yield* continueUntil(run, { isReached: () => longestWaitUs(monitor, id) !== null, retry: askAgain }, mostUs);
+    const isReached = () => longestWaitUs(monitor, id) !== null || haveStoppedAsking(run, check, overdue);
+    yield* continueUntil(run, { isReached, retry: askAgain }, mostUs);
     return longestWaitUs(monitor, id);
   }
   // A deadline needs a leader at one instant, even if that instant lies in the extra time.

@@ -77,13 +77,15 @@ interface Pursuit {
 
 /** @param writtenUs how long to wait if the limit is written */
 function* awaitProperty(run: ExtraTime, check: Check, writtenUs: Microseconds): Interruptible<Pursuit> {
-  const { recoveryPeriodUs, quietUs } = run.limits;
+  const { recoveryPeriodUs, guessedTimeout } = run.limits;
+  // A scenario that expects the violation is not blamed by a guess.
+  const { quietUs } = (check.obligation.isExpected && guessedTimeout) || run.limits;
   const { isState, mustLast } = check.property;
-  const first = yield* awaitHolding(run, check, recoveryPeriodUs + (isState && mustLast ? quietUs : 0));
+  const first = yield* awaitHolding(run, check, recoveryPeriodUs + (isState && mustLast ? quietUs : 0), quietUs);
   if (first.kind !== 'late') return { outcome: first, isSlow: false };
   if (!run.canContinue || givesOnlyNote(recordOfStop(run, check, first.nodes))) return { outcome: first, isSlow: true };
   const seen = run.observers.checker.snapshot();
-  const last = yield* awaitHolding(run, check, check.entry.hasWrittenLimit ? writtenUs : run.horizonUs);
+  const last = yield* awaitHolding(run, check, check.entry.hasWrittenLimit ? writtenUs : run.horizonUs, quietUs);
   const isSameStop = last.kind === 'late' && String(last.nodes) === String(first.nodes);
   return isSameStop ? { outcome: first, isSlow: true, seen } : { outcome: last, isSlow: true };
 }
