@@ -1,4 +1,4 @@
-// Upgrades reports, shards and baselines of format version 1. A malformed field is left to the validation that follows.
+// Upgrades reports, shards and baselines of earlier releases. A malformed field is left to the validation that follows.
 import type { FactSubject } from '../verdicts/fact-details.js';
 import type { FactKind } from '../verdicts/table.js';
 import { migrate } from './formats.js';
@@ -10,7 +10,13 @@ import { isStored, type Stored, withEach } from './stored.js';
 export function migrateReport(report: Stored, file: string, inUse: NamesInUse): Stored {
   const toVersion2 = (older: Stored): Stored =>
     renamed(withEach(older, 'scenarios', upgradeScenario), '', inUse) as Stored;
-  return withoutGaps(migrate(report, [toVersion2], file));
+  const current = withoutGaps(migrate(report, [toVersion2], file));
+  return withEach(current, 'scenarios', (scenario) => withEach(scenario, 'runs', withoutLongWaits));
+}
+
+/** Up to 2.0.0, a wait that spanned two windows of `after: anytime` had a kind of its own, with the same severity. */
+function withoutLongWaits(run: Stored): Stored {
+  return withEach(run, 'facts', (fact) => (fact.kind === 'long-wait' ? { ...fact, kind: 'undecided-deadline' } : fact));
 }
 
 function upgradeScenario(scenario: Stored): Stored {
