@@ -52,6 +52,8 @@ const together = {
   scenario: [
     ...['version', 'scenario/load', 'scenario/registry-with', 'scenario/text/frame'],
     ...['report/terminal/text', 'report/painter', 'report/label', 'report/reproduce', 'verdicts/verdicts'],
+    // Both the migrations and the simulator need this module.
+    'scenario/loses-messages',
     // Both the loader of files and the library's plugins need this module.
     'programs/scenario/named-programs',
     // Code shared by the protocols. Each protocol has a separate chunk, which is loaded when a scenario uses that

@@ -4,7 +4,8 @@ import { migrate } from './formats.js';
 import { namesOf, withNewName } from './names.js';
 import { withSeparateFiles } from './scenarios/embedded-files.js';
 import { fieldsOf, withDefault } from './scenarios/fields.js';
-import type { Origin, StoredScenario } from './scenarios/step.js';
+import { missedLimits } from './scenarios/missed-limits.js';
+import type { Failure, Origin, StoredScenario } from './scenarios/step.js';
 import { LAST_OF_1, migrateScenario, needsMigration } from './scenarios/steps.js';
 import { isBefore, isStored, type Stored } from './stored.js';
 
@@ -14,7 +15,7 @@ const FIRST_OF_FORMAT_2 = '2.0.0';
 interface ValidArtifact {
   readonly source: ScenarioText;
   readonly changes: Pick<StoredScenario, 'overrides' | 'variant' | 'bug'>;
-  readonly violation: { readonly property: string } | null;
+  readonly violation: (Failure & { readonly kind?: string }) | null;
   readonly schedule?: Stored & { readonly steps: readonly Stored[] };
 }
 
@@ -46,7 +47,13 @@ function releaseOf(artifact: Stored): string | null {
 
 function withMigratedScenario(artifact: Stored & ValidArtifact, origin: Origin): Stored {
   const { text, files } = artifact.source;
-  return withScenario(artifact, migrateScenario({ text, files, ...artifact.changes }, origin));
+  const failure = artifact.violation?.kind === 'liveness' && !artifact.schedule ? artifact.violation : undefined;
+  const migrated = withScenario(
+    artifact,
+    migrateScenario({ text, files, ...artifact.changes }, { ...origin, failure }),
+  );
+  // A digest also covers the responses in the extra time, whose length and retries have changed.
+  return failure && isBefore(origin.release, missedLimits.changedIn) ? { ...migrated, digest: undefined } : migrated;
 }
 
 function withScenario(artifact: Stored & ValidArtifact, { text, files, overrides, variant }: StoredScenario): Stored {

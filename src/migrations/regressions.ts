@@ -1,6 +1,6 @@
 import type { ScenarioText } from '../scenario/text/scenario-text.js';
 import { fieldsOf, withDefault } from './scenarios/fields.js';
-import type { Origin } from './scenarios/step.js';
+import type { Failure, Origin } from './scenarios/step.js';
 import { LAST_OF_1, migrateScenario } from './scenarios/steps.js';
 
 /** What `savedBy` says of a file that does not record its release. */
@@ -29,6 +29,12 @@ export function releaseOfRegression(text: string, hasOriginal: boolean): string 
 /** The overrides of a command line are written for this release, so only the file is migrated. */
 export function migrateRegression(source: ScenarioText, origin: Origin, target?: string): ScenarioText {
   const recorded = withDefault({ ...source, overrides: [] }, 'savedBy', UNRECORDED);
-  const { text, files } = migrateScenario(recorded, origin, target);
+  const { text, files } = migrateScenario(recorded, { ...origin, failure: failureIn(source.text) }, target);
   return { text, files };
+}
+
+function failureIn(text: string): Failure | undefined {
+  const [header = ''] = /^(#.*\r?\n)*/.exec(text) ?? [];
+  const [, property, message] = /It violates (\S+): (.*)/.exec(header.replace(/\r?\n#/g, '')) ?? [];
+  return property === undefined ? undefined : { property, message: message! };
 }

@@ -7,8 +7,13 @@ import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 
 const STORED = join(root, 'test', 'released', 'stored');
 const all = readdirSync(STORED, { recursive: true, encoding: 'utf8' }).map((path) => path.replaceAll('\\', '/'));
-/** These failures depended on bugs of the simulator, which no scenario can restore. */
-const CHANGED_ARTIFACTS = ['1.4.6/failure-map-size.json', '1.4.6/failure-triggered-crash.json'];
+const CHANGED_ARTIFACTS = [
+  // These failures depended on bugs of the simulator, which no scenario can restore.
+  '1.4.6/failure-map-size.json',
+  '1.4.6/failure-triggered-crash.json',
+  // Correct Raft missed a default limit that was too short for its clients.
+  '2.0.0/failure-long-timeout.json',
+];
 const CHANGED_REGRESSION = '1.4.6/regressions/triggered-crash.yaml';
 const unchanged = all.filter((path) => !CHANGED_ARTIFACTS.includes(path) && path !== CHANGED_REGRESSION);
 const filesLike = (pattern: RegExp) => unchanged.filter((path) => pattern.test(path)).sort();

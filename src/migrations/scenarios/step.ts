@@ -9,11 +9,18 @@ export interface StoredScenario extends ScenarioText {
   readonly bug?: string | null;
 }
 
+/** The violation for which a scenario was stored. */
+export interface Failure {
+  readonly property: string;
+  readonly message: string;
+}
+
 export interface Origin {
   /** The release whose language and defaults the scenario has. */
   readonly release: string;
   /** The definition in the user's protocol file, or null if the scenario names none, or if it does not load. */
   readonly protocol: ProtocolDefinition | null;
+  readonly failure?: Failure | undefined;
 }
 
 /** Rewrites a scenario so that it keeps its meaning after one change to the language or to a default. */

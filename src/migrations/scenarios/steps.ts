@@ -8,6 +8,7 @@ import { fixedPhases } from './fixed-phases.js';
 import { ignoredPeriods } from './ignored-periods.js';
 import { knownCauses } from './known-causes.js';
 import { linksOfMembers } from './links-of-members.js';
+import { missedLimits } from './missed-limits.js';
 import { needsControl } from './needs-control.js';
 import { presetOptions } from './preset-options.js';
 import { renamedChecks, renamedFields } from './renames.js';
@@ -36,6 +37,7 @@ const STEPS: readonly ScenarioStep[] = [
   addedSwitches,
   commonStart,
   keepingLabels(droppedSwitches),
+  keepingLabels(missedLimits),
 ];
 
 /** @param target the release whose language the scenario should get, if not the present one */

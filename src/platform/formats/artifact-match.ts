@@ -12,7 +12,7 @@ export function compareWithArtifact(artifact: Artifact, result: RunResult): stri
     // A run that passes has no digest, so its artifact lacks nothing.
     if (result.digest === undefined) return `This run matches the artifact's events: hash ${hash}.`;
     return digest === undefined
-      ? `This run matches the artifact's events: hash ${hash}. The artifact has no digest, so values were not compared.`
+      ? `This run matches the artifact's events: hash ${hash}. The artifact has no comparable digest, so values were not compared.`
       : `This run matches the artifact: hash ${hash}.`;
   }
   const build = tool.version === version ? `this build of ${version}` : `${version} instead of ${tool.version}`;
