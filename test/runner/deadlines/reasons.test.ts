@@ -16,7 +16,7 @@ it.each([
     'the run ended before the deadline',
     RARE_CLIENT,
     '{ at: 2s, kill: majority, for: forever }',
-    'progress: true, within: 2s, after: settle',
+    'progress: true, within: 3s, after: settle',
   ],
   ["no 'crash' fault ended", RAFT, LASTING_CRASH, 'progress: true, within: 1s, after: crash.end'],
   [

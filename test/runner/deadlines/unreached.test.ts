@@ -39,7 +39,7 @@ describe('a deadline that a late request moves past the end of the run', () => {
     );
 
   it.each(['3s', '4s'])('is missed if the response is late, with a settle phase of %s', (settle) => {
-    expect(raft('2..6s', settle).verdict).toBe('fail');
+    expect(raft('5..6s', settle).verdict).toBe('fail');
   });
 
   it('gets no note if the system recovers in time', () => {

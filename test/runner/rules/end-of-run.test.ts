@@ -72,7 +72,7 @@ describe('a property that is listed only for an early window', () => {
       'expect: { eventually: [progress, { converged: true, within: 1s, after: crash.end }] }';
     const { verdict, remarks } = sweepOf(text);
     expect(verdict).toBe('pass');
-    expect(remarks).toMatch(/warning: .*not durable on/);
+    expect(remarks).toMatch(/warning: .*did not durably store/);
   });
 
   it('passes if the scenario turns off the implied check', () => {

@@ -35,7 +35,7 @@ function* pursue(run: ExtraTime, check: Check): Interruptible<readonly Answer[]>
   if (observers.checker.standing.some((each) => each.property === entry.property || isDerived(check))) return [];
   const fromUs = simulation.now();
   // A rare mistake in the extra time must not fail a seed, so a property with a limit gets several chances to last.
-  const lateAfterUs = run.limits.giveUpUs + entry.withinUs;
+  const lateAfterUs = run.limits.giveUpUs + entry.withinUs + quietTimeUs(run, check);
 
   // The window of the settle phase does not cover the work that is open at its end.
   const hasEarlierWindow = property.mustLast && observers.liveness.extra.hasAttempt(check);
@@ -67,6 +67,11 @@ function* pursue(run: ExtraTime, check: Check): Interruptible<readonly Answer[]>
   return isFirstCheck ? [{ obligation, evidence: [{ kind: 'met', tookUs: outcome.tookUs }] }] : [];
 }
 
+/** A scenario that expects the violation is not blamed by a guess. */
+function quietTimeUs({ limits }: ExtraTime, { obligation }: Check): Microseconds {
+  return ((obligation.isExpected && limits.guessedTimeout) || limits).quietUs;
+}
+
 interface Pursuit {
   readonly outcome: WindowOutcome;
   /** Whether it did not hold within one recovery period. */
@@ -77,9 +82,8 @@ interface Pursuit {
 
 /** @param writtenUs how long to wait if the limit is written */
 function* awaitProperty(run: ExtraTime, check: Check, writtenUs: Microseconds): Interruptible<Pursuit> {
-  const { recoveryPeriodUs, guessedTimeout } = run.limits;
-  // A scenario that expects the violation is not blamed by a guess.
-  const { quietUs } = (check.obligation.isExpected && guessedTimeout) || run.limits;
+  const { recoveryPeriodUs } = run.limits;
+  const quietUs = quietTimeUs(run, check);
   const { isState, mustLast } = check.property;
   const first = yield* awaitHolding(run, check, recoveryPeriodUs + (isState && mustLast ? quietUs : 0), quietUs);
   if (first.kind !== 'late') return { outcome: first, isSlow: false };
