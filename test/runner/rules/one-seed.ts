@@ -20,6 +20,7 @@ export function sweepOf(text: string, own?: ReturnType<typeof derived>, seed = 1
     verdict,
     remarks: diagnostics.map(({ severity, message }) => `${severity}: ${message}`).join('\n'),
     details: expectations.map(({ detail }) => detail).join('\n'),
+    passed: expectations.filter((each) => each.verdict === 'pass').map(({ name }) => name),
     violated: result.violations.map(({ property }) => property),
     failure: result.violations[0]?.message ?? '',
   };
