@@ -97,7 +97,7 @@ describe('explain knows', () => {
   });
 
   it('the words with which reports name their results', async () => {
-    const words = ['artifact', 'continuation', 'control', 'recovery period', 'outage threshold', 'fault model', 'p99'];
+    const words = ['artifact', 'continuation', 'control', 'horizon', 'outage threshold', 'fault model', 'p99'];
     expect(await unknownAmong([...words, 'inconclusive', 'warning', 'note', 'in doubt', 'trace'])).toEqual([]);
   });
 });

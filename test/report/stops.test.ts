@@ -15,7 +15,8 @@ function sweepOf(scenario: Scenario, denyWarnings = false) {
 }
 
 describe('a stop that is no failure', () => {
-  const rejectsKey = damagedStore(({ hasRestarted, key }) => (hasRestarted && key === 'x1' ? 'reject' : 'serve'));
+  // The key is also rejected without the fault, so nothing shows that the fault has caused it.
+  const rejectsKey = damagedStore(({ key }) => (key === 'x1' ? 'reject' : 'serve'));
 
   it.each([
     [

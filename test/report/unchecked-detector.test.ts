@@ -3,7 +3,7 @@ import { swept } from './swept.js';
 
 it.each([
   ['1s', '0%', ['strong-completeness']],
-  ['forever', '20%', ['eventual-strong-accuracy']],
+  ['forever', '20%', []],
   ['forever', '0%', []],
 ])("a detector's pass names its unchecked guarantee (crash for %s, loss %s)", (length, loss, unchecked) => {
   const { verdict, report } = swept(`protocol: heartbeat

@@ -143,13 +143,15 @@ describe('a timeout that is as long as the liveness bound', () => {
   const FAULTY = 'run: { for: 5s, settle: 4s }\nfaults: [{ at: 1s, crash: any }]\n';
 
   it.each([
-    ['two-phase-commit', 'decisionTimeout', '2s', '1999ms', "'progress'"],
-    ['raft', 'electionTimeout', '2..4s', '1..4s', "'progress'"],
-    ['paxos', 'learnTimeout', '2s', '1s', "'all-decided'"],
+    ['two-phase-commit', 'decisionTimeout', '2s', '1999ms', 'progress'],
+    ['raft', 'electionTimeout', '2..4s', '1..4s', 'progress'],
+    ['paxos', 'learnTimeout', '2s', '1s', 'all-decided'],
   ])('%s with %s: %s gets a warning, but %s does not', (use, option, wrong, right, property) => {
-    const at = (value: string) => said(`{ use: ${use}, ${option}: ${value} }`, FAULTY.replace('4s', '2s')).warnings;
-    expect(at(wrong)).toEqual([`'${option}' is at least as long as the 2s bound of ${property}`]);
+    const written = `${FAULTY}expect: { eventually: [{ ${property}: true, within: 2s, after: settle }] }\n`;
+    const at = (value: string, rest = written) => said(`{ use: ${use}, ${option}: ${value} }`, rest).warnings;
+    expect(at(wrong)).toEqual([`'${option}' is at least as long as the 2s bound of '${property}'`]);
     expect(at(right)).toEqual([]);
+    expect(at(wrong, FAULTY)).toEqual([]);
   });
 
   it('gets no warning without faults, with a longer bound, or in a control', () => {

@@ -52,6 +52,7 @@ describe('a default deadline that lies after the end of the run', () => {
 
   it.each([
     ['is left out', ''],
+    ['has a short settle phase', 'run: { for: 10s, settle: 3s }'],
     ['is listed by its name', 'expect: { eventually: [progress] }'],
     ['is listed without a deadline', 'expect: { eventually: [{ progress: true, after: settle }] }'],
   ])('is met in the extra time if the property %s', (_case, expectations) => {
@@ -60,10 +61,8 @@ describe('a default deadline that lies after the end of the run', () => {
     expect(facts.map(({ kind }) => kind)).toContain('needed-more-time');
   });
 
-  it.each([
-    ['the scenario sets the settle phase', `${lostBackup}\nrun: { for: 10s, settle: 3s }`],
-    ['the service never recovers', lostBackup.replace('deadAfter: 5s', 'deadAfter: 5s, minInSync: 3')],
-  ])('is missed if %s', (_case, text) => {
+  it('is missed if the service never recovers', () => {
+    const text = lostBackup.replace('deadAfter: 5s', 'deadAfter: 5s, minInSync: 3');
     expect(runSeed(scenarioOf(text), 1).result.verdict).toBe('fail');
   });
 });

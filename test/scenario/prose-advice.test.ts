@@ -12,6 +12,7 @@ function adviceFor(rest: string): string {
 }
 
 const REGIONS = 'nodes: 3\nregions: { us: [n1, n2], eu: [n3] }\n';
+const WITHIN_2S = 'expect: { eventually: [{ progress: true, within: 2s, after: settle }] }';
 const CRASH = '\nfaults: [{ at: 1s, crash: n1, for: 1s }]';
 
 /**
@@ -98,12 +99,12 @@ const CASES: readonly (readonly [scenario: string, wrong: string, advice: string
     '60s }] }\nrun: { settle: 60s }',
   ],
   [
-    `protocol: { use: raft, electionTimeout: VALUE${CRASH}`,
-    '30..40s }\nrun: { for: 10s, settle: 3s }',
-    'or omit them',
-    '30..40s }',
+    `protocol: { use: raft, electionTimeout: 30..40s }\nVALUE${CRASH}`,
+    WITHIN_2S,
+    "or remove 'within'",
+    'expect: { eventually: [progress] }',
   ],
-  [`clients: { timeout: VALUE }${CRASH}`, '60s', "Shorten 'clients.timeout'", '500ms'],
+  [`clients: { timeout: VALUE }\n${WITHIN_2S}${CRASH}`, '60s', "Shorten 'clients.timeout'", '500ms'],
   [
     'clients: { mix: { write: 1VALUE } }\nexpect: { always: [linearizable] }',
     '',

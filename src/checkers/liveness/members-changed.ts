@@ -1,3 +1,4 @@
+import { reconfigure } from '../../faults/verbs/reconfigure.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 import { instant } from '../../text/quantities.js';
@@ -53,7 +54,7 @@ export const membersChanged: LivenessProperty = {
   source: 'Ongaro 2014, section 4.1',
   isState: true,
   awaitsNoMessage: true,
-  followsFrom: ({ cooperates = [] }) => cooperates.includes('reconfigure'),
+  followsFrom: ({ cooperates = [] }) => cooperates.includes(reconfigure.verb),
   whyIdle: 'no addition or removal was requested',
   create: ({ world }) => new MembersChanged(world),
 };

@@ -33,7 +33,6 @@ export type WindowOutcome =
   | { readonly kind: 'pending'; readonly untilUs: Microseconds }
   | ({ readonly kind: 'idle' } & Exemption);
 
-/** @internal */
 export type Late = Extract<WindowOutcome, { kind: 'late' }>;
 
 interface Exemption {

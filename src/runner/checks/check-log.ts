@@ -25,11 +25,11 @@ export interface RecordedViolation extends Omit<Violation, 'evidence'> {
 /** The nodes and the evidence are used if the fact fails the seed. */
 export interface ReportedFact extends SeedFact, Pick<Violation, 'topics' | 'evidence' | 'awaitsNoMessage'> {
   readonly nodes?: readonly NodeId[];
-  /** The moment that the violation shows. Default: the present. */
+  /** @internal The moment that the violation shows. Default: the present. */
   readonly seen?: Snapshot | undefined;
 }
 
-/** The state of every server at one moment. */
+/** @internal The state of every server at one moment. */
 export type Snapshot = Pick<RecordedViolation, 'atUs' | 'status' | 'timers'>;
 
 export type TimersOf = (node: NodeId) => readonly PendingTimer[];

@@ -132,13 +132,13 @@ it.each([
 });
 
 it('takes error 20 for a failed read of a counter, and not for a read of null', () => {
-  const verdictOf = (response: object) => {
+  const violatedBy = (response: object) => {
     const counter: FakeProgram =
       () =>
       ({ body, reply }) =>
         body.type === 'read' ? reply(response) : reply();
-    return runWith(counter, setup('g-counter')).verdict;
+    return runWith(counter, setup('g-counter')).violations.map(({ property }) => property);
   };
-  expect(verdictOf({ type: 'error', code: 20 })).toBe('inconclusive');
-  expect(verdictOf({ value: null })).toBe('fail');
+  expect(violatedBy({ type: 'error', code: 20 })).toEqual(['progress']);
+  expect(violatedBy({ value: null })).toEqual(['nothing-lost']);
 });

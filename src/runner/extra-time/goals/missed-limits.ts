@@ -79,8 +79,11 @@ export function answerMiss(
     return { overdue, evidence: [{ kind: 'recovered', tookUs, isLate: true }], report: { message } };
   }
   const evidence = [{ kind: 'recovered', tookUs } as const];
-  if (entry.hasWrittenLimit || overdue.window!.fromUs + tookUs <= run.endUs) return { overdue, evidence };
-  const message = `the run ended before the system had recovered. It was ${continuedUntil(run)}, when ${entry.property} held. To measure that recovery, increase 'run.settle'`;
+  // A wait leaves out the time that lost messages have cost, so it may have ended later than it suggests.
+  const recoveredUs = lossUs > 0 ? run.simulation.now() : overdue.window!.fromUs + tookUs;
+  if (entry.hasWrittenLimit || recoveredUs <= run.endUs) return { overdue, evidence };
+  const advice = lossUs > 0 ? '' : ". To measure that recovery, increase 'run.settle'";
+  const message = `the run ended before the system had recovered. It was ${continuedUntil(run)}, when ${entry.property} held${advice}`;
   return { overdue, evidence, report: { message } };
 }
 

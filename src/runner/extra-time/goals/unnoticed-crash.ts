@@ -2,6 +2,7 @@
 // timeouts and some node has missed it, that node crashes again. Neither a guess nor another fault then decides the seed.
 
 import { StrongCompleteness, strongCompleteness } from '../../../checkers/liveness/strong-completeness.js';
+import { crash } from '../../../faults/verbs/crash.js';
 import { hasDefaultLimit } from '../../../scenario/sections/eventually.js';
 import { duration, instant } from '../../../text/quantities.js';
 import { hasPermanentFault } from '../../liveness/permanent-faults.js';
@@ -30,8 +31,8 @@ export const crashIsNoticed: Goal = {
     const seen = run.observers.checker.snapshot();
     if (outcome.kind === 'late') outcome = yield* awaitState(run, suspicions, run.horizonUs);
     if (!run.canContinue) return [];
-    const crash = `the crash of ${simulation.nameOf(subject)} at ${instant(fromUs)} lasted ${duration(lengthUs)}`;
-    const missed = `${crash}, and not every node suspected it. The extra time crashed it again at ${instant(crashUs)}.`;
+    const earlier = `the crash of ${simulation.nameOf(subject)} at ${instant(fromUs)} lasted ${duration(lengthUs)}`;
+    const missed = `${earlier}, and not every node suspected it. The extra time crashed it again at ${instant(crashUs)}.`;
     if (outcome.kind === 'late') {
       const late = { ...outcome, message: `${missed} ${outcome.message}` };
       return [describeStop(run, check, recordOfStop(run, check, late.nodes), late, seen)];
@@ -40,7 +41,7 @@ export const crashIsNoticed: Goal = {
     if (!hasDefaultLimit(entry) || tookUs <= entry.withinUs) return [];
     const message = slowRecovery(
       run,
-      { ...entry, after: { kind: 'fault', verb: 'crash', edge: 'start' } },
+      { ...entry, after: { kind: 'fault', verb: crash.verb, edge: 'start' } },
       missed,
       tookUs,
     );

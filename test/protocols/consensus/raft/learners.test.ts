@@ -91,9 +91,9 @@ expect: { eventually: [${eventually}] }`);
     expect(sweepOf('1ms', '{ converged: true, within: 2s }').verdict).toBe('pass');
   });
 
-  it('gets a note in a run that passes', () => {
-    const hasNote = (install: string) =>
-      sweepOf(install, 'progress').diagnostics.some(({ message }) => message.includes('had not caught up'));
-    expect([hasNote('1s'), hasNote('1ms')]).toEqual([true, false]);
+  it('passes without a written limit, because it catches up in the extra time', () => {
+    const { verdict, expectations } = sweepOf('1s', 'progress');
+    expect(verdict).toBe('pass');
+    expect(expectations.find(({ name }) => name === 'converged')).toMatchObject({ verdict: 'pass' });
   });
 });
