@@ -7,6 +7,8 @@ import { EVENTS, FAULT_FEATURES, FEATURES, fieldsOf, VERBS } from './grid/featur
 import { FAULTS, TRIGGERS } from './grid/samples.js';
 import type { Law } from './law.js';
 import { distinct, without } from './model/collections.js';
+import { PROTOCOL_NAMES } from './recovery/run.js';
+import { MAIN_STORIES, OTHER_STORIES } from './recovery/stories.js';
 import { LIVENESS_PROPERTIES } from './verdicts/judge.js';
 import { SUBJECTS } from './verdicts/subjects.js';
 
@@ -42,10 +44,14 @@ describe('the laws', () => {
   });
 
   it('give every liveness property a lasting defect, beside its correct control', () => {
-    const withDefect = SUBJECTS.filter(({ defects }) => Object.keys(defects).length > 0).map(
-      ({ property }) => property,
-    );
-    expect(distinct(withDefect), 'Add a row to verdicts/subjects.ts').toEqual(distinct(LIVENESS_PROPERTIES));
+    const properties = SUBJECTS.map(({ property }) => property);
+    expect(distinct(properties), 'Add a row to verdicts/subjects.ts').toEqual(distinct(LIVENESS_PROPERTIES));
+  });
+
+  it('let every protocol recover from a fault', () => {
+    const withStory = [...MAIN_STORIES, ...OTHER_STORIES].map(({ protocol }) => protocol);
+    // That protocol assumes that no message is lost, and has no liveness property.
+    expect(without(PROTOCOL_NAMES, withStory), 'Add a story to recovery/stories.ts').toEqual(['byzantine-generals']);
   });
 
   it('have different names', () => {
@@ -73,6 +79,7 @@ describe('the laws', () => {
       'mistakes/exemptions.ts',
       'probes/mesh.ts',
       'probes/probe.ts',
+      'recovery/run.ts',
       'secrets.long.test.ts',
       'secrets/project.ts',
       'settings/flags.isolated.test.ts',

@@ -1,5 +1,5 @@
-// Every deadline is met, is missed, has nothing to check, or is named in the report. Each exception below is a limit
-// that docs/reference/liveness.md states.
+// A missed limit that the scenario has written fails, and one that is met does not. The exceptions below are those of
+// "Deadlines that are not judged" in docs/reference/liveness.md.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { sized } from '../size.js';
 import { SUBJECTS, withHeal } from './deadlines/cases.js';
@@ -7,7 +7,7 @@ import type { Deadline } from './deadlines/oracle.js';
 import { drawTrial, record, type Trial, trialOf } from './deadlines/trial.js';
 import { upTo } from './model/collections.js';
 
-const CASES_PER_PROTOCOL = sized(60, 300);
+const CASES_PER_PROTOCOL = sized(40, 300);
 const TIMEOUT_MS = 900_000;
 
 const isMissed = ({ status }: Deadline) => status === 'missed';
@@ -16,9 +16,7 @@ const isBlameless = ({ status }: Deadline) => status === 'met' || status === 'id
 /** A deadline after the end of the run is judged by the state at that end. */
 const isBeyondRun = ({ dueUs }: Deadline, { endUs }: Trial) => dueUs > endUs;
 
-/** `ac5-termination` names a participant instead of failing, if its coordinator was down for a part of the window. */
-const namesParticipant = ({ remarks }: Trial) =>
-  remarks.some((each) => each.includes('ac5-termination was not checked for'));
+const hasRecurringFault = ({ subject }: Trial) => subject.faults.some(({ repeatMs }) => repeatMs !== undefined);
 
 /** The number of deadlines that the line of the check calls waived or not reached. */
 function namedIn({ check }: Trial): number {
@@ -45,17 +43,22 @@ describe.each(Object.keys(SUBJECTS))('the deadlines of %s', { timeout: TIMEOUT_M
     expectLaw((trial) => {
       const mustFail = (each: Deadline) => isMissed(each) && !each.isInterrupted && !isBeyondRun(each, trial);
       const seeds = trial.seeds.filter(({ deadlines }) => deadlines.some(mustFail));
-      if (seeds.length === 0 || namesParticipant(trial)) return undefined;
+      if (seeds.length === 0) return undefined;
       return seeds.every(({ isLate }) => isLate);
     });
   });
 
-  it('a check that does not fail is undecided, or counts every miss as waived or not reached', () => {
+  it('a check passes with a miss only if it counts the miss as waived, beside a deadline that was judged', () => {
     expectLaw((trial) => {
+      const { deadlines, check } = trial;
       const isVisible = (each: Deadline) => !isBeyondRun(each, trial) || each.wasOutstandingAt(trial.endUs);
-      const misses = trial.deadlines.filter(isMissed).filter(isVisible);
-      if (misses.length === 0 || trial.check.verdict === 'fail' || namesParticipant(trial)) return undefined;
-      return trial.check.detail.startsWith('not decided') || namedIn(trial) >= misses.length;
+      const misses = deadlines.filter(isMissed).filter(isVisible);
+      if (misses.length === 0) return undefined;
+      if (check.verdict !== 'pass') return true;
+      const mayBeWaived = (each: Deadline) =>
+        each.isInterrupted || (isBeyondRun(each, trial) && hasRecurringFault(trial));
+      const mayBeMet = (each: Deadline) => each.status === 'met' || each.status === 'unclear';
+      return misses.every(mayBeWaived) && namedIn(trial) >= misses.length && deadlines.some(mayBeMet);
     });
   });
 

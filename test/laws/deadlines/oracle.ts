@@ -56,10 +56,14 @@ const AT_AN_INSTANT: Readonly<Record<string, (running: readonly Server[], now: C
     'ac5-termination'(running, now, opening) {
       const coordinator = named(running, 'coordinator1');
       const inTouch = running.filter((server) => coordinator !== undefined && now.areLinked(server, coordinator));
+      const earlier = named(opening.servers, 'coordinator1')!;
+      // The manual does not say from when the limit counts if the coordinator was away for a part of it.
+      const wasAway = !earlier.isUp || earlier.isPaused || earlier.stops !== coordinator?.stops;
+      const inDoubt: Status = wasAway ? 'unclear' : 'missed';
       const statuses = inTouch.flatMap(({ name, outcomes }) => {
         const before = named(opening.servers, name)!;
         const doubts = [...before.votes].filter((transaction) => !before.outcomes.has(transaction));
-        return doubts.map((transaction) => statusOf(outcomes.has(transaction)));
+        return doubts.map((transaction) => (outcomes.has(transaction) ? 'met' : inDoubt));
       });
       return worstOf(statuses);
     },
@@ -92,18 +96,21 @@ function judgeState(run: RecordedRun, property: string, start: Event, withinUs: 
   return { status: statusAt(run, property, start, dueUs), dueUs, wasOutstandingAt };
 }
 
-/** Judges the wait from a client's first operation until any response. A later request moves the deadline. */
+/** Judges the wait from a client's first operation of a kind until any response of that kind. A later request moves the deadline. */
 function judgeWait(operations: readonly Operation[], fromUs: number, withinUs: number): Judgement {
   const closesUs = fromUs + withinUs;
   const askedUs = Math.max(fromUs, operations[0]?.fromUs ?? Infinity);
   if (askedUs > closesUs) return { status: 'idle', dueUs: closesUs, wasOutstandingAt: () => false };
   const dueUs = askedUs + withinUs;
   const responseUs = operations.find(({ isAnswered }) => isAnswered)?.untilUs ?? Infinity;
+  // The servers may have recovered while a client that had given up was not asking.
+  const unanswered: Status = operations[0]!.untilUs > dueUs ? 'missed' : 'unclear';
+  const status = responseUs <= dueUs ? 'met' : unanswered;
   const wasOutstandingAt = (timeUs: number) => askedUs <= timeUs && timeUs < responseUs;
-  return { status: statusOf(responseUs <= dueUs), dueUs: responseUs <= closesUs ? closesUs : dueUs, wasOutstandingAt };
+  return { status, dueUs: responseUs <= closesUs ? closesUs : dueUs, wasOutstandingAt };
 }
 
-function judgeClient(all: readonly Operation[], start: Event, withinUs: number): readonly Judgement[] {
+function judgeFirstWaits(all: readonly Operation[], start: Event, withinUs: number): readonly Judgement[] {
   const operations = all.filter(({ untilUs }) => untilUs > start.timeUs);
   const first = judgeWait(operations, start.timeUs, withinUs);
   // The response to an earlier request may have been in flight when the fault started, so the next request counts too.
@@ -120,7 +127,7 @@ function judgeLaterWaits(all: readonly Operation[], fromUs: number, withinUs: nu
   return all.flatMap((operation, index) => {
     const followsResponse = all[index - 1]?.isAnswered && operation.fromUs > fromUs;
     const wait = judgeWait(all.slice(index), fromUs, withinUs);
-    if (!followsResponse || wait.status !== 'missed' || cutUs - operation.fromUs < withinUs / 2) return [];
+    if (!followsResponse || wait.status === 'met' || wait.status === 'idle') return [];
     const isCertain = wait.dueUs < Math.min(cutUs, operation.untilUs);
     return [{ ...wait, status: isCertain ? 'missed' : 'unclear' }];
   });
@@ -129,8 +136,8 @@ function judgeLaterWaits(all: readonly Operation[], fromUs: number, withinUs: nu
 function judgeProgress(run: RecordedRun, start: Event, withinUs: number): Judgement {
   const isFurther = (event: Event) => startsFault(event) && (event.timeUs > start.timeUs || start.phase === 'end');
   const cutUs = run.events.slice(run.events.indexOf(start) + 1).find(isFurther)?.timeUs ?? run.endUs;
-  const waits = run.clients.flatMap((operations) => [
-    ...judgeClient(operations, start, withinUs),
+  const waits = run.streams.flatMap((operations) => [
+    ...judgeFirstWaits(operations, start, withinUs),
     ...judgeLaterWaits(operations, start.timeUs, withinUs, cutUs),
   ]);
   const missed = waits.filter(({ status }) => status === 'missed');

@@ -19,14 +19,16 @@ export interface RecordedRun {
   readonly endUs: number;
   readonly servers: ReadonlySet<string>;
   readonly events: readonly Event[];
-  /** The operations of each client, in order. */
-  readonly clients: readonly (readonly Operation[])[];
+  /** For each client, its reads and its updates, each in order. */
+  readonly streams: readonly (readonly Operation[])[];
 }
 
 export interface Server {
   readonly name: string;
   isUp: boolean;
   isPaused: boolean;
+  /** The number of its crashes and pauses. */
+  stops: number;
   role: string | null;
   hasDecided: boolean;
   suspects: Set<string>;
@@ -47,9 +49,9 @@ const COMPLETIONS = ['ok', 'fail', 'info'];
 const volatileState = () => ({ isPaused: false, role: null, hasDecided: false, suspects: new Set<string>() });
 
 const EFFECTS: Readonly<Record<string, (server: Server, event: Event) => unknown>> = {
-  crash: (server) => Object.assign(server, volatileState(), { isUp: false }),
+  crash: (server) => Object.assign(server, volatileState(), { isUp: false, stops: server.stops + 1 }),
   restart: (server) => Object.assign(server, { isUp: true }),
-  pause: (server) => Object.assign(server, { isPaused: true }),
+  pause: (server) => Object.assign(server, { isPaused: true, stops: server.stops + 1 }),
   resume: (server) => Object.assign(server, { isPaused: false }),
   role: (server, { role }) => Object.assign(server, { role }),
   commit: (server) => Object.assign(server, { hasDecided: true }),
@@ -67,25 +69,27 @@ function isRelevant({ kind, message, index }: Event): boolean {
 
 export function recordedRunOf(trace: readonly Event[]): RecordedRun {
   const servers = new Set<string>();
-  const clients = new Map<string, Operation[]>();
-  for (const { kind, node, timeUs, refused } of trace) {
+  const streams = new Map<string, Operation[]>();
+  const latest = new Map<string, Operation>();
+  for (const { kind, node, timeUs, refused, f } of trace) {
     if (node !== null && !CLIENT_NAME.test(node)) servers.add(node);
     if (kind === 'invoke') {
-      if (!clients.has(node)) clients.set(node, []);
-      clients.get(node)!.push({ fromUs: timeUs, untilUs: Infinity, isAnswered: false });
+      const operation = { fromUs: timeUs, untilUs: Infinity, isAnswered: false };
+      latest.set(node, operation);
+      streams.getOrInsert(`${node} ${f === 'read' ? 'reads' : 'updates'}`, []).push(operation);
     } else if (COMPLETIONS.includes(kind)) {
-      const operation = clients.get(node)!.at(-1)!;
+      const operation = latest.get(node)!;
       operation.untilUs = timeUs;
       operation.isAnswered = kind === 'ok' || refused === true;
     }
   }
-  return { endUs: trace.at(-1)!.timeUs, servers, events: trace.filter(isRelevant), clients: [...clients.values()] };
+  return { endUs: trace.at(-1)!.timeUs, servers, events: trace.filter(isRelevant), streams: [...streams.values()] };
 }
 
 /** The state just before the first event that matches. */
 export function clusterBefore(run: RecordedRun, matches: (event: Event) => boolean): Cluster {
   const servers = [...run.servers].map(
-    (name): Server => ({ name, isUp: true, votes: new Set(), outcomes: new Set(), ...volatileState() }),
+    (name): Server => ({ name, isUp: true, stops: 0, votes: new Set(), outcomes: new Set(), ...volatileState() }),
   );
   const cuts = new Map<number, Event['cut']>();
   for (const event of run.events) {

@@ -32,7 +32,7 @@ export function trialOf(subject: Case, recorded: readonly RecordedRun[]) {
     const isLate = result.violations.some(({ message }) => message.startsWith('not within'));
     return { isLate, deadlines: deadlinesOf(recorded[index]!, subject) };
   });
-  const { expectations, diagnostics } = sweep.finish();
+  const { expectations } = sweep.finish();
   const check = expectations.find(({ kind }) => kind === 'eventually')!;
   return {
     subject,
@@ -40,7 +40,6 @@ export function trialOf(subject: Case, recorded: readonly RecordedRun[]) {
     deadlines: seeds.flatMap(({ deadlines }) => deadlines),
     endUs: scenario.run.forUs + scenario.run.settleUs,
     check,
-    remarks: diagnostics.map(({ message }) => message),
     description: `${check.verdict} (${check.detail}): ${JSON.stringify(fields)}`,
   };
 }

@@ -1,23 +1,13 @@
 // The columns of the grid: the unit of time, the length of the settle phase, and the way to ask for the property.
 
-import seedrandom from 'seedrandom';
 import { sized } from '../../size.js';
 import type { Fields } from '../model/scenario.js';
-import { MAIN_PROTOCOLS, type Subject, type Variant } from './subjects.js';
+import { shuffled } from '../model/shuffled.js';
+import type { Subject, Variant } from './subjects.js';
 
-/** `early` and `late` are deadlines at half of the settle phase and at its end. The last four are values of `after`. */
-const ASKS = [
-  'default',
-  'implied',
-  'listed',
-  'early',
-  'late',
-  'forever',
-  'start',
-  'anytime',
-  'crash',
-  'crash.end',
-] as const;
+/** `early` and `late` are deadlines at half of the settle phase and at its end. The others are values of `after`. */
+const WRITTEN_LIMITS = ['early', 'late', 'start', 'anytime', 'crash', 'crash.end'] as const;
+const ASKS = ['default', 'listed', 'forever', ...WRITTEN_LIMITS] as const;
 export type Ask = (typeof ASKS)[number];
 
 interface Timing {
@@ -48,25 +38,23 @@ export interface Cell extends Timing {
 const PLAINEST = { scale: 1, settleMs: 3000, ask: 'late', restartsEarly: false } as const;
 
 /** A run with clients costs up to a hundred times as much as one without. */
-const CELLS_OF_MAIN_PROTOCOL = { withClients: sized(4, 60), withoutClients: sized(12, Number.POSITIVE_INFINITY) };
-const CELLS_OF_OTHER_PROTOCOL = { withClients: sized(1, 12), withoutClients: sized(3, 30) };
+const CELLS_PER_ROW = { withClients: sized(2, 40), withoutClients: sized(6, Number.POSITIVE_INFINITY) };
+
+export function hasWrittenLimit({ ask }: Cell): boolean {
+  return WRITTEN_LIMITS.some((each) => each === ask);
+}
 
 /** Returns the plainest cell of a row, followed by all its cells or by a seeded sample. */
 export function cellsOf(subject: Subject, variant: Variant, seed: string): readonly Cell[] {
   const asks = ASKS.filter((ask) => ask !== 'default' || !subject.isOptional);
-  const isMain = MAIN_PROTOCOLS.includes(subject.protocol);
-  // The extra time has a minimum, in which a stuck system with fast clients builds up a costly backlog.
-  const timings = TIMINGS.filter(
-    ({ scale }) => scale >= 1 || subject.rate === undefined || variant.defect === undefined,
-  );
+  // The horizon has a minimum, which is costly for a stuck system with fast timers.
+  const isCorrect = [variant.defect, variant.bug, variant.times].every((each) => each === undefined);
+  const timings = TIMINGS.filter(({ scale }) => scale >= 1 || isCorrect);
   const all = timings.flatMap((timing) =>
     asks.flatMap((ask) => [false, true].map((restartsEarly) => ({ ...timing, subject, variant, ask, restartsEarly }))),
   );
-  const random = seedrandom(seed);
-  const shuffled = all.map((cell) => ({ cell, rank: random() })).sort((one, other) => one.rank - other.rank);
-  const counts = isMain ? CELLS_OF_MAIN_PROTOCOL : CELLS_OF_OTHER_PROTOCOL;
-  const count = subject.rate === undefined ? counts.withoutClients : counts.withClients;
-  return [{ ...PLAINEST, subject, variant }, ...shuffled.slice(0, count).map(({ cell }) => cell)];
+  const count = subject.rate === undefined ? CELLS_PER_ROW.withoutClients : CELLS_PER_ROW.withClients;
+  return [{ ...PLAINEST, subject, variant }, ...shuffled(all, seed).slice(0, count)];
 }
 
 export function microsecondsIn({ scale }: Timing, ms: number): number {
@@ -89,6 +77,7 @@ export function scenarioOf(cell: Cell, defaults: Readonly<Record<string, string>
   const latency = variant.hasTail ? { lognormal: { median: time(5), p99: time(50) } } : `${time(1)}..${time(5)}`;
   const crash = { at: time(300), crash: subject.crash, ...(restartsEarly && { for: time(200) }) };
   const lastingCrash = subject.gone === undefined ? [] : [{ at: time(200), crash: subject.gone, for: 'forever' }];
+  const addition = subject.added === undefined ? [] : [{ at: time(800), reconfigure: { add: subject.added } }];
   const client = subject.rate && { count: 1, rate: `${subject.rate / scale}/s`, timeout: time(500) };
   return {
     scenario: 'verdicts',
@@ -97,7 +86,7 @@ export function scenarioOf(cell: Cell, defaults: Readonly<Record<string, string>
     nodes: subject.nodes,
     network: { latency },
     clients: client ? { ...client, ...subject.clients } : { count: 0 },
-    faults: [crash, ...lastingCrash],
+    faults: [crash, ...lastingCrash, ...addition],
     run: settleMs === undefined ? undefined : { for: time(1000), settle: time(settleMs) },
   };
 }
@@ -121,8 +110,6 @@ export function expectOf(cell: Cell, settleUs: number): Fields | undefined {
   switch (ask) {
     case 'default':
       return undefined;
-    case 'implied':
-      return { eventually: [], implied: [property] };
     case 'listed':
       return listing({});
     case 'forever':

@@ -16,7 +16,7 @@ export interface Stage {
 export type Defect = (Base: Untyped, stage: Stage) => Untyped;
 
 /** Replaces the handlers that the class has. Each replacement receives a function that calls the original. */
-function replacing(Base: Untyped, names: readonly string[], replacement: Replacement) {
+export function replacing(Base: Untyped, names: readonly string[], replacement: Replacement) {
   class Defective extends Base {}
   for (const name of names.filter((each) => each in Base.prototype)) {
     Defective.prototype[name] = function (...parameters: Untyped[]) {
@@ -67,10 +67,10 @@ interface Lapse {
   readonly right: object;
 }
 
-/** Errs at one of every `every` timeouts. It takes the error back at the next one, or at once if `every` is 1. */
-function lapses(timer: string, every: number, { applies, wrong, right }: Lapse): Defect {
+/** Errs at one of every `every` heartbeats. It takes the error back at the next one, or at once if `every` is 1. */
+function lapses(every: number, { applies, wrong, right }: Lapse): Defect {
   return (Base, stage) =>
-    replacing(Base, [timer], (node, handle) => {
+    replacing(Base, ['onBeatTimeout'], (node, handle) => {
       handle();
       if (node.id !== OBSERVER || !applies(node)) return;
       node.turn = (node.turn ?? 0) + 1;
@@ -82,17 +82,17 @@ function lapses(timer: string, every: number, { applies, wrong, right }: Lapse):
     });
 }
 
-export function suspectsLiveNode(timer: string, every: number): Defect {
-  return lapses(timer, every, {
+export function suspectsLiveNode(every: number): Defect {
+  return lapses(every, {
     applies: () => true,
     wrong: { kind: 'suspect', suspect: LIVE_PEER },
     right: { kind: 'trust', trusted: LIVE_PEER },
   });
 }
 
-export function trustsCrashedNode(timer: string, every: number): Defect {
-  return lapses(timer, every, {
-    applies: (node) => (node.status().suspected ?? node.status().named).includes(DEAD_PEER),
+export function trustsCrashedNode(every: number): Defect {
+  return lapses(every, {
+    applies: (node) => node.status().suspected.includes(DEAD_PEER),
     wrong: { kind: 'trust', trusted: DEAD_PEER },
     right: { kind: 'suspect', suspect: DEAD_PEER },
   });

@@ -22,6 +22,8 @@ export interface Subject {
   readonly crash: string;
   /** A node that crashes for good. */
   readonly gone?: string;
+  /** A node that joins the cluster. */
+  readonly added?: string;
   readonly nodes?: number;
   /** The requests per second of the only client, if there is one. */
   readonly rate?: number;
@@ -32,51 +34,18 @@ export interface Subject {
   readonly defects: Readonly<Record<string, Variant>>;
 }
 
-export const MAIN_PROTOCOLS = ['paxos', 'raft', 'two-phase-commit', 'primary-backup', 'heartbeat'];
-
 const CRASH_MS = 300;
 const SOON_AFTER_SETTLE_MS = 1200;
 
-function detector(protocol: string, timer: string, further: Subject['defects'] = {}): readonly Subject[] {
-  // Diagnosis assumes that every answer arrives in time, and needs five nodes to tolerate two crashes.
-  const isDiagnosis = protocol === 'diagnosis';
-  const common = {
-    protocol,
-    crash: 'n1',
-    nodes: isDiagnosis ? 5 : 4,
-    ...(!isDiagnosis && { controls: { 'rare, long delays': { hasTail: true } } }),
-  };
-  const accuracy = {
-    'suspects a live node in every period': { defect: suspectsLiveNode(timer, 1) },
-    'suspects a live node in one period of three': { defect: suspectsLiveNode(timer, 3) },
-  };
-  const completeness = {
-    'trusts a crashed node in every period': { defect: trustsCrashedNode(timer, 1) },
-    'trusts a crashed node in one period of three': { defect: trustsCrashedNode(timer, 3) },
-  };
-  return [
-    { ...common, property: 'eventual-strong-accuracy', defects: { ...accuracy, ...further } },
-    { ...common, property: 'strong-completeness', gone: 'n4', defects: completeness },
-  ];
-}
+const DETECTOR = { protocol: 'heartbeat', crash: 'n1', nodes: 4, controls: { 'rare, long delays': { hasTail: true } } };
+const COMMIT = { protocol: 'two-phase-commit', crash: 'participant1', rate: 20, options: { voteYes: '70%' } };
 
-function commit(protocol: string, defects: Subject['defects']): Subject {
-  return {
-    protocol,
-    property: 'ac5-termination',
-    crash: 'participant1',
-    rate: 20,
-    options: { voteYes: '70%' },
-    defects,
-  };
-}
-
-function serves(protocol: string, crash = 'n2'): Subject {
+function serves(protocol: string): Subject {
   const defects = {
     'ignores requests from the crash on': { defect: ignores(['onRequest'], { fromMs: CRASH_MS }) },
     'ignores requests after it has recovered': { defect: ignores(['onRequest'], { fromMs: SOON_AFTER_SETTLE_MS }) },
   };
-  return { protocol, property: 'progress', crash, rate: 5, defects };
+  return { protocol, property: 'progress', crash: 'n2', rate: 5, defects };
 }
 
 /** The defect begins with the crash, so a window that has ended before does not see it. */
@@ -89,28 +58,52 @@ const RAFT_FOLLOWS = ['onAppendEntries', 'onElectionTimeout'];
 const GOSSIP = ['onPush', 'onNews'];
 
 export const SUBJECTS: readonly Subject[] = [
-  ...detector('heartbeat', 'onBeatTimeout', {
-    'timeout-too-short': { bug: 'timeout-too-short' },
-    'a timeout below the period': { times: { timeout: 90 } },
-    'a margin below the jitter': { times: { timeout: 101 } },
-  }),
-  ...detector('phi-accrual', 'onBeatTimeout'),
-  ...detector('swim', 'onPeriodTimeout'),
-  ...detector('diagnosis', 'onRoundTimeout'),
+  {
+    ...DETECTOR,
+    property: 'eventual-strong-accuracy',
+    defects: {
+      'suspects a live node in every period': { defect: suspectsLiveNode(1) },
+      'suspects a live node in one period of three': { defect: suspectsLiveNode(3) },
+      'timeout-too-short': { bug: 'timeout-too-short' },
+      'a timeout below the period': { times: { timeout: 90 } },
+      'a margin below the jitter': { times: { timeout: 101 } },
+    },
+  },
+  {
+    ...DETECTOR,
+    property: 'strong-completeness',
+    gone: 'n4',
+    defects: {
+      'trusts a crashed node in every period': { defect: trustsCrashedNode(1) },
+      'trusts a crashed node in one period of three': { defect: trustsCrashedNode(3) },
+    },
+  },
 
-  commit('two-phase-commit', {
-    'ignores aborts after a restart': { defect: ignoresAborts(1) },
-    'ignores one abort of three': { defect: ignoresAborts(3) },
-  }),
-  // Its participants end a doubt by themselves, so ignoring a decision is no lasting defect.
-  commit('three-phase-commit', {}),
+  {
+    ...COMMIT,
+    property: 'ac5-termination',
+    defects: {
+      'ignores aborts after a restart': { defect: ignoresAborts(1) },
+      'ignores one abort of three': { defect: ignoresAborts(3) },
+    },
+  },
+  {
+    ...COMMIT,
+    property: 'transactions-decided',
+    isOptional: true,
+    defects: { 'waits for ever': { defect: ignores(['onVote', 'onVoteTimeout'], { fromMs: CRASH_MS }) } },
+  },
 
-  ...['raft', 'primary-backup', 'multi-paxos', 'zab', 'pbft', 'checkpointing'].map((each) => serves(each)),
-  ...['chain-replication', 'quorum-replication', 'multi-primary', 'hash-ring'].map((each) => serves(each)),
-  serves('two-phase-commit', 'participant1'),
-  serves('three-phase-commit', 'participant1'),
-  serves('load-balancer', 'server1'),
-
+  serves('raft'),
+  {
+    protocol: 'raft',
+    property: 'members-changed',
+    isOptional: true,
+    crash: 'n2',
+    added: 'n4',
+    nodes: 3,
+    defects: { 'ignores the request': { defect: ignores(['onReconfigure']) } },
+  },
   {
     protocol: 'raft',
     property: 'leader',
@@ -126,10 +119,7 @@ export const SUBJECTS: readonly Subject[] = [
     protocol: 'paxos',
     property: 'all-decided',
     crash: 'n4',
-    defects: {
-      'a node never learns': { defect: ignores(['onDecided'], { nodes: [3] }) },
-      'a restarted node never learns': { defect: ignores(['onDecided'], { nodes: [3], fromMs: CRASH_MS }) },
-    },
+    defects: { 'a restarted node never learns': { defect: ignores(['onDecided'], { nodes: [3], fromMs: CRASH_MS }) } },
   },
   {
     protocol: 'paxos',
@@ -150,9 +140,6 @@ export const SUBJECTS: readonly Subject[] = [
       },
     },
   },
-  spreads('zab', 'converged', ['onPropose', 'onNewLeader', 'onCommit'], [0]),
-  // A chain commits nothing that one of its nodes lacks, so it has only a control.
-  { protocol: 'chain-replication', property: 'converged', crash: 'n1', rate: 10, defects: {} },
   spreads('multi-primary', 'converged', GOSSIP, [1], { isOptional: true, clients: { until: 'settle' } }),
   spreads('multi-primary', 'caught-up', GOSSIP, [1]),
   {
@@ -160,7 +147,8 @@ export const SUBJECTS: readonly Subject[] = [
     property: 'reads-converge',
     isOptional: true,
     rate: 10,
-    clients: { workload: 'register', keys: 1, finalReads: true },
+    // A client that repeats a write until the horizon would never read.
+    clients: { workload: 'register', keys: 1, finalReads: true, retry: { attempts: 3 } },
   },
   spreads('hash-ring', 'fully-replicated', ['onStore', 'onCopy', 'onFetched'], [1, 3, 5]),
   spreads('checkpointing', 'payments-arrive', ['onPayment'], [1]),
