@@ -9,7 +9,7 @@ const verdicts: Target = {
   sources: [
     'src/verdicts/*.ts',
     'src/runner/verdict/*.ts',
-    'src/runner/extra-time/*.ts',
+    'src/runner/extra-time/**/*.ts',
     'src/runner/reruns/*.ts',
     'src/runner/phases/give-extra-time.ts',
     'src/programs/checks/restarts.ts',
@@ -60,7 +60,7 @@ const checkers: Target = {
 
 /** The liveness properties that protocols share. Their tests script the events too. */
 const liveness: Target = {
-  sources: ['src/checkers/liveness/{progress,one-leader,all-decided,some-decided}.ts'],
+  sources: ['src/checkers/liveness/{progress,waits,one-leader,all-decided,some-decided}.ts'],
   tests: ['test/checkers/{liveness,progress*,one-leader,all-decided,some-decided}.test.ts'],
 };
 

@@ -99,7 +99,7 @@ const CASES: readonly (readonly [scenario: string, wrong: string, advice: string
     '60s }] }\nrun: { settle: 60s }',
   ],
   [
-    `protocol: { use: raft, electionTimeout: 30..40s }\nVALUE${CRASH}`,
+    `protocol: { use: raft, electionTimeout: 30..40s }\nrun: { for: 10s, settle: 3s }\nVALUE${CRASH}`,
     WITHIN_2S,
     "or remove 'within'",
     'expect: { eventually: [progress] }',

@@ -13,8 +13,8 @@ interface Step {
 class TransactionsDecided implements LivenessMonitor {
   private readonly world: World;
   private readonly open = new Map<string, { readonly coordinator: NodeId; readonly sinceUs: Microseconds }>();
-  /** The time at which the latest transaction was decided, or null if none has been. */
-  private decidedUs: Microseconds | null = null;
+  /** The time of each coordinator's latest decision. */
+  private readonly decidedUs = new Map<NodeId, Microseconds>();
 
   constructor(world: World) {
     this.world = world;
@@ -27,7 +27,7 @@ class TransactionsDecided implements LivenessMonitor {
   onTransactionDecided(node: NodeId, { transaction }: Step): void {
     if (this.open.get(transaction)?.coordinator !== node) return;
     this.open.delete(transaction);
-    this.decidedUs = this.world.now();
+    this.decidedUs.set(node, this.world.now());
   }
 
   /** A coordinator that crashes may forget a transaction, which counts as an abort. */
@@ -45,7 +45,8 @@ class TransactionsDecided implements LivenessMonitor {
       const topics = { transactions: [transaction], timesUs: [sinceUs] };
       return { kind: 'late', nodes: [coordinator], message, topics };
     }
-    return this.decidedUs === null ? { kind: 'idle' } : { kind: 'met', tookUs: Math.max(0, this.decidedUs - fromUs) };
+    const timesUs = world.servers.flatMap((node) => this.decidedUs.get(node) ?? []);
+    return timesUs.length === 0 ? { kind: 'idle' } : { kind: 'met', tookUs: Math.max(fromUs, ...timesUs) - fromUs };
   }
 }
 
@@ -56,6 +57,6 @@ export const transactionsDecided: LivenessProperty = {
   mustLast: true,
   followsFrom: ({ transactions }) => transactions !== undefined,
   whyNotJudged: ({ name, transactions }) => (transactions === undefined ? `${name} has no transactions` : null),
-  whyIdle: 'no coordinator decided a transaction',
+  whyIdle: 'no remaining coordinator decided a transaction',
   create: ({ remaining }) => new TransactionsDecided(remaining),
 };

@@ -4,8 +4,9 @@ import { losesAtRandom } from '../../scenario/loses-messages.js';
 import { registryWith } from '../../scenario/registry-with.js';
 import { afterText, hasDefaultLimit } from '../../scenario/sections/eventually.js';
 import { type Document, documentOf } from '../../scenario/text/document.js';
-import { isStored } from '../stored.js';
+import { isBefore, isStored } from '../stored.js';
 import { edited, withDefault } from './fields.js';
+import { fixedPhases } from './fixed-phases.js';
 import type { Failure, Origin, ScenarioStep, StoredScenario } from './step.js';
 
 /** As an entry of `eventually` writes it. */
@@ -25,7 +26,7 @@ export const missedLimits: ScenarioStep = {
     if (failure === undefined) return scenario;
     const limit = missedLimitOf(failure) ?? limitForStop(scenario, failure, origin);
     const document = limit && documentOf({ ...scenario, file: '', registry: registryWith([]) });
-    if (!limit || !document || (protocol === null && isKnownToBeCorrect(document))) return scenario;
+    if (!limit || !document || (protocol === null && wasOnlySlow(document, origin))) return scenario;
     const { property } = failure;
     const value = protocol?.monitors?.[property]?.value ?? (property === 'leader' ? 'one' : 'true');
     const entry = `{ ${property}: ${value}, within: ${limit.within}, after: ${limit.after} }`;
@@ -62,8 +63,8 @@ function limitForStop(stored: StoredScenario, { property }: Failure, { protocol 
   return { within: `${entry.withinUs}us`, after: afterText(entry.after) };
 }
 
-/** A built-in protocol without a planted bug was only slow. */
-function isKnownToBeCorrect({ protocol, bug }: Document): boolean {
+/** A built-in protocol without a planted bug is correct. A scenario that keeps its old phases keeps their limit too. */
+function wasOnlySlow({ protocol, bug }: Document, { release }: Origin): boolean {
   const isBuiltIn = !isStored(protocol) || 'use' in protocol || 'preset' in protocol;
-  return isBuiltIn && bug == null;
+  return isBuiltIn && bug == null && !isBefore(release, fixedPhases.changedIn);
 }

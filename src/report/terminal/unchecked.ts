@@ -48,7 +48,8 @@ export function withoutUnchecked(result: ScenarioResult): ScenarioResult {
 /** Returns the kinds of property of which one got no verdict, and none has been checked. */
 export function uncheckedKinds({ unchecked, expectations, scenario }: ScenarioResult): readonly string[] {
   const whole = unchecked.filter(({ part }) => part === undefined);
-  const isLiveness = ({ name }: ExpectationResult) => scenario.expect.eventually.some((each) => each.property === name);
+  const isLiveness = ({ kind, name }: ExpectationResult) =>
+    kind === 'eventually' || scenario.expect.eventually.some((each) => each.property === name);
   const checked = expectations
     .filter(({ kind }) => kind === 'always' || kind === 'eventually' || kind === 'violated')
     .filter(({ name, line }) => line !== null || !scenario.expect.unused?.includes(name))

@@ -18,7 +18,8 @@ function ignoring(name: string, handler: string, fromMs: number, applies = (_: U
       }
     };
   const { node } = builtIn(name);
-  const ofRoles = () => Object.entries<Untyped>(node).map(([role, Base]) => [role, handler in Base.prototype ? deaf(Base) : Base]);
+  const ofRoles = () =>
+    Object.entries<Untyped>(node).map(([role, Base]) => [role, handler in Base.prototype ? deaf(Base) : Base]);
   return derived(name, { node: typeof node === 'function' ? deaf(node) : Object.fromEntries(ofRoles()), ...changes });
 }
 
@@ -107,7 +108,11 @@ describe.each([
   });
 });
 
-describe.each(['bank, mix: { transfer: 1 }', 'txn'])('a lock that leaks in the workload %s', (workload) => {
+// In these seeds, the participant that crashes has voted to commit, and so holds locks.
+describe.each([
+  ['bank, mix: { transfer: 1 }', 1],
+  ['txn', 2],
+])('a lock that leaks in the workload %s', (workload, seed) => {
   const { node } = builtIn('two-phase-commit');
   class Leaky extends node.participant {
     releaseLocks(work: Untyped) {
@@ -119,13 +124,14 @@ run: { for: 1s, settle: 1s }
 faults: [{ when: { sent: Vote, nth: 20 }, crash: sender, for: 200ms }]`);
 
   it('fails, although other transactions commit', () => {
-    const { violated, failure } = sweepOf(text, derived('two-phase-commit', { node: { ...node, participant: Leaky } }));
+    const leaky = derived('two-phase-commit', { node: { ...node, participant: Leaky } });
+    const { violated, failure } = sweepOf(text, leaky, seed);
     expect(violated).toEqual(['progress']);
     expect(failure).toContain('are all rejected');
   });
 
   it('is not suspected if transactions only conflict', () => {
-    expect(sweepOf(text, derived('two-phase-commit', {}))).toMatchObject({ verdict: 'pass', violated: [] });
+    expect(sweepOf(text, derived('two-phase-commit', {}), seed)).toMatchObject({ verdict: 'pass', violated: [] });
   });
 });
 
@@ -134,7 +140,11 @@ describe('a replica need not catch up', () => {
     ['if it is a spare', 'protocol: { use: primary-backup, backups: 1 }\nnodes: 4', crashOf('n1')],
     ['if it is a witness', 'protocol: { use: primary-backup, backups: 1, witnesses: 1 }', crashOf('n1')],
     ['behind a link that loses everything', 'protocol: raft\nnetwork: { links: [{ to: n3, loss: 100% }] }', ''],
-    ['behind a cut link', 'protocol: raft\nnodes: 3', 'faults: [{ at: 1s, block: { from: leader, to: { any: 1, of: follower } }, for: forever }]'],
+    [
+      'behind a cut link',
+      'protocol: raft\nnodes: 3',
+      'faults: [{ at: 1s, block: { from: leader, to: { any: 1, of: follower } }, for: forever }]',
+    ],
   ])('%s', (_, cluster, faults) => {
     const { verdict, remarks } = sweepOf(`${cluster}\n${LIGHT}${faults}`);
     expect(verdict).toBe('pass');
@@ -142,7 +152,10 @@ describe('a replica need not catch up', () => {
   });
 
   it('if it stays behind without faults too, which gives a warning', () => {
-    const { verdict, remarks } = sweepOf(own(`nodes: 3\n${LIGHT}${crashOf('n2')}`), ignoring('raft', 'onAppendEntries', 500, isNode(0)));
+    const { verdict, remarks } = sweepOf(
+      own(`nodes: 3\n${LIGHT}${crashOf('n2')}`),
+      ignoring('raft', 'onAppendEntries', 500, isNode(0)),
+    );
     expect(verdict).toBe('pass');
     expect(remarks).toMatch(/warning: .*n1 did not durably store/);
   });
@@ -162,12 +175,17 @@ it('a stall is inconclusive if the budget of work ends before the horizon', () =
 
 describe('a limit without after', () => {
   const paxos = (within: string, faults = '') =>
-    sweepOf(`protocol: paxos\nnodes: 3\nnetwork: { latency: 15..20ms }\nrun: { for: 2s }\n${faults}expect: { eventually: [{ all-decided: true, within: ${within} }] }`);
+    sweepOf(
+      `protocol: paxos\nnodes: 3\nnetwork: { latency: 15..20ms }\nrun: { for: 2s }\n${faults}expect: { eventually: [{ all-decided: true, within: ${within} }] }`,
+    );
 
-  it.each(['', crashOf('n1')])('does not pass only because everything happened before the settle phase: %s', (faults) => {
-    expect(paxos('25ms', faults).remarks).toMatch(/^inconclusive: .*Add 'after: start'/m);
-    expect(paxos('900ms', faults).verdict).toBe('pass');
-  });
+  it.each(['', crashOf('n1')])(
+    'does not pass only because everything happened before the settle phase: %s',
+    (faults) => {
+      expect(paxos('25ms', faults).remarks).toMatch(/^inconclusive: .*Add 'after: start'/m);
+      expect(paxos('900ms', faults).verdict).toBe('pass');
+    },
+  );
 });
 
 it('a later restart of a rollout does not excuse a false suspicion before it', () => {

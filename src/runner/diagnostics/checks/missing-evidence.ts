@@ -1,6 +1,4 @@
-import { stopsNodes } from '../../../faults/traits.js';
 import { capabilitiesOf } from '../../../plugin/capabilities-of.js';
-import { losesMessages } from '../../../scenario/loses-messages.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { needsHistory } from '../../checks/check-traits.js';
 import { isOptional, operationsOf, reportingRoles, total } from '../../checks/examined.js';
@@ -13,7 +11,6 @@ type Found = Finding &
   (
     | { readonly gap: 'silent-client' | 'history'; readonly why: string }
     | { readonly gap: 'no-check'; readonly idle: Checked['idleDefaults']; readonly isHunt: boolean }
-    | { readonly gap: 'no-guarantee'; readonly isHunt: boolean }
     | { readonly gap: 'other-seeds'; readonly checks: readonly string[] }
     | { readonly gap: 'waiting-program'; readonly program: ProgramEnd }
     | { readonly gap: 'only-exceptions' }
@@ -58,18 +55,10 @@ function overallGaps(checked: Checked): readonly Found[] {
   return [...gaps, { kind: 'not-covered', gap: 'only-exceptions' }];
 }
 
-function nothingChecked({ scenario, idleDefaults, isHunt = false, leftToOtherSeeds = [] }: Checked): Found {
+function nothingChecked({ idleDefaults, isHunt = false, leftToOtherSeeds = [] }: Checked): Found {
   const kind = 'nothing-checked';
   if (leftToOtherSeeds.length > 0) return { kind, gap: 'other-seeds', checks: leftToOtherSeeds };
-  if (onlyMeasuresDetector(scenario)) return { kind, gap: 'no-guarantee', isHunt };
   return { kind, gap: 'no-check', idle: idleDefaults, isHunt };
-}
-
-/** Whether the scenario leaves a detector no guarantee to keep, so that it can only be measured. */
-function onlyMeasuresDetector(scenario: Scenario): boolean {
-  const { protocol, faults, expect } = scenario;
-  const losesNode = faults.some((entry) => entry.lasts === 'forever' && stopsNodes(entry));
-  return protocol.isDetector === true && expect.eventually.length > 0 && losesMessages(scenario) && !losesNode;
 }
 
 const MOST_REASONS = 2;
@@ -77,8 +66,6 @@ const CRASH_FOR_EVER = "'{ at: 1..2s, crash: any, for: forever }'";
 const ADD_CRASH = `To check the detector, add the fault ${CRASH_FOR_EVER}`;
 /** Only some generated scenarios have a permanent crash, and only the hunt of a single scenario keeps the user's faults. */
 const HUNT_LONGER = `Hunt with more seeds, or run 'hunt' on a single scenario that has a fault such as ${CRASH_FOR_EVER}`;
-const BOUND_MISTAKES =
-  "To judge the figures, write a bound of your own under 'expect', such as: metrics: { mistake-rate.mean: { atMost: 0.1/s } }";
 const WITHOUT_CHECKS = "To look only for exceptions, set 'expect: { always: [] }'";
 
 function word(finding: Found, { scenario }: WordingContext): Wording<Found> {
@@ -97,12 +84,6 @@ function word(finding: Found, { scenario }: WordingContext): Wording<Found> {
     case 'no-check': {
       const why = whyNothingIsChecked(scenario, finding.idle, finding.isHunt ? HUNT_LONGER : ADD_CRASH);
       return { message: `nothing is checked: ${why}`, remedy: IN_REASON };
-    }
-    case 'no-guarantee': {
-      const message =
-        'nothing is checked: no detector promises accuracy while messages are lost, and no node stays down';
-      if (finding.isHunt) return { message: `${message} in the generated scenarios`, remedy: HUNT_LONGER };
-      return { message, remedy: BOUND_MISTAKES };
     }
     case 'other-seeds':
       return {

@@ -80,11 +80,18 @@ export function answerMiss(
   }
   const evidence = [{ kind: 'recovered', tookUs } as const];
   // A wait leaves out the time that lost messages have cost, so it may have ended later than it suggests.
-  const recoveredUs = lossUs > 0 ? run.simulation.now() : overdue.window!.fromUs + tookUs;
-  if (entry.hasWrittenLimit || recoveredUs <= run.endUs) return { overdue, evidence };
+  const { fromUs } = overdue.window!;
+  const hadRecovered = fromUs + tookUs <= run.endUs && !(lossUs > 0 && wasUnservedSince(run, fromUs));
+  if (entry.hasWrittenLimit || hadRecovered) return { overdue, evidence };
   const advice = lossUs > 0 ? '' : ". To measure that recovery, increase 'run.settle'";
   const message = `the run ended before the system had recovered. It was ${continuedUntil(run)}, when ${entry.property} held${advice}`;
   return { overdue, evidence, report: { message } };
+}
+
+/** Whether the clients were waiting, but no operation succeeded between a time and the end of the run. */
+function wasUnservedSince({ observers: { history }, endUs }: ExtraTime, fromUs: Microseconds): boolean {
+  const last = history.findLast(({ outcome, endedUs }) => outcome === 'ok' && endedUs! <= endUs);
+  return history.latestOperations.length > 0 && (last === undefined || last.endedUs! < fromUs);
 }
 
 /** The longest wait in a window of `progress`, or null if some client is still waiting. */

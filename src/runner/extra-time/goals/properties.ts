@@ -35,7 +35,8 @@ function* pursue(run: ExtraTime, check: Check): Interruptible<readonly Answer[]>
   if (observers.checker.standing.some((each) => each.property === entry.property || isDerived(check))) return [];
   const fromUs = simulation.now();
   // A rare mistake in the extra time must not fail a seed, so a property with a limit gets several chances to last.
-  const lateAfterUs = run.limits.giveUpUs + entry.withinUs + quietTimeUs(run, check);
+  const { quietUs } = run.limits.guessedTimeout ?? run.limits;
+  const lateAfterUs = run.limits.giveUpUs + entry.withinUs + quietUs;
 
   // The window of the settle phase does not cover the work that is open at its end.
   const hasEarlierWindow = property.mustLast && observers.liveness.extra.hasAttempt(check);
@@ -51,7 +52,7 @@ function* pursue(run: ExtraTime, check: Check): Interruptible<readonly Answer[]>
 
   const tookUs = simulation.now() - scenario.run.forUs;
   if (hasDefaultLimit(entry) && simulation.now() - fromUs > lateAfterUs) {
-    const message = slowRecovery(run, entry, `${entry.property} did not hold when the run ended.`, tookUs);
+    const message = slowRecovery(run, entry, 'it did not hold when the run ended.', tookUs);
     return [{ obligation, evidence: [{ kind: 'recovered', tookUs, isLate: true }], report: { message } }];
   }
   if (property === eventualStrongAccuracy) yield* warnOfLateMistake(run, check);
