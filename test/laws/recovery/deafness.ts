@@ -59,8 +59,10 @@ const PARTLY_SEEN = ['quorum-replication', 'hash-ring', 'checkpointing'];
 function isDebatable(protocol: string, handler: string, harm: string): boolean {
   // A leader without heartbeats stays in office only under steady load. Once the clients pause, its successor repairs the replica.
   if (handler === 'onHeartbeatTimeout') return harm.endsWith('lacks committed entries');
-  // A restarted coordinator never learns an outcome, but no participant or client waits for it.
-  return protocol === 'three-phase-commit' && harm.endsWith('recovering');
+  if (protocol !== 'three-phase-commit' || handler !== 'onDecision') return false;
+  // A restarted coordinator never learns an outcome, but nobody waits for it. A participant decides only after a timeout,
+  // so its locks abort every read under load, although a read alone would succeed.
+  return harm.endsWith('recovering') || harm.startsWith('no read');
 }
 
 /** The law makes no claim about a case whose effect is unclear. */
