@@ -2,9 +2,10 @@ import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { ReplicatedLogs } from '../../sim/replicated-logs.js';
 import type { World } from '../../sim/world.js';
 import { wellConnected } from './in-touch.js';
-import type { LivenessMonitor, Window, WindowOutcome } from './monitor.js';
+import type { Late, LivenessMonitor, Window, WindowOutcome } from './monitor.js';
 import type { LivenessContext, LivenessProperty } from './property.js';
 import { ConvergesOnError, isEmptyState, isSameState, undefinedField } from './same-state.js';
+import { incompleteView } from './view.js';
 
 function replicasUp(world: World): readonly NodeId[] {
   const replicas = world.membersAndLearners;
@@ -18,12 +19,14 @@ export class Converged implements LivenessMonitor {
   /** The liveness windows that began without a committed entry, or without a replica that needs one. */
   private readonly empty = new Set<number>();
   private readonly owed: () => readonly NodeId[];
+  private readonly otherLack: () => Late | null;
 
   /** @param logs a tracker that listens to the run and is used only by this monitor */
-  constructor(world: World, logs: ReplicatedLogs, owed = () => replicasUp(world)) {
+  constructor(world: World, logs: ReplicatedLogs, owed = () => replicasUp(world), otherLack = (): Late | null => null) {
     this.world = world;
     this.logs = logs;
     this.owed = owed;
+    this.otherLack = otherLack;
   }
 
   begin({ id }: Window): void {
@@ -35,9 +38,9 @@ export class Converged implements LivenessMonitor {
   end({ id, fromUs, toUs }: Window): WindowOutcome {
     if (this.empty.has(id)) return { kind: 'idle' };
     const reached = this.logs.reached.get(id);
-    if (reached !== undefined) return { kind: 'met', tookUs: reached - fromUs };
+    if (reached !== undefined) return this.otherLack() ?? { kind: 'met', tookUs: reached - fromUs };
     const missing = this.logs.missing(id);
-    if (missing.length === 0) return { kind: 'met', tookUs: toUs - fromUs };
+    if (missing.length === 0) return this.otherLack() ?? { kind: 'met', tookUs: toUs - fromUs };
     const names = missing.map((node) => this.world.nameOf(node)).join(', ');
     if (missing.every((node) => this.logs.needsSnapshot(node))) {
       const message = `${names} did not catch up: the leader has compacted the entries that come next, so a further snapshot is needed.`;
@@ -139,9 +142,12 @@ export class AllTheSame implements LivenessMonitor {
 }
 
 /** Unless the scenario lists the property, it asks nothing of a replica that the network keeps from its leader. */
-function monitorOfLogs({ remaining, isImplied, losesForGood, replicatedLogs }: LivenessContext): Converged {
+function monitorOfLogs(context: LivenessContext): Converged {
+  const { remaining, isImplied, hasWrittenLimit, losesForGood, replicatedLogs } = context;
   const reachable = () => (losesForGood ? [] : wellConnected(remaining, remaining.membersAndLearners));
-  return new Converged(remaining, replicatedLogs(), isImplied ? reachable : undefined);
+  // A written limit times only the logs.
+  const view = hasWrittenLimit || losesForGood ? undefined : () => incompleteView(context);
+  return new Converged(remaining, replicatedLogs(), isImplied ? reachable : undefined, view);
 }
 
 export const converged: LivenessProperty = {

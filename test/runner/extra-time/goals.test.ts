@@ -45,6 +45,13 @@ describe.each([
     defect: ['onReportTimeout', 1000, (node: Untyped) => node.id === 1 && hasRestarted(node)],
   },
   {
+    goal: 'a backup that has every entry returns to the view',
+    property: 'converged',
+    protocol: 'primary-backup',
+    text: `nodes: 3\nclients: { count: 1, rate: 2/s }\nrun: { for: 2s, settle: 1s }\n${crashOf('n2', '900ms')}`,
+    defect: ['changeBackups', 1900],
+  },
+  {
     goal: 'a requested server is added',
     property: 'members-changed',
     protocol: 'raft',

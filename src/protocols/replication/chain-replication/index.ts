@@ -77,6 +77,8 @@ export const chainReplication = defineBuiltInProtocol<ChainMessage | Request, 'R
   },
   disk: ['configuration', 'history', 'promised', 'accepted', 'decided'],
   replicatedLog: 'history',
+  viewOf: ({ configuration, chain }) =>
+    Array.isArray(chain) ? { number: configuration as number, replicas: chain } : null,
   nodeFields: ['chain', 'client', 'node', 'suspected'],
   properties: [
     updatePropagation,
