@@ -15,13 +15,15 @@ interface RequestedChange {
 /** The old members go on serving the clients, and so hide a cluster that ignores its operator. */
 export class MembersChanged implements LivenessMonitor {
   private readonly world: World;
+  private readonly remaining: World;
   /** The requests that have never taken effect. */
   private open: readonly RequestedChange[] = [];
   /** The time at which the latest request took effect, or null if none has. */
   private changedUs: Microseconds | null = null;
 
-  constructor(world: World) {
+  constructor(world: World, remaining: World) {
     this.world = world;
+    this.remaining = remaining;
   }
 
   noteRequest(request: RequestedChange): void {
@@ -38,8 +40,10 @@ export class MembersChanged implements LivenessMonitor {
 
   end({ fromUs }: Window): WindowOutcome {
     const { world } = this;
-    // No cluster can remove its last member.
-    const open = this.open.find(({ change }) => change === 'add' || world.members.length > 1);
+    // No cluster can add a server that is lost for good, or remove its last member.
+    const open = this.open.find(({ change, node }) =>
+      change === 'add' ? this.remaining.servers.includes(node) : world.members.length > 1,
+    );
     if (open !== undefined) {
       const message = `the request to ${open.change} ${world.nameOf(open.node)} has not taken effect, although it has been repeated since ${instant(open.sinceUs)}.`;
       return { kind: 'late', nodes: [open.node], message, topics: { timesUs: [open.sinceUs] } };
@@ -56,5 +60,5 @@ export const membersChanged: LivenessProperty = {
   awaitsNoMessage: true,
   followsFrom: ({ cooperates = [] }) => cooperates.includes(reconfigure.verb),
   whyIdle: 'no addition or removal was requested',
-  create: ({ world }) => new MembersChanged(world),
+  create: ({ world, remaining }) => new MembersChanged(world, remaining),
 };

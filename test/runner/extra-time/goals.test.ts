@@ -173,6 +173,13 @@ it('a change of members is not owed if it is requested only once', () => {
   expect(sweepOf(text, ignoring('raft', 'onReconfigure', 0)).violated).toEqual([]);
 });
 
+it('a server that is down for ever need not be added', () => {
+  const faults = 'faults: [{ at: 500ms, crash: n4, for: forever }, { at: 1s, reconfigure: { add: n4 } }]';
+  const { verdict, remarks } = sweepOf(`protocol: raft\nnodes: 3\n${LIGHT}${faults}`);
+  expect(verdict).toBe('pass');
+  expect(remarks).not.toContain('has not taken effect, although');
+});
+
 it('a stall is inconclusive if the budget of work ends before the horizon', () => {
   const text = `protocol: { use: ./own.mjs, heartbeat: 2ms }\noptions: { n3: { electionTimeout: 30m..40m } }\nnodes: 3\n${LIGHT}`;
   const { verdict, remarks } = sweepOf(text, ignoring('raft', 'onRequest', 1000));
