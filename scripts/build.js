@@ -104,6 +104,10 @@ const groups = Object.entries(together).map(([name, modules], index, { length })
 // The library and the loader of files share this package, and the loader's chunk imports Node's modules.
 groups.push({ name: 'properties', test: (id) => id.includes('dot-properties'), priority: groups.length + 1 });
 
+/** A test runner loads the library without the launcher's check. Every entry evaluates the chunk `scenario` first. */
+const OLD_ENGINE_CHECK = `if (Map.prototype.getOrInsert === undefined)
+  throw new Error('splitbrain needs Node 26 or newer, or a current browser.');`;
+
 /**
  * The library and the CLI share one copy of every class, so that `instanceof` works across both. Stale files from an
  * earlier build are removed only afterwards, so that a command that is already running can still load them.
@@ -139,6 +143,7 @@ async function bundle() {
     dir: 'dist',
     chunkFileNames: 'chunks/[name]-[hash].js',
     codeSplitting: { groups },
+    intro: ({ name }) => (name === 'scenario' ? OLD_ENGINE_CHECK : ''),
     comments: { legal: true, annotation: false, jsdoc: false },
   });
   // Loading one of these entries starts its process, so no other file may get shared code from it.
