@@ -10,7 +10,7 @@ export interface View {
   readonly replicas: readonly NodeId[];
 }
 
-/** A replica can have every committed entry and still be outside the view, where it protects nothing. */
+/** @internal A replica can have every committed entry and still be outside the view, where it protects nothing. */
 export function incompleteView({ remaining: world, protocol, replicas, copies }: LivenessContext): Late | null {
   if (protocol?.viewOf === undefined || replicas === undefined || copies === undefined) return null;
   const reachable = wellConnected(world, world.servers);

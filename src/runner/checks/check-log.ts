@@ -25,12 +25,15 @@ export interface RecordedViolation extends Omit<Violation, 'evidence'> {
 /** The nodes and the evidence are used if the fact fails the seed. */
 export interface ReportedFact extends SeedFact, Pick<Violation, 'topics' | 'evidence' | 'awaitsNoMessage'> {
   readonly nodes?: readonly NodeId[];
-  /** @internal The moment that the violation shows. Default: the present. */
+  /** The moment that the violation shows. Default: the present. */
   readonly seen?: Snapshot | undefined;
 }
 
-/** @internal The state of every server at one moment. */
-export type Snapshot = Pick<RecordedViolation, 'atUs' | 'status' | 'timers'>;
+/** The state of every server at one moment. */
+export interface Snapshot extends Pick<RecordedViolation, 'atUs' | 'status'> {
+  /** @internal */
+  readonly timers?: RecordedViolation['timers'];
+}
 
 export type TimersOf = (node: NodeId) => readonly PendingTimer[];
 

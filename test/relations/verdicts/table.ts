@@ -19,7 +19,9 @@ export interface Cell {
 
 const OWN = ['own-liveness', 'own-safety'];
 const IMPLIED = ['progress', 'leader', 'all-decided', 'some-decided'];
-const GENERIC = livenessProperties.map(({ name }) => name);
+/** The beacon has neither transactions nor changes of members. `laws/verdicts` tries these with the real protocols. */
+const BEYOND_BEACON = ['transactions-decided', 'members-changed'];
+const GENERIC = livenessProperties.map(({ name }) => name).filter((name) => !BEYOND_BEACON.includes(name));
 const REPORTED = reportedLiveness.map(({ name }) => name);
 
 export function cellsOf(kind: NodeKind): readonly Cell[] {
