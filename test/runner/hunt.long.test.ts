@@ -330,7 +330,7 @@ describe('`after: anytime`', () => {
       faults: [{ at: '2s', crash: 'all', for: outage }],
     });
     const eventually = [
-      { property: 'progress', withinUs: 1_200_000, after: { kind: 'anytime' }, position: null },
+      { property: 'progress', withinUs: 1_200_000, hasWrittenLimit: true, after: { kind: 'anytime' }, position: null },
     ] as const;
     return runSeed({ ...scenario, expect: { ...scenario.expect, eventually } }, 1).result.violations.map(
       ({ message }) => message,
@@ -338,7 +338,7 @@ describe('`after: anytime`', () => {
   };
 
   it('reports a stall that ends before the settle phase, once', () => {
-    expect(stalls('3s')).toEqual([expect.stringMatching(/^not within 1.2 s after 2.400 s: no response/)]);
+    expect(stalls('3s')).toEqual([expect.stringMatching(/^not within 1.2 s after 1.200 s: no response since 1.984 s/)]);
     expect(stalls('100ms')).toEqual([]);
   });
 });
