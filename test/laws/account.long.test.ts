@@ -33,8 +33,8 @@ const SCENARIOS = {
   },
 };
 
-/** These properties declare a feature that no scenario above uses: three of Raft, and the decisions of a program. */
-const UNUSED = ['latest-configuration', 'one-change-at-a-time', 'lease-exclusive', 'some-decided'];
+/** These properties declare a feature that no scenario above uses: four of Raft, and the decisions of a program. */
+const UNUSED = ['latest-configuration', 'one-change-at-a-time', 'lease-exclusive', 'members-changed', 'some-decided'];
 
 for (const [name, fields] of Object.entries(SCENARIOS)) {
   const before = (await resultOf(fields))!;

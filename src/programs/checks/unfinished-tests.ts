@@ -4,6 +4,7 @@ import { TESTS } from '../../plugin/check-names.js';
 import type { ExtraTime } from '../../runner/extra-time/extra-time.js';
 import { type Condition, continueUntil } from '../../runner/extra-time/goal.js';
 import { continuedUntil, explanationOf, waiverOf } from '../../runner/extra-time/stop-wording.js';
+import { LEAST_HORIZON_US } from '../../runner/extra-time/time-limits.js';
 import type { Answer } from '../../runner/liveness/ledger.js';
 import { promisedObligation, type Stop } from '../../runner/liveness/obligation.js';
 import type { ProgramEnd } from '../../runner/run-result.js';
@@ -15,7 +16,9 @@ import { hasFinished, placeOf } from './tests.js';
 /** Waits for the tests that had not finished when the run ended. */
 export function* awaitTests(run: ExtraTime, programs: readonly ProgramEnd[]): Interruptible<readonly Answer[]> {
   const { scenario, simulation } = run;
-  const { giveUpUs, horizonUs } = run.limits;
+  const { giveUpUs } = run.limits;
+  // The horizon outlasts a test's own timers, such as the five minutes after which `fetch` throws and hides a hang.
+  const waitUs = Math.max(LEAST_HORIZON_US, giveUpUs);
   // A test that is down may still be waiting for the roles that start before it.
   const mayStart = simulation.serviceManager.describeStuck().length > 0;
   const waiting = programs.filter(({ isFinished, endedBy }) => !isFinished && (endedBy === undefined || mayStart));
@@ -34,7 +37,7 @@ export function* awaitTests(run: ExtraTime, programs: readonly ProgramEnd[]): In
   const control = run.canContinue && open.length > 0 ? yield* run.control() : null;
   if (control !== null) yield* continueUntil(control, finishing(control, known.filter(isRunning)), giveUpUs);
   const owed = open.filter((node) => control !== null && hasFinished(control.simulation, node));
-  yield* continueUntil(run, finishing(run, owed), endUs + horizonUs - simulation.now());
+  yield* continueUntil(run, finishing(run, owed), endUs + waitUs - simulation.now());
   if (simulation.now() === endUs || !run.canContinue) return [];
 
   const obligation = promisedObligation(TESTS);

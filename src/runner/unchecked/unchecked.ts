@@ -112,7 +112,7 @@ function missingParts(check: UsualCheck, { scenario, evidence }: Totals): readon
     return [{ name, kind, part: 'after its deadline', cause: 'later-fault', reason }];
   }
   const { mustLast } = findLiveness(name, scenario.protocol) ?? {};
-  if (kind !== 'liveness' || omittedBy?.cause !== 'list' || mustLast) return [];
+  if (kind !== 'liveness' || omittedBy?.cause !== 'list' || mustLast || check.isImplied) return [];
   const own = scenario.expect.eventually.filter(({ property }) => property === name);
   if (own.some(({ after }) => after.kind === 'settle' || after.kind === 'anytime')) return [];
   const reason = "'expect.eventually' replaces its default deadline";

@@ -82,8 +82,8 @@ it("does not suggest mayStop for the nodes that a user's property blames", async
 
 it('continues a run for at least expect.leastWait', async () => {
   const eventually = [{ leader: 'one', within: 'forever' }];
-  const [file] = scenarios('leader', 'scenario', { expect: { always: [], eventually, leastWait: '100s' } });
-  expect((await library.run(file!, { pool })).text).toMatch(/extra\s+time\s+until\s+10\d\./);
+  const [file] = scenarios('leader', 'scenario', { expect: { always: [], eventually, leastWait: '200s' } });
+  expect((await library.run(file!, { pool })).text).toMatch(/extra\s+time\s+until\s+20\d\./);
 });
 
 it('keeps a failure if a harmless jump of a clock is added', async () => {
