@@ -51,10 +51,10 @@ describe.skipIf(process.platform === 'win32')('the verdict on a program', () => 
     expect(run(mode)).toMatchObject({ code, stdout: expect.stringContaining(text) });
   });
 
-  it('that rejects every update is inconclusive', () => {
+  it('that is never available for an update fails progress', () => {
     expect(run('rejects-all', '', [])).toMatchObject({
-      code: 3,
-      stdout: expect.stringContaining('no write succeeded'),
+      code: 1,
+      stdout: expect.stringContaining('no response since the start'),
     });
   });
 

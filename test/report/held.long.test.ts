@@ -46,8 +46,8 @@ it('a gate says what held, and mentions a baseline only if it has one', () => {
   const { run, report } = projectOf(raft('leader'));
   const gate = ['--hunt', '--hunt-seeds', '1'];
   run('--reporter', 'baseline=b.json');
-  expect(run(...gate).text).toContain('1 liveness property (progress). ✔ PASS');
-  expect(run(...gate, '--baseline', 'b.json').text).toContain('(progress). Compared 1 scenario with the baseline.');
+  expect(run(...gate).text).toContain('2 liveness properties (progress, converged). ✔ PASS');
+  expect(run(...gate, '--baseline', 'b.json').text).toContain('converged). Compared 1 scenario with the baseline.');
   expect(report('markdown', '--baseline', 'b.json')).toContain('Compared 1 scenario with the baseline.');
 });
 
@@ -59,7 +59,7 @@ describe('progress', () => {
   ])('is in the account, and has no tick, if %s', (_, lines) => {
     const { run, reasonFor } = projectOf(lines);
     expect(reasonFor('progress')).toBeDefined();
-    expect(run()).toEqual({ code: 0, text: expect.not.stringContaining('liveness ✔') });
+    expect(run()).toEqual({ code: 0, text: expect.not.stringContaining('✔ progress') });
   });
 
   it('keeps its tick if some operations must work', () => {
@@ -70,11 +70,14 @@ describe('progress', () => {
 });
 
 it.each([
-  ['eventual-strong-accuracy', /^the network loses messages[^,]*$/, ['network: { loss: 1% }', lost('n1')]],
   ['eventual-strong-accuracy', /^fewer than two nodes were up$/, ['nodes: 2', lost('n1')]],
   ['strong-completeness', /^no node was up/, [lost('all')]],
   ['strong-completeness', /^no node was down/, ['expect: { eventually: [eventual-strong-accuracy] }']],
-  ['strong-completeness', /replaces the defaults$/, ['expect: { eventually: [eventual-strong-accuracy] }', lost('n1')]],
+  [
+    'strong-completeness',
+    /replaces the defaults$/,
+    ['expect: { eventually: [eventual-strong-accuracy], implied: [] }', lost('n1')],
+  ],
 ])('the entry of %s gives the one reason that applies: %s', (check, reason, lines) => {
   expect(projectOf(['protocol: heartbeat', ...lines]).reasonFor(check)).toMatch(reason);
 });

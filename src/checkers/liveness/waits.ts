@@ -71,9 +71,10 @@ export class Waits {
       wait.inFlight += 1;
       wait.hasAsked ||= hasAsked;
     } else if (nowUs <= this.closesUs && (this.servedBeforeCut === null || this.awaitsEvidence(request))) {
+      const earlier = this.abandonedBy(request);
       this.open.set(request.slot, {
         request,
-        sinceUs: nowUs,
+        sinceUs: earlier === undefined ? nowUs : earlier.sinceUs + nowUs - earlier.gaveUpUs,
         inFlight: 1,
         gaveUpUs: 0,
         pauseUs: 0,
@@ -82,6 +83,14 @@ export class Waits {
         hasAskedInVain: false,
       });
     }
+  }
+
+  /** Until its first response, a client that gives up and tries the other kind has been waiting all along. */
+  private abandonedBy({ client, kind }: Request): Wait | undefined {
+    if (!this.rules.hasWrittenLimit || kind === 'waived' || this.servedClients.has(client)) return undefined;
+    const isAbandoned = ({ request, inFlight }: Wait) =>
+      request.client === client && request.kind !== 'waived' && inFlight === 0;
+    return this.open.values().find(isAbandoned);
   }
 
   noteResponse({ slot, client }: Request, nowUs: Microseconds): void {

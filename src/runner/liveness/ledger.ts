@@ -61,11 +61,11 @@ export class Ledger {
     return this.overdue.filter(({ record }) => evidenceOf(record, 'missed')!.isGuess);
   }
 
-  /** Leaves those undecided, because the run gets no more time. */
-  closeGuesses(): void {
+  /** Leaves those undecided, because the run gets no more time. That is no news if something else fails the seed. */
+  closeGuesses(hasFailure: boolean): void {
     for (const overdue of this.guesses) {
       const message = `${overdue.violation.message} The run could not go on, so a later recovery is possible. To demand one within the run, write 'within' and a longer 'run.settle'`;
-      this.enter({ overdue, evidence: [{ kind: 'unknown' }], report: { message } });
+      this.enter({ overdue, evidence: [{ kind: 'unknown' }], ...(!hasFailure && { report: { message } }) });
     }
   }
 

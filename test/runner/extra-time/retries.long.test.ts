@@ -47,11 +47,11 @@ describe('operations that stop for good', () => {
     expect(evidence!.map(({ atUs }) => Math.floor(atUs / 1e6))).toEqual([0, 1, 2]);
   });
 
-  it('get a warning if the server rejects them, because it still responds', () => {
+  it('fail if the server rejects them only after the fault', () => {
     const { found, text } = run(({ hasRestarted, key }) => (hasRestarted && key === 'x1' ? 'reject' : 'serve'), {
       wanted: 'always: []',
     });
-    expect(found).toEqual(['undeclared-stop']);
+    expect(found).toEqual(['progress']);
     expect(text).toContain('on x1 are all rejected');
   });
 
@@ -96,16 +96,16 @@ describe('operations that stop for good', () => {
 describe('a key that works again after the run', () => {
   it.each([
     ['within one recovery period is not mentioned', 5, '', []],
-    ['within ten periods gets a note', 22, '', ['needed-more-time']],
-    ['after ten periods fails', 28, '', ['progress']],
+    ['before the horizon gets a note', 120, '', ['needed-more-time']],
+    ['after the horizon fails', 200, '', ['progress']],
     [
-      'has longer periods under a longer deadline',
+      'within ten written limits gets a note',
       28,
       'eventually: [{ progress: true, within: 3s, after: restart }]',
       ['needed-more-time'],
     ],
-    ['has forty periods without a deadline', 80, NO_DEADLINE, ['needed-more-time']],
-    ['fails after forty periods even without a deadline', 90, NO_DEADLINE, ['progress']],
+    ['has the same horizon without a deadline', 120, NO_DEADLINE, ['needed-more-time']],
+    ['fails after the horizon even without a deadline', 200, NO_DEADLINE, ['progress']],
   ])('%s', (_, seconds, wanted, found) => {
     expect(run(lockedUntil(seconds), { wanted }).found).toEqual(found);
   });

@@ -87,7 +87,7 @@ describe('a lost shard', () => {
     const clients = 'keys: 6, retry: { attempts: 1000 }';
     expect(run({ clients })).toMatchObject({ verdict: 'pass', progress: 'not-judged', found: ['undeclared-stop'] });
     expect(run({ clients, wanted: 'eventually: [progress]' }).text).toMatch(
-      /^not within 2 s.*mayStop: \[\{ keys: \[x1, x4\]/,
+      /^not within 2.05 s.*mayStop: \[\{ keys: \[x1, x4\]/,
     );
     expect(run({ clients, faults: '{ at: 1s, crash: all, for: forever }' }).text).toMatch(
       /^not within.*mayStop: \[all\]/,
@@ -172,9 +172,9 @@ describe('the extra time', () => {
     expect(text).toContain('on x3 had not succeeded before');
   });
 
-  it('outlasts a lease of a minute if there is no deadline', () => {
+  it('outlasts a lease of a minute', () => {
     const options = 'ignores: x3, until: 61s';
-    expect(run({ ...fields, options }).found).toEqual(['progress']);
+    expect(run({ ...fields, options }).found).toEqual(['needed-more-time']);
     expect(run({ ...fields, options, wanted })).toMatchObject({ progress: 'pass', found: ['needed-more-time'] });
   });
 

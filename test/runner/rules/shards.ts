@@ -42,7 +42,7 @@ export const shardsWith = (fields: object) =>
     disk: ['data'],
     options: {
       ignores: { kind: 'choice', about: 'what is ignored', of: ['nothing', 'x3', 'write'], default: 'nothing' },
-      until: { kind: 'duration', about: 'for how long', default: '1h' },
+      until: { kind: 'duration', about: 'for how long', default: '2h' },
       garbles: { kind: 'flag', about: 'whether it then returns wrong values', default: false },
     },
     workloads: ['register'],
