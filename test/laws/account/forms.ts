@@ -17,8 +17,8 @@ export const FORMS: Readonly<Record<string, readonly Form[]>> = {
     [['election-safety'], 'election-safety', ['log-matching']],
   ],
   eventually: [
-    [['converged'], 'converged', ['progress']],
-    [[{ converged: true, within: 'forever' }], 'converged', ['progress']],
+    [['leader'], 'leader', ['progress']],
+    [[{ leader: 'one', within: 'forever' }], 'leader', ['progress']],
     [[{ progress: true, within: '500ms', after: 'settle' }], 'progress', ['progress']],
     [[{ progress: true, within: '1s', after: 'crash' }], 'progress', ['progress']],
     [[{ progress: true, after: 'crash.end' }], 'progress', ['progress']],

@@ -144,7 +144,7 @@ describe('updates that stop beside a permanent fault', () => {
   };
 
   it.each([
-    ['', 'undeclared-stop'],
+    ['', 'progress'],
     ['eventually: [progress]', 'progress'],
     ['eventually: [progress], mayStop: [reads]', 'progress'],
     ['eventually: [progress], mayStop: [{ clients: [c1] }]', 'progress'],

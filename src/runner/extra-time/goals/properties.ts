@@ -1,6 +1,6 @@
 // The liveness properties other than `progress` hold in the long run.
 
-import { eventualStrongAccuracy } from '../../../checkers/liveness/eventual-strong-accuracy.js';
+import { eventualStrongAccuracy, onlyUsesDetector } from '../../../checkers/liveness/eventual-strong-accuracy.js';
 import type { Late, WindowOutcome } from '../../../checkers/liveness/monitor.js';
 import { notChecked } from '../../../checkers/liveness/not-checked.js';
 import { oneLeader } from '../../../checkers/liveness/one-leader.js';
@@ -68,8 +68,10 @@ function* pursue(run: ExtraTime, check: Check): Interruptible<readonly Answer[]>
   return isFirstCheck ? [{ obligation, evidence: [{ kind: 'met', tookUs: outcome.tookUs }] }] : [];
 }
 
-/** A scenario that expects the violation is not blamed by a guess. */
-function quietTimeUs({ limits }: ExtraTime, { obligation }: Check): Microseconds {
+function quietTimeUs({ limits, scenario }: ExtraTime, { obligation, property }: Check): Microseconds {
+  // A view service only has to retract its mistakes.
+  if (property === eventualStrongAccuracy && onlyUsesDetector(scenario.protocol)) return 0;
+  // A scenario that expects the violation is not blamed by a guess.
   return ((obligation.isExpected && limits.guessedTimeout) || limits).quietUs;
 }
 
