@@ -5,6 +5,7 @@ import '../programs/scenario/support.js';
 
 export type { LivenessMonitor, Window, WindowOutcome } from '../checkers/liveness/monitor.js';
 export type { LivenessContext, LivenessProperty, LivenessSubject } from '../checkers/liveness/property.js';
+export type { View } from '../checkers/liveness/view.js';
 export type { Moment, PropertyContext, PropertyDefinition, Violation, ViolationTopics } from '../checkers/property.js';
 export { TransactionLog } from '../checkers/transactions/index.js';
 export type { Outages } from '../metrics/availability/outages.js';

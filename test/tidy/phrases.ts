@@ -4,6 +4,7 @@ import { blank, type Finding, lineAt, type Source } from './source.js';
 const READERS: readonly string[] = [
   // Reads the names and messages that earlier releases have stored.
   'src/migrations/reports.ts',
+  'src/migrations/regressions.ts',
   'src/text/causes.ts',
   'src/cli/commands/new.ts',
   'src/runner/steps/play-command.ts',

@@ -1,4 +1,3 @@
-import { reconfigure } from '../../faults/verbs/reconfigure.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 import { instant } from '../../text/quantities.js';
@@ -58,7 +57,8 @@ export const membersChanged: LivenessProperty = {
   source: 'Ongaro 2014, section 4.1',
   isState: true,
   awaitsNoMessage: true,
-  followsFrom: ({ cooperates = [] }) => cooperates.includes(reconfigure.verb),
+  // Only a protocol that takes commands from its operator can be asked for a change.
+  followsFrom: ({ cooperates = [] }) => cooperates.length > 0,
   whyIdle: 'no addition or removal was requested',
   create: ({ world, remaining }) => new MembersChanged(world, remaining),
 };
