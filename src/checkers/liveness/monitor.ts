@@ -33,8 +33,6 @@ export type WindowOutcome =
   | { readonly kind: 'pending'; readonly untilUs: Microseconds }
   | ({ readonly kind: 'idle' } & Exemption);
 
-export type Late = Extract<WindowOutcome, { kind: 'late' }>;
-
 interface Exemption {
   /** @internal What has not happened in the window, and why the property does not require it. Reports print it as a note. */
   readonly exemption?: string;
@@ -64,3 +62,6 @@ export interface LivenessMonitor extends Listener {
    */
   cutShort?(window: Window): boolean;
 }
+
+/** The outcome of a window in which the property has not held. */
+export type Late = Extract<WindowOutcome, { kind: 'late' }>;

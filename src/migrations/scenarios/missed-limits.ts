@@ -1,9 +1,8 @@
 // Up to 2.0.0, a missed default limit failed a seed. Now only a written one does, so a stored failure gets its limit written.
-import { findLiveness } from '../../checkers/liveness/registry.js';
 import { loadScenarios } from '../../scenario/load.js';
 import { losesAtRandom } from '../../scenario/loses-messages.js';
 import { registryWith } from '../../scenario/registry-with.js';
-import { afterText, hasDefaultLimit } from '../../scenario/sections/eventually.js';
+import { afterText, entryValueOf, hasDefaultLimit } from '../../scenario/sections/eventually.js';
 import { type Document, documentOf } from '../../scenario/text/document.js';
 import { isBefore, isStored } from '../stored.js';
 import { edited, withDefault } from './fields.js';
@@ -29,7 +28,7 @@ export const missedLimits: ScenarioStep = {
     const document = limit && documentOf({ ...scenario, file: '', registry: registryWith([]) });
     if (!limit || !document || (protocol === null && wasOnlySlow(document, origin))) return scenario;
     const { property } = failure;
-    const value = findLiveness(property, protocol ?? {})?.value ?? 'true';
+    const value = entryValueOf(property, protocol ?? {});
     const entry = `{ ${property}: ${value}, within: ${limit.within}, after: ${limit.after} }`;
     const isListed = isStored(document.expect) && document.expect.eventually != null;
     if (!isListed) return withDefault(scenario, LIST, `[${entry}]`);
