@@ -1,22 +1,20 @@
 // Each goal of docs/reference/liveness.md has a lasting defect that fails, and a correct twin that passes.
 
 import { describe, expect, it } from 'vitest';
-import type { Untyped } from '../../laws/verdicts/defects.js';
+import { replacing, type Untyped } from '../../laws/verdicts/defects.js';
 import { builtIn, derived, sweepOf } from '../rules/one-seed.js';
 
 /** Derives a protocol whose nodes ignore one handler from a given time. */
 function ignoring(name: string, handler: string, fromMs: number, applies = (_: Untyped) => true, changes = {}) {
+  const timed = (Base: Untyped) =>
+    replacing(Base, ['onStart'], (node, start) => {
+      node.startedAt = node.wallClock();
+      start();
+    });
   const deaf = (Base: Untyped) =>
-    class extends Base {
-      onStart() {
-        this.startedAt = this.wallClock();
-        super.onStart();
-      }
-
-      [handler](...parameters: Untyped[]) {
-        if (this.wallClock() < fromMs * 1000 || !applies(this)) super[handler](...parameters);
-      }
-    };
+    replacing(timed(Base), [handler], (node, handle) => {
+      if (node.wallClock() < fromMs * 1000 || !applies(node)) handle();
+    });
   const { node } = builtIn(name);
   const ofRoles = () =>
     Object.entries<Untyped>(node).map(([role, Base]) => [role, handler in Base.prototype ? deaf(Base) : Base]);
