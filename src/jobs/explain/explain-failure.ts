@@ -1,7 +1,7 @@
 import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import { fileWindowsIn } from '../../programs/report/find-windows.js';
 import { notationOf } from '../../report/counterexample/notation.js';
-import { diagnose } from '../../report/index.js';
+import { prepareDiagnosis } from '../../report/diagnosis/index.js';
 import { isLock } from '../../report/processes/stacks.js';
 import { runSeedInterruptibly } from '../../runner/run.js';
 import { presentable } from '../../sim/plain-data.js';
@@ -51,16 +51,10 @@ export const explainJob: Job<Failure & { readonly strict: boolean }, Explanation
   const needsStacks = (kind === 'liveness' || mayHaveTimedOut) && hasStacks(scenario);
   const all = needsStacks ? yield* stacksAt(scenario, first.seed, strict, atUs) : undefined;
   const stacks = mayHaveTimedOut ? all?.filter(({ waits }) => waits?.some(isLock)) : all;
+  const { leaderRole } = scenario.protocol;
+  const diagnose = prepareDiagnosis(trace, violation ?? first.violation, leaderRole, notationOf(scenario));
   const explanationWith = ({ decisive, needs }: Dependence) => {
-    const needed = needs?.faults ?? [];
-    const diagnosis = diagnose(
-      trace,
-      violation ?? first.violation,
-      needed,
-      scenario.protocol.leaderRole,
-      notationOf(scenario),
-      needs?.isComplete,
-    );
+    const diagnosis = diagnose(needs?.faults ?? [], needs?.isComplete);
     const windows = fileWindowsIn(trace, violation ?? first.violation, decisive);
     return {
       ...(presentable({ ...diagnosis, decisive, violation, isGone }) as Explanation),
