@@ -120,6 +120,12 @@ describe('a client that gives up', () => {
     expect(blockedWrite().read(1400).respond(1410).write(1410).respond(1420).end()).toEqual(met(310));
   });
 
+  it('goes on waiting with a request of the other kind, but only until its first response', () => {
+    expect(blockedWrite().read(1400).end(2100)).toEqual(LATE);
+    const served = idle().read(1010).respond(1020).write(1100).giveUp(1400);
+    expect(served.read(1400).end(2100).kind).toBe('pending');
+  });
+
   it('is not blamed for its pause, unless its next request gets no response either', () => {
     expect(blockedWrite().write(1900).respond(1950).end()).toEqual(met(350));
     expect(blockedWrite().write(1900).end()).toEqual(dueAt(2600));

@@ -62,7 +62,7 @@ run: { for: 500ms, settle: 2s, seeds: 7..7 }\nexpect: { ${wanted} }`;
 
   it.each([
     ['always: [election-safety]', /^note: not checked: .*linearizable.* 'expect.always' replaces the defaults$/],
-    ['eventually: [leader]', /^note: not checked: progress, because 'expect.eventually' replaces the defaults$/],
+    ['eventually: [leader]', /^note: not checked: progress after settle, .* replaces its default deadline$/],
     ['implied: []', /^note: not checked: converged, because 'expect.implied' replaces the defaults$/],
   ])('gets a note for %s', (wanted, note) => {
     expect(notesOn(wanted)).toEqual([expect.stringMatching(note)]);

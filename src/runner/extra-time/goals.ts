@@ -17,15 +17,15 @@ import { propertiesHold } from './goals/properties.js';
 import { readsAreFresh } from './goals/stale-reads.js';
 import { crashIsNoticed } from './goals/unnoticed-crash.js';
 
-function goalsOf({ observers }: ExtraTime, pluginRun: PluginRun | null): readonly Goal[] {
+function goalsOf(run: ExtraTime, pluginRun: PluginRun | null): readonly Goal[] {
   return [
     ...(pluginRun?.goals.first ?? []),
     deploymentsFinish,
     ...(pluginRun?.goals.afterDeployments ?? []),
     finalReadsComplete,
-    ...propertiesHold(observers.liveness.checks),
+    ...propertiesHold(run.observers.liveness.checks),
     // These come late, because a new update would outdate the final reads.
-    operationsWork,
+    ...operationsWork(run),
     readsAreFresh,
     // This comes last, because its node stays down.
     crashIsNoticed,

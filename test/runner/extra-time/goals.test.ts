@@ -218,3 +218,40 @@ it('the limit that a late recovery suggests makes the scenario pass, and a short
   expect(listing(entry!)).toBe('pass');
   expect(listing(entry!.replace(/\d+s/, '5s'))).toBe('fail');
 });
+
+describe('a protocol that does not promise progress', () => {
+  const text = own(`nodes: 3\n${LIGHT}${crashOf('all')}`);
+  const unpromised = { liveness: [], node: class extends builtIn('raft').node {} };
+
+  it('has a report that names the goal if its clients are served', () => {
+    expect(sweepOf(text, derived('raft', unpromised)).passed).toContain('progress');
+  });
+
+  it('has a report that does not name the goal if mayStop covers everything', () => {
+    const waived = `${text}expect: { mayStop: [all] }`;
+    expect(sweepOf(waived, derived('raft', unpromised)).passed).not.toContain('progress');
+  });
+
+  it('is told to waive only the key that has stopped', () => {
+    const node = replacing(builtIn('raft').node, ['onRequest'], (self, handle, [, request]) => {
+      if (self.wallClock() < 1_000_000 || !JSON.stringify(request).includes('"x2"')) handle();
+    });
+    const impatient = own('nodes: 3\nclients: { count: 2, rate: 10/s, retry: { attempts: 1 } }\nrun: { for: 2s }');
+    const { remarks } = sweepOf(impatient, derived('raft', { ...unpromised, node }));
+    expect(remarks).toContain('mayStop: [{ keys: [x2] }]');
+  });
+});
+
+describe('with only reads-converge listed', () => {
+  const text = own(`nodes: 3\nclients: { count: 2, rate: 10/s, timeout: 50s, mix: { read: 1, add: 20 } }
+run: { for: 2s, settle: 1s }\n${crashOf('all')}expect: { eventually: [{ reads-converge: true, within: forever }] }`);
+
+  it.each([
+    ['is implied', {}],
+    ['is not promised', { promisesEventually: () => ['reads-converge'] }],
+  ])('servers that answer nobody fail if progress %s, although every client waits for an update', (_, changes) => {
+    const mute = ignoring('multi-primary', 'onRequest', 1000, hasRestarted, changes);
+    expect(sweepOf(text, mute).verdict).toBe('fail');
+    expect(sweepOf(text, derived('multi-primary', changes)).verdict).not.toBe('fail');
+  });
+});

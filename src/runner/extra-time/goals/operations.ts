@@ -20,18 +20,18 @@ import { continuedUntil, namesOf, slowRecovery } from '../stop-wording.js';
 import { answerMiss, checkOf, longestWaitUs } from './missed-limits.js';
 import { checkSilentServers } from './silent-servers.js';
 
-export const operationsWork: Goal = { property: progress.name, pursue: retryOperations };
-
-/** The property that asks whether operations work again, if the scenario has one. */
-function obligationOfOperations({ scenario }: ExtraTime): Obligation | null {
-  const obligations = [progress, readsConverge].flatMap(({ name }) => obligationOf(name, scenario) ?? []);
-  return obligations.find(({ source }) => source !== 'implied') ?? obligations[0] ?? null;
+/** `progress` asks about every operation, and `reads-converge` only about reads. */
+export function operationsWork({ scenario }: ExtraTime): readonly Goal[] {
+  const [ofAll, ofReads] = [progress, readsConverge].map(({ name }) => obligationOf(name, scenario));
+  // A stop counts for more if its property is declared.
+  const addsNothing = ofAll != null && (ofAll.source !== 'implied' || ofReads?.source === 'implied');
+  const obligations = [addsNothing ? null : ofReads, ofAll].filter((each) => each != null);
+  return obligations.map((each) => ({ property: each.property, pursue: (run) => retryOperations(run, each) }));
 }
 
-function* retryOperations(run: ExtraTime): Interruptible<readonly Answer[]> {
+function* retryOperations(run: ExtraTime, obligation: Obligation): Interruptible<readonly Answer[]> {
   const { checker, remaining } = run.observers;
-  const obligation = obligationOfOperations(run);
-  if (obligation === null || remaining.clients.length === 0) return [];
+  if (remaining.clients.length === 0) return [];
   if (checker.violations.some(({ property }) => property === obligation.property)) return [];
   const fromUs = run.simulation.now();
   const recovery = new Recovery(run, obligation);
@@ -50,7 +50,16 @@ function* retryOperations(run: ExtraTime): Interruptible<readonly Answer[]> {
   const missed = run.ledger.overdue.map((overdue) => explainMiss(run, overdue, recovery));
   // After a missed deadline, the other answers would describe the same stop again.
   if (missed.some(({ evidence }) => evidence[0]!.kind === 'confirmed')) return missed;
-  return [...missed, ...slow, ...recovery.answers, ...silent];
+  const held = works && waiver === null ? answerIfImplied(run, obligation) : [];
+  return [...missed, ...slow, ...recovery.answers, ...silent, ...held];
+}
+
+/** No deadline shows that an implied `progress` has held. Without any response, there was nothing to check. */
+function answerIfImplied(run: ExtraTime, { property, source }: Obligation): readonly Answer[] {
+  const hasResponse = run.observers.history.findLast(({ outcome }) => outcome === 'ok', run.faultsEndUs) !== undefined;
+  if (property !== progress.name || source !== 'implied' || !hasResponse) return [];
+  const { obligation } = run.checks.find(({ entry }) => entry.property === property)!;
+  return [{ obligation, evidence: [{ kind: 'met', tookUs: run.simulation.now() - run.scenario.run.forUs }] }];
 }
 
 /**

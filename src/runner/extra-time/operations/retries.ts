@@ -98,10 +98,11 @@ export function retry(run: ExtraTime, client: NodeId, command: ClientCommand): v
   const { simulation, scenario, observers, waivers } = run;
   const { recoveryPeriodUs } = run.limits;
   // An operation of the run itself must complete, unless it may rightly have stopped. No other may hold up its client.
+  const isAnyOwed = run.tolerance !== 'unknown' && obligationOf(progress.name, scenario) !== null;
   const isInTheWay = (operation: ClientOperation) =>
     operation.client === client &&
     operation.invokedUs + recoveryPeriodUs < simulation.now() &&
-    (operation.invokedUs > run.endUs || waivers.coversOperation(operation) || run.tolerance === 'unknown');
+    (operation.invokedUs > run.endUs || waivers.coversOperation(operation) || !isAnyOwed);
   const interrupts = !scenario.clients.isOpen && observers.history.inFlight.some(isInTheWay);
   run.tell(client, interrupts ? 'onCommand' : 'onRetry', command);
 }
