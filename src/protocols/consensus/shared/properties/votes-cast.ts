@@ -7,7 +7,7 @@ import { isEqual } from '../../../../sim/plain-data.js';
 import type { World } from '../../../../sim/world.js';
 import { type Ballot, compareBallots, epochOf, isSameBallot } from '../ballot.js';
 import { quorumOf } from '../quorums.js';
-import { highestVote, isSameValue, type Value, type Vote } from '../vote.js';
+import { isSameValue, type Value, type Vote } from '../vote.js';
 
 /** A vote that is durable on its acceptor's disk. */
 export interface CastVote extends Vote {
@@ -57,7 +57,10 @@ export class VotesCast implements Listener {
   private readonly choiceWatchers: ChoiceWatcher[] = [];
   /** Each node's unsynced writes, in order. Writes other than votes are recorded as null. */
   private readonly pending: (Written | null)[][];
-  /** All votes, grouped by slot and then by ballot. */
+  /**
+   * All votes, grouped by slot and then by ballot. A livelock has thousands of ballots, so they are kept in ascending
+   * order and searched from the end.
+   */
   private readonly slots: CastVote[][][] = [];
   /** For each slot, the vote that first completed a quorum. */
   private readonly chosen: CastVote[] = [];
@@ -114,13 +117,9 @@ export class VotesCast implements Listener {
 
   /** Returns the acceptor's highest-ballot vote below the given ballot in the same instance. */
   latestBefore({ slot, ballot }: CastVote, acceptor: NodeId): CastVote | null {
-    const earlier: CastVote[] = [];
-    for (const votes of this.ballotsIn(slot)) {
-      for (const vote of votes) {
-        if (vote.acceptor === acceptor && compareBallots(vote.ballot, ballot) < 0) earlier.push(vote);
-      }
-    }
-    return highestVote(earlier);
+    const isEarlier = (vote: CastVote) => vote.acceptor === acceptor && compareBallots(vote.ballot, ballot) < 0;
+    const latest = this.ballotsIn(slot).findLast((votes) => votes.some(isEarlier));
+    return latest?.find(isEarlier) ?? null;
   }
 
   /**
@@ -212,11 +211,12 @@ export class VotesCast implements Listener {
 
   private votesIn(slot: number, ballot: Ballot): CastVote[] {
     const ballots = this.slots[slot];
-    const known = ballots?.find((votes) => isSameBallot(votes[0]!.ballot, ballot));
-    if (known !== undefined) return known;
+    const index = ballots?.findLastIndex((votes) => compareBallots(votes[0]!.ballot, ballot) <= 0) ?? -1;
+    const nearest = index < 0 ? undefined : ballots?.[index];
+    if (nearest !== undefined && isSameBallot(nearest[0]!.ballot, ballot)) return nearest;
     const votes: CastVote[] = [];
     if (ballots === undefined) this.slots[slot] = [votes];
-    else ballots.push(votes);
+    else ballots.splice(index + 1, 0, votes);
     return votes;
   }
 
