@@ -2,7 +2,7 @@ import type { Microseconds } from '../sim/message.js';
 import type { PropertyChecker } from './checks/property-checker.js';
 import { LiveRun } from './live-run.js';
 import { finish } from './phases/finish.js';
-import { resultOfRun } from './phases/result-of-run.js';
+import { resultOfRun, resultSoFar } from './phases/result-of-run.js';
 import { start } from './phases/start.js';
 import { recordOf } from './recording/run-record.js';
 import { runAfterEnd, runToEnd } from './run.js';
@@ -50,6 +50,11 @@ export class SteppedRun extends LiveRun {
 
   result(): RunResult {
     return resultOfRun(this);
+  }
+
+  /** The result of a run that will go on. */
+  preview(): RunResult {
+    return resultSoFar(this);
   }
 
   record(): RunRecord | null {

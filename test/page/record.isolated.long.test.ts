@@ -61,3 +61,26 @@ faults: [{ at: 1s, crash: n1, for: 1s }, { at: 2050ms, crash: n1, for: 1s }]
     .animation.actors[0]!;
   for (const name of ['starts', 'copies[7]']) expect(stored![name]!.values).toEqual([1, 2, 1, 2]);
 });
+
+it('has the same verdict and length, whether or not a preview has seen that a default limit is missed', () => {
+  const stuck = `scenario: stuck
+protocol: raft
+nodes: 3
+clients: { count: 1, rate: 5/s }
+run: { for: 1s, settle: 3s }
+faults: [{ at: 500ms, crash: [n1, n2], for: forever }]
+`;
+  const [scenario] = loadScenarios({ file: 'stuck.yaml', text: stuck, registry: defaultRegistry() }).scenarios;
+  const outcomeWith = (onUnchecked?: () => void) => {
+    const audience = { onProgress: () => {}, onGlimpse: () => {}, patienceMs: Number.POSITIVE_INFINITY };
+    const { animation } = record(
+      scenario!,
+      { seed: 1, strict: false },
+      { ...audience, ...(onUnchecked && { onUnchecked }) },
+    );
+    return [animation.verdict, animation.reasons, animation.endUs];
+  };
+  const unwatched = outcomeWith();
+  expect(unwatched[0]).toBe('fail');
+  expect(outcomeWith(() => {})).toEqual(unwatched);
+});

@@ -94,7 +94,7 @@ describe.skipIf(missing !== null)('a copied link', () => {
     // The links are followed in the same tab, each from the other's run.
     for (const { link, expected } of runs) {
       await page.evaluate(`location.hash = ${JSON.stringify(link)}`);
-      await expect.poll(() => shown(page), { timeout: 60_000 }).toEqual(expected);
+      await expect.poll(() => shown(page)).toEqual(expected);
     }
   });
 });

@@ -7,9 +7,14 @@ import { NodeNames } from '../recording/node-names.js';
 import { maskedViolation } from '../recording/program-text.js';
 import type { RunViolation } from '../run-result.js';
 
-/** Returns the violations, including the checks that are still overdue, in order of time and with the nodes' names. */
+/**
+ * Returns the violations in order of time, and with the nodes' names. They include the checks that are still overdue,
+ * unless the miss proves nothing yet.
+ */
 export function violationsOf(run: ObservedRun): readonly RunViolation[] {
-  const inOrder = run.observers.checker.standing.toSorted((a, b) => a.atUs - b.atUs || a.order - b.order);
+  const { standing, ledger } = run.observers.checker;
+  const proven = standing.filter((each) => !ledger.guesses.some(({ violation }) => violation === each));
+  const inOrder = proven.sort((a, b) => a.atUs - b.atUs || a.order - b.order);
   return inOrder.map((each) => maskedViolation(violationResult(run, each)));
 }
 
