@@ -25,7 +25,7 @@ const scenario = (name: string, rest = 'run: { for: 2s, settle: 1s, seeds: 3 }')
 
 async function reportOfAllSeeds(page: Page): Promise<string> {
   await button(page, 'Run all seeds').click();
-  return (await page.locator('.swept pre').textContent({ timeout: 60_000 }))!;
+  return (await page.locator('.swept pre').textContent())!;
 }
 
 describe.skipIf(missing !== null)('a sweep in the playground', () => {
@@ -75,6 +75,8 @@ describe.skipIf(missing !== null)('a sweep in the playground', () => {
     await runWith('second: { nodes: 5 }');
     await page.getByLabel('Variant').selectOption('second');
     await button(page, 'Crash n5').waitFor();
+    // The reload comes while the page shows only a preview.
+    await page.evaluate(HOLD_FIRST_RUN);
     await runWith('second: { nodes: 7 }');
     await button(page, 'Crash n7').waitFor();
     await page.reload();

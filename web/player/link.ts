@@ -98,7 +98,9 @@ export function linkToRequest(): string | null {
     return linkTo(request.order, state.moment.peek(), state.branch.value) + action;
   }
   const order = state.order.value;
-  const isRequested = order !== null && state.isOutdated.value && state.linkedBranch.value === null;
+  // The preview of a slow run is no longer outdated, and only then is it known whether the run has kept its variant.
+  const isUnfinished = state.isOutdated.value || state.progress.value !== null;
+  const isRequested = order !== null && isUnfinished && state.linkedBranch.value === null;
   return isRequested ? linkTo(order, null, null) : null;
 }
 
