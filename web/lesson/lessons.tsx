@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import { useEffect, useLayoutEffect } from 'preact/hooks';
+import { useLayoutEffect } from 'preact/hooks';
 import { abstractOf, type Lesson } from '../../src/features/lessons/lesson.js';
 import { isBusy } from '../branch/branch.js';
 import { progress } from '../player/state.js';
@@ -58,7 +58,8 @@ interface Course {
 }
 
 export function Lessons({ lessons, title }: Course) {
-  useEffect(() => {
+  // A later effect would first show the list of lessons, although the address names one.
+  useLayoutEffect(() => {
     const follow = () => fromAddress(lessons);
     follow();
     addEventListener('hashchange', follow);
