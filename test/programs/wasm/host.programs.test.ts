@@ -35,12 +35,14 @@ async function runsOf(file: string, options: object = { pool }): Promise<readonl
   return runs;
 }
 
-/** Unlike `run`, this does not spend time on explaining a failure. The small size stops at the first. */
-async function replaysOf(file: string): Promise<readonly RunResult[]> {
+const hasFailed = ({ verdict }: RunResult) => verdict === 'fail';
+
+/** Unlike `run`, this does not spend time on explaining a failure. The small size stops at the first run that is wanted. */
+async function replaysOf(file: string, isWanted = hasFailed): Promise<readonly RunResult[]> {
   const runs: RunResult[] = [];
   for (const seed of [1, 2, 3, 4]) {
     runs.push((await library.replay(file, { pool, seed })).result!);
-    if (sized(runs.at(-1)!.verdict === 'fail', false)) break;
+    if (sized(isWanted(runs.at(-1)!), false)) break;
   }
   return runs;
 }
@@ -106,8 +108,10 @@ describe('a Go program', { timeout: 600_000 }, () => {
 
   it('reads the bits that a fault flipped', async () => {
     const faults = [{ at: '390ms', disk: 'n1', corrupt: 'tail' }, ...crash];
-    const messages = (await replaysOf(scenario([], { faults }))).flatMap(({ violations }) => violations);
-    expect(messages.map(({ message }) => message).join()).toContain('panic: corrupted journal');
+    // If the flipped bit is in the last line break, the program takes the entry for a torn write, and loses it instead.
+    const hasPanicked = ({ violations }: RunResult) =>
+      violations.some(({ message }) => message.includes('panic: corrupted journal'));
+    expect((await replaysOf(scenario([], { faults }), hasPanicked)).map(hasPanicked)).toContain(true);
   });
 
   it('sees a clock jump only in the time of day', async () => {
