@@ -27,8 +27,8 @@ const givenScenario = (given: string) =>
 /** Asks a question in the editor of logs. */
 async function answerOn(page: Page, question: string): Promise<string> {
   await button(page, question).click();
-  await page.locator('.grounds li').first().waitFor({ timeout: 120_000 });
-  await page.locator('main[aria-busy=false]').waitFor({ timeout: 120_000 });
+  await page.locator('.grounds li').first().waitFor();
+  await page.locator('main[aria-busy=false]').waitFor();
   return captionOf(page);
 }
 
@@ -269,7 +269,7 @@ describe.skipIf(missing !== null)('the stage', () => {
     await button(page, `Crash ${leader}`).click();
     await button(page, `Restart ${leader}`).waitFor();
     await page.getByLabel('Speed').selectOption('4000000');
-    await expect.poll(seconds, { timeout: 120_000 }).toBeGreaterThan(4);
+    await expect.poll(seconds).toBeGreaterThan(4);
     await button(page, 'Pause').click();
     expect(await page.textContent('.cluster')).toMatch(new RegExp(`(?!${leader})n\\d is leader`));
     expect(troubles).toEqual([]);

@@ -3,6 +3,7 @@ import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, onTestFinished } from 'vitest';
+import { HANG_MS } from '../ci/hang.js';
 import { textRecorder } from './audit.js';
 
 /** Chrome's default install locations, for systems on which it is not in the PATH. */
@@ -48,6 +49,7 @@ export async function blankPage(): Promise<Page> {
     args: ['--disable-gpu', '--disable-quic', '--disable-background-networking', '--disable-sync', '--no-first-run'],
   });
   const page = await (await browser).newPage({ viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' });
+  page.context().setDefaultTimeout(HANG_MS);
   onTestFinished(() => page.close());
   return page;
 }
@@ -65,7 +67,7 @@ export async function visit(file: string, fragment = '', { details = true } = {}
     if (!/^(file|blob|data):/.test(request.url()) && !request.isNavigationRequest()) troubles.push(request.url());
   });
   const ready = async () => {
-    await page.locator('main[aria-busy=false]').waitFor({ timeout: 60_000 });
+    await page.locator('main[aria-busy=false]').waitFor();
     // A recording opens its details by itself, so a click could close them again.
     if (details) await page.evaluate(`document.querySelector('main.player [aria-expanded=false]')?.click()`);
   };
@@ -78,6 +80,6 @@ export async function visit(file: string, fragment = '', { details = true } = {}
 /** Opens a tab that shares its storage with a page, and is closed with it. */
 export async function secondTab(page: Page, address: string): Promise<Page> {
   const [tab] = await Promise.all([page.waitForEvent('popup'), page.evaluate(`void open(${JSON.stringify(address)})`)]);
-  await tab.locator('main[aria-busy=false]').waitFor({ timeout: 60_000 });
+  await tab.locator('main[aria-busy=false]').waitFor();
   return tab;
 }

@@ -29,7 +29,7 @@ export async function copied(page: Page, name: string): Promise<string> {
   await page.evaluate('globalThis.copied = null; navigator.clipboard.writeText = async (text) => { copied = text; }');
   await button(page, name).click();
   // The page's content security policy refuses the polling of `waitForFunction`.
-  await expect.poll(() => page.evaluate('copied'), { timeout: 30_000 }).not.toBeNull();
+  await expect.poll(() => page.evaluate('copied')).not.toBeNull();
   return page.evaluate<string>('copied');
 }
 
@@ -45,7 +45,7 @@ const ignoringNext = (condition: string) => `{
 
 /** Waits until such a script has dropped its message. */
 export async function untilIgnored(page: Page): Promise<void> {
-  await expect.poll(() => page.evaluate('globalThis.hasIgnored'), { timeout: 30_000 }).toBe(true);
+  await expect.poll(() => page.evaluate('globalThis.hasIgnored')).toBe(true);
 }
 
 export const IGNORE_NEXT_ACTION = ignoringNext('message.steer?.action !== undefined');

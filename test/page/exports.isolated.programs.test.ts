@@ -97,7 +97,7 @@ async function expectLinkToShowTheSame(page: Page): Promise<void> {
   const diagramOf = async (each: Page) => readFileSync(await downloaded(each, 'Save Mermaid'), 'utf8');
   const link = new URL(await copied(page, 'Share'));
   const { page: other } = await visit(decodeURIComponent(link.pathname), link.hash);
-  await expect.poll(() => screenOf(other), { timeout: 60_000 }).toEqual(await screenOf(page));
+  await expect.poll(() => screenOf(other)).toEqual(await screenOf(page));
   expect(await diagramOf(other)).toBe(await diagramOf(page));
 }
 
@@ -262,6 +262,6 @@ describe.skipIf(missing !== null)('the player', () => {
     expect(page.url()).not.toContain('seed=');
     const screen = await screenOf(page);
     await page.reload();
-    await expect.poll(() => screenOf(page), { timeout: 60_000 }).toEqual(screen);
+    await expect.poll(() => screenOf(page)).toEqual(screen);
   });
 });

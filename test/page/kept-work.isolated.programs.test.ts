@@ -227,7 +227,7 @@ describe.skipIf(missing !== null)('the playground', () => {
     const { page, troubles } = await visit(join(site, 'playground.html'));
     await page.locator('.cm-content').fill('scenario: mine\nprotocol: paxos\nrun: { for: 1s, seeds: 2 }');
     await button(page, 'Run all seeds').click();
-    await expect.poll(() => page.evaluate('history.state?.wantsReport'), { timeout: 30_000 }).toBe(true);
+    await expect.poll(() => page.evaluate('history.state?.wantsReport')).toBe(true);
     await page.reload();
     await page.getByRole('heading', { name: 'PASS 2 of 2 seeds' }).waitFor();
     await page.goBack();
@@ -313,7 +313,7 @@ describe.skipIf(missing !== null)('the log editor', () => {
 
   async function answerTo(page: Page, question: string): Promise<string | null> {
     await button(page, question).click();
-    await page.locator('main[aria-busy=false] .grounds h2').waitFor({ timeout: 60_000 });
+    await page.locator('main[aria-busy=false] .grounds h2').waitFor();
     return page.textContent('.caption strong');
   }
 
@@ -370,9 +370,7 @@ describe.skipIf(missing !== null)('the log editor', () => {
     await write(page, 'scenario: other\nprotocol: paxos\n');
     await button(page, 'Run').click();
     await page.locator('.editing .problems').waitFor({ state: 'detached' });
-    await expect
-      .poll(() => answerTo(page, 'Who can win?'), { timeout: 120_000 })
-      .toContain('cannot start from such logs');
+    await expect.poll(() => answerTo(page, 'Who can win?')).toContain('cannot start from such logs');
     expect(troubles).toEqual([]);
   });
 
@@ -395,7 +393,7 @@ describe.skipIf(missing !== null)('the log editor', () => {
     await settled(page);
     expect(await claims()).toEqual([false, true]);
     await write(page, LOGS);
-    await expect.poll(claims, { timeout: 30_000 }).toEqual([true, false]);
+    await expect.poll(claims).toEqual([true, false]);
   });
 
   it('lets Undo go on to an earlier action if the same logs are cancelled twice', async () => {
@@ -434,7 +432,7 @@ describe.skipIf(missing !== null)('the overview', () => {
     // Only the highlight is drawn in the top row of pixels. The names end at x = 92.
     const opacityAt = (x: number) =>
       page.evaluate(`document.querySelector('.overview canvas').getContext('2d').getImageData(${x}, 0, 1, 1).data[3]`);
-    await expect.poll(() => opacityAt(96), { timeout: 30_000 }).toBeGreaterThan(0);
+    await expect.poll(() => opacityAt(96)).toBeGreaterThan(0);
     expect(await opacityAt(85)).toBe(0);
   });
 });

@@ -89,7 +89,7 @@ describe.skipIf(missing !== null)('a presentation remote', () => {
     await page.locator('.explanation p').waitFor();
     // The page's security policy forbids the `eval` with which `waitForFunction` repeats its test.
     const isInView = "document.querySelector('.explanation').getBoundingClientRect().bottom <= innerHeight";
-    await expect.poll(() => page.evaluate(isInView), { timeout: 60_000 }).toBe(true);
+    await expect.poll(() => page.evaluate(isInView)).toBe(true);
   });
 });
 
@@ -107,7 +107,7 @@ describe.skipIf(missing !== null)('an answer', () => {
     await page.locator('.exercise input').fill('10..100ms');
     await page.locator('.exercise input').press('Enter');
     await page.locator('.mark.pass').waitFor();
-    await expect.poll(lastCaption, { timeout: 60_000 }).not.toBe(duel);
+    await expect.poll(lastCaption).not.toBe(duel);
     expect(await page.locator('.mark.pass').count()).toBe(1);
     expect(troubles).toEqual([]);
   });
@@ -219,7 +219,7 @@ describe.skipIf(missing !== null)("a student's work", () => {
     const box = page.locator('.exercise input');
     await box.fill('1s');
     await box.press('Enter');
-    await page.locator('.mark.pass').waitFor({ timeout: 60_000 });
+    await page.locator('.mark.pass').waitFor();
     await box.fill('soon');
     await page.locator('.mark.pass').waitFor({ state: 'detached' });
     await box.press('Enter');
@@ -355,7 +355,7 @@ describe.skipIf(missing !== null)('every lesson', () => {
     const [, answer] = /<!-- \? (.*) -->/.exec(readFileSync(join(directory, name), 'utf8'))!;
     await page.locator('.exercise input').fill(answer!);
     await page.getByRole('button', { name: 'Try it' }).click();
-    await page.locator('.mark.pass').waitFor({ timeout: 120_000 });
+    await page.locator('.mark.pass').waitFor();
     expect(await page.locator('.bar.done, .bar.on').count()).toBe(await page.locator('.bar').count());
     expect(troubles).toEqual([]);
   });

@@ -211,7 +211,7 @@ describe.skipIf(missing !== null)('the report of a sweep', () => {
       };
     }`);
     await page.reload();
-    await expect.poll(() => page.evaluate('typeof release'), { timeout: 60_000 }).toBe('function');
+    await expect.poll(() => page.evaluate('typeof release')).toBe('function');
     await page.goBack();
     await report(page);
     await page.evaluate('release()');
