@@ -97,18 +97,33 @@ export function blockingInWords(result: ScenarioResult): string | null {
 
 /** States the cause of the first stall or, if no property was violated, of the longest outage. */
 export function causeLines(result: ScenarioResult, columns: number): readonly string[] {
-  const { firstFailure, explanations } = result.evidence;
+  const { firstFailure } = result.evidence;
   if (firstFailure !== null && firstFailure.violation.kind !== 'liveness') return [];
-  const { label, explanation } =
-    firstFailure === null ? explainedOutage(result) : { label: 'Cause', explanation: explanations.ofFirstFailure };
-  const obstacle = explanation?.obstacle;
-  if (obstacle === undefined || (firstFailure === null && !isOutageNotable(result))) return [];
   // The answer of a search is its value, so the outages at that value are a detail.
   if (result.threshold !== undefined && result.verdict === 'pass') return [];
+  const text = firstFailure === null ? outageCauseInWords(result) : stallCauseInWords(result);
+  return text === null ? [] : wrap(printable(text), columns);
+}
+
+function stallCauseInWords(result: ScenarioResult): string | null {
+  const obstacle = result.evidence.explanations.ofFirstFailure?.obstacle;
+  if (obstacle === undefined) return null;
   const beyond = exceedsTolerance(result)
     ? ` This is more than ${result.scenario.protocol.name} tolerates. ${howToAccept(result)}`
     : '';
-  return wrap(printable(`${label}: ${obstacle}.${beyond}`), columns);
+  return `Cause: ${obstacle}.${beyond}`;
+}
+
+/** An outage has no cause unless one explains most of it. Its start then tells the reader where to look. */
+function outageCauseInWords(result: ScenarioResult): string | null {
+  if (!isOutageNotable(result)) return null;
+  const { label, explanation } = explainedOutage(result);
+  if (explanation?.obstacle !== undefined) return `${label}: ${explanation.obstacle}.`;
+  const { evidence, scenario, seeds } = result;
+  const longest = evidence.longestOutage;
+  if (longest === undefined || longest.lengthUs <= scenario.expect.outageThresholdUs) return null;
+  const seed = seeds.run === 1 ? '' : ` (seed ${longest.seed})`;
+  return `The longest outage${seed} began at ${span(longest.fromUs)}. No cause was found for most of it.`;
 }
 
 /** If the report shows the period that misses a bound, the cause comes from the same seed, if it has one. */

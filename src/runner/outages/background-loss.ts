@@ -19,10 +19,10 @@ export function mayBeDueToLoss(outage: Period, run: ObservedRun, sealed: SealedR
 
 /**
  * A fault explains an outage until it ends, or until another node takes over. It also explains its aftermath, except
- * while a client is known to wait for a lost message. In the aftermath, the protocol recovers, and a client waits for
- * its timeout, once for each node that does not answer.
+ * while a client is known to wait for a lost message. In the aftermath, the protocol recovers and the clients retry.
  */
-function explainedTimeOf(outage: Period, { scenario, observers }: ObservedRun, sealed: SealedResult): Microseconds {
+function explainedTimeOf(outage: Period, run: ObservedRun, sealed: SealedResult): Microseconds {
+  const { scenario, observers } = run;
   const { timeoutUs } = scenario.clients;
   const failovers = new Map(sealed.metrics[FAILOVER_TIME]?.map(({ fault, period }) => [fault, period]));
   const faultPeriods = (recoveryUs: Microseconds, retriesUs: Microseconds) =>
@@ -31,11 +31,16 @@ function explainedTimeOf(outage: Period, { scenario, observers }: ObservedRun, s
       const recoveredUs = Math.min(takeoverUs, periodOf(fault).untilUs + recoveryUs);
       return { fromUs: fault.startUs, untilUs: recoveredUs + retriesUs };
     });
-  const targets = new Set(faultsDuring(outage, sealed.faults).flatMap(({ nodes }) => nodes));
   const direct = faultPeriods(0, 0);
-  const withAftermath = faultPeriods(recoveryAllowanceUs(scenario), Math.max(1, targets.size) * timeoutUs);
+  const withAftermath = faultPeriods(recoveryAllowanceUs(scenario), retriesAfterFaultsUs(outage, run, sealed));
   const lostWaits = observers.lostClientMessages.timesUs.map((fromUs) => ({ fromUs, untilUs: fromUs + timeoutUs }));
   const timeIn = (periods: readonly Period[]) => totalOf(clipped(merged(periods), outage.fromUs, outage.untilUs));
   const aftermathUs = timeIn([...withAftermath, ...lostWaits]) - timeIn([...direct, ...lostWaits]);
   return timeIn(direct) + aftermathUs;
+}
+
+/** After the faults of an outage, a client may wait for its timeout once for each node that did not answer. */
+export function retriesAfterFaultsUs(outage: Period, { scenario }: ObservedRun, sealed: SealedResult): Microseconds {
+  const targets = new Set(faultsDuring(outage, sealed.faults).flatMap(({ nodes }) => nodes));
+  return Math.max(1, targets.size) * scenario.clients.timeoutUs;
 }

@@ -33,19 +33,46 @@ interface Moment extends ObservedRun {
   readonly explainedUs: Microseconds;
 }
 
+/** Finds the causes of a run's outage. */
+export interface CauseFinder {
+  /** The times at which the cause may change, in no particular order. */
+  readonly changesUs: readonly Microseconds[];
+  /** @param explainedUs an earlier time whose cause the report has already stated */
+  causeAt(timeUs: Microseconds, explainedUs?: Microseconds): string | null;
+}
+
+export function causeFinderOf(run: ObservedRun, sealed: SealedResult): CauseFinder {
+  const { momentAt, vacancies } = momentsOf(run, sealed);
+  return {
+    changesUs: [
+      ...run.observers.recorder!.timeline().states.map(({ fromUs }) => fromUs),
+      ...vacancies.map(({ fromUs }) => fromUs + run.scenario.clients.timeoutUs),
+    ],
+    causeAt: (timeUs, explainedUs = NEVER) => causeOf({ ...momentAt(timeUs), explainedUs }, []),
+  };
+}
+
 /** @param blamed receives the setting that explains the cause, if there is one */
-export function causeAt(
-  timeUs: Microseconds,
-  stall: RunViolation | null,
+export function causeOfStall(
+  stall: RunViolation,
   run: ObservedRun,
-  { metrics }: SealedResult,
-  explainedUs = NEVER,
-  blamed: string[] = [],
+  sealed: SealedResult,
+  blamed: string[],
 ): string | null {
+  return causeOf({ ...momentsOf(run, sealed).momentAt(stall.atUs), stall }, blamed);
+}
+
+function momentsOf(run: ObservedRun, { metrics }: SealedResult) {
   const timeline = run.observers.recorder!.timeline();
   // A stop may be found in the extra time, whose vacancies no metric has seen.
   const vacancies = vacanciesOf(timeline, run.scenario.expect.outageThresholdUs);
-  const moment = { ...run, timeUs, stall, explainedUs, metrics, vacancies, state: stateAt(timeline, timeUs) };
+  const momentAt = (timeUs: Microseconds): Moment => {
+    return { ...run, timeUs, stall: null, explainedUs: NEVER, metrics, vacancies, state: stateAt(timeline, timeUs) };
+  };
+  return { momentAt, vacancies };
+}
+
+function causeOf(moment: Moment, blamed: string[]): string | null {
   const cluster = clusterAt(moment, blamed);
   const families = outageCausesOf(cluster);
   const own = (stage: 'missingNodes' | 'awaitedNode' | 'stuckState') =>
