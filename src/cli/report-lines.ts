@@ -23,7 +23,7 @@ export const reportLines: Readonly<Record<string, string>> = {
     'splitbrain reran the seed without each fault, and lists those without which it passes. Their times and durations are those of this run, and not a minimum. `splitbrain shrink` shortens them.',
   'the stall began': 'The moment from which the system made no progress. It may lie long before the missed deadline.',
   cause:
-    'What kept the service from working at the missed deadline, or during the longest outage, such as a missing majority.',
+    'What kept the service from working at the missed deadline, or during most of the longest outage, such as a missing majority.',
   states: "Each server's state and pending timers when the liveness property was violated.",
   'repeats since': 'What the nodes kept doing during a stall. Messages are listed under the timer that led to them.',
   reproduce: 'The command that runs this seed again, and prints its events.',

@@ -137,6 +137,7 @@ describe('the JUnit report as CI services show it', () => {
     const known: Readonly<Record<string, readonly string[]>> = {
       testsuites: ['name', 'time', 'tests', 'failures', 'errors'],
       testsuite: ['name', 'tests', 'failures', 'errors', 'time', 'skipped', 'timestamp', 'hostname', 'id', 'file'],
+      property: ['name', 'value'],
       testcase: ['name', 'time', 'classname', 'group', 'file'],
       ...{ failure: ['type', 'message'], error: ['type', 'message'], skipped: ['type', 'message'] },
     };

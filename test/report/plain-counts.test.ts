@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { extremesOf } from '../../src/report/page/extremes.js';
 import { figuresPage } from '../../src/report/page/figures-page.js';
-import { mainFiguresOf } from '../../src/report/variants/main-figures.js';
+import { comparedFiguresOf } from '../../src/report/variants/compared-figures.js';
 import { swept } from './swept.js';
 
 const raft = 'protocol: raft\nnodes: 3\nrun: { for: 5s, settle: 2s }';
@@ -74,7 +74,7 @@ describe('two-phase commit', () => {
 
   it('shows goodput, because throughput counts aborts', () => {
     const result = crash('at: 1s');
-    for (const shown of [result.report, mainFiguresOf([result]).map(({ metric }) => metric.name)]) {
+    for (const shown of [result.report, comparedFiguresOf([result]).figures.map(({ metric }) => metric.name)]) {
       expect(shown).toContain('goodput');
       expect(shown).not.toContain('throughput');
     }

@@ -59,7 +59,6 @@ const metricNames: Vocabulary = {
   exceptions: [
     { name: null, path: /^src\/options\/synonyms\.ts$/, because: 'it maps other words to names' },
     { name: null, path: /\/figures\.ts$/, because: 'its sentences on service and cost are made of certain metrics' },
-    { name: null, path: /\/summary-figures\.ts$/, because: 'it selects the metrics that sum up a scenario' },
     { name: null, path: /^src\/migrations\//, because: 'stored files keep the names that they were written with' },
     { name: 'split-vote', path: /^src\/protocols\/consensus\/raft\//, because: 'it is a mark as well' },
     { name: null, path: /^src\/text\/names\.ts$/, because: 'it maps keys to display names' },

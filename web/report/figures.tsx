@@ -10,16 +10,14 @@ export function Figures({ service, responses, distributions, tables, remarks }: 
     <>
       {service.length > 0 && (
         <dl class="tiles">
-          {service.map(({ name, value, remark, isAlarming, maximumIn, sighting }) => (
+          {service.map(({ name, value, remark, isAlarming, sighting }) => (
             <div key={name} class="panel">
               <dt>{name}</dt>
               <dd>
                 <strong class={isAlarming ? 'inconclusive' : undefined}>
-                  <WatchedFigure sighting={maximumIn === 'value' ? sighting : undefined}>{value}</WatchedFigure>
+                  <WatchedFigure sighting={sighting}>{value}</WatchedFigure>
                 </strong>{' '}
-                <small>
-                  <WatchedFigure sighting={maximumIn === 'remark' ? sighting : undefined}>{remark}</WatchedFigure>
-                </small>
+                <small>{remark}</small>
               </dd>
             </div>
           ))}

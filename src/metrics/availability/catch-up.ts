@@ -11,7 +11,7 @@ export const CATCH_UP_TIME = 'catch-up-time';
 export const catchUp = defineMetrics(
   {
     [CATCH_UP_TIME]: {
-      mainFigure: { rank: 4.5, statistic: 'p50' },
+      furtherFigure: { rank: 4.5, statistic: 'p50' },
       unit: 'ms',
       about:
         'Per temporary disruptive fault: time from its end until every replica has stored (a program: applied) what was committed by then, except entries that no remaining replica holds. A spare, to which the primary sends nothing, gives no sample. Time in which other faults keep the last replica from a majority does not count.',

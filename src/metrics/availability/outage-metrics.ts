@@ -109,7 +109,7 @@ export const outages = defineMetrics(
   {
     [LONGEST_OUTAGE]: {
       unit: 'ms',
-      mainFigure: { rank: 2, statistic: 'max' },
+      furtherFigure: { rank: 2, statistic: 'max' },
       about: 'Per run: its longest stall. The overlapping stalls of a slow service are not added up.',
       revision: 5,
       words: ['outage', 'outages', 'downtime', 'interruption'],
@@ -118,7 +118,7 @@ export const outages = defineMetrics(
     },
     [CLIENT_OUTAGE]: {
       unit: 'ms',
-      mainFigure: { rank: 2, statistic: 'max' },
+      furtherFigure: { rank: 2, statistic: 'max' },
       about: 'Per client: its longest wait.',
       revision: 5,
       words: ['client', 'clients'],

@@ -10,7 +10,7 @@ export const cost = defineMetrics(
   {
     [MESSAGES_PER_OPERATION]: {
       unit: 'count',
-      mainFigure: { rank: 11, statistic: 'mean' },
+      furtherFigure: { rank: 11, statistic: 'mean' },
       about:
         'The number of messages between servers, including heartbeats, divided by the number of operations completed in the run.',
       words: ['messages', 'traffic'],

@@ -89,7 +89,7 @@ export function figuresPage(result: ScenarioResult, find: FindExtreme): FiguresP
   return {
     service: serviceFiguresOf(result).map((figure) => ({
       ...figure,
-      sighting: figure.maximumIn && find(figure.name, 'max'),
+      sighting: figure.maximumOf === undefined ? undefined : find(figure.maximumOf, 'max'),
     })),
     responses: responsesOf(result),
     distributions: distributionsOf(result),

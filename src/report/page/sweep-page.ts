@@ -1,12 +1,12 @@
 import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
 import type { Diagnostic, ExpectationResult, ScenarioResult, Verdict } from '../../runner/result.js';
 import { labelOf } from '../label.js';
+import { mainColumnsOf, perOf } from '../main-figures.js';
 import { worstPeriodOf } from '../missed-period.js';
 import type { GateRow } from '../reporters/command-report.js';
 import { gateRows, gateTotals, gateVerdict, partsOf } from '../reporters/gate.js';
 import type { ReportContext } from '../reporters/reporter.js';
 import { skipText } from '../skipped.js';
-import { summaryFiguresOf } from '../summary-figures.js';
 import { factsOf, hasWrongResult, withoutAnswer, withoutDetails } from '../terminal/default-report.js';
 import {
   type Description,
@@ -72,7 +72,7 @@ export interface ScenarioPage {
   readonly passed: readonly Passed[];
   readonly allChecks: readonly CheckRow[];
   readonly diagnostics: readonly { readonly severity: Diagnostic['severity']; readonly text: string }[];
-  /** The figures that the summary tables of the other reporters show, such as `available time 99.2 %`. */
+  /** The main figures, such as `available-time.mean 99.2 %`. */
   readonly summary: readonly string[];
   readonly figures: FiguresPage;
   /** True after a wrong result, which makes the figures mean little. */
@@ -111,7 +111,7 @@ export function sweepPage(
   const gate = { comparison, hunt, unmatched };
   const rows = partsOf(gate).length > 0 ? gateRows(results, gate) : undefined;
   const sources: Source[] = [];
-  const figures = summaryFiguresOf(results);
+  const figures = mainColumnsOf(results);
   const finders = results.map(extremesOf);
   const compared = comparison?.page?.() ?? null;
   const scenarios = results.map((result, index): ScenarioPage => {
@@ -141,7 +141,9 @@ export function sweepPage(
         severity: each.severity,
         text: diagnosticText(each),
       })),
-      summary: figures.flatMap(({ title, cell }) => (cell(result) === '' ? [] : `${title} ${cell(result)}`)),
+      summary: figures.flatMap(({ figure, name, cell }) =>
+        cell(result) === '' ? [] : `${name} ${cell(result)}${perOf(figure)}`,
+      ),
       figures: figuresPage(result, find),
       foldsFigures: hasWrongResult(result),
       allMetrics: allMetricsTable(result, find),

@@ -2,6 +2,7 @@ import type { Diagnostic, ExpectationResult, ScenarioResult } from '../../runner
 import type { Scenario } from '../../scenario/scenario.js';
 import { scenarioVerdict } from '../../verdicts/verdicts.js';
 import { isAssertionResult, labelOf } from '../label.js';
+import { type MainColumn, mainColumnsOf } from '../main-figures.js';
 import { AROUND_VIOLATION, reproduceCommand } from '../reproduce.js';
 import { skipText, unmatchedSuite } from '../skipped.js';
 import { printable } from '../terminal/text.js';
@@ -24,6 +25,11 @@ export const junit: Reporter = {
   command: ({ suites }) => junitDocument(suites),
 };
 
+interface JunitSuite extends ReportSuite {
+  /** The main figures of a scenario. */
+  readonly properties?: readonly { readonly name: string; readonly value: string }[];
+}
+
 /** Readers such as dorny/test-reporter need a duration. A measured one would make the report irreproducible. */
 const TIME = 'time="0"';
 
@@ -37,7 +43,12 @@ export function junitReport(
   skipped: readonly Scenario[] = [],
   compared: readonly ReportSuite[] = [],
 ): string {
-  return junitDocument([...results.map(suiteOf), ...skipped.map(skippedSuite), ...compared]);
+  const figures = mainColumnsOf(results);
+  return junitDocument([
+    ...results.map((result) => suiteOf(result, figures)),
+    ...skipped.map(skippedSuite),
+    ...compared,
+  ]);
 }
 
 function skippedSuite(scenario: Scenario): ReportSuite {
@@ -54,7 +65,7 @@ function skippedSuite(scenario: Scenario): ReportSuite {
  * `name`, `file` and the text of `failure`, and drops cases with duplicate names. Jenkins treats the part of `classname` before
  * the last dot as a package.
  */
-export function junitDocument(all: readonly ReportSuite[]): string {
+export function junitDocument(all: readonly JunitSuite[]): string {
   const distinct = createNumbering();
   const suites = all.map((suite) => counted(suite, distinct));
   const total = (key: 'tests' | 'failures' | 'errors') => suites.reduce((sum, suite) => sum + suite[key], 0);
@@ -74,7 +85,7 @@ function historySuite(report: CheckReport): ReportSuite {
   return { name: model, file, cases };
 }
 
-function suiteOf(result: ScenarioResult): ReportSuite {
+function suiteOf(result: ScenarioResult, figures: readonly MainColumn[]): JunitSuite {
   const { scenario } = result;
   const cases = [
     ...(result.seeds.run === 0 ? [] : [runsCase(result)]),
@@ -82,17 +93,27 @@ function suiteOf(result: ScenarioResult): ReportSuite {
     ...explainedExpectations(result).map((each) => caseOf(result, each)),
   ];
   const name = scenario.bug === null ? labelOf(scenario) : `${labelOf(scenario)} (bug ${scenario.bug.name})`;
-  return { name, file: scenario.file, cases };
+  const properties = figures
+    .map(({ name, cell }) => ({ name, value: cell(result) }))
+    .filter(({ value }) => value !== '');
+  return { name, file: scenario.file, cases, properties };
 }
 
-function counted({ name, file, cases }: ReportSuite, distinct: (name: string) => string) {
+function propertiesXml(properties: JunitSuite['properties'] = []): string {
+  const lines = properties.map(
+    ({ name, value }) => `      <property name="${attribute(name)}" value="${attribute(value)}"/>\n`,
+  );
+  return lines.length === 0 ? '' : `    <properties>\n${lines.join('')}    </properties>\n`;
+}
+
+function counted({ name, file, cases, properties }: JunitSuite, distinct: (name: string) => string) {
   const count = (verdict: CaseVerdict) => cases.filter((each) => each.verdict === verdict).length;
   const [tests, failures, errors, skipped] = [cases.length, count('fail'), count('inconclusive'), count('not-judged')];
   const counts = `tests="${tests}" failures="${failures}" errors="${errors}" skipped="${skipped}"`;
   const body = cases.map((each) => caseXml(each, distinct(`${name}: ${each.name}`), file)).join('');
   return {
     ...{ tests, failures, errors, skipped },
-    xml: `  <testsuite name="${attribute(name)}" file="${attribute(file)}" ${counts} ${TIME}>\n${body}  </testsuite>\n`,
+    xml: `  <testsuite name="${attribute(name)}" file="${attribute(file)}" ${counts} ${TIME}>\n${propertiesXml(properties)}${body}  </testsuite>\n`,
   };
 }
 

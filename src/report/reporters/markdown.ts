@@ -3,9 +3,9 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { displayLabel } from '../../text/names.js';
 import { type FailureDetail, failureBlocks } from '../failure.js';
 import { labelOf } from '../label.js';
+import { type MainColumn, mainColumnsOf, perOf } from '../main-figures.js';
 import { plainPainter } from '../painter.js';
 import { skipText } from '../skipped.js';
-import { type SummaryFigure, summaryFiguresOf } from '../summary-figures.js';
 import { totalsWithUnmatched } from '../terminal/summary.js';
 import { plural, printable, stack } from '../terminal/text.js';
 import { causeCell, diagnosticText, seedsCell, seedsOf } from '../terminal/verdict.js';
@@ -54,6 +54,7 @@ export function markdownReport(results: readonly ScenarioResult[], options: Mark
   const report = [
     headline(results, options),
     [...head, ...rows.map(({ text }) => text), ...skipped].join('\n'),
+    ...foldedFigures(results, options),
     ...partDetails(options),
     ...troubled.map((result) => details(result, options)),
   ];
@@ -154,8 +155,8 @@ function tableOf(results: readonly ScenarioResult[], options: MarkdownOptions) {
     const rows = gateRows(results, options).map((row) => ({ verdict: row.verdict, text: gateRow(row) }));
     return { head: GATE_HEAD, rows, skipped: skipped.map((start) => `${start} |`) };
   }
-  const figures = summaryFiguresOf(results);
-  const titles = ['scenario', 'seeds', ...figures.map(({ title }) => escaped(title))];
+  const figures = mainColumnsOf(results);
+  const titles = ['scenario', 'seeds', ...figures.map(({ name, figure }) => escaped(name + perOf(figure)))];
   return {
     head: [`| | ${titles.join(' | ')} |`, `|---|---|--:|${'--:|'.repeat(figures.length)}`],
     rows: results.map((result) => ({ verdict: result.verdict, text: tableRow(result, figures) })),
@@ -173,6 +174,19 @@ function partDetails(gate: Gate): readonly string[] {
   return partsOf(gate).flatMap((part) => part.markdown?.() || []);
 }
 
+/** The table of a gate has no figures, so they follow it. A report that must be shortened omits them. */
+function foldedFigures(results: readonly ScenarioResult[], gate: Gate): readonly string[] {
+  const figures = partsOf(gate).length > 0 ? mainColumnsOf(results) : [];
+  if (figures.length === 0) return [];
+  const rowOf = (cells: readonly string[]) => `| ${cells.map(escaped).join(' | ')} |`;
+  const table = [
+    rowOf(['scenario', ...figures.map(({ name, figure }) => name + perOf(figure))]),
+    `|---|${'--:|'.repeat(figures.length)}`,
+    ...results.map((result) => rowOf([labelOf(result.scenario), ...figures.map(({ cell }) => cell(result))])),
+  ];
+  return [folded('Main figures', [table.join('\n')])];
+}
+
 /** Hides Markdown behind a line that the reader can expand. */
 export function folded(summary: string, blocks: readonly string[]): string {
   // Markdown's escapes do not apply inside an HTML element.
@@ -180,7 +194,7 @@ export function folded(summary: string, blocks: readonly string[]): string {
   return [`<details><summary>${text}</summary>`, ...blocks, '</details>'].join('\n\n');
 }
 
-function tableRow(result: ScenarioResult, figures: readonly SummaryFigure[]): string {
+function tableRow(result: ScenarioResult, figures: readonly MainColumn[]): string {
   const { scenario, verdict } = result;
   const name = scenario.bug === null ? labelOf(scenario) : `${labelOf(scenario)} (bug ${scenario.bug.name})`;
   const cells = [

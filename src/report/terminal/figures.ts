@@ -1,17 +1,21 @@
+import { AVAILABLE_TIME } from '../../metrics/availability/availability.js';
 import { isLatencyPart } from '../../metrics/availability/latency-parts.js';
+import { LOST_WRITES } from '../../metrics/availability/lost-writes.js';
 import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import { START_UP_TIME } from '../../metrics/availability/start-up.js';
 import { SPLIT_BRAIN_TIME } from '../../metrics/leadership/split-brain.js';
 import { estimatedMeanOf, type Metric } from '../../metrics/metric.js';
+import { IN_DOUBT_TIME } from '../../metrics/protocol/in-doubt.js';
 import { wilsonInterval } from '../../metrics/statistics/intervals.js';
 import { totalOf } from '../../metrics/statistics/statistics.js';
 import type { ScenarioResult, Statistics } from '../../runner/result.js';
 import { AT_LEAST, duration, number, perInWords, shareRoundedDown } from '../../text/quantities.js';
+import { type Figure, protocolFiguresOf, textOf } from '../main-figures.js';
 import { metricFigure, statisticFigure } from '../metric-figures.js';
 import type { Painter } from '../painter.js';
 import { type Column, columnsFor, hasFigures, isAllCensored, supports } from './percentiles.js';
 import { tableLines } from './table.js';
-import { flow, hang, headingWidth, section, widest, withCommas, wrap } from './text.js';
+import { flow, hang, headingWidth, section, widest, widthOf, withCommas, wrap } from './text.js';
 
 /** The metrics that `serviceLines` prints. */
 const inServiceLines: ReadonlySet<string> = new Set([
@@ -31,27 +35,70 @@ export interface ServiceFigure {
   readonly value: string;
   readonly remark?: string | undefined;
   readonly isAlarming?: boolean;
-  /** The part that states the metric's maximum, if one does. */
-  readonly maximumIn?: 'value' | 'remark';
+  /** The metric whose maximum the value states, if it states one. */
+  readonly maximumOf?: string;
 }
 
-/** Selects the available time, the goodput of transactions, the latency, the changes of leader, and any lost writes. */
+/** Selects the main figures that no table of the report has, a slow start-up and the changes of leader. */
 export function serviceFiguresOf(result: ScenarioResult): readonly ServiceFigure[] {
-  const { metrics, scenario } = result;
-  const hasGoodput = scenario.protocol.transactions !== undefined && metrics.goodput?.count;
+  const { metrics } = result;
+  const isHarmless = ({ name, moreIsBetter }: Metric) => !moreIsBetter && metrics[name]!.max === 0;
+  const main = untabulatedFiguresOf(result, false).filter(({ metric }) => !isHarmless(metric));
   return [
-    ...(metrics['available-time']?.count ? [availableTime(result)] : []),
+    ...main.map((figure) => serviceFigureOf(figure, result)),
+    ...(metrics[LATENCY]?.count ? [latency(result), ...differingLatencies(result)] : []),
     ...slowStartUp(result),
-    ...(hasGoodput ? [{ name: 'goodput', value: meanOf(result, 'goodput') }] : []),
-    ...(metrics['lost-writes']?.max ? [lostWrites(metrics['lost-writes'])] : []),
-    ...(metrics['operation-latency']?.count ? [latency(result), ...differingLatencies(result)] : []),
     ...(metrics['leader-changes']?.count ? [leaderChanges(metrics['leader-changes'])] : []),
   ];
 }
 
+/** The tables have percentiles, but no means. The latency has its own form, and so has the doubt of a blocked participant. */
+function untabulatedFiguresOf(result: ScenarioResult, verbose: boolean): readonly Figure[] {
+  const measured = otherMetricsOf(result, verbose).map(({ name }) => name);
+  const isInTable = ({ name, afterFault, isDetail }: Metric) =>
+    measured.includes(name) || (afterFault !== undefined && (verbose || isDetail !== true));
+  const hasOwnForm = ({ name }: Metric) =>
+    name === LATENCY || (name === IN_DOUBT_TIME && result.evidence.blockedSeeds > 0);
+  return protocolFiguresOf([result]).filter(
+    ({ metric, statistic }) =>
+      !hasOwnForm(metric) && (!isInTable(metric) || (statistic === 'mean' && result.metrics[metric.name]!.count > 1)),
+  );
+}
+
+function serviceFigureOf(figure: Figure, result: ScenarioResult): ServiceFigure {
+  const { metric, statistic } = figure;
+  const plain: ServiceFigure = {
+    name: labelOf(result, metric.name, statistic),
+    value: textOf(result, figure),
+    ...(statistic === 'max' && { maximumOf: metric.name }),
+  };
+  if (metric.name === AVAILABLE_TIME)
+    return { ...plain, remark: `outage threshold ${duration(result.scenario.expect.outageThresholdUs)}` };
+  if (metric.name !== LOST_WRITES) return plain;
+  const statistics = result.metrics[LOST_WRITES]!;
+  const lost = totalOf(statistics);
+  const remark = lost > statistics.max! ? `${number(lost)} in all seeds` : undefined;
+  return { ...plain, remark, isAlarming: lost !== 0 };
+}
+
+/** A bound may show another statistic of the same metric, so a figure names its own, unless there is only one sample. */
+function labelOf({ metrics }: ScenarioResult, name: string, statistic: Figure['statistic']): string {
+  return metrics[name]!.count > 1 ? `${name}.${statistic}` : name;
+}
+
 export function shortServiceLine(result: ScenarioResult, painter: Painter, columns: number): readonly string[] {
   const items = serviceFiguresOf(result).map((each) => inLine(each, painter));
-  return section(painter.dim('service'), flow(items, ' · ', columns - headingWidth));
+  return section(painter.dim('service'), flowed(items, columns));
+}
+
+/** In a narrow terminal, a remark may need a line of its own. */
+function flowed(items: readonly string[], columns: number): readonly string[] {
+  const width = columns - headingWidth;
+  return flow(
+    items.filter((item) => item !== ''),
+    ' · ',
+    width,
+  ).flatMap((line) => (widthOf(line) <= width ? line : line.split(/ (?=\()/)));
 }
 
 function inLine({ name, value, remark, isAlarming }: ServiceFigure, painter: Painter): string {
@@ -72,49 +119,43 @@ function slowStartUp(result: ScenarioResult): readonly ServiceFigure[] {
   if (evidence.fired.values().some(({ firstUs }) => firstUs < statistics.max! * 1000)) return [];
   const longest = statisticFigure(result, START_UP_TIME, 'max');
   const ofSeveral = statistics.censored === 0 ? `up to ${longest}` : `${longest} in the worst seed`;
-  return [{ name: START_UP_TIME, value: statistics.count > 1 ? ofSeveral : longest, maximumIn: 'value' }];
+  return [{ name: START_UP_TIME, value: statistics.count > 1 ? ofSeveral : longest, maximumOf: START_UP_TIME }];
 }
 
 function leaderChanges({ min, max }: Statistics): ServiceFigure {
   const range = min === max ? number(max ?? 0) : `${number(min ?? 0)} to ${number(max ?? 0)}`;
-  return { name: 'leader-changes', value: range, ...(min !== max && { maximumIn: 'value' }) };
+  return { name: 'leader-changes', value: range, ...(min !== max && { maximumOf: 'leader-changes' }) };
 }
 
 function meanOf(result: ScenarioResult, name: string): string {
   return statisticFigure(result, name, 'mean');
 }
 
-function availableTime(result: ScenarioResult): ServiceFigure {
-  const threshold = duration(result.scenario.expect.outageThresholdUs);
-  return { name: 'available-time', value: meanOf(result, 'available-time'), remark: `outage threshold ${threshold}` };
+function namedMeanOf(result: ScenarioResult, name: string): string {
+  return `${labelOf(result, name, 'mean')} ${meanOf(result, name)}`;
 }
 
 /**
- * Formats the lines that summarize service quality and cost, such as `fault-tolerance 100 % (at least 98.1 %) ·
- * lost-writes 0 · …`
+ * Formats the lines that summarize service quality and cost, such as `fault-tolerance.mean 100 % (at least 98.1 %) ·
+ * lost-writes.max 0 · …`
  */
 export function serviceLines(result: ScenarioResult, painter: Painter, columns: number): readonly string[] {
   const { metrics } = result;
   const has = (name: string) => (metrics[name]?.count ?? 0) > 0;
   const service = [
     has('availability') ? availability(result) : '',
-    has('available-time') ? inLine(availableTime(result), painter) : '',
     has('fault-tolerance') ? faultTolerance(result) : '',
-    has('lost-writes') ? inLine(lostWrites(metrics['lost-writes']!), painter) : '',
+    ...untabulatedFiguresOf(result, true).map((figure) => inLine(serviceFigureOf(figure, result), painter)),
   ];
   const cost = [
     has('operation-latency') ? inLine(latency(result), painter) : '',
     has('messages-per-operation') ? messages(result) : '',
-    has('syncs-per-operation') ? `syncs-per-operation ${meanOf(result, 'syncs-per-operation')}` : '',
+    has('syncs-per-operation') ? namedMeanOf(result, 'syncs-per-operation') : '',
   ];
-  const lines = (items: readonly string[]) => {
-    return flow(
-      items.filter((item) => item !== ''),
-      ' · ',
-      columns - headingWidth,
-    );
-  };
-  return [...section(painter.dim('service'), lines(service)), ...section(painter.dim('cost'), lines(cost))];
+  return [
+    ...section(painter.dim('service'), flowed(service, columns)),
+    ...section(painter.dim('cost'), flowed(cost, columns)),
+  ];
 }
 
 /**
@@ -124,33 +165,25 @@ export function serviceLines(result: ScenarioResult, painter: Painter, columns: 
 function availability(result: ScenarioResult): string {
   const { mean, min, count } = result.metrics.availability!;
   const worst = count > 1 && min !== mean ? ` (worst seed ${metricFigure(result, 'availability', min)})` : '';
-  return `availability ${meanOf(result, 'availability')}${worst}`;
+  return namedMeanOf(result, 'availability') + worst;
 }
 
 /** Formats the fault tolerance metric. Each occurrence of a fault counts as one statistical trial. */
 function faultTolerance(result: ScenarioResult): string {
   const { mean, count } = result.metrics['fault-tolerance']!;
   const { low } = wilsonInterval(Math.min(count, (mean ?? 0) * count), count);
-  return `fault-tolerance ${meanOf(result, 'fault-tolerance')} (at least ${shareRoundedDown(low)})`;
-}
-
-function lostWrites(statistics: Statistics): ServiceFigure {
-  const { count, max } = statistics;
-  const lost = totalOf(statistics);
-  const remark = lost > 0 && count > 1 ? `up to ${number(max ?? 0)} in one seed` : undefined;
-  const maximumIn = remark === undefined ? 'value' : 'remark';
-  return { name: 'lost-writes', value: number(lost), remark, isAlarming: lost !== 0, maximumIn };
+  return `${namedMeanOf(result, 'fault-tolerance')} (at least ${shareRoundedDown(low)})`;
 }
 
 function messages(result: ScenarioResult): string {
-  const text = `messages-per-operation ${meanOf(result, 'messages-per-operation')}`;
+  const text = namedMeanOf(result, 'messages-per-operation');
   if (!result.metrics['heartbeats-per-operation']?.count) return text;
   return `${text} (${meanOf(result, 'heartbeats-per-operation')} heartbeats)`;
 }
 
 function latency(result: ScenarioResult, name = LATENCY): ServiceFigure {
   const { p50, p99, count } = result.metrics[name]!;
-  const median = { name, value: metricFigure(result, name, p50) };
+  const median = { name: labelOf(result, name, 'p50'), value: metricFigure(result, name, p50) };
   return supports({ count }, 'p99') ? { ...median, remark: `p99 ${metricFigure(result, name, p99)}` } : median;
 }
 

@@ -1,57 +1,96 @@
 import type { ScenarioResult } from '../../runner/result.js';
 import { comparedVerdict } from '../../verdicts/verdicts.js';
 import { labelOf } from '../label.js';
+import { mainColumnsOf } from '../main-figures.js';
 import type { Painter } from '../painter.js';
-import { summaryFiguresOf } from '../summary-figures.js';
 import { tableLines } from './table.js';
-import { cut, left, printable, widest } from './text.js';
+import { cut, left, printable, widest, wrap } from './text.js';
 import { badge, causeCell, seedsCell, totalsInWords, verdictLine } from './verdict.js';
 
-/**
- * The minimum width of the scenario name column. Other columns are dropped to keep the name column at least this wide.
- */
-const narrowestName = 24;
+/** A column of figures moves to another table before the names of the scenarios become narrower than this. */
+const NARROWEST_NAME = 24;
+/** With more scenarios, further tables would make the report too long to read. */
+const MOST_SCENARIOS_IN_PARTS = 12;
+const GAP = 2;
 
-/** Formats one row per scenario. Columns that are empty or do not fit are omitted. */
-export function summaryTable(results: readonly ScenarioResult[], painter: Painter, columns: number): readonly string[] {
-  const badges = results.map(({ verdict }) => badge(verdict, painter));
-  const badgeWidth = widest(badges) + 2;
-  const widestName = widest(
-    results.map(({ scenario }) => labelOf(scenario)),
-    8,
-  );
-  const byWeight = [
-    { title: 'seeds', cell: seedsCell },
-    { title: 'cause', cell: causeCell },
-    ...summaryFiguresOf(results),
-  ];
-  const candidates = byWeight
-    .map(({ title, cell }) => {
-      const cells = results.map(cell);
-      return { title, cells, width: widest([title, ...cells]) + 2 };
-    })
-    .filter(({ cells }) => cells.some((cell) => cell !== ''));
-  const shown = fitting(candidates, columns - badgeWidth - Math.min(widestName, narrowestName));
-  const room = columns - badgeWidth - shown.reduce((sum, { width }) => sum + width, 0);
-  const nameWidth = Math.min(widestName, room);
-  const header = ['', left('scenario', nameWidth), ...shown.map(({ title }) => title)];
-  const rows = results.map(({ scenario }, row) => {
-    return [badges[row]!, cut(labelOf(scenario), nameWidth), ...shown.map(({ cells }) => cells[row]!)];
-  });
-  const align = ['left', 'left', ...shown.map(() => 'right' as const)] as const;
-  const [head, ...body] = tableLines([header, ...rows], { gap: 2, align });
-  return [painter.dim(head!), ...body];
+interface Column {
+  readonly name: string;
+  /** The name, on one line or on two. */
+  readonly head: readonly string[];
+  readonly cell: (result: ScenarioResult) => string;
+  readonly width: number;
 }
 
-function fitting<Sized extends { readonly width: number }>(
-  candidates: readonly Sized[],
-  room: number,
-): readonly Sized[] {
-  let left = room;
-  return candidates.filter(({ width }) => {
-    left -= width;
-    return left >= 0;
+/**
+ * Formats one row per scenario, with its verdict and its main figures. Those that do not fit are in further tables, which
+ * come first, so that the report ends with the verdicts.
+ */
+export function summaryTable(results: readonly ScenarioResult[], painter: Painter, columns: number): readonly string[] {
+  const badges = results.map(({ verdict }) => badge(verdict, painter));
+  const badgeWidth = widest(badges) + GAP;
+  const room = columns - Math.min(widestNameOf(results), NARROWEST_NAME);
+  const all = columnsOf(results).filter(({ width }) => width <= room - badgeWidth);
+  const [first = []] = partsOf(all, room - badgeWidth);
+  const rest = all.slice(first.length);
+  const lines = partLines(results, first, painter, columns - badgeWidth);
+  const starts = [...Array<string>(lines.length - results.length).fill(''), ...badges];
+  const verdicts = lines.map((line, row) => left(starts[row]!, badgeWidth) + line);
+  if (results.length > MOST_SCENARIOS_IN_PARTS && rest.length > 0) {
+    const note = `Add --reporter markdown for the columns that do not fit: ${rest.map(({ name }) => name).join(', ')}.`;
+    return [...wrap(note, columns).map(painter.dim), '', ...verdicts];
+  }
+  const further = partsOf(rest, room).flatMap((part) => {
+    const measured = results.filter((result) => part.some(({ cell }) => cell(result) !== ''));
+    return [...partLines(measured, part, painter, columns), ''];
   });
+  return [...further, ...verdicts];
+}
+
+function columnsOf(results: readonly ScenarioResult[]): readonly Column[] {
+  return [{ name: 'seeds', cell: seedsCell }, { name: 'cause', cell: causeCell }, ...mainColumnsOf(results)]
+    .filter(({ cell }) => results.some((result) => cell(result) !== ''))
+    .map(({ name, cell }) => {
+      const head = headOf(name);
+      return { name, head, cell, width: widest([...head, ...results.map(cell)]) + GAP };
+    });
+}
+
+function widestNameOf(results: readonly ScenarioResult[]): number {
+  return widest(['scenario', ...results.map(({ scenario }) => labelOf(scenario))]);
+}
+
+function partLines(results: readonly ScenarioResult[], part: readonly Column[], painter: Painter, width: number) {
+  const nameWidth = Math.min(widestNameOf(results), width - totalWidthOf(part));
+  const heads = [
+    ['', ...part.map(({ head }) => head.at(-2) ?? '')],
+    [left('scenario', nameWidth), ...part.map(({ head }) => head.at(-1)!)],
+  ].filter((cells) => cells.some((cell) => cell !== ''));
+  const rows = results.map((result) => [
+    cut(labelOf(result.scenario), nameWidth),
+    ...part.map(({ cell }) => cell(result)),
+  ]);
+  const lines = tableLines([...heads, ...rows], { gap: GAP, align: ['left', ...part.map(() => 'right' as const)] });
+  return lines.map((line, row) => (row < heads.length ? painter.dim(line) : line));
+}
+
+/** Breaks a name after the hyphen or the dot that makes its column narrowest. */
+function headOf(name: string): readonly string[] {
+  const breaks = [...name.matchAll(/[-.]/g)].map(({ index }) => [name.slice(0, index + 1), name.slice(index + 1)]);
+  return breaks.reduce((best, each) => (widest(each) < widest(best) ? each : best), [name]);
+}
+
+function partsOf(all: readonly Column[], room: number): readonly (readonly Column[])[] {
+  const parts: Column[][] = [];
+  for (const column of all) {
+    const last = parts.at(-1);
+    if (last !== undefined && totalWidthOf([...last, column]) <= room) last.push(column);
+    else parts.push([column]);
+  }
+  return parts;
+}
+
+function totalWidthOf(part: readonly Column[]): number {
+  return part.reduce((sum, { width }) => sum + width, 0);
 }
 
 /** Formats the totals, such as `12 scenarios, 240 seeds: 11 passed, 1 failed`. */

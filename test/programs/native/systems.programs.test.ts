@@ -138,7 +138,7 @@ describe.runIf(isSupported && has('redis-server'))('the system redis', () => {
     expect(text).toMatch(/everysec always verdict ✔ PASS .* lost-writes.max [1-9]\d* 0 /);
     // The exact figures depend on the binary and on the kind of machine.
     const secondsIn = (report: string) =>
-      /recovery-time.p50 +(\S+) s +(\S+) s\s+longest-outage.max +(\S+) s +(\S+) s/
+      /recovery-time.p50 +(\S+) s +(\S+) s\s.*?longest-outage.max +(\S+) s +(\S+) s/s
         .exec(report.replaceAll(' ~', ''))!
         .slice(1)
         .map(Number);

@@ -167,7 +167,7 @@ const claims: Readonly<Record<string, Claim>> = {
     },
   ],
   latency: [
-    /operation-latency ([\d.]+ [µm]?s)(?! during)/g,
+    /operation-latency(?:\.p50)? ([\d.]+ [µm]?s)(?! during)/g,
     (seen, median) => {
       // An unanswered operation counts for longer than its own wait, so it only bounds the median from below.
       const counted = measuredIn(seen).filter(({ end }) => end?.kind === 'ok' || end?.kind === 'info');

@@ -1,5 +1,6 @@
 import { seedsInWords } from '../../../jobs/seeds/seeds.js';
 import { LOST_WRITES } from '../../../metrics/availability/lost-writes.js';
+import { rankingOf } from '../../../metrics/metric.js';
 import { metricsOf } from '../../../metrics/registry.js';
 import type { Comparison, MetricComparison, ScenarioComparison } from '../../../report/results/comparison.js';
 import { plural, printable } from '../../../report/terminal/text.js';
@@ -78,21 +79,23 @@ export function changedOf({ metrics }: ScenarioComparison): readonly MetricCompa
     );
 }
 
-/** Returns the main figures that seem worse than their tolerance allows, but whose change is not significant. */
+/** Returns the important figures that seem worse than their tolerance allows, but whose change is not significant. */
 export function undecidedOf({ metrics }: ScenarioComparison): readonly MetricComparison[] {
   return metrics.filter(isUndecided).sort((a, b) => rankOf(a) - rankOf(b));
 }
 
 function isUndecided(metric: MetricComparison): boolean {
   if (metric.outcome !== 'unchanged' || !exceedsTolerance(metric)) return false;
-  return metricsOf({}).some(({ name, mainFigure }) => name === metric.name && mainFigure !== undefined);
+  return metricsOf({}).some(
+    ({ name, mainFigure, furtherFigure }) => name === metric.name && (mainFigure ?? furtherFigure),
+  );
 }
 
 /** Wrong results come first, and then the figures in the order that other reports use. A part ranks as its metric does. */
 function rankOf({ name }: MetricComparison): number {
   const whole = name.split('.')[0]!;
   if (CORRECTNESS.includes(whole)) return CORRECTNESS.indexOf(whole) - CORRECTNESS.length;
-  return metricsOf({}).find((each) => each.name === whole)?.mainFigure?.rank ?? Number.MAX_SAFE_INTEGER;
+  return rankingOf(metricsOf({}).find((each) => each.name === whole)).rank;
 }
 
 /** Returns the most important change, or nothing if no metric has changed. */
