@@ -126,6 +126,13 @@ describe('a client that gives up', () => {
     expect(served.read(1400).end(2100).kind).toBe('pending');
   });
 
+  it('passes its wait on only under a written limit, and neither to another client nor to what may stop', () => {
+    const byDefault = new Clients({ hasWrittenLimit: false }).begin().write(1100).giveUp(1400);
+    expect(byDefault.read(1400).end(2100).kind).toBe('pending');
+    expect(blockedWrite().read(1400, C2).end(2100).kind).toBe('pending');
+    expect(blockedWrite().ask(1400, 'cas').write(1500).respond(1510).end(2100)).toEqual(dueAt(2400));
+  });
+
   it('is not blamed for its pause, unless its next request gets no response either', () => {
     expect(blockedWrite().write(1900).respond(1950).end()).toEqual(met(350));
     expect(blockedWrite().write(1900).end()).toEqual(dueAt(2600));
@@ -175,6 +182,19 @@ describe('a further fault, or the end of the run', () => {
     const early = (beginsWithFault: boolean) => new Clients().read(500).begin({ beginsWithFault }).respond(1010);
     expect(early(true).read(1490).cut(1500).end(2490)).toEqual(LATE);
     expect(early(false).read(1490).cut(1500).end(2490)).toEqual(met(10));
+  });
+
+  it('takes a response as a recovery if its request followed the start of the fault', () => {
+    const run = new Clients().begin({ beginsWithFault: true }).read(1100).respond(1110);
+    expect(run.read(1490).cut(1500).end(2490)).toEqual(met(10));
+  });
+
+  it('blames a client without any response, although another has had one', () => {
+    expect(served().write(1490).read(1490, C2).cut(1500).end(2490)).toEqual({ ...LATE, nodes: [C1, C2] });
+  });
+
+  it('keeps waiting for a client that has given up on a request of the window', () => {
+    expect(idle().write(1100).giveUp(1400).cut(1500).write(1600).end(2300)).toEqual(LATE);
   });
 
   it('lets a postponed deadline end at once if it no longer waits for anything', () => {
