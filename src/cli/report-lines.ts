@@ -15,6 +15,8 @@ export const reportLines: Readonly<Record<string, string>> = {
   safety: 'The safety properties that held. `--reporter verbose` lists them all.',
   liveness: 'The liveness properties that held.',
   'not checked': 'The checks that the protocol and workload usually have, and that got no verdict, with the reason.',
+  'no cause was found':
+    'No fault or setting that splitbrain recognises explains more than half of the outage. Replay the seed from the time at which the outage began.',
   'too few to rank':
     'The values that are marked ~ differ by too little for this number of seeds. Run more seeds to tell which is best.',
 

@@ -135,6 +135,7 @@ describe('a line of a report', () => {
     ['In this seed, the failure needs the crash of n2', 'the failure needs  line of a report'],
     ['blocked in 0 of 2 seeds', 'blocked  line of a report'],
     ['Cause: the leader was waiting for its disk', 'cause  line of a report'],
+    ['The longest outage began at 1 s. No cause was found for most of it.', 'no cause was found  line of a report'],
     ['Artifact:  splitbrain-failures/a-1.json', 'artifact  glossary term'],
   ])('can be pasted whole: %s', async (line, title) => {
     expect(await explain(line)).toContain(title);

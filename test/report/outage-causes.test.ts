@@ -22,13 +22,16 @@ describe('an outage that began before a crash', () => {
   });
 });
 
-it('a brief crash explains the election that follows it', () => {
-  const { report } = swept(`protocol: { use: raft, electionTimeout: 2..3s }
+it.each([
+  ['crash: all, for: 100ms', /^no replica was up$/],
+  ['restart: leader', /^the leader n\d restarted, which left the cluster without a leader for 2/],
+])('a brief fault explains the election that follows it (%s)', (fault, cause) => {
+  const { runs } = swept(`protocol: { use: raft, electionTimeout: 2..3s }
 nodes: 3
 clients: { count: 1, rate: 10/s }
 run: { for: 9s, settle: 0s }
-faults: [{ at: 4s, crash: all, for: 100ms }]`);
-  expect(report).toContain('Cause of the longest outage: no replica was up.');
+faults: [{ at: 4s, ${fault} }]`);
+  expect(runs[0]!.explanation?.obstacle).toMatch(cause);
 });
 
 it('a series of faults is the cause if none of them explains most of the outage', () => {

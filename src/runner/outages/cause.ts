@@ -82,6 +82,7 @@ function causeOf(moment: Moment, blamed: string[]): string | null {
     own('missingNodes') ??
     lostLeader(moment, cluster, families) ??
     own('awaitedNode') ??
+    restartedLeader(moment) ??
     clientTimeout(moment) ??
     slowRoundTrips(moment) ??
     own('stuckState') ??
@@ -197,6 +198,17 @@ function lostLeader(moment: Moment, cluster: BlockedCluster, families: readonly 
   const marks = (timeline.appointerMarks ?? []).filter((mark) => fromUs <= mark.fromUs && mark.fromUs < backUs);
   const reason = families.find((family) => family.noSuccessor)?.noSuccessor?.(marks, cluster) ?? null;
   return `${absence}. ${detection}, but no other node took over${reason === null ? meanwhile : `, because ${reason}`}`;
+}
+
+/** A restart without downtime leaves no server stopped, so only the vacancy shows it. */
+function restartedLeader({ observers, simulation, scenario, vacancies, timeUs, stall }: Moment): string | null {
+  const [vacancy] = overlapping(vacancies, timeUs, timeUs + 1);
+  if (stall !== null || vacancy === undefined || vacancy.untilUs === NEVER) return null;
+  const { node } = vacancy.leader;
+  const instant = observers.recorder!.timeline().states.filter(({ fromUs }) => fromUs === vacancy.fromUs);
+  if (!instant.some(({ stopped }) => stopped.has(node)) || instant.at(-1)!.stopped.has(node)) return null;
+  const role = scenario.protocol.leaderRole;
+  return `the ${role} ${simulation.nameOf(node)} restarted, which left the cluster without a ${role} for ${span(lengthOf(vacancy))}`;
 }
 
 /** A quick failover does not help the clients whose requests the old leader still holds. */
