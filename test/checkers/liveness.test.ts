@@ -117,7 +117,7 @@ describe('convergence', () => {
     world.diskOf(id(2)).log('log').append('a');
     logs.onCommit(id(0), { index: 1, epoch: 1 });
     monitor.begin(window(1000, 3000));
-    expect(monitor.end(window(1000, 3000))).toEqual({
+    expect(monitor.end(window(1000, 3000))).toMatchObject({
       kind: 'late',
       nodes: [1, 2],
       message: 'n2, n3 did not durably store the log up to entry 1, which is committed.',

@@ -45,11 +45,17 @@ export class AppliedEverywhere extends AppliedIndexes implements LivenessMonitor
     const late = window.lags.filter(({ node }) => available.includes(node));
     if (late.length === 0) return { kind: 'met', tookUs: window.lastUs - fromUs };
     const nodes = [...new Set(late.map(({ node }) => node))];
-    return { kind: 'late', nodes, message: this.describe(late[0]!), topics: { indexes: [late[0]!.goal] } };
+    const shortfall = late.reduce((sum, lag) => sum + lag.goal - this.appliedBy(lag), 0);
+    return { kind: 'late', nodes, message: this.describe(late[0]!), shortfall, topics: { indexes: [late[0]!.goal] } };
   }
 
-  private describe({ node, group, goal }: Lag): string {
-    const index = this.positionOf(node, group)?.index ?? -1;
+  private appliedBy({ node, group }: Lag): number {
+    return this.positionOf(node, group)?.index ?? -1;
+  }
+
+  private describe(lag: Lag): string {
+    const { node, group, goal } = lag;
+    const index = this.appliedBy(lag);
     const state = index < 0 ? 'has applied nothing' : `has applied only up to index ${index}`;
     const place = group === undefined ? '' : ` in group ${group}`;
     return (

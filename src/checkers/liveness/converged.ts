@@ -42,15 +42,10 @@ export class Converged implements LivenessMonitor {
     const missing = this.logs.missing(id);
     if (missing.length === 0) return this.otherLack() ?? { kind: 'met', tookUs: toUs - fromUs };
     const names = missing.map((node) => this.world.nameOf(node)).join(', ');
-    if (missing.every((node) => this.logs.needsSnapshot(node))) {
-      const message = `${names} did not catch up: the leader has compacted the entries that come next, so a further snapshot is needed.`;
-      return { kind: 'late', nodes: missing, message };
-    }
-    return {
-      kind: 'late',
-      nodes: missing,
-      message: `${names} did not durably store the log up to entry ${this.logs.goal(id)}, which is committed.`,
-    };
+    const message = missing.every((node) => this.logs.needsSnapshot(node))
+      ? `${names} did not catch up: the leader has compacted the entries that come next, so a further snapshot is needed.`
+      : `${names} did not durably store the log up to entry ${this.logs.goal(id)}, which is committed.`;
+    return { kind: 'late', nodes: missing, message, shortfall: this.logs.shortfall(id) };
   }
 }
 

@@ -25,6 +25,8 @@ export type WindowOutcome =
       readonly topics?: ViolationTopics;
       /** @internal True if a correct protocol can have this outcome for as long as its clients keep writing. */
       readonly mayBeLoad?: boolean;
+      /** @internal How much is missing, such as a number of entries. As long as it shrinks, nothing has stopped. */
+      readonly shortfall?: number;
       /** @internal Set if the window does not show that the system is to blame. It says how to find out. */
       readonly doubt?: string;
       /** The events that the counterexample should show. They are given if the cause is a wrong result, not a stall. */

@@ -166,6 +166,15 @@ describe('a replica need not catch up', () => {
   });
 });
 
+it('a replica that is still catching up at the horizon has not stopped', () => {
+  const text = `protocol: { use: raft, batch: 1, electionTimeout: 3..6s, heartbeat: 500ms }\nnodes: 3
+options: { n3: { priority: 0 } }\nclients: { count: 2, rate: 4/s }
+network: { links: [{ from: any, to: n3, latency: 900ms }] }
+run: { for: 30s, settle: 2s }\nfaults: [{ at: 8s, crash: n3, for: 20s }]`;
+  const { verdict, passed } = sweepOf(text);
+  expect([verdict, passed]).toEqual(['pass', expect.arrayContaining(['converged'])]);
+});
+
 it('a change of members is not owed if it is requested only once', () => {
   const text = own(`nodes: 3\n${LIGHT}faults: [{ at: 1s, reconfigure: { add: n4 }, once: true }]`);
   expect(sweepOf(text, ignoring('raft', 'onReconfigure', 0)).violated).toEqual([]);
