@@ -123,6 +123,7 @@ function whyAbsent(check: UsualCheck, { scenario, evidence }: Totals): readonly 
   const isImplied = scenario.expect.implied?.some(({ property }) => property === check.name) === true;
   // A property that nobody has declared never has more than this check.
   if (isImplied && check.isImplied) return [];
+  if (isImplied && FINDINGS.some((kind) => evidence.seedFacts.has({ kind, property: check.name }))) return [];
   const runs = [...scenario.expect.always, ...scenario.expect.eventually].some(
     ({ property }) => property === check.name,
   );

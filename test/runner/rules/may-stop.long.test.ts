@@ -169,7 +169,7 @@ describe('the extra time', () => {
     const clients = 'keys: 6, until: settle';
     const faults = '{ at: 1999ms, restart: n1 }';
     const { text } = run({ nodes: 1, faults, options: 'ignores: x3, until: 20s', clients, wanted });
-    expect(text).toContain('on x3 had not succeeded before');
+    expect(text).toContain('on x3 had not succeeded again');
   });
 
   it('outlasts a lease of a minute', () => {

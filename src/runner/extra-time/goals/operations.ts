@@ -78,7 +78,7 @@ function timeRetries(run: ExtraTime, obligation: Obligation): (slow: readonly Op
     const isLate = tookUs > limitUs && run.ledger.overdue.length === 0;
     const message = isLate
       ? slowRecovery(run, check!.entry, `${namesOf(slow)} got no response when the run had ended.`, tookUs)
-      : `the run was ${continuedUntil(run)}, because ${namesOf(slow)} had not succeeded before`;
+      : `the run was ${continuedUntil(run)}, because ${namesOf(slow)} had not succeeded again by its end`;
     return [{ obligation, evidence: [{ kind: 'recovered', isLate }], report: { message } }];
   };
 }
