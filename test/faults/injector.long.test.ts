@@ -5,16 +5,19 @@ import { type Recorded, recorded, scenarioOf } from '../runner/scenario-of.js';
 import { sized } from '../size.js';
 import { roles } from './roles-protocol.js';
 
+/** The roles protocol ends with two leaders, so its goal of one leader would take all of the extra time. */
+const NO_CHECKS = 'expect: { always: [], eventually: [] }\n';
+
 /** Runs three virtual seconds of faults and one of settle, with 1 ms latency. */
 function run(faults: readonly string[], seed = 1): Recorded {
   const lines = faults.map((fault) => `  - ${fault}\n`).join('');
-  const text = `network: { latency: 1ms }\nrun: { for: 3s, settle: 1s, start: 0 }\nfaults:\n${lines}expect: { always: [] }\n`;
+  const text = `network: { latency: 1ms }\nrun: { for: 3s, settle: 1s, start: 0 }\nfaults:\n${lines}${NO_CHECKS}`;
   return recorded(scenarioOf(text, roles), seed);
 }
 
 /** Returns the nodes that a fault affects. The run ends soon after the fault has started. */
 function touched(fault: string, seed: number): readonly string[] | undefined {
-  const text = `network: { latency: 1ms }\nrun: { for: 1600ms, settle: 0 }\nfaults: [{ at: 1500ms, ${fault} }]\nexpect: { always: [] }\n`;
+  const text = `network: { latency: 1ms }\nrun: { for: 1600ms, settle: 0 }\nfaults: [{ at: 1500ms, ${fault} }]\n${NO_CHECKS}`;
   return runSeed(scenarioOf(text, roles), seed).result.faults[0]?.nodes;
 }
 
@@ -196,7 +199,7 @@ describe('isolate with clients', () => {
   function answers(clients: string): number {
     const text =
       'nodes: 3\nnetwork: { latency: 1ms }\nclients: { count: 3, rate: 100/s }\nrun: { for: 3s, settle: 1s }\n';
-    const faults = `faults: [{ at: 1s, isolate: all${clients}, for: 1s }]\nexpect: { always: [] }\n`;
+    const faults = `faults: [{ at: 1s, isolate: all${clients}, for: 1s }]\n${NO_CHECKS}`;
     const { trace } = recorded(scenarioOf(text + faults));
     const during = trace.filter(({ kind, timeUs }) => kind === 'deliver' && timeUs > 1_001_000 && timeUs < 2_000_000);
     return during.filter(({ node }) => node?.startsWith('c')).length;

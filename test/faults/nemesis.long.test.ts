@@ -9,7 +9,8 @@ import { recorded, scenarioOf, scenariosOf } from '../runner/scenario-of.js';
 import { sized } from '../size.js';
 import { roles } from './roles-protocol.js';
 
-const TEN_SECONDS = 'network: { latency: 1ms }\nrun: { for: 10s, settle: 1s }\nexpect: { always: [] }\n';
+const TEN_SECONDS =
+  'network: { latency: 1ms }\nrun: { for: 10s, settle: 1s }\nexpect: { always: [], eventually: [] }\n';
 
 function run(nemesis: string, seed: number, nodes = 5) {
   return recorded(scenarioOf(`nodes: ${nodes}\n${TEN_SECONDS}nemesis:\n${nemesis}`, roles), seed);

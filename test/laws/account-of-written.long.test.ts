@@ -41,9 +41,13 @@ const stuck = {
   create: () => ({ begin() {}, end: () => ({ kind: 'late', nodes: [], message: 'it never holds.' }) }),
 };
 
+/** The added property never holds, and would keep each run going for minutes of virtual time. */
+const NEAR_HORIZON = { horizonAtUs: 5_000_000 };
+
 function violationsOf(source: object): string[] {
   const protocol = defineProtocol({ ...source, name: 'mine' } as never);
-  return [...firstSeedOf(scenarioOf('run: { for: 200ms, settle: 500ms }', protocol)).evidence.violated.keys()];
+  const scenario = scenarioOf('run: { for: 200ms, settle: 500ms }', protocol);
+  return [...firstSeedOf(scenario, NEAR_HORIZON).evidence.violated.keys()];
 }
 
 describe.each(protocols)('a protocol that extends $name', (base) => {

@@ -13,6 +13,7 @@ const FOR_US = 4_000_000;
 const TIMEOUT_US = 100_000;
 const REGIONS: Readonly<Record<string, string>> = { c1: 'east', c2: 'east', c3: 'west' };
 
+/** The checks are off, because the history of two-phase commit under this nemesis takes seconds to check. */
 const textOf = (protocol: string) => `scenario: recomputed
 protocol: ${protocol}
 regions: { east: [c1, c2], west: [c3] }
@@ -20,7 +21,7 @@ network: { between: 2..4ms }
 clients: { count: 3, rate: 40/s, timeout: 100ms, retry: { attempts: 3 } }
 nemesis: hostile
 run: { for: 4s, settle: 2s, seeds: 1..${SEEDS} }
-expect: { metrics: { operation-latency.west.p99: {} } }`;
+expect: { always: [], eventually: [], metrics: { operation-latency.west.p99: {} } }`;
 
 interface Operation {
   readonly client: string;

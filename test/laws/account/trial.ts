@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import { defaultReport, plainPainter, runSeed, type ScenarioResult, Sweep } from '../../../src/api/index.js';
 import { loadSource } from '../../../src/platform/load/load.js';
+import type { RunOptions } from '../../../src/runner/run-options.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import type { Edit } from './edits.js';
 
@@ -17,9 +18,9 @@ export async function resultOf(fields: object, edit?: Edit): Promise<ScenarioRes
   return scenario === undefined ? null : firstSeedOf(scenario);
 }
 
-export function firstSeedOf(scenario: Scenario): ScenarioResult {
+export function firstSeedOf(scenario: Scenario, options: RunOptions = {}): ScenarioResult {
   const sweep = new Sweep(scenario, { seedsArePartial: false });
-  sweep.add(runSeed(scenario, 1).result);
+  sweep.add(runSeed(scenario, 1, options).result);
   return sweep.finish();
 }
 
