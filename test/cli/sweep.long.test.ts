@@ -134,7 +134,9 @@ describe('a sweep over workers', () => {
 
   it('reports stray work in a worker as nondeterminism', () => {
     const directory = directoryWith({ 'mortal.mjs': mortal, 'mortal.yaml': mortalScenario });
-    const { code, stderr } = splitbrain(['run', 'mortal.yaml', '--jobs', '2', ...risky('stray')], { directory });
+    // Each lost seed costs a new worker.
+    const settings = ['--seeds', '2', '--set', 'protocol.way=stray', '--set', 'protocol.risk=100%'];
+    const { code, stderr } = splitbrain(['run', 'mortal.yaml', '--jobs', '2', ...settings], { directory });
     expect(stderr).toContain('NONDETERMINISM');
     expect(stderr).toContain('too late');
     expect(code).toBe(70);

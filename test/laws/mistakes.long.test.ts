@@ -47,9 +47,10 @@ const COMMANDS = {
     const onProgress = ({ phase }: { phase: string }) => phase === 'shrink' && stop.abort();
     return library.hunt(scenario, { pool, seeds, bail: true, onProgress, signal: stop.signal });
   },
-  // The store has no disk, so it is correct only without crashes.
+  // The store has no disk, so it is correct only without crashes. For the default length of a run, which a search does
+  // not use, another process would have to probe the timers.
   explore: (scenario: { scenario: string }, { maxDeviations }: typeof BRIEF) =>
-    library.explore({ ...scenario, explore: { crashes: 0 } }, { pool, maxDeviations }),
+    library.explore({ ...scenario, run: { for: '3s' }, explore: { crashes: 0 } }, { pool, maxDeviations }),
 };
 
 function scenarioOf(mistake: string, workload: string) {
