@@ -5,6 +5,7 @@ import {
   mkdtempSync,
   readdirSync,
   readFileSync,
+  realpathSync,
   rmSync,
   statSync,
   writeFileSync,
@@ -13,7 +14,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
-import { onTestFinished } from 'vitest';
+import { afterAll, onTestFinished } from 'vitest';
 import { sized } from '../size.js';
 import { type Answer, WarmProcess } from './warm-process.js';
 
@@ -117,7 +118,20 @@ faults:
 
 /** A temporary directory with these files, by relative path. */
 export function directoryWith(files: Readonly<Record<string, string>>): string {
-  const directory = temporaryDirectory();
+  return filled(temporaryDirectory(), files);
+}
+
+/**
+ * Like `directoryWith`, but for all tests of the enclosing file or suite. Tests of one async program should share it,
+ * because the program is bundled again in each directory, which costs more than a run.
+ */
+export function sharedDirectoryWith(files: Readonly<Record<string, string>>): string {
+  const directory = realpathSync(mkdtempSync(join(tmpdir(), 'splitbrain-')));
+  afterAll(() => rmSync(directory, { recursive: true, force: true }));
+  return filled(directory, files);
+}
+
+function filled(directory: string, files: Readonly<Record<string, string>>): string {
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(dirname(join(directory, name)), { recursive: true });
     writeFileSync(join(directory, name), text);

@@ -1,10 +1,11 @@
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { temporaryDirectory } from '../../cli/binary.js';
+import { sharedDirectoryWith, temporaryDirectory } from '../../cli/binary.js';
 import { compiled, isSupported } from '../../programs/native/scenarios.js';
 import { sampled, sized } from '../../size.js';
 import { library, written } from '../built.js';
@@ -50,6 +51,8 @@ export default (node) => {
   });
 };`;
 
+const directoryOfStore = sharedDirectoryWith({ 'store.mjs': STORE });
+
 function store(mistake = 'none', fields = {}, program = STORE) {
   const scenario = {
     scenario: 'store',
@@ -61,7 +64,10 @@ function store(mistake = 'none', fields = {}, program = STORE) {
     expect: { always: ['nothing-lost'] },
     ...fields,
   };
-  return written({ 'store.yaml': JSON.stringify(scenario), 'store.mjs': program });
+  if (program !== STORE) return written({ 'store.yaml': JSON.stringify(scenario), 'store.mjs': program });
+  const file = join(directoryOfStore, `${randomUUID()}.yaml`);
+  writeFileSync(file, JSON.stringify(scenario));
+  return file;
 }
 
 const hunt = (file: string, options = {}) => library.hunt(file, { crashPoints: true, pool, ...options });

@@ -1,8 +1,8 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { dependenciesOf } from '../../../src/platform/project/dependencies.js';
-import { splitbrain, temporaryDirectory } from '../../cli/binary.js';
+import { sharedDirectoryWith, splitbrain, temporaryDirectory } from '../../cli/binary.js';
 import { missing, visit } from '../../page/browser.js';
 import { library } from '../../platform/built.js';
 import { sized } from '../../size.js';
@@ -28,8 +28,10 @@ run: { for: 1s, settle: 1s, seeds: 1..4 }
 faults: [{ at: 300ms, isolate: n2, for: 100ms }, { at: 500ms, restart: n1 }]`,
 };
 
+const restarting = sharedDirectoryWith(files);
+
 it('gives the same runs for any number of workers, time zone and locale', () => {
-  const directory = project(files);
+  const directory = restarting;
   const hashesWith = (jobs: string, environment: Record<string, string>) => {
     const args = ['run', 'test.yaml', '--set', 'faults=[]', '--strict', '--reporter', 'ndjson', '--jobs', jobs];
     return splitbrain(args, { directory, environment }).stdout.match(/"(payloadH|h)ash":"\w+"/g);
@@ -41,7 +43,7 @@ it('gives the same runs for any number of workers, time zone and locale', () => 
 
 it('replays console output with its node and time', () => {
   const environment = { TZ: 'Asia/Kathmandu', LC_ALL: 'de_DE.UTF-8' };
-  const { stdout } = splitbrain(['replay', 'test.yaml', '--seed', '1'], { directory: project(files), environment });
+  const { stdout } = splitbrain(['replay', 'test.yaml', '--seed', '1'], { directory: restarting, environment });
   expect(stdout.replace(/\s+/g, ' ')).toMatch(
     /0\.00\d s n1 › Sun Jun 01 2025 12:00:00 GMT\+0000 \(Coordinated Universal Time\) 12 1,234\.5 1\/1\/2025/,
   );
@@ -49,9 +51,7 @@ it('replays console output with its node and time', () => {
 
 it('shrinks a failure to a scenario that runs from a different directory', async () => {
   const output = join(temporaryDirectory(), 'small.yaml');
-  expect(splitbrain(['shrink', 'test.yaml', '--seed', '1', '-o', output], { directory: project(files) }).code).not.toBe(
-    2,
-  );
+  expect(splitbrain(['shrink', 'test.yaml', '--seed', '1', '-o', output], { directory: restarting }).code).not.toBe(2);
   expect(readFileSync(output, 'utf8')).not.toMatch(/^ +- .*isolate/m);
   expect((await library.run(output, { jobs: 1 })).text).toContain('Error: restarted');
 });
@@ -72,7 +72,7 @@ run: { for: 2s, tests: [client] }`,
 });
 
 it('refuses to explore, with the reason', () => {
-  const { code, stderr } = splitbrain(['explore', 'test.yaml'], { directory: project(files) });
+  const { code, stderr } = splitbrain(['explore', 'test.yaml'], { directory: restarting });
   expect([code, stderr]).toEqual([2, expect.stringContaining('a suspended function cannot be saved')]);
 });
 
@@ -110,7 +110,7 @@ it('writes an example that passes, and that fails without its await', () => {
 });
 
 it.skipIf(missing !== null)('runs in a browser, with the same trace hash and source line', async () => {
-  const directory = project(files);
+  const directory = restarting;
   expect(splitbrain(['view', 'test.yaml', '--seed', '1', '-o', 'run.html'], { directory }).code).not.toBe(2);
   const { result } = await library.replay(join(directory, 'test.yaml'), { seed: 1 });
   const { page, troubles } = await visit(join(directory, 'run.html'));
@@ -132,24 +132,26 @@ it.skipIf(missing !== null)("shows a program that reads the project's files in a
   expect(troubles).toEqual([]);
 });
 
-it.each([
-  ['reaches its end', 'true', '', 0, /^(?!.*its end).*PASS/s],
-  ['never reaches its end', 'false', '', 3, /did not finish in 8 seeds.*waiting at client.mjs:3:.*'run.tests'/],
-  ['hangs in some seeds', 'Math.random() < 0.5', '', 3, /waiting at client.mjs:3:.*INCONCLUSIVE [1-7] of 8 seeds/],
-  ['runs forever on purpose', 'false', 'expect: { always: [] }', 0, /^(?!.*its end).*PASS/s],
-])('judges a client script that %s', (_, responds, expectations, exitCode, output) => {
-  const directory = project({
-    'server.mjs': `import net from 'node:net';
-      net.createServer((socket) => { if (${responds}) socket.end('hello'); }).listen(7);`,
-    'client.mjs': `import { once } from 'node:events';
+const greeter = sharedDirectoryWith({
+  'server.mjs': `import net from 'node:net';
+      net.createServer((socket) => { if (Math.random() < Number(process.env.RESPONDS)) socket.end('hello'); }).listen(7);`,
+  'client.mjs': `import { once } from 'node:events';
       import net from 'node:net';
       await once(net.connect(7, 'server'), 'data');`,
-    'test.yaml': `scenario: test
-protocol: { main: { server: ./server.mjs, client: ./client.mjs } }
+});
+
+it.each([
+  ['reaches its end', 1, '', 0, /^(?!.*its end).*PASS/s],
+  ['never reaches its end', 0, '', 3, /did not finish in 8 seeds.*waiting at client.mjs:3:.*'run.tests'/],
+  ['hangs in some seeds', 0.5, '', 3, /waiting at client.mjs:3:.*INCONCLUSIVE [1-7] of 8 seeds/],
+  ['runs forever on purpose', 0, 'expect: { always: [] }', 0, /^(?!.*its end).*PASS/s],
+])('judges a client script that %s', (_, responds, expectations, exitCode, output) => {
+  const text = `scenario: test
+protocol: { main: { server: ./server.mjs, client: ./client.mjs }, env: { RESPONDS: ${responds} } }
 run: { for: 1s, settle: 0s, seeds: 1..8 }
-${expectations}`,
-  });
-  const { code, stdout, stderr } = splitbrain(['run', 'test.yaml', '--jobs', '1'], { directory });
+${expectations}`;
+  writeFileSync(join(greeter, 'test.yaml'), text);
+  const { code, stdout, stderr } = splitbrain(['run', 'test.yaml', '--jobs', '1'], { directory: greeter });
   expect((stdout + stderr).replace(/\s+/g, ' ')).toMatch(output);
   expect(code).toBe(exitCode);
 });

@@ -1,9 +1,6 @@
-import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll } from 'vitest';
 import { runSeed } from '../../../src/runner/run.js';
 import { Sweep } from '../../../src/runner/sweep/sweep.js';
+import { sharedDirectoryWith } from '../../cli/binary.js';
 import { scenarioOf } from './simulate.js';
 
 /** A register over HTTP and HTTPS. If FORGETS is set, it acknowledges a write and keeps nothing. */
@@ -44,11 +41,7 @@ const PRELUDE = `
 
 /** Writes the register and this checker to a directory that lasts for all tests of the file. */
 export function registerWith(checker: string): string {
-  const directory = realpathSync(mkdtempSync(join(tmpdir(), 'splitbrain-')));
-  afterAll(() => rmSync(directory, { recursive: true, force: true }));
-  writeFileSync(join(directory, 'server.mjs'), SERVER);
-  writeFileSync(join(directory, 'check.mjs'), `${PRELUDE}\n${checker}`);
-  return directory;
+  return sharedDirectoryWith({ 'server.mjs': SERVER, 'check.mjs': `${PRELUDE}\n${checker}` });
 }
 
 /** Returns code that runs the case that CASE names. Cases share a program, because bundling costs more than a run. */
