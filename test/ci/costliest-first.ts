@@ -16,6 +16,8 @@ const PROJECT_ORDER = [
   'unit-isolated',
   'quick',
   'quick-isolated',
+  'quick-mocked',
+  'long-mocked',
   'long-isolated',
   'long',
   'programs-isolated',

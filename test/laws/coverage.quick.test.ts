@@ -69,7 +69,7 @@ describe('the laws', () => {
       'account/edits.ts',
       'account/forms.ts',
       'account/trial.ts',
-      'caches.isolated.long.test.ts',
+      'caches.mocked.long.test.ts',
       'deadlines/trial.ts',
       'durability/judge.ts',
       'fixes/fixed.ts',
