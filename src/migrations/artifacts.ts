@@ -22,19 +22,20 @@ interface ValidArtifact {
 /**
  * Migrates a failure or a schedule.
  *
- * @param prepare validates an older artifact, and loads the user's protocol file if its scenario names one
+ * @param prepare validates an older artifact, and loads the protocols that its scenario may name
  * @throws UsageError if the artifact has no version, or a newer one than this release supports
  */
 export async function migrateArtifact(
   artifact: Stored,
   file: string,
-  prepare: () => Promise<ProtocolDefinition | null>,
+  prepare: () => Promise<Pick<Origin, 'protocol' | 'builtIns'>>,
 ): Promise<Stored> {
   const release = releaseOf(artifact);
   const isOlder = release !== null && needsMigration(release);
-  const protocol = isOlder ? await prepare() : null;
+  const protocols = isOlder ? await prepare() : { protocol: null };
+  const { protocol } = protocols;
   const current = migrate(artifact, [(older) => toVersion2(older as Stored & ValidArtifact, protocol)], file);
-  return isOlder ? withMigratedScenario(current as Stored & ValidArtifact, { release, protocol }) : current;
+  return isOlder ? withMigratedScenario(current as Stored & ValidArtifact, { release, ...protocols }) : current;
 }
 
 /** Returns the release whose language and defaults the scenario has, or null if the artifact is invalid or too new. */

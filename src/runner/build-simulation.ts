@@ -1,7 +1,8 @@
 import { capabilitiesOf } from '../plugin/capabilities-of.js';
 import { clientNames } from '../scenario/client-names.js';
+import { linkOptions } from '../scenario/link-options.js';
 import { timerPhasesOf } from '../scenario/periods/periods.js';
-import type { LinkRule, Scenario } from '../scenario/scenario.js';
+import type { Scenario } from '../scenario/scenario.js';
 import { contactedServers } from '../scenario/server-classes.js';
 import { regionsOf, serverPlans, servicePlans } from '../scenario/server-plans.js';
 import type { Listener } from '../sim/listening/listener.js';
@@ -101,34 +102,15 @@ function clientPlans(
     isNeverDuplicated: capabilitiesOf(protocol).usesDrivers,
     node: index < (clients.stepClients ?? 0) ? StepClient : usual,
     options: {
-      ...{ plan: clients, workload, choices, answers, isDated, index, gap, schedule, contacts },
+      ...{ plan: planOf(clients, index), workload, choices, answers, isDated, index, gap, schedule, contacts },
+      timeoutsUs: clients.timeoutsUs?.[index],
       servers: serversOf(scenario.nodes.length + index, scenario, servers, link),
     },
   }));
 }
 
-/**
- * Returns a function that computes the options of a link from the network defaults, the latency between its regions,
- * and the first matching rule. Links with equal options share one object.
- * @param end the ID of the first external service. Links to services never duplicate messages, because services cannot
- * detect duplicates.
- */
-export function linkOptions(
-  { network }: Scenario,
-  names: readonly string[],
-  end: number,
-): (from: number, to: number) => LinkOptions {
-  const { links, between = [] } = network;
-  const distances = [network, ...between.map(({ latency }) => ({ ...network, latency: latency! }))];
-  const options = distances.map((distance) => [distance, ...links.map((rule) => ({ ...distance, ...rule }))]);
-  const toServices: LinkOptions = { ...network, duplicate: 0 };
-  return (from, to) => {
-    if (from >= end || to >= end) return toServices;
-    const isOfLink = (rule: LinkRule) => matches(rule, names[from]!, names[to]!);
-    return options[between.findIndex(isOfLink) + 1]![links.findIndex(isOfLink) + 1]!;
-  };
-}
-
-function matches(rule: LinkRule, from: string, to: string): boolean {
-  return (rule.from === null || rule.from.includes(from)) && (rule.to === null || rule.to.includes(to));
+/** Returns the plan with the longest timeout of one client. */
+function planOf(clients: Scenario['clients'], index: number): Scenario['clients'] {
+  const own = clients.timeoutsUs?.[index];
+  return own === undefined ? clients : { ...clients, timeoutUs: Math.max(...own) };
 }

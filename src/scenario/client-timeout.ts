@@ -1,43 +1,44 @@
 import type { Microseconds } from '../sim/message.js';
-import type { Distribution } from '../sim/random/distribution.js';
 import type { ClientsPlan } from '../workloads/workload.js';
+import { type Cluster, Distances } from './distances.js';
 import { defaultOf } from './fields/leaf.js';
 import { CLIENT_FIELDS } from './fields/table.js';
 import type { Scenario } from './scenario.js';
-import type { ProtocolChoice, Topology } from './sections/topology.js';
 import { type Tree, valueAt } from './text/tree.js';
 
 /** A request needs one round trip to its server and up to two between servers. The fourth allows for variation. */
 const ROUND_TRIPS = 4;
 
-/** Returns the default `clients.timeout` on a network with these one-way latencies. */
-export function defaultTimeoutUs(latencies: readonly Distribution[]): Microseconds {
-  const fitted = latencies.map(({ mean }) => Math.round(ROUND_TRIPS * 2 * mean));
-  return Math.max(defaultOf(CLIENT_FIELDS.timeout) as number, ...fitted);
-}
+const USUAL_TIMEOUT_US = defaultOf(CLIENT_FIELDS.timeout) as Microseconds;
 
-/** Fits the default timeout to the network. `links` does not count, because one slow link would delay every failover. */
+/** Fits each client's default timeout to its requests. `links` does not count, because it describes exceptions. */
 export function withFittedTimeout(
   clients: ClientsPlan,
   written: Tree | null,
-  { latency, between = [], sites = {} }: Scenario['network'],
-  choice: ProtocolChoice | null,
-  topology: Topology | null,
+  cluster: Cluster & Pick<Scenario, 'systems' | 'timeScale'>,
+  names: readonly string[],
 ): ClientsPlan {
   const isWritten = written?.kind === 'map' && valueAt(written, 'timeout') !== null;
   // A system and the programs in `from` have timeouts of their own.
-  if (isWritten || clients.count === 0 || clients.from !== undefined || choice?.systems !== undefined) return clients;
-  const home = Object.values(sites).find((members) => topology !== null && servesAlone(members, topology));
-  const isAtHome = (ends: readonly string[] | null) => home === undefined || ends?.some((end) => home.includes(end));
-  const needed = between.filter(({ from, to }) => isAtHome(from) && isAtHome(to));
-  return { ...clients, timeoutUs: defaultTimeoutUs([latency, ...needed.flatMap((rule) => rule.latency ?? [])]) };
-}
-
-/** Whether a region has all the clients and a quorum, so that a distant server delays no request. */
-function servesAlone(region: readonly string[], { protocol, options, servers, clients }: Topology): boolean {
-  if (!protocol.progressDespite?.(options).includes('minority-down')) return false;
-  const dispensable = protocol.tolerates?.(servers.length, options) ?? Math.floor((servers.length - 1) / 2);
-  const distant = servers.filter(({ name }) => !region.includes(name));
-  // The quorum must survive the loss of the leader, whose failover the timeout would lengthen.
-  return distant.length < dispensable && clients.every((name) => region.includes(name));
+  if (isWritten || clients.count === 0 || clients.from !== undefined || cluster.systems !== undefined) return clients;
+  const distances = new Distances({ ...cluster, network: { ...cluster.network, links: [] } });
+  const betweenServersUs = distances.quorum > 1 ? distances.neededUs() : 0;
+  const leastUs = USUAL_TIMEOUT_US * (cluster.timeScale?.factor ?? 1);
+  const timeoutOf = (client: string, server: string) =>
+    Math.round(Math.max(leastUs, ROUND_TRIPS * Math.max(betweenServersUs, distances.ofRequestUs(client, server))));
+  const bySite = <Value>(nodes: readonly string[], compute: (name: string) => Value) => {
+    const known = new Map<string, Value>();
+    return nodes.map((name) => known.getOrInsertComputed(distances.siteOf(name), () => compute(name)));
+  };
+  const servers = cluster.nodes.map(({ name }) => name);
+  const timeoutsUs = bySite(names, (client) => bySite(servers, (server) => timeoutOf(client, server)));
+  const distinct = new Set([...new Set(timeoutsUs)].flat());
+  const timeoutUs = Math.max(...distinct);
+  return {
+    ...clients,
+    timeoutUs,
+    hasDefaultTimeout: true,
+    ...(timeoutUs > USUAL_TIMEOUT_US && { hasScaledTimeout: true }),
+    ...(distinct.size > 1 && { timeoutsUs }),
+  };
 }

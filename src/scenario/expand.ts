@@ -7,11 +7,13 @@ import { checkProtocolFile, noteReplacedValues, refuseOverwritten, refuseTopLeve
 import { type Setting, withSettings } from './layers/merge.js';
 import { type Overridden, replacedChecks } from './layers/replaced-checks.js';
 import type { Variant } from './layers/variants.js';
+import { refuseObservers } from './observers.js';
 import { lengthForPeriods, type ProbedPeriods } from './periods/run-length.js';
 import type { Scenario } from './scenario.js';
 import type { Reading } from './sections/topology.js';
 import { Problems } from './text/problem.js';
 import type { MapTree } from './text/tree.js';
+import { timeScaleOf } from './time-scale.js';
 import type { Expanded } from './warnings/ignored-settings.js';
 import { withNotes } from './warnings/notes.js';
 
@@ -49,13 +51,14 @@ export function expand(layers: Layers, input: ExpandInput, reading: Reading): re
     const merged = { variant, tree, identity: identityOf(layers, variant, input) };
     const scenario = scenarioOf(merged, layers, { isFirst: index === 0, probed: input.probedPeriods }, reading);
     if (scenario === null) return [];
+    const isRefusable = !input.isStored && !input.isUneditable;
     // An invalid fault has placeholders for its times.
-    const isRefusable = !input.isStored && !input.isUneditable && problems.errors.length === 0;
-    if (isRefusable) refuseFaultsCutShort(scenario, tree, problems);
+    if (isRefusable && problems.errors.length === 0) refuseFaultsCutShort(scenario, tree, problems);
+    if (isRefusable && scenario.savedBy === undefined) refuseObservers(scenario, tree, problems);
     return [{ scenario: variant.label === null ? scenario : { ...scenario, variants: family }, tree }];
   });
   if (input.isUneditable || problems.errors.length > 0) return expanded.map(({ scenario }) => scenario);
-  return withNotes(expanded, problems);
+  return withNotes(expanded, input.isStored === true, problems);
 }
 
 function identityOf({ root, set }: Layers, { label, axes, settings }: Variant, { file, bug }: LayersInput): Identity {
@@ -75,20 +78,25 @@ interface Assembled {
   readonly own: Problems;
 }
 
-/** Only a whole scenario has periods, so one with a slow timer is assembled again with a longer run. */
-function assembleForPeriods(
-  { tree, identity }: Merged,
-  probed: ProbedPeriods | undefined,
-  reading: Reading,
-): Assembled {
-  const lasting = (leastForUs: number): Assembled => {
+/**
+ * Only a whole scenario has round trips and periods. One with a slow network is therefore assembled again with longer
+ * timeouts, and one with a slow timer with a longer run.
+ */
+function assembleFitted({ tree, identity }: Merged, probed: ProbedPeriods | undefined, reading: Reading): Assembled {
+  const assembleWith = (fitted: Pick<Reading, 'timeScale' | 'leastForUs'>): Assembled => {
     const own = new Problems();
-    return { scenario: assemble(tree, identity, { ...reading, problems: own, leastForUs }), own };
+    return { scenario: assemble(tree, identity, { ...reading, ...fitted, problems: own }), own };
   };
-  const usual = lasting(0);
-  const lengthUs =
-    usual.scenario === null || usual.own.errors.length > 0 ? null : lengthForPeriods(usual.scenario, probed);
-  return lengthUs === null ? usual : lasting(lengthUs);
+  const usual = assembleWith({});
+  if (!isValid(usual)) return usual;
+  const timeScale = timeScaleOf(usual.scenario, tree, reading.registry);
+  const scaled = timeScale === null ? usual : assembleWith({ timeScale });
+  const leastForUs = isValid(scaled) ? lengthForPeriods(scaled.scenario, probed) : null;
+  return leastForUs === null ? scaled : assembleWith({ ...(timeScale && { timeScale }), leastForUs });
+}
+
+function isValid(assembled: Assembled): assembled is Assembled & { readonly scenario: Scenario } {
+  return assembled.scenario !== null && assembled.own.errors.length === 0;
 }
 
 interface Context {
@@ -99,7 +107,7 @@ interface Context {
 
 function scenarioOf(merged: Merged, layers: Layers, { isFirst, probed }: Context, reading: Reading): Scenario | null {
   const { variant, tree } = merged;
-  const { scenario, own } = assembleForPeriods(merged, probed, reading);
+  const { scenario, own } = assembleFitted(merged, probed, reading);
   if (isFirst && own.errors.length === 0) {
     const paths = variant.axes.map(({ path }) => path);
     noteReplacedValues(layers.root, paths, (setting) => problemsWith(setting, merged, reading), own);

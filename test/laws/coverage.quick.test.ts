@@ -72,6 +72,7 @@ describe('the laws', () => {
       'caches.mocked.long.test.ts',
       'deadlines/trial.ts',
       'durability/judge.ts',
+      'fitted-times.long.test.ts',
       'fixes/fixed.ts',
       'grid/features.ts',
       'histories.long.test.ts',

@@ -50,7 +50,7 @@ describe('a scenario that 2.0.0 has stored with a field that restored a bug', ()
       source: { file: 'a.yaml', text: `${HEAD}disk: { interruptSyncs: false }` },
       changes: { overrides: [{ path: 'network.countCollections', value: 'false' }], variant: null, bug: null },
     };
-    expect(await migrateArtifact(artifact, 'a.json', async () => null)).toMatchObject({
+    expect(await migrateArtifact(artifact, 'a.json', async () => ({ protocol: null }))).toMatchObject({
       source: { file: 'a.yaml', text: HEAD },
       changes: { overrides: [] },
     });

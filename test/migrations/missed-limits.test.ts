@@ -81,5 +81,5 @@ it.each([
     changes: { overrides: [] },
     violation: { property: 'progress', kind, message: AFTER_SETTLE },
   };
-  expect((await migrateArtifact(artifact, 'a.json', async () => null)).digest).toBe(digest);
+  expect((await migrateArtifact(artifact, 'a.json', async () => ({ protocol: null }))).digest).toBe(digest);
 });

@@ -109,7 +109,7 @@ it.each([
 ])('an artifact with the marks %o keeps the options of its preset', async (marks, options) => {
   const source = { file: 'a.yaml', text: 'scenario: a\nprotocol: { preset: etcd }' };
   const stored = { schemaVersion: 1, ...marks, source, changes: { overrides: [] }, violation: null };
-  const artifact = await migrateArtifact(stored, 'a.json', async () => null);
+  const artifact = await migrateArtifact(stored, 'a.json', async () => ({ protocol: null }));
   expect(loaded((artifact.source as typeof source).text).options).toMatchObject(options);
 });
 

@@ -19,6 +19,25 @@ describe('the members that a configuration lists', () => {
     expect(scenarioOf(`protocol: { preset: ${settings} }\n${nodes}`).nodes).toHaveLength(count);
   });
 
+  describe('with an observer', () => {
+    const ensemble =
+      "protocol: { preset: zookeeper, server.1: 'a:1:2', server.2: 'b:1:2', server.3: 'c:1:2:observer' }";
+
+    it('get a note that names it', () => {
+      expect(scenarioOf(ensemble).warnings).toMatchObject([
+        { isNote: true, message: expect.stringContaining('observers (server.3)') },
+      ]);
+    });
+
+    it('refuse a number of nodes that would make it a voter', () => {
+      expect(() => scenarioOf(`${ensemble}\nnodes: 3`)).toThrow('does not model observers (server.3)');
+    });
+
+    it.each(['nodes: 2', 'nodes: 5', 'nodes: 3\nsavedBy: 2.0.0'])('accept %j', (lines) => {
+      expect(() => scenarioOf(`${ensemble}\n${lines}`)).not.toThrow();
+    });
+  });
+
   it('do not change a stored scenario', () => {
     expect(scenarioOf(asStoredBy('1.4.6', 'protocol: { preset: consul, bootstrap_expect: 5 }')).nodes).toHaveLength(3);
   });

@@ -44,7 +44,7 @@ describe('conflicting options', () => {
     ],
     ['{ use: multi-paxos, heartbeat: 150ms }', '{ use: multi-paxos, heartbeat: 149ms }', /'heartbeat'/],
     ['{ use: paxos, proposers: 6 }', '{ use: paxos, proposers: 5 }', /'proposers'/],
-    ['{ use: paxos, timeout: 1999us }', '{ use: paxos, timeout: 2ms }', /'timeout'/],
+    ['{ use: paxos, timeout: 7ms }', '{ use: paxos, timeout: 8ms }', /'timeout'/],
     ['{ use: primary-backup, acks: 2 }', '{ use: primary-backup, mode: semi-synchronous, acks: 2 }', /'acks' has no/],
     [
       '{ use: primary-backup, detector: phi-accrual, deadAfter: 1s }',
@@ -111,18 +111,6 @@ describe('conflicting options', () => {
       expect(warnings).toEqual([expect.stringMatching(/loses messages/)]);
     }
     expect(said('two-phase-commit', 'network: { loss: 1% }\n').warnings).toEqual([]);
-  });
-
-  it('a timeout that can expire before the heartbeat arrives gets a warning with the false positive rate', () => {
-    const at = (options: string) => said(`{ use: heartbeat, ${options} }`, 'network: { latency: 30..40ms }\n').warnings;
-    expect(at('shift: 29ms')).toEqual([expect.stringMatching(/'shift'.* fastest message .* once every period/)]);
-    expect(at('shift: 30ms')).toEqual([]);
-    expect(at('shift: 59ms, mode: ping')).toEqual([
-      expect.stringMatching(/'shift'.* fastest round trip .* once every/),
-    ]);
-    expect(at('shift: 60ms, mode: ping')).toEqual([]);
-    expect(at('shift: 10ms, period: 21ms')).toEqual([expect.stringMatching(/once every period/)]);
-    expect(at('shift: 10ms, period: 20ms')).toEqual([expect.stringMatching(/all the time/)]);
   });
 
   it("are checked against the scenario's node count, unless the nodes have fixed roles", () => {

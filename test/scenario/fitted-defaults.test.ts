@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { defineProtocol } from '../../src/protocols/kit/define.js';
 import { startRoleOf } from '../../src/scenario/start-role.js';
 import { Node } from '../../src/sim/node.js';
+import { timeoutAt } from '../../src/workloads/workload.js';
 import { recorded, scenarioOf, scenariosOf } from '../runner/scenario-of.js';
 
 const REGIONS = 'nodes: 3\nregions: { east: [n1], west: [n2] }\n';
@@ -24,7 +25,8 @@ it.each([
   ['network: { latency: 10ms }', 100],
   ['network: { latency: 40..60ms }', 400],
   ['network: { between: 70ms }', 560],
-  ['network: { links: [{ from: n3, to: n2, latency: 400ms }] }', 100],
+  ['network: { links: [{ from: n3, to: n2, latency: 400ms }] }\nrun: { timeScale: 1x }', 100],
+  ['disk: { sync: 100ms }', 300],
   ['network: { latency: 50ms }\nclients: { timeout: 100ms }', 100],
 ])("the clients' timeout with '%s' is %i ms", (lines, timeoutMs) => {
   expect(scenarioOf(REGIONS + lines).clients.timeoutUs).toBe(timeoutMs * 1000);
@@ -35,11 +37,14 @@ it.each([
   ['raft', 'n1, n2, n3, c1, c2, c3', 'n4, n5', 800],
   ['raft', 'n1, n2, n3, n4, c1, c2', 'n5, c3', 800],
   ['primary-backup', 'n1, n2, n3, n4, view1, c1, c2, c3', 'n5', 800],
-])("in %s, the clients' timeout with [%s] far from [%s] is %i ms", (protocol, near, far, timeoutMs) => {
-  const regions = `regions: { us: [${near}], ap: [${far}] }\nnetwork: { between: 100ms }`;
-  const [scenario] = scenariosOf(`scenario: a\nprotocol: ${protocol}\nnodes: 5\nclients: 3\n${regions}`);
-  expect(scenario!.clients.timeoutUs).toBe(timeoutMs * 1000);
-});
+])(
+  'in %s, the longest timeout for a request to n1 with [%s] far from [%s] is %i ms',
+  (protocol, near, far, timeoutMs) => {
+    const regions = `regions: { us: [${near}], ap: [${far}] }\nnetwork: { between: 100ms }`;
+    const [scenario] = scenariosOf(`scenario: a\nprotocol: ${protocol}\nnodes: 5\nclients: 3\n${regions}`);
+    expect(timeoutAt(scenario!.clients, 0)).toBe(timeoutMs * 1000);
+  },
+);
 
 describe.each([
   ['primary-backup', 'n1', 'view1'],

@@ -46,6 +46,7 @@ const liveness: Vocabulary = {
       path: /^src\/(programs|protocols\/(consensus\/(raft|multi-paxos|zab)|kit\/check-rules))/,
       because: 'it is a role as well',
     },
+    { name: 'progress', path: /^src\/protocols\/byzantine\/pbft\/options/, because: 'it is an option as well' },
     { name: 'leader', path: /^src\/report\/terminal\/recovery/, because: 'it is the default name of the leader role' },
     { name: 'leader', path: /^src\/platform\/formats\/trace-file/, because: 'it is a role as well' },
     { name: 'leader', path: /^src\/metrics\/leadership\/elections/, because: 'it is a word for a metric as well' },

@@ -1,4 +1,3 @@
-import { defaultTimeoutUs } from '../../scenario/client-timeout.js';
 import { readLeaf } from '../../scenario/fields/leaf.js';
 import { LINK_FIELDS } from '../../scenario/fields/table.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -21,16 +20,27 @@ type Latency = Scenario['network']['latency'];
 
 const LATENCY = /^network\.(latency|between)/;
 
+const LEAST_TIMEOUT_US = 100_000;
+const DELAYS_PER_TIMEOUT = 8;
+
+/** Returns the default `clients.timeout` of 2.0.0 on a network with these one-way latencies. */
+export function sharedTimeoutUs(latencies: readonly Latency[]): number {
+  return Math.max(LEAST_TIMEOUT_US, ...latencies.map(({ mean }) => Math.round(DELAYS_PER_TIMEOUT * mean)));
+}
+
 /** Up to 1.4.6, the default `clients.timeout` was 100 ms on every network. */
 export const fixedTimeout: ScenarioStep = {
   changedIn: '2.0.0',
   apply(scenario) {
     const fields = fieldsOf(scenario);
-    const latencies = fields.filter(({ path }) => LATENCY.test(path)).flatMap(distributionsIn);
-    const grows = defaultTimeoutUs(latencies) > defaultTimeoutUs([]) && takesDefault(fields);
+    const grows = sharedTimeoutUs(latenciesIn(fields)) > LEAST_TIMEOUT_US && takesDefault(fields);
     return grows ? withDefault(scenario, 'clients.timeout', '100ms') : scenario;
   },
 };
+
+export function latenciesIn(fields: readonly Field[]): readonly Latency[] {
+  return fields.filter(({ path }) => LATENCY.test(path)).flatMap(distributionsIn);
+}
 
 function distributionsIn({ data }: Field): readonly Latency[] {
   const ignored = new Problems();
@@ -40,7 +50,7 @@ function distributionsIn({ data }: Field): readonly Latency[] {
 }
 
 /** A system has its own timeout. Servers and async programs have no clients unless the scenario has that section. */
-function takesDefault(fields: readonly Field[]): boolean {
+export function takesDefault(fields: readonly Field[]): boolean {
   const has = (pattern: RegExp) => fields.some(({ path }) => pattern.test(path));
   if (has(/^protocol\.(.*\.)?system$/) || has(/^clients\.from$/)) return false;
   const hasServers = fields.some(({ path, data }) => path === 'protocol.speaks' && data === 'sockets');

@@ -20,6 +20,8 @@ export interface Origin {
   readonly release: string;
   /** The definition in the user's protocol file, or null if the scenario names none, or if it does not load. */
   readonly protocol: ProtocolDefinition | null;
+  /** The protocols that come with splitbrain, for the steps that load the scenario. */
+  readonly builtIns?: readonly ProtocolDefinition[];
   readonly failure?: Failure | undefined;
 }
 

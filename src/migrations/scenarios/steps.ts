@@ -4,6 +4,7 @@ import { commonStart } from './common-start.js';
 import { fixedTimeout, unplacedNearby } from './distant-clients.js';
 import { embeddedFiles } from './embedded-files.js';
 import { firstRole } from './first-role.js';
+import { sharedClientTimeout, unscaledTimes } from './fitted-times.js';
 import { fixedPhases } from './fixed-phases.js';
 import { ignoredPeriods } from './ignored-periods.js';
 import { knownCauses } from './known-causes.js';
@@ -37,6 +38,8 @@ const STEPS: readonly ScenarioStep[] = [
   addedSwitches,
   commonStart,
   keepingLabels(droppedSwitches),
+  unscaledTimes,
+  sharedClientTimeout,
   keepingLabels(missedLimits),
 ];
 

@@ -6,7 +6,7 @@ import { migrateArtifact } from '../../migrations/artifacts.js';
 import { UsageError } from '../../options/usage-error.js';
 import { ARTIFACTS, type Artifact } from './artifact.js';
 import { changesSchema, count, parseDocument, readJson, sourceSchema } from './read-document.js';
-import { protocolOf } from './stored-scenario.js';
+import { protocolsFor } from './stored-scenario.js';
 
 const HINT = `Artifacts are written to ${ARTIFACTS}/ when a seed fails.`;
 
@@ -49,7 +49,7 @@ export async function readArtifact(path: string): Promise<Artifact> {
   const document = await migrateArtifact(stored, path, () => {
     const { source, changes, workingDirectory } = parseDocument(schemas[stored.kind], stored, path, HINT);
     const file = scenarioPathOf({ source, workingDirectory }, path);
-    return protocolOf({ ...source, file }, changes.overrides);
+    return protocolsFor({ ...source, file }, changes.overrides);
   });
   parseDocument(schemas[stored.kind], document, path, HINT);
   return document as unknown as Artifact;

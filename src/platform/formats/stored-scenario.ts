@@ -4,16 +4,23 @@ import { CustomProtocolError } from '../../environment/custom-protocol-error.js'
 import type { Changes, ScenarioSource } from '../../jobs/subject.js';
 import { migrateRegression, releaseOfRegression } from '../../migrations/regressions.js';
 import { withSeparateFiles } from '../../migrations/scenarios/embedded-files.js';
+import type { Origin } from '../../migrations/scenarios/step.js';
 import { needsMigration, stagesOf } from '../../migrations/scenarios/steps.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { customProtocolPath, type Override } from '../../scenario/load.js';
+import { allProtocols } from '../load/protocols.js';
 import { originalPathOf } from './regression-file.js';
 
-/** Loads the user's protocol file. Returns null if there is none, or if it has an error, which the loader will report. */
-export async function protocolOf(
+/** Loads the protocols that a migration needs. */
+export async function protocolsFor(
   source: ScenarioSource,
   overrides: readonly Override[],
-): Promise<ProtocolDefinition | null> {
+): Promise<Pick<Origin, 'protocol' | 'builtIns'>> {
+  return { protocol: await protocolOf(source, overrides), builtIns: await allProtocols() };
+}
+
+/** Loads the user's protocol file. Returns null if there is none, or if it has an error, which the loader will report. */
+async function protocolOf(source: ScenarioSource, overrides: readonly Override[]): Promise<ProtocolDefinition | null> {
   const path = customProtocolPath(withSeparateFiles(source), overrides);
   if (path === null) return null;
   try {
@@ -32,7 +39,7 @@ export async function protocolOf(
 export async function withMigratedRegression(source: ScenarioSource, target?: string): Promise<ScenarioSource> {
   const release = releaseOfRegression(source.text, existsSync(originalPathOf(source.file)));
   if (release === null || !needsMigration(release, target)) return source;
-  return { ...source, ...migrateRegression(source, { release, protocol: await protocolOf(source, []) }, target) };
+  return { ...source, ...migrateRegression(source, { release, ...(await protocolsFor(source, [])) }, target) };
 }
 
 /** A scenario's source, and the flags with which a sweep ran it. */
@@ -46,9 +53,9 @@ export async function stagesOfSwept(
   { source, changes }: SweptSource,
   release: string,
 ): Promise<readonly SweptSource[]> {
-  const protocol = needsMigration(release) ? await protocolOf(source, changes.overrides) : null;
+  const protocols = needsMigration(release) ? await protocolsFor(source, changes.overrides) : { protocol: null };
   const { overrides, variant, bug } = changes;
-  return stagesOf({ ...source, overrides, variant, bug }, { release, protocol }).map((stage) => ({
+  return stagesOf({ ...source, overrides, variant, bug }, { release, ...protocols }).map((stage) => ({
     source: { file: source.file, text: stage.text, files: stage.files },
     changes: { ...changes, overrides: stage.overrides, variant: stage.variant ?? null, isStored: true },
   }));

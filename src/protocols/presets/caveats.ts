@@ -17,6 +17,10 @@ export interface PresetInput {
   readonly overridden: readonly string[];
   /** The keys that can decide a failover, but are not modelled. */
   readonly unmodelled: readonly string[];
+  /** The number of voting members that the configuration lists. */
+  readonly voters?: number;
+  /** The keys of the members that do not vote. */
+  readonly observers?: readonly string[];
 }
 
 /** The parts of a scenario and of its runs on which a caveat can depend. */

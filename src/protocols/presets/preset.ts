@@ -76,6 +76,8 @@ export interface Preset<Settings extends Fields = Fields> {
   readonly members?: RegExp;
   /** Counts the voting members in the text of such a key. Returns null if the text does not list them. */
   votersIn?(text: string, key: string): number | null;
+  /** Set if each such key lists one member, so that a key without a voter names an observer. */
+  readonly hasObservers?: true;
   /** Matches the others of `notModelled` that the system does not apply either. */
   readonly notInSystem?: RegExp;
   /** For each setting that may have a unit, the size of each unit. */

@@ -16,6 +16,7 @@ import { recoveryTimeoutsOf } from '../../scenario/recovery-allowance.js';
 import { optionsFor } from '../../scenario/server-plans.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import { duration, span } from '../../text/quantities.js';
+import { timeoutAt } from '../../workloads/workload.js';
 import type { ObservedRun } from '../observed-run.js';
 import { replicasOf } from '../replicas.js';
 import type { RunViolation } from '../run-result.js';
@@ -46,7 +47,7 @@ export function causeFinderOf(run: ObservedRun, sealed: SealedResult): CauseFind
   return {
     changesUs: [
       ...run.observers.recorder!.timeline().states.map(({ fromUs }) => fromUs),
-      ...vacancies.map(({ fromUs }) => fromUs + run.scenario.clients.timeoutUs),
+      ...vacancies.map(({ fromUs, leader }) => fromUs + timeoutAt(run.scenario.clients, leader.node)),
     ],
     causeAt: (timeUs, explainedUs = NEVER) => causeOf({ ...momentAt(timeUs), explainedUs }, []),
   };
@@ -216,15 +217,16 @@ function clientTimeout(moment: Moment): string | null {
   const { scenario, simulation, vacancies, state, timeUs, stall, explainedUs } = moment;
   const { clients, protocol } = scenario;
   const vacancy = vacancies.findLast(({ untilUs }) => untilUs <= timeUs);
-  if (stall !== null || vacancy === undefined || !isFailover(vacancy) || timeUs - vacancy.fromUs >= clients.timeoutUs)
-    return null;
+  if (stall !== null || vacancy === undefined || !isFailover(vacancy)) return null;
+  const timeoutUs = timeoutAt(clients, vacancy.leader.node);
+  if (timeUs - vacancy.fromUs >= timeoutUs) return null;
   const successor = vacancy.successor!.node;
   const isHindered = state.faults.some(
     ({ degrades, nodes }) => degrades && (nodes.length === 0 || nodes.includes(successor)),
   );
   if (isHindered || clients.from !== undefined || clients.hedgeUs != null) return null;
   const takeover = `${simulation.nameOf(successor)} took over after ${span(lengthOf(vacancy))}`;
-  const wait = `a client that has asked the old ${protocol.leaderRole} waits for clients.timeout, which is ${duration(clients.timeoutUs)}`;
+  const wait = `a client that has asked the old ${protocol.leaderRole} waits for clients.timeout, which is ${duration(timeoutUs)}`;
   return vacancy.fromUs <= explainedUs && explainedUs < vacancy.untilUs ? wait : `${takeover}, but ${wait}`;
 }
 

@@ -1,8 +1,8 @@
 import type { ClusterState } from '../../metrics/timeline/timeline.js';
 import { clientNames } from '../../scenario/client-names.js';
+import { linkOptions } from '../../scenario/link-options.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { Distribution } from '../../sim/random/distribution.js';
-import { linkOptions } from '../build-simulation.js';
 import type { ObservedRun } from '../observed-run.js';
 
 /** Estimates from the settings. Without faults, none is longer than a round trip at the default latency. */

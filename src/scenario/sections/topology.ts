@@ -13,6 +13,8 @@ export interface Reading {
   readonly problems: Problems;
   /** The least default length of the fault phase, which an earlier reading has derived from the periodic timers. */
   readonly leastForUs?: number;
+  /** @internal The default times of the protocol, which an earlier reading has fitted to the network. */
+  readonly timeScale?: NonNullable<Scenario['timeScale']>;
 }
 
 /** The fields of a scenario that its section `protocol` determines. */
@@ -31,6 +33,8 @@ export type ProtocolChoice = Pick<
 > & {
   /** @internal */
   readonly presetInput?: NonNullable<Scenario['presetInput']>;
+  /** @internal */
+  readonly timeScale?: NonNullable<Scenario['timeScale']>;
   /** @internal The number of voting members that a preset's configuration lists. */
   readonly listedNodes?: number;
   /** @internal Translates the product's settings of a node or a deployment, given the options that are set beside them. */

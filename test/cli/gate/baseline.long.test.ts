@@ -100,7 +100,7 @@ it('a large change that is not significant is shown, and passes', () => {
     'tests/a.yaml': `scenario: a
 protocol: paxos
 network: { latency: 1..40ms }
-run: { for: 1s, settle: 2s, seeds: 1..10 }`,
+run: { for: 1s, settle: 2s, seeds: 1..10, timeScale: 1x }`,
   });
   cli('run --reporter baseline=base.json');
   const command = 'run --baseline base.json --seeds 11..20 --set network.latency=1..55ms';

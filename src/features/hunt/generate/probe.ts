@@ -69,13 +69,13 @@ function* observe(base: BaseScenario, load: Document, stopsIfCostly: boolean): I
   const { protocol, options, clients } = base.scenario;
   if (protocol.keepsRealTime?.(options)) return DEFAULT_PROFILE;
   const { faults: _faults, nemesis: _nemesis, expect: _expect, ...fixed } = base.fixed;
-  const { start } = fixed.run as Document;
+  const { start, timeScale } = fixed.run as Document;
   const [scenario] = base.load({
     nodes: probedNodes(protocol),
     ...base.singleServer,
     ...fixed,
     ...(clients.count > 0 && { clients: { ...load, ...(fixed.clients as Document) } }),
-    run: { for: '30m', settle: '0s', seeds: 1, start },
+    run: { for: '30m', settle: '0s', seeds: 1, start, timeScale },
     expect: { always: [], eventually: [] },
   }).scenarios;
   if (scenario === undefined) return DEFAULT_PROFILE;

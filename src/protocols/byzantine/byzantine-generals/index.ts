@@ -5,7 +5,7 @@ import { commanderObeyed, samePlan } from './consistency.js';
 import { General } from './general.js';
 import { generalsLies } from './lies.js';
 import type { GeneralsMessage } from './messages.js';
-import { type GeneralsOptions, generalsOptions } from './options.js';
+import { type GeneralsOptions, generalsOptions, generalsTiming } from './options.js';
 import { generalsPicture } from './picture.js';
 
 function warningsFor(options: Readonly<Record<string, unknown>>, { nodes, latency, isLossy }: Surroundings) {
@@ -30,6 +30,7 @@ export const byzantineGenerals = defineBuiltInProtocol<GeneralsMessage, 'Order' 
   nodes: 4,
   heldRoles: ['lieutenant', 'commander'],
   options: generalsOptions,
+  timing: generalsTiming,
   warnings: warningsFor,
   receives: { Told: true, Written: true },
   timers: { Order: true, Decision: true },

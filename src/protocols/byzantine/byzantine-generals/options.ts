@@ -1,4 +1,5 @@
 import type { Fields, ValuesOf } from '../../../options/fields.js';
+import type { Timing } from '../../kit/timing.js';
 
 export const generalsOptions = {
   messages: {
@@ -22,7 +23,15 @@ export const generalsOptions = {
     default: '50ms',
     positive: true,
     about: 'length of a synchronous round; a message that takes longer is treated as missing',
+    limitsRoundTrip: true,
   },
 } as const satisfies Fields;
 
 export type GeneralsOptions = ValuesOf<typeof generalsOptions>;
+
+export const generalsTiming: Timing<keyof typeof generalsOptions> = {
+  suitedRoundTripUs: 25_000,
+  timeouts: ['round'],
+  delays: () => 1,
+  syncs: 0,
+};

@@ -11,7 +11,7 @@ import { pbftBugs } from './bugs.js';
 import { liarsAmong } from './certificates.js';
 import { pbftLies } from './lies.js';
 import type { PbftMessage } from './messages.js';
-import { type PbftOptions, pbftOptions } from './options.js';
+import { type PbftOptions, pbftOptions, pbftTiming } from './options.js';
 import { pbftPicture } from './picture.js';
 import { checkpointsAgree } from './properties/checkpoints-agree.js';
 import { committedIsPrepared } from './properties/committed-is-prepared.js';
@@ -43,6 +43,7 @@ export const pbft = defineBuiltInProtocol<PbftMessage | Request, 'Patience' | 'P
   heldRoles: ['backup', 'primary'],
   leaderRole: 'primary',
   options: pbftOptions,
+  timing: pbftTiming,
   warnings: warningsFor,
   optionNotes,
   receives: {

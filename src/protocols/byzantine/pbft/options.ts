@@ -1,5 +1,6 @@
 import type { Fields, ValuesOf } from '../../../options/fields.js';
 import type { ReplicatedOptions } from '../../kit/state-machine.js';
+import type { Timing } from '../../kit/timing.js';
 
 export const pbftOptions = {
   viewChangeTimeout: {
@@ -27,3 +28,11 @@ export const pbftOptions = {
 } as const satisfies Fields;
 
 export type PbftOptions = ValuesOf<typeof pbftOptions> & ReplicatedOptions;
+
+export const pbftTiming: Timing<keyof typeof pbftOptions> = {
+  suitedRoundTripUs: 65_000,
+  timeouts: ['viewChangeTimeout'],
+  intervals: ['progress'],
+  // A request is written in each of its three phases, and when it is executed.
+  syncs: 4,
+};

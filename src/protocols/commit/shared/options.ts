@@ -1,5 +1,6 @@
 import type { Fields, ValuesOf } from '../../../options/fields.js';
 import type { ReplicatedOptions } from '../../kit/state-machine.js';
+import type { Timing } from '../../kit/timing.js';
 
 /** Options shared by both commit protocols. */
 export const commitOptions = {
@@ -35,3 +36,9 @@ export const commitOptions = {
 } as const satisfies Fields;
 
 export type CommitOptions = ValuesOf<typeof commitOptions> & ReplicatedOptions;
+
+/** A lock is held for two round trips, and `lockTimeout` must outlast a few transactions that wait for the same lock. */
+export const commitTiming: Timing<keyof typeof commitOptions> = {
+  suitedRoundTripUs: 25_000,
+  timeouts: ['voteTimeout', 'decisionTimeout', 'lockTimeout'],
+};

@@ -4,7 +4,7 @@ import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import type { Surroundings } from '../../kit/definition.js';
 import { commitMarks } from '../shared/marks.js';
 import type { ThreePhaseMessage } from '../shared/messages.js';
-import { type CommitOptions, commitOptions } from '../shared/options.js';
+import { type CommitOptions, commitOptions, commitTiming } from '../shared/options.js';
 import { threePhasePicture } from '../shared/picture.js';
 import { abortValidity } from '../shared/properties/abort-validity.js';
 import { agreement } from '../shared/properties/agreement.js';
@@ -55,6 +55,7 @@ export const threePhaseCommit = defineBuiltInProtocol<
   node: { coordinator: ThreePhaseCoordinator, participant: ThreePhaseParticipant },
   ...commitSites,
   options: commitOptions,
+  timing: commitTiming,
   warnings: warningsFor,
   receives: {
     Execute: true,

@@ -5,6 +5,7 @@ import { crashRecovery } from '../../kit/crash-recovery.js';
 import type { Surroundings } from '../../kit/definition.js';
 import { commitMarks } from '../shared/marks.js';
 import type { TwoPhaseMessage } from '../shared/messages.js';
+import { commitTiming } from '../shared/options.js';
 import { commitPicture } from '../shared/picture.js';
 import { abortValidity } from '../shared/properties/abort-validity.js';
 import { agreement } from '../shared/properties/agreement.js';
@@ -56,6 +57,7 @@ export const twoPhaseCommit = defineBuiltInProtocol<
   node: { coordinator: TwoPhaseCoordinator, participant: TwoPhaseParticipant },
   ...commitSites,
   options: twoPhaseOptions,
+  timing: commitTiming,
   warnings: warningsFor,
   ineffectiveOptions,
   receives: {

@@ -20,7 +20,7 @@ import { multiPaxosBugs } from './bugs.js';
 import { multiPaxosExamples } from './examples.js';
 import { type MultiPaxosMessage, receives } from './messages.js';
 import { MultiPaxos } from './multi-paxos.js';
-import { type MultiPaxosOptions, multiPaxosOptions } from './options.js';
+import { type MultiPaxosOptions, multiPaxosOptions, multiPaxosTiming } from './options.js';
 import { multiPaxosPicture } from './picture.js';
 import { holesFilled } from './properties/holes-filled.js';
 import { noHolesApplied } from './properties/no-holes-applied.js';
@@ -49,6 +49,7 @@ export const multiPaxos = defineBuiltInProtocol<MultiPaxosMessage | Request, 'Le
   leaderRole: 'leader',
   ticksFromElection: true,
   options: multiPaxosOptions,
+  timing: multiPaxosTiming,
   notFuzzed: Object.keys(quorumOptions),
   receives,
   timers: { Leader: true, Heartbeat: true },

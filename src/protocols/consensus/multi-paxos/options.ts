@@ -1,6 +1,7 @@
 import type { Fields, ValuesOf } from '../../../options/fields.js';
 import { disconnectOption, serviceTimeOption } from '../../kit/process-options.js';
 import type { ReplicatedOptions } from '../../kit/state-machine.js';
+import type { Timing } from '../../kit/timing.js';
 import { quorumOptions } from '../shared/quorums.js';
 
 export const multiPaxosOptions = {
@@ -49,3 +50,9 @@ export const multiPaxosOptions = {
 } as const satisfies Fields;
 
 export type MultiPaxosOptions = ValuesOf<typeof multiPaxosOptions> & ReplicatedOptions;
+
+export const multiPaxosTiming: Timing<keyof typeof multiPaxosOptions> = {
+  suitedRoundTripUs: 75_000,
+  timeouts: ['leaderTimeout'],
+  intervals: ['heartbeat'],
+};

@@ -12,21 +12,14 @@ import { quorumOf, quorumOptions, quorumWarnings } from '../shared/quorums.js';
 import { paxosBugs } from './bugs.js';
 import { paxosExamples } from './examples.js';
 import { type PaxosMessage, receives } from './messages.js';
-import { type PaxosOptions, paxosOptions, proposes } from './options.js';
+import { type PaxosOptions, paxosOptions, paxosTiming, proposes } from './options.js';
 import { Paxos } from './paxos.js';
 import { paxosPicture } from './picture.js';
 import { paxosExplainers } from './reasons.js';
 
-function warningsFor(options: Readonly<Record<string, unknown>>, { nodes, latency }: Surroundings): readonly string[] {
-  const { proposers, timeout } = options as PaxosOptions;
-  const warnings: string[] = [];
-  if (nodes !== null && proposers > nodes)
-    warnings.push(`'proposers' exceeds the number of nodes, so all ${nodes} nodes will propose`);
-  if (timeout < 2 * latency.minUs)
-    warnings.push(
-      "'timeout' is shorter than the fastest round trip in this scenario, so ballots will time out before any reply arrives",
-    );
-  return warnings;
+function warningsFor(options: Readonly<Record<string, unknown>>, { nodes }: Surroundings): readonly string[] {
+  if (nodes === null || (options as PaxosOptions).proposers <= nodes) return [];
+  return [`'proposers' exceeds the number of nodes, so all ${nodes} nodes will propose`];
 }
 
 export const paxos = defineBuiltInProtocol<PaxosMessage, 'Learn' | 'Propose'>({
@@ -40,6 +33,7 @@ export const paxos = defineBuiltInProtocol<PaxosMessage, 'Learn' | 'Propose'>({
   heldRoles: ['acceptor', 'proposer', 'learner'],
   plays: (options, index) => ['acceptor', 'learner', ...(proposes(options as PaxosOptions, index) ? ['proposer'] : [])],
   options: paxosOptions,
+  timing: paxosTiming,
   notFuzzed: Object.keys(quorumOptions),
   receives,
   timers: { Learn: true, Propose: true },

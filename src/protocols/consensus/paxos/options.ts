@@ -1,4 +1,5 @@
 import type { Fields, ValuesOf } from '../../../options/fields.js';
+import type { Timing } from '../../kit/timing.js';
 import { quorumOptions } from '../shared/quorums.js';
 
 export const paxosOptions = {
@@ -60,3 +61,8 @@ export function proposes({ proposers, $proposals }: PaxosOptions, node: number):
 export function proposalOf({ $proposals }: PaxosOptions, node: number): string {
   return $proposals?.[node] ?? `value-${node + 1}`;
 }
+
+export const paxosTiming: Timing<keyof typeof paxosOptions> = {
+  suitedRoundTripUs: 50_000,
+  timeouts: ['timeout', 'backoff', 'learnTimeout', 'start'],
+};

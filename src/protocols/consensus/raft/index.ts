@@ -16,7 +16,7 @@ import { raftBugs } from './bugs/index.js';
 import { raftExamples } from './examples.js';
 import { largeSnapshotWarnings, recoveryWithSnapshotUs } from './large-snapshots.js';
 import type { AppendEntries, RaftMessage } from './messages.js';
-import { type RaftOptions, raftOptions } from './options.js';
+import { type RaftOptions, raftOptions, raftTiming } from './options.js';
 import { raftPicture } from './picture.js';
 import { committedIsDurable } from './properties/committed-is-durable.js';
 import { electedByMajority } from './properties/elected-by-majority.js';
@@ -61,6 +61,7 @@ export const raft = defineBuiltInProtocol<RaftMessage | Reconfigure | Request, R
   leaderRole: 'leader',
   ticksFromElection: true,
   options: raftOptions,
+  timing: raftTiming,
   receives: {
     RequestVote: true,
     RequestVoteReply: true,

@@ -1,6 +1,7 @@
 import type { Fields, ValuesOf } from '../../../options/fields.js';
 import { disconnectOption, heartbeatDiskOption, priorityOption, serviceTimeOption } from '../../kit/process-options.js';
 import type { ReplicatedOptions } from '../../kit/state-machine.js';
+import type { Timing } from '../../kit/timing.js';
 
 const textbook = {
   kind: 'flag',
@@ -175,3 +176,9 @@ export const raftOptions = {
 } as const satisfies Fields;
 
 export type RaftOptions = ValuesOf<typeof raftOptions> & ReplicatedOptions;
+
+export const raftTiming: Timing<keyof typeof raftOptions> = {
+  suitedRoundTripUs: 75_000,
+  timeouts: ['electionTimeout', 'quorumTimeout'],
+  intervals: ['heartbeat'],
+};

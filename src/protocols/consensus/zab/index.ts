@@ -12,7 +12,7 @@ import { crashRecovery } from '../../kit/crash-recovery.js';
 import { serviceNeedsTime } from '../../kit/process-options.js';
 import { zabBugs } from './bugs.js';
 import type { Ping, Pong, ZabMessage } from './messages.js';
-import { type ZabOptions, zabOptions } from './options.js';
+import { type ZabOptions, zabOptions, zabTiming } from './options.js';
 import { zabPicture } from './picture.js';
 import { agreement } from './properties/agreement.js';
 import { committedIsDurable } from './properties/committed-is-durable.js';
@@ -68,6 +68,7 @@ export const zab = defineBuiltInProtocol<ZabMessage | Request, ZabTimer>({
   heldRoles: ['looking', 'follower', 'prospect', 'leader'],
   leaderRole: 'leader',
   options: zabOptions,
+  timing: zabTiming,
   // These imitate ZooKeeper, and its preset sets them.
   notFuzzed: ['electionBackoff', 'closeOnStepDown', 'leaderWaitsForDisk'],
   receives: {

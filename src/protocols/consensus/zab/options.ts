@@ -1,6 +1,7 @@
 import type { Fields, ValuesOf } from '../../../options/fields.js';
 import { serviceTimeOption } from '../../kit/process-options.js';
 import type { ReplicatedOptions } from '../../kit/state-machine.js';
+import type { Timing } from '../../kit/timing.js';
 
 /** The option names follow ZooKeeper. The default times are much shorter than ZooKeeper's and have different ratios. */
 export const zabOptions = {
@@ -71,3 +72,9 @@ export const zabOptions = {
 } as const satisfies Fields;
 
 export type ZabOptions = ValuesOf<typeof zabOptions> & ReplicatedOptions;
+
+export const zabTiming: Timing<keyof typeof zabOptions> = {
+  suitedRoundTripUs: 50_000,
+  timeouts: ['syncLimit', 'initLimit', 'finalizeWait', 'electionBackoff'],
+  intervals: ['tickTime'],
+};

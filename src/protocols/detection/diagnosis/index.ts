@@ -7,7 +7,7 @@ import { diagnosisBugs } from './bugs.js';
 import { diagnosisLies } from './lies.js';
 import type { DiagnosisMessage } from './messages.js';
 import { rounds } from './metrics.js';
-import { type DiagnosisOptions, diagnosisOptions, roundLength } from './options.js';
+import { type DiagnosisOptions, diagnosisOptions, diagnosisTiming, roundLength } from './options.js';
 import { diagnosisPicture } from './picture.js';
 import { complete, correct } from './properties.js';
 import { minorityOf } from './syndrome.js';
@@ -35,6 +35,7 @@ export const diagnosis = defineBuiltInProtocol<DiagnosisMessage, 'Round' | 'Find
   node: Unit,
   nodes: 5,
   options: diagnosisOptions,
+  timing: diagnosisTiming,
   warnings: warningsFor,
   receives: { Test: true, Answer: true, Findings: true },
   timers: { Round: true, Findings: true, Verdict: true, Answer: true },

@@ -1,5 +1,6 @@
 import type { Fields, ValuesOf } from '../../../options/fields.js';
 import type { Microseconds } from '../../../sim/message.js';
+import type { Timing } from '../../kit/timing.js';
 
 export const diagnosisOptions = {
   model: {
@@ -31,6 +32,7 @@ export const diagnosisOptions = {
     default: '25ms',
     positive: true,
     about: 'how long a tester waits for a response before the test fails',
+    limitsRoundTrip: true,
   },
 } as const satisfies Fields;
 
@@ -40,3 +42,9 @@ export type DiagnosisOptions = ValuesOf<typeof diagnosisOptions>;
 export function roundLength({ round, wait }: DiagnosisOptions): Microseconds {
   return Math.max(round, 2 * wait);
 }
+
+export const diagnosisTiming: Timing<keyof typeof diagnosisOptions> = {
+  suitedRoundTripUs: 12_000,
+  timeouts: ['round', 'wait'],
+  syncs: 0,
+};

@@ -1,14 +1,13 @@
 import { eventualStrongAccuracy } from '../../../checkers/liveness/eventual-strong-accuracy.js';
 import { strongCompleteness } from '../../../checkers/liveness/strong-completeness.js';
 import { defineBuiltInProtocol } from '../../kit/built-in.js';
-import type { Surroundings } from '../../kit/definition.js';
 import { detectorPicture } from '../shared/picture.js';
 import { trustedAgain } from '../shared/suspicions.js';
 import { heartbeatBugs } from './bugs.js';
 import { HeartbeatDetector } from './heartbeat.js';
 import type { HeartbeatMessage } from './messages.js';
 import { heartbeatNarrator } from './narrator.js';
-import { DEFAULT_SHIFT_MS, type HeartbeatOptions, heartbeatOptions } from './options.js';
+import { DEFAULT_SHIFT_MS, type HeartbeatOptions, heartbeatOptions, heartbeatTiming } from './options.js';
 import { heartbeatExplainers } from './reasons.js';
 
 /** The timeout of the plain detector, or null for NFD-S. */
@@ -16,21 +15,10 @@ function timeoutOf(options: Readonly<Record<string, unknown>>): number | null {
   return (options as HeartbeatOptions).timeout;
 }
 
-/**
- * A heartbeat that misses its deadline (freshness point) clears the suspicion of its sender only until the next
- * deadline. A heartbeat that also misses the next deadline does not clear the suspicion at all.
- */
-function warningsFor(options: Readonly<Record<string, unknown>>, { latency }: Surroundings): readonly string[] {
-  const { period, shift, mode } = options as HeartbeatOptions;
+function warningsFor(options: Readonly<Record<string, unknown>>): readonly string[] {
   const timeout = timeoutOf(options);
-  if (timeout != null)
-    return timeout > period
-      ? []
-      : ["'timeout' is not longer than 'period', so live nodes will be suspected between heartbeats"];
-  const [what, quickest] = mode === 'push' ? ['message', latency.minUs] : ['round trip', 2 * latency.minUs];
-  if (shift >= quickest) return [];
-  const howOften = quickest < shift + period ? 'once every period' : 'all the time';
-  return [`'shift' is shorter than the fastest ${what} in this scenario, so every node will be suspected ${howOften}`];
+  if (timeout == null || timeout > (options as HeartbeatOptions).period) return [];
+  return ["'timeout' is not longer than 'period', so live nodes will be suspected between heartbeats"];
 }
 
 function ineffectiveOptions(options: Readonly<Record<string, unknown>>): readonly string[] {
@@ -51,6 +39,7 @@ export const heartbeat = defineBuiltInProtocol<HeartbeatMessage, 'Beat' | 'Fresh
   node: HeartbeatDetector,
   nodes: 5,
   options: heartbeatOptions,
+  timing: heartbeatTiming,
   receives: { Heartbeat: true, Ping: true, PingAck: true },
   timers: { Beat: true, Freshness: true },
   period: ({ period }) => period as number,

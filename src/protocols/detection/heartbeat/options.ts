@@ -1,4 +1,5 @@
 import type { Fields, ValuesOf } from '../../../options/fields.js';
+import type { Timing } from '../../kit/timing.js';
 
 export const DEFAULT_SHIFT_MS = 100;
 
@@ -15,6 +16,7 @@ export const heartbeatOptions = {
     positive: true,
     about:
       'delay (δ) between the scheduled send time of a heartbeat and its freshness point, at which a silent peer is suspected',
+    limitsRoundTrip: true,
   },
   mode: {
     kind: 'choice',
@@ -33,3 +35,15 @@ export const heartbeatOptions = {
 } as const satisfies Fields;
 
 export type HeartbeatOptions = ValuesOf<typeof heartbeatOptions>;
+
+export const heartbeatTiming: Timing<keyof typeof heartbeatOptions> = {
+  suitedRoundTripUs: 50_000,
+  timeouts: ['shift', 'timeout'],
+  intervals: ['period'],
+  delays({ mode, timeout }) {
+    // The plain detector times the gaps between heartbeats, which a constant delay does not lengthen.
+    if (timeout != null) return 0;
+    return mode === 'push' ? 1 : 2;
+  },
+  syncs: 0,
+};

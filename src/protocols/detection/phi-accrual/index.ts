@@ -5,7 +5,7 @@ import { AccrualDetector } from '../shared/accrual-detector.js';
 import { detectorPicture } from '../shared/picture.js';
 import { phiAccrualBugs } from './bugs.js';
 import type { Heartbeat } from './messages.js';
-import { type PhiAccrualOptions, phiAccrualOptions } from './options.js';
+import { type PhiAccrualOptions, phiAccrualOptions, phiAccrualTiming } from './options.js';
 import { PhiAccrual } from './phi-accrual.js';
 
 /** The silence after which a regular sender is suspected, and one more period for the delay of a message. */
@@ -24,6 +24,7 @@ export const phiAccrual = defineBuiltInProtocol<Heartbeat, 'Beat' | 'Suspicion'>
   node: PhiAccrual,
   nodes: 5,
   options: phiAccrualOptions,
+  timing: phiAccrualTiming,
   receives: { Heartbeat: true },
   timers: { Beat: true, Suspicion: true },
   period: ({ period }) => period as number,

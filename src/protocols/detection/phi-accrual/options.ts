@@ -1,4 +1,5 @@
 import type { Fields, ValuesOf } from '../../../options/fields.js';
+import type { Timing } from '../../kit/timing.js';
 
 export const phiAccrualOptions = {
   period: { kind: 'duration', default: '100ms', positive: true, about: 'interval between heartbeats' },
@@ -31,3 +32,11 @@ export const phiAccrualOptions = {
 } as const satisfies Fields;
 
 export type PhiAccrualOptions = ValuesOf<typeof phiAccrualOptions>;
+
+export const phiAccrualTiming: Timing<keyof typeof phiAccrualOptions> = {
+  suitedRoundTripUs: 200_000,
+  timeouts: ['minDeviation', 'acceptablePause'],
+  intervals: ['period'],
+  delays: () => 1,
+  syncs: 0,
+};

@@ -6,7 +6,7 @@ import { detectorPicture } from '../shared/picture.js';
 import { trustedAgain } from '../shared/suspicions.js';
 import { swimBugs } from './bugs.js';
 import type { SwimMessage } from './messages.js';
-import { type SwimOptions, swimOptions } from './options.js';
+import { type SwimOptions, swimOptions, swimTiming } from './options.js';
 import { incarnationOrder } from './properties/incarnation-order.js';
 import { Swim } from './swim.js';
 
@@ -37,6 +37,7 @@ export const swim = defineBuiltInProtocol<SwimMessage, 'Period' | 'Direct' | 'Su
   node: Swim,
   nodes: 5,
   options: swimOptions,
+  timing: swimTiming,
   receives: { Ping: true, PingAck: true, PingRequest: true },
   timers: { Period: true, Direct: true, Suspicion: true },
   period: ({ period }) => period as number,

@@ -1,4 +1,5 @@
 import type { Fields, ValuesOf } from '../../../options/fields.js';
+import type { Timing } from '../../kit/timing.js';
 
 export const swimOptions = {
   period: {
@@ -6,6 +7,7 @@ export const swimOptions = {
     default: '200ms',
     positive: true,
     about: 'length of the protocol period, during which each member probes one peer',
+    limitsRoundTrip: true,
   },
   timeout: {
     kind: 'duration',
@@ -66,3 +68,9 @@ export const swimOptions = {
 } as const satisfies Fields;
 
 export type SwimOptions = ValuesOf<typeof swimOptions>;
+
+export const swimTiming: Timing<keyof typeof swimOptions> = {
+  suitedRoundTripUs: 30_000,
+  timeouts: ['period', 'timeout'],
+  syncs: 0,
+};

@@ -11,7 +11,7 @@ import { crashRecovery } from '../../kit/crash-recovery.js';
 import { chainBugs } from './bugs.js';
 import { Master } from './master.js';
 import type { ChainMessage, Update } from './messages.js';
-import { type ChainOptions, chainOptions } from './options.js';
+import { type ChainOptions, chainOptions, chainTiming } from './options.js';
 import { chainPicture } from './picture.js';
 import { decidedByMajority } from './properties/decided-by-majority.js';
 import { heldByAll } from './properties/held-by-all.js';
@@ -44,6 +44,7 @@ export const chainReplication = defineBuiltInProtocol<ChainMessage | Request, 'R
   leaderRole: 'head',
   retractsSuspicions: true,
   options: chainOptions,
+  timing: chainTiming,
   receives: {
     Update: true,
     Position: true,

@@ -1,5 +1,6 @@
 import type { Fields, ValuesOf } from '../../../options/fields.js';
 import type { ReplicatedOptions } from '../../kit/state-machine.js';
+import type { Timing } from '../../kit/timing.js';
 
 export const chainOptions = {
   reads: {
@@ -33,3 +34,10 @@ export const chainOptions = {
 } as const satisfies Fields;
 
 export type ChainOptions = ValuesOf<typeof chainOptions> & ReplicatedOptions;
+
+export const chainTiming: Timing<keyof typeof chainOptions> = {
+  suitedRoundTripUs: 50_000,
+  timeouts: ['deadAfter'],
+  intervals: ['pingInterval'],
+  coverSyncs: () => ['deadAfter'],
+};

@@ -11,7 +11,7 @@ import { hashRingBugs } from './bugs.js';
 import { Coordinator } from './coordinator.js';
 import type { RingMessage } from './messages.js';
 import { moves } from './metrics.js';
-import { type HashRingOptions, hashRingOptions } from './options.js';
+import { type HashRingOptions, hashRingOptions, hashRingTiming } from './options.js';
 import { hashRingPicture } from './picture.js';
 import { distinctReplicas } from './properties/distinct-replicas.js';
 import { fullyReplicated } from './properties/fully-replicated.js';
@@ -59,6 +59,7 @@ export const hashRing = defineBuiltInProtocol<
   heldRoles: ['member'],
   retractsSuspicions: true,
   options: hashRingOptions,
+  timing: hashRingTiming,
   receives: {
     Ping: true,
     News: true,

@@ -1,5 +1,6 @@
 import type { Fields, ValuesOf } from '../../../options/fields.js';
 import type { ReplicatedOptions } from '../../kit/state-machine.js';
+import type { Timing } from '../../kit/timing.js';
 
 export const hashRingOptions = {
   placement: {
@@ -55,3 +56,10 @@ export const hashRingOptions = {
 } as const satisfies Fields;
 
 export type HashRingOptions = ValuesOf<typeof hashRingOptions> & ReplicatedOptions;
+
+export const hashRingTiming: Timing<keyof typeof hashRingOptions> = {
+  suitedRoundTripUs: 50_000,
+  timeouts: ['deadAfter', 'retryTimeout'],
+  intervals: ['pingInterval'],
+  coverSyncs: () => ['deadAfter'],
+};

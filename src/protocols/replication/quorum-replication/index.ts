@@ -7,7 +7,7 @@ import type { Surroundings } from '../../kit/definition.js';
 import { LostWrites } from './acknowledged-writes.js';
 import { quorumBugs } from './bugs.js';
 import type { QuorumMessage } from './messages.js';
-import { type QuorumOptions, quorumOptions } from './options.js';
+import { type QuorumOptions, quorumOptions, quorumTiming } from './options.js';
 import { quorumPicture } from './picture.js';
 import { handedOver } from './properties/handed-over.js';
 import { heldByQuorum } from './properties/held-by-quorum.js';
@@ -73,6 +73,7 @@ export const quorumReplication = defineBuiltInProtocol<QuorumMessage | Request, 
   nodes: 5,
   heldRoles: ['replica'],
   options: quorumOptions,
+  timing: quorumTiming,
   receives: { Query: true, Held: true, Store: true, Stored: true, HandOff: true, HandedOff: true, Request: true },
   timers: { Patience: true, HandOff: true },
   marks: {

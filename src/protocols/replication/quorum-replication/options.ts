@@ -1,4 +1,5 @@
 import type { Fields, ValuesOf } from '../../../options/fields.js';
+import type { Timing } from '../../kit/timing.js';
 
 export const quorumOptions = {
   replicas: { kind: 'count', default: 3, atLeast: 1, about: 'number of nodes that store each key (N)' },
@@ -26,3 +27,8 @@ export const quorumOptions = {
 } as const satisfies Fields;
 
 export type QuorumOptions = ValuesOf<typeof quorumOptions>;
+
+export const quorumTiming: Timing<keyof typeof quorumOptions> = {
+  suitedRoundTripUs: 40_000,
+  timeouts: ['retryTimeout'],
+};

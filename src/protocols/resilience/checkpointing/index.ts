@@ -8,7 +8,7 @@ import type { Surroundings } from '../../kit/definition.js';
 import { checkpointingBugs } from './bugs.js';
 import type { CheckpointingMessage } from './messages.js';
 import { checkpointingMetrics } from './metrics.js';
-import { type CheckpointingOptions, checkpointingOptions } from './options.js';
+import { type CheckpointingOptions, checkpointingOptions, checkpointingTiming } from './options.js';
 import { paymentsWorkload } from './payments.js';
 import { checkpointingPicture } from './picture.js';
 import { consistentCut } from './properties/consistent-cut.js';
@@ -68,6 +68,7 @@ export const checkpointing = defineBuiltInProtocol<
   nodes: 3,
   heldRoles: ['running', 'saving', 'recovering'],
   options: checkpointingOptions,
+  timing: checkpointingTiming,
   warnings: warningsFor,
   receives: {
     Payment: true,

@@ -1,4 +1,5 @@
 import type { Fields, ValuesOf } from '../../../options/fields.js';
+import type { Timing } from '../../kit/timing.js';
 
 export const checkpointingOptions = {
   method: {
@@ -34,3 +35,8 @@ export const checkpointingOptions = {
 } as const satisfies Fields;
 
 export type CheckpointingOptions = ValuesOf<typeof checkpointingOptions>;
+
+export const checkpointingTiming: Timing<keyof typeof checkpointingOptions> = {
+  suitedRoundTripUs: 30_000,
+  timeouts: ['retry'],
+};

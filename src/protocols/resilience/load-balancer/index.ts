@@ -10,7 +10,7 @@ import { loadBalancerBugs } from './bugs.js';
 import { Dns } from './dns.js';
 import type { LoadBalancerMessage } from './messages.js';
 import { ejections, load } from './metrics.js';
-import { type LoadBalancerOptions, loadBalancerOptions } from './options.js';
+import { type LoadBalancerOptions, loadBalancerOptions, loadBalancerTiming } from './options.js';
 import { pagesWorkload } from './pages.js';
 import { loadBalancerPicture } from './picture.js';
 import { dnsTtl } from './properties/dns-ttl.js';
@@ -56,6 +56,7 @@ export const loadBalancer = defineBuiltInProtocol<
   nodes: 3,
   retractsSuspicions: true,
   options: loadBalancerOptions,
+  timing: loadBalancerTiming,
   capacity: ({ workers, queue }) => ({ workers, queue }),
   links: 'connections',
   receives: { Request: true, Work: true, Done: true, Check: true, Health: true, Reconfigure: true },

@@ -1,5 +1,6 @@
 import type { Model } from '../../../models/model.js';
 import type { Fields, ValuesOf } from '../../../options/fields.js';
+import type { Timing } from '../../kit/timing.js';
 
 export const loadBalancerOptions = {
   policy: {
@@ -36,6 +37,7 @@ export const loadBalancerOptions = {
     default: '100ms',
     positive: true,
     about: 'interval between health checks; a check that gets no response within this interval fails',
+    limitsRoundTrip: true,
   },
   fall: {
     kind: 'count',
@@ -85,4 +87,9 @@ export const loadBalancerOptions = {
 export type LoadBalancerOptions = ValuesOf<typeof loadBalancerOptions> & {
   /** The workload's data model, or null if there are no clients. */
   readonly model: Model | null;
+};
+
+export const loadBalancerTiming: Timing<keyof typeof loadBalancerOptions> = {
+  suitedRoundTripUs: 50_000,
+  timeouts: ['interval', 'drain'],
 };

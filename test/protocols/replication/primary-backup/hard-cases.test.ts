@@ -85,7 +85,7 @@ describe('a state transfer', () => {
       'nodes: 3',
       'clients: { count: 8, workload: kv, rate: 100/s, keys: 10 }',
       'network: { latency: 10..80ms }',
-      'run: { for: 8s, settle: 1s }',
+      'run: { for: 8s, settle: 1s, timeScale: 1x }',
       'faults: [{ at: 6s, crash: n3, for: 300ms }]',
     );
     const parts = transfersTo(trace, 'n3', 6_000_000);
