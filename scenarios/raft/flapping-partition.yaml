@@ -21,6 +21,6 @@ expect:
     - { progress: true, within: 1s, after: settle }
   sometimes: [leader-stepped-down, log-truncated, log-mismatch, retry-answered, earlier-term-committed]
   metrics:
-    recovery-time.p99: { atMost: 2s }
+    longest-outage.p99: { atMost: 2s }
     availability: { atLeast: 90% }
     lost-writes: { atMost: 0 }

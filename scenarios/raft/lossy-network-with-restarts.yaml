@@ -22,5 +22,5 @@ expect:
     - { progress: true, within: 2s, after: settle }
   sometimes: [log-mismatch, log-truncated, duplicate-suppressed, retry-answered, split-vote]
   metrics:
-    recovery-time.p99: { atMost: 3s }
+    longest-outage.p99: { atMost: 3s }
     lost-writes: { atMost: 0 }

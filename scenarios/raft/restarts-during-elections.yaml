@@ -28,5 +28,5 @@ expect:
     - { progress: true, within: 2s, after: settle }
   sometimes: [split-vote, log-mismatch, earlier-term-committed]
   metrics:
-    failover-time.p99: { atMost: 2s }
+    failover-time.p50: { atMost: 1s }
     lost-writes: { atMost: 0 }

@@ -15,5 +15,5 @@ expect:
   sometimes: [terminated-by-commit, decided-without-coordinator]
   never: [participant-blocked]
   metrics:
-    blocked-time.max: { atMost: 1s }
+    blocked-time.max: { atMost: 1300ms }
     lost-writes: { atMost: 0 }

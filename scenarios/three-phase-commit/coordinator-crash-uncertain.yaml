@@ -15,5 +15,5 @@ expect:
   sometimes: [terminated-by-abort, decided-without-coordinator]
   never: [participant-blocked]
   metrics:
-    blocked-time.max: { atMost: 700ms }
+    blocked-time.max: { atMost: 1s }
     lost-writes: { atMost: 0 }

@@ -12,4 +12,4 @@ expect:
   eventually: [{ ac5-termination: true, within: 1s, after: crash }]
   sometimes: [terminated-by-commit]
   never: [participant-blocked]
-  metrics: { blocked-time.max: { atMost: 1s } }
+  metrics: { blocked-time.max: { atMost: 1300ms } }

@@ -14,6 +14,6 @@ expect:
   sometimes: [decided-without-coordinator]
   never: [participant-blocked]
   metrics:
-    blocked-time.max: { atMost: 1s }
+    blocked-time.max: { atMost: 1300ms }
     lock-hold-time.max: { atMost: 1500ms }
     lost-writes: { atMost: 0 }

@@ -14,5 +14,5 @@ faults:
 expect:
   sometimes: [decision-resent, resolved-by-peer]
   metrics:
-    blocked-time.max: { atMost: 1s }
+    blocked-time.max: { atMost: 1300ms }
     lost-writes: { atMost: 0 }

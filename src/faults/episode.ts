@@ -16,6 +16,8 @@ export interface Episode<Kind extends SubjectKind = SubjectKind, Modifiers = Rea
   endUs: Microseconds | null;
   /** How long the fault waited for a node to hold the targeted role. */
   readonly waitedUs: Microseconds;
+  /** How often a request, such as a transfer, was sent again because it had not taken effect. */
+  retries?: number;
   /** The 1-based number of the trigger match that fired the fault, or null if the fault has no trigger. */
   readonly match: number | null;
   /** What preceded the trigger on the node where it matched, or null if the fault has no trigger. */

@@ -75,3 +75,8 @@ export function keepsDown(entry: Written): boolean {
 export const SILENCING_VERBS: readonly string[] = faults
   .filter(({ cutsLinks, explored }) => cutsLinks || explored === 'pauses')
   .map(({ verb }) => verb);
+
+/** Whether a fault asks the leader to pass its role to another node. */
+export function isTransfer({ subject }: Pick<FaultEntry, 'subject'>): boolean {
+  return subject.kind === 'membership' && subject.change === 'transfer';
+}

@@ -9,14 +9,14 @@ type Samples = Readonly<Record<string, readonly (number | null)[]>>;
 const AGREEING: Readonly<Record<string, readonly [number, number]>> = {
   'abort-rate': [1, 2],
   'available-time': [3, 6],
-  'catch-up-time': [1, 4],
+  'catch-up-time': [5, 6],
   'client-outage': [2, 5],
-  'detection-time': [3, 5],
-  'detection-time.last': [1, 3],
-  'election-time': [3, 4],
-  'failover-time': [3, 5],
-  'failover-time.detection': [2, 3],
-  'failover-time.promotion': [2, 3],
+  'detection-time': [3, 6],
+  'detection-time.last': [1, 4],
+  'election-time': [3, 5],
+  'failover-time': [6, 7],
+  'failover-time.detection': [2, 4],
+  'failover-time.promotion': [2, 4],
   'failover-time.redirect': [2, 3],
   'fault-tolerance': [3, 6],
   'in-doubt-time.longest': [1, 2],
@@ -24,17 +24,17 @@ const AGREEING: Readonly<Record<string, readonly [number, number]>> = {
   'longest-outage': [2, 5],
   'mistake-recurrence': [1, 2],
   'quorum-to-decision-time': [1, 2],
-  'recovery-time': [3, 7],
-  'recovery-time.leader': [3, 7],
-  'recovery-time.other': [3, 7],
-  'redundancy-time': [3, 6],
+  'recovery-time': [3, 8],
+  'recovery-time.leader': [3, 8],
+  'recovery-time.other': [3, 8],
+  'redundancy-time': [3, 7],
   'split-vote': [3, 4],
   'spurious-elections': [1, 2],
   'start-up-time': [1, 2],
   'terms-per-failover': [3, 4],
   'total-outage': [1, 2],
-  'total-outage.per-fault': [1, 2],
-  unavailability: [3, 6],
+  'total-outage.per-fault': [1, 3],
+  unavailability: [3, 7],
 };
 
 export function agreeOnCleanFault(metric: string, earlier: number, later: number): boolean {
@@ -45,6 +45,7 @@ export function agreeOnCleanFault(metric: string, earlier: number, later: number
 /** Whether a run's samples show a false suspicion that the revisions of a metric count differently. */
 export function hasFalseSuspicion(metric: string, samples: Samples, faults: number): boolean {
   const failovers = samples['failover-time']?.length ?? 0;
+  if (metric.startsWith('detection-time') && samples['mistake-rate']?.some(Boolean)) return true;
   return failovers > faults || (metric === 'detection-time' && samples[metric]?.includes(0) === true);
 }
 

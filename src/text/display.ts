@@ -97,8 +97,12 @@ export function isWide(character: string): boolean {
   return character !== '' && eastAsianWidth(character.codePointAt(0)!) === 2;
 }
 
+export function capitalised(text: string): string {
+  return `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`;
+}
+
 /** Formats a description as a sentence. */
 export function sentence(text: string): string {
-  const capital = `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`;
+  const capital = capitalised(text);
   return /[.…]$/.test(capital) ? capital : `${capital}.`;
 }

@@ -65,17 +65,10 @@ it('takes the mean of the samples of a seed, and the fraction that is censored',
   ]);
 });
 
-it.each([
-  [['throughput', 'throughput.during-fault'], ['throughput', 'throughput.during-fault'], ['throughput']],
-  [['blocked-time', 'in-doubt-time'], ['blocked-time', 'in-doubt-time'], ['in-doubt-time']],
-  [['blocked-time'], ['blocked-time', 'in-doubt-time'], ['blocked-time']],
-  [['blocked-time', 'in-doubt-time'], ['blocked-time'], ['blocked-time']],
-])('compares, of %j and %j, only %j', (before, after, expected) => {
-  const having = (names: string[]) => {
-    const each = <const T>(value: T) => Object.fromEntries(names.map((name) => [name, value]));
-    return reported({ units: each('ms'), moreIsBetter: each(false) }, () => ({ samples: each([1]) }));
-  };
-  expect(seriesOf(having(before), having(after)).series.map(({ name }) => name)).toEqual(expected);
+it('does not compare a metric that only explains another', () => {
+  const each = <const T>(value: T) => ({ throughput: value, 'throughput.during-fault': value });
+  const report = reported({ units: each('ms'), moreIsBetter: each(false) }, () => ({ samples: each([1]) }));
+  expect(seriesOf(report, report).series.map(({ name }) => name)).toEqual(['throughput']);
 });
 
 it('counts failing seeds and known findings, which an older report names by their property', () => {

@@ -67,6 +67,8 @@ function historyIn(trace: readonly TraceRow[]): readonly HistoryEvent[] {
 
 function sampleOf({ metrics }: RunResult, name: string, id: number | null = null): number | undefined {
   const sample = metrics[name]?.find(({ fault }) => fault === id);
+  // The reference reads only the history, which does not show whether a time is a lower limit.
+  if (sample?.isCutShort) return sample.observedUs;
   return sample === undefined ? undefined : (sample.value ?? Infinity);
 }
 
@@ -119,7 +121,8 @@ describe.each([
     const { result, trace } = outcome;
     const { id, startUs, nodes } = result.faults.find(({ entry }) => entry === 'faults[0]')!;
     const next = trace.find(({ kind, role, timeUs }) => kind === 'role' && role === leader && timeUs > startUs)!;
-    expect(sampleOf(result, 'failover-time', id)).toBe(nodes.includes(next.node!) ? undefined : next.timeUs - startUs);
+    const completed = result.metrics['failover-time']?.find(({ fault }) => fault === id)?.value ?? undefined;
+    expect(completed).toBe(nodes.includes(next.node!) ? undefined : next.timeUs - startUs);
   });
 });
 

@@ -1,38 +1,31 @@
 import { describe, expect, it } from 'vitest';
-import { TransactionMeter, transactions } from '../../src/metrics/protocol/transactions.js';
-import { FakeWorld, id } from '../checkers/fake-world.js';
+import { transactions } from '../../src/metrics/protocol/transactions.js';
 import { swept } from '../relations/systems.js';
 
-const PARTICIPANT = id(1);
-
 describe('blocked-time', () => {
-  const blocked = () => {
-    const world = new FakeWorld();
-    const log = new TransactionMeter(world, { messages: [], acknowledgements: [] });
-    const at = (timeUs: number) => {
-      world.time = timeUs;
-      return log;
-    };
-    at(100).onTransactionDoubted(PARTICIPANT, { transaction: 't' });
-    return { log, at };
-  };
+  const blockedBy = (fault: object, decisionTimeout = '2500ms') =>
+    swept({
+      protocol: { use: 'two-phase-commit', decisionTimeout, cooperative: false },
+      clients: { count: 1, rate: '8/s' },
+      run: { for: '3s', settle: '3s' },
+      faults: [{ when: { send: 'Decision', nth: 7 }, ...fault }],
+      expect: { metrics: { 'blocked-time.max': { atMost: '800ms' } } },
+    });
 
-  it('lasts from the inquiry to the decision, across a crash after a durable vote', () => {
-    const { log, at } = blocked();
-    expect(log.blockedTimes()).toEqual([null]);
-    at(200).onCrash(PARTICIPANT);
-    at(300).onRestart(PARTICIPANT);
-    log.onTransactionDoubted(PARTICIPANT, { transaction: 't' });
-    at(500).onTransactionDecided(PARTICIPANT, { transaction: 't', outcome: 'abort' });
-    expect(log.blockedTimes()).toEqual([400]);
+  it('includes the wait before a participant asks for the decision', () => {
+    const { verdict, metrics } = blockedBy({ isolate: 'sender', for: '2s' });
+    expect(metrics['blocked-time']!.max).toBe(metrics['in-doubt-time']!.max);
+    expect(verdict).toBe('fail');
   });
 
-  it('has no sample if a crash lost the vote before it was durable', () => {
-    const { log, at } = blocked();
-    at(200).onCrash(PARTICIPANT);
-    expect(log.blockedTimes()).toEqual([null]);
-    at(300).onRestart(PARTICIPANT);
-    expect(log.blockedTimes()).toEqual([]);
+  it('meets its bound if the participant asks soon, and leaves out ordinary commits', () => {
+    const { verdict, metrics } = blockedBy({ isolate: 'sender', for: '50ms' }, '100ms');
+    expect(metrics['blocked-time']!.min).toBeGreaterThan(100);
+    expect(verdict).toBe('pass');
+  });
+
+  it('lasts across a crash of the participant after its vote', () => {
+    expect(blockedBy({ crash: 'receiver', for: '900ms' }).metrics['blocked-time']!.max).toBeGreaterThan(900);
   });
 });
 

@@ -1,7 +1,8 @@
 // Relations between the figures of a run, which hold however the metrics are implemented.
 import { describe, expect, it } from 'vitest';
-import { defineMetrics, type MeasuredRun } from '../../src/metrics/metric.js';
+import { defineMetrics, type MeasuredRun, type Sample } from '../../src/metrics/metric.js';
 import { clipped, lengthOf, merged, type Period, totalOf } from '../../src/metrics/timeline/periods.js';
+import { isAbandoned } from '../../src/metrics/timeline/vacancies.js';
 import type { RunResult } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
@@ -37,7 +38,7 @@ const PERIODS = [
 ];
 
 interface Measured extends Pick<RunResult, 'faults' | 'outages' | 'metrics'> {
-  /** The samples of a metric in unscaled milliseconds. A censored sample is infinite. */
+  /** The samples of a metric in unscaled milliseconds. One that is unfinished at the end of its run is infinite. */
   times(metric: string): readonly number[];
   /** What the metrics were computed from. */
   readonly record: MeasuredRun;
@@ -64,7 +65,8 @@ function measured(scenario: Scenario, seed: number, scale: number): Measured {
   }));
   const protocol = { ...scenario.protocol, metrics: [...(scenario.protocol.metrics ?? []), recording] };
   const { faults, outages = [], metrics } = runSeed({ ...scenario, protocol }, seed).result;
-  const times = (metric: string) => (metrics[metric] ?? []).map(({ value }) => (value ?? Infinity) / 1000 / scale);
+  const lengthOfSample = ({ value, isCutShort, observedUs }: Sample) => (isCutShort ? observedUs : value) ?? Infinity;
+  const times = (metric: string) => (metrics[metric] ?? []).map((sample) => lengthOfSample(sample) / 1000 / scale);
   return { faults, outages, metrics, times, record: records[0]! };
 }
 
@@ -94,7 +96,9 @@ describe.each(sampledCells.map((cell) => [cell.name, cell] as const))('%s', (_na
   });
 
   inEachRun(hasElections, 'each change of leader gives one failover sample', (run) => {
-    expect(run.times('failover-time').filter(Number.isFinite)).toHaveLength(run.metrics['leader-changes']![0]!.value!);
+    const abandoned = run.record.vacancies.filter(isAbandoned).length;
+    const changes = run.metrics['leader-changes']![0]!.value!;
+    expect(run.times('failover-time').filter(Number.isFinite)).toHaveLength(changes + abandoned);
   });
 
   inEachRun(hasElections, 'no failover is counted twice', (run) => {
@@ -106,9 +110,9 @@ describe.each(sampledCells.map((cell) => [cell.name, cell] as const))('%s', (_na
   });
 
   inEachRun(hasClients && family !== 'healthy', 'no outage is counted twice', ({ faults, metrics }) => {
-    const recoveries = metrics['recovery-time']!.map(({ fault, value }) => ({
+    const recoveries = metrics['recovery-time']!.map(({ fault, value, observedUs }) => ({
       startUs: faults[fault!]!.startUs,
-      value,
+      value: value ?? observedUs,
     }));
     // Recoveries that do not overlap fit between the first fault and that of the next recovery.
     for (const [index, { startUs }] of recoveries.entries()) {

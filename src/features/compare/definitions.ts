@@ -40,8 +40,8 @@ function identicalRunsOf(
 }
 
 /** Whether a run has at most one clean fault, and nothing else that the revisions of a metric count differently. */
-function isClean({ faultVerbs, samples }: ReportedRun, metric: string): boolean {
-  if (faultVerbs === undefined || faultVerbs.length > 1) return false;
+function isClean({ faultVerbs, samples, isCutShort }: ReportedRun, metric: string): boolean {
+  if (faultVerbs === undefined || faultVerbs.length > 1 || isCutShort) return false;
   if (hasFalseSuspicion(metric, samples, faultVerbs.length)) return false;
   if (recoversWithoutLeader(metric, samples)) return false;
   return faultVerbs.map(faultNamed).every((fault) => fault?.disables || fault?.cutsLinks);

@@ -15,7 +15,7 @@ export const catchUp = defineMetrics(
       unit: 'ms',
       about:
         'Per temporary disruptive fault: time from its end until every replica has stored (a program: applied) what was committed by then, except entries that no remaining replica holds. A spare, to which the primary sends nothing, gives no sample. Time in which other faults keep the last replica from a majority does not count.',
-      revision: 5,
+      revision: 6,
       words: ['catch', 'catchup', 'redundancy', 'replication'],
       appliesTo: (protocol) => protocol.replicatedLog !== null || protocol.observes !== undefined,
       afterFault: { about: () => 'after the fault ends' },

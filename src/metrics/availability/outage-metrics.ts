@@ -1,5 +1,6 @@
-import { defineMetrics, type MeasuredRun, periodSample, type Sample, timeSample } from '../metric.js';
+import { cutShortIf, defineMetrics, type MeasuredRun, periodSample, type Sample, timeSample } from '../metric.js';
 import { timesToDecision } from '../protocol/ballots.js';
+import { returnsAwaitedReplica } from '../timeline/cut-short.js';
 import type { Incident } from '../timeline/incidents.js';
 import { lengthOf, NEVER } from '../timeline/periods.js';
 import { endedFaults } from './catch-up.js';
@@ -21,7 +22,7 @@ export const recovery = defineMetrics(
       unit: 'ms',
       about:
         'Per fault: time until the service is up and stable, or 0 if it was not interrupted. Stable means that a write invoked after the fault has succeeded, and that no further fault follows within three times the usual latency. Other requests may still fail. Overlapping faults count as one. Of several interruptions, the longest counts. Under a `link`, `disk`, `slow` or `flood` fault, how long the service was degraded. In Paxos, per fault before the decision: time until a node learns it.',
-      revision: 7,
+      revision: 8,
       words: ['recovery', 'recover', 'mttr', 'rto'],
       mainFigure: { rank: 1, statistic: 'p50' },
       afterFault: {
@@ -33,14 +34,14 @@ export const recovery = defineMetrics(
     'recovery-time.leader': {
       unit: 'ms',
       about: 'Recovery time for faults in which the leader is lost.',
-      revision: 7,
+      revision: 8,
       isDetail: true,
     },
-    'recovery-time.other': { unit: 'ms', about: 'Recovery time for all other faults.', revision: 7, isDetail: true },
+    'recovery-time.other': { unit: 'ms', about: 'Recovery time for all other faults.', revision: 8, isDetail: true },
     [UNAVAILABILITY]: {
       unit: 'ms',
       about: 'Per fault: the longest time without service. It is a duration, and not the complement of `availability`.',
-      revision: 6,
+      revision: 7,
       words: ['unavailable'],
       isDetail: true,
       afterFault: { about: () => 'most clients waiting', isBetweenAnswers: true },
@@ -49,7 +50,7 @@ export const recovery = defineMetrics(
       unit: 'ms',
       about:
         'Per temporary disruptive fault: time from its start until every replica has durably stored what was committed by its end, except entries that no replica holds any more. Unlike catch-up-time, it includes the fault itself.',
-      revision: 6,
+      revision: 7,
       isDetail: true,
       appliesTo: ({ replicatedLog }) => replicatedLog !== null,
       afterFault: { about: () => 'fault and catch-up' },
@@ -68,12 +69,12 @@ export const recovery = defineMetrics(
     return {
       samples: (run) => {
         const { incidents, service } = run;
-        const recoveries = incidents.map((incident) => recoveryTimeOf(incident, service));
+        const recoveries = incidents.map((incident) => ofIncident(incident, run, recoveryTimeOf(incident, service)));
         return {
           [RECOVERY_TIME]: service.hasOperations ? recoveries : untilDecision(run),
           'recovery-time.leader': recoveries.filter((_, index) => incidents[index]!.losesLeader),
           'recovery-time.other': recoveries.filter((_, index) => !incidents[index]!.losesLeader),
-          [UNAVAILABILITY]: incidents.map((incident) => unavailabilityOf(incident, service)),
+          [UNAVAILABILITY]: incidents.map((incident) => ofIncident(incident, run, unavailabilityOf(incident, service))),
           [REDUNDANCY_TIME]: redundancyTimesOf(run),
           'fault-tolerance': incidents.map((incident) => toleranceOf(incident, run)),
         };
@@ -81,6 +82,14 @@ export const recovery = defineMetrics(
     };
   },
 );
+
+/** Every time of an incident is a lower limit if the end of a fault cut its recovery short. */
+export function ofIncident({ faults, recovery, leaderless }: Incident, run: MeasuredRun, sample: Sample): Sample {
+  const isCutShort =
+    leaderless.some(({ cutShortUs }) => cutShortUs !== undefined) ||
+    faults.some((fault) => returnsAwaitedReplica(fault, recovery, run.timeline));
+  return cutShortIf(isCutShort, sample);
+}
 
 function recoveryTimeOf({ recovery, unaskedUs, unfinished, mainFault }: Incident, service: Service): Sample {
   const period = { fromUs: recovery.fromUs, untilUs: recovery.untilUs + unaskedUs, excludedUs: unaskedUs };

@@ -1,5 +1,6 @@
 import { defineMetrics, periodSample, type Sample } from '../metric.js';
 import { lengthOf, type Period, totalOf } from '../timeline/periods.js';
+import { ofIncident } from './outage-metrics.js';
 import type { Service } from './service.js';
 
 export const TOTAL_OUTAGE = 'total-outage';
@@ -18,18 +19,20 @@ export const totalOutage = defineMetrics(
     [TOTAL_OUTAGE_PER_FAULT]: {
       unit: 'ms',
       about: 'Per fault: the sum of its outages.',
-      revision: 2,
+      revision: 3,
       isDetail: true,
     },
   },
   () => ({
-    samples: ({ service, outages, incidents }) => {
+    samples: (run) => {
+      const { service, outages, incidents } = run;
       if (!service.hasOperations) return {};
       return {
         [TOTAL_OUTAGE]: [sumOf(outages.periods, null, outages.longest !== null, service)],
-        [TOTAL_OUTAGE_PER_FAULT]: incidents.map(({ outages: own, mainFault, unfinished }) =>
-          sumOf(own, mainFault.id, unfinished !== 'outage', service),
-        ),
+        [TOTAL_OUTAGE_PER_FAULT]: incidents.map((incident) => {
+          const { outages: own, mainFault, unfinished } = incident;
+          return ofIncident(incident, run, sumOf(own, mainFault.id, unfinished !== 'outage', service));
+        }),
       };
     },
   }),

@@ -1,6 +1,13 @@
 import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import type { Microseconds } from '../../sim/message.js';
-import { defineMetrics, type MeasuredRun, type MetricsContext, type Sample, timeSample } from '../metric.js';
+import {
+  defineMetrics,
+  type MeasuredRun,
+  type MetricsContext,
+  type Sample,
+  timeSample,
+  vacancySample,
+} from '../metric.js';
 import { detectorsOf, mayBeDetector } from '../protocol/is-detector.js';
 import type { Failure } from '../timeline/failures.js';
 import { lengthOf, NEVER } from '../timeline/periods.js';
@@ -18,8 +25,8 @@ export const detection = defineMetrics(
       unit: 'ms',
       mainFigure: { rank: 4, statistic: 'p50' },
       about:
-        'Per loss of the leader: time until the leader is suspected or steps down. A real server suspects the leader when it becomes a candidate. For a failure detector, per server that a fault disables: time until the first observer that trusted it suspects it.',
-      revision: 5,
+        'Per loss of the leader: time until the leader is suspected or steps down. A real server suspects the leader when it becomes a candidate. For a failure detector, per server that a fault disables: time until the first observer that trusted it suspects it. A suspicion that is retracted during the failure does not count.',
+      revision: 6,
       words: ['detection', 'detect', 'suspicion', 'mttd'],
       appliesTo: (protocol) =>
         (protocol.leaderRole !== null && capabilitiesOf(protocol).isDeclared) ||
@@ -33,7 +40,7 @@ export const detection = defineMetrics(
       mainFigure: { rank: 4, statistic: 'p50' },
       about:
         'Per server that a fault disables: time until every observer has suspected it. An observer that a fault disables first is left out.',
-      revision: 3,
+      revision: 4,
       appliesTo: mayBeDetector,
       afterFault: { about: () => 'last observer suspects', ifCensored: UNDETECTED },
     },
@@ -51,7 +58,7 @@ function ofLeaders({ vacancies, timeline, endUs }: MeasuredRun, { protocol }: Me
     (vacancy) =>
       vacancy.detectedUs !== NEVER || (vacancy.isDisabled && isUnfinished(vacancy) && hasFailovers(protocol)),
   );
-  return { [DETECTION_TIME]: measured.map((vacancy) => timeSample(vacancy, vacancy.detectedUs, endUs)) };
+  return { [DETECTION_TIME]: measured.map((vacancy) => vacancySample(vacancy, vacancy.detectedUs, endUs)) };
 }
 
 function ofServers(run: MeasuredRun) {

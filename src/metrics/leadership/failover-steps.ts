@@ -1,4 +1,4 @@
-import { defineMetrics, type MeasuredProtocol, type MeasuredRun, periodSample } from '../metric.js';
+import { defineMetrics, type MeasuredProtocol, type MeasuredRun, periodSample, vacancySample } from '../metric.js';
 import { isFailover } from '../timeline/vacancies.js';
 
 /** These metrics apply to protocols in which a view service appoints the primary. */
@@ -11,7 +11,7 @@ export const failoverSteps = defineMetrics(
       unit: 'ms',
       about: 'Per completed primary-backup failover: time until the primary is first suspected.',
       appliesTo,
-      revision: 3,
+      revision: 4,
       isDetail: true,
     },
     'failover-time.promotion': {
@@ -19,7 +19,7 @@ export const failoverSteps = defineMetrics(
       about: 'Per completed primary-backup failover: time from suspicion to promotion.',
       words: ['promotion'],
       appliesTo,
-      revision: 3,
+      revision: 4,
       isDetail: true,
     },
     'failover-time.redirect': {
@@ -34,15 +34,15 @@ export const failoverSteps = defineMetrics(
   () => ({ samples: samplesOf }),
 );
 
-function samplesOf({ vacancies, service }: MeasuredRun) {
-  const completed = vacancies.filter(isFailover).flatMap(({ fault, fromUs, detectedUs, untilUs }) => {
+function samplesOf({ vacancies, service, endUs }: MeasuredRun) {
+  const completed = vacancies.filter(isFailover).flatMap((vacancy) => {
+    const { fault, fromUs, detectedUs, untilUs } = vacancy;
     const answeredUs = service.firstAnswerTo(fromUs, untilUs);
     if (detectedUs > untilUs || answeredUs === null) return [];
-    const id = fault?.id ?? null;
     return {
-      detection: periodSample({ fromUs, untilUs: detectedUs }, id),
-      promotion: periodSample({ fromUs: detectedUs, untilUs }, id),
-      redirect: periodSample({ fromUs: untilUs, untilUs: answeredUs }, id),
+      detection: vacancySample(vacancy, detectedUs, endUs),
+      promotion: vacancySample(vacancy, untilUs, endUs, detectedUs),
+      redirect: periodSample({ fromUs: untilUs, untilUs: answeredUs }, fault?.id ?? null),
     };
   });
   return {

@@ -28,6 +28,15 @@ export interface Statistics {
    * limit is Infinity if no longer run would have seen the event, as for a failure that ended undetected.
    */
   readonly lowerLimits?: Readonly<Record<StatisticName, number>>;
+  /** @internal How many of the censored samples were cut short by the end of a fault, if any were. */
+  readonly cutShort?: number;
+}
+
+/** @internal Says why samples are censored. */
+export function whyCensored({ censored, cutShort }: Statistics): string {
+  const unfinished = 'unfinished at the end of the run';
+  if (cutShort === undefined) return unfinished;
+  return `${cutShort < censored ? `${unfinished}, or ` : ''}cut short by the end of a fault`;
 }
 
 export type StatisticName = 'min' | 'mean' | 'p50' | 'p90' | 'p99' | 'max';

@@ -3,12 +3,20 @@ import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { Detectors } from '../protocol/is-detector.js';
 import { firstEndingAfter, NEVER, type Period } from './periods.js';
 import { areLinked, hears, holdsForMajority } from './reach.js';
-import { type ClusterState, type Fault, faultThatDisables, periodsIn, stateAt, type Timeline } from './timeline.js';
+import {
+  type ClusterState,
+  type Fault,
+  faultThatDisables,
+  periodsIn,
+  type Suspicion,
+  stateAt,
+  type Timeline,
+} from './timeline.js';
 
 export interface Failure extends Period {
   readonly node: NodeId;
   readonly fault: Fault;
-  /** When each observer began to suspect the server, which may be before it failed, or `NEVER`. It is not empty. */
+  /** When each observer's lasting suspicion began, which may be before the server failed, or `NEVER`. It is not empty. */
   readonly suspectedUs: readonly Microseconds[];
 }
 
@@ -22,6 +30,21 @@ function isDisabled(node: NodeId, state: ClusterState): boolean {
 function cannotObserve(node: NodeId, state: ClusterState): boolean {
   if (!isDisabled(node, state)) return false;
   return state.stopped.has(node) || state.members.some((member) => !isDisabled(member, state));
+}
+
+/**
+ * The start of an observer's first suspicion that it did not retract during a failure, or `NEVER`. A retraction shows that
+ * the server's last message was only late.
+ */
+function startOfLasting(own: readonly Suspicion[], failure: Period): Microseconds {
+  let startUs = NEVER;
+  for (let index = firstEndingAfter(own, failure.fromUs); index < own.length; index += 1) {
+    const { fromUs, untilUs, endedBy } = own[index]!;
+    startUs = Math.min(startUs, fromUs);
+    if (untilUs >= failure.untilUs || (endedBy !== 'retraction' && endedBy !== 'repetition')) break;
+    if (endedBy === 'retraction') startUs = NEVER;
+  }
+  return startUs;
 }
 
 /** Returns the failures that had an observer, in the order of their faults. */
@@ -41,8 +64,7 @@ export function failuresOf(timeline: Timeline, { observers, subjects }: Detector
       const fault = faultThatDisables(node, state);
       const members = new Set(state.members);
       const suspectedUs = observers.flatMap((observer) => {
-        const own = byObserver.get(observer) ?? [];
-        const timeUs = own[firstEndingAfter(own, fromUs)]?.fromUs ?? NEVER;
+        const timeUs = startOfLasting(byObserver.get(observer) ?? [], { fromUs, untilUs });
         if (!members.has(observer) || !worksThroughout(observer, fromUs, Math.min(timeUs, untilUs))) return [];
         if (timeUs < untilUs) return [timeUs];
         // An observer that still hears the server need not suspect it.

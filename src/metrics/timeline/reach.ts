@@ -14,7 +14,7 @@ export function holdsForMajority(nodes: readonly NodeId[], holds: (node: NodeId)
   return 2 * nodes.filter(holds).length > nodes.length;
 }
 
-function reaches(node: NodeId, other: NodeId, state: ClusterState): boolean {
+export function reaches(node: NodeId, other: NodeId, state: ClusterState): boolean {
   return !state.stopped.has(other) && areLinked(node, other, state);
 }
 
@@ -32,4 +32,11 @@ export function canLead(node: NodeId, state: ClusterState, { appointers }: Timel
     !areLinked(node, appointer, state) &&
     successors.some((successor) => reaches(appointer, successor, state));
   return !state.stopped.has(node) && !holdsForMajority(appointers, wouldReplace);
+}
+
+/** Whether a node could become the leader: it reaches a majority of the members, or of the appointers. */
+export function canTakeOver(node: NodeId, state: ClusterState, { appointers }: Timeline): boolean {
+  return appointers === null
+    ? hasQuorum(node, state)
+    : !appointers.includes(node) && hasQuorum(node, state, appointers);
 }

@@ -7,13 +7,15 @@ type Nullish = number | null | undefined;
 
 type Mean = { readonly meanMs?: number | undefined };
 
+type ComparedSample = { value?: Nullish; valueMs?: Nullish; fault?: Nullish; isCutShort?: boolean | undefined };
+
 /** The fields of a run in the JSON report that a comparison reads. */
 export interface ComparedRun {
   readonly seed: number;
   readonly hash?: string | undefined;
   readonly payloadHash?: string | null;
   readonly violations: readonly { property: string; expected: boolean; known: boolean; cause?: string | undefined }[];
-  readonly metrics: Readonly<Record<string, readonly { value?: Nullish; valueMs?: Nullish; fault?: Nullish }[]>>;
+  readonly metrics: Readonly<Record<string, readonly ComparedSample[]>>;
   readonly faults: readonly { id: number; verb: string; startMs: number; endMs: number | null }[];
   readonly latency?: (Mean & { readonly parts?: Readonly<Record<string, Mean>> | undefined }) | null | undefined;
 }
@@ -35,6 +37,7 @@ export function reportedRun({ seed, hash, violations, metrics, latency, faults }
     causes: violations.flatMap(({ cause, ...rest }) => (cause === undefined ? [] : { ...rest, cause })),
     known: violations.filter(({ known }) => known).map(findingName),
     samples: Object.fromEntries([...samples, ...means]),
+    ...(Object.values(metrics).some((all) => all.some(({ isCutShort }) => isCutShort)) && { isCutShort: true }),
     faultVerbs: faults.map(({ verb }) => verb),
     faultLengths: (metric, sample) => {
       const own = metrics[metric]?.[sample]?.fault;

@@ -42,6 +42,8 @@ export interface ReportedRun {
   readonly samples: Readonly<Record<string, readonly (number | null)[]>>;
   /** In a baseline file, these replace long lists of samples. */
   readonly summaries?: Readonly<Record<string, SampleSummary>>;
+  /** Set if the end of a fault cut a sample short. */
+  readonly isCutShort?: true;
   readonly faultVerbs?: readonly string[];
   /** The length of a sample's fault in milliseconds, or of every temporary fault if the sample belongs to none. */
   readonly faultLengths?: (metric: string, sample: number) => readonly number[];

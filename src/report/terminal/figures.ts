@@ -7,7 +7,7 @@ import { SPLIT_BRAIN_TIME } from '../../metrics/leadership/split-brain.js';
 import { estimatedMeanOf, type Metric } from '../../metrics/metric.js';
 import { IN_DOUBT_TIME } from '../../metrics/protocol/in-doubt.js';
 import { wilsonInterval } from '../../metrics/statistics/intervals.js';
-import { totalOf } from '../../metrics/statistics/statistics.js';
+import { totalOf, whyCensored } from '../../metrics/statistics/statistics.js';
 import type { ScenarioResult, Statistics } from '../../runner/result.js';
 import { AT_LEAST, duration, number, perInWords, shareRoundedDown } from '../../text/quantities.js';
 import { type Figure, protocolFiguresOf, textOf } from '../main-figures.js';
@@ -304,6 +304,6 @@ export function measuredRowOf(metric: Metric, result: ScenarioResult): MeasuredR
     censored:
       censored === 0
         ? ''
-        : `${name}: ${withCommas(censored)} of ${withCommas(count)} unfinished at the end of the run${estimate}`,
+        : `${name}: ${withCommas(censored)} of ${withCommas(count)} ${whyCensored(statistics)}${estimate}`,
   };
 }

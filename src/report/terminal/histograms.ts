@@ -1,5 +1,6 @@
 import { histogramOf } from '../../metrics/statistics/histogram.js';
 import { wilsonInterval } from '../../metrics/statistics/intervals.js';
+import { whyCensored } from '../../metrics/statistics/statistics.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { fixed, shareRoundedDown, shareRoundedUp, timeUnit } from '../../text/quantities.js';
 import type { Painter } from '../painter.js';
@@ -56,7 +57,7 @@ export function histograms(
       ...bins.map(({ count }, index) => {
         return `  ${right(labels[index]!, labelWidth)}  ${left(bar(count / most, room), room)}  ${right(counts[index]!, countWidth)}`;
       }),
-      ...(censored === 0 ? [] : [painter.warn(`  ${withCommas(censored)} unfinished at the end of the run`)]),
+      ...(censored === 0 ? [] : [painter.warn(`  ${withCommas(censored)} ${whyCensored(metrics[name]!)}`)]),
     ];
   });
 }

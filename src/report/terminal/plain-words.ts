@@ -6,7 +6,7 @@ import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
 import { SPLIT_BRAIN_TIME } from '../../metrics/leadership/split-brain.js';
 import { BALLOTS_TO_DECIDE } from '../../metrics/protocol/ballots.js';
 import { EVENTS_FOR_CONFIDENCE, MISTAKE_DURATION, MISTAKES } from '../../metrics/protocol/detectors.js';
-import { IN_DOUBT_TIME } from '../../metrics/protocol/in-doubt.js';
+import { BLOCKED_TIME, IN_DOUBT_TIME } from '../../metrics/protocol/in-doubt.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { duration, span } from '../../text/quantities.js';
 import { metricFigure, statisticFigure } from '../metric-figures.js';
@@ -90,8 +90,8 @@ export function blockingInWords(result: ScenarioResult): string | null {
   if (scenario.protocol.transactions === undefined || !doubts?.count) return null;
   const where = `in ${withCommas(evidence.blockedSeeds)} of ${plural(seeds.run, 'seed')}`;
   if (evidence.blockedSeeds === 0) return evidence.fired.size > 0 ? where : null;
-  const longest = statisticFigure(result, IN_DOUBT_TIME, 'max');
-  const length = doubts.censored === 0 ? `up to ${longest}` : `${longest} in the worst seed`;
+  const longest = statisticFigure(result, BLOCKED_TIME, 'max');
+  const length = metrics[BLOCKED_TIME]!.censored === 0 ? `up to ${longest}` : `${longest} in the worst seed`;
   return `${where}, with a participant in doubt for ${length}`;
 }
 

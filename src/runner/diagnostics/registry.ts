@@ -20,6 +20,7 @@ import { idleNemesis } from './faults/idle-nemesis.js';
 import { ineffectiveFaults } from './faults/ineffective-faults.js';
 import { nemesisWithoutLies } from './faults/nemesis-without-lies.js';
 import { nemesisWithoutStops } from './faults/nemesis-without-stops.js';
+import { repeatedTransfers } from './faults/repeated-transfers.js';
 import { silentFaults } from './faults/silent-faults.js';
 import { sparedServers } from './faults/spared-servers.js';
 import { briefFaults } from './figures/brief-faults.js';
@@ -91,6 +92,7 @@ export const rules: readonly AnyRule[] = [
   rareMistakes,
   unblockedParticipants,
   uncertainPercentiles,
+  repeatedTransfers,
   leaderCounts,
   loaderWarnings,
   codeWarnings,

@@ -45,11 +45,12 @@ export function sealedResultOf(run: LiveRun): SealedResult {
 function faultsOf({ simulation, observers, episodes }: ObservedRun): readonly FaultEpisode[] {
   const redundant = redundantAmong(episodes);
   return episodes.map((episode) => {
-    const { id, entry, startUs, endUs, waitedUs, match } = episode;
+    const { id, entry, startUs, endUs, waitedUs, match, retries = 0 } = episode;
     const nodes = episode.nodes.map((node) => simulation.nameOf(node));
     const isIdle = observers.effects.hadNoEffect(episode) || simulation.deployments.wasSkipped(id);
     const result = { id, entry: entry.path, verb: entry.verb, nodes, startUs, endUs, waitedUs };
     if (isIdle || redundant.has(episode)) Object.assign(result, { noEffect: true });
+    if (retries > 0) Object.assign(result, { retries });
     if (match !== null && entry.timing.kind === 'drawn') Object.assign(result, { match });
     return result;
   });

@@ -6,7 +6,7 @@ import { outageRuleOf } from './outage-rule.js';
 
 /** If a run ended during a recovery, returns the time of the first answer in its extra time, and otherwise null. */
 export function resumptionOf({ scenario, observers }: ObservedRun, sealed: SealedResult): number | null {
-  if (!sealed.metrics[RECOVERY_TIME]?.some(({ value }) => value === null)) return null;
+  if (!sealed.metrics[RECOVERY_TIME]?.some(({ value, isCutShort }) => value === null && !isCutShort)) return null;
   const rule = outageRuleOf(scenario, observers.refusals);
   const later = observers.history.operations.filter(
     ({ endedUs }) => endedUs === null || endedUs > sealed.virtualTimeUs,

@@ -21,6 +21,8 @@ export class Samples {
   private readonly byMetric = new Map<string, Map<string, SampleCounts>>();
   /** By metric and fault entry, the observed parts of the censored samples that have one. */
   private readonly observedParts = new Map<string, Map<string, SampleCounts>>();
+  /** By metric and fault entry, how many of those samples were cut short by the end of a fault. */
+  private readonly cutShort = new Map<string, Map<string, number>>();
   /** By fault entry, the unfinished recoveries after which the extra time saw an answer, and the latest such answer. */
   private readonly resumptions = new Map<string, Resumption>();
   /** The entries of `byMetric` that hold latencies of single operations. */
@@ -39,13 +41,14 @@ export class Samples {
       // Skip aliases, because stored results also list their samples under the metric that the alias resolved to.
       if (this.cases.has(metric)) continue;
       const byEntry = this.byMetric.getOrInsertComputed(metric, () => new Map<string, SampleCounts>());
-      for (const { value, fault, observedUs } of samples) {
+      for (const { value, fault, observedUs, isCutShort } of samples) {
         const entry = fault === null ? NO_FAULT : (entries.get(fault) ?? NO_FAULT);
         byEntry.getOrInsertComputed(entry, () => new SampleCounts()).add(value);
         if (value !== null || observedUs === undefined) continue;
         const parts = this.observedParts.getOrInsertComputed(metric, () => new Map<string, SampleCounts>());
         parts.getOrInsertComputed(entry, () => new SampleCounts()).add(observedUs);
-        if (metric === RECOVERY_TIME && resumedUs !== undefined) this.addResumption(entry, resumedUs);
+        if (isCutShort) this.addCutShort(metric, entry);
+        else if (metric === RECOVERY_TIME && resumedUs !== undefined) this.addResumption(entry, resumedUs);
       }
     }
     if (latencies.length > 0) this.ofRuns(LATENCY).addMany(latencies);
@@ -72,6 +75,11 @@ export class Samples {
     const counts = byEntry.getOrInsertComputed(entry, () => new SampleCounts());
     this.latencyParts.set(counts, { metric, entry });
     return counts;
+  }
+
+  private addCutShort(metric: string, entry: string): void {
+    const counts = this.cutShort.getOrInsertComputed(metric, () => new Map<string, number>());
+    counts.set(entry, (counts.get(entry) ?? 0) + 1);
   }
 
   private addResumption(entry: string, timeUs: number): void {
@@ -130,7 +138,16 @@ export class Samples {
     const statistics = this.of(metric.name, entries).statistics(metric.unit);
     if (statistics.censored === 0) return statistics;
     const { min, mean, p50, p90, p99, max } = this.knownPartsOf(metric, entries).statistics(metric.unit);
-    return { ...statistics, lowerLimits: { min: min!, mean: mean!, p50: p50!, p90: p90!, p99: p99!, max: max! } };
+    const lowerLimits = { min: min!, mean: mean!, p50: p50!, p90: p90!, p99: p99!, max: max! };
+    const cutShort = this.cutShortIn(metric.name, entries);
+    return { ...statistics, lowerLimits, ...(cutShort > 0 && { cutShort }) };
+  }
+
+  private cutShortIn(metric: string, entries?: ReadonlySet<string>): number {
+    const chosen = [...(this.cutShort.get(this.meaningOf(metric)) ?? [])].filter(
+      ([entry]) => entries?.has(entry) ?? true,
+    );
+    return chosen.reduce((sum, [, count]) => sum + count, 0);
   }
 
   /**

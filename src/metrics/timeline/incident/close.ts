@@ -1,6 +1,7 @@
 import type { Microseconds } from '../../../sim/message.js';
 import { lengthOf, NEVER, type Period, totalOf } from '../periods.js';
 import type { Fault } from '../timeline.js';
+import type { Vacancy } from '../vacancies.js';
 import { lastsUntil, type OpenIncident } from './open-incident.js';
 import { lastAnswerUsOf } from './steps.js';
 
@@ -18,7 +19,7 @@ export interface Incident {
   /** @internal Its outages, as far as they lie before the next incident. */
   readonly outages: readonly Period[];
   /** @internal The vacancies that interrupt the service during the incident. */
-  readonly leaderless: readonly Period[];
+  readonly leaderless: readonly Vacancy[];
   /** The total length of its outages. */
   readonly downUs: Microseconds;
   /** What was still in progress when the clients stopped. The times above are then lower limits. */

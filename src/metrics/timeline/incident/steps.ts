@@ -13,7 +13,7 @@ export interface Step extends Period {
   /** The first vacancy, or time without a leader, that the fault caused. */
   readonly vacancy: Vacancy | undefined;
   /** The vacancies that reach into the step and interrupt the service. */
-  readonly leaderless: readonly Period[];
+  readonly leaderless: readonly Vacancy[];
   /** When all faults so far end. */
   readonly faultsEndUs: Microseconds;
   /** Until when the service is *degraded*: it may answer, and then stall again. */

@@ -42,6 +42,7 @@ export const swim = defineBuiltInProtocol<SwimMessage, 'Period' | 'Direct' | 'Su
   timers: { Period: true, Direct: true, Suspicion: true },
   period: ({ period }) => period as number,
   isDetector: true,
+  declaresDeaths: true,
   isHeartbeat: () => true,
   idleMessages: ({ period }, nodes) => (2 * nodes * 1_000_000) / (period as number),
   marks: {

@@ -4,7 +4,7 @@ import type { RunResult, TraceRow } from '../../../../src/runner/result.js';
 import { hardCase } from '../../../runner/scenario-of.js';
 
 const longestOutage = ({ metrics }: RunResult) =>
-  Math.max(...(metrics.unavailability ?? []).map(({ value }) => value ?? Number.POSITIVE_INFINITY));
+  Math.max(...(metrics['longest-outage'] ?? []).map(({ value }) => value ?? Number.POSITIVE_INFINITY));
 
 /** Returns the Transfer messages sent to a node after the given time. */
 const transfersTo = (trace: readonly TraceRow[], node: string, afterUs: number) =>
