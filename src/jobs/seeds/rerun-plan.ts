@@ -1,6 +1,6 @@
 // Some checks repeat a seed. They are too slow for every seed, so they cover the first positions of a sweep.
 import { capabilitiesOf } from '../../plugin/capabilities-of.js';
-import { coversPhases, SHIFTS, shiftsOfOneSeed } from '../../runner/reruns/shift.js';
+import { needsShifts, SHIFTS, shiftsOfOneSeed } from '../../runner/reruns/shift.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import { eachSeed, type SeedSelection } from './seeds.js';
@@ -55,7 +55,7 @@ function rerunsAt(position: number, sweep: PlannedSweep): readonly Rerun[] {
 }
 
 function shiftsAt(position: number, { scenario, seeds }: PlannedSweep): readonly number[] {
-  if (coversPhases(scenario.protocol)) return [];
+  if (!needsShifts(scenario)) return [];
   return seeds.isOneSeed ? shiftsOfOneSeed(scenario) : SHIFTS.slice(position, position + 1);
 }
 

@@ -20,6 +20,7 @@ import { runSeedInterruptibly } from '../run.js';
 import type { RunResult, RunViolation } from '../run-result.js';
 import type { Interruptible } from '../turns.js';
 import { type SeedFact, withFacts } from '../verdict/seed-facts.js';
+import { multiplesOf, startOf } from './stagger.js';
 
 /**
  * The shift of each rerun, as a fraction of the time that the system takes to react. A timer's period is unknown, so the
@@ -28,9 +29,14 @@ import { type SeedFact, withFacts } from '../verdict/seed-facts.js';
  */
 export const SHIFTS = [0.031, 0.41, 0.13, 0.79, 0.23, 0.59] as const;
 
-/** Whether the seeds cover all phases of the protocol's timers, so that it needs no reruns. */
+/** Whether the seeds cover all phases that the protocol's timers have before the first fault. */
 export function coversPhases(protocol: Scenario['protocol']): boolean {
   return hasBuiltInNodes(protocol) && !protocol.ticksFromElection;
+}
+
+/** One fault can set the phase that the next meets, in any protocol. */
+export function needsShifts({ protocol, faults }: Scenario): boolean {
+  return !coversPhases(protocol) || faults.length > 1;
 }
 
 /** Elections have random timeouts, which hide the phase. Programs declare no timeouts, and are too slow to rerun unasked. */
@@ -62,17 +68,12 @@ function isRefuted({ expect, protocol }: Scenario, { shifted, facts = [] }: RunR
   });
 }
 
-/** The start time of a scripted fault. A fault at time 0 describes the initial state, so it has no time to shift. */
-export function startOf({ timing }: FaultEntry): Distribution | null {
-  return timing.kind === 'at' && timing.at.max > 0 ? timing.at : null;
-}
-
 /** Whether a start time varies too little to cover the phases of a timer. */
 export function isFixed(at: Distribution | null, spanUs: Microseconds): at is Distribution {
   return at !== null && at.max - at.min < spanUs;
 }
 
-/** Reruns a seed with all scripted faults delayed by the same time. Returns its result with what the rerun has shown. */
+/** Reruns a seed with its scripted faults delayed. Returns its result with what the rerun has shown. */
 export function* runShifted(scenario: Scenario, run: RunResult, fraction: number): Interruptible<RunResult> {
   const names = shiftedMetrics(scenario).filter((name) => name in run.metrics);
   if (names.length === 0 || run.verdict !== 'pass' || scenario.protocol.keepsRealTime?.(scenario.options)) return run;
@@ -80,34 +81,48 @@ export function* runShifted(scenario: Scenario, run: RunResult, fraction: number
   const starts = scenario.faults.map(startOf);
   const roomUs = scenario.run.forUs - Math.max(0, ...starts.map((at) => at?.max ?? 0));
   const reactionUs = reactionIn(run, names, scenario);
-  const spanUs = roundedDown(Math.min(Math.max(reactionUs, periodOf(scenario)), roomUs / 2));
-  const byUs = roundedDown(spanUs * fraction);
-  if (!(byUs > 0) || !starts.some((at) => isFixed(at, spanUs))) return run;
+  const cycleUs = Math.min(Math.max(reactionUs, periodOf(scenario)), roomUs / 2);
+  const multiples = multiplesOf(scenario.faults, cycleUs);
+  const highest = Math.max(1, ...multiples.values());
+  const spanUs = roundedDown(Math.min(cycleUs, roomUs / 2 / highest));
+  const stepUs = roundedDown(spanUs * fraction);
+  if (!(stepUs > 0) || !starts.some((at) => isFixed(at, spanUs))) return run;
   yield 'events';
-  const faults = scenario.faults.map((entry) => delayed(entry, byUs));
+  const byUs = highest * stepUs;
+  const delaysUs = scenario.faults.map((entry) => (multiples.get(entry) ?? 0) * stepUs);
+  const faults = scenario.faults.map((entry, index) => delayed(entry, delaysUs[index]!));
   const { result } = yield* runSeedInterruptibly({ ...scenario, faults }, run.seed);
   // The shift leaves less time to recover, so a missed deadline shows nothing.
   const broken = result.violations.filter(({ kind, expected }) => kind !== 'liveness' && !expected);
-  const facts = broken.map((violation) => factOf(violation, scenario, run.seed, byUs));
+  const facts = broken.map((violation) => factOf(violation, scenario, run.seed, delaysUs));
   const checked = facts.length === 0 ? run : withFacts(run, facts);
   // A run that ended early has no valid samples.
   if (result.virtualTimeUs < run.virtualTimeUs) return checked;
   // A sample may be censored only because the shift left too little of the run.
   const hasTime = roomUs - byUs > 2 * reactionUs;
-  const valuesOf = (name: string) => (result.metrics[name] ?? []).map(({ value }) => value);
+  // A time that was cut short would count as endless here.
+  const valuesOf = (name: string) =>
+    (result.metrics[name] ?? []).filter(({ isCutShort }) => !isCutShort).map(({ value }) => value);
   const samples = names.map((name) => [name, valuesOf(name).filter((value) => value !== null || hasTime)] as const);
   return { ...checked, shifted: { byUs, spanUs, samples: Object.fromEntries(samples) } };
 }
 
-function factOf({ property, message }: RunViolation, scenario: Scenario, seed: number, byUs: Microseconds): SeedFact {
+function factOf(
+  { property, message }: RunViolation,
+  scenario: Scenario,
+  seed: number,
+  delaysUs: readonly Microseconds[],
+): SeedFact {
   const { file, variant, bug, faults } = scenario;
   const flags = { ...scenario.flags };
   for (const [index, entry] of faults.entries()) {
     const at = startOf(entry);
-    if (at !== null) flags[`faults.${index}.at`] = asMilliseconds(drawnStartOf(entry, at, seed) + byUs);
+    if (at !== null) flags[`faults.${index}.at`] = asMilliseconds(drawnStartOf(entry, at, seed) + delaysUs[index]!);
   }
   const command = replayCommand({ file, variant, bug: bug?.name ?? null, flags, isStrict: false }, seed);
-  const what = `${property} is violated if the faults start ${duration(byUs)} later: ${message.split('\n')[0]}`;
+  const delays = [...new Set(delaysUs)].filter((each) => each > 0);
+  const by = `${delays.length > 1 ? 'up to ' : ''}${duration(Math.max(...delays))}`;
+  const what = `${property} is violated if the faults start ${by} later: ${message.split('\n')[0]}`;
   return { kind: 'violated-when-shifted', property, message: `${what}\n${command}` };
 }
 
@@ -120,7 +135,12 @@ function drawnStartOf(entry: FaultEntry, at: Distribution, seed: number): Micros
 function reactionIn({ metrics }: RunResult, names: readonly string[], { protocol }: Scenario): Microseconds {
   const isTime = (name: string) => metricsOf(protocol).some((each) => each.name === name && each.unit === 'ms');
   const longestOf = (some: readonly string[]) =>
-    some.flatMap((name) => metrics[name] ?? []).reduce((longest, { value }) => Math.max(longest, value ?? 0), 0);
+    some
+      .flatMap((name) => metrics[name] ?? [])
+      .reduce(
+        (longest, { value, isCutShort, observedUs }) => Math.max(longest, (isCutShort ? observedUs : value) ?? 0),
+        0,
+      );
   return longestOf([...REACTION_TIMES, ...names.filter(isTime)]) || Number.POSITIVE_INFINITY;
 }
 

@@ -3,7 +3,8 @@ import { type Metric, metricNamed } from '../../../metrics/metric.js';
 import type { MetricExpectation } from '../../../scenario/scenario.js';
 import { duration } from '../../../text/quantities.js';
 import { asRange } from '../../../text/written-durations.js';
-import { isFixed, shiftedMetrics, startOf } from '../../reruns/shift.js';
+import { isFixed, shiftedMetrics } from '../../reruns/shift.js';
+import { startOf } from '../../reruns/stagger.js';
 import type { RunResult, ShiftedRun } from '../../run-result.js';
 import { seedCount } from '../../sweep/wording.js';
 import type { Rule, Tally, Totals, Wording, WordingContext } from '../rule.js';
@@ -116,7 +117,7 @@ function isOnEverySample({ stat }: MetricExpectation): boolean {
 function word(finding: Found, { scenario }: WordingContext): Wording<Found> {
   const { metric, fault, bound, own, shifted, reruns, worst } = finding;
   const inWords = (ends: Range) => [...new Set(ends.map((end) => sampleInWords(end, metric, scenario)))].join(' to ');
-  // A rerun moves all faults together, so it cannot show which of them matters.
+  // A rerun moves all faults, so it cannot show which of them matters.
   const isAlone = scenario.faults.filter((entry) => startOf(entry) !== null).length === 1;
   const moved = isAlone ? fault.path : 'the faults';
   const range = `a range such as 'at: ${timeRange(startOf(fault)!.min, worst.spanUs)}'${isAlone ? '' : ` in ${fault.path}`}`;
