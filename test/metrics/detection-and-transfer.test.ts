@@ -37,6 +37,17 @@ describe('a transfer', () => {
   const raft = { protocol: 'raft', nodes: 3, clients: { count: 1, rate: '10/s' }, run: { for: '3s', settle: '1s' } };
   const transfer = { at: '1s', reconfigure: { transfer: 'follower' } };
 
+  it('is named as the cause of the outage while it is repeated to a follower that lags', () => {
+    const lag = { at: '2s', link: { from: 'leader', to: 'n3' }, delay: '2s', for: '7s' };
+    const { runs } = swept({
+      ...raft,
+      protocol: { use: 'raft', electionTimeout: '600..1000ms' },
+      run: { for: '10s', settle: '1s' },
+      faults: [lag, { at: '5s', reconfigure: { transfer: 'n3' } }],
+    });
+    expect(JSON.stringify([...runs].map(({ explanation }) => explanation))).toMatch(/transfer to n3 was requested/);
+  });
+
   it.each([
     ['is repeated', [transfer, { when: { send: 'TimeoutNow' }, message: 'drop' }], true],
     ['succeeds at once', [transfer], false],

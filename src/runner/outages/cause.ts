@@ -2,7 +2,9 @@
 // has the causes that any protocol can have, and `protocols/outage-causes.ts` adds those of its family.
 
 import { describeFault } from '../../faults/describe-fault.js';
+import { isTransfer } from '../../faults/traits.js';
 import { pause } from '../../faults/verbs/pause.js';
+import { RETRY_INTERVAL } from '../../faults/verbs/reconfigure.js';
 import type { Sample } from '../../metrics/metric.js';
 import { IN_DOUBT_TIME, LONGEST_DOUBT } from '../../metrics/protocol/in-doubt.js';
 import { lengthOf, NEVER, overlapping } from '../../metrics/timeline/periods.js';
@@ -87,6 +89,7 @@ function causeOf(moment: Moment, blamed: string[]): string | null {
     clientTimeout(moment) ??
     slowRoundTrips(moment) ??
     own('stuckState') ??
+    repeatedTransfer(moment, cluster) ??
     degradation(moment)
   );
 }
@@ -249,6 +252,17 @@ function slowRoundTrips(moment: Moment): string | null {
   const trips = tripsIn(exceeded.name);
   const [takes, allowed] = [span(trips * roundTripOf(exceeded.name)), duration(exceeded.timeUs)];
   return `${trips === 1 ? 'a round trip' : 'two round trips'}${extraUs > 0 ? ' on a delayed link' : ''} would take about ${takes}, but ${exceeded.name} is only ${allowed}`;
+}
+
+/** A leader refuses clients during each attempt. It may also ignore a request, so an attempt must have been aborted. */
+function repeatedTransfer({ episodes, timeUs }: Moment, cluster: BlockedCluster): string | null {
+  if (!cluster.isOutage || !cluster.isIntact || !cluster.hasReached('transfer-aborted')) return null;
+  const transfer = episodes.find(({ entry, startUs, retries = 0 }) => {
+    const untilUs = startUs + (retries + 1) * RETRY_INTERVAL;
+    return isTransfer(entry) && retries > 0 && startUs <= timeUs && timeUs < untilUs;
+  });
+  if (transfer === undefined) return null;
+  return `the ${describeFault(transfer.entry)} was requested ${transfer.retries! + 1} times, and the leader refused clients during each attempt`;
 }
 
 /** If nothing has stopped, what remains is whatever slows the servers or loses their messages. */
