@@ -89,7 +89,7 @@ function assembleFitted({ tree, identity }: Merged, probed: ProbedPeriods | unde
   };
   const usual = assembleWith({});
   if (!isValid(usual)) return usual;
-  const timeScale = timeScaleOf(usual.scenario, tree, reading.registry);
+  const timeScale = timeScaleOf(usual.scenario, tree);
   const scaled = timeScale === null ? usual : assembleWith({ timeScale });
   const leastForUs = isValid(scaled) ? lengthForPeriods(scaled.scenario, probed) : null;
   return leastForUs === null ? scaled : assembleWith({ ...(timeScale && { timeScale }), leastForUs });

@@ -1,7 +1,6 @@
 // The default times of a built-in protocol suit one data centre. On a slower network or disk, those that the scenario
 // does not write are multiplied by one factor.
 import type { Field } from '../options/fields.js';
-import { hasBuiltInNodes } from '../protocols/kit/built-in.js';
 import type { Timing } from '../protocols/kit/timing.js';
 import type { Microseconds } from '../sim/message.js';
 import type { Distribution } from '../sim/random/distribution.js';
@@ -9,10 +8,8 @@ import { asDuration, asRange } from '../text/written-durations.js';
 import { type Cluster, Distances } from './distances.js';
 import { defaultOf } from './fields/leaf.js';
 import { optionsInUse } from './options-in-use.js';
-import type { Registry } from './registry.js';
 import type { Scenario } from './scenario.js';
 import { asksForDefault } from './sections/default-option.js';
-import type { ProtocolChoice } from './sections/topology.js';
 import { type MapTree, valueAt } from './text/tree.js';
 
 export interface TimeScale {
@@ -49,18 +46,13 @@ export function factorFor({ suitedRoundTripUs }: Timing, { networkUs, diskUs }: 
   return Math.max(1, Math.ceil((networkUs + diskUs) / suitedRoundTripUs));
 }
 
-/** A preset has its product's times, and a user's protocol those that its author has chosen. */
-export function isScalable({ protocol, preset }: ProtocolChoice, { custom }: Registry): boolean {
-  return protocol.timing !== undefined && preset === undefined && protocol !== custom && hasBuiltInNodes(protocol);
-}
-
 /**
  * Returns null if the scenario keeps the protocol's defaults.
  *
  * @param scenario the result of assembling `root` with those defaults
  */
-export function timeScaleOf(scenario: Scenario, root: MapTree, registry: Registry): TimeScale | null {
-  if (!isScalable(scenario, registry)) return null;
+export function timeScaleOf(scenario: Scenario, root: MapTree): TimeScale | null {
+  if (!scenario.isScalable) return null;
   const { protocol, run } = scenario;
   const timing = protocol.timing!;
   const wait = waitOf(scenario);

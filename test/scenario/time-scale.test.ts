@@ -1,4 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { BaseScenario } from '../../src/features/hunt/generate/base-scenario.js';
+import { DEFAULT_PROFILE } from '../../src/features/hunt/generate/profile.js';
+import { ScenarioGenerator } from '../../src/features/hunt/generate/scenario-generator.js';
+import { subjectOf } from '../../src/jobs/subject.js';
 import { raft } from '../../src/protocols/consensus/raft/index.js';
 import { scaledTimeLines, scaledTimesOf } from '../../src/report/terminal/scaled-times.js';
 import { runSeed } from '../../src/runner/run.js';
@@ -53,6 +57,19 @@ describe('the factor of the default times', () => {
     expect(load(protocol, THREE_REGIONS).options).toMatchObject(options);
   });
 });
+
+it.each(['raft', 'paxos'])(
+  'a hunt of %s keeps the default times of its scenario on the hardware that it generates',
+  (use) => {
+    const text = `scenario: a\nprotocol: ${use}\n${THREE_REGIONS}`;
+    const scenario = scenariosOf(text)[0]!;
+    const changes = { overrides: [], bug: null, variant: null };
+    const subject = subjectOf(scenario, { source: { file: 'a.yaml', text }, changes, index: 0 }, false);
+    const generator = new ScenarioGenerator(BaseScenario.of(subject), { name: 'a', profile: DEFAULT_PROFILE });
+    for (let seed = 1; seed < 40; seed += 4)
+      expect(generator.of(seed).scenario.timeScale?.factor).toBe(scenario.timeScale!.factor);
+  },
+);
 
 describe('the header of a report', () => {
   it.each([

@@ -35,6 +35,8 @@ export type ProtocolChoice = Pick<
   readonly presetInput?: NonNullable<Scenario['presetInput']>;
   /** @internal */
   readonly timeScale?: NonNullable<Scenario['timeScale']>;
+  /** @internal */
+  readonly isScalable?: true;
   /** @internal The number of voting members that a preset's configuration lists. */
   readonly listedNodes?: number;
   /** @internal Translates the product's settings of a node or a deployment, given the options that are set beside them. */
