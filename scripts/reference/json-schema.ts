@@ -1,6 +1,8 @@
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { presets } from '../../src/protocols/presets/index.js';
 import type { Preset } from '../../src/protocols/presets/preset.js';
+import { DRILL_KINDS } from '../../src/scenario/drills/kinds.js';
+import { ALL_DRILLS } from '../../src/scenario/drills/variants.js';
 import { DURATION } from '../../src/scenario/fields/quantity.js';
 import { SCENARIO_FIELDS } from '../../src/scenario/fields/table.js';
 import type { Registry } from '../../src/scenario/registry.js';
@@ -130,9 +132,12 @@ function plainSchemas({ protocols, workloads }: Registry): SpecialSchemas {
     },
     bug: { type: ['string', 'null'] },
     variants: { type: 'object', additionalProperties: { type: 'object' } },
+    drills: { anyOf: [drillKind, { type: 'array', items: drillKind, minItems: 1 }] },
     matrix: { type: 'object', additionalProperties: { type: 'array', minItems: 1 } },
   };
 }
+
+const drillKind: JsonSchema = { enum: [ALL_DRILLS, ...Object.keys(DRILL_KINDS)] };
 
 function having(field: string): JsonSchema {
   return { type: 'object', properties: { [field]: {} }, required: [field] };

@@ -194,6 +194,7 @@ const SPECIAL_EXAMPLES: Readonly<Record<Exclude<SpecialName, ProgramValue>, stri
   metrics: '`{ recovery-time.p99: { atMost: 900ms } }`',
   variants: '`{ lossy: { network.loss: 5% } }`',
   matrix: '`{ nodes: [3, 5] }`',
+  drills: '`all`, or a list of [kinds](../scenarios/sizing.md#the-drills), such as `[crash, region]`',
   target: 'a target',
   trigger: '`{ send: RequestVote }`',
   'message-fields': 'a map such as `{ outcome: commit }`',

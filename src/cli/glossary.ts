@@ -114,6 +114,7 @@ export const glossary: Readonly<Record<string, string>> = {
   artifact: 'A JSON file with the scenario, seed and overrides needed to replay a failure.',
   shrinking: 'Reducing a failing scenario while preserving the violation.',
   matrix: 'A list of values for each of several parameters. Each combination of values runs as a separate scenario.',
+  drill: 'A variant that `drills` generates, with one single failure, such as the crash of the leader or of a region.',
   shard: 'The part of a sweep or hunt that `--shard` selects, usually for one machine.',
   preset: 'A configuration of a built-in protocol with the settings of a real product.',
   world: 'In the API, the simulated nodes, network, disks and clocks of a run.',

@@ -1,4 +1,5 @@
 import { assemble, type Identity } from './assemble.js';
+import { type Healthy, withDrills } from './drills/variants.js';
 import { type Find, readFind } from './find.js';
 import { refuseFaultsCutShort } from './fitting-faults.js';
 import { settingsAsText } from './layers/flags.js';
@@ -12,7 +13,7 @@ import { lengthForPeriods, type ProbedPeriods } from './periods/run-length.js';
 import type { Scenario } from './scenario.js';
 import type { Reading } from './sections/topology.js';
 import { Problems } from './text/problem.js';
-import type { MapTree } from './text/tree.js';
+import { type MapTree, valueAt } from './text/tree.js';
 import { timeScaleOf } from './time-scale.js';
 import type { Expanded } from './warnings/ignored-settings.js';
 import { withNotes } from './warnings/notes.js';
@@ -36,7 +37,7 @@ interface Merged {
 /** Turns each selected variant into a scenario: merges its layers, assembles the result, and lints it. */
 export function expand(layers: Layers, input: ExpandInput, reading: Reading): readonly Scenario[] {
   const { problems } = reading;
-  const { all, chosen } = variantsOf(layers, input, problems);
+  const { all, chosen } = allVariantsOf(layers, input, reading);
   const family = {
     count: all.length,
     paths: [...new Set(all.flatMap(({ settings }) => settings.map(({ path }) => path)))],
@@ -55,19 +56,46 @@ export function expand(layers: Layers, input: ExpandInput, reading: Reading): re
     // An invalid fault has placeholders for its times.
     if (isRefusable && problems.errors.length === 0) refuseFaultsCutShort(scenario, tree, problems);
     if (isRefusable && scenario.savedBy === undefined) refuseObservers(scenario, tree, problems);
-    return [{ scenario: variant.label === null ? scenario : { ...scenario, variants: family }, tree }];
+    const { label, drill } = variant;
+    return [{ scenario: label === null ? scenario : { ...scenario, variants: family, ...(drill && { drill }) }, tree }];
   });
   if (input.isUneditable || problems.errors.length > 0) return expanded.map(({ scenario }) => scenario);
   return withNotes(expanded, input.isStored === true, problems);
 }
 
-function identityOf({ root, set }: Layers, { label, axes, settings }: Variant, { file, bug }: LayersInput): Identity {
+/** Returns the variants of a file with its drills, and those that the input selects. */
+export function allVariantsOf(layers: Layers, input: LayersInput, reading: Reading): ReturnType<typeof variantsOf> {
+  const { problems } = reading;
+  const drills = valueAt(layers.root, 'drills');
+  if (drills === null) return variantsOf(layers, input, problems);
+  // Such a flag changes the fault of a drill, as the command for a rerun does.
+  const flags = layers.flags.filter(({ path }) => !path.startsWith('faults.'));
+  const healthyOf = (variant: Variant): Healthy => {
+    const tree = mergeLayers({ ...layers, flags }, variant.settings, problems);
+    // The times of a drill do not depend on the periods of a user's nodes, so those are not run.
+    const { scenario, own } = assembleFitted(
+      { variant, tree, identity: identityOf(layers, variant, input) },
+      {},
+      reading,
+    );
+    if (own.errors.length > 0) problems.include(own);
+    return { tree, scenario: own.errors.length > 0 ? null : scenario };
+  };
+  return variantsOf(layers, input, problems, (written) => withDrills(written, drills, healthyOf, problems));
+}
+
+function identityOf(
+  { root, set, flags }: Layers,
+  { label, axes, settings }: Variant,
+  { file, bug }: LayersInput,
+): Identity {
   const given = set.filter(({ path }) => path !== 'bug' || bug == null);
+  const isReplacedByDrill = (each: Setting) => each.path === 'faults' && !flags.includes(each);
   return {
     file: file.replaceAll('\\', '/'),
     variant: label,
     axes,
-    overrides: settingsAsText(root, [...settings, ...given]),
+    overrides: settingsAsText(root, [...settings, ...given.filter((each) => !isReplacedByDrill(each))]),
     flags: settingsAsText(withSettings(root, settings, new Problems()), given),
   };
 }

@@ -1,5 +1,5 @@
 import type { Diagnostic, RunResult, ScenarioResult } from '../../runner/result.js';
-import { areSiblings, mayBeControl, type Swept } from '../../runner/sweep/control-variants.js';
+import { areSiblings, mayBeControl, type Swept, sweptOf } from '../../runner/sweep/control-variants.js';
 import { type RunStore, Sweep } from '../../runner/sweep/sweep.js';
 import { diagnosticOf, IN_REASON } from '../../runner/verdict/facts.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -113,7 +113,7 @@ export class Collector {
   private finish(next?: Scenario): void {
     if (this.current === null) return;
     const { job, sweep } = this.current;
-    const swept = { scenario: this.jobs[job]!.scenario, fired: sweep.evidence.fired };
+    const swept = sweptOf(this.jobs[job]!.scenario, sweep.evidence);
     const mustWait = this.waiting.length > 0 || mayBeControl(swept);
     this.swept.push(swept);
     this.waiting.push(this.current);

@@ -75,7 +75,7 @@ async function validateSource(written: ScenarioSource, options: ValidateOptions)
       protocol: codeLabelOf(scenario.protocol),
       nodes: scenario.nodes.length,
       seeds: countSeeds(scenario.run.seeds),
-      notes: scenario.faults.flatMap(randomTargetsOf),
+      notes: scenario.drill === undefined ? scenario.faults.flatMap(randomTargetsOf) : [],
     })),
   };
 }

@@ -13,6 +13,7 @@ import { undecidedSeeds } from './checks/undecided-seeds.js';
 import { unfailableChecks } from './checks/unfailable-checks.js';
 import { unfinishedTests } from './checks/unfinished-tests.js';
 import { unjudgedDeadlines } from './checks/unjudged-deadlines.js';
+import { unmeasuredDrills } from './checks/unmeasured-drills.js';
 import { faultsAfterDecision } from './faults/faults-after-decision.js';
 import { faultsAfterTests } from './faults/faults-after-tests.js';
 import type { Firings } from './faults/firings.js';
@@ -76,6 +77,7 @@ export const rules: readonly AnyRule[] = [
   knownFindings,
   unfinishedTests,
   ...evidenceRules,
+  unmeasuredDrills,
   allowedLosses,
   heldWithoutLoss,
   unfailableChecks,

@@ -2,21 +2,35 @@
 import type { FaultEntry } from '../../faults/fault.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { zeroField } from '../../scenario/warnings/faults.js';
+import { inapplicableIn } from './drill-checks.js';
+import type { Evidence } from './evidence.js';
 import { type Fired, hadEffect } from './fired.js';
 
 /** A scenario whose seeds have all run. */
 export interface Swept {
   readonly scenario: Scenario;
   readonly fired: Fired;
+  /** The expectations for which a drill had nothing to check. */
+  readonly inapplicable: readonly string[];
+}
+
+export function sweptOf(scenario: Scenario, evidence: Evidence): Swept {
+  return { scenario, fired: evidence.fired, inapplicable: inapplicableIn(scenario, evidence) };
 }
 
 export function areSiblings(one: Scenario, other: Scenario): boolean {
   return one.file === other.file && one.variants !== undefined;
 }
 
+export function isHealthyDrill({ drill }: Scenario): boolean {
+  return drill?.downUs === 0;
+}
+
 /** Whether the verdict on a scenario must wait for those of its siblings. */
 export function mayBeControl(swept: Swept): boolean {
-  return swept.scenario.faults.some((entry) => isVaried(swept.scenario, entry) && !isEffective(swept, entry));
+  const { scenario, inapplicable } = swept;
+  if (isHealthyDrill(scenario)) return inapplicable.length > 0;
+  return scenario.faults.some((entry) => isVaried(scenario, entry) && !isEffective(swept, entry));
 }
 
 /**

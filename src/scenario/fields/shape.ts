@@ -65,6 +65,7 @@ export type SpecialName =
   | 'metrics'
   | 'variants'
   | 'matrix'
+  | 'drills'
   | 'target'
   | 'trigger'
   | 'for-or-forever'

@@ -3,7 +3,7 @@
 
 import { Problems } from '../text/problem.js';
 import type { ScenarioText } from '../text/scenario-text.js';
-import { type MapTree, sourceOf, sourceText } from '../text/tree.js';
+import { type MapTree, sourceOf, sourceText, valueAt } from '../text/tree.js';
 import { parseFiles, relocated } from './extends.js';
 import { bugSetting, type Override, readOverrides } from './flags.js';
 import { mergedFile, type Setting, withSettings } from './merge.js';
@@ -27,7 +27,7 @@ export interface Layers {
   readonly files: readonly MapTree[];
   /** What each extending file inherits, starting with the most distant base. */
   readonly inherited: readonly MapTree[];
-  /** The merged files, with the flags that change `variants` and `matrix`. */
+  /** The merged files, with the flags that change `variants`, `matrix` and `drills`. */
   readonly root: MapTree;
   /** The settings of `--set`. */
   readonly set: readonly Setting[];
@@ -37,7 +37,7 @@ export interface Layers {
 
 /** Whether a setting changes which variants a file has. */
 export function definesVariants({ path }: Pick<Setting, 'path'>): boolean {
-  return /^(matrix|variants)(\.|$)/.test(path);
+  return /^(matrix|variants|drills)(\.|$)/.test(path);
 }
 
 /** Returns null if a file cannot be parsed. */
@@ -52,8 +52,12 @@ export function collectLayers(input: LayersInput, problems: Problems): Layers | 
     return mergedFile(base, own);
   });
   const set = readOverrides(overrides, file, configs, problems);
-  const root = withSettings(relocated(merged, bases, problems), set.filter(definesVariants), problems);
-  const flags = [...set.filter((each) => !definesVariants(each)), ...(bug === null ? [] : [bugSetting(bug, file)])];
+  const varied = withSettings(relocated(merged, bases, problems), set.filter(definesVariants), problems);
+  // A flag that removes the file's faults must not remove those of its drills.
+  const ofFaults = valueAt(varied, 'drills') === null ? [] : set.filter(({ path }) => path === 'faults');
+  const root = withSettings(varied, ofFaults, problems);
+  const later = set.filter((each) => !definesVariants(each) && !ofFaults.includes(each));
+  const flags = [...later, ...(bug === null ? [] : [bugSetting(bug, file)])];
   return { files, inherited, root, set, flags };
 }
 
@@ -62,14 +66,19 @@ export function mergeLayers({ root, flags }: Layers, settings: readonly Setting[
   return withSettings(root, [...settings, ...flags], problems);
 }
 
-/** Returns every variant of a file, and those that `--variant` and `--bug` select. */
+/**
+ * Returns every variant of a file, and those that `--variant` and `--bug` select.
+ *
+ * @param further replaces the variants that the file writes, as its drills do
+ */
 export function variantsOf(
   { files, root, flags }: Layers,
   input: LayersInput,
   problems: Problems,
+  further = (written: readonly Variant[]) => written,
 ): { readonly all: readonly Variant[]; readonly chosen: readonly Variant[] } {
-  const all = readVariants(root, narrowingBy(files, root, flags), problems);
-  const withoutFlags = () => readVariants(root, narrowingBy(files, root, []), problems);
+  const all = further(readVariants(root, narrowingBy(files, root, flags), problems));
+  const withoutFlags = () => further(readVariants(root, narrowingBy(files, root, []), problems));
   return { all, chosen: chosenAmong(all, withoutFlags, input, problems) };
 }
 

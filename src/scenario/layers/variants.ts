@@ -1,4 +1,4 @@
-import type { Axis } from '../scenario.js';
+import type { Axis, Drill } from '../scenario.js';
 import type { Problems } from '../text/problem.js';
 import { asList, asMap, unknownName } from '../text/section.js';
 import { type MapTree, type Span, sourceText, type Tree, valueAt } from '../text/tree.js';
@@ -15,10 +15,11 @@ export interface Variant {
   /** The position in the cross product, with one axis for the variant and one per matrix path. */
   readonly axes: readonly Axis[];
   readonly settings: readonly Setting[];
+  readonly drill?: Drill;
 }
 
 /** The maximum number of variants. A file that exceeds this limit almost certainly contains an error. */
-const MOST_VARIANTS = 1000;
+export const MOST_VARIANTS = 1000;
 /**
  * Validating one variant takes as much work as validating the whole file, so larger files are limited to fewer
  * variants.
@@ -48,7 +49,7 @@ export function readVariants(root: MapTree, narrowing: Narrowing, problems: Prob
 
 const ITSELF: readonly Variant[] = [{ label: null, steps: [], axes: [], settings: [] }];
 
-function joined(one: Variant, other: Variant): Variant {
+export function joined(one: Variant, other: Variant): Variant {
   const steps = [...one.steps, ...other.steps];
   return {
     label: steps.length === 0 ? null : steps.join(','),

@@ -41,6 +41,7 @@ const VALUES: Readonly<Record<keyof typeof SCENARIO_FIELDS, readonly unknown[]>>
   given: [{ n1: { down: true } }],
   steps: [['crash n1']],
   nemesis: [[{ crash: 'any', every: '1s', for: '100ms' }]],
+  drills: ['crash'],
   bug: ['vote-not-persisted'],
   expect: [{ never: ['torn-write'] }],
   explore: [{ crashes: 7 }],

@@ -41,6 +41,7 @@ export const chainReplication = defineBuiltInProtocol<ChainMessage | Request, 'R
   scalableRoles: ['master'],
   nodes: 4,
   heldRoles: ['spare', 'head', 'middle', 'tail'],
+  standingRoles: (_options, replicas) => ['head', 'tail', 'middle'].slice(0, replicas),
   leaderRole: 'head',
   retractsSuspicions: true,
   options: chainOptions,

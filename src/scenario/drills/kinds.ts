@@ -1,0 +1,90 @@
+// Each kind of drill, as the faults that a user would write by hand.
+
+import { crash } from '../../faults/verbs/crash.js';
+import { isolate, partition } from '../../faults/verbs/cuts.js';
+import { pause } from '../../faults/verbs/pause.js';
+import type { Microseconds } from '../../sim/message.js';
+import { asDuration } from '../../text/written-durations.js';
+import type { Drill, Scenario } from '../scenario.js';
+import { ANY, type Region, regionsToDrill, rolesToDrill } from './targets.js';
+import type { Timing } from './timing.js';
+
+interface PlannedDrill extends Pick<Drill, 'point' | 'downUs'> {
+  /** What fails, such as `leader` or `us-eu`. It follows the kind in the name of the variant. */
+  readonly subject: string | null;
+  /** The fields of its entry in `faults`, except `at`. */
+  readonly fault: string;
+  /** The time from the start of the fault until every node is back. */
+  readonly lengthUs: Microseconds;
+}
+
+export interface DrillKind {
+  /** The fault that a protocol must tolerate. */
+  readonly verb: string;
+  /** What a scenario lacks if it has no drill of this kind. */
+  readonly needs: string;
+  drillsOf(healthy: Scenario, timing: Timing): readonly PlannedDrill[];
+}
+
+const SEVERAL_SERVERS = 'at least two servers';
+
+export const DRILL_KINDS: Readonly<Record<string, DrillKind>> = {
+  [crash.verb]: ofEachRole(crash.verb),
+  [pause.verb]: ofEachRole(pause.verb),
+  [isolate.verb]: ofEachRole(isolate.verb, { needsPeer: true }),
+  region: { verb: crash.verb, needs: "at least two 'regions'", drillsOf: regionDrills },
+  link: { verb: partition.verb, needs: SEVERAL_SERVERS, drillsOf: linkDrills },
+  rollout: { verb: crash.verb, needs: 'a server', drillsOf: rolloutDrills },
+};
+
+function lasting(subject: string, point: string, fault: string, { lastsUs }: Timing): PlannedDrill {
+  return { subject, point, fault: `${fault}, for: ${asDuration(lastsUs)}`, downUs: lastsUs, lengthUs: lastsUs };
+}
+
+function ofEachRole(verb: string, { needsPeer = false } = {}): DrillKind {
+  return {
+    verb,
+    needs: SEVERAL_SERVERS,
+    drillsOf(healthy, timing) {
+      const roles = needsPeer && healthy.nodes.length < 2 ? [] : rolesToDrill(healthy);
+      return roles.map((role) => lasting(role, role === ANY ? 'a server' : role, `${verb}: ${role}`, timing));
+    },
+  };
+}
+
+function groupOf({ name, unlisted }: Region): string {
+  return `[${[name, ...unlisted].join(', ')}]`;
+}
+
+/** A crash spares the region's clients, so the result does not depend on where they are. */
+function regionDrills(healthy: Scenario, timing: Timing): readonly PlannedDrill[] {
+  const regions = regionsToDrill(healthy).filter(({ hasServers }) => hasServers);
+  return regions.map((region) =>
+    lasting(region.name, `region ${region.name}`, `${crash.verb}: ${groupOf(region)}`, timing),
+  );
+}
+
+function linkDrills(healthy: Scenario, timing: Timing): readonly PlannedDrill[] {
+  const cut = (subject: string, one: string, other: string) =>
+    lasting(subject, `link ${subject}`, `${partition.verb}: [${one}, ${other}]`, timing);
+  const regions = regionsToDrill(healthy);
+  const ofRegions = regions.flatMap((one, index) =>
+    regions
+      .slice(index + 1)
+      .filter((other) => one.hasServers || other.hasServers)
+      .map((other) => cut(`${one.name}-${other.name}`, groupOf(one), groupOf(other))),
+  );
+  if (healthy.nodes.length < 2) return ofRegions;
+  const [first, ...others] = rolesToDrill(healthy);
+  const peers = others.length > 0 ? others : [first];
+  return [...ofRegions, ...peers.map((peer) => cut(`${first}-${peer}`, `[${first}]`, `[${peer}]`))];
+}
+
+/** Each server stays down for as long as a recovery may take, and then gets as long to rejoin. */
+function rolloutDrills({ nodes }: Scenario, { recoveryUs }: Timing): readonly PlannedDrill[] {
+  const everyUs = 2 * recoveryUs;
+  const fault = `deploy: all-servers, graceful: true, down: ${asDuration(recoveryUs)}, every: ${asDuration(everyUs)}`;
+  return [
+    { subject: null, point: null, fault, downUs: recoveryUs, lengthUs: (nodes.length - 1) * everyUs + recoveryUs },
+  ];
+}

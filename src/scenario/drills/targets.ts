@@ -1,0 +1,58 @@
+// What can fail in a cluster: its roles and its regions. Both follow from the definition and the topology, so their
+// number does not grow with the nodes.
+
+import { capabilitiesOf } from '../../plugin/capabilities-of.js';
+import { namesFrom } from '../answers.js';
+import type { Scenario } from '../scenario.js';
+import { rolesPlayed } from '../sections/topology.js';
+import { startRoleOf } from '../start-role.js';
+
+export const ANY = 'any';
+const FOLLOWER = 'follower';
+
+/** Returns one target for each role that some server has in a healthy cluster. The leader comes first. */
+export function rolesToDrill(scenario: Scenario): readonly string[] {
+  const { leaderRole, countedRole } = scenario.protocol;
+  const fixed = fixedRolesOf(scenario);
+  if (leaderRole !== null && fixed.includes(leaderRole)) return [...new Set([leaderRole, ...fixed])];
+  const held = heldRolesOf(scenario);
+  // The held roles divide the counted role, as primary and backup divide the replicas.
+  const roles = [...held, ...fixed.filter((role) => held.length === 0 || role !== countedRole)];
+  return roles.length > 0 ? roles : [ANY];
+}
+
+/** Roles that the same servers play fail together, so the first stands for them all. */
+function fixedRolesOf(scenario: Scenario): readonly string[] {
+  const played = scenario.nodes.map((server, index) => rolesPlayed(scenario, server, index));
+  const playersOf = (role: string) => played.map((roles) => roles.includes(role)).join();
+  return [...Map.groupBy(new Set(played.flat()), playersOf).values()].map(([role]) => role!);
+}
+
+function heldRolesOf(scenario: Scenario): readonly string[] {
+  const { protocol, options, nodes } = scenario;
+  const { leaderRole, countedRole, heldRoles, observes } = protocol;
+  const count = nodes.filter(({ role }) => role === (countedRole ?? role)).length;
+  const declared = namesFrom('standingRoles', () => protocol.standingRoles?.(options, count));
+  if (declared != null || leaderRole === null) return declared ?? [];
+  // A program may report no role at all, or only that it leads.
+  if (!capabilitiesOf(protocol).isDeclared) return observes?.includes('role') ? [leaderRole, ANY] : [];
+  const following = heldRoles.includes(FOLLOWER) ? FOLLOWER : startRoleOf(scenario);
+  return count > 1 ? [leaderRole, following] : [leaderRole];
+}
+
+export interface Region {
+  readonly name: string;
+  readonly hasServers: boolean;
+  /** The servers that have its latencies although it does not list them. They fail with it. */
+  readonly unlisted: readonly string[];
+}
+
+/** Returns the regions, if there are several. */
+export function regionsToDrill({ regions = {}, network, nodes }: Scenario): readonly Region[] {
+  const sites = Object.entries(network.sites ?? regions);
+  if (sites.length < 2) return [];
+  return sites.map(([name, members]) => {
+    const servers = members.filter((member) => nodes.some((node) => node.name === member));
+    return { name, hasServers: servers.length > 0, unlisted: servers.filter((each) => !regions[name]!.includes(each)) };
+  });
+}

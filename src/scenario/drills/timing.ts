@@ -1,0 +1,45 @@
+// When a drill strikes, and for how long. The times follow from the timeouts, and never from a bound or another drill.
+
+import { decidesOneValue } from '../../checkers/liveness/all-decided.js';
+import { usualWithinUs } from '../../checkers/liveness/property.js';
+import type { Microseconds } from '../../sim/message.js';
+import { longestTimeoutUs } from '../recovery-allowance.js';
+import type { Scenario } from '../scenario.js';
+import { latest } from '../sections/faults/schedule.js';
+
+export interface Timing {
+  /** The range from which each seed draws the start of the fault. */
+  readonly earliestUs: Microseconds;
+  readonly latestUs: Microseconds;
+  /** The time in which the system should recover from a fault, or from the return of a node. */
+  readonly recoveryUs: Microseconds;
+  readonly lastsUs: Microseconds;
+}
+
+const SECOND_US = 1_000_000;
+/** A wait for the end of a shorter fault would meet a usual bound on the recovery time. */
+const LEAST_LENGTH_US = 10 * SECOND_US;
+/** A correct system sometimes needs a second attempt to recover. */
+const RECOVERIES_PER_FAULT = 2;
+/** No node can learn a decision before a prepare, a promise and an accept have arrived. */
+const HOPS_BEFORE_DECISION = 3;
+
+export function timingOf(healthy: Scenario): Timing {
+  const { protocol, network, clients, run, slowestAllowanceUs = 0 } = healthy;
+  const allowanceUs = Math.max(usualWithinUs(null), slowestAllowanceUs);
+  const recoveryUs = wholeSeconds(allowanceUs + (clients.count > 0 ? clients.timeoutUs : 0));
+  const lengths = { recoveryUs, lastsUs: Math.max(LEAST_LENGTH_US, RECOVERIES_PER_FAULT * recoveryUs) };
+  if (decidesOneValue(protocol)) {
+    const links = [network, ...network.links, ...(network.between ?? [])];
+    const latencyUs = Math.min(...links.flatMap(({ latency }) => latency?.min ?? []));
+    return { ...lengths, earliestUs: 0, latestUs: HOPS_BEFORE_DECISION * latencyUs };
+  }
+  const earliestUs = wholeSeconds(latest(run.start) + allowanceUs);
+  // The longest timeout spans several heartbeats, so the seeds meet every phase of them.
+  const spreadUs = wholeSeconds(Math.max(SECOND_US, longestTimeoutUs(healthy)));
+  return { ...lengths, earliestUs, latestUs: earliestUs + spreadUs };
+}
+
+export function wholeSeconds(timeUs: Microseconds): Microseconds {
+  return SECOND_US * Math.ceil(timeUs / SECOND_US);
+}
