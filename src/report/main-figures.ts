@@ -153,9 +153,10 @@ function checkedTextOf(result: ScenarioResult, figure: Figure): string {
   return check.figure ?? (isFigure ? check.detail : textOf(result, figure));
 }
 
-export function textOf(result: ScenarioResult, figure: Figure): string {
+/** @param prefix what precedes a lower limit */
+export function textOf(result: ScenarioResult, figure: Figure, prefix?: string): string {
   const { metric, statistic } = figure;
-  if (isStored(statistic)) return statisticFigure(result, metric.name, statistic);
+  if (isStored(statistic)) return statisticFigure(result, metric.name, statistic, prefix);
   return metricFigure(result, metric.name, pooledValueOf(result, figure));
 }
 

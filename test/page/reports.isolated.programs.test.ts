@@ -18,6 +18,7 @@ variants:
   the_variant_that_stays_unchanged: {}
   the-second-variant: { network.latency: 2ms }
 `;
+const DRILLS = 'scenario: a\nprotocol: raft\nnodes: 3\nclients: { rate: 5/s }\nrun: { seeds: 3 }\ndrills: crash\n';
 const FORGETFUL = 'scenario: a\nprotocol: raft\nnodes: 3\nrun: { for: 500ms, settle: 1s, seeds: 1 }\n';
 const TWO_LEADERS = `scenario: a
 protocol: raft
@@ -41,6 +42,25 @@ const seedOf = async (page: Page) => Number(await page.getByRole('spinbutton').i
 const report = (page: Page) => page.locator('main.report').waitFor();
 
 describe.skipIf(missing !== null)('the report of a sweep', () => {
+  it('lists the drills, the worst first, and opens the worst seed of one', async () => {
+    const directory = directoryWith({ 'a.yaml': DRILLS });
+    const { stdout } = splitbrain(['run', 'a.yaml', '--reporter', 'html=a.html', '--reporter', 'json'], { directory });
+    const recoveryOf = (run: { metrics: Record<string, { valueMs: number }[]> }) =>
+      run.metrics['recovery-time']![0]!.valueMs;
+    const [worst] = JSON.parse(stdout).scenarios[1].runs.toSorted(
+      (a: never, b: never) => recoveryOf(b) - recoveryOf(a),
+    );
+    const { page, troubles, ready } = await visit(join(directory, 'a.html'));
+    const names = page.locator('.drills tbody').getByRole('button');
+    expect(await names.allTextContents()).toEqual(['crash-leader', 'crash-follower', 'healthy']);
+    expect(await accessibilityProblems(page)).toEqual([]);
+    await names.first().click();
+    await settled(page);
+    await ready();
+    expect([await seedOf(page), await page.textContent('.hash code')]).toEqual([worst.seed, worst.hash]);
+    expect(troubles).toEqual([]);
+  });
+
   it('opens the seed behind a maximum, follows Back and reload, and shows that columns are out of sight', async () => {
     const directory = directoryWith({ 'a.yaml': VARIANTS });
     const { stdout } = splitbrain(['run', 'a.yaml', '--reporter', 'html=a.html', '--reporter', 'json'], { directory });

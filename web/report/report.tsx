@@ -2,6 +2,7 @@ import { Fragment } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 import type { SweepPage } from '../../src/report/page/sweep-page.js';
 import { Comparison } from './comparison.js';
+import { Drills } from './drills.js';
 import { Family } from './family.js';
 import { Hunt } from './hunt.js';
 import { restorePlace } from './place.js';
@@ -95,12 +96,15 @@ function Verdicts({ rows }: { readonly rows: NonNullable<SweepPage['rows']> }) {
 }
 
 function Scenarios({ sweep }: { readonly sweep: SweepPage }) {
-  const { scenarios, families, rows, skipped = [] } = sweep;
+  const { scenarios, families, drills, rows, skipped = [] } = sweep;
   const ordered = scenarios.toSorted((a, b) => byVerdict(a.regression ?? a, b.regression ?? b));
   const worst = ordered.find(({ verdict }) => verdict !== 'pass');
   return (
     <>
       {rows !== undefined && <h2>This sweep</h2>}
+      {drills.map((each) => (
+        <Drills key={each.members[0]} drills={each} scenarios={scenarios} />
+      ))}
       {families.map((family) => (
         <Family key={family.members[0]} family={family} scenarios={scenarios} />
       ))}

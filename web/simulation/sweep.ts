@@ -5,6 +5,7 @@ import { UsageError } from '../../src/options/usage-error.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { labelOf } from '../../src/report/label.js';
 import { statisticFigure } from '../../src/report/metric-figures.js';
+import { drillsPages } from '../../src/report/page/drills-page.js';
 import { extremesOf } from '../../src/report/page/extremes.js';
 import { familyPages } from '../../src/report/page/family-page.js';
 import { figuresPage } from '../../src/report/page/figures-page.js';
@@ -86,7 +87,11 @@ function described(results: readonly ScenarioResult[]): Swept {
     skipped: results.flatMap(skipNotice),
     report: { wide: linkedReport(results, COLUMNS.wide), narrow: linkedReport(results, COLUMNS.narrow) },
     failures: results.filter((result) => result.verdict !== 'pass').map(failuresOf),
-    maxima: [...extremesOfVariants(results), ...results.filter((result) => !hasWrongResult(result)).flatMap(maximaOf)],
+    maxima: [
+      ...worstOfDrills(results),
+      ...extremesOfVariants(results),
+      ...results.filter((result) => !hasWrongResult(result)).flatMap(maximaOf),
+    ],
     mark: markOf(results),
   };
 }
@@ -158,6 +163,18 @@ function extremesOfVariants(results: readonly ScenarioResult[]): readonly SeedGr
       return seeds.length === 0 ? [] : [{ title: `${variant}: Table`, seeds }];
     }),
   );
+}
+
+function worstOfDrills(results: readonly ScenarioResult[]): readonly SeedGroup[] {
+  return drillsPages(results, results.map(extremesOf)).map(({ tables, members, worstSeeds }) => {
+    const rows = tables.flatMap((table) => table.rows);
+    const seeds = rows.flatMap(({ member }): SeedToWatch[] => {
+      const { variant } = results[members[member]!]!.scenario;
+      const { seed, atUs = null } = worstSeeds[member] ?? {};
+      return seed === undefined ? [] : [{ label: `${variant} in seed ${seed}`, seed, variant, around: atUs }];
+    });
+    return { title: 'The worst seed of each drill', seeds };
+  });
 }
 
 function maximaOf(result: ScenarioResult): readonly SeedGroup[] {

@@ -1,4 +1,5 @@
 import type { ScenarioResult } from '../../runner/result.js';
+import { hasDrills } from '../drills/table.js';
 import { familiesOf, familyFacts } from '../terminal/grid.js';
 import { compareVariants, type VariantComparison } from '../variants/comparison.js';
 import { type FindExtreme, isExtreme, type Sighting } from './extremes.js';
@@ -19,7 +20,8 @@ export function familyPages(
   results: readonly ScenarioResult[],
   finders: readonly FindExtreme[],
 ): readonly FamilyPage[] {
-  return familiesOf(results).families.map((family) => {
+  const families = familiesOf(results).families.filter((family) => !hasDrills(family));
+  return families.map((family) => {
     const { name, about } = family[0]!.scenario;
     const members = family.map((result) => results.indexOf(result));
     const comparison = compareVariants(family);

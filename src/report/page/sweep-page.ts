@@ -20,6 +20,7 @@ import { totalsWithUnmatched } from '../terminal/summary.js';
 import { causeCell, diagnosticText, seedsCell, seedsOf } from '../terminal/verdict.js';
 import { type ThresholdPlot, thresholdPlot } from '../threshold.js';
 import type { ComparisonPage, NotableSeed } from './comparison-page.js';
+import { type DrillsPage, drillsPages } from './drills-page.js';
 import { extremesOf, type FindExtreme, type Sighting } from './extremes.js';
 import { type FailurePage, failurePage } from './failure-page.js';
 import { type FamilyPage, familyPages } from './family-page.js';
@@ -39,6 +40,7 @@ export interface SweepPage {
   /** True if the report has nothing to say but the results of a single scenario. */
   readonly isOneScenario: boolean;
   readonly families: readonly FamilyPage[];
+  readonly drills: readonly DrillsPage[];
   /** One line for each scenario that was skipped because it sets `skip`. */
   readonly skipped?: readonly string[];
   /** The distinct source files of the scenarios. */
@@ -162,6 +164,7 @@ export function sweepPage(
     scenarios,
     isOneScenario: results.length === 1 && !rows && skipped.length === 0 && !unmatched?.length,
     families: familyPages(results, finders),
+    drills: drillsPages(results, finders),
     skipped: skipped.map((scenario) => `${labelOf(scenario)} ${skipText(scenario)}`),
     sources,
     comparison: compared,

@@ -1,14 +1,17 @@
 import type { ExpectationResult, ScenarioResult } from '../../runner/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { displayLabel } from '../../text/names.js';
+import { type DrillRow, drillReportOf, hasDrills } from '../drills/table.js';
 import { type FailureDetail, failureBlocks } from '../failure.js';
 import { labelOf } from '../label.js';
 import { type MainColumn, mainColumnsOf, perOf } from '../main-figures.js';
 import { plainPainter } from '../painter.js';
 import { skipText } from '../skipped.js';
+import { familiesOf, familyFacts } from '../terminal/grid.js';
 import { totalsWithUnmatched } from '../terminal/summary.js';
 import { plural, printable, stack } from '../terminal/text.js';
-import { causeCell, diagnosticText, seedsCell, seedsOf } from '../terminal/verdict.js';
+import { causeCell, diagnosticText, painted, seedsCell, seedsOf } from '../terminal/verdict.js';
+import type { Family } from '../variants/comparison.js';
 import type { CommandReport, GateRow } from './command-report.js';
 import { byVerdict, type Gate, gateRows, gateTotals, gateVerdict, heldLine, partsOf } from './gate.js';
 import { casesOf } from './histories.js';
@@ -50,11 +53,16 @@ export const codeColumns = 100;
 export function markdownReport(results: readonly ScenarioResult[], options: MarkdownOptions = {}): string {
   const { mostBytes = Number.POSITIVE_INFINITY } = options;
   const troubled = results.filter(needsDetails);
-  const { head, rows, skipped } = tableOf(results, options);
+  const drills = familiesOf(results).families.filter(hasDrills);
+  const others = results.filter((result) => !drills.some((family) => family.includes(result)));
+  // The table of a gate has the reason for each verdict.
+  const { head, rows, skipped } = tableOf(partsOf(options).length > 0 ? results : others, options);
+  const lines = [...rows.map(({ text }) => text), ...skipped];
   const report = [
     headline(results, options),
-    [...head, ...rows.map(({ text }) => text), ...skipped].join('\n'),
-    ...foldedFigures(results, options),
+    ...(lines.length === 0 && drills.length > 0 ? [] : [[...head, ...lines].join('\n')]),
+    ...drills.flatMap(drillBlocks),
+    ...foldedFigures(others, options),
     ...partDetails(options),
     ...troubled.map((result) => details(result, options)),
   ];
@@ -162,6 +170,28 @@ function tableOf(results: readonly ScenarioResult[], options: MarkdownOptions) {
     rows: results.map((result) => ({ verdict: result.verdict, text: tableRow(result, figures) })),
     skipped: skipped.map((start) => `${start} |${' |'.repeat(figures.length)}`),
   };
+}
+
+function drillBlocks(family: Family): readonly string[] {
+  const { columns, tables, notes, conclusion } = drillReportOf(family);
+  const titles = ['drill', 'outcome', ...columns.map(({ title, statistic }) => `${title} (${statistic})`)];
+  const head = [`| | ${titles.map(escaped).join(' | ')} |`, `|---|---|---|${'--:|'.repeat(columns.length)}`];
+  const rowOf = ({ verdict, name, outcome, why, cells }: DrillRow) => {
+    const texts = [
+      name,
+      why === null ? outcome : `${outcome}: ${why}`,
+      ...cells.map((cell) => painted(cell, plainPainter)),
+    ];
+    return `| ${glyphs[verdict]} | ${texts.map(escaped).join(' | ')} |`;
+  };
+  return [
+    ...tables.flatMap(({ title, rows, weakPoints }) => [
+      `### Drills: ${escaped([family[0]!.scenario.name, title ?? []].flat().join(', '))}`,
+      [...head, ...rows.map(rowOf)].join('\n'),
+      ...(weakPoints === null ? [] : [`**${escaped(weakPoints)}**`]),
+    ]),
+    ...[familyFacts(family), ...notes, conclusion ?? []].flat().map(escaped),
+  ];
 }
 
 const GATE_HEAD = ['| | scenario | result |', '|---|---|---|'];

@@ -10,16 +10,20 @@ export function variantOf({ scenario }: ScenarioResult): string | undefined {
 }
 
 function matrixAxesOf({ scenario }: ScenarioResult): ScenarioResult['scenario']['axes'] {
-  return scenario.axes.filter(({ path }) => path !== VARIANT_AXIS);
+  const written = scenario.drill === undefined ? scenario.axes : scenario.axes.slice(0, -1);
+  return written.filter(({ path }) => path !== VARIANT_AXIS);
 }
 
 /** Returns null unless several variants have run with several values. The row of verdicts is then the whole answer. */
 export function passingValuesInWords(family: readonly ScenarioResult[]): string | null {
   const variants = new Set(family.map(variantOf));
   const byValues = [...Map.groupBy(family, (result) => JSON.stringify(matrixAxesOf(result))).values()];
-  if (variants.size < 2 || byValues.length < 2) return null;
+  // The drills of one value may differ from those of another, as with one server and with three.
+  const hasDrills = family[0]!.scenario.drill !== undefined;
+  const isWhole = (results: readonly ScenarioResult[]) => new Set(results.map(variantOf)).size === variants.size;
+  if ((variants.size < 2 && !hasDrills) || byValues.length < 2) return null;
   const passing = byValues
-    .filter((results) => results.length === variants.size && results.every(({ verdict }) => verdict === 'pass'))
+    .filter((results) => isWhole(results) && results.every(({ verdict }) => verdict === 'pass'))
     .map(([result]) => matrixAxesOf(result!));
   const paths = matrixAxesOf(family[0]!).map(({ path }) => path);
   const subject = paths.length === 1 ? `value of ${paths[0]}` : `combination of ${paths.join(' and ')}`;

@@ -5,6 +5,8 @@ import type { RunExplanation, RunResult } from '../run-result.js';
 export class Explanations {
   ofFirstFailure: RunExplanation | undefined;
   ofLongestOutage: RunExplanation | undefined;
+  /** The first cause that any run has named. A late decision has one, although it is no outage. */
+  firstObstacle: string | undefined;
   /** The names of the bounds that the seed with the longest outage misses. */
   missedWithLongestOutage: readonly string[] = [];
   /** The latest of the runs' `lateDecisionUs`, or 0. */
@@ -19,6 +21,7 @@ export class Explanations {
     if (is.firstFailure) this.ofFirstFailure = explanation;
     if (is.longestOutage) this.ofLongestOutage = explanation;
     if (is.longestOutage) this.missedWithLongestOutage = is.outsideBounds ?? [];
+    this.firstObstacle ??= explanation?.obstacle;
     this.lateDecisionUs = Math.max(this.lateDecisionUs, explanation?.lateDecisionUs ?? 0);
     if (explanation?.falseSuspicions === undefined) return;
     const totals = this.falseSuspicions;

@@ -1,10 +1,17 @@
+import type { NodeId } from '../../../sim/message.js';
 import type { BlockedCluster, OutageCauses } from '../../kit/outage-causes.js';
 
 export const ABANDONED_DECISION: string =
   "the coordinator used up 'decisionRetries' and abandoned a decision, and a participant stayed in doubt until the end of the run";
 
+const NEEDS_EACH_VOTE = 'and a transaction needs the vote of each of its participants';
+
 /** What blocks a protocol for atomic commit. */
-export const commitOutageCauses: OutageCauses = { missingNodes: blockedCommit, stuckState: lastingDoubt };
+export const commitOutageCauses: OutageCauses = {
+  missingNodes: blockedCommit,
+  awaitedNode: unreachableParticipant,
+  stuckState: lastingDoubt,
+};
 
 function blockedCommit(cluster: BlockedCluster): string | null {
   const { protocol, members, timesInDoubt, outageThresholdUs } = cluster;
@@ -13,13 +20,23 @@ function blockedCommit(cluster: BlockedCluster): string | null {
   const node = coordinator ?? absent[0];
   if (node === undefined) return null;
   const trouble = `${cluster.nameOf(node)} ${cluster.troubleOf(node)}`;
-  if (coordinator === undefined) return `${trouble}, and a transaction needs the vote of each of its participants`;
+  if (coordinator === undefined) return `${trouble}, ${NEEDS_EACH_VOTE}`;
   const areInDoubt = timesInDoubt.some(({ value }) => value === null || value > outageThresholdUs);
   // A participant that is out of service itself would stay in doubt even if the coordinator worked.
   const areOthersAbsent = absent.some((each) => !cluster.plays(each, protocol.leaderRole ?? ''));
   return areInDoubt && !areOthersAbsent
     ? `${trouble} while participants were in doubt, so they had to keep their locks and wait for its decision`
     : `${trouble}, so it could neither start nor decide a transaction`;
+}
+
+function unreachableParticipant(cluster: BlockedCluster): string | null {
+  const { protocol, members, nameOf } = cluster;
+  const isCoordinator = (node: NodeId) => cluster.plays(node, protocol.leaderRole ?? '');
+  for (const coordinator of members.filter(isCoordinator)) {
+    const node = members.find((each) => !isCoordinator(each) && !cluster.areLinked(coordinator, each));
+    if (node !== undefined) return `${nameOf(coordinator)} was cut off from ${nameOf(node)}, ${NEEDS_EACH_VOTE}`;
+  }
+  return null;
 }
 
 /** Locks that are never released explain an outage better than a degradation does. */

@@ -1,0 +1,56 @@
+// The figures in a table of drills. They are the protocol's main figures, as far as one fault decides them.
+
+import { AVAILABLE_TIME, THROUGHPUT_NAME } from '../../metrics/availability/availability.js';
+import { GOODPUT } from '../../metrics/availability/goodput-recovery.js';
+import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
+import { DETECTION_TIME } from '../../metrics/leadership/detection.js';
+import { FAILOVER_TIME } from '../../metrics/leadership/leadership.js';
+import { type Metric, rankingOf } from '../../metrics/metric.js';
+import type { ScenarioResult } from '../../runner/result.js';
+import { missing } from '../../text/quantities.js';
+import { checkOf, distinct, type Figure, figureOf, protocolFiguresOf, textOf } from '../main-figures.js';
+import type { Cell, Family } from '../variants/comparison.js';
+
+/** These depend on how much of the run the fault takes, which says nothing about the system. */
+const OF_WHOLE_RUN = [AVAILABLE_TIME, THROUGHPUT_NAME, GOODPUT];
+/** The steps of a recovery come first, in the order in which they end. */
+const STEPS = [DETECTION_TIME, FAILOVER_TIME, RECOVERY_TIME];
+const DURING_FAULT = '.during-fault';
+
+export function drillFiguresOf(family: Family): readonly Figure[] {
+  const main = protocolFiguresOf(family)
+    .map(({ metric }) => metric)
+    .filter(({ name }) => !OF_WHOLE_RUN.includes(name));
+  const placeOf = ({ name }: Metric) => (STEPS.includes(name) ? STEPS.indexOf(name) : STEPS.length);
+  const usual = main.toSorted((one, other) => placeOf(one) - placeOf(other)).map((each) => figureOfDrill(each, family));
+  const listed = family.flatMap((result) => result.scenario.expect.metrics.map((bound) => figureOf(bound, result)));
+  const listedOr = (figure: Figure) => listed.find(({ metric }) => metric.name === figure.metric.name) ?? figure;
+  return distinct([...usual.map(listedOr), ...listed]);
+}
+
+/** A design must allow for its worst recovery. */
+function figureOfDrill(metric: Metric, family: Family): Figure {
+  const during = family[0]!.evidence.metrics.find(({ name }) => name === metric.name + DURING_FAULT);
+  const isWorst = metric.afterFault !== undefined || (metric.unit === 'ms' && during === undefined);
+  return { metric: during ?? metric, statistic: isWorst ? 'max' : rankingOf(metric).statistic };
+}
+
+export function cellOf(result: ScenarioResult, figure: Figure): Cell {
+  const { metrics, evidence, scenario } = result;
+  // The healthy variant shows what the figure is without a fault.
+  const name = figure.metric.name.replace(scenario.faults.length === 0 ? DURING_FAULT : '', '');
+  if (!metrics[name]?.count) return { text: missing };
+  const metric = evidence.metrics.find((each) => each.name === name) ?? figure.metric;
+  const text = textOf(result, { ...figure, metric }, '≥');
+  const { verdict = 'not-judged' } = checkOf(result, figure) ?? {};
+  return verdict === 'not-judged' ? { text } : { text, verdict };
+}
+
+/** A short name for the head of a narrow column. */
+export function titleOf({ metric: { name } }: Figure): string {
+  return name.replace(DURING_FAULT, '').replace(/^operation-|-time(?=\.|$)/g, '');
+}
+
+export function isDuringFault({ metric }: Figure): boolean {
+  return metric.name.endsWith(DURING_FAULT);
+}

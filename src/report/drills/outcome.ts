@@ -1,0 +1,101 @@
+// What a drill did to the service, as read from its metrics.
+
+import { ABORTS } from '../../metrics/availability/availability.js';
+import { CLIENT_OUTAGE, RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
+import { TOTAL_OUTAGE_PER_FAULT } from '../../metrics/availability/total-outage.js';
+import { DETECTION_TIME } from '../../metrics/leadership/detection.js';
+import { FAILOVER_TIME, LEADERLESS_TIME } from '../../metrics/leadership/leadership.js';
+import { decidesOnce } from '../../metrics/protocol/ballots.js';
+import type { ScenarioResult } from '../../runner/result.js';
+import { displayLabel } from '../../text/names.js';
+import { plural } from '../../text/quantities.js';
+
+/** The worst comes first. */
+export const OUTCOMES = {
+  violated: 'violated a property',
+  waited: 'waited for the fault to end',
+  partial: 'served only a part of the requests until the fault ended',
+  untested: 'did not take place',
+  undetected: 'was not detected',
+  recovered: 'recovered by itself',
+  decided: 'decided despite the fault',
+  detected: 'was detected',
+  spared: 'disabled no server',
+  continued: 'continued',
+  unmeasured: 'has no service that could be measured',
+  healthy: 'without a fault',
+} as const;
+
+export interface Outcome {
+  readonly kind: keyof typeof OUTCOMES;
+  /** What the service did, even if a property was violated. */
+  readonly effect: keyof typeof OUTCOMES;
+  readonly why: string | null;
+  /** The metric that shows the harm, and so ranks the drills of one kind. */
+  readonly metric: string;
+}
+
+/** A service may go on briefly after the fault, as until a lease expires, so a wait need not fill all of it. */
+const MOST_OF_FAULT = 0.8;
+
+/** Lock conflicts vary from seed to seed, so a smaller rise in the fraction of aborts shows nothing. */
+const MORE_ABORTS = 0.1;
+
+export function outcomeOf(result: ScenarioResult): Outcome {
+  const { firstFailure, violated } = result.evidence;
+  const metric = metricOfHarm(result);
+  const waits = waitsOf(result, metric);
+  const effect = effectOf(result, metric, waits);
+  if (firstFailure === null)
+    return { kind: effect, effect, why: effect === 'waited' ? whyItWaited(result, waits) : null, metric };
+  const properties = [...violated.keys()].map(displayLabel).join(', ');
+  return { kind: 'violated', effect, why: `${properties}; the service ${OUTCOMES[effect]}`, metric };
+}
+
+function effectOf(result: ScenarioResult, metric: string, waits: number): Outcome['kind'] {
+  const { scenario, evidence, metrics } = result;
+  const [fault] = scenario.faults;
+  const { count = 0, censored = 0, max } = metrics[metric] ?? {};
+  if (fault === undefined) return 'healthy';
+  if (!evidence.fired.has(fault.path)) return 'untested';
+  if (metric === DETECTION_TIME) return censored > 0 ? 'undetected' : count > 0 ? 'detected' : 'spared';
+  if (count === 0) return 'unmeasured';
+  if (waits > 0) return 'waited';
+  if (isPartial(result)) return 'partial';
+  if (decidesOnce(scenario.protocol)) return 'decided';
+  return (metric === RECOVERY_TIME ? max : metrics[FAILOVER_TIME]?.count) ? 'recovered' : 'continued';
+}
+
+/** Counts the seeds that waited. One answer in between does not end the wait, but a rollout has one outage for each server. */
+function waitsOf(result: ScenarioResult, metric: string): number {
+  const ofOneFault = result.scenario.drill!.point === null ? 0 : longSamplesOf(result, TOTAL_OUTAGE_PER_FAULT);
+  return Math.max(longSamplesOf(result, metric), ofOneFault);
+}
+
+/** Whether some client waited for the fault to end, or many more transactions aborted than without it. */
+function isPartial(result: ScenarioResult): boolean {
+  const [during, without] = ['during-fault', 'without-faults'].map(
+    (part) => result.metrics[`${ABORTS}.${part}`]?.mean ?? 0,
+  );
+  return longSamplesOf(result, CLIENT_OUTAGE) > 0 || during! - without! > MORE_ABORTS;
+}
+
+/** Without clients, the service is to have a leader, or to detect. */
+function metricOfHarm({ scenario: { protocol, clients } }: ScenarioResult): string {
+  if (protocol.isDetector) return DETECTION_TIME;
+  return clients.count === 0 && protocol.leaderRole !== null ? LEADERLESS_TIME : RECOVERY_TIME;
+}
+
+/** Counts the samples that fill most of the fault, or that are unfinished. */
+function longSamplesOf({ evidence, scenario }: ScenarioResult, metric: string): number {
+  const leastUs = MOST_OF_FAULT * scenario.drill!.downUs;
+  const samples = evidence.samples.of(metric);
+  const { values, counts } = samples.counted();
+  return samples.count - values.reduce((sum, value, index) => sum + (value < leastUs ? counts[index]! : 0), 0);
+}
+
+function whyItWaited({ evidence, seeds }: ScenarioResult, waits: number): string | null {
+  const cause = evidence.explanations.ofLongestOutage?.obstacle ?? evidence.explanations.firstObstacle;
+  const often = waits < seeds.run ? `in ${waits} of ${plural(seeds.run, 'seed')}` : undefined;
+  return [often, cause].filter((part) => part !== undefined).join(', ') || null;
+}

@@ -1,0 +1,40 @@
+import type { ScenarioResult } from '../../runner/result.js';
+import { type DrillReport, drillReportOf, hasDrills } from '../drills/table.js';
+import { familiesOf, familyFacts } from '../terminal/grid.js';
+import type { FindExtreme, Sighting } from './extremes.js';
+
+/** The table of the drills of one file. */
+export interface DrillsPage extends DrillReport {
+  readonly name: string;
+  readonly about: string | null;
+  readonly facts: string;
+  /** For each member of the family, the index of its scenario in the report. */
+  readonly members: readonly number[];
+  readonly worstSeeds: readonly (Sighting | null)[];
+}
+
+/** @param finders one for each result */
+export function drillsPages(
+  results: readonly ScenarioResult[],
+  finders: readonly FindExtreme[],
+): readonly DrillsPage[] {
+  const families = familiesOf(results).families.filter(hasDrills);
+  return families.map((family) => {
+    const { name, about } = family[0]!.scenario;
+    const members = family.map((result) => results.indexOf(result));
+    const report = drillReportOf(family);
+    const rows = report.tables.flatMap((table) => table.rows).sort((one, other) => one.member - other.member);
+    const worstSeeds = rows.map(({ member, metric }) =>
+      worstSeedOf(family[member]!, finders[members[member]!]!, metric),
+    );
+    return { name, about, facts: familyFacts(family), members, worstSeeds, ...report };
+  });
+}
+
+/** A drill without a sample has no worst seed, so any seed stands for it. */
+function worstSeedOf({ evidence }: ScenarioResult, findExtreme: FindExtreme, metric: string): Sighting | null {
+  const { firstFailure, verdicts } = evidence;
+  if (firstFailure !== null) return { seed: firstFailure.seed, atUs: firstFailure.violation.atUs };
+  const seed = Object.values(verdicts).find(({ seeds }) => seeds > 0)?.lowest;
+  return findExtreme(metric, 'max') ?? (seed == null ? null : { seed });
+}

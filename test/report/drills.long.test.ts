@@ -1,0 +1,134 @@
+// The table of drills says what each single failure did, and every reporter shows the same one.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { directoryWith, splitbrain } from '../cli/binary.js';
+
+const SMALL = 'clients: { count: 2, rate: 5/s }\nrun: { seeds: 2 }';
+
+function drilled(text: string, ...flags: string[]) {
+  const directory = directoryWith({ 'a.yaml': `scenario: a\n${text}\n` });
+  const answer = splitbrain(['run', 'a.yaml', '--reporter', 'default', '--reporter', 'markdown=a.md', ...flags], {
+    directory,
+  });
+  const markdown = readFileSync(join(directory, 'a.md'), 'utf8');
+  const rows = markdown.split('\n').filter((line) => /^\| [✔✖◌]/.test(line));
+  const cells = rows.map((row) => row.split(' | '));
+  return {
+    ...answer,
+    directory,
+    markdown,
+    outcomes: Object.fromEntries(cells.map(([, name, outcome]) => [name, outcome])),
+  };
+}
+
+const raftIn = (regions: string, nodes = 3) =>
+  `protocol: raft\nnodes: ${nodes}\nregions: { ${regions} }\nnetwork: { between: 10ms }\n${SMALL}`;
+
+describe('the single points of failure', () => {
+  it('include the region that has most of the servers of Raft, even if it has most of the clients too', () => {
+    const { code, stdout, outcomes } = drilled(`${raftIn('us: [n1, n2, c1, c2], eu: [n3]')}\ndrills: [crash, region]`);
+    expect(code).toBe(0);
+    expect(stdout).toContain('Single points of failure: region us.');
+    expect(Object.keys(outcomes)[0]).toBe('region-us');
+    expect(outcomes['region-us']).toMatch(/^waited for the fault to end: .*no majority/);
+    expect(outcomes['crash-leader']).toBe('recovered by itself');
+  });
+
+  it('are none if three regions have one server each, even if one has all the clients', () => {
+    const { stdout } = drilled(`${raftIn('us: [n1, c1, c2], eu: [n2], ap: [n3]')}\ndrills: [crash, region]`);
+    expect(stdout).toContain('These drills found no single point of failure.');
+  });
+
+  it('include the coordinator of two-phase commit, which does not fail the scenario', () => {
+    const { code, stdout, outcomes } = drilled(`protocol: two-phase-commit\n${SMALL}\ndrills: [crash, link]`);
+    expect(code).toBe(0);
+    expect(stdout).toMatch(/Single points of failure: coordinator/);
+    expect(outcomes['crash-coordinator']).toContain('coordinator1 was down');
+    expect(outcomes['link-coordinator-participant']).toContain('coordinator1 was cut off from participant');
+  });
+
+  it('include the link of a region that has only clients', () => {
+    const text = `protocol: two-phase-commit\nregions: { users: [c1, c2], servers: [coordinator, participant] }\n${SMALL}`;
+    expect(drilled(`${text}\ndrills: link`).outcomes['link-users-servers']).toMatch(/^waited/);
+  });
+
+  it('do not include a link that only some clients need, which the table names apart', () => {
+    const text =
+      'protocol: raft\nnodes: 1\nregions: { near: [n1, c1, c2], far: [c3] }\nclients: { rate: 5/s }\nrun: { seeds: 2 }';
+    expect(drilled(`${text}\ndrills: link`).stdout).toMatch(
+      /found no single point of failure\. A part of .*:\slink near-far\./,
+    );
+  });
+
+  it('include the region with most acceptors of Paxos, with the reason', () => {
+    const { outcomes } = drilled(
+      'protocol: paxos\nnodes: 3\nregions: { a: [n1, n2], b: [n3] }\nrun: { seeds: 2 }\ndrills: region',
+    );
+    expect(outcomes).toMatchObject({
+      'region-a': expect.stringContaining('no majority'),
+      'region-b': 'decided despite the fault',
+    });
+  });
+
+  it('are not ruled out if nothing measures the service', () => {
+    const { stdout } = drilled('protocol: multi-primary\nclients: 0\nrun: { seeds: 1 }\ndrills: crash');
+    expect(stdout).toContain('has no service that could be measured');
+    expect(stdout).not.toContain('single point');
+  });
+
+  it('are found without clients, from the time without a leader', () => {
+    const text = 'protocol: raft\nnodes: 3\nregions: { us: [n1, n2], eu: [n3] }\nclients: 0\nrun: { seeds: 2 }';
+    expect(drilled(`${text}\ndrills: region`).stdout).toContain('Single points of failure: region us.');
+  });
+});
+
+describe('a bound', () => {
+  const bounded = (regions: string, bound: string, drills = 'region') =>
+    drilled(`${raftIn(regions)}\ndrills: ${drills}\nexpect: { metrics: { ${bound} } }`);
+  const [LOPSIDED, EVEN] = ['us: [n1, n2], eu: [n3]', 'us: [n1], eu: [n2], ap: [n3]'];
+
+  it('fails only the drill that misses it, and does not apply to one without its metric', () => {
+    const lopsided = bounded(LOPSIDED, 'recovery-time: { atMost: 5s }');
+    expect(lopsided.code).toBe(1);
+    expect(lopsided.stdout).toContain('3 scenarios, 6 seeds: 2 passed, 1 failed');
+    expect(bounded(EVEN, 'recovery-time: { atMost: 5s }').code).toBe(0);
+  });
+
+  it('is inconclusive if no drill has its metric', () => {
+    const { code, stdout } = drilled(
+      `protocol: raft\n${SMALL}\ndrills: link\nexpect: { metrics: { failover-time: { atMost: 1s } } }`,
+    );
+    expect([code, stdout]).toEqual([3, expect.stringContaining('had nothing to check in any drill')]);
+    expect(bounded(EVEN, 'failover-time: { atMost: 5s }', 'crash').code).toBe(0);
+  });
+});
+
+it('a deadline after a fault and a mark apply to the drills that have them, and must apply to one', () => {
+  const expectation =
+    'expect: { eventually: [{ progress: true, within: 3s, after: crash }], sometimes: [message-cut] }';
+  const drilling = (drills: string) => drilled(`protocol: raft\nnodes: 3\n${SMALL}\n${expectation}\ndrills: ${drills}`);
+  expect(drilling('[crash, link]').code).toBe(0);
+  expect(drilling('link')).toMatchObject({
+    code: 3,
+    stdout: expect.stringContaining('progress after crash had nothing'),
+  });
+});
+
+it('the table of five Raft servers in three regions fits 80 columns, and merged shards print the same one', () => {
+  const { stdout, directory } = drilled(`${raftIn('east: [n1, n2], west: [n3, n4], eu: [n5]', 5)}\ndrills: all`);
+  expect(Math.max(...stdout.split('\n').map((line) => line.length))).toBeLessThanOrEqual(80);
+  for (const shard of [1, 2])
+    splitbrain(['run', 'a.yaml', '--shard', `${shard}/2`, '--reporter', `json=${shard}.json`], { directory });
+  expect(splitbrain(['merge', '1.json', '2.json'], { directory }).stdout).toContain(stdout.trim());
+});
+
+it('a failing drill comes first, and its artifact replays', () => {
+  const text = `protocol: primary-backup\n${SMALL}\ndrills: isolate`;
+  const { code, stdout, directory, outcomes } = drilled(text, '--bug', 'acknowledges-early');
+  expect(code).toBe(1);
+  expect(Object.values(outcomes)[0]).toMatch(/^violated a property: /);
+  expect(stdout).not.toContain('found no single point');
+  const [, artifact] = /Artifact: +(\S+)/.exec(stdout)!;
+  expect(splitbrain(['replay', artifact!], { directory }).code).toBe(1);
+});
