@@ -4,7 +4,7 @@
 //
 // Set BROWSER_PATH if the browser is not `chromium` in the PATH.
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -46,17 +46,24 @@ const pictures = {
   ],
 };
 
-/** The report is not part of the site. This height ends the picture below its chart of responses. */
-const REPORT_WINDOW = { width: 1280, height: 544 };
+/**
+ * The reports are not part of the site. Each has the text of its scenario, a height that ends the picture below what
+ * it should show, and the element to wait for.
+ */
+const reports = {
+  report: [readFileSync(join(root, 'scenarios/raft/leader-crash.yaml'), 'utf8'), 544, '.distribution svg'],
+  drills: [/```yaml\n(scenario: orders.*?)```/s.exec(readFileSync(join(root, 'README.md'), 'utf8'))[1], 568, '.drills'],
+};
 
-async function pictureOfReport(browser, directory) {
-  const file = join(directory, 'report.html');
-  const sweep = ['run', 'scenarios/raft/leader-crash.yaml', '--quiet', '--reporter', `html=${file}`];
-  execFileSync(process.execPath, [join(root, 'bin/splitbrain.js'), ...sweep], { cwd: root });
-  const page = await browser.newPage({ viewport: REPORT_WINDOW, colorScheme: 'light' });
-  await page.goto(pathToFileURL(file).href);
-  await page.locator('.distribution svg').waitFor();
-  await page.screenshot({ path: join(root, 'docs/pictures/report.png') });
+async function pictureOfReport(browser, directory, name) {
+  const [scenario, height, selector] = reports[name];
+  writeFileSync(join(directory, 'scenario.yaml'), scenario);
+  const sweep = ['run', 'scenario.yaml', '--quiet', '--reporter', 'html=report.html'];
+  execFileSync(process.execPath, [join(root, 'bin/splitbrain.js'), ...sweep], { cwd: directory });
+  const page = await browser.newPage({ viewport: { width: PROJECTOR.width, height }, colorScheme: 'light' });
+  await page.goto(pathToFileURL(join(directory, 'report.html')).href);
+  await page.locator(selector).waitFor();
+  await page.screenshot({ path: join(root, `docs/pictures/${name}.png`) });
   await page.close();
 }
 
@@ -81,7 +88,7 @@ try {
     await page.screenshot({ path: join(root, `docs/pictures/${name}.png`) });
     await page.close();
   }
-  await pictureOfReport(browser, site);
+  for (const name of Object.keys(reports)) await pictureOfReport(browser, site, name);
 } finally {
   await browser.close();
   rmSync(site, { recursive: true, force: true });

@@ -12,18 +12,17 @@ const block = (language: string) => new RegExp(`^\`\`\`${language}\\n(.*?)^\`\`\
 // test/docs/docs.long.test.ts checks the links.
 describe('the README', () => {
   const firstCommand = /^ {4}npm ci && node bin\/splitbrain\.js (.*)$/m.exec(text)![1]!.split(' ');
-  const [checks, failure, recovery] = [...text.matchAll(/^```text\n(.*?)^```/gms)].map(([, output]) => output!);
+  const [checks, failure] = [...text.matchAll(/^```text\n(.*?)^```/gms)].map(([, output]) => output!);
 
   it('shows the scenario of its first command', () => {
     const lines = readFileSync(join(root, firstCommand[1]!), 'utf8').split('\n');
     expect(block('yaml')).toBe(lines.filter((line) => !/^(#|about:)/.test(line)).join('\n'));
   });
 
-  it('has a first command that passes on one screen, with the checks and the recovery table that it shows', () => {
+  it('has a first command that passes on one screen, with the checks that it shows', () => {
     const { code, stdout } = splitbrain([...firstCommand, '--deny-warnings']);
     expect(code).toBe(0);
     expect(stdout).toContain(checks);
-    expect(stdout).toContain(recovery);
     expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(24);
   });
 
@@ -46,12 +45,17 @@ describe('the README', () => {
     }
   });
 
-  it('suggests additions to that scenario that pass', () => {
+  it('names the single points of failure of its drills, which the additions that it suggests then limit and compare', () => {
     const directory = temporaryDirectory();
+    const [, source, weakPoints] = /```yaml\n(scenario: orders.*?)```.*?"(Single points.*?)"/s.exec(text)!;
     const additions = [...text.matchAll(/add `((?:expect|matrix): .*?)`/g)].map(([, line]) => line);
-    expect(additions).toHaveLength(2);
-    writeFileSync(join(directory, 'scenario.yaml'), block('yaml') + additions.join('\n'));
-    expect(splitbrain(['run', 'scenario.yaml', '--seeds', '3', '--deny-warnings'], { directory }).code).toBe(0);
+    const run = (lines: readonly unknown[], ...flags: string[]) => {
+      writeFileSync(join(directory, 'orders.yaml'), lines.join('\n'));
+      return splitbrain(['run', 'orders.yaml', '--seeds', '1', ...flags], { directory });
+    };
+    expect(run([source])).toMatchObject({ code: 0, stdout: expect.stringContaining(weakPoints!) });
+    const { code, stdout } = run([source, ...additions], '--set', 'drills=region');
+    expect([code, stdout]).toEqual([1, expect.stringContaining('No value of protocol.mode passes in every variant')]);
   });
 
   it('quotes the answer and the reason of its worked example', () => {
