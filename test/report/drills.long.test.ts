@@ -95,6 +95,10 @@ describe('a bound', () => {
     expect(bounded(EVEN, 'recovery-time: { atMost: 5s }').code).toBe(0);
   });
 
+  it('that is longer than the drill is not met by a service that waits for its end', () => {
+    expect(bounded(LOPSIDED, 'recovery-time: { atMost: 12s }').code).toBe(3);
+  });
+
   it('is inconclusive if no drill has its metric', () => {
     const { code, stdout } = drilled(
       `protocol: raft\n${SMALL}\ndrills: link\nexpect: { metrics: { failover-time: { atMost: 1s } } }`,

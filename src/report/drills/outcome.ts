@@ -35,9 +35,6 @@ export interface Outcome {
   readonly metric: string;
 }
 
-/** A service may go on briefly after the fault, as until a lease expires, so a wait need not fill all of it. */
-const MOST_OF_FAULT = 0.8;
-
 /** Lock conflicts vary from seed to seed, so a smaller rise in the fraction of aborts shows nothing. */
 const MORE_ABORTS = 0.1;
 
@@ -88,7 +85,7 @@ function metricOfHarm({ scenario: { protocol, clients } }: ScenarioResult): stri
 
 /** Counts the samples that fill most of the fault, or that are unfinished. */
 function longSamplesOf({ evidence, scenario }: ScenarioResult, metric: string): number {
-  const leastUs = MOST_OF_FAULT * scenario.drill!.downUs;
+  const leastUs = scenario.drill!.longWaitUs ?? Number.POSITIVE_INFINITY;
   const samples = evidence.samples.of(metric);
   const { values, counts } = samples.counted();
   return samples.count - values.reduce((sum, value, index) => sum + (value < leastUs ? counts[index]! : 0), 0);

@@ -7,6 +7,7 @@ import { omissionsFor } from '../../metrics/omissions.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { ObservedRun } from '../observed-run.js';
 import type { RunResult } from '../run-result.js';
+import { withDrillWaits } from './drill-waits.js';
 import { leadersIn } from './leaders.js';
 
 type Figures = Pick<RunResult, 'metrics' | 'omitted' | 'caveats' | 'requests' | 'leaders'>;
@@ -22,7 +23,7 @@ export function figuresOf({ scenario, episodes, observers: { measurement } }: Ob
   const requests = requestCountsOf(run, ({ id, isRandom }) => (isRandom ? 'random' : describeFault(entries.get(id)!)));
   const leaders = leadersIn(scenario, run.timeline.terms);
   return {
-    metrics,
+    metrics: withDrillWaits(metrics, scenario),
     ...(omitted.length > 0 && { omitted: Object.fromEntries(omitted) }),
     ...(caveats.length > 0 && { caveats }),
     ...(requests.length > 0 && { requests }),

@@ -23,7 +23,7 @@ export function areSiblings(one: Scenario, other: Scenario): boolean {
 }
 
 export function isHealthyDrill({ drill }: Scenario): boolean {
-  return drill?.downUs === 0;
+  return drill?.longWaitUs === null;
 }
 
 /** Whether the verdict on a scenario must wait for those of its siblings. */

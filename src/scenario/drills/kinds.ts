@@ -9,11 +9,13 @@ import type { Drill, Scenario } from '../scenario.js';
 import { ANY, type Region, regionsToDrill, rolesToDrill } from './targets.js';
 import type { Timing } from './timing.js';
 
-interface PlannedDrill extends Pick<Drill, 'point' | 'downUs'> {
+interface PlannedDrill extends Pick<Drill, 'point'> {
   /** What fails, such as `leader` or `us-eu`. It follows the kind in the name of the variant. */
   readonly subject: string | null;
   /** The fields of its entry in `faults`, except `at`. */
   readonly fault: string;
+  /** The time for which a target stays away. */
+  readonly downUs: Microseconds;
   /** The time from the start of the fault until every node is back. */
   readonly lengthUs: Microseconds;
 }

@@ -14,7 +14,9 @@ import { DRILL_KINDS } from './kinds.js';
 import { timingOf, wholeSeconds } from './timing.js';
 
 export const ALL_DRILLS = 'all';
-const HEALTHY = { name: 'healthy', point: null, downUs: 0 };
+const HEALTHY = { name: 'healthy', point: null, longWaitUs: null };
+/** A service may go on briefly after the fault, as until a lease expires, so a wait need not fill all of it. */
+const MOST_OF_FAULT = 0.8;
 const KIND_NAMES = Object.keys(DRILL_KINDS);
 
 type Planned = Omit<Drill, 'omitted'> & { readonly settings: readonly Setting[] };
@@ -126,7 +128,8 @@ function drillsOf(
       const forUs = wholeSeconds(timing.latestUs + lengthUs + timing.recoveryUs);
       const length = forUs > writtenForUs ? { 'run.for': asDuration(forUs) } : {};
       const texts = Object.entries({ faults: `[{ at: ${at}, ${fault} }]`, ...length });
-      return { name, point, downUs, settings: texts.map(([path, text]) => settingOf(path, text, healthy.file, name)) };
+      const settings = texts.map(([path, text]) => settingOf(path, text, healthy.file, name));
+      return { name, point, longWaitUs: MOST_OF_FAULT * downUs, settings };
     });
   });
 }
