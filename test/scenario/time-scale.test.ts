@@ -4,9 +4,11 @@ import { DEFAULT_PROFILE } from '../../src/features/hunt/generate/profile.js';
 import { ScenarioGenerator } from '../../src/features/hunt/generate/scenario-generator.js';
 import { subjectOf } from '../../src/jobs/subject.js';
 import { raft } from '../../src/protocols/consensus/raft/index.js';
+import { markdownReport } from '../../src/report/reporters/markdown.js';
 import { scaledTimeLines, scaledTimesOf } from '../../src/report/terminal/scaled-times.js';
 import { runSeed } from '../../src/runner/run.js';
 import { asStoredBy } from '../migrations/as-stored.js';
+import { swept } from '../report/swept.js';
 import { scenarioOf, scenariosOf } from '../runner/scenario-of.js';
 
 const load = (...lines: readonly string[]) => scenariosOf(['scenario: a', ...lines].join('\n'))[0]!;
@@ -95,6 +97,11 @@ it('the header of a table names the variants whose times are scaled', () => {
   expect(scaledTimeLines(variants, 200)).toEqual([
     'in latency=29ms, defaults scaled 2x for a round trip of 58 ms: period 400ms · timeout 120ms',
   ]);
+});
+
+it('the Markdown report has the scaled values too', () => {
+  const result = swept('protocol: paxos\nnetwork: { latency: 80ms }');
+  expect(markdownReport([result])).toMatch(/^defaults scaled \dx for a round trip of .*timeout \d+ms/m);
 });
 
 describe('a written timeout', () => {

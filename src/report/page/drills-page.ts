@@ -1,6 +1,7 @@
 import type { ScenarioResult } from '../../runner/result.js';
 import { type DrillReport, drillReportOf, hasDrills } from '../drills/table.js';
 import { familiesOf, familyFacts } from '../terminal/grid.js';
+import { scaledTimeNotes } from '../terminal/scaled-times.js';
 import type { FindExtreme, Sighting } from './extremes.js';
 
 /** The table of the drills of one file. */
@@ -27,7 +28,8 @@ export function drillsPages(
     const worstSeeds = rows.map(({ member, metric }) =>
       worstSeedOf(family[member]!, finders[members[member]!]!, metric),
     );
-    return { name, about, facts: familyFacts(family), members, worstSeeds, ...report };
+    const facts = [familyFacts(family), ...scaledTimeNotes(family)].join(' · ');
+    return { name, about, facts, members, worstSeeds, ...report };
   });
 }
 

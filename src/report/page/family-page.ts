@@ -1,6 +1,7 @@
 import type { ScenarioResult } from '../../runner/result.js';
 import { hasDrills } from '../drills/table.js';
 import { familiesOf, familyFacts } from '../terminal/grid.js';
+import { scaledTimeNotes } from '../terminal/scaled-times.js';
 import { compareVariants, type VariantComparison } from '../variants/comparison.js';
 import { type FindExtreme, isExtreme, type Sighting } from './extremes.js';
 
@@ -30,6 +31,7 @@ export function familyPages(
         (member) => (isExtreme(figure?.statistic) && finders[member]!(figure.metric, figure.statistic)) || null,
       ),
     );
-    return { name, about, facts: familyFacts(family), members, sightings, ...comparison };
+    const facts = [familyFacts(family), ...scaledTimeNotes(family)].join(' · ');
+    return { name, about, facts, members, sightings, ...comparison };
   });
 }

@@ -16,6 +16,7 @@ import {
   shortSelectionOf,
   withoutCheckLines,
 } from '../terminal/expectations.js';
+import { scaledTimesOf } from '../terminal/scaled-times.js';
 import { totalsWithUnmatched } from '../terminal/summary.js';
 import { causeCell, diagnosticText, seedsCell, seedsOf } from '../terminal/verdict.js';
 import { type ThresholdPlot, thresholdPlot } from '../threshold.js';
@@ -130,7 +131,7 @@ export function sweepPage(
       file: scenario.file,
       ...(row && row.verdict !== verdict && { regression: row }),
       about: scenario.about,
-      facts: factsOf(result),
+      facts: [...factsOf(result), ...scaledTimesOf(result.scenario)],
       verdict,
       outcome: seedsOf(result),
       seeds: seedsCell(result),

@@ -8,6 +8,7 @@ import { type MainColumn, mainColumnsOf, perOf } from '../main-figures.js';
 import { plainPainter } from '../painter.js';
 import { skipText } from '../skipped.js';
 import { familiesOf, familyFacts } from '../terminal/grid.js';
+import { scaledTimeNotes } from '../terminal/scaled-times.js';
 import { totalsWithUnmatched } from '../terminal/summary.js';
 import { plural, printable, stack } from '../terminal/text.js';
 import { causeCell, diagnosticText, painted, seedsCell, seedsOf } from '../terminal/verdict.js';
@@ -62,6 +63,7 @@ export function markdownReport(results: readonly ScenarioResult[], options: Mark
     headline(results, options),
     ...(lines.length === 0 && drills.length > 0 ? [] : [[...head, ...lines].join('\n')]),
     ...drills.flatMap(drillBlocks),
+    ...scaledTimeNotes(results).map(escaped),
     ...foldedFigures(others, options),
     ...partDetails(options),
     ...troubled.map((result) => details(result, options)),

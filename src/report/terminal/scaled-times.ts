@@ -24,6 +24,12 @@ export function scaledTimeLines(scenarios: readonly Scenario[], columns: number)
   });
 }
 
+/** The same lines for a report that wraps its own text. */
+export function scaledTimeNotes(results: readonly { readonly scenario: Scenario }[]): readonly string[] {
+  const scenarios = results.map(({ scenario }) => scenario);
+  return scaledTimeLines(scenarios, Number.POSITIVE_INFINITY);
+}
+
 function reasonOf({ timeScale, protocol, options }: Scenario): string {
   if (timeScale === undefined || Object.keys(timeScale.defaults).length === 0) return 'defaults scaled';
   const { factor, roundTripUs } = timeScale;
