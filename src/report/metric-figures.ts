@@ -35,7 +35,9 @@ export function statisticParts(
   const { unit, lowerLimits } = statistics;
   const value = statistics[which];
   const limit = lowerLimits?.[which] ?? 0;
-  const isKnown = value !== Number.POSITIVE_INFINITY && (value === limit || !wouldDecrease(statistics));
+  // A sample that was cut short need not be among the longest, so it may move any percentile.
+  const mayMove = statistics.cutShort !== undefined || wouldDecrease(statistics);
+  const isKnown = value !== Number.POSITIVE_INFINITY && (value === limit || !mayMove);
   return isKnown ? figureParts(value, unit, bounds) : lowerLimitParts(limit, unit, bounds, prefix);
 }
 

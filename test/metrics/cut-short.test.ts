@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { statisticParts } from '../../src/report/metric-figures.js';
+import { joined } from '../../src/text/quantities.js';
 import { swept } from '../relations/systems.js';
 
 const clients = { count: 2, rate: '10/s' };
@@ -95,4 +97,12 @@ describe('a failover that needs the node that comes back', () => {
   it('can meet a bound on longest-outage, as the advice says', () => {
     expect(bounded('longest-outage', '4s').verdict).toBe('pass');
   });
+});
+
+it('a percentile that a sample which was cut short may move is printed as a lower limit', () => {
+  const known = { min: 900, mean: 1500, p50: 1730, p90: 1940, p99: 1940, max: 1940 };
+  const open = { p50: 1940, p90: Infinity, p99: Infinity, max: Infinity };
+  const statistics = { unit: 'ms' as const, count: 5, censored: 2, cutShort: 2, ...known, ...open, lowerLimits: known };
+  expect(joined(statisticParts(statistics, 'p50', []))).toBe('at least 1.73 s');
+  expect(joined(statisticParts(statistics, 'min', []))).toBe('900 ms');
 });

@@ -56,7 +56,7 @@ describe('metrics', () => {
     const result = swept({ ...raft, faults: [{ at: '1s', crash: 'follower', for: '3s' }] }, 1);
     expect(result.metrics['redundancy-time']!.max! - result.metrics['catch-up-time']!.max!).toBeCloseTo(3000);
     expect(textOf(result)).toMatch(/catch-up-time\D+[\d.]+ ms\n/);
-    expect(textOf(result)).not.toMatch(/redundancy|without faults,|p50/);
+    expect(textOf(result)).not.toMatch(/redundancy|without faults,| p50/);
   });
 
   it('leave the time without a quorum out of a decision', () => {
