@@ -86,7 +86,7 @@ describe('the header of a report', () => {
       `${FAR_CLIENT}\n${FAR}`,
       'defaults scaled: clients.timeout 100ms (c1, c2); clients.timeout 1200ms (c3)',
     ],
-    [ASYNCHRONOUS, `${FAR_BACKUP}\n${FAR}`, 'defaults scaled: clients.timeout 100..1200ms by server'],
+    [ASYNCHRONOUS, `${FAR_BACKUP}\n${FAR}`, 'defaults scaled: clients.timeout 100..1200ms depending on the server'],
   ])('lists the scaled values of %s with %j', (protocol, rest, line) => {
     expect(scaledTimesOf(load(protocol, rest)).join('; ')).toBe(line);
   });

@@ -62,5 +62,5 @@ function clientTimeouts({ clients }: Scenario): readonly string[] {
 
 function rangeOf(byServerUs: readonly number[]): string {
   const [leastUs, mostUs] = [Math.min(...byServerUs), Math.max(...byServerUs)];
-  return leastUs === mostUs ? asDuration(leastUs) : `${asRange(leastUs, mostUs)} by server`;
+  return leastUs === mostUs ? asDuration(leastUs) : `${asRange(leastUs, mostUs)} depending on the server`;
 }
