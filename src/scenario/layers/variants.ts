@@ -15,6 +15,7 @@ export interface Variant {
   /** The position in the cross product, with one axis for the variant and one per matrix path. */
   readonly axes: readonly Axis[];
   readonly settings: readonly Setting[];
+  /** @internal */
   readonly drill?: Drill;
 }
 
