@@ -26,7 +26,7 @@ export const glossary: Readonly<Record<string, string>> = {
   metric: 'A measurement in virtual time, such as `recovery-time`, or a count or fraction, such as `availability`.',
   sample: 'One value of a metric. A run can give several, such as one for each fault.',
   'censored sample':
-    'A sample whose run ended before the measured event. Reports show the observed part as a lower limit.',
+    'A sample whose run ended before the measured event, or whose recovery the end of a fault cut short. Reports show the observed part as a lower limit.',
   percentile: 'The value that a given fraction of the samples does not exceed: half for `p50`, and 99 % for `p99`.',
   bound: 'A limit on a metric, set with `atMost` or `atLeast` under `expect.metrics`.',
   answer: 'A response in which an operation succeeds, or the data model refuses it, as with an overdraft.',
@@ -170,7 +170,7 @@ export const synonyms: Readonly<Record<string, readonly string[]>> = {
   explore: ['model checking'],
   mark: ['coverage point'],
   check: ['expectation'],
-  'censored sample': ['censored', 'unfinished', 'lower limit'],
+  'censored sample': ['censored', 'unfinished', 'lower limit', 'cut short', 'cuts a recovery short'],
   'permanent outage': ['hang'],
   settle: ['settle phase'],
 };
