@@ -30,7 +30,18 @@ const VALUES: Values = {
 };
 
 /** The fields that name, select or multiply scenarios, and those that only other commands read. */
-const NOT_EDITED = ['scenario', 'extends', 'directory', 'tags', 'skip', 'variants', 'matrix', 'find', 'explore'];
+const NOT_EDITED = [
+  'scenario',
+  'extends',
+  'directory',
+  'tags',
+  'skip',
+  'variants',
+  'matrix',
+  'drills',
+  'find',
+  'explore',
+];
 
 function specialValues({ protocol, nodes, expect }: Scenario): Values {
   const safety = expect.always.map(({ property }) => property);
