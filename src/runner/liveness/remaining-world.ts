@@ -7,20 +7,7 @@ import type { LostNodes } from './lost-nodes.js';
  * against this view.
  */
 export function remainingWorld(world: World, lost: LostNodes): World {
-  const remains = (node: NodeId) => !lost.has(node) && !world.hasLied(node);
-  return {
-    get servers() {
-      return world.servers.filter(remains);
-    },
-    get members() {
-      return world.members.filter(remains);
-    },
-    get membersAndLearners() {
-      return world.membersAndLearners.filter(remains);
-    },
-    get clients() {
-      return world.clients.filter((node) => !lost.has(node));
-    },
+  return Object.assign(new RemainingNodes(world, lost), {
     now: () => world.now(),
     nameOf: (node) => world.nameOf(node),
     isUp: (node) => world.isUp(node),
@@ -38,5 +25,36 @@ export function remainingWorld(world: World, lost: LostNodes): World {
     diskOf: (node) => world.diskOf(node),
     statusOf: (node) => world.statusOf(node),
     sent: (type) => world.sent(type),
-  };
+  } satisfies Partial<World>);
+}
+
+/** V8 stores the getters of an object literal in its old generation, where they would keep each finished run alive. */
+class RemainingNodes {
+  private readonly world: World;
+  private readonly lost: LostNodes;
+
+  constructor(world: World, lost: LostNodes) {
+    this.world = world;
+    this.lost = lost;
+  }
+
+  get servers(): readonly NodeId[] {
+    return this.among(this.world.servers);
+  }
+
+  get members(): readonly NodeId[] {
+    return this.among(this.world.members);
+  }
+
+  get membersAndLearners(): readonly NodeId[] {
+    return this.among(this.world.membersAndLearners);
+  }
+
+  get clients(): readonly NodeId[] {
+    return this.world.clients.filter((node) => !this.lost.has(node));
+  }
+
+  private among(nodes: readonly NodeId[]): readonly NodeId[] {
+    return nodes.filter((node) => !this.lost.has(node) && !this.world.hasLied(node));
+  }
 }
