@@ -175,6 +175,15 @@ run: { for: 30s, settle: 2s }\nfaults: [{ at: 8s, crash: n3, for: 20s }]`;
   expect([verdict, passed]).toEqual(['pass', expect.arrayContaining(['converged'])]);
 });
 
+it('a replica that stores nothing before its transfer is complete has time for every entry', () => {
+  const text = `protocol: { use: primary-backup, batch: 1 }\nclients: { count: 3, rate: 4/s, mix: { write: 1 } }
+network: { links: [{ from: n3, to: [n1, n2], latency: 600ms }, { from: [n1, n2], to: n3, latency: 600ms }] }
+run: { for: 30s, settle: 2s }\nfaults: [{ at: 3s, crash: n3, for: 26s }]`;
+  const { verdict, passed, remarks } = sweepOf(text);
+  expect([verdict, passed]).toEqual(['pass', expect.arrayContaining(['converged'])]);
+  expect(remarks).not.toContain('durably');
+});
+
 it('a change of members is not owed if it is requested only once', () => {
   const text = own(`nodes: 3\n${LIGHT}faults: [{ at: 1s, reconfigure: { add: n4 }, once: true }]`);
   expect(sweepOf(text, ignoring('raft', 'onReconfigure', 0)).violated).toEqual([]);

@@ -11,7 +11,7 @@ import type { ExtraTime } from '../extra-time.js';
 import { continueUntil, type Goal } from '../goal.js';
 import { awaitHolding, awaitState, outcomeNow } from '../holding.js';
 import { retry } from '../operations/retries.js';
-import { continuedUntil, slowRecovery } from '../stop-wording.js';
+import { continuedUntil, IF_ONLY_SLOW, slowRecovery } from '../stop-wording.js';
 
 export const missedLimitsRecover: Goal = {
   property: progress.name,
@@ -69,7 +69,10 @@ export function answerMiss(
   const { message: miss } = overdue.violation;
   if (tookUs === null || (entry.hasWrittenLimit && tookUs > entry.withinUs)) {
     const hasHadHorizon = !obligation.isExpected && !entry.hasWrittenLimit;
-    const message = [miss, hasHadHorizon ? 'It never recovered in the extra time.' : [], remedy ?? []].flat().join(' ');
+    const horizon = `It never recovered, although the run was ${continuedUntil(run)}.`;
+    // More time is no remedy for faults that the protocol does not tolerate.
+    const ifSlow = remedy ?? (run.tolerance === 'exceeded' ? [] : IF_ONLY_SLOW);
+    const message = [miss, hasHadHorizon ? [horizon, ifSlow].flat() : (remedy ?? [])].flat().join(' ');
     return { overdue, evidence: [{ kind: 'confirmed' }], report: { message } };
   }
   // No limit can allow for every lost message, so this one counts from the end of the random loss.
