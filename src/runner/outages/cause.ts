@@ -8,7 +8,7 @@ import { RETRY_INTERVAL } from '../../faults/verbs/reconfigure.js';
 import type { Sample } from '../../metrics/metric.js';
 import { IN_DOUBT_TIME, LONGEST_DOUBT } from '../../metrics/protocol/in-doubt.js';
 import { lengthOf, NEVER, overlapping } from '../../metrics/timeline/periods.js';
-import { areLinked, hasQuorum } from '../../metrics/timeline/reach.js';
+import { areLinked, hasQuorum, hears } from '../../metrics/timeline/reach.js';
 import { type ClusterState, stateAt } from '../../metrics/timeline/timeline.js';
 import { isFailover, type Vacancy, vacanciesOf } from '../../metrics/timeline/vacancies.js';
 import { blockingTermination } from '../../protocols/commit/shared/properties/termination.js';
@@ -90,7 +90,8 @@ function causeOf(moment: Moment, blamed: string[]): string | null {
     slowRoundTrips(moment) ??
     own('stuckState') ??
     repeatedTransfer(moment, cluster) ??
-    degradation(moment)
+    degradation(moment) ??
+    targetsOfDrill(moment, cluster)
   );
 }
 
@@ -147,7 +148,8 @@ function troubleOf(node: NodeId, { state, episodes }: Moment): string | null {
       : 'was down';
   }
   const others = state.members.filter((other) => other !== node);
-  return others.length > 0 && others.every((other) => !areLinked(node, other, state)) ? 'was cut off' : null;
+  if (others.length === 0 || others.some((other) => areLinked(node, other, state))) return null;
+  return others.every((other) => hears(other, node, state)) ? 'could send but not receive' : 'was cut off';
 }
 
 function suspendedAmong(nodes: readonly NodeId[], moment: Moment): string | null {
@@ -276,4 +278,17 @@ function degradation({ scenario, episodes, state, stall, vacancies, timeUs }: Mo
     ? `left the cluster without a working ${scenario.protocol.leaderRole}`
     : 'slowed the service';
   return `every server was up, but the ${faults.join(' and the ')} ${effect}`;
+}
+
+/** A drill has only one fault, so its targets are the cause even if nothing says which nodes the protocol needs. */
+function targetsOfDrill({ scenario, stall }: Moment, cluster: BlockedCluster): string | null {
+  if (scenario.drill === undefined || stall !== null) return null;
+  const { members, nameOf } = cluster;
+  const absent = members.filter((node) => cluster.troubleOf(node) !== null);
+  if (absent.length > 0) return absent.map((node) => `${nameOf(node)} ${cluster.troubleOf(node)}`).join(', ');
+  for (const node of members) {
+    const lost = members.filter((other) => !cluster.areLinked(node, other));
+    if (lost.length > 0) return `${nameOf(node)} was cut off from ${lost.map(nameOf).join(', ')}`;
+  }
+  return null;
 }

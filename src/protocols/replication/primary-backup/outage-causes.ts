@@ -3,22 +3,34 @@ import type { BlockedCluster, OutageCauses } from '../../kit/outage-causes.js';
 
 /** What blocks a protocol in which a view service appoints the leader. */
 export const viewOutageCauses: OutageCauses = {
-  missingNodes: (cluster) => noViewService(cluster) ?? tooFewInSync(cluster),
+  missingNodes: (cluster) => noViewService(cluster) ?? selfDemotion(cluster) ?? tooFewInSync(cluster),
   leaseUs: ({ options }) => Number(options.lease),
   noSuccessor,
   awaitedNode: awaitedBackup,
 };
 
+function lacksViewService(cluster: BlockedCluster): boolean {
+  const appointers = cluster.appointers!;
+  return (
+    appointers.length > 0 &&
+    2 * appointers.filter((node) => cluster.troubleOf(node) === null).length <= appointers.length
+  );
+}
+
 function noViewService(cluster: BlockedCluster): string | null {
   const { protocol, members } = cluster;
-  const appointers = cluster.appointers!;
-  const working = appointers.filter((node) => cluster.troubleOf(node) === null);
-  const failed = members.filter((node) => !appointers.includes(node) && cluster.troubleOf(node) !== null);
-  if (appointers.length === 0 || 2 * working.length > appointers.length || failed.length === 0) return null;
+  const failed = members.filter((node) => !cluster.appointers!.includes(node) && cluster.troubleOf(node) !== null);
+  if (!lacksViewService(cluster) || failed.length === 0) return null;
   const leader = failed.find((node) => node === cluster.leader);
   const node = leader ?? failed[0]!;
   const loss = `the ${leader === undefined ? 'replica' : protocol.leaderRole} ${cluster.nameOf(node)} ${cluster.troubleOf(node)}`;
   return `${loss}, and the service that appoints the ${protocol.leaderRole} and its backups was unavailable too`;
+}
+
+/** Without `demoteAfter`, or with a `failsafe` that holds, the primary serves on and never reaches the mark. */
+function selfDemotion(cluster: BlockedCluster): string | null {
+  if (!lacksViewService(cluster) || !cluster.hasReached('primary-demoted-itself')) return null;
+  return `the view service was unavailable, so the primary demoted itself, as ${cluster.blame('demoteAfter')} requires`;
 }
 
 /** The primary commits nothing while its view is smaller than `minInSync`. */
