@@ -54,16 +54,10 @@ function drilled(
   listed: readonly string[] | null,
   problems: Problems,
 ): readonly Variant[] {
-  const conflicts = scenario === null ? [] : conflictsIn(scenario);
-  for (const field of conflicts) {
-    const suggestion = `Remove '${field}', or pass --set ${field}=null.`;
-    problems.error(drills.span, `'drills' writes its own faults, so the scenario cannot have '${field}'`, {
-      suggestion,
-    });
-  }
   let own: readonly Planned[] = [];
   try {
-    if (scenario !== null && conflicts.length === 0) own = drillsOf(scenario, tree, drills, listed, problems);
+    if (scenario !== null && isWithoutFaults(scenario, drills, problems))
+      own = drillsOf(scenario, tree, drills, listed, problems);
   } catch (error) {
     if (!(error instanceof DefinitionError)) throw error;
     problems.error(drills.span, error.message);
@@ -79,9 +73,14 @@ function drilled(
 }
 
 /** A drill measures one failure alone. */
-function conflictsIn({ faults, nemesis, steps }: Scenario): readonly string[] {
+function isWithoutFaults({ faults, nemesis, steps }: Scenario, { span }: Tree, problems: Problems): boolean {
   const isSet = { faults: faults.length > 0, nemesis: nemesis !== null, steps: Boolean(steps?.length) };
-  return Object.entries(isSet).flatMap(([field, has]) => (has ? field : []));
+  const conflicts = Object.entries(isSet).flatMap(([field, has]) => (has ? field : []));
+  for (const field of conflicts) {
+    const suggestion = `Remove '${field}', or pass --set ${field}=null.`;
+    problems.error(span, `'drills' writes its own faults, so the scenario cannot have '${field}'`, { suggestion });
+  }
+  return conflicts.length === 0;
 }
 
 /** Returns null for `all`. */
