@@ -52,7 +52,7 @@ const pictures = {
  */
 const reports = {
   report: [readFileSync(join(root, 'scenarios/raft/leader-crash.yaml'), 'utf8'), 544, '.distribution svg'],
-  drills: [/```yaml\n(scenario: orders.*?)```/s.exec(readFileSync(join(root, 'README.md'), 'utf8'))[1], 568, '.drills'],
+  drills: [/```yaml\n(scenario: orders.*?)```/s.exec(readFileSync(join(root, 'README.md'), 'utf8'))[1], 750, '.drills'],
 };
 
 async function pictureOfReport(browser, directory, name) {

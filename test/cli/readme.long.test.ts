@@ -47,13 +47,15 @@ describe('the README', () => {
 
   it('names the single points of failure of its drills, which the additions that it suggests then limit and compare', () => {
     const directory = temporaryDirectory();
-    const [, source, weakPoints] = /```yaml\n(scenario: orders.*?)```.*?"(Single points.*?)"/s.exec(text)!;
+    const [, source, ...weakPoints] = /```yaml\n(scenario: orders.*?)```.*?include "(.*?)".*?"(.*?)"/s.exec(text)!;
     const additions = [...text.matchAll(/add `((?:expect|matrix): .*?)`/g)].map(([, line]) => line);
     const run = (lines: readonly unknown[], ...flags: string[]) => {
       writeFileSync(join(directory, 'orders.yaml'), lines.join('\n'));
       return splitbrain(['run', 'orders.yaml', '--seeds', '1', ...flags], { directory });
     };
-    expect(run([source])).toMatchObject({ code: 0, stdout: expect.stringContaining(weakPoints!) });
+    const plain = run([source]);
+    const [, named] = /Single points of failure: (.*?)\./.exec(plain.stdout.replaceAll('\n', ' '))!;
+    expect([plain.code, named!.split(', ')]).toEqual([0, expect.arrayContaining(weakPoints)]);
     const { code, stdout } = run([source, ...additions], '--set', 'drills=region');
     expect([code, stdout]).toEqual([1, expect.stringContaining('No value of protocol.mode passes in every variant')]);
   });

@@ -36,8 +36,31 @@ describe('the single points of failure', () => {
   });
 
   it('are none if three regions have one server each, even if one has all the clients', () => {
-    const { stdout } = drilled(`${raftIn('us: [n1, c1, c2], eu: [n2], ap: [n3]')}\ndrills: [crash, region]`);
+    const { stdout } = drilled(`${raftIn('us: [n1, c1, c2], eu: [n2], ap: [n3]')}\ndrills: [crash, block, region]`);
     expect(stdout).toContain('These drills found no single point of failure.');
+  });
+
+  it('include the links to a leader that does not notice that it receives nothing, but not the leader itself', () => {
+    const { code, stdout, outcomes } = drilled(
+      `protocol: { use: raft, checkQuorum: false }\nnodes: 3\n${SMALL}\ndrills: [isolate, block]`,
+    );
+    expect(code).toBe(0);
+    expect(stdout).toContain('Single points of failure: links to leader.');
+    expect(stdout).not.toContain('warning');
+    expect(outcomes['block-to-leader']).toMatch(/^waited .* could send but not receive/);
+    expect(outcomes['isolate-leader']).toBe('recovered by itself');
+  });
+
+  it('include the view service only if the primary demotes itself without it', () => {
+    const outcomeWith = (options: string) =>
+      drilled(`protocol: { use: primary-backup, ${options} }\n${SMALL}\ndrills: crash`).outcomes['crash-view-service'];
+    expect(outcomeWith('deadAfter: 400ms, demoteAfter: 300ms')).toMatch(/^waited .* demoted itself, as demoteAfter/);
+    expect(outcomeWith('deadAfter: 400ms')).toBe('continued');
+  });
+
+  it('have the affected node as their reason if the protocol gives no other', () => {
+    const { outcomes } = drilled(`protocol: chain-replication\n${SMALL}\ndrills: block`);
+    expect(outcomes['block-to-tail']).toMatch(/^waited .*: n3 could send but not receive/);
   });
 
   it('include the coordinator of two-phase commit, which does not fail the scenario', () => {
@@ -106,6 +129,13 @@ describe('a bound', () => {
     expect([code, stdout]).toEqual([3, expect.stringContaining('had nothing to check in any drill')]);
     expect(bounded(EVEN, 'failover-time: { atMost: 5s }', 'crash').code).toBe(0);
   });
+});
+
+it('the service has continued unless a client waited for longer than an ordinary operation takes', () => {
+  const { outcomes } = drilled(
+    'protocol: multi-paxos\nclients: { count: 2, rate: 3/s }\nrun: { seeds: 2 }\ndrills: block',
+  );
+  expect(outcomes).toMatchObject({ 'block-to-leader': 'recovered by itself', 'block-to-follower': 'continued' });
 });
 
 it('a deadline after a fault and a mark apply to the drills that have them, and must apply to one', () => {

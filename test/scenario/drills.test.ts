@@ -16,6 +16,10 @@ const THREE_REGIONS = 'regions: { us: [n1], eu: [n2], ap: [n3] }';
 /** The drills that every role gets. */
 const ofRoles = (...roles: string[]) =>
   ['crash', 'pause', 'isolate'].flatMap((verb) => roles.map((role) => [`${verb}-${role}`, `${verb}: ${role}`]));
+const deaf = (role: string, target = `{ any: 1, of: ${role} }`) => [
+  `block-to-${role}`,
+  `block: { from: all, to: ${target} }`,
+];
 const OF_REGIONS = ['us', 'eu', 'ap'].map((region) => [`region-${region}`, `crash: ${region}`]);
 const cut = (one: string, other: string) => [`link-${one}-${other}`, `partition: [[${one}], [${other}]]`];
 const BETWEEN_REGIONS = [cut('us', 'eu'), cut('us', 'ap'), cut('eu', 'ap')];
@@ -24,31 +28,50 @@ describe.each([
   {
     cluster: `protocol: raft\nnodes: 3\n${THREE_REGIONS}\n${LIGHT}`,
     at: '2..3s',
-    faults: [...ofRoles('leader', 'follower'), ...OF_REGIONS, ...BETWEEN_REGIONS, cut('leader', 'follower')],
+    faults: [
+      ...ofRoles('leader', 'follower'),
+      deaf('leader', 'leader'),
+      deaf('follower'),
+      ...OF_REGIONS,
+      ...BETWEEN_REGIONS,
+      cut('leader', 'follower'),
+    ],
     downtime: 3,
   },
   {
     cluster: 'protocol: paxos\nnodes: 3',
     at: '0..3ms',
-    faults: [...ofRoles('acceptor', 'proposer'), cut('acceptor', 'proposer')],
+    faults: [...ofRoles('acceptor', 'proposer'), deaf('acceptor'), deaf('proposer'), cut('acceptor', 'proposer')],
     downtime: 2,
   },
   {
     cluster: `protocol: two-phase-commit\n${LIGHT}`,
     at: '2..3s',
-    faults: [...ofRoles('coordinator', 'participant'), cut('coordinator', 'participant')],
+    faults: [
+      ...ofRoles('coordinator', 'participant'),
+      deaf('coordinator', 'coordinator'),
+      deaf('participant'),
+      cut('coordinator', 'participant'),
+    ],
     downtime: 3,
   },
   {
     cluster: `protocol: primary-backup\n${LIGHT}`,
     at: '3..4s',
-    faults: [...ofRoles('primary', 'backup', 'view-service'), cut('primary', 'backup'), cut('primary', 'view-service')],
+    faults: [
+      ...ofRoles('primary', 'backup', 'view-service'),
+      deaf('primary', 'primary'),
+      deaf('backup'),
+      deaf('view-service'),
+      cut('primary', 'backup'),
+      cut('primary', 'view-service'),
+    ],
     downtime: 4,
   },
   {
     cluster: 'protocol: heartbeat\nnodes: 3',
     at: '2..3s',
-    faults: [...ofRoles('any'), cut('any', 'any')],
+    faults: [...ofRoles('any'), deaf('any', '{ any: 1 }'), cut('any', 'any')],
     downtime: 2,
   },
 ])('$cluster', ({ cluster, at, faults, downtime }) => {

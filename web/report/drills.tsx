@@ -57,10 +57,12 @@ function Table({ table, drills, scenarios }: DrillsProps & { readonly table: Dri
           return (
             <tr key={drill}>
               <th class="words drill">
-                <Glyph verdict={(scenario.regression ?? scenario).verdict} />{' '}
-                <ScenarioIndex value={members[member]!}>
-                  <WatchedFigure sighting={worstSeeds[member] ?? undefined}>{drill}</WatchedFigure>
-                </ScenarioIndex>
+                <span class="drill-name">
+                  <Glyph verdict={(scenario.regression ?? scenario).verdict} />
+                  <ScenarioIndex value={members[member]!}>
+                    <WatchedFigure sighting={worstSeeds[member] ?? undefined}>{drill}</WatchedFigure>
+                  </ScenarioIndex>
+                </span>
               </th>
               <td class="words outcome">
                 {outcome}

@@ -1,6 +1,7 @@
 // What a drill did to the service, as read from its metrics.
 
 import { ABORTS } from '../../metrics/availability/availability.js';
+import { LATENCY_WITHOUT_FAULTS } from '../../metrics/availability/operation-latency.js';
 import { CLIENT_OUTAGE, RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
 import { TOTAL_OUTAGE_PER_FAULT } from '../../metrics/availability/total-outage.js';
 import { DETECTION_TIME } from '../../metrics/leadership/detection.js';
@@ -31,8 +32,6 @@ export interface Outcome {
   /** What the service did, even if a property was violated. */
   readonly effect: keyof typeof OUTCOMES;
   readonly why: string | null;
-  /** The metric that shows the harm, and so ranks the drills of one kind. */
-  readonly metric: string;
 }
 
 /** Lock conflicts vary from seed to seed, so a smaller rise in the fraction of aborts shows nothing. */
@@ -44,9 +43,9 @@ export function outcomeOf(result: ScenarioResult): Outcome {
   const waits = waitsOf(result, metric);
   const effect = effectOf(result, metric, waits);
   if (firstFailure === null)
-    return { kind: effect, effect, why: effect === 'waited' ? whyItWaited(result, waits) : null, metric };
+    return { kind: effect, effect, why: effect === 'waited' ? whyItWaited(result, waits) : null };
   const properties = [...violated.keys()].map(displayLabel).join(', ');
-  return { kind: 'violated', effect, why: `${properties}; the service ${OUTCOMES[effect]}`, metric };
+  return { kind: 'violated', effect, why: `${properties}; the service ${OUTCOMES[effect]}` };
 }
 
 function effectOf(result: ScenarioResult, metric: string, waits: number): Outcome['kind'] {
@@ -60,7 +59,9 @@ function effectOf(result: ScenarioResult, metric: string, waits: number): Outcom
   if (waits > 0) return 'waited';
   if (isPartial(result)) return 'partial';
   if (decidesOnce(scenario.protocol)) return 'decided';
-  return (metric === RECOVERY_TIME ? max : metrics[FAILOVER_TIME]?.count) ? 'recovered' : 'continued';
+  if (metric !== RECOVERY_TIME) return metrics[FAILOVER_TIME]?.count ? 'recovered' : 'continued';
+  // No client notices a wait that is shorter than an ordinary operation.
+  return max! > (metrics[LATENCY_WITHOUT_FAULTS]?.p50 ?? 0) ? 'recovered' : 'continued';
 }
 
 /** Counts the seeds that waited. One answer in between does not end the wait, but a rollout has one outage for each server. */
@@ -77,8 +78,8 @@ function isPartial(result: ScenarioResult): boolean {
   return longSamplesOf(result, CLIENT_OUTAGE) > 0 || during! - without! > MORE_ABORTS;
 }
 
-/** Without clients, the service is to have a leader, or to detect. */
-function metricOfHarm({ scenario: { protocol, clients } }: ScenarioResult): string {
+/** The metric that ranks drills and their seeds. Without clients, the service is to have a leader, or to detect. */
+export function metricOfHarm({ scenario: { protocol, clients } }: ScenarioResult): string {
   if (protocol.isDetector) return DETECTION_TIME;
   return clients.count === 0 && protocol.leaderRole !== null ? LEADERLESS_TIME : RECOVERY_TIME;
 }

@@ -7,7 +7,7 @@ import type { Figure } from '../main-figures.js';
 import { type Cell, type Family, notesOnChecks } from '../variants/comparison.js';
 import { passingValuesInWords } from '../variants/passing-values.js';
 import { cellOf, drillFiguresOf, isDuringFault, titleOf } from './columns.js';
-import { OUTCOMES, type Outcome, outcomeOf } from './outcome.js';
+import { metricOfHarm, OUTCOMES, type Outcome, outcomeOf } from './outcome.js';
 
 export interface DrillRow {
   /** The index of its scenario in the family. */
@@ -16,8 +16,6 @@ export interface DrillRow {
   readonly verdict: Verdict;
   readonly outcome: string;
   readonly why: string | null;
-  /** The metric whose highest sample marks the worst seed. */
-  readonly metric: string;
   readonly cells: readonly Cell[];
 }
 
@@ -78,14 +76,15 @@ interface Measured extends Outcome, Drill {
 }
 
 function tableOf(results: Family, family: Family, figures: readonly Figure[]): Omit<DrillTable, 'title'> {
-  const measured = results.map((result) => ({ result, ...result.scenario.drill!, ...outcomeOf(result) }));
-  const rows = measured.toSorted(worstFirst).map(({ result, name, kind, why, metric }) => ({
+  const measured = results
+    .map((result) => ({ result, ...result.scenario.drill!, ...outcomeOf(result) }))
+    .sort(worstFirst);
+  const rows = measured.map(({ result, name, kind, why }) => ({
     member: family.indexOf(result),
     name: printable(name),
     verdict: result.verdict,
     outcome: OUTCOMES[kind],
     why: why && printable(why),
-    metric,
     cells: figures.map((figure) => cellOf(result, figure)),
   }));
   return { rows, weakPoints: weakPointsOf(measured) };
@@ -93,8 +92,8 @@ function tableOf(results: Family, family: Family, figures: readonly Figure[]): O
 
 function worstFirst(one: Measured, other: Measured): number {
   const placeOf = ({ kind }: Measured) => Object.keys(OUTCOMES).indexOf(kind);
-  const harmOf = ({ result, metric }: Measured) => {
-    const { max, lowerLimits } = result.metrics[metric] ?? {};
+  const harmOf = ({ result }: Measured) => {
+    const { max, lowerLimits } = result.metrics[metricOfHarm(result)] ?? {};
     return lowerLimits?.max ?? max ?? 0;
   };
   return placeOf(one) - placeOf(other) || harmOf(other) - harmOf(one) || 0;

@@ -1,4 +1,5 @@
 import type { ScenarioResult } from '../../runner/result.js';
+import { metricOfHarm } from '../drills/outcome.js';
 import { type DrillReport, drillReportOf, hasDrills } from '../drills/table.js';
 import { familiesOf, familyFacts } from '../terminal/grid.js';
 import { scaledTimeNotes } from '../terminal/scaled-times.js';
@@ -23,20 +24,16 @@ export function drillsPages(
   return families.map((family) => {
     const { name, about } = family[0]!.scenario;
     const members = family.map((result) => results.indexOf(result));
-    const report = drillReportOf(family);
-    const rows = report.tables.flatMap((table) => table.rows).sort((one, other) => one.member - other.member);
-    const worstSeeds = rows.map(({ member, metric }) =>
-      worstSeedOf(family[member]!, finders[members[member]!]!, metric),
-    );
+    const worstSeeds = members.map((index) => worstSeedOf(results[index]!, finders[index]!));
     const facts = [familyFacts(family), ...scaledTimeNotes(family)].join(' · ');
-    return { name, about, facts, members, worstSeeds, ...report };
+    return { name, about, facts, members, worstSeeds, ...drillReportOf(family) };
   });
 }
 
 /** A drill without a sample has no worst seed, so any seed stands for it. */
-function worstSeedOf({ evidence }: ScenarioResult, findExtreme: FindExtreme, metric: string): Sighting | null {
-  const { firstFailure, verdicts } = evidence;
+function worstSeedOf(result: ScenarioResult, findExtreme: FindExtreme): Sighting | null {
+  const { firstFailure, verdicts } = result.evidence;
   if (firstFailure !== null) return { seed: firstFailure.seed, atUs: firstFailure.violation.atUs };
   const seed = Object.values(verdicts).find(({ seeds }) => seeds > 0)?.lowest;
-  return findExtreme(metric, 'max') ?? (seed == null ? null : { seed });
+  return findExtreme(metricOfHarm(result), 'max') ?? (seed == null ? null : { seed });
 }

@@ -1,7 +1,7 @@
 // Each kind of drill, as the faults that a user would write by hand.
 
 import { crash } from '../../faults/verbs/crash.js';
-import { isolate, partition } from '../../faults/verbs/cuts.js';
+import { block, isolate, partition } from '../../faults/verbs/cuts.js';
 import { pause } from '../../faults/verbs/pause.js';
 import type { Microseconds } from '../../sim/message.js';
 import { asDuration } from '../../text/written-durations.js';
@@ -33,7 +33,8 @@ const SEVERAL_SERVERS = 'at least two servers';
 export const DRILL_KINDS: Readonly<Record<string, DrillKind>> = {
   [crash.verb]: ofEachRole(crash.verb),
   [pause.verb]: ofEachRole(pause.verb),
-  [isolate.verb]: ofEachRole(isolate.verb, { needsPeer: true }),
+  [isolate.verb]: ofEachRole(isolate.verb, rolesWithPeers),
+  [block.verb]: { verb: block.verb, needs: SEVERAL_SERVERS, drillsOf: blockDrills },
   region: { verb: crash.verb, needs: "at least two 'regions'", drillsOf: regionDrills },
   link: { verb: partition.verb, needs: SEVERAL_SERVERS, drillsOf: linkDrills },
   rollout: { verb: crash.verb, needs: 'a server', drillsOf: rolloutDrills },
@@ -43,15 +44,28 @@ function lasting(subject: string, point: string, fault: string, { lastsUs }: Tim
   return { subject, point, fault: `${fault}, for: ${asDuration(lastsUs)}`, downUs: lastsUs, lengthUs: lastsUs };
 }
 
-function ofEachRole(verb: string, { needsPeer = false } = {}): DrillKind {
-  return {
-    verb,
-    needs: SEVERAL_SERVERS,
-    drillsOf(healthy, timing) {
-      const roles = needsPeer && healthy.nodes.length < 2 ? [] : rolesToDrill(healthy);
-      return roles.map((role) => lasting(role, role === ANY ? 'a server' : role, `${verb}: ${role}`, timing));
-    },
-  };
+function nounOf(role: string): string {
+  return role === ANY ? 'a server' : role;
+}
+
+/** A single server has no link to cut. */
+function rolesWithPeers(healthy: Scenario): readonly string[] {
+  return healthy.nodes.length < 2 ? [] : rolesToDrill(healthy);
+}
+
+function ofEachRole(verb: string, rolesOf = rolesToDrill): DrillKind {
+  const drillsOf = (healthy: Scenario, timing: Timing) =>
+    rolesOf(healthy).map((role) => lasting(role, nounOf(role), `${verb}: ${role}`, timing));
+  return { verb, needs: SEVERAL_SERVERS, drillsOf };
+}
+
+/** A node that receives nothing still looks alive. The other direction needs no drill, because it looks like an isolation. */
+function blockDrills(healthy: Scenario, timing: Timing): readonly PlannedDrill[] {
+  return rolesWithPeers(healthy).map((role) => {
+    const oneOfRole = role === ANY ? '{ any: 1 }' : `{ any: 1, of: ${role} }`;
+    const fault = `${block.verb}: { from: all-servers, to: ${role === healthy.protocol.leaderRole ? role : oneOfRole} }`;
+    return lasting(`to-${role}`, `links to ${nounOf(role)}`, fault, timing);
+  });
 }
 
 function groupOf({ name, unlisted }: Region): string {
