@@ -4,7 +4,7 @@ import type { Microseconds } from '../sim/message.js';
 import { answerOf } from './answers.js';
 import { linkOptions } from './link-options.js';
 import type { Scenario } from './scenario.js';
-import { drawnFrom } from './sections/topology.js';
+import { drawnFrom, rolesPlayed } from './sections/topology.js';
 
 export type Cluster = Pick<Scenario, 'protocol' | 'options' | 'nodes' | 'network'>;
 
@@ -32,6 +32,7 @@ export class Distances {
   neededUs(): Microseconds {
     const regions = Object.values(this.cluster.network.sites ?? {});
     const losses = [[], ...this.onePerSite(this.replicas).map((name) => [name]), ...regions];
+    if (this.cluster.protocol.timing?.isLeaderless) return this.neededByProposersUs(losses);
     return Math.max(...losses.map((lost) => this.neededWithoutUs(lost)));
   }
 
@@ -55,6 +56,23 @@ export class Distances {
     if (remaining.length < Math.max(1, this.quorum) || hasLostServices) return 0;
     const groups = this.onePerSite(remaining).map((leader) => this.quorumNear(leader, remaining));
     return Math.min(...groups.map((group) => this.slowestAmongUs([...group, ...this.services])));
+  }
+
+  /** Every proposer counts, because one that times out too soon keeps preempting the others. */
+  private neededByProposersUs(losses: readonly (readonly string[])[]): Microseconds {
+    const { protocol, options, nodes } = this.cluster;
+    const { from, to, enough } = protocol.leastCluster!;
+    const playing = (wanted: string | undefined) =>
+      nodes.filter((node, index) => rolesPlayed(this.cluster, node, index).includes(wanted!)).map(({ name }) => name);
+    const [proposers, acceptors] = [playing(from), playing(to)];
+    const quorum = Math.min(enough(acceptors.length, options), acceptors.length);
+    const waitsUs = losses.flatMap((lost) => {
+      const remaining = acceptors.filter((name) => !lost.includes(name));
+      const waitUs = (proposer: string) =>
+        remaining.map((name) => this.roundTripUs(proposer, name)).sort((a, b) => a - b)[quorum - 1] ?? 0;
+      return this.onePerSite(proposers.filter((name) => !lost.includes(name))).map(waitUs);
+    });
+    return Math.max(0, ...waitsUs);
   }
 
   private quorumNear(server: string, replicas: readonly string[]): readonly string[] {

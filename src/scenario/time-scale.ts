@@ -63,11 +63,22 @@ export function timeScaleOf(scenario: Scenario, root: MapTree): TimeScale | null
   const hasWrittenTimeout = [...written, ...ofNodes].some((name) => timing.timeouts.includes(name));
   const names = [...timing.timeouts, ...(hasWrittenTimeout ? [] : (timing.intervals ?? []))];
   const defaults = names.flatMap((name) => {
-    const value = written.includes(name) ? null : scaledDefault(protocol.options[name]!, factor);
+    const own = Math.min(factor, highestFactorOf(name, written, scenario));
+    const value = written.includes(name) || own <= 1 ? null : scaledDefault(protocol.options[name]!, own);
     return value === null ? [] : [[name, value] as const];
   });
   const roundTripUs = run.timeScale === undefined ? wait.networkUs + wait.diskUs : null;
   return { factor, roundTripUs, defaults: Object.fromEntries(defaults) };
+}
+
+/** A timeout that runs within a written one grows no more than the scenario has lengthened that one. */
+function highestFactorOf(name: string, written: readonly string[], scenario: Scenario): number {
+  const { protocol, options } = scenario;
+  const outer = protocol.timing!.within?.[name];
+  if (outer === undefined) return Number.POSITIVE_INFINITY;
+  const inUse = optionsInUse({ options: written.includes(outer) ? options : {} }, scenario);
+  const writtenUs = inUse.flatMap((each) => (each[outer] as Microseconds | undefined) ?? []);
+  return Math.floor(Math.min(...writtenUs) / (defaultOf(protocol.options[outer]!) as Microseconds));
 }
 
 function writtenOptions({ protocol }: Scenario, root: MapTree): readonly string[] {

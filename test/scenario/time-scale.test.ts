@@ -31,6 +31,19 @@ describe('the factor of the default times', () => {
     ['a fault', 1, 'protocol: raft', 'faults: [{ at: 1s, link: { from: all, to: all }, delay: 1s, for: forever }]'],
     ['a server that no quorum needs', 1, 'protocol: raft', `regions: { home: [n1, n2, n3, n4], far: [n5] }\n${FAR}`],
     ['a server that a quorum may need', 5, 'protocol: raft', `regions: { home: [n1, n2, n3], far: [n4, n5] }\n${FAR}`],
+    [
+      'an acceptor that no quorum needs',
+      1,
+      'protocol: paxos',
+      `regions: { home: [n1, n2, n3, n4], far: [n5] }\n${FAR}`,
+    ],
+    [
+      'an acceptor that a quorum may need',
+      7,
+      'protocol: paxos',
+      `regions: { home: [n1, n2, n3], far: [n4, n5] }\n${FAR}`,
+    ],
+    ['a distant proposer', 7, 'protocol: paxos', `regions: { home: [n1, n3, n4, n5], far: [n2] }\n${FAR}`],
     ['an asynchronous backup', 1, ASYNCHRONOUS, `${FAR_BACKUP}\n${FAR}`],
     ['a synchronous backup', 7, 'protocol: primary-backup', `${FAR_BACKUP}\n${FAR}`],
     ['a distant view service', 7, ASYNCHRONOUS, `regions: { home: [n1, n2, n3], far: [view1] }\n${FAR}`],
@@ -58,6 +71,16 @@ describe('the factor of the default times', () => {
   ])('obeys what is written in %j', (protocol, options) => {
     expect(load(protocol, THREE_REGIONS).options).toMatchObject(options);
   });
+});
+
+it.each([
+  ['protocol: two-phase-commit', 900],
+  ['protocol: { use: two-phase-commit, voteTimeout: 10s }', 900],
+  ['protocol: { use: two-phase-commit, voteTimeout: 700ms }', 200],
+  ['protocol: { use: two-phase-commit, voteTimeout: 200ms }', 100],
+  ['protocol: two-phase-commit\noptions: { coordinator: { voteTimeout: 700ms } }', 200],
+])('the default lockTimeout fits within the voteTimeout of %j', (protocol, lockMs) => {
+  expect(load(protocol, 'network: { latency: 110ms }').options.lockTimeout).toBe(lockMs * 1000);
 });
 
 it.each(['raft', 'paxos'])(
@@ -92,6 +115,14 @@ describe('the header of a report', () => {
   });
 });
 
+it('the header omits the timeouts that the scenario does not use', () => {
+  const headerOf = (...lines: readonly string[]) => scaledTimesOf(load('network: { latency: 110ms }', ...lines)).join();
+  expect(headerOf('protocol: primary-backup')).not.toMatch(/replicaTimeout|viewElectionTimeout/);
+  expect(
+    headerOf('protocol: { use: primary-backup, minReplicas: 1 }', 'nodes: { replica: 3, view-service: 3 }'),
+  ).toMatch(/replicaTimeout.*viewElectionTimeout/);
+});
+
 it('the header of a table names the variants whose times are scaled', () => {
   const variants = scenariosOf('scenario: a\nprotocol: swim\nmatrix: { network.latency: [1ms, 29ms] }');
   expect(scaledTimeLines(variants, 200)).toEqual([
@@ -118,6 +149,15 @@ describe('a written timeout', () => {
     const warnings = warningsFor(option);
     expect(warnings).toMatchObject([{ message: expect.stringContaining(message) }]);
     expect(warningsFor(/'(.*)'/.exec(warnings[0]!.suggestion!)![1]!)).toEqual([]);
+  });
+
+  it('of a single node gets the warning too', () => {
+    const warningsFor = (timeout: string) =>
+      load('protocol: raft', SLOW, `options: { n1: { electionTimeout: ${timeout} } }`).warnings;
+    expect(warningsFor('160..300ms')).toMatchObject([
+      { message: expect.stringContaining('starts at 160 ms, but must cover 221.1 ms') },
+    ]);
+    expect(warningsFor('450..900ms')).toBeUndefined();
   });
 
   it.each(['primary-backup, deadAfter: 100ms', 'heartbeat, timeout: 150ms'])(

@@ -11,6 +11,15 @@ export interface Timing<Option extends string = string> {
   readonly timeouts: readonly Option[];
   /** The options that must stay below the timeouts, and therefore grow only if no timeout is written. */
   readonly intervals?: readonly Option[];
+  /** For a timeout that runs within another one, that other timeout. If it is written, the inner one keeps its proportion. */
+  readonly within?: Readonly<Partial<Record<Option, Option>>>;
+  /** Returns the timeouts that have no effect, apart from those that `onlyWith` names. */
+  readonly unused?: (
+    options: Readonly<Record<string, unknown>>,
+    roles: readonly (string | null)[],
+  ) => readonly Option[];
+  /** True if each node in the role `leastCluster.from` runs the timeouts, and waits for its own quorum of `leastCluster.to`. */
+  readonly isLeaderless?: true;
   /** Returns how many message delays the timeouts must cover, if that is not the two of a round trip. */
   readonly delays?: (options: Readonly<Record<string, unknown>>) => number;
   /** The number of disk syncs that the timeouts must cover, if that is not one at each end. */

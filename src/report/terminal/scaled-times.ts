@@ -38,8 +38,11 @@ function reasonOf({ timeScale, protocol, options }: Scenario): string {
   return `defaults scaled ${factor}x for ${wait} of ${duration(Math.round(roundTripUs))}`;
 }
 
-function scaledOptions({ timeScale, protocol, options }: Scenario): readonly string[] {
+function scaledOptions({ timeScale, protocol, options, nodes }: Scenario): readonly string[] {
+  const roles = nodes.map(({ role }) => role);
+  const unused = protocol.timing?.unused?.(options, roles) ?? [];
   const hasEffect = (name: string) =>
+    !unused.includes(name) &&
     Object.entries(protocol.options[name]!.onlyWith ?? {}).every(([other, values]) =>
       values.includes(options[other] as string),
     );

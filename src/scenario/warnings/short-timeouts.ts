@@ -3,16 +3,36 @@ import type { Microseconds } from '../../sim/message.js';
 import type { Distribution } from '../../sim/random/distribution.js';
 import { withinBounds } from '../../sim/random/distributions.js';
 import { duration } from '../../text/quantities.js';
-import { entryOf, valueAt } from '../text/tree.js';
+import type { Scenario } from '../scenario.js';
+import { Problems } from '../text/problem.js';
+import { readGiven } from '../text/section.js';
+import { entryOf, type MapTree, valueAt } from '../text/tree.js';
 import { DELAYS_PER_ROUND_TRIP, factorFor, scaledDefault, type Wait, waitOf } from '../time-scale.js';
 import type { Expanded, Note } from './ignored-settings.js';
 
 /** Finds the timeouts that can expire before the responses that they wait for usually arrive. */
 export function shortTimeouts({ scenario, tree }: Expanded): readonly Note[] {
-  const { protocol, options, preset } = scenario;
-  const { timing } = protocol;
+  if (scenario.protocol.timing === undefined) return [];
   const section = valueAt(tree, 'protocol');
-  if (timing === undefined || section?.kind !== 'map') return [];
+  const shared = section?.kind === 'map' ? shortTimeoutsIn(section, scenario.options, scenario) : [];
+  const ofNodes = valueAt(tree, 'options');
+  const own = (ofNodes?.kind === 'map' ? ofNodes.entries : []).flatMap(({ value }) => {
+    if (value.kind !== 'map') return [];
+    const notes = shortTimeoutsIn(value, { ...scenario.options, ...valuesIn(value, scenario) }, scenario);
+    return notes.filter(({ at }) => at !== value.span);
+  });
+  return [...shared, ...own];
+}
+
+/** The loader has already reported any mistake in these options. */
+function valuesIn(section: MapTree, { protocol }: Scenario): Scenario['options'] {
+  return readGiven(section, protocol.options, protocol.name, new Problems());
+}
+
+/** A note about an option that the section lacks is placed at the whole section. */
+function shortTimeoutsIn(section: MapTree, options: Scenario['options'], scenario: Scenario): readonly Note[] {
+  const { protocol, preset } = scenario;
+  const timing = protocol.timing!;
   const wait = waitOf(scenario);
   return Object.entries(protocol.options).flatMap(([name, field]) => {
     const timeout = options[name] as Microseconds | Distribution | null;

@@ -41,4 +41,5 @@ export type CommitOptions = ValuesOf<typeof commitOptions> & ReplicatedOptions;
 export const commitTiming: Timing<keyof typeof commitOptions> = {
   suitedRoundTripUs: 25_000,
   timeouts: ['voteTimeout', 'decisionTimeout', 'lockTimeout'],
+  within: { lockTimeout: 'voteTimeout' },
 };

@@ -65,4 +65,5 @@ export function proposalOf({ $proposals }: PaxosOptions, node: number): string {
 export const paxosTiming: Timing<keyof typeof paxosOptions> = {
   suitedRoundTripUs: 50_000,
   timeouts: ['timeout', 'backoff', 'learnTimeout', 'start'],
+  isLeaderless: true,
 };
