@@ -11,6 +11,7 @@ import type { ScenarioResult } from '../../runner/result.js';
 import { duration, span } from '../../text/quantities.js';
 import { metricFigure, statisticFigure } from '../metric-figures.js';
 import type { Painter } from '../painter.js';
+import { outageSentences } from './outages.js';
 import { faultlessRequestsInWords } from './requests.js';
 import { headingWidth, plural, printable, section, withCommas, wrap } from './text.js';
 
@@ -123,12 +124,19 @@ function outageCauseInWords(result: ScenarioResult): string | null {
   const longest = evidence.longestOutage;
   if (longest === undefined || longest.lengthUs <= scenario.expect.outageThresholdUs) return null;
   const seed = seeds.run === 1 ? '' : ` (seed ${longest.seed})`;
-  return `The longest outage${seed} began at ${span(longest.fromUs)}. No cause was found for most of it.`;
+  return `The ${longestOutageName(result)}${seed} began at ${span(longest.fromUs)}. No cause was found for most of it.`;
+}
+
+/** The report of a pass lists only the outage of a single client, which a reader would take for the one that is explained. */
+function longestOutageName(result: ScenarioResult): string {
+  const showsOneClient = result.verdict === 'pass' && outageSentences(result, false).length > 0;
+  return showsOneClient ? 'longest outage of the whole service' : 'longest outage';
 }
 
 /** If the report shows the period that misses a bound, the cause comes from the same seed, if it has one. */
-function explainedOutage({ scenario, evidence, expectations, seeds }: ScenarioResult) {
-  const label = 'Cause of the longest outage';
+function explainedOutage(result: ScenarioResult) {
+  const { scenario, evidence, expectations, seeds } = result;
+  const label = `Cause of the ${longestOutageName(result)}`;
   const seed = evidence.longestOutage?.seed;
   const missed = expectations.find(({ verdict, firstSeed }) => verdict === 'fail' && firstSeed !== null);
   const worst = evidence.worstMiss(scenario.expect.metrics.findIndex(({ name }) => name === missed?.name));
