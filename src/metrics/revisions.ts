@@ -23,7 +23,7 @@ const AGREEING: Readonly<Record<string, readonly [number, number]>> = {
   'leaderless-time': [2, 4],
   'longest-outage': [2, 5],
   'mistake-recurrence': [1, 2],
-  'quorum-to-decision-time': [1, 2],
+  'quorum-to-decision-time': [1, 3],
   'recovery-time': [3, 8],
   'recovery-time.leader': [3, 8],
   'recovery-time.other': [3, 8],

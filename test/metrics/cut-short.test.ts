@@ -18,6 +18,7 @@ const DISTANT = {
 
 const raft = { protocol: 'raft', nodes: 3, clients, run };
 const slowBackups = { protocol: { use: 'primary-backup', deadAfter: '1s' }, clients, run };
+const slowChain = { protocol: { use: 'chain-replication', deadAfter: '1s' }, clients, run };
 
 function cutShortIn(fields: object): readonly string[] {
   const { metrics } = swept({ ...fields }, 2);
@@ -30,6 +31,7 @@ describe('the end of a fault', () => {
   it.each<[string, object, object]>([
     ['a paused leader resumes', raft, { pause: 'leader', for: '60ms' }],
     ['a backup for which the primary waits resumes', slowBackups, { pause: 'backup', for: '600ms' }],
+    ['the tail of a chain resumes', slowChain, { pause: 'tail', for: '600ms' }],
   ])('cuts a recovery short if %s before it is replaced', (_, system, fault) => {
     expect(cutShortIn({ ...system, faults: [{ at: '1s', ...fault }] })).toEqual(['recovery-time', 'unavailability']);
   });
@@ -43,6 +45,7 @@ describe('the end of a fault', () => {
       { crash: 'leader', for: '800ms' },
     ],
     ['no majority was left', raft, { crash: ['n1', 'n2'], for: '1s' }],
+    ['the tail has been removed', slowChain, { pause: 'tail', for: '1500ms' }],
     ['the backup has been removed', slowBackups, { pause: 'backup', for: '1500ms' }],
     [
       'no node can replace a coordinator',
@@ -74,6 +77,57 @@ describe('the end of a fault', () => {
     });
     const ownMs = swept(isolating('2s'), 1).metrics['failover-time']!.max!;
     expect(swept(isolating(`${Math.floor(ownMs) - 5}ms`), 1).metrics['failover-time']!.max).toBeCloseTo(ownMs, -1);
+  });
+});
+
+it.each([
+  ['is a lower limit if it needs the end of a lossy link', { from: 'all', to: 'all' }, true],
+  ['is exact if the lossy link leads to the old leader', { from: 'all', to: 'n1' }, false],
+])('a failover %s', (_, link, isCutShort) => {
+  const faults = [
+    { at: '1s', crash: 'n1', for: '3s' },
+    { at: '1s', link, loss: '99%', for: isCutShort ? '1s' : '100ms' },
+  ];
+  const options = { n1: { electionTimeout: '100..101ms' } };
+  expect(cutShortIn({ ...raft, options, faults }).includes('failover-time')).toBe(isCutShort);
+});
+
+describe('the time until Paxos decides', () => {
+  /** The round trip to n3 exceeds the timeout, so n1 cannot decide without n2. */
+  const paxos = {
+    protocol: { use: 'paxos', proposers: 1, timeout: '100ms' },
+    nodes: 3,
+    regions: { home: ['n1', 'n2'], far: ['n3'] },
+    network: { between: '80ms' },
+    run,
+  };
+  const sweptWith = (crash: readonly string[], fields: object = {}) =>
+    swept({ ...paxos, faults: [{ at: '0s', crash, for: '1s' }], ...fields }, 2);
+
+  it.each<[string, readonly string[], object, boolean]>([
+    ['a lower limit if an acceptor returns and votes', ['n2'], {}, true],
+    [
+      'a lower limit if a proposer returns and decides',
+      ['n1'],
+      { protocol: { ...paxos.protocol, proposers: 2 } },
+      true,
+    ],
+    ['exact if the others decide alone', ['n2'], { protocol: { ...paxos.protocol, timeout: '300ms' } }, false],
+    ['exact if no majority was left', ['n2', 'n3'], {}, false],
+    ['exact if no proposer was left', ['n1'], {}, false],
+  ])('is %s', (_, crash, fields, isCutShort) => {
+    const { metrics } = sweptWith(crash, fields);
+    for (const name of ['recovery-time', 'quorum-to-decision-time'])
+      expect(metrics[name]!.cutShort, name).toBe(isCutShort ? 2 : undefined);
+  });
+
+  it('can meet a bound on decision-time, as the advice says', () => {
+    const bounded = (metric: string) => sweptWith(['n2'], { expect: { metrics: { [metric]: { atMost: '3s' } } } });
+    expect(bounded('recovery-time').expectations.at(-1)).toMatchObject({
+      verdict: 'inconclusive',
+      detail: expect.stringContaining('set the bound on decision-time'),
+    });
+    expect(bounded('decision-time').verdict).toBe('pass');
   });
 });
 

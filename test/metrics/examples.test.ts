@@ -81,7 +81,9 @@ describe('metrics', () => {
       ],
     });
     expect(metrics['decision-time']!.min).toBeGreaterThan(720);
-    expect(metrics['decision-time']!.max! - metrics['quorum-to-decision-time']!.max!).toBeCloseTo(excludedMs);
+    // The delay exceeds the timeout, so only its end allows a decision.
+    const { max } = metrics['quorum-to-decision-time']!.lowerLimits!;
+    expect(metrics['decision-time']!.max! - max!).toBeCloseTo(excludedMs);
   });
 
   it('keep the start-up and the effects of a fault out of the rates without faults', () => {

@@ -78,7 +78,8 @@ function expectAgreement({ result, reference }: ReturnType<typeof run>): void {
   expect(reported(reference.ofRun, null)).toEqual(reference.ofRun);
   const isClean = result.faults.length === 1 && result.faults[0]!.verb !== 'link';
   const losesLeader = sampleOf(result, 'recovery-time.leader', 0) !== undefined;
-  const ofFault = isClean ? reference.ofOnlyFault(losesLeader) : null;
+  const failover = sampleOf(result, 'failover-time', 0) ?? 0;
+  const ofFault = isClean ? reference.ofOnlyFault(losesLeader, failover) : null;
   if (ofFault !== null) expect(reported(ofFault, 0)).toEqual(ofFault);
 }
 

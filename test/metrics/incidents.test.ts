@@ -11,6 +11,8 @@ describe('the recovery', () => {
     ['nobodyWaited', [0], { operations: '1500-1510' }],
     ['idleAfterStall', [300], { operations: '995-1300, 1900-1910' }],
     ['idleBeforeStall', [300], { operations: '4000-4100', vacancy: [1000, 1200] }],
+    ['idleBeforeStall, for a short time', [300], { operations: '1500-1600', vacancy: [1000, 1200] }],
+    ['a short idle time, if no leader is lost', [600], { operations: '1500-1600' }],
     ['neverAnswered', [110], { operations: '1100-1110 fail' }],
     ['earlierRecovery', [200], { operations: '1900-1910', vacancy: [1000, 1200], faults: [{}, { fromUs: 1210 }] }],
     ['timeWithoutLeader', [200], { operations: '1900-1910', vacancy: [1000, 1200] }],

@@ -1,10 +1,10 @@
 // The end of a fault *cuts a recovery short* if the other nodes could have recovered alone, but had not, and the node that
 // came back did it for them. Their own time is then unknown. If they could not, as without a majority, the system has to
 // wait for the end of the fault, and its figure is exact.
-import type { NodeId } from '../../sim/message.js';
+import type { Microseconds, NodeId } from '../../sim/message.js';
 import { suspicionsDuring } from './leader-loss.js';
 import { firstStartingFrom, NEVER, type Period } from './periods.js';
-import { canTakeOver, reaches } from './reach.js';
+import { canTakeOver, hasQuorum, reaches } from './reach.js';
 import { type Fault, leadingTermOf, stateAt, type Term, type Timeline } from './timeline.js';
 import type { Vacancy } from './vacancies.js';
 
@@ -40,9 +40,41 @@ function endsVacancy(fault: Fault, vacancy: Vacancy, timeline: Timeline): boolea
     if (timeline.showsDetection && returns(leader.node)) return !timesOutAnyway(vacancy, fault, timeline);
   }
   if (successor === null) return returns(leader.node);
-  const { node } = successor;
-  const decider = deciderOf(successor);
-  return returns(node) || (!reaches(node, decider, before) && reaches(node, decider, after));
+  return returns(successor.node) || reconnects(fault, successor.node, deciderOf(successor), timeline);
+}
+
+/** Whether the end of a fault gives a node back to another, or repairs the link between them. */
+function reconnects(fault: Fault, node: NodeId, other: NodeId, timeline: Timeline): boolean {
+  const [before, after] = [stateAt(timeline, fault.untilUs - 1), stateAt(timeline, fault.untilUs)];
+  if (!reaches(node, other, after)) return false;
+  if (!reaches(node, other, before)) return true;
+  const joinsThem = ([from, to]: readonly NodeId[]) =>
+    (from === node && to === other) || (from === other && to === node);
+  return !fault.isRandom && (fault.degradedLinks ?? []).some(joinsThem);
+}
+
+/** The first decision of a protocol without a leader. */
+export interface Decision {
+  readonly timeUs: Microseconds;
+  readonly learner: NodeId;
+  /** For each node, when the learner had last received a message from it. */
+  readonly heardUs: ReadonlyMap<NodeId, Microseconds>;
+  readonly proposers: readonly NodeId[];
+  /** The nodes that form the majority, if not every member does. */
+  readonly acceptors: readonly NodeId[] | undefined;
+}
+
+/** Whether a proposer had a majority during a fault, but a node that came back decided, or helped to decide. */
+export function isDecisionCutShort(decision: Decision, fromUs: Microseconds, timeline: Timeline): boolean {
+  const { timeUs, learner, heardUs, proposers, acceptors } = decision;
+  return timeline.faults.some((fault) => {
+    if (fault.isRandom || !endsDuring(fault, { fromUs, untilUs: timeUs })) return false;
+    const [before, after] = [stateAt(timeline, fault.untilUs - 1), stateAt(timeline, fault.untilUs)];
+    if (!proposers.some((node) => hasQuorum(node, before, acceptors))) return false;
+    if (!hasQuorum(learner, before, acceptors)) return hasQuorum(learner, after, acceptors);
+    const hasHelped = (node: NodeId) => (heardUs.get(node) ?? 0) >= fault.untilUs;
+    return (acceptors ?? after.members).some((node) => hasHelped(node) && reconnects(fault, learner, node, timeline));
+  });
 }
 
 /** A leader that restarts at once has forgotten its role. The others then wait for their timeout, as if it were down. */
@@ -60,16 +92,17 @@ function deciderOf({ node, heardAtStart }: Term): NodeId {
 }
 
 /**
- * An appointed leader waits for a synchronous replica until the appointers remove it. Returns whether a fault gave that
+ * A primary, or the head of a chain, waits for a synchronous replica until the supervisors remove it. Returns whether a fault gave that
  * replica back during a recovery, before they had suspected it.
  */
 export function returnsAwaitedReplica(fault: Fault, recovery: Period, timeline: Timeline): boolean {
-  const { appointers } = timeline;
-  if (appointers === null || fault.isRandom || !endsDuring(fault, recovery)) return false;
+  const { supervisors = [] } = timeline;
+  if (supervisors.length === 0 || fault.isRandom || !endsDuring(fault, recovery)) return false;
   const before = stateAt(timeline, fault.untilUs - 1);
   const leader = leadingTermOf(before)?.node;
-  if (leader === undefined || !canTakeOver(leader, before, timeline)) return false;
-  const missing = fault.nodes.filter((node) => !appointers.includes(node) && !canTakeOver(node, before, timeline));
+  const isInTouch = (node: NodeId) => hasQuorum(node, before, supervisors);
+  if (leader === undefined || !isInTouch(leader)) return false;
+  const missing = fault.nodes.filter((node) => !supervisors.includes(node) && !isInTouch(node));
   const whileMissing = { fromUs: fault.fromUs, untilUs: fault.untilUs - 1 };
   return missing.some((node) => suspicionsDuring(whileMissing, node, timeline).length === 0);
 }

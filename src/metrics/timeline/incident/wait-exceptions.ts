@@ -38,15 +38,19 @@ function idleAfterStall({ fromUs }: AnswerWait, { step, stalledUntilUs, limitUs 
 }
 
 /**
- * A new leader is elected at 1.2 s. The first write comes at 4 s, and needs 100 ms to find that leader. This stall
- * begins after the failover, and more than the outage threshold after the fault. Only its length is added to the
- * failover, so the wait is 300 ms, not 3.1 s.
+ * A new leader is elected at 1.2 s. The first write comes at 1.5 s, and needs 100 ms to find that leader. Only the length
+ * of this stall is added to the failover, so the wait is 300 ms, not 600 ms.
+ *
+ * If no leader is lost, nothing shows when the service worked again. A write that stalls within the outage threshold after
+ * the fault is then taken to show that the service has been down since the fault.
  */
 function idleBeforeStall(wait: AnswerWait, { step, stalledFromUs, outageThresholdUs }: Symptoms): AnswerWait | null {
   if (stalledFromUs === null || stalledFromUs >= wait.untilUs) return null;
-  const repairedUs = step.vacancy?.untilUs ?? step.fromUs;
-  if (stalledFromUs <= Math.max(repairedUs, step.fromUs + outageThresholdUs)) return null;
-  const unaskedUs = stalledFromUs - repairedUs;
+  if (step.vacancy === undefined && stalledFromUs <= step.fromUs + outageThresholdUs) return null;
+  // A write may wait without a stall, while other clients get answers.
+  const askedUs = step.vacancy === undefined ? stalledFromUs : Math.min(stalledFromUs, step.probe.answer.fromUs);
+  const unaskedUs = askedUs - (step.vacancy?.untilUs ?? step.fromUs);
+  if (unaskedUs <= 0) return null;
   return { fromUs: wait.fromUs, untilUs: wait.untilUs - unaskedUs, unaskedUs };
 }
 
