@@ -17,10 +17,10 @@ import { duration } from '../../text/quantities.js';
 import { asMilliseconds } from '../../text/written-durations.js';
 import { compareWithBound } from '../checks/compare-with-bound.js';
 import { runSeedInterruptibly } from '../run.js';
-import type { RunResult, RunViolation } from '../run-result.js';
+import type { RunResult, RunViolation, ShiftedRun } from '../run-result.js';
 import type { Interruptible } from '../turns.js';
 import { type SeedFact, withFacts } from '../verdict/seed-facts.js';
-import { multiplesOf, startOf } from './stagger.js';
+import { mayProlongFault, multiplesOf, startOf } from './stagger.js';
 
 /**
  * The shift of each rerun, as a fraction of the time that the system takes to react. A timer's period is unknown, so the
@@ -57,11 +57,14 @@ export function shiftsOfOneSeed(scenario: Scenario): readonly number[] {
 }
 
 /** Whether a rerun of this seed has already broken a property or a bound, so that a further one must not replace it. */
-function isRefuted({ expect, protocol }: Scenario, { shifted, facts = [] }: RunResult): boolean {
-  if (facts.some(({ kind }) => kind === 'violated-when-shifted')) return true;
+function isRefuted(scenario: Scenario, { shifted, facts = [] }: RunResult): boolean {
+  return facts.some(({ kind }) => kind === 'violated-when-shifted') || missesBound(scenario, shifted?.samples ?? {});
+}
+
+function missesBound({ expect, protocol }: Scenario, byMetric: ShiftedRun['samples']): boolean {
   return expect.metrics.some((bound) => {
     const samples = new SampleCounts();
-    for (const value of shifted?.samples[bound.metric] ?? []) samples.add(value);
+    for (const value of byMetric[bound.metric] ?? []) samples.add(value);
     return (
       samples.count > 0 && !compareWithBound(bound, samples, metricNamed(bound.metric, metricsOf(protocol)).unit).isMet
     );
@@ -103,8 +106,12 @@ export function* runShifted(scenario: Scenario, run: RunResult, fraction: number
   // A time that was cut short would count as endless here.
   const valuesOf = (name: string) =>
     (result.metrics[name] ?? []).filter(({ isCutShort }) => !isCutShort).map(({ value }) => value);
-  const samples = names.map((name) => [name, valuesOf(name).filter((value) => value !== null || hasTime)] as const);
-  return { ...checked, shifted: { byUs, spanUs, samples: Object.fromEntries(samples) } };
+  const samples = Object.fromEntries(
+    names.map((name) => [name, valuesOf(name).filter((value) => value !== null || hasTime)]),
+  );
+  const isEvidence = missesBound(scenario, samples) && !mayProlongFault(scenario.faults, multiples);
+  const replay = isEvidence && { replay: commandOf(scenario, run.seed, delaysUs) };
+  return { ...checked, shifted: { byUs, spanUs, samples, ...replay } };
 }
 
 function factOf(
@@ -113,17 +120,26 @@ function factOf(
   seed: number,
   delaysUs: readonly Microseconds[],
 ): SeedFact {
-  const { file, variant, bug, faults } = scenario;
-  const flags = { ...scenario.flags };
-  for (const [index, entry] of faults.entries()) {
-    const at = startOf(entry);
-    if (at !== null) flags[`faults.${index}.at`] = asMilliseconds(drawnStartOf(entry, at, seed) + delaysUs[index]!);
-  }
-  const command = replayCommand({ file, variant, bug: bug?.name ?? null, flags, isStrict: false }, seed);
   const delays = [...new Set(delaysUs)].filter((each) => each > 0);
   const by = `${delays.length > 1 ? 'up to ' : ''}${duration(Math.max(...delays))}`;
   const what = `${property} is violated if the faults start ${by} later: ${message.split('\n')[0]}`;
-  return { kind: 'violated-when-shifted', property, message: `${what}\n${command}` };
+  return { kind: 'violated-when-shifted', property, message: `${what}\n${commandOf(scenario, seed, delaysUs)}` };
+}
+
+function commandOf(scenario: Scenario, seed: number, delaysUs: readonly Microseconds[]): string {
+  const { file, variant, bug, faults, run } = scenario;
+  const flags = { ...scenario.flags };
+  for (const [index, entry] of faults.entries()) {
+    const at = startOf(entry);
+    if (at === null) continue;
+    const startUs = drawnStartOf(entry, at, seed) + delaysUs[index]!;
+    flags[`faults.${index}.at`] = asMilliseconds(startUs);
+    // The settle phase has ended this fault early, and the loader would refuse a length that does not fit.
+    const { lasts } = entry;
+    if (lasts !== null && lasts !== 'forever' && startUs + lasts.min > run.forUs)
+      flags[`faults.${index}.for`] = 'settle';
+  }
+  return replayCommand({ file, variant, bug: bug?.name ?? null, flags, isStrict: false }, seed);
 }
 
 /** The start is the first value that a fault draws from its random stream. */

@@ -29,6 +29,13 @@ export function multiplesOf(faults: readonly FaultEntry[], reactionUs: Microseco
   return multiples;
 }
 
+/** A fault may last longer, or meet other faults, if it stays in place or waits for a repair that moves further. */
+export function mayProlongFault(faults: readonly FaultEntry[], multiples: ReadonlyMap<FaultEntry, number>): boolean {
+  const highest = Math.max(...multiples.values());
+  const endsByItself = ({ lasts }: FaultEntry) => lasts !== null && lasts !== 'forever';
+  return faults.some((entry) => !multiples.has(entry) || (multiples.get(entry)! < highest && !endsByItself(entry)));
+}
+
 function latestEndOf(entry: FaultEntry, reactionUs: Microseconds): Microseconds {
   const { timing, lasts } = entry;
   const { repeatUs, times = Number.POSITIVE_INFINITY } = timing.kind === 'at' ? timing : {};

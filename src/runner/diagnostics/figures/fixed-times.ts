@@ -7,7 +7,8 @@ import { isFixed, shiftedMetrics } from '../../reruns/shift.js';
 import { startOf } from '../../reruns/stagger.js';
 import type { RunResult, ShiftedRun } from '../../run-result.js';
 import { seedCount } from '../../sweep/wording.js';
-import type { Rule, Tally, Totals, Wording, WordingContext } from '../rule.js';
+import { IN_REASON } from '../../verdict/facts.js';
+import type { Finding, Rule, Tally, Totals, Wording, WordingContext } from '../rule.js';
 import { boundsBrokenBy, type Doubt, doubtsIn } from './bounds.js';
 import { ExtraSamples, sampleInWords } from './extra-samples.js';
 
@@ -16,7 +17,7 @@ const MANY_RERUNS = 3;
 
 type Range = readonly [lowest: number, highest: number];
 
-interface Found extends Doubt {
+interface Found extends Finding<Doubt['kind'] | 'violated-when-shifted'> {
   readonly metric: Metric;
   readonly fault: FaultEntry;
   /** A bound that the seeds meet, and the reruns miss. */
@@ -24,7 +25,7 @@ interface Found extends Doubt {
   readonly own: Range;
   readonly shifted: Range;
   readonly reruns: number;
-  readonly worst: { readonly seed: number; readonly byUs: number; readonly spanUs: number };
+  readonly worst: { readonly seed: number; readonly value: number } & ShiftedRun;
 }
 
 /** A fault at a fixed time meets one phase of a periodic timer. Reruns with later faults show the other phases. */
@@ -42,15 +43,16 @@ class Reruns implements Tally<Found> {
   }
 
   finish(totals: Totals): readonly Found[] {
-    return doubtsIn(totals.scope, () => {
+    const doubts = doubtsIn(totals.scope, () => {
       const inStep = shiftedMetrics(totals.scenario).flatMap((name) => this.inStepWithTimer(name, totals));
       const broken = inStep.filter(({ bound }) => bound !== undefined);
       // All metrics depend on the same fault times, so one note is enough.
       return broken.length > 0 ? broken : inStep.slice(0, 1);
     });
+    return doubts.map((doubt) => (isRefutation(doubt) ? { ...doubt, kind: 'violated-when-shifted' } : doubt));
   }
 
-  private inStepWithTimer(name: string, totals: Totals): readonly Found[] {
+  private inStepWithTimer(name: string, totals: Totals): readonly (Found & Doubt)[] {
     const { scenario, evidence } = totals;
     const extra = this.byMetric.get(name);
     const { values } = evidence.samples.of(name).counted();
@@ -59,8 +61,8 @@ class Reruns implements Tally<Found> {
     const [lowest, highest] = [values[0]!, values.at(-1)!];
     const { value, seed } = extra.worst(metric);
     const excessOf = (each: number) => (metric.moreIsBetter ? lowest - each : each - highest);
-    const { byUs, spanUs } = this.bySeed.get(seed)!;
-    const fixed = fixedFaults(name, spanUs, totals);
+    const rerun = this.bySeed.get(seed)!;
+    const fixed = fixedFaults(name, rerun.spanUs, totals);
     if (fixed.length === 0) return [];
     // More seeds of the same range could move a time by as much as the range is wide. Only a larger excess shows a new phase.
     const withinRange = metric.unit === 'ms' ? startWidthOf(fixed[0]!) : 0;
@@ -68,9 +70,10 @@ class Reruns implements Tally<Found> {
       samples[name]?.some((each) => excessOf(each ?? Number.POSITIVE_INFINITY) > withinRange),
     ).length;
     // One rerun is enough to refute a bound on every sample.
-    const bound = boundsBrokenBy(extra.counts, name, totals).find(
+    const missed = boundsBrokenBy(extra.counts, name, totals).filter(
       (each) => worse >= (isOnEverySample(each) ? 1 : Math.min(2, extra.seeds)),
     );
+    const bound = missed.find(isOnEverySample) ?? missed[0];
     // Without a bound, the excess must be large compared with both the value and its variation between seeds.
     const noise = Math.max(highest - lowest, highest / 10);
     const isLarge = worse >= MANY_RERUNS && excessOf(value) > noise;
@@ -83,7 +86,6 @@ class Reruns implements Tally<Found> {
     if (bound === undefined && !isLarge && !isOnePhase) return [];
     return [
       {
-        // The seeds themselves meet the bound, so no seed could reproduce a failure.
         kind: bound === undefined ? 'figure-misleads' : 'bound-in-doubt',
         line: bound?.position?.line,
         metric,
@@ -93,10 +95,20 @@ class Reruns implements Tally<Found> {
         own: [lowest, highest],
         shifted: [extra.lowest.value, extra.highest.value],
         reruns: extra.seeds,
-        worst: { seed, byUs, spanUs },
+        worst: { ...rerun, seed, value },
       },
     ];
   }
+}
+
+/**
+ * One time that the system really took refutes an upper bound on every sample. A few reruns cannot refute a percentile, and
+ * a rate or an unfinished time may be worse only because the shift has changed the proportions of the run.
+ */
+function isRefutation({ kind, metric, bound, worst }: Found): boolean {
+  if (kind !== 'bound-in-doubt' || worst.replay === undefined) return false;
+  const isTimeTaken = metric.unit === 'ms' && !metric.moreIsBetter && Number.isFinite(worst.value);
+  return isTimeTaken && (bound!.stat ?? 'max') === 'max';
 }
 
 function fixedFaults(metric: string, spanUs: number, { scenario, evidence }: Totals): readonly FaultEntry[] {
@@ -126,6 +138,14 @@ function word(finding: Found, { scenario }: WordingContext): Wording<Found> {
       message: `${metric.name} depends on the fixed time of ${moved}: at the later times that were tried, it was ${inWords(shifted)}`,
       remedy: `Use ${range}`,
       topic: `${metric.name} depends on ${moved}`,
+    };
+  }
+  if (finding.kind === 'violated-when-shifted') {
+    const what = `${bound.name} holds as written, but is violated if the faults start ${isAlone ? '' : 'up to '}${duration(worst.byUs)} later`;
+    const figures = `it is ${sampleInWords(worst.value, metric, scenario)} in seed ${worst.seed}, instead of ${inWords(own)}`;
+    return {
+      message: `${what}: ${figures}. To measure such cases, use more seeds and ${range}\n${worst.replay}`,
+      remedy: IN_REASON,
     };
   }
   return {
