@@ -36,6 +36,8 @@ function timeoutsOf(story: Story): readonly (readonly [string, string])[] {
 const SHARED: Readonly<Record<string, readonly string[]>> = {
   heartbeat: ['period'],
   'phi-accrual': ['period'],
+  'primary-backup': ['pingInterval'],
+  'chain-replication': ['pingInterval'],
   diagnosis: ['round', 'wait'],
 };
 
