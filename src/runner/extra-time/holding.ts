@@ -5,7 +5,7 @@ import { AllTheSame } from '../../checkers/liveness/converged.js';
 import type { WindowOutcome } from '../../checkers/liveness/monitor.js';
 import type { Microseconds } from '../../sim/message.js';
 import { duration } from '../../text/quantities.js';
-import { type Check, isDerived } from '../liveness/checks.js';
+import type { Check } from '../liveness/checks.js';
 import type { Interruptible } from '../turns.js';
 import type { ExtraTime } from './extra-time.js';
 import { continueUntil } from './goal.js';
@@ -79,7 +79,7 @@ function* inGrowingWindows(run: ExtraTime, check: Check, mostUs: Microseconds): 
     if (isLoaded && check.monitor instanceof AllTheSame) check.monitor.noteQuiet();
     run.guarded(() => extra.beginAttempt(check, lengthUs));
     // Load can keep a correct replica behind, and makes the wait costly. Some repairs need a new update, however.
-    const isQuiet = check.monitor instanceof AllTheSame || isDerived(check);
+    const isQuiet = check.property.followsFrom !== undefined;
     const busyUs = isQuiet ? Math.min(lengthUs, limits.stepUs) : lengthUs;
     yield* run.continueFor(busyUs);
     yield* run.quietly(run.continueFor(lengthUs - busyUs));

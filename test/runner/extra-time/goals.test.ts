@@ -175,6 +175,22 @@ run: { for: 30s, settle: 2s }\nfaults: [{ at: 8s, crash: n3, for: 20s }]`;
   expect([verdict, passed]).toEqual(['pass', expect.arrayContaining(['converged'])]);
 });
 
+describe('a follower that is slower than the clients', () => {
+  const cluster = `protocol: { use: ./own.mjs, batch: 1 }\nnodes: 3\noptions: { n3: { priority: 0 } }
+network: { links: [{ from: n3, latency: 50ms }, { to: n3, latency: 50ms }] }
+clients: { count: 3, rate: 40/s, mix: { write: 1 }, ask: [n1, n2] }\nrun: { for: 2s, settle: 1s }\n`;
+
+  it('catches up while they pause, also if the scenario lists the goal', () => {
+    const listed = 'expect: { eventually: [progress, { converged: true, within: forever }] }';
+    expect(sweepOf(cluster + listed, derived('raft', {})).verdict).toBe('pass');
+  });
+
+  it('fails if a restart stops it, because the run without faults has the same time', () => {
+    const stuck = ignoring('raft', 'onAppendEntries', 1000, (node) => node.id === 2 && hasRestarted(node));
+    expect(sweepOf(cluster + crashOf('n3'), stuck).violated).toEqual(['converged']);
+  });
+});
+
 it('a replica that stores nothing before its transfer is complete has time for every entry', () => {
   const text = `protocol: { use: primary-backup, batch: 1 }\nclients: { count: 3, rate: 4/s, mix: { write: 1 } }
 network: { links: [{ from: n3, to: [n1, n2], latency: 600ms }, { from: [n1, n2], to: n3, latency: 600ms }] }

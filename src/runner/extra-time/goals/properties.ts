@@ -136,6 +136,6 @@ function* areFaultsToBlame(run: ExtraTime, check: Check): Interruptible<boolean>
   if ((run.observers.liveness.extra.heldFor(check, run.endUs + giveUpUs) ?? 0) > 0) return false;
   const control = yield* run.control();
   if (control === null) return false;
-  const { kind } = yield* awaitHolding(control, control.checks[check.index]!, giveUpUs);
+  const { kind } = yield* awaitHolding(control, control.checks[check.index]!, control.horizonUs);
   return kind === 'met' || (kind === 'idle' && check.property !== oneLeader);
 }
