@@ -30,7 +30,8 @@ export const pbftOptions = {
 export type PbftOptions = ValuesOf<typeof pbftOptions> & ReplicatedOptions;
 
 export const pbftTiming: Timing<keyof typeof pbftOptions> = {
-  suitedRoundTripUs: 65_000,
+  // A backup waits for four messages in a row, each of which may take twice the mean.
+  suitedRoundTripUs: 35_000,
   timeouts: ['viewChangeTimeout'],
   intervals: ['progress'],
   // A request is written in each of its three phases, and when it is executed.

@@ -36,7 +36,8 @@ export const chainOptions = {
 export type ChainOptions = ValuesOf<typeof chainOptions> & ReplicatedOptions;
 
 export const chainTiming: Timing<keyof typeof chainOptions> = {
-  suitedRoundTripUs: 50_000,
+  // A ping may wait for two syncs, each of up to twice the mean.
+  suitedRoundTripUs: 40_000,
   timeouts: ['deadAfter'],
   intervals: ['pingInterval'],
   coverSyncs: () => ['deadAfter'],
