@@ -160,3 +160,16 @@ it('a percentile that a sample which was cut short may move is printed as a lowe
   expect(joined(statisticParts(statistics, 'p50', []))).toBe('at least 1.73 s');
   expect(joined(statisticParts(statistics, 'min', []))).toBe('900 ms');
 });
+
+describe("a view service's suspicion", () => {
+  const failoverMsAfter = (isolate: string) => {
+    const faults = [{ at: '1s', isolate, for: '2s' }];
+    const { metrics } = swept({ protocol: 'primary-backup', clients, run, faults }, 4);
+    return metrics['failover-time']?.max ?? 0;
+  };
+
+  it('dates a failover if the primary was cut off, but not if the service itself was', () => {
+    expect(failoverMsAfter('n1')).toBeGreaterThan(80);
+    expect(failoverMsAfter('view1')).toBeLessThan(80);
+  });
+});
