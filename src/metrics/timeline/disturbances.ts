@@ -6,6 +6,8 @@ import { clipped, firstEndingAfter, firstStartingFrom, lengthOf, merged, NEVER, 
 
 /** A stall is abnormal if it exceeds the usual latency by this factor. */
 const ABNORMAL_FACTOR = 3;
+/** It must also exceed each client's quickest write by this factor, or every write from a distant region would be abnormal. */
+const DISTANCE_FACTOR = 2;
 
 export interface Disturbances {
   /** The end of the start-up, before which no figure counts a stall. */
@@ -45,9 +47,16 @@ function limitOf({ usefulAnswers, rule }: Service, faults: readonly Period[], at
   const calm = started.filter(
     ({ invokedUs, endedUs }) => (faulty[firstEndingAfter(faulty, invokedUs)]?.fromUs ?? NEVER) >= endedUs!,
   );
-  if (calm.length > 0) return ABNORMAL_FACTOR * usualLatencyOf(calm, rule);
+  if (calm.length > 0) return limitAmong(calm, rule);
   // Faults that last for the whole run are its usual conditions, as long as clients do not time out.
-  return Math.min(attemptUs, ABNORMAL_FACTOR * usualLatencyOf(started, rule));
+  return Math.min(attemptUs, limitAmong(started, rule));
+}
+
+function limitAmong(answers: readonly ClientOperation[], rule: Service['rule']): Microseconds {
+  const quickestUs = new Map<ClientOperation['client'], Microseconds>();
+  for (const { client, invokedUs, endedUs } of answers.filter(rule.isWrite))
+    quickestUs.set(client, Math.min(endedUs! - invokedUs, quickestUs.get(client) ?? NEVER));
+  return Math.max(ABNORMAL_FACTOR * usualLatencyOf(answers, rule), DISTANCE_FACTOR * Math.max(...quickestUs.values()));
 }
 
 /** A local read may be a hundred times quicker than a write, which must not make every write abnormal. */
