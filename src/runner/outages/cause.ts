@@ -84,6 +84,7 @@ function causeOf(moment: Moment, blamed: string[]): string | null {
     allDown(cluster, moment.state) ??
     own('missingNodes') ??
     lostLeader(moment, cluster, families) ??
+    clientsCutOff(moment, cluster) ??
     own('awaitedNode') ??
     restartedLeader(moment) ??
     clientTimeout(moment) ??
@@ -189,7 +190,9 @@ function lostLeader(moment: Moment, cluster: BlockedCluster, families: readonly 
   if (timeline.appointers === null && !vacancy.isDisabled && works(stateAt(timeline, fromUs))) return null;
   const backUs = timeline.states.find((state) => state.fromUs > timeUs && works(state))?.fromUs ?? NEVER;
   if (isFailover(vacancy) && untilUs <= backUs) {
-    const takeover = `${simulation.nameOf(successor!.node)} took over after ${span(untilUs - fromUs)}`;
+    const elections = scenario.protocol.elections === undefined ? 1 : successor!.epoch - vacancy.leader.epoch;
+    const attempts = elections > 1 ? ` and ${elections} elections` : '';
+    const takeover = `${simulation.nameOf(successor!.node)} took over after ${span(untilUs - fromUs)}${attempts}`;
     if (detection === null) return `${loss}, and ${takeover}`;
     const leaseUs = families.find((family) => family.leaseUs)?.leaseUs?.(cluster) ?? 0;
     const wait = leaseUs > detectedUs - fromUs ? `, once the old lease of ${duration(leaseUs)} had expired` : '';
@@ -204,6 +207,15 @@ function lostLeader(moment: Moment, cluster: BlockedCluster, families: readonly 
   const marks = (timeline.appointerMarks ?? []).filter((mark) => fromUs <= mark.fromUs && mark.fromUs < backUs);
   const reason = families.find((family) => family.noSuccessor)?.noSuccessor?.(marks, cluster) ?? null;
   return `${absence}. ${detection}, but no other node took over${reason === null ? meanwhile : `, because ${reason}`}`;
+}
+
+/** A leader that keeps its quorum is not replaced, even if no client reaches it. */
+function clientsCutOff({ simulation, scenario }: Moment, cluster: BlockedCluster): string | null {
+  const { leader } = cluster;
+  const { clients } = simulation;
+  if (leader === undefined || clients.length === 0 || cluster.troubleOf(leader) !== null) return null;
+  if (clients.some((client) => cluster.areLinked(client, leader))) return null;
+  return `no client could reach the ${scenario.protocol.leaderRole} ${cluster.nameOf(leader)}`;
 }
 
 /** A restart without downtime leaves no server stopped, so only the vacancy shows it. */

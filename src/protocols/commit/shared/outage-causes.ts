@@ -1,4 +1,5 @@
 import type { NodeId } from '../../../sim/message.js';
+import { duration } from '../../../text/quantities.js';
 import type { BlockedCluster, OutageCauses } from '../../kit/outage-causes.js';
 
 export const ABANDONED_DECISION: string =
@@ -44,9 +45,17 @@ function lastingDoubt(cluster: BlockedCluster): string | null {
   if (!cluster.isIntact) return null;
   const leastUs = Math.max(cluster.outageThresholdUs, cluster.remainingUs);
   const isInDoubt = cluster.timesInDoubt.some(({ observedUs = 0 }) => observedUs >= leastUs);
-  if (!isInDoubt) return null;
+  if (!isInDoubt) return lateDecision(cluster);
   if (cluster.hasReached('decision-abandoned')) return ABANDONED_DECISION;
   return cluster.isOutage
     ? 'a participant stayed in doubt until the end of the run, so it had to keep its locks'
     : null;
+}
+
+/** A coordinator that returns knows nothing of a transaction that it had not decided, so its participants must ask. */
+function lateDecision({ isOutage, options, timesInDoubt, outageThresholdUs }: BlockedCluster): string | null {
+  const { decisionTimeout } = options;
+  const isInDoubt = timesInDoubt.some(({ value }) => value !== null && value > outageThresholdUs);
+  if (!isOutage || !isInDoubt || typeof decisionTimeout !== 'number') return null;
+  return `a participant still kept its locks, and asks for the decision once in each decisionTimeout of ${duration(decisionTimeout)}`;
 }

@@ -20,7 +20,7 @@ export const unblockedParticipants: Rule<Found> = {
       longestMs === null
         ? `no participant was in doubt when the coordinator failed, so ${IN_DOUBT_TIME} does not show the effect of that failure`
         : `no participant was in doubt for more than ${figure(longestMs, 'ms')} when a coordinator failed, so ${IN_DOUBT_TIME} may not show the effect of that failure`,
-    remedy: "To aim at that moment, replace 'at' with a trigger such as 'when: { deliver: Vote, nth: 5 }'",
+    remedy: "To aim at that moment, start the fault with a trigger such as 'when: { deliver: Vote, nth: 5 }'",
     topic: longestMs === null ? 'no doubt' : 'brief doubt',
   }),
 };
