@@ -20,7 +20,10 @@ const deaf = (role: string, target = `{ any: 1, of: ${role} }`) => [
   `block-to-${role}`,
   `block: { from: all, to: ${target} }`,
 ];
-const OF_REGIONS = ['us', 'eu', 'ap'].map((region) => [`region-${region}`, `crash: ${region}`]);
+const OF_REGIONS = [
+  ...['us', 'eu', 'ap'].map((region) => [`region-${region}`, `crash: ${region}`]),
+  ...['us', 'eu', 'ap'].map((region) => [`region-${region}-isolated`, `isolate: ${region}`]),
+];
 const cut = (one: string, other: string) => [`link-${one}-${other}`, `partition: [[${one}], [${other}]]`];
 const BETWEEN_REGIONS = [cut('us', 'eu'), cut('us', 'ap'), cut('eu', 'ap')];
 

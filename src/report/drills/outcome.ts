@@ -64,10 +64,13 @@ function effectOf(result: ScenarioResult, metric: string, waits: number): Outcom
   return max! > (metrics[LATENCY_WITHOUT_FAULTS]?.p50 ?? 0) ? 'recovered' : 'continued';
 }
 
-/** Counts the seeds that waited. One answer in between does not end the wait, but a rollout has one outage for each server. */
+/**
+ * Counts the seeds that waited. The outages of the service decide that, because one answer in between does not end the
+ * wait, and a deposed leader may serve on. A rollout has one outage for each server.
+ */
 function waitsOf(result: ScenarioResult, metric: string): number {
-  const ofOneFault = result.scenario.drill!.point === null ? 0 : longSamplesOf(result, TOTAL_OUTAGE_PER_FAULT);
-  return Math.max(longSamplesOf(result, metric), ofOneFault);
+  const hasOutages = result.scenario.drill!.point !== null && result.metrics[TOTAL_OUTAGE_PER_FAULT]?.count;
+  return longSamplesOf(result, hasOutages ? TOTAL_OUTAGE_PER_FAULT : metric);
 }
 
 /** Whether some client waited for the fault to end, or many more transactions aborted than without it. */

@@ -74,10 +74,16 @@ function groupOf({ name, unlisted }: Region): string {
 
 /** A crash spares the region's clients, so the result does not depend on where they are. */
 function regionDrills(healthy: Scenario, timing: Timing): readonly PlannedDrill[] {
-  const regions = regionsToDrill(healthy).filter(({ hasServers }) => hasServers);
-  return regions.map((region) =>
-    lasting(region.name, `region ${region.name}`, `${crash.verb}: ${groupOf(region)}`, timing),
-  );
+  const regions = regionsToDrill(healthy);
+  const drill = (verb: string, region: Region, subject: string, point: string) =>
+    lasting(subject, point, `${verb}: ${groupOf(region)}`, timing);
+  const withServers = regions.filter(({ hasServers }) => hasServers);
+  // Between two regions, an isolation is a cut link. One of all the clients shows nothing about the cluster.
+  const isolated = regions.length > 2 ? withServers.filter(({ hasAllClients }) => !hasAllClients) : [];
+  return [
+    ...withServers.map((region) => drill(crash.verb, region, region.name, `region ${region.name}`)),
+    ...isolated.map((region) => drill(isolate.verb, region, `${region.name}-isolated`, `region ${region.name}`)),
+  ];
 }
 
 function linkDrills(healthy: Scenario, timing: Timing): readonly PlannedDrill[] {

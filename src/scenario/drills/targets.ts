@@ -43,16 +43,19 @@ function heldRolesOf(scenario: Scenario): readonly string[] {
 export interface Region {
   readonly name: string;
   readonly hasServers: boolean;
+  readonly hasAllClients: boolean;
   /** The servers that have its latencies although it does not list them. They fail with it. */
   readonly unlisted: readonly string[];
 }
 
 /** Returns the regions, if there are several. */
-export function regionsToDrill({ regions = {}, network, nodes }: Scenario): readonly Region[] {
+export function regionsToDrill({ regions = {}, network, nodes, clients }: Scenario): readonly Region[] {
   const sites = Object.entries(network.sites ?? regions);
   if (sites.length < 2) return [];
   return sites.map(([name, members]) => {
     const servers = members.filter((member) => nodes.some((node) => node.name === member));
-    return { name, hasServers: servers.length > 0, unlisted: servers.filter((each) => !regions[name]!.includes(each)) };
+    const hasAllClients = clients.count > 0 && members.length - servers.length === clients.count;
+    const unlisted = servers.filter((each) => !regions[name]!.includes(each));
+    return { name, hasServers: servers.length > 0, hasAllClients, unlisted };
   });
 }
