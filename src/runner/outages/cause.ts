@@ -209,13 +209,15 @@ function lostLeader(moment: Moment, cluster: BlockedCluster, families: readonly 
   return `${absence}. ${detection}, but no other node took over${reason === null ? meanwhile : `, because ${reason}`}`;
 }
 
-/** A leader that keeps its quorum is not replaced, even if no client reaches it. */
+/** A leader that keeps its quorum is not replaced, even if most clients cannot reach it. */
 function clientsCutOff({ simulation, scenario }: Moment, cluster: BlockedCluster): string | null {
   const { leader } = cluster;
   const { clients } = simulation;
   if (leader === undefined || clients.length === 0 || cluster.troubleOf(leader) !== null) return null;
-  if (clients.some((client) => cluster.areLinked(client, leader))) return null;
-  return `no client could reach the ${scenario.protocol.leaderRole} ${cluster.nameOf(leader)}`;
+  const served = clients.filter((client) => cluster.areLinked(client, leader)).length;
+  if (2 * served > clients.length) return null;
+  const few = served === 0 ? 'no client' : `only ${served} of ${clients.length} clients`;
+  return `${few} could reach the ${scenario.protocol.leaderRole} ${cluster.nameOf(leader)}`;
 }
 
 /** A restart without downtime leaves no server stopped, so only the vacancy shows it. */

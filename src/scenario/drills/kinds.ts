@@ -82,7 +82,7 @@ function regionDrills(healthy: Scenario, timing: Timing): readonly PlannedDrill[
   const isolated = regions.length > 2 ? withServers.filter(({ hasAllClients }) => !hasAllClients) : [];
   return [
     ...withServers.map((region) => drill(crash.verb, region, region.name, `region ${region.name}`)),
-    ...isolated.map((region) => drill(isolate.verb, region, `${region.name}-isolated`, `region ${region.name}`)),
+    ...isolated.map((region) => drill(isolate.verb, region, `${region.name}-isolated`, `links to ${region.name}`)),
   ];
 }
 
