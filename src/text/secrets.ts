@@ -15,8 +15,8 @@ export interface Secret {
   readonly isOwnText?: boolean;
 }
 
-/** A shorter value would also match ordinary words. */
-export const SHORTEST_SECRET = 8;
+/** A shorter text would also match parts of ordinary words. */
+export const SHORTEST_PART = 8;
 
 /**
  * JSON, XML and HTML are `structured`: a quotation mark that is not escaped belongs to the format, not to a value.
@@ -71,11 +71,31 @@ const publicNames = new Set<string>();
 const cache: { matcher: Matcher | null; hasOwnWords: boolean } = { matcher: null, hasOwnWords: false };
 
 export function addSecrets(secrets: readonly Secret[]): void {
-  for (const form of secrets.flatMap(withDecoded).flatMap(formsOf)) {
-    if (form.value.length >= SHORTEST_SECRET && !formsByValue.has(form.value)) formsByValue.set(form.value, form);
+  for (const secret of secrets.flatMap(withDecoded)) {
+    const forms = formsOf(secret).filter(({ value }) => value === secret.value || isDistinctive(value));
+    for (const form of forms) formsByValue.getOrInsert(form.value, form);
   }
   cache.matcher = null;
   cache.hasOwnWords ||= secrets.some(({ isOwnText }) => isOwnText);
+}
+
+/** Whether a text is unlikely to occur by chance within another word or number. */
+export function isDistinctive(text: string): boolean {
+  return text.length >= SHORTEST_PART && !/^\d+$/.test(text);
+}
+
+/** Makes the pattern of a short secret or a number match only a whole word. An escape such as `\n` or `%20` ends a word. */
+export function delimited(value: string, pattern: string): string {
+  if (isDistinctive(value)) return pattern;
+  const word = value.length >= SHORTEST_PART ? String.raw`\d` : String.raw`[A-Za-z\d]`;
+  const before = /^[A-Za-z\d]/.test(value) ? String.raw`(?<=^|(?!${word})[^]|\\[nrt]|%[\dA-F]{2})` : '';
+  return before + pattern + (/[A-Za-z\d]$/.test(value) ? `(?!${word})` : '');
+}
+
+export function isPartOfName(value: string, name: string): boolean {
+  return (
+    name.includes(value) && (isDistinctive(value) || new RegExp(delimited(value, RegExp.escape(value))).test(name))
+  );
 }
 
 /** A program decodes a field of JSON, or the `\n` of a key that was written on one line. */
@@ -86,7 +106,6 @@ function withDecoded(secret: Secret): readonly Secret[] {
 
 function formsOf(secret: Secret): readonly Form[] {
   const { value } = secret;
-  if (value.length < SHORTEST_SECRET) return [];
   const form = (encoding: Form['encoding'], text: string): Form => {
     const anchor = encoding === 'text' ? longestWordIn(text) : text;
     return { ...secret, value: text, encoding, anchor, isPiece: false, patterns: {} };
@@ -110,8 +129,8 @@ function formsOf(secret: Secret): readonly Form[] {
       .flatMap(inPieces)
       .map((each) => ({ ...each, isOwnText: false })),
     form('printed', printed.map((byte) => byte.toString(16).padStart(2, '0')).join(' ')),
-    form('printed', printed.join(', ')),
-    form('array', bytes.join(',')),
+    // The bytes of a number such as 1234 are consecutive, as the seeds in a report are.
+    ...(isDistinctive(value) ? [form('printed', printed.join(', ')), form('array', bytes.join(','))] : []),
   ];
 }
 
@@ -145,7 +164,7 @@ function piecesOf(text: string): readonly string[] {
 
 /** Declares names by which reports identify things. A value that is part of such a name is never masked. */
 export function addPublicNames(added: readonly string[]): void {
-  for (const name of added) if (name.length >= SHORTEST_SECRET) publicNames.add(name);
+  for (const name of added) publicNames.add(name);
   cache.matcher = null;
 }
 
@@ -174,7 +193,7 @@ export function hasOwnWords(): boolean {
 
 /** Masks the secrets with `isOwnText` in a program's text, before that text is mixed with splitbrain's. */
 export function withoutOwnWords(text: string, show: Show = (placeholder) => placeholder): string {
-  if (!cache.hasOwnWords || text.length < SHORTEST_SECRET) return text;
+  if (!cache.hasOwnWords) return text;
   cache.matcher ??= createMatcher();
   // Such a word may be a part of a longer secret, which could no longer be found afterwards. So all are masked now.
   return cache.matcher.index.foundIn(text).some(({ isOwnText }) => isOwnText) ? withNames(text, 'program', show) : text;
@@ -196,11 +215,21 @@ function maskedBytes(whole: string, key: string, literal: string): string {
   } catch {
     return whole;
   }
-  const masked = withNames(bytes, 'program', fitted).replace(
+  const masked = withoutSecretsInBytes(bytes);
+  return masked === bytes ? whole : key + JSON.stringify(masked);
+}
+
+/** Masks the secrets and the authorization and cookie headers in a text with one character per byte. Keeps its length. */
+export function withoutSecretsInBytes(bytes: string): string {
+  return withNames(bytes, 'program', fitted).replace(
     HEADER,
     (_, start: string, value: string) => start + '*'.repeat(value.length),
   );
-  return masked === bytes ? whole : key + JSON.stringify(masked);
+}
+
+/** Masks every secret in a program's text, before that text is mixed with splitbrain's. */
+export function withoutSecretsOfProgram(text: string): string {
+  return withNames(text, 'program', (placeholder) => placeholder);
 }
 
 /** Returns what replaces the text that was found. */
@@ -228,7 +257,7 @@ export function withoutSecretAtEnd(text: string): string {
 }
 
 function maskingWith({ formsWith }: Matcher, show: Show): Masking {
-  return { shortest: SHORTEST_SECRET, containing: formsWith, show: (name, found) => show(placeholderOf(name), found) };
+  return { shortest: SHORTEST_PART, containing: formsWith, show: (name, found) => show(placeholderOf(name), found) };
 }
 
 function withoutForm(text: string, form: Form, place: TextKind, show: Show): string {
@@ -265,11 +294,11 @@ export function isSameIfUnmasked(one: string, other: string): boolean {
 function createMatcher(): Matcher {
   const known = [...publicNames];
   const forms = [...formsByValue.values()]
-    .filter(({ value }) => !known.some((name) => name.includes(value)))
+    .filter(({ value }) => !known.some((name) => isPartOfName(value, name)))
     .sort(longestFirst);
   const byEdge = new Map<string, readonly Form[]>();
   const formsWith = (edge: string) =>
-    edge.length < SHORTEST_SECRET
+    edge.length < SHORTEST_PART
       ? []
       : byEdge.getOrInsertComputed(edge, () => forms.filter(({ value }) => value.includes(edge)));
   return { index: new AnchorIndex(forms), formsWith };
@@ -283,7 +312,7 @@ function longestFirst(a: Form, b: Form): number {
 /** Captures the value. It also matches a placeholder, so that nothing inside one is masked again. */
 function patternOf({ name, value, isOwnText }: Form, place: TextKind): RegExp {
   const spelled = (text: string) => spellingsOf(text, place === 'structured');
-  const anywhere = spelled(value);
+  const anywhere = delimited(value, spelled(value));
   const asUsers = `(?<=${spelled(name)}${ASSIGNS})${anywhere}|(?<=:)${anywhere}(?=@)`;
   return new RegExp(`${PLACEHOLDER}|(${isOwnText && place !== 'program' ? asUsers : anywhere})`, 'g');
 }

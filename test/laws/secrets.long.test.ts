@@ -176,6 +176,53 @@ describe('no output contains a secret', () => {
     expect(leaks()).toEqual([]);
   }, 600_000);
 
+  it('wherever the boundary of a segment cuts it', () => {
+    const secrets = {
+      API_KEY: 'sk_Zq81xWv72LmK93pRt64Ys',
+      API_TOKEN: '4929867153029417',
+      COOKIE: 'id=Hj27Nb58Vc39Xz41Qw',
+    };
+    const { run, leaks } = projectWith({
+      '.env': `API_KEY=${secrets.API_KEY}\nAPI_TOKEN=${secrets.API_TOKEN}\n`,
+      'server.mjs': `import { appendFileSync } from 'node:fs';
+        import net from 'node:net';
+        const keep = (data) => { console.log(String(data)); appendFileSync('/tmp/received', data); };
+        net.createServer((socket) => socket.on('data', keep)).listen(3000);`,
+      'client.mjs': `import { readFileSync } from 'node:fs';
+        import net from 'node:net';
+        const texts = [...readFileSync('.env', 'utf8').match(/(?<==).+/g), '\\r\\nCookie: ${secrets.COOKIE}\\r\\n'];
+        for (const text of texts)
+          for (let cut = 1; cut < text.length; cut++) net.connect(3000, 'server').end(' '.repeat(1460 - cut) + text);
+        setTimeout(() => { throw new Error('failed'); }, 500);`,
+      'app.yaml': `scenario: app
+protocol: { main: { server: ./server.mjs, client: ./client.mjs } }
+run: { for: 1s, seeds: 1 }`,
+    });
+    const traced = ['--trace', 'out/trace.ndjson'];
+    expect(run(['run', 'app.yaml', '--jobs', '1', ...traced, ...everyReporter('run')]).text).toContain('Error: failed');
+    const pieces = Object.values(secrets).flatMap((value) =>
+      Array.from({ length: value.length - 7 }, (_, at) => value.slice(at, at + 8)),
+    );
+    expect(leaks(new RegExp(pieces.join('|')))).toEqual([]);
+    // The law means something only if the text was cut.
+    expect(leaks(/"\$bytes":"\*{8,}"/)).not.toEqual([]);
+  }, 600_000);
+
+  it('that is short or a number', () => {
+    const { run, leaks } = projectWith({
+      'main.mjs': `const { DB_PASSWORD, API_TOKEN } = process.env;
+        console.log(DB_PASSWORD, Number(API_TOKEN));
+        throw new Error('rejected ' + DB_PASSWORD + ' ' + API_TOKEN);`,
+      'app.yaml': `scenario: app
+protocol: { main: ./main.mjs, env: { DB_PASSWORD: hunter2, API_TOKEN: 4929123456781234 } }
+run: { for: 1s, seeds: 1 }`,
+    });
+    const { text } = run(['run', 'app.yaml', '--jobs', '1', ...everyReporter('run')]);
+    expect(text).toContain('rejected ${DB_PASSWORD} ${API_TOKEN}');
+    expect(run(['replay', 'splitbrain-failures/app-1.json']).text).toContain('matches the artifact');
+    expect(leaks(/hunter2|49291234/)).toEqual([]);
+  }, 600_000);
+
   it('of a scenario or a flag that is not valid', () => {
     const { run, leaks } = projectWith({
       ...PROGRAMS,
@@ -347,7 +394,7 @@ it('a hunt resumes with a new credential, but not with another value of a masked
     run(['hunt', 'app.yaml', ...flags, '--seeds', '1', '--jobs', '1', '--corpus', 'corpus']);
     return Object.keys(JSON.parse(read('corpus/hunts.json')).hunts).length;
   };
-  expect(huntsAfter('FAKE-first', 'optimistic')).toBe(1);
-  expect(huntsAfter('FAKE-second', 'optimistic')).toBe(1);
-  expect(huntsAfter('FAKE-second', 'pessimistic')).toBe(2);
+  expect(huntsAfter('FAKE-first', 'build-3f2a9c')).toBe(1);
+  expect(huntsAfter('FAKE-second', 'build-3f2a9c')).toBe(1);
+  expect(huntsAfter('FAKE-second', 'build-7d1e4b')).toBe(2);
 }, 600_000);

@@ -8,8 +8,9 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
 import { withHome, withoutHome } from '../../src/environment/home.js';
 import { parseChanges } from '../../src/platform/load/changes.js';
-import { hideSecretsBeside, hideSecretsOf, secretsOf, showWordsIn } from '../../src/platform/secrets/find-secrets.js';
+import { hideSecretsBeside, hideSecretsOf, secretsOf } from '../../src/platform/secrets/find-secrets.js';
 import { withoutComments } from '../../src/platform/secrets/omissions.js';
+import { checksumOf } from '../../src/platform/secrets/placeholders.js';
 import { restored, stored } from '../../src/platform/secrets/stored-sources.js';
 import { restoredRecord, storedRecord } from '../../src/programs/native/node/recorded-path.js';
 import { junitDocument } from '../../src/report/reporters/junit.js';
@@ -45,7 +46,39 @@ describe('a secret', () => {
       secretsOf(source, [])
         .map(({ name }) => name)
         .sort(),
-    ).toEqual(['DB_PASSWORD', 'REGION']);
+    ).toEqual(['DB_PASSWORD']);
+  });
+
+  const isMasked = (line: string) => secretsOf(sourceWith('protocol: { main: ./a.js }', line), []).length > 0;
+
+  it.each([
+    ...['POSTGRES_DB=inventory', 'PARTITION_KEY=customer', 'REGION=eu-west-1', 'LEVEL=WARN_ONLY', 'TABLE=OrderItems'],
+    ...['API_URL=https://api.example.com:8443/v2/orders', 'DB=postgres://10.0.0.1/shop?sslmode=disable'],
+    ...['DATA=/var/lib/k8s/orders', 'KEY_FILE=./certs/server.pem', 'TOKEN_URL=https://login/oauth', 'AUTHOR=somebody'],
+    ...['BROKERS=kafka1:9092,kafka2:9092', 'MAX_TOKENS=100', 'TOKEN_TTL=86400000', 'REQUIRE_PASSWORD=false'],
+  ])('is not the plain value of %s', (line) => {
+    expect(isMasked(line)).toBe(false);
+  });
+
+  it.each([
+    ...['DB_PASSWORD=hunter2', 'PGPASSWORD=xq', 'apiKey=k3y', 'API_TOKEN=4929123456781234', 'CARD_PIN=4711'],
+    ...['SECRET_KEY_BASE=marmalade', 'STRIPE_KEY=marmalade', 'SALT=marmalade', 'WEBHOOK_URL=https://chat/my-topic'],
+    ...['LOGIN=ann:marmalade', 'PHRASE=correct horse battery', 'STRIPE=sk_live_4eC39HqLyjWDarjt', 'ID=qzkxvbtrwmnp'],
+    ...[
+      'CODE=aBcdEfgHij',
+      'LICENCE=ab12-cd34-ef56-gh78',
+      'CARD=4929-1234-5678-1234',
+      'LINK=https://maps/?key=marmalade',
+    ],
+    ...['TOKEN_URL=https://login/4eC39HqLyjWDarjt', 'DB=postgres://app:pw@db/shop'],
+  ])('is the value of %s', (line) => {
+    expect(isMasked(line)).toBe(true);
+  });
+
+  it('is masked as a whole word if it is short', () => {
+    hideSecretsOf(sourceWith('protocol: { main: ./a.js }', 'DB_PASSWORD=hunter7\nDB=redis://:qwxz9@db'), []);
+    const masked = '${DB_PASSWORD} hunter77 a\\n${DB_PASSWORD} %20${DB:password}';
+    expect(withoutSecrets(String.raw`hunter7 hunter77 a\nhunter7 %20qwxz9`)).toBe(masked);
   });
 
   it.each([
@@ -110,13 +143,15 @@ describe('a secret', () => {
     'mailto:robert.smith@example.com',
   ])('includes no part of %s, which has no password', (url) => {
     const source = sourceWith('protocol: { main: ./a.js }', `LINK=${url}`);
-    expect(secretsOf(source, []).map(({ name }) => name)).toEqual(['LINK']);
+    expect(secretsOf(source, []).map(({ name }) => name)).toSatisfy((names) =>
+      names.every((name: string) => name === 'LINK'),
+    );
   });
 
   it('is no word that reports use, unless its name says so', () => {
     const source = sourceWith(
       'protocol: { main: ./a.js }',
-      'QUEUE=failures\nSERVICE=identity\nDB_PASSWORD=throughput\nOWNER=swordfish',
+      'QUEUE=failures\nSERVICE=identity\nDB_PASSWORD=throughput\nOWNER=sw0rdfish',
     );
     expect(secretsOf(source, []).map(({ name }) => name)).toEqual(['DB_PASSWORD', 'OWNER']);
   });
@@ -187,7 +222,7 @@ describe('a secret', () => {
   });
 
   it('is masked in printed bytes, also if the console omits its end', () => {
-    const value = 'FAKE-printed-as-bytes';
+    const value = 'printed-as-bytes-FAKE';
     addSecrets([{ name: 'KEY', value }]);
     const masked = (text: string) => withoutSecrets(inspect(Buffer.from(text)));
     expect(masked(`x${value}`)).toBe('<Buffer 78 ${KEY}>');
@@ -256,10 +291,9 @@ describe('a secret', () => {
     expect(JSON.parse(withoutSecrets(JSON.stringify(message), 'structured'))).toBe(withoutSecrets(message));
   });
 
-  it('is no word that published code spells out, unless it is a credential', () => {
+  it('is no plain word in the .env file beside a lesson, unless it is a credential', () => {
     const { file } = sourceWith('', 'PROJECT=warehouse\nDB_PASSWORD=marmalade');
     hideSecretsBeside([file]);
-    showWordsIn("['warehouse', 'marmalade']", file);
     expect([secretIn('"warehouse"'), secretIn('"marmalade"')]).toEqual([undefined, '${DB_PASSWORD}']);
   });
 
@@ -340,13 +374,29 @@ variants:
 
   it('needs the value that a setting had, but takes a rotated credential', () => {
     const textWith = (mode: string, key: string) => `protocol:\n  env:\n    MODE: ${mode}\n    API_KEY: ${key}\n`;
-    const source = sourceWith(textWith('write-behind', 'FAKE-old-key'));
+    const source = sourceWith(textWith('wr1te-behind', 'FAKE-old-key'));
     const masked = stored({ sources: [source], overrides: [] }, []);
     const variables = () => parse(restored(masked, masked.masked, 'a.json').sources[0]!.text).protocol.env;
-    writeFileSync(source.file, textWith('write-through', 'FAKE-new-key'));
+    writeFileSync(source.file, textWith('wr1te-through', 'FAKE-new-key'));
     expect(variables).toThrow('MODE now has another value');
-    stubEnv('MODE', 'write-behind');
-    expect(variables()).toEqual({ MODE: 'write-behind', API_KEY: 'FAKE-new-key' });
+    stubEnv('MODE', 'wr1te-behind');
+    expect(variables()).toEqual({ MODE: 'wr1te-behind', API_KEY: 'FAKE-new-key' });
+  });
+
+  it('keeps a plain setting, and omits a credential that is short or a number', () => {
+    const env = { API_URL: 'http://api/orders', DB_PASSWORD: 'hunter2', API_TOKEN: 4929123456781234 };
+    const source = sourceWith(JSON.stringify({ protocol: { env } }));
+    const masked = stored({ sources: [source], overrides: [] }, []);
+    const variablesIn = ({ sources }: Pick<typeof masked, 'sources'>) => parse(sources[0]!.text).protocol.env;
+    expect(variablesIn(masked)).toEqual({ ...env, DB_PASSWORD: '${DB_PASSWORD}', API_TOKEN: '${API_TOKEN}' });
+    writeFileSync(source.file, source.text.replace('orders', 'invoices'));
+    expect(variablesIn(restored(masked, masked.masked, 'a.json'))).toEqual({ ...env, API_TOKEN: '4929123456781234' });
+  });
+
+  it('opens with the checksum of a plain setting, as 2.0 stored it', () => {
+    const { file } = sourceWith('protocol: { env: { MODE: write-behind } }');
+    const old = { sources: [{ file, text: 'protocol: { env: { MODE: "${MODE}" } }' }], overrides: [] };
+    expect(restored(old, [`MODE@${checksumOf('write-behind')}`], 'a.json').sources[0]!.text).toContain('write-behind');
   });
 
   it('needs no value for a placeholder that its owner has filled in', () => {

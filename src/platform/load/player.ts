@@ -11,7 +11,6 @@ import { customProtocolPath } from '../../scenario/load.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { secretIn, withoutSecrets } from '../../text/secrets.js';
 import { changesOf } from '../formats/artifact.js';
-import { showWordsIn } from '../secrets/find-secrets.js';
 import { withOmissions } from '../secrets/stored-sources.js';
 import type { RecordingPlan } from '../sweeps/record-for-report.js';
 import { type Changes, namesExecutables, type ScenarioSource } from './load.js';
@@ -49,9 +48,7 @@ export async function carriedProtocol(
  * @throws UsageError if they contain a secret
  */
 export function refuseSecrets(embedded: unknown, file: string): void {
-  const json = JSON.stringify(embedded);
-  showWordsIn(json, file);
-  const secret = secretIn(json);
+  const secret = secretIn(JSON.stringify(embedded));
   if (secret === undefined) return;
   throw new UsageError(
     `Cannot embed ${file} in a page, because it or its code contains the value of ${secret}.`,

@@ -4,20 +4,16 @@ import { programDirectoryOf } from '../../programs/scenario/named-programs.js';
 import type { Override } from '../../scenario/load.js';
 import { textsOf } from '../../scenario/text/scenario-text.js';
 import { textOf } from '../../scenario/text/tree.js';
-import { addPublicNames, addSecrets, type Secret, SHORTEST_SECRET } from '../../text/secrets.js';
+import { addPublicNames, addSecrets, isDistinctive, isPartOfName, type Secret } from '../../text/secrets.js';
 import { dotenvVariables } from './dotenv-files.js';
+import { canBeSecret, isSensitiveName } from './kinds.js';
 import { ownTextsAmong } from './own-text.js';
-import { isPossibleKey, passwordsIn, withParts } from './parts.js';
+import { isPossibleKey, withParts } from './parts.js';
 import { type Layer, stringsIn, valuesIn, variableAt } from './written-values.js';
 
 /** The fields that say what a scenario is, and which reports use to identify it. */
 const NAMING_FIELD = /^(scenario|extends|directory|tags\.\d+)$|(^|\.)protocol(\.(use|system|preset|main(\.[^.]+)?))?$/;
 const CODE_FIELD = /(^|\.)protocol\.(.+\.)?(use|main|run|system)(\.|$)/;
-const SENSITIVE_NAME = /pass|pwd|secret|token|key|credential/i;
-/** A number, or a list of numbers such as ports or IP addresses. */
-const NUMBERS = /^[-+]?[\d.,[\] ]+$/;
-/** A word, a host name, a path or a URL without credentials. */
-const ORDINARY = /^[a-z.:/_-]+\d{0,5}\/?$/;
 /** What looks like a variable or a password in a text that cannot be parsed. */
 const ASSIGNMENT = /\b([A-Z][A-Z\d_]*|[\w-]*(?:password|secret|token))["']?[:=]\s*["']?([^\s"',}]+)/g;
 /** Spares most scenarios a second parse. It also matches the fields that name code, which may read a `.env` file. */
@@ -43,11 +39,11 @@ export function hideSecretsOf(source: ScenarioSource, overrides: readonly Overri
   const secrets = secretsOf(source, overrides);
   hide(secrets);
   hide(layers.flatMap((layer) => spellingsIn(layer, secrets)));
-  hide(layers.flatMap(variablesInMistake).filter(({ value }) => canBeSecret(value)));
+  hide(layers.flatMap(variablesInMistake).filter(canBeSecret));
   // The line that an error message quotes may also have a password for the product.
   if (!strings.some(({ path }) => path.endsWith('protocol.preset'))) return;
   const passwords = strings.map(({ path, value }) => ({ name: path.replace(/^.*\./, ''), value }));
-  hide(passwords.filter(({ name, value }) => /password|secret|token/i.test(name) && canBeSecret(value)));
+  hide(passwords.filter((each) => /password|secret|token/i.test(each.name) && canBeSecret(each)));
 }
 
 /** Masks the `.env` files of code or data that is used without a scenario, such as a lesson's protocol or a history. */
@@ -55,15 +51,9 @@ export function hideSecretsBeside(files: readonly string[]): void {
   addPublicNames(files);
   const variables = dotenvVariables(files.map((file) => dirname(file)))
     .flatMap(withParts)
-    .filter(({ value }) => canBeSecret(value));
+    .filter(canBeSecret);
   const own = ownTextsAmong(variables.map(({ value }) => value));
-  hide(variables.filter(({ name, value }) => SENSITIVE_NAME.test(name) || !own.has(value)));
-}
-
-/** A word or a host name from a `.env` file is no secret if the code that a user publishes spells it out. */
-export function showWordsIn(published: string, file: string): void {
-  const words = dotenvVariables([dirname(file)]).filter((each) => ORDINARY.test(each.value) && !isCredential(each));
-  addPublicNames(words.map(({ value }) => value).filter((value) => published.includes(value)));
+  hide(variables.filter(({ name, value }) => isSensitiveName(name) || !own.has(value)));
 }
 
 function hide(secrets: readonly Secret[]): void {
@@ -79,7 +69,7 @@ function spellingsIn(layer: Layer, secrets: readonly Secret[]): readonly Secret[
     if (secret === undefined) return [];
     const written = layer.value.slice(tree.span.start, tree.span.end).replace(/^(["'])(.*)\1$/s, '$2');
     const lines = written.split('\n').map((line) => line.trim());
-    return [written, ...lines].filter(canBeSecret).map((value) => ({ name: secret.name, value }));
+    return [written, ...lines].filter(isDistinctive).map((value) => ({ name: secret.name, value }));
   });
 }
 
@@ -113,30 +103,19 @@ export function variablesOf(source: ScenarioSource, overrides: readonly Override
 export function secretsOf(source: ScenarioSource, overrides: readonly Override[]): readonly Secret[] {
   const strings = stringsIn(layersOf(source, overrides));
   const names = namesOf(source, strings);
-  const elsewhere = strings.filter(({ path }) => variableAt(path) === undefined && path !== 'about');
   const variables = variablesOf(source, overrides)
     .flatMap(withParts)
-    .filter(({ value }) => canBeSecret(value) && !names.some((each) => each.includes(value)));
+    .filter((each) => canBeSecret(each) && !names.some((name) => isPartOfName(each.value, name)));
   const own = ownTextsAmong(variables.map(({ value }) => value));
-  const isOrdinary = (value: string) =>
-    own.has(value) || (ORDINARY.test(value) && elsewhere.some((each) => each.value.includes(value)));
   // A commit hash or an id also looks like a key, but a scenario would not spell a key out.
   const isSpelledOut = (value: string) =>
     strings.some((each) => variableAt(each.path) === undefined && each.value.includes(value));
-  const isPublic = (each: Secret) => isOrdinary(each.value) || (isPossibleKey(each) && isSpelledOut(each.value));
-  return variables.filter((each) => SENSITIVE_NAME.test(each.name) || !isPublic(each));
-}
-
-export function isCredential({ name, value }: Secret): boolean {
-  return SENSITIVE_NAME.test(name) || passwordsIn(value).length > 0;
+  const isPublic = (each: Secret) => own.has(each.value) || (isPossibleKey(each) && isSpelledOut(each.value));
+  return variables.filter((each) => isSensitiveName(each.name) || !isPublic(each));
 }
 
 /** The keys include the names of roles and variants. */
 function namesOf({ file }: ScenarioSource, strings: readonly Layer[]): readonly string[] {
   const isName = (path: string) => NAMING_FIELD.test(path) || path.startsWith('matrix.');
   return [file, ...strings.flatMap(({ path, value }) => (isName(path) ? [path, value] : [path]))];
-}
-
-function canBeSecret(value: string): boolean {
-  return value.length >= SHORTEST_SECRET && !NUMBERS.test(value);
 }

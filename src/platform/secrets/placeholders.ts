@@ -7,13 +7,13 @@ import type { ScenarioSource } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import type { Override } from '../../scenario/load.js';
 import { withTexts } from '../../scenario/text/scenario-text.js';
-import { textOf } from '../../scenario/text/tree.js';
 import { hashText } from '../../sim/hash.js';
-import { placeholderOf, type Secret } from '../../text/secrets.js';
-import { isCredential, layersOf, variablesOfFlags } from './find-secrets.js';
+import { delimited, placeholderOf, type Secret } from '../../text/secrets.js';
+import { layersOf, variablesOfFlags } from './find-secrets.js';
+import { isCredential } from './kinds.js';
 import { withParts } from './parts.js';
 import { howToSupply } from './variable-flags.js';
-import { type Layer, variableAt, withValues } from './written-values.js';
+import { type Layer, stringOf, variableAt, withValues } from './written-values.js';
 
 /** Scenario files and the flags that apply to all of them. */
 export interface Scenarios {
@@ -127,11 +127,12 @@ function valuesOf(name: string, variables: readonly Secret[]): readonly string[]
 /** Replaces texts within the strings of scenarios, the longest first. */
 function replacing(scenarios: Scenarios, texts: readonly string[], replace: (text: string) => string): Scenarios {
   if (texts.length === 0) return scenarios;
-  const escaped = texts.toSorted((a, b) => b.length - a.length).map(RegExp.escape);
+  const longestFirst = texts.toSorted((a, b) => b.length - a.length);
+  const escaped = longestFirst.map((text) => delimited(text, RegExp.escape(text)));
   const pattern = new RegExp(escaped.join('|'), 'g');
   return mapLayers(scenarios, (layer) =>
-    withValues(layer, ({ tree }) => {
-      const text = textOf(tree);
+    withValues(layer, (written) => {
+      const text = stringOf(written);
       const replaced = text?.replace(pattern, replace);
       return replaced === text ? undefined : replaced;
     }),

@@ -32,10 +32,16 @@ export function valuesIn({ path, value }: Layer, isAsWritten = false): readonly 
 export function stringsIn(layers: readonly Layer[]): readonly Layer[] {
   return layers
     .flatMap((layer) => valuesIn(layer))
-    .flatMap(({ path, tree }) => {
-      const value = textOf(tree);
-      return value === null ? [] : [{ path, value }];
+    .flatMap((written) => {
+      const value = stringOf(written);
+      return value === null ? [] : [{ path: written.path, value }];
     });
+}
+
+/** A variable is a string even if it is written as a number. */
+export function stringOf({ path, tree }: WrittenValue): string | null {
+  const isNumber = tree.kind === 'scalar' && typeof tree.value === 'number';
+  return isNumber && variableAt(path) !== undefined ? tree.text : textOf(tree);
 }
 
 function valuesAt(path: string, tree: Tree): readonly WrittenValue[] {

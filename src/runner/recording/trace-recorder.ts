@@ -11,7 +11,8 @@ import type { World } from '../../sim/world.js';
 import type { Intercepted, TraceRow } from '../run-result.js';
 import { MessageNumbers } from './message-numbers.js';
 import { NodeNames } from './node-names.js';
-import { maskedRow } from './program-text.js';
+import { maskedRows } from './program-text.js';
+import { withoutSplitSecrets } from './split-secrets.js';
 
 /** The observation fields that hold a node ID. */
 const NODE_FIELDS = ['suspect', 'trusted', 'candidate', 'members', 'disconnected'];
@@ -86,6 +87,8 @@ export class TraceRecorder implements Listener, FaultWatcher {
   private isCut = false;
   /** The number of trace rows whose node IDs have been converted to names. */
   private named = 0;
+  /** The named rows, with their secrets masked. */
+  private shown: readonly TraceRow[] = this.kept;
   /** Message IDs by receiver. */
   private readonly numbers = new Map<NodeId, MessageNumbers>();
   /** Whether messages and writes are frozen before listeners see them. */
@@ -127,6 +130,7 @@ export class TraceRecorder implements Listener, FaultWatcher {
 
   get rows(): readonly TraceRow[] {
     if (this.isCut) this.forget(this.window!);
+    if (this.named > 0 && this.named === this.kept.length) return this.shown;
     for (; this.named < this.kept.length; this.named += 1) {
       const kept = this.kept[this.named]!;
       const row = kept instanceof Reported ? this.toRow(kept) : kept;
@@ -134,9 +138,10 @@ export class TraceRecorder implements Listener, FaultWatcher {
         const value = row[field];
         if (typeof value === 'object' && Object.isFrozen(value)) row[field] = this.names.within(value);
       }
-      this.kept[this.named] = maskedRow(row);
+      this.kept[this.named] = row;
     }
-    return this.kept;
+    this.shown = maskedRows(this.decoder === undefined ? this.kept : withoutSplitSecrets(this.kept));
+    return this.shown;
   }
 
   private keepRow(row: Row): void {

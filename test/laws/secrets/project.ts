@@ -30,7 +30,7 @@ export function projectWith(files: Readonly<Record<string, string>>, commands: r
     printed.push(stdout, stderr);
     return { code, stdout, text: stdout + stderr };
   };
-  const leaks = () => {
+  const leaks = (planted = PLANTED) => {
     expect(commands.filter((command) => !started.has(command))).toEqual([]);
     const written = readdirSync(directory, { recursive: true, encoding: 'utf8' }).filter(
       (file) => !(file in files) && statSync(join(directory, file)).isFile(),
@@ -38,7 +38,7 @@ export function projectWith(files: Readonly<Record<string, string>>, commands: r
     const outputs = [...written.map((file) => [file, read(file)] as const), ['terminal', printed.join('')] as const];
     return outputs.flatMap(([name, text]) =>
       readingsOf(text).flatMap((reading) => {
-        const at = reading.search(PLANTED);
+        const at = reading.search(planted);
         return at < 0 ? [] : [`${name}: ${reading.slice(Math.max(0, at - 60), at + 40)}`];
       }),
     );

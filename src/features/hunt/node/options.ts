@@ -4,7 +4,7 @@ import type { OutputOptions } from '../../../platform/formats/artifact.js';
 import { parseChanges } from '../../../platform/load/changes.js';
 import type { FilterOptions } from '../../../platform/load/filter.js';
 import { budgetMsOf, type CommonOptions, type TimeBudget } from '../../../platform/operations/options.js';
-import { isCredential } from '../../../platform/secrets/find-secrets.js';
+import { isCredential } from '../../../platform/secrets/kinds.js';
 import { checksumOf } from '../../../platform/secrets/placeholders.js';
 import { shardOf } from '../../../platform/sweeps/shard.js';
 import { quoted } from '../../../report/reproduce.js';
