@@ -28,6 +28,25 @@ export const counter: Model<number> = builtIn({
   },
 });
 
+/** The counters whose increments return the new total, as Redis's INCR does, or the old one, as fetch-and-add does. */
+export const countersWithTotals: readonly Model[] = [
+  returning((_, after) => after),
+  returning((before) => before),
+] as unknown as readonly Model[];
+
+function returning(total: (before: number, after: number) => number): Model<number> {
+  const { read, increment } = counter.operations;
+  return builtIn<number>({
+    ...counter,
+    operations: { read: read!, increment: { ...increment!, saysNothing: false } },
+    apply(before, operation) {
+      const { state } = apply(before, operation);
+      return { state, ok: true, value: total(before, state) };
+    },
+    observed: (f, value) => (f === 'read' || typeof value === 'number' ? value : undefined),
+  });
+}
+
 function apply(state: number, { f, value }: Operation): Effect<number> {
   if (f !== 'increment') return { state, ok: true, value: state };
   return { state: state + ((value ?? 1) as number), ok: true, value: null };

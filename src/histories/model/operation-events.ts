@@ -66,6 +66,8 @@ export class OperationEvents implements EventTaker {
     const isNameless = model.valuesNameClients && type === 'invoke' && (given === null || given === undefined);
     let value = isNameless ? (event.client ?? event.process) : given;
     if (type === 'invoke' && isRead && event.isOnlyValue) value = null;
+    // The only value of an increment is its amount, which must not be checked as a total.
+    if (type === 'ok' && !isRead && event.isOnlyValue && model.apply === counter.apply) value = null;
     const isUnknownNil = type === 'ok' && isRead && (value === null || value === undefined) && nil === 'unknown';
     if (isUnknownNil) value = undefined;
     else if (type === 'ok' && isRead && value === null) value = NEVER_WRITTEN.get(model.apply) ?? null;
@@ -74,7 +76,7 @@ export class OperationEvents implements EventTaker {
     this.taken++;
     const { process, timeUs } = event;
     const converted = { process, type, f, key: key ?? '', value, timeUs };
-    this.values?.see(converted, line, isRead, isUnknownNil);
+    this.values?.see(converted, line, { isRead, isUnknownNil, hasResultField: event.isOnlyValue === false });
     if (this.drains === null) this.history.append(converted, line);
     else {
       const isDrain = f === model.firstInFirstOut!.drains;

@@ -1,9 +1,26 @@
+import { counter } from '../../models/counter.js';
 import type { Json, Model } from '../../models/model.js';
 import { isBuiltIn } from '../../models/origin.js';
 import { models } from '../../models/registry.js';
 import type { HistoryEvent } from '../../workloads/history.js';
 import { isInformative, isStatusText } from '../normalise/outcomes.js';
 import { shown, type Warnings } from '../warnings.js';
+
+interface EventTraits {
+  readonly isRead: boolean;
+  /** Whether the event is a read whose missing result means "unknown". */
+  readonly isUnknownNil: boolean;
+  /** Whether the record has a field for the result. Jepsen's events repeat the argument instead. */
+  readonly hasResultField: boolean;
+}
+
+/** The numbers that the increments of a counter returned. */
+interface Totals {
+  readonly first: number;
+  readonly line: number;
+  areEqual: boolean;
+  areAmounts: boolean;
+}
 
 /** Compares the values that the events of a file have with those that the model uses. */
 export class UsedValues {
@@ -13,6 +30,7 @@ export class UsedValues {
   hasResults: boolean | undefined;
   /** Only for these models is it known which operations have an argument or a result. */
   readonly isBuiltIn: boolean;
+  private totals: Totals | null = null;
   private readonly model: Model;
   private readonly warnings: Warnings;
   private readonly invocations = new Map<number, HistoryEvent>();
@@ -23,8 +41,7 @@ export class UsedValues {
     this.isBuiltIn = models.some(({ operations }) => operations === model.operations);
   }
 
-  /** @param isUnknownNil whether the event is a read whose missing result means "unknown" */
-  see(event: HistoryEvent, line: number, isRead: boolean, isUnknownNil: boolean): void {
+  see(event: HistoryEvent, line: number, { isRead, isUnknownNil, hasResultField }: EventTraits): void {
     const { process, type, f, key, value } = event;
     const returnsValue = isRead || f === this.model.firstInFirstOut?.takes;
     if (type === 'invoke') {
@@ -39,8 +56,33 @@ export class UsedValues {
         line,
         `The key ${shown(key)} was ignored, because the invocation does not have it. Give both events the same key.`,
       );
-    if (!returnsValue) this.seeWrite(event, invocation.value, line);
-    else if (!isUnknownNil) this.seeRead(event, invocation.value, line);
+    const isOfCounter = this.model.apply === counter.apply && isBuiltIn(this.model);
+    if (returnsValue) {
+      if (!isUnknownNil) this.seeRead(event, invocation.value, line);
+    } else if (!isOfCounter || typeof value !== 'number') this.seeWrite(event, invocation.value, line);
+    else if (hasResultField || value !== invocation.value) this.seeTotal(value, invocation.value ?? 1, line);
+  }
+
+  /** Whether the increments of a counter have results to check. */
+  get hasTotals(): boolean {
+    return this.totals !== null;
+  }
+
+  /** Whether those results may only repeat the amount, or be a status code. */
+  get mayTotalsBeEchoes(): boolean {
+    return this.totals !== null && (this.totals.areAmounts || this.totals.areEqual);
+  }
+
+  /** Records that the results of the increments were not checked. */
+  ignoreTotals(why: string): void {
+    const { first, line } = this.totals!;
+    this.warnings.addDoubt('unused-result', line, `The result ${first} was ignored, because ${why}.`);
+  }
+
+  private seeTotal(total: number, amount: unknown, line: number): void {
+    this.totals ??= { first: total, line, areEqual: true, areAmounts: true };
+    this.totals.areEqual &&= total === this.totals.first;
+    this.totals.areAmounts &&= total === amount;
   }
 
   /** A read with the outcome false is dropped, which hides a lost write if false meant "not found". */
@@ -75,7 +117,7 @@ export class UsedValues {
     if (!this.isBuiltIn || !isInformative(value, argument) || !isBuiltIn(model)) return;
     if (!Object.hasOwn(model.operations, f) || model.observed?.(f, value as Json) !== undefined) return;
     const message = `The result ${shown(value)} was ignored, because '${f}' returns nothing in a ${model.name}. If the operation was rejected, give it the outcome fail.`;
-    // The number that a plain write returns is a revision. That of a `cas` or an increment depends on the state.
+    // The number that a plain write returns is a revision. That of a `cas` depends on the state.
     if (typeof value === 'number' && model.operations[f]!.overwrites) this.warnings.add('unused-result', line, message);
     else this.warnings.addDoubt('unused-result', line, message);
   }

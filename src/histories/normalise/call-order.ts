@@ -1,6 +1,6 @@
 import { Column } from '../../models/column.js';
 import { ColumnHistory } from '../column-history.js';
-import type { Instant, ParsedCall, ParsedEvent } from '../parsed-event.js';
+import type { Instant, Outcome, ParsedCall, ParsedEvent } from '../parsed-event.js';
 import type { Warnings } from '../warnings.js';
 import { compareInstants } from './times.js';
 
@@ -31,6 +31,7 @@ export class CallOrder {
   private readonly hasKey = new Column(Uint8Array);
   private readonly isOnlyValue = new Column(Uint8Array);
   private readonly hasOutcome = new Column(Uint8Array);
+  private addedOutcomes: readonly (Outcome | undefined)[] = [];
   /** The names of the operations for which some record states a success. */
   private readonly statedSuccesses = new Set<string>();
   private readonly lastStarts = new Map<number, Instant>();
@@ -69,6 +70,13 @@ export class CallOrder {
     const previous = this.lastInstants.get(process);
     if (previous !== undefined && compareInstants(previous, end) === 0) this.sharedInstantLine ??= line;
     this.lastInstants.set(process, end);
+  }
+
+  /** Supplies the outcomes of the operations that have none, in the order in which the operations were added. */
+  addOutcomes(outcomes: readonly (Outcome | undefined)[]): void {
+    this.addedOutcomes = outcomes;
+    for (const [call, outcome] of outcomes.entries())
+      if (outcome === 'ok') this.statedSuccesses.add(this.events.at(2 * call)!.f);
   }
 
   /** The line of the first operation whose place in its process follows only from the order of the lines. */
@@ -133,7 +141,9 @@ export class CallOrder {
   private typeOf(index: number): ParsedEvent['type'] {
     if ((index & 1) === 0) return 'invoke';
     const { type, f } = this.events.at(index)!;
-    if (this.hasOutcome.at(index >> 1) === 1 || this.statedSuccesses.size === 0) return type;
+    if (this.hasOutcome.at(index >> 1) === 1) return type;
+    const added = this.addedOutcomes[index >> 1];
+    if (added !== undefined || this.statedSuccesses.size === 0) return added ?? type;
     const isUnknown = this.statedSuccesses.has(f);
     this.warnings.addDoubt(
       'no-outcome',

@@ -48,6 +48,7 @@ export class EventParser {
     const fields = this.fields.read(record, isUsual);
     if (!isUsual && fields.start !== undefined) return this.call(fields, line);
     const event = this.event(fields, isUsual ? record : fields, line);
+    this.fields.seeOutcome(event?.type === 'ok', true);
     if (event === null) return null;
     this.compareTime(event, fields, line, isJepsen);
     if (event.type === 'ok' || (event.type !== 'invoke' && !isJepsen))
@@ -148,17 +149,20 @@ export class EventParser {
         line,
         `The outcome ${shown(status)} was taken as unknown, because the operation has no 'end'. Add the time of the response.`,
       );
-    return {
+    const outcome = hasEnded ? outcomeOf(status, fields.error, line, this.warnings) : 'info';
+    const call = {
       process: this.processes.numberOf(fields.process ?? 0, 'invoke')!,
       f,
       key: keyOf(asked.key),
       asked: given ?? (isRecord(fields.request) ? null : (fields.request ?? null)),
       returned: output === undefined ? given : this.resultOf(output),
       isOnlyValue: output === undefined,
-      outcome: hasEnded ? outcomeOf(status, fields.error, line, this.warnings) : 'info',
+      outcome,
       start: started,
       end: hasEnded ? ended : null,
     };
+    this.fields.seeOutcome((outcome ?? 'ok') === 'ok', (status ?? '') !== '');
+    return call;
   }
 
   /** Returns the operation, its key and its argument, which some formats nest in one field. */

@@ -1,9 +1,9 @@
 import type { Json } from '../../models/model.js';
 import { type FieldName, type Fields, isDoubtfulAlias, type KnownFields, meaningOf, unitOf } from '../fields.js';
 import { MOST_FIELDS, tooWide } from '../limits.js';
-import { resemblesOutcome } from './outcomes.js';
+import type { Outcome } from '../parsed-event.js';
+import { OutcomeEvidence } from './outcome-evidence.js';
 
-const NAME_OF_OUTCOME = /(^|[^a-z])(rc|code|state|status|result|committed|applied|acked|failed)$/i;
 /** A field with one of these meanings says what an operation did. */
 const DECISIVE: readonly (FieldName | null)[] = ['key', 'value', 'input', 'output'];
 
@@ -19,17 +19,22 @@ interface Field {
   timesIgnored: number;
   firstIgnored: Json;
   varies: boolean;
-  /** How many of the ignored values look like outcomes. */
-  readonly outcomes: Record<'success' | 'other', number>;
+  readonly evidence: OutcomeEvidence;
 }
 
 /** Resolves the field names of one file, and remembers the fields whose values were not used. */
 export class FileFields {
+  /** The name of the field that was taken as the outcome because of its values, or null. */
+  inferredOutcome: string | null = null;
   private readonly fields = new Map<string, Field>();
   /** The field that last supplied each meaning. */
   private readonly sources: { [meaning in FieldName]?: Field } = {};
   /** The fields of the previous record, in order. The next record usually has the same, which saves looking them up. */
   private readonly previous: Field[] = [];
+  /** The unused fields of the latest record. */
+  private readonly unused: Field[] = [];
+  /** Whether any record has stated its outcome. */
+  private hasOutcomes = false;
   private records = 0;
   private hasUsualNames = false;
   private lastIndex = -1;
@@ -38,6 +43,7 @@ export class FileFields {
   read(record: Fields, hasUsualNames: boolean): KnownFields {
     this.hasUsualNames = hasUsualNames;
     this.records++;
+    this.unused.length = 0;
     return this.readNested(record, '');
   }
 
@@ -55,18 +61,36 @@ export class FileFields {
       const value = record[name]!;
       const meaning = field.isWeakAlias && this.hasUsualNames ? null : field.meaning;
       if (meaning === null && this.isBookkeeping(field.name, record)) continue;
-      if (meaning === null || wanted?.includes(meaning) === false) note(field, value);
+      if (meaning === null || wanted?.includes(meaning) === false) this.note(field, value);
       else if (meaning === name || (known[meaning] === undefined && record[meaning] === undefined)) {
         known[meaning] = value;
         if (!field.isSource) this.setSource(meaning, field);
-      } else if (value !== (record[meaning] ?? known[meaning])) note(field, value);
+      } else if (value !== (record[meaning] ?? known[meaning])) this.note(field, value);
     }
     return known;
   }
 
   /** Records that a known field of the latest record was not used. */
   ignore(meaning: FieldName, value: Json | undefined): void {
-    if (value !== undefined) note(this.sources[meaning]!, value);
+    if (value !== undefined) this.note(this.sources[meaning]!, value);
+  }
+
+  /**
+   * Compares the unused fields of the latest record with its outcome.
+   * @param isStated whether a field gave that outcome
+   */
+  seeOutcome(isSuccess: boolean, isStated: boolean): void {
+    this.hasOutcomes ||= isStated;
+    if (isSuccess) for (const { evidence } of this.unused) evidence.seeSuccess(this.hasOutcomes);
+  }
+
+  /** If no record states its outcome, and exactly one field holds only outcomes, returns its value in each record. */
+  inferOutcomes(): readonly (Outcome | undefined)[] | null {
+    const candidates = [...this.fields.values()].filter(({ evidence }) => evidence.outcomes !== null);
+    if (this.hasOutcomes || candidates.length !== 1) return null;
+    const { name, evidence } = candidates[0]!;
+    this.inferredOutcome = name;
+    return evidence.outcomes;
   }
 
   /** Whether any record has a field with one of these meanings. */
@@ -105,12 +129,12 @@ export class FileFields {
     const isSameEverywhere = ({ varies, timesIgnored }: Field) => !varies && timesIgnored >= this.records;
     const isSecond = (field: Field) =>
       DECISIVE.includes(field.meaning) && !field.isWeakAlias && !isSameEverywhere(field);
-    const onlyAcknowledges = ({ outcomes, timesIgnored }: Field) => outcomes.success === timesIgnored;
-    const hasOutcomes = this.supplies('outcome', 'type');
-    const mayDecide = (field: Field) => isSecond(field) || (field.varies && NAME_OF_OUTCOME.test(field.name));
+    const mayDecide = (field: Field) => isSecond(field) || (field.varies && field.evidence.hasOutcomeName);
     const isDoubtful = (field: Field) =>
-      (!hasOutcomes && holdsOutcomes(field)) || (mayDecide(field) && !onlyAcknowledges(field));
-    const ignored = [...this.fields.values()].filter(({ timesIgnored }) => timesIgnored > 0);
+      field.evidence.contradictsOutcomes(this.records) || (mayDecide(field) && !field.evidence.onlyAcknowledges);
+    const ignored = [...this.fields.values()].filter(
+      ({ name, timesIgnored }) => timesIgnored > 0 && name !== this.inferredOutcome,
+    );
     return {
       doubtful: ignored.filter(isDoubtful).map(({ name }) => name),
       harmless: ignored.filter((field) => !isDoubtful(field) && !isSameEverywhere(field)).map(({ name }) => name),
@@ -124,6 +148,16 @@ export class FileFields {
     const previous = this.lastIndex;
     this.lastIndex = Number(record.index);
     return this.lastIndex > previous;
+  }
+
+  private note(field: Field, value: Json): void {
+    if (value === null || value === '') return;
+    field.timesIgnored++;
+    field.evidence.see(value, this.records - 1);
+    this.unused.push(field);
+    if (value === field.firstIgnored) return;
+    field.firstIgnored ??= value;
+    field.varies ||= JSON.stringify(value) !== JSON.stringify(field.firstIgnored);
   }
 
   private setSource(meaning: FieldName, field: Field): void {
@@ -151,25 +185,10 @@ export class FileFields {
       timesIgnored: 0,
       firstIgnored: null,
       varies: false,
-      outcomes: { success: 0, other: 0 },
+      evidence: new OutcomeEvidence(prefix + name, meaningOf(name) !== null),
     };
     // The limit bounds the memory for records whose field names are data.
     if (this.fields.size < MOST_FIELDS) this.fields.set(field.name, field);
     return field;
   }
-}
-
-/** A latency may happen to be 500, but not in most records. */
-function holdsOutcomes({ outcomes: { success, other }, timesIgnored }: Field): boolean {
-  return other > 0 && success + other > timesIgnored / 2;
-}
-
-function note(field: Field, value: Json): void {
-  if (value === null || value === '') return;
-  field.timesIgnored++;
-  const outcome = resemblesOutcome(value);
-  if (outcome !== null) field.outcomes[outcome]++;
-  if (value === field.firstIgnored) return;
-  field.firstIgnored ??= value;
-  field.varies ||= JSON.stringify(value) !== JSON.stringify(field.firstIgnored);
 }

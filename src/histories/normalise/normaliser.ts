@@ -91,6 +91,7 @@ export class Normaliser implements RecordTaker {
       const doubt = "No operation has a field 'end', so every outcome is unknown. Add the time of each response.";
       warnings.addDoubt('no-end', null, doubt);
     }
+    calls.addOutcomes(this.fields.inferOutcomes() ?? []);
     calls.replay('concurrent', (event, line) => this.pass(event, { line, text: () => '' }));
   }
 

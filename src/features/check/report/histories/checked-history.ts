@@ -17,6 +17,8 @@ export interface CheckedHistory {
   /** Notes on how the history was interpreted, and suggestions. */
   readonly remarks: readonly string[];
   readonly warnings: readonly HistoryWarning[];
+  /** The field that was taken as the outcome because of its values. */
+  readonly inferredOutcome?: string | null;
   /** See `HistoryFile.onlyClient`. */
   readonly onlyClient: string | null;
 }

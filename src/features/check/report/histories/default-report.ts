@@ -63,6 +63,7 @@ function headline(checked: CheckedHistory, painter: Painter, overruledBy: Verdic
     `${plural(operations, 'operation')} by ${plural(counts.processes, 'process', 'processes')}`,
     ...(counts.keys > 1 ? [`${plural(counts.keys, 'key')}`] : []),
     ...(counts.fail > 0 ? [`${withCommas(counts.fail)} failed`] : []),
+    ...(checked.inferredOutcome == null ? [] : [`outcomes from '${printable(checked.inferredOutcome)}'`]),
     ...(unknown > 0 ? [`${plural(unknown, 'outcome')} unknown`] : []),
     ...(counts.ignored > 0 ? [`${plural(counts.ignored, 'non-client line')} ignored`] : []),
   ];
