@@ -92,7 +92,7 @@ describe.each(['linearizable', 'sequential'])('under the condition %s,', (condit
     expect(verdictOf(oneByOne('0write:1 0read:1 0read:1'), mailbox)).toBe('fail');
   });
 
-  it('a stale read does not pass because the state is outside its fields', () => {
+  it('a state outside its fields neither fails a fresh read nor passes a stale one', () => {
     const contents = new WeakMap<object, number>();
     const cell = (content: number, fields: object) => {
       const state = { ...fields };
@@ -106,6 +106,9 @@ describe.each(['linearizable', 'sequential'])('under the condition %s,', (condit
         read: (state) => done(state, contents.get(state)),
       });
     const [hidden, visible] = [cellsWith(() => ({})), cellsWith((content) => ({ content }))];
+    const fresh = oneByOne('0write:7 0read:7');
+    expect(() => verdictOf(fresh, hidden)).toThrow('Keep all of its state in ordinary fields');
+    expect(verdictOf(fresh, visible)).toBe('pass');
     const stale = oneByOne('0write:7 0read:0');
     expect(() => verdictOf(stale, hidden)).toThrow('Keep all of its state in ordinary fields');
     expect(verdictOf(stale, visible)).toBe('fail');
