@@ -1,0 +1,32 @@
+import type { Reply } from '../../models/client.js';
+import type { Model } from '../../models/model.js';
+import type { Listener } from '../../sim/listening/listener.js';
+import type { Observations } from '../../sim/listening/observation.js';
+import type { Message, NodeId } from '../../sim/message.js';
+import { SEQUENCES } from '../../workloads/history.js';
+
+/**
+ * The updates in the order in which servers first acknowledged them. It includes those whose responses were lost, and a
+ * search would have to try every subset of these.
+ */
+export class ResponseOrder implements Listener {
+  /** Commands, encoded as `session * SEQUENCES + sequence`. */
+  readonly order: number[] = [];
+  private readonly model: Model;
+  private readonly unacknowledged = new Set<number>();
+
+  constructor(model: Model) {
+    this.model = model;
+  }
+
+  onInvoke(_client: NodeId, { process, sequence, f }: Observations['invoke']): void {
+    if (this.model.operations[f]?.readOnly !== true) this.unacknowledged.add(process * SEQUENCES + sequence);
+  }
+
+  onSend(_from: NodeId, _to: NodeId, message: Message, type = message.type): void {
+    if (type !== 'Reply') return;
+    const { session, sequence, result } = message as Reply;
+    const command = session * SEQUENCES + sequence;
+    if (result?.outcome === 'ok' && this.unacknowledged.delete(command)) this.order.push(command);
+  }
+}
