@@ -37,6 +37,23 @@ export default defineProtocol({
 });
 `;
 
+/** A register on one server, which may execute a refused request again. */
+const store = (forgetsRefusals: boolean) => `
+import { applyCommand, defineProtocol, earlierResult, emptyState, Node } from 'splitbrain';
+class Server extends Node {
+  state = emptyState();
+  onRequest(client, request) {
+    const result = earlierResult(this.state, request) ?? applyCommand(this.options.model, this.state, request);
+    if (${forgetsRefusals} && result.outcome === 'fail') this.state.sessions.delete(request.session);
+    this.send(client, { type: 'Reply', session: request.session, sequence: request.sequence, result });
+  }
+}
+export default defineProtocol({
+  name: 'store', about: 'A register.', nodes: 1, node: Server, receives: { Request: true }, timers: {},
+  workloads: ['register'], promises: () => ['linearizable'],
+});
+`;
+
 describe('splitbrain explore', () => {
   it('finds with --walks a bug that lies beyond the search, and the schedule replays', () => {
     const explore = (...flags: string[]) => run('explore', 'raft.yaml', '--steps', '1', ...flags);
@@ -62,11 +79,10 @@ describe('splitbrain explore', () => {
     expect(walk()).toMatchObject({ code: 2, stderr: expect.stringContaining('sends a timestamp in Acquire') });
   });
 
-  it('says that a correct lease can fail a walk that needs a late timer', () => {
+  it('does not fail a correct lease in a walk that needs a late timer', () => {
     writeFiles(page('protocols/your-own-protocol.md'), directory);
-    const { code, stdout } = run('explore', 'lock.yaml', '--walks', '3000');
-    expect(code).toBe(1);
-    expect(stdout.replace(/\s+/g, ' ')).toMatch(/needs a late timer: .* can fail here although it is correct/);
+    const { code, stderr } = run('explore', 'lock.yaml', '--walks', '3000');
+    expect([code, stderr]).toEqual([2, expect.stringContaining('sends a timestamp')]);
     expect(run('run', 'lock.yaml').code).toBe(0);
   });
 
@@ -195,13 +211,33 @@ export default defineProtocol({ ...raft, name: 'longest', node: Longest, bugs: [
     expect(run('explore', 'raft.yaml', '--reach', 'n1.log=[1]').stdout).toContain('The state is reached');
   });
 
-  it('names a timer that fired late', () => {
+  it('fails a run with a late timer only if pauses are allowed, and names the timer', () => {
     writeFileSync(join(directory, 'two.js'), twoTimers('!this.seen'));
     writeFileSync(join(directory, 'two.yaml'), 'scenario: two\nprotocol: { use: ./two.js }\nexplore: { crashes: 0 }\n');
-    const { code, stdout } = run('explore', 'two.yaml');
+    expect(run('explore', 'two.yaml').code).toBe(3);
+    const { code, stdout } = run('explore', 'two.yaml', '--set', 'explore.pauses=1');
     expect(code).toBe(1);
     expect(stdout.replace(/\s+/g, ' ')).toContain('needs a late timer: Go of n1 was due at 0.005 s');
     expect(stdout).not.toContain('accurate clocks');
+  });
+
+  it('fires an overdue timer that the violation does not depend on', () => {
+    writeFileSync(join(directory, 'two.js'), twoTimers('true'));
+    const budgets = 'explore: { crashes: 0, timers: 1 }';
+    writeFileSync(join(directory, 'two.yaml'), `scenario: two\nprotocol: { use: ./two.js }\n${budgets}`);
+    expect(run('explore', 'two.yaml')).toMatchObject({ code: 1, stdout: expect.stringContaining('accurate clocks') });
+    expect(run('replay', 'splitbrain-failures/two-explored.json').stdout).toContain('This run matches the artifact');
+  });
+
+  it('fails a server whose second response contradicts its first', () => {
+    const explore = (forgetsRefusals: boolean) => {
+      writeFileSync(join(directory, 'store.js'), store(forgetsRefusals));
+      const budgets = 'explore: { crashes: 0, commands: [[{ cas: [1, 2] }], [{ write: 1 }]] }';
+      writeFileSync(join(directory, 'store.yaml'), `scenario: store\nprotocol: ./store.js\n${budgets}`);
+      return run('explore', 'store.yaml');
+    };
+    expect(explore(true)).toMatchObject({ code: 1, stdout: expect.stringContaining('two contradicting responses') });
+    expect(explore(false).code).toBe(0);
   });
 
   it('is inconclusive about a property that depends on time', () => {

@@ -12,10 +12,14 @@ import { Unexplorable } from './unexplorable.js';
 /** A search that has ended the exploration, or else the coverage that the main search adds to its own. */
 export type InTurn = { readonly decisive: Exploration } | Pick<Coverage, 'inTurn'>;
 
-/** @param onStanding is told before each turn how far this search has come */
+/**
+ * @param violatedWhenLate receives the properties that only runs with a late timer have violated
+ * @param onStanding is told before each turn how far this search has come
+ */
 export function* searchInTurn(
   scenario: Scenario,
   { goal, by, most }: Question,
+  violatedWhenLate: Set<string>,
   onStanding: (standing: Standing) => void,
 ): Interruptible<InTurn> {
   const commands = goal === null ? commandsOf(scenario) : [];
@@ -23,8 +27,12 @@ export function* searchInTurn(
   // These runs are long, so a bound on steps would end them before their reads.
   const question: Question = { by: 'deviations', most: by === 'steps' ? 0 : most, goal };
   const exploration = new Exploration(scenario, question, undefined, commands);
+  const addLateViolations = () => {
+    for (const property of exploration.violatedWhenLate) violatedWhenLate.add(property);
+  };
   try {
     for (const turn of exploration.run()) {
+      addLateViolations();
       onStanding(exploration.standing);
       yield turn;
     }
@@ -34,6 +42,7 @@ export function* searchInTurn(
     throw error;
   }
   const { found, unconfirmed, coverage } = exploration.result();
+  addLateViolations();
   if (found !== null || unconfirmed !== null) return { decisive: exploration };
   // The budgets for timers may keep a protocol from answering the later commands.
   const answered = exploration.answered;

@@ -11,6 +11,9 @@ import { answeredCommands, observationsOf } from '../search/observations.js';
 import { READS_HISTORY } from '../state/client-histories.js';
 import type { EvidenceGaps } from './evidence.js';
 
+const NEEDS_LATE_TIMER =
+  'only runs with a late timer or skewed clocks violated it, as they do with a correct lease. To count those runs, set explore.pauses to 1';
+
 /** Lists the expectations and faults of the scenario that the search did not check, each with a reason. */
 export function gapsInScenario(setup: Setup, progress: Progress, evidence: EvidenceGaps): readonly string[] {
   const { original, scenario, plan, question } = setup;
@@ -21,6 +24,7 @@ export function gapsInScenario(setup: Setup, progress: Progress, evidence: Evide
     ...(hasCommands(plan) ? gapsWithoutFinalReads(scenario) : []),
     ...undecidedProperties(progress),
     ...timeDependentProperties(setup),
+    ...[...setup.violatedWhenLate].map((property) => `${property}: ${NEEDS_LATE_TIMER}`),
     ...unreachedMarks(setup, progress.main),
     ...outOfScope(original, plan),
     ...(question.walks === undefined ? [] : unwalkedProperties(original)),

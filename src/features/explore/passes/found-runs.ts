@@ -1,15 +1,15 @@
 // Replays in the engine what a search has found. Only a run that the engine reproduces is reported.
 
 import type { Schedule } from '../../../runner/steps/schedule.js';
-import { hasCommands } from '../../../workloads/workload.js';
 import { falseAlarm, unreproducedOutcome } from '../errors.js';
 import { viewsOf } from '../goals/state-goal.js';
 import { type PlayedRun, playSchedule, ScheduleMismatch, SchedulePlayer, withFinalSyncs } from '../replay/play.js';
-import { scheduledSteps } from '../replay/schedule.js';
+import { withTimelyTimers } from '../replay/timely.js';
 import type { FoundRun } from '../result.js';
 import type { BoundedSearch } from '../search/bounded-search.js';
 import type { Finding } from '../search/search.js';
 import { AN_OUTCOME } from '../search/search-goal.js';
+import { scheduleOf } from './late-timers.js';
 import { findingOf, type Progress } from './progress.js';
 import { type Setup, withoutProperties } from './setup.js';
 
@@ -35,20 +35,12 @@ export function confirmFinding(setup: Setup, progress: Progress): void {
  * result.
  */
 export function reproduce(setup: Setup, main: BoundedSearch, finding: Finding): FoundRun | null {
-  const { scenario, question, plan, inTurn } = setup;
+  const { scenario, question, needsTimelyRuns } = setup;
   const { runner, search } = main;
-  const { startDraws } = runner;
-  const steps = scheduledSteps(finding.path, (node) => runner.simulation.nameOf(node));
   const deviations = question.by === 'steps' || finding !== search.finding ? null : search.covered + 1;
   for (const clocks of ['true', 'stepped'] as const) {
-    const schedule: Schedule = {
-      clocks,
-      steps,
-      ...(startDraws === undefined ? {} : { startDraws }),
-      ...(question.goal === AN_OUTCOME && { isOfOutcome: true }),
-      ...(hasCommands(plan) && { invokesOnSend: true }),
-      ...(inTurn && { inTurn }),
-    };
+    const searched = scheduleOf(setup, runner, finding, clocks);
+    const schedule = (needsTimelyRuns ? withTimelyTimers(scenario, searched, finding.property) : null) ?? searched;
     try {
       if (!reaches(setup, main, schedule, finding)) continue;
       const whole = finding.property === AN_OUTCOME ? withFinalSyncs(scenario, schedule) : schedule;

@@ -1,6 +1,7 @@
 import { Observers } from '../properties/property-listeners.js';
 import { validate } from '../search/validation.js';
 import { withoutSnapshots } from './fallback.js';
+import { countsAsViolation } from './late-timers.js';
 import { findingOf, type Progress } from './progress.js';
 import { type Setup, withoutProperties } from './setup.js';
 
@@ -18,7 +19,7 @@ export function withReplays(setup: Setup, before: Progress, paths: number): Prog
   const scenario = goal === null ? setup.searched : withoutProperties(setup.scenario);
   const sampled = validate({ scenario, runner, observers: monitor, budgets, search }, paths);
   const progress = { ...before, replayed: before.replayed + paths };
-  if (sampled === null) return progress;
+  if (sampled === null || !countsAsViolation(setup, runner, sampled.finding)) return progress;
   if (sampled.wasMissed) return { ...progress, engineFinding: sampled.finding };
   // A violation beyond the user's bound does not answer the question.
   return Number.isFinite(most) ? progress : { ...progress, deeperFinding: before.deeperFinding ?? sampled.finding };

@@ -7,9 +7,11 @@ import { withoutFinalReads } from '../final-reads.js';
 import { outcomeLevels, outcomePlanOf } from '../goals/outcome-plan.js';
 import { EarlierViews } from '../goals/state-goal.js';
 import { watchingTime } from '../properties/time-watch.js';
+import { mayNeedTimelyTimers } from '../replay/timely.js';
 import { BoundedSearch, type BoundedSearchOptions, type Method } from '../search/bounded-search.js';
 import { type BudgetLevel, budgetLevels, levelsInTurn } from '../search/budget-levels.js';
 import { AN_OUTCOME, type Question } from '../search/search-goal.js';
+import { countsAsViolation } from './late-timers.js';
 
 /** What all passes of an exploration share. */
 export interface Setup {
@@ -30,6 +32,10 @@ export interface Setup {
   readonly timeUses: ReadonlyMap<string, string>;
   /** The states of the servers during the scenario's `steps`, which `playExample` records. */
   readonly earlier: EarlierViews;
+  /** Whether a violation counts only in a run whose timers are on time. */
+  readonly needsTimelyRuns: boolean;
+  /** The properties whose violations were set aside for that reason. The searches add the entries. */
+  readonly violatedWhenLate: Set<string>;
 }
 
 /** The plan to use if a scenario was built programmatically without a plan. */
@@ -55,7 +61,22 @@ export function setupOf(original: Scenario, question: Question, inTurn: Setup['i
   const watched = watchingTime(searched, (property, method) => timeUses.set(property, method));
   const levels = levelsOf(original, plan, question, inTurn);
   const earlier = new EarlierViews();
-  return { question, plan, levels, inTurn, original, scenario, searched, watched, timeUses, earlier };
+  const needsTimelyRuns = question.goal === null && mayNeedTimelyTimers(original, plan);
+  const violatedWhenLate = new Set<string>();
+  return {
+    question,
+    plan,
+    levels,
+    inTurn,
+    original,
+    scenario,
+    searched,
+    watched,
+    timeUses,
+    earlier,
+    needsTimelyRuns,
+    violatedWhenLate,
+  };
 }
 
 function levelsOf(
@@ -70,12 +91,16 @@ function levelsOf(
 }
 
 export function newSearch(
-  { watched, question, earlier }: Setup,
+  setup: Setup,
   method: Method,
   level: BudgetLevel,
   options?: BoundedSearchOptions,
 ): BoundedSearch {
-  return new BoundedSearch(watched, question, method, level, earlier, options);
+  const { watched, question, earlier } = setup;
+  return new BoundedSearch(watched, question, method, level, earlier, {
+    ...options,
+    counts: (runner, finding) => countsAsViolation(setup, runner, finding),
+  });
 }
 
 export function withoutProperties(scenario: Scenario): Scenario {

@@ -184,6 +184,8 @@ export class Observers implements PropertyMonitor {
       if (reads.every((node, index) => cells[base + node] === states[index])) return next;
     }
     const reading = this.observe(state, transition, cells.subarray(base));
+    // The cache holds no violations, and another path may lead to the same one.
+    if (this.finding !== null) return reading.next;
     if (reading.reads.length === 0) this.plain.set(state, transition.id, reading.next);
     else this.readings.set(key, [...readings, reading]);
     return reading.next;
@@ -230,7 +232,7 @@ export class Observers implements PropertyMonitor {
   }
 
   private observe(state: number, transition: Transition, locals: Int32Array): Reading {
-    const { observations, failure } = transition;
+    const { observations, secondResponses, failure } = transition;
     const parts = [...this.states[state]!];
     const reads = new Set<NodeId>();
     for (const [index, { next, reads: looked, violation }] of this.steps(parts, transition, locals)) {
@@ -239,7 +241,7 @@ export class Observers implements PropertyMonitor {
       if (violation !== null) this.find(this.monitors[index]!.name, violation);
     }
     const last = parts.length - 1;
-    const history = this.histories.after(parts[last]!, observations);
+    const history = this.histories.after(parts[last]!, observations, secondResponses);
     parts[last] = history;
     const verdict = this.histories.verdictOf(history);
     if (verdict !== null) this.find(verdict.property, verdict.message);

@@ -14,7 +14,7 @@ import { DELIVER } from './action.js';
 import type { BudgetLevel } from './budget-levels.js';
 import { Budgets } from './budgets.js';
 import { DeviationSearch } from './deviation-search.js';
-import type { MembershipChanges, Search } from './search.js';
+import type { Finding, MembershipChanges, Search } from './search.js';
 import { AN_OUTCOME, type Question, twoLeaders } from './search-goal.js';
 import { StepSearch } from './step-search.js';
 import type { PropertyMonitor, TransitionSystem } from './system.js';
@@ -29,6 +29,8 @@ export interface BoundedSearchOptions {
   readonly startDraws?: Schedule['startDraws'];
   /** Whether each order of a Map or a Set in a user's property is a separate state. */
   readonly keepsOrder?: boolean;
+  /** Whether a violation ends the search. By default, every violation does. */
+  readonly counts?: (runner: HandlerRunner, finding: Finding) => boolean;
 }
 
 /**
@@ -46,6 +48,7 @@ export class BoundedSearch {
   search!: Search;
   private readonly scenario: Scenario;
   private readonly question: Question;
+  private readonly counts: BoundedSearchOptions['counts'];
 
   constructor(
     scenario: Scenario,
@@ -53,7 +56,7 @@ export class BoundedSearch {
     method: Method,
     level: BudgetLevel,
     earlier: EarlierViews,
-    { startDraws, keepsOrder }: BoundedSearchOptions = {},
+    { startDraws, keepsOrder, counts }: BoundedSearchOptions = {},
   ) {
     const { goal } = question;
     const runner = new HandlerRunner(scenario, startDraws);
@@ -67,6 +70,7 @@ export class BoundedSearch {
     });
     this.scenario = scenario;
     this.question = question;
+    this.counts = counts;
     this.method = method;
     this.runner = runner;
     this.stateGoal = stateGoalOf(goal, scenario, earlier);
@@ -94,6 +98,7 @@ export class BoundedSearch {
       budgets: this.budgets,
       changes: this.changes(),
       stateGoal: this.stateGoal,
+      counts: (finding: Finding) => this.counts?.(this.runner, finding) ?? true,
       rankOf: plan.hasNoRivals ? outcomesOf(scenario).rankOf : undefined,
       leaderRole: question.goal === twoLeaders(scenario) ? scenario.protocol.leaderRole : null,
     };

@@ -59,6 +59,8 @@ export interface SearchOptions {
   readonly stateGoal?: StateGoal | null;
   /** If set, a server's timers stop firing once its rank exceeds all initial ranks. */
   readonly rankOf?: ((server: ServerView) => number) | undefined;
+  /** The search continues on other paths if this function returns false for a violation. */
+  readonly counts?: ((finding: Finding) => boolean) | undefined;
   /** The operator's commands. Each membership change has one action per server. */
   readonly changes?: MembershipChanges;
 }
@@ -85,6 +87,7 @@ export abstract class Search {
   hasStoppedPaths = false;
   private readonly stateGoal: StateGoal | null;
   private readonly rankOf: SearchOptions['rankOf'];
+  private readonly counts: SearchOptions['counts'];
   initialViews: readonly ServerView[] = [];
   protected readonly runner: TransitionSystem;
   protected readonly observers: PropertyMonitor;
@@ -114,13 +117,14 @@ export abstract class Search {
   constructor(
     runner: TransitionSystem,
     observers: PropertyMonitor,
-    { budgets, leaderRole, changes, stateGoal, rankOf }: SearchOptions,
+    { budgets, leaderRole, changes, stateGoal, rankOf, counts }: SearchOptions,
   ) {
     this.runner = runner;
     this.observers = observers;
     this.budgets = budgets;
     this.stateGoal = stateGoal ?? null;
     this.rankOf = rankOf;
+    this.counts = counts;
     this.leaderRole = leaderRole ?? null;
     this.changes = changes ?? { role: null, changes: [] };
     const { servers, clients } = runner.simulation;
@@ -202,7 +206,7 @@ export abstract class Search {
     const { cells } = this.layer.numbers;
     const violation = observers.atEnd(cells[base + this.fixed - 2]!, cells, base);
     if (violation === null) return;
-    if (this.isFinal()) this.finding ??= { ...violation, path: this.simplified(this.pathTo(this.index).steps) };
+    if (this.isFinal()) this.report(violation, this.pathTo(this.index).steps);
     else
       observers.undecided.set(
         violation.property,
@@ -407,14 +411,18 @@ export abstract class Search {
 
   // --- findings
 
-  /** Returns the observer state after a transition, or null if the search ends at that transition. */
+  /** Returns the observer state after a transition, or null if the path ends at that transition. */
   protected observe(transition: Transition, kind: number): number | null {
     this.generated += 1;
     const { base, fixed, observers, leaderRole } = this;
     const { cells } = this.layer.numbers;
     const observer = observers.after(cells[base + fixed - 2]!, transition, cells, base);
-    if (observers.finding !== null) this.find(observers.finding, transition, kind);
-    else if (leaderRole !== null && this.isSecondLeader(transition))
+    if (observers.finding !== null) {
+      this.find(observers.finding, transition, kind);
+      if (this.finding === null) observers.finding = null;
+      return null;
+    }
+    if (leaderRole !== null && this.isSecondLeader(transition))
       this.find({ property: `two-${leaderRole}s`, message: 'reached' }, transition, kind);
     return this.finding === null ? observer : null;
   }
@@ -431,7 +439,13 @@ export abstract class Search {
 
   private find(violation: Violation, { id }: Transition, kind: number): void {
     const { steps } = this.steps([...this.viasTo(this.index), id * KINDS + kind]);
-    this.finding ??= { ...violation, path: this.simplified(steps) };
+    this.report(violation, steps);
+  }
+
+  private report(violation: Violation, steps: readonly PathStep[]): void {
+    if (this.finding !== null) return;
+    const finding = { ...violation, path: this.simplified(steps) };
+    if (this.counts?.(finding) !== false) this.finding = finding;
   }
 
   /** The path by which the search first reached the state with this number. */

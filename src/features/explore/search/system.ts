@@ -58,7 +58,8 @@ export interface PathTo {
  * nodes, starting at `base`.
  */
 export interface PropertyMonitor {
-  readonly finding: Violation | null;
+  /** The first violation. A search that sets it aside resets this field. */
+  finding: Violation | null;
   start(): InitialState;
   /** The observer state after a transition. */
   after(state: number, transition: Transition, cells: Int32Array, base: number): number;

@@ -11,6 +11,7 @@ import type { DiskWatcher } from '../../../sim/disk/journal.js';
 import { DELIVERY, nodeEvent, SimulationEvent, SYNC, TIMEOUT, WORK } from '../../../sim/events/event.js';
 import type { EventQueue } from '../../../sim/events/event-queue.js';
 import { FeedTable } from '../../../sim/listening/feed-table.js';
+import type { SecondResponse } from '../../../sim/listening/listener.js';
 import type { Observation } from '../../../sim/listening/observation.js';
 import type { Message, NodeId } from '../../../sim/message.js';
 import type { Machine } from '../../../sim/process/machine.js';
@@ -65,6 +66,7 @@ export interface ListenerSet {
 interface HandlerResult {
   readonly sends: readonly number[];
   readonly observations: readonly Observation[];
+  readonly secondResponses: readonly SecondResponse[];
   readonly heard: ReadonlySet<string>;
   readonly failure: string | null;
 }
@@ -152,7 +154,9 @@ export class HandlerRunner implements TransitionSystem {
     const sends = inFlight.map((event) => this.delivery(event).id);
     return {
       locals: nodes.map((node) => this.nodes.save(core.machines[node]!)),
-      results: [{ sends, observations: recorder.observations, heard: recorder.heard, failure: null }],
+      results: [
+        { sends, observations: recorder.observations, secondResponses: [], heard: recorder.heard, failure: null },
+      ],
     };
   }
 
@@ -290,11 +294,13 @@ export class HandlerRunner implements TransitionSystem {
       draws,
     }: { readonly next: LocalState; readonly result: HandlerResult; readonly draws: readonly number[] },
   ): Transition {
-    const { observations, heard, failure } = result;
-    const isIdle = next === before && result.sends.length === 0 && observations.length === 0 && failure === null;
+    const { observations, secondResponses, heard, failure } = result;
+    const isSilent = result.sends.length === 0 && observations.length === 0 && secondResponses.length === 0;
+    const isIdle = next === before && isSilent && failure === null;
     const transition: Transition = {
       ...{ id: this.transitions.length, action, before, next, observations, heard, failure, isIdle },
       sends: Int32Array.from(result.sends),
+      secondResponses,
       draws,
     };
     this.transitions.push(transition);
@@ -340,8 +346,8 @@ export class HandlerRunner implements TransitionSystem {
     }
     if (clock.wasRead) this.noteClockRead();
     const sends = sent.messages.map((event) => this.delivery(event).id);
-    const { observations, heard } = recorder;
-    return { sends, observations, heard, failure };
+    const { observations, secondResponses, heard } = recorder;
+    return { sends, observations, secondResponses, heard, failure };
   }
 
   private perform(machine: Machine, action: Action): void {

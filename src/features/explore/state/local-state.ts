@@ -1,5 +1,6 @@
 import type { Saved } from '../../../models/object-states.js';
 import type { ServerView } from '../../../protocols/kit/examples.js';
+import type { SecondResponse } from '../../../sim/listening/listener.js';
 import type { Observation } from '../../../sim/listening/observation.js';
 import type { NodeId } from '../../../sim/message.js';
 import type { Process } from '../../../sim/node.js';
@@ -41,6 +42,8 @@ export interface Transition {
   /** The messages that the handler sent, each represented by the action that delivers it. */
   readonly sends: Int32Array;
   readonly observations: readonly Observation[];
+  /** Re-execution omits these, because the engine's own history has them. */
+  readonly secondResponses?: readonly SecondResponse[];
   /** The listener callbacks that the transition triggers. */
   readonly heard: ReadonlySet<string>;
   /** True if the transition changes no state, sends no messages and emits no observations. */

@@ -1,20 +1,26 @@
-import { type FaultEffect, type Feeds, listenerMethod } from '../../../sim/listening/listener.js';
+import { type FaultEffect, type Feeds, listenerMethod, type SecondResponse } from '../../../sim/listening/listener.js';
 import type { Observation } from '../../../sim/listening/observation.js';
 import type { NodeId } from '../../../sim/message.js';
 
 /** Records a handler's observations and the listener callbacks that it triggers. */
 export class Recorder implements Feeds {
   observations: Observation[] = [];
+  secondResponses: SecondResponse[] = [];
   heard = new Set<string>();
 
   clear(): void {
     this.observations = [];
+    this.secondResponses = [];
     this.heard = new Set();
   }
 
   onObservation(_node: NodeId, observation: Observation): void {
     this.observations.push(observation);
     this.heard.add('onObservation').add(listenerMethod(observation.kind));
+  }
+
+  onSecondResponse(_client: NodeId, response: SecondResponse): void {
+    this.secondResponses.push(response);
   }
 
   onSend(): void {
