@@ -6,8 +6,9 @@ import type { Offsets } from '../models/streams.js';
 import type { LateResponse, Listener } from '../sim/listening/listener.js';
 import type { Observations } from '../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../sim/message.js';
-import { instant } from '../text/quantities.js';
+import { instant, plural } from '../text/quantities.js';
 import { CommittedOffsets } from './committed-offsets.js';
+import { DeliveredSends } from './delivered-sends.js';
 import { type Moment, type PropertyContext, type PropertyDefinition, RESPONSES } from './property.js';
 
 type Entry = readonly [offset: number, message: Json];
@@ -57,6 +58,8 @@ class NothingSkipped implements Listener {
   /** The latest listing of committed offsets that each client received. */
   private readonly listings = new Map<NodeId, Listing>();
   private readonly hasFinalReads: boolean;
+  /** Null in an exhaustive search, which loses messages without reporting it. */
+  private readonly delivered: DeliveredSends | null;
   private lastSendUs: Microseconds = -1;
   private hasFailed = false;
   private hasLongOffsets = false;
@@ -64,6 +67,7 @@ class NothingSkipped implements Listener {
   constructor(context: PropertyContext, hasFinalReads: boolean) {
     this.context = context;
     this.hasFinalReads = hasFinalReads;
+    this.delivered = hasFinalReads ? context.shared('delivered sends', (world) => new DeliveredSends(world)) : null;
   }
 
   onInvoke(_client: NodeId, { process, f, value }: Observations['invoke']): void {
@@ -153,12 +157,34 @@ class NothingSkipped implements Listener {
     if (this.hasLongOffsets)
       this.context.inconclusive('an offset is beyond 2^53, the largest that splitbrain can check. Use smaller offsets');
     if (this.hasLongOffsets || this.hasFailed) return;
+    this.checkDuplicates();
+    if (this.hasFailed) return;
     const [missed] = this.missed();
     if (missed !== undefined) this.reportMissed(missed);
     else if (!this.hasFinalReads) return;
     else if (this.logs.size > 0 && !this.polls.some(({ beganUs }) => beganUs > this.lastSendUs))
       this.context.needsTime!('no client polled after the last send', "Increase 'run.settle'");
     else if (this.context.finalReads?.includes(LIST)) this.checkFinalListings();
+  }
+
+  private checkDuplicates(): void {
+    if (this.delivered === null) return;
+    for (const [key, log] of this.logs) {
+      for (const copies of Map.groupBy(log, ([, { message }]) => canonicalText(message)).values()) {
+        if (copies.length === 1) continue;
+        const { message } = copies[0]![1];
+        const most = this.delivered.mostOffsetsOf(key, message);
+        if (copies.length <= most) continue;
+        const shown = copies.slice(0, most + 1);
+        const offsets = shown.map(([offset]) => offset).join(' and ');
+        const what = `saw a duplicate: ${say(message)} is at the offsets ${offsets} of ${key}, but the servers received ${plural(most, 'request')} to send it`;
+        this.report(
+          shown.map(([, known]) => known).sort((a, b) => a.atUs - b.atUs),
+          what,
+        );
+        return;
+      }
+    }
   }
 
   /** An earlier listing may be stale, as a poll may be. */
@@ -248,7 +274,7 @@ function say(value: Json): string {
 export const nothingSkipped: PropertyDefinition = {
   name: 'nothing-skipped',
   about:
-    'Each offset of a log holds one message, and a consumer that resumes each poll after the last offset it received gets every message in order. No acknowledged commit of an offset is lost.',
+    'Each offset of a log holds one message, and a consumer that resumes each poll after the last offset it received gets every message in order. Only a retry may store a message twice. No acknowledged commit of an offset is lost.',
   source: 'Maelstrom, doc/workloads.md, "Kafka"',
   subject: RESPONSES,
   create: (context) => new NothingSkipped(context, true),

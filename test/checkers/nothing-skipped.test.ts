@@ -19,6 +19,7 @@ interface Habit {
   list?(offsets: Offsets): Json;
   /** Returns false if the message is not stored at all. */
   keeps?(message: number): boolean;
+  storesTwice?(message: number): boolean;
 }
 
 const isTenth = (message: number) => message % 10 === 0;
@@ -34,6 +35,8 @@ const habits: Readonly<Record<string, Habit>> = {
   'forgets-the-end': { entries: (entries) => entries.filter(([offset]) => offset < 8) },
   'names-no-offset': { send: (offset, message) => (isTenth(message) ? null : offset) },
   overcommits: { list: (offsets) => Object.fromEntries(Object.entries(offsets).map(([key, at]) => [key, at + 3])) },
+  duplicates: { storesTwice: isTenth },
+  'forgets-commits': { list: () => ({}) },
   babbles: { entries: () => ['hello'] },
 };
 
@@ -45,6 +48,8 @@ class Broker extends Node<Reply, { readonly habit: string }> {
     const { state, value } = streams.apply(this.state, operation);
     const { f, value: asked } = operation;
     if (f !== 'send' || this.habit.keeps?.((asked as [string, number])[1]) !== false) this.state = state;
+    if (f === 'send' && this.habit.storesTwice?.((asked as [string, number])[1]))
+      this.state = streams.apply(this.state, operation).state;
     const answer = this.answer(f, asked, value);
     this.send(from, { type: 'Reply', session, sequence, result: { outcome: 'ok', value: answer } });
   }
@@ -70,11 +75,12 @@ const broker = defineProtocol<Request, never>({
   workloads: ['kafka'],
 });
 
-function violations(habit: string): readonly string[] {
+const USUAL = 'clients: { workload: kafka, rate: 20/s, count: 3, keys: 2 }\nrun: { for: 2s, settle: 2s }';
+
+function violations(habit: string, settings = USUAL): readonly string[] {
   const text = `scenario: logs
 protocol: { use: ./broker.js, habit: ${habit} }
-clients: { workload: kafka, rate: 20/s, count: 3, keys: 2 }
-run: { for: 2s, settle: 2s }
+${settings}
 `;
   const { scenarios, problems } = loadScenarios({ file: 'a.yaml', text, registry: defaultRegistry(broker) });
   expect(problems.map(({ message }) => message)).toEqual([]);
@@ -99,8 +105,19 @@ describe('message logs', () => {
     ['forgets-the-end', /polled x\d from offset 8 and received nothing in its final poll: offset 8 is lost, /],
     ['names-no-offset', /received an ack for \d+0 in x\d with an invalid offset: null\.$/],
     ['overcommits', /read that x\d is committed up to \d+, but no client has committed more than \d+\.$/],
+    ['duplicates', /\d+0 is at the offsets \d+ and \d+ of x\d, but the servers received 1 request to send it\.$/],
     ['babbles', /polled and received \{"x1":\["hello"\].*; expected \{"key": \[\[offset, message\], …\]\}\.$/],
   ])('fail with a broker that %s', (habit, told) => {
     expect(violations(habit)).toEqual([expect.stringMatching(told)]);
+  });
+
+  it('may hold a message once for each copy of its request', () => {
+    expect(violations('none', `${USUAL}\nnetwork: { loss: 10%, duplicate: 10% }`)).toEqual([]);
+  });
+
+  it("must keep their commits under Maelstrom's clients", () => {
+    const settings = 'clients: { workload: kafka, maelstrom: { rate: 50/s } }\nrun: { for: 2s, settle: 12s }';
+    expect(violations('none', settings)).toEqual([]);
+    expect(violations('forgets-commits', settings)).toEqual([expect.stringContaining('has no committed offset')]);
   });
 });

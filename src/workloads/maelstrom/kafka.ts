@@ -14,11 +14,13 @@ interface Consumer {
   positions: Map<string, number>;
   /** The time at which the consumer is replaced by one that has no assignment. */
   readonly untilUs: number;
+  /** The progress of the final reads, once they have begun. */
+  final?: 'reading' | 'done';
 }
 
 /**
  * Maelstrom's `kafka` workload. A client polls the keys that are assigned to it and commits what it has received. At
- * the end, each client reads all logs from the beginning.
+ * the end, each client reads all logs from the beginning, and then lists the committed offsets.
  */
 export class KafkaGenerator implements OperationGenerator {
   private readonly keys: KeyPool;
@@ -51,6 +53,7 @@ export class KafkaGenerator implements OperationGenerator {
     const given = isRecord(result) ? result : {};
     if (f === 'send' && Number.isSafeInteger(result)) raise(this.sent, (value as [string])[0], (result as number) + 1);
     if (f === 'list_committed_offsets') {
+      if (consumer.final !== undefined) consumer.final = 'done';
       const committed = (key: string) => (Number.isSafeInteger(given[key]) ? Math.max(0, given[key] as number) : 0);
       const keys = value as readonly string[];
       consumer.positions = new Map(keys.map((key) => [key, consumer.positions.get(key) ?? committed(key)]));
@@ -64,16 +67,20 @@ export class KafkaGenerator implements OperationGenerator {
       raise(this.polled, key, end);
       received.push([key, end - 1]);
     }
-    return received.length === 0 ? null : { f: 'commit_offsets', key: '', value: Object.fromEntries(received) };
+    // A commit at the end would let a correct server's final listing be stale.
+    const commits = received.length > 0 && consumer.final === undefined;
+    return commits ? { f: 'commit_offsets', key: '', value: Object.fromEntries(received) } : null;
   }
 
   final(caller: Caller, count: number): FinalRead | null {
     if (count === 0) {
       const keys = [...this.sent.keys(), ...this.polled.keys()];
-      this.consumers[caller.index] = { positions: new Map(keys.map((key) => [key, 0])), untilUs: 0 };
+      this.consumers[caller.index] = { positions: new Map(keys.map((key) => [key, 0])), untilUs: 0, final: 'reading' };
     }
-    const isBehind = this.unread(this.consumers[caller.index]!.positions).length > 0;
-    return isBehind ? { operation: this.poll(caller) } : null;
+    const { positions, final } = this.consumers[caller.index]!;
+    if (this.unread(positions).length > 0) return { operation: this.poll(caller) };
+    if (final === 'done' || this.polled.size === 0) return null;
+    return { operation: { f: 'list_committed_offsets', key: '', value: [...this.polled.keys()] } };
   }
 
   private poll({ index }: Caller): Operation {
