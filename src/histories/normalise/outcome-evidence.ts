@@ -14,6 +14,8 @@ export class OutcomeEvidence {
   readonly hasOutcomeName: boolean;
   /** Whether true and false count as outcomes. They say nothing in a field such as `cached`. */
   private readonly countsFlags: boolean;
+  /** Whether the name says that true is a success, as `committed` does. */
+  private readonly namesSuccess: boolean;
   private values = 0;
   private successes = 0;
   private others = 0;
@@ -28,6 +30,7 @@ export class OutcomeEvidence {
   constructor(name: string, hasMeaning: boolean) {
     this.hasOutcomeName = NAME_OF_OUTCOME.test(name);
     this.countsFlags = hasMeaning || this.hasOutcomeName;
+    this.namesSuccess = outcomeNamed(name.replace(/^(is|was|has)/i, '')) === 'ok';
   }
 
   see(value: Json, record: number): void {
@@ -40,7 +43,7 @@ export class OutcomeEvidence {
     this.latest = resemblance;
     this.isLatestWord = Number.isNaN(Number(text));
     if (this.named === null) return;
-    const outcome = COMMON_WORD.test(text) ? undefined : outcomeNamed(text);
+    const outcome = COMMON_WORD.test(text) && !this.namesSuccess ? undefined : outcomeNamed(text);
     if (outcome === undefined) this.named = null;
     else this.named[record] = outcome;
   }
