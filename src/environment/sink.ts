@@ -12,7 +12,7 @@ import {
   type Stats,
   statSync,
 } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { streamNamed } from './stream-names.js';
 import { OutputError, writeAll } from './write-all.js';
 
@@ -60,7 +60,7 @@ class FileSink implements Sink {
     const replaced = statSync(name, { throwIfNoEntry: false })?.isFile() ?? true;
     const isLink = lstatSync(name, { throwIfNoEntry: false })?.isSymbolicLink() ?? false;
     this.file = replaced && isLink ? this.trying(() => realpathSync(name)) : name;
-    this.partial = replaced ? join(dirname(this.file), `.splitbrain-${process.pid}-${Math.abs(hash(name))}`) : name;
+    this.partial = replaced ? partialPathOf(this.file) : name;
   }
 
   /** Opens the file at the first write, so that an unused sink leaves nothing behind. */
@@ -94,6 +94,15 @@ class FileSink implements Sink {
       throw new OutputError(this.name, reasonOf(error, this.name));
     }
   }
+}
+
+/** Even in characters of four bytes, this much of a name leaves room for the ending. */
+const LONGEST_STEM = 50;
+
+/** A killed process leaves this file behind, so its name shows which output it belongs to. */
+function partialPathOf(file: string): string {
+  const stem = [...basename(file)].slice(0, LONGEST_STEM).join('');
+  return join(dirname(file), `${stem}.${process.pid}-${Math.abs(hash(file))}.partial`);
 }
 
 const UNCHANGED = -1;

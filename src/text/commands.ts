@@ -62,10 +62,15 @@ export function replayCommand(
   }
   const parts = [PROGRAM, command, quoted(file), '--seed', String(seed), ...extra];
   if (isStrict) parts.push('--strict');
-  if (variant !== null) parts.push('--variant', quotedText(variant));
+  if (variant !== null) parts.push(variantFlag(variant));
   if (bug !== null) parts.push('--bug', quotedText(bug));
   for (const [path, value] of Object.entries(flags)) parts.push('--set', quoted(`${path}=${value}`));
   return parts.join(' ');
+}
+
+/** A name that begins with a dash would be read as the next option, unless `=` joins it to its flag. */
+export function variantFlag(name: string): string {
+  return `--variant${name.startsWith('-') ? '=' : ' '}${quotedText(name)}`;
 }
 
 /** Turns a stored command that replays a seed into one that opens it in the player. An inline scenario has none. */

@@ -17,6 +17,8 @@ export class ArtifactKeeper {
   private readonly onWarning: OnWarning | undefined;
   private readonly names: ReadonlyMap<Scenario, string>;
   private readonly directory: string;
+  private readonly warnings = new Set<string>();
+  private readonly tried = new Set<string>();
   private readonly written = new Set<string>();
 
   constructor(
@@ -40,13 +42,15 @@ export class ArtifactKeeper {
       this.failures.set(scenario, [...kept, run]);
   }
 
-  /** A failed write is only a warning, so that the report is still produced. */
+  /** Writes the failures that it has not tried to write yet. A failed write is only a warning, so that the report is still produced. */
   async write(): Promise<void> {
-    const warnings = new Set<string>();
+    const { warnings, tried } = this;
     for (const [scenario, runs] of this.failures) {
       const { source } = this.selection.subjects.find((subject) => subject.scenario === scenario)!;
       for (const run of runs) {
         const path = this.pathFor(scenario, run.seed);
+        if (tried.has(path)) continue;
+        tried.add(path);
         try {
           await writeArtifact(path, artifactOf(scenario, source, run, this.strict), scenario);
           this.written.add(path);

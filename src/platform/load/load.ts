@@ -1,9 +1,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
-import { locateScenario } from '../../environment/bundled-paths.js';
 import { CustomProtocolError } from '../../environment/custom-protocol-error.js';
 import { declareInputs, isGuardingInputs } from '../../environment/input-guard.js';
-import { readText } from '../../environment/text-file.js';
 import { type Changes, type ScenarioSource, type Subject, subjectOf } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import {
@@ -29,6 +27,7 @@ import { restoredRegression } from '../secrets/stored-sources.js';
 import { programHomeOf } from './program-home.js';
 import { allProtocols, protocolsNamedIn } from './protocols.js';
 import { baseFilesOf, withReferencedFiles } from './referenced-files.js';
+import { readScenarioText } from './scenario-file.js';
 
 export type { Changes, ScenarioSource };
 
@@ -140,7 +139,7 @@ export function readSource(file: string, overrides: readonly Override[]): Scenar
       `Create one in the same directory, such as ${name.replace(/\.[^.]+$/, '.yaml')}:\n\n  scenario: my-first\n  protocol: { use: ./${name} }`,
     );
   }
-  return caught(overrides, () => withReferencedFiles({ file, text: readText(locateScenario(file)) }, overrides));
+  return caught(overrides, () => withReferencedFiles({ file, text: readScenarioText(file) }, overrides));
 }
 
 /**

@@ -2,12 +2,12 @@ import { realpathSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { bundledFile, locateScenario } from '../../environment/bundled-paths.js';
 import { forwardSlashes } from '../../environment/files.js';
-import { readText } from '../../environment/text-file.js';
 import type { ScenarioSource } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import type { Override } from '../../scenario/load.js';
 import { type BaseFile, topLevelField } from '../../scenario/text/scenario-text.js';
 import { readConfigFiles } from './config-files.js';
+import { readScenarioText } from './scenario-file.js';
 
 const MAX_DEPTH = 20;
 
@@ -62,7 +62,7 @@ function identityOf(file: string): string | null {
 
 function readBase(file: string, place: string): string {
   try {
-    return readText(locateScenario(file), 'A path in `extends` is relative to the file in which it is written.');
+    return readScenarioText(file, 'A path in `extends` is relative to the file in which it is written.');
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     throw new UsageError(`${place}: cannot extend this file. ${error.message}`, error.hint);

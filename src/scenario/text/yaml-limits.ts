@@ -2,7 +2,7 @@ import { Lexer } from 'yaml';
 import { megabytes } from '../../text/quantities.js';
 
 /** Scenario files are small, so oversized input is rejected before parsing. */
-const LARGEST_FILE = 1_000_000;
+export const LARGEST_FILE = 1_000_000;
 const MOST_TOKENS = 100_000;
 /** The maximum nesting depth of lists and maps. */
 export const DEEPEST = 50;
@@ -13,9 +13,7 @@ export const DEEPEST = 50;
  * nearly full stack. The depth is therefore checked on the token stream first.
  */
 export function refusalOf(text: string): string | null {
-  if (text.length > LARGEST_FILE) {
-    return `this file is too large for a scenario: ${megabytes(text.length)}. The limit is 1 MB`;
-  }
+  if (text.length > LARGEST_FILE) return tooLarge(text.length);
   const depth = new Depth();
   let tokens = 0;
   for (const token of new Lexer().lex(text)) {
@@ -24,6 +22,10 @@ export function refusalOf(text: string): string | null {
     if (++tokens > MOST_TOKENS) return 'this file has too many values for a scenario';
   }
   return null;
+}
+
+export function tooLarge(size: number): string {
+  return `this file is too large for a scenario: ${megabytes(size)}. The limit is 1 MB`;
 }
 
 /** Control tokens that the lexer inserts into the stream. */

@@ -7,7 +7,7 @@ import { budgetMsOf, type CommonOptions, type TimeBudget } from '../../../platfo
 import { isCredential } from '../../../platform/secrets/kinds.js';
 import { checksumOf } from '../../../platform/secrets/placeholders.js';
 import { shardOf } from '../../../platform/sweeps/shard.js';
-import { quoted } from '../../../report/reproduce.js';
+import { quoted, variantFlag } from '../../../text/commands.js';
 import { withoutSecrets } from '../../../text/secrets.js';
 import { huntSeeds } from '../generate/shards.js';
 import type { HuntKey } from './hunt-state.js';
@@ -119,7 +119,7 @@ export function positionKeyOf(scenario: string, options: HuntOptions): HuntKey {
 
 function flagsOf({ variant, bug, overrides }: Changes): readonly string[] {
   return [
-    ...(variant === null ? [] : ['--variant', quoted(variant)]),
+    ...(variant === null ? [] : [variantFlag(variant)]),
     ...(bug === null ? [] : ['--bug', quoted(bug)]),
     ...overrides.flatMap(({ path, value }) => ['--set', quoted(`${path}=${value}`)]),
   ];
