@@ -6,6 +6,7 @@ import type { Origin } from '../platform/formats/identity.js';
 import type { Selection } from '../platform/load/select.js';
 import type { WorkerPool } from '../platform/pool/pool.js';
 import { Stop } from '../platform/pool/stop.js';
+import { furtherSeeds } from '../platform/sweeps/further-seeds.js';
 import { gateVerdict } from '../report/reporters/gate.js';
 import type { Provenance } from '../report/reporters/json-report.js';
 import type { ScenarioResult } from '../runner/result.js';
@@ -43,6 +44,8 @@ export function sweepReporting(
     skipped: selection.skipped ?? [],
     unmatched: selection.emptyPaths,
     provenance: origin === null ? undefined : provenanceOf(origin, kept),
+    furtherSeeds: (results, stop) =>
+      furtherSeeds(results, { subjects, identities: origin?.identities, strict, pool, stop }),
     explanations: async (failed, stop) => {
       const { explainFailures } = await import('../platform/sweeps/explain-failures.js');
       const artifactOf = (result: ScenarioResult) => artifacts.pathOf(result);

@@ -8,6 +8,8 @@ import { DETECTION_TIME } from '../metrics/leadership/detection.js';
 import { type Metric, metricNamed, rankingOf } from '../metrics/metric.js';
 import { DECISION_TIME, QUORUM_TO_DECISION } from '../metrics/protocol/ballots.js';
 import { MESSAGES_PER_OPERATION } from '../metrics/protocol/cost.js';
+import { MISTAKES } from '../metrics/protocol/detectors.js';
+import { MESSAGE_RATE } from '../metrics/protocol/message-rate.js';
 import { isOnlyShown } from '../metrics/statistics/bounds.js';
 import { percentileOf, percentOf } from '../metrics/statistics/statistics.js';
 import type { ExpectationResult, ScenarioResult } from '../runner/result.js';
@@ -91,7 +93,9 @@ const MISLEADING_FOR_TRANSACTIONS: readonly string[] = [
   CLIENT_OUTAGE,
 ];
 
-export function misleads({ name }: Metric, { scenario }: ScenarioResult): boolean {
+export function misleads({ name }: Metric, { scenario, metrics }: ScenarioResult): boolean {
+  // Only a failure detector is known to send all the time. Other protocols may be idle for most of the run.
+  if (name === MESSAGE_RATE) return !metrics[MISTAKES]?.count;
   return scenario.protocol.transactions === undefined ? name === GOODPUT : MISLEADING_FOR_TRANSACTIONS.includes(name);
 }
 

@@ -132,7 +132,8 @@ describe('a single seed', () => {
   it.each([
     ['ms', false, 100, 200, []],
     ['ms', false, 100, 201, ['warning']],
-    ['ms', false, 0, 1, ['note']],
+    ['ms', false, 0, 1, []],
+    ['ms', false, 0, 20, ['note']],
     ['count', false, 100, 201, ['note']],
     ['1/s', true, 100, 50, []],
     ['1/s', true, 100, 49, ['note']],

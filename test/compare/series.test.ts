@@ -34,7 +34,12 @@ it.each([
   [10, 9],
   [1, 0],
 ])('misses a metric that had samples in %i seeds, and now has them in %i', (before, after) => {
-  expect(seriesOf(inFirst(before), inFirst(after))).toEqual({ series: [], skipped: [], unmeasured: ['wait'] });
+  expect(seriesOf(inFirst(before), inFirst(after))).toEqual({
+    series: [],
+    skipped: [],
+    rare: [],
+    unmeasured: ['wait'],
+  });
 });
 
 it.each([

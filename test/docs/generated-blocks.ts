@@ -102,18 +102,19 @@ const SCOPES: Readonly<Record<PartialScope, readonly [name: string, meaning: str
   'out-of-time': ['time budget', '`--time-budget` expires before all seeds have run.'],
 };
 
-const SEVERITY_HEADINGS: Readonly<Record<Severity, string>> = {
+const SEVERITY_HEADINGS: Readonly<Record<Severity | 'detail', string>> = {
   fail: 'Failures',
   inconclusive: 'Inconclusive results',
   warning: 'Warnings',
   note: 'Notes',
+  detail: 'Notes that the default report omits',
 };
 
 /** The generated parts of `docs/reference/diagnostics.md`. */
 export function verdictBlocks(): Blocks {
   const sections = Object.entries(SEVERITY_HEADINGS).map(([severity, heading]) => {
     const rows = Object.entries(allKinds)
-      .filter(([, row]) => row.severity === severity)
+      .filter(([, row]) => (row.isDetail ? 'detail' : row.severity) === severity)
       .map(([kind, row]) => [list(row.says ?? []), row.when, code(kind)]);
     return `## ${heading}\n\n${table(['The report says', 'Meaning', 'Kind'], rows)}`;
   });

@@ -170,11 +170,11 @@ describe('a minority of seeds', () => {
     const random = randomStream('stalls', String(rate));
     const isSlow = () => random() < rate;
     const trials = sized(300, 1000);
-    let alarms = 0;
-    for (let trial = 0; trial < trials; trial += 1) {
-      if ((await compared(stalling(isSlow), stalling(isSlow, 101))).verdict !== 'pass') alarms += 1;
-    }
-    expect(alarms).toBeLessThanOrEqual(trials / 100);
+    const counts = { pass: 0, fail: 0, inconclusive: 0 };
+    for (let trial = 0; trial < trials; trial += 1)
+      counts[(await compared(stalling(isSlow), stalling(isSlow, 101))).verdict] += 1;
+    expect(counts.fail).toBeLessThanOrEqual(trials / 100);
+    expect(counts.pass).toBeGreaterThanOrEqual(0.97 * trials);
   });
 
   it('has the probability that the closed form gives for one seed and for all seeds', () => {

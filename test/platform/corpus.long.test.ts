@@ -37,7 +37,9 @@ it('catches a bug that a change of timing has moved out of the shrunk scenario',
   ]);
 
   rmSync(original);
-  expect((await rerun(corpus)).log).toMatch(/UNCONFIRMED.*1,000 seeds of this file.*no original scenario/);
+  expect((await rerun(corpus)).log).toMatch(/UNDECIDED.*1,000 seeds of this file.*16 times as long/);
+  writeLock(directory, 'correct');
+  expect((await rerun(corpus)).log).toMatch(/UNCONFIRMED.*no original scenario/);
 });
 
 /** Writes a node that marks a peer's silence, and returns the path of a scenario that forbids that mark. */
@@ -69,7 +71,7 @@ it('shrinks a forbidden mark, and does not call it gone if a longer timeout hide
   expect(existsSync(join(corpus, 'watch-never-silence.original'))).toBe(true);
 
   writeWatcher(directory, 2000);
-  expect((await rerun(corpus)).log).toMatch(/UNCONFIRMED.*fails if its faults last 4 times as long/);
+  expect((await rerun(corpus)).log).toMatch(/UNDECIDED.*fails if its faults last 4 times as long/);
   writeWatcher(directory, 600_000);
   expect((await rerun(corpus)).log).toContain('GONE');
 });

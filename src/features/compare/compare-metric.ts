@@ -2,6 +2,7 @@ import {
   intervalOf,
   mean,
   pairedDifference,
+  pooledDifference,
   pValueOf,
   unpairedDifference,
 } from '../../metrics/statistics/difference.js';
@@ -16,6 +17,8 @@ import { exceedsTolerance } from './tolerance.js';
  * at least one metric.
  */
 export const ALPHA = 0.01;
+/** Chance hardly ever moves an estimate by more than this many standard errors. */
+const NOISE = 3;
 const BINS = 30;
 
 export interface MetricPlan {
@@ -29,21 +32,13 @@ export function compareMetric(series: Series, plan: MetricPlan): MetricCompariso
   const { tests, replayOf } = plan;
   const { name, unit, moreIsBetter, dictated = 0 } = series;
   const tolerance = toleranceOfWhole(plan.tolerance, dictated);
-  const isPaired = hasPairs(series);
-  const before = [...series.before.values()];
-  const after = isPaired
-    ? [...series.before.keys()].map((seed) => series.after.get(seed)!)
-    : [...series.after.values()];
-  const isGeometric = unit === 'ms' && [...before, ...after].every((value) => value > 0);
-  const [scaledBefore, scaledAfter] = isGeometric ? [before.map(Math.log), after.map(Math.log)] : [before, after];
-  const centre = (values: readonly number[]) => (isGeometric ? Math.exp(mean(values)) : mean(values));
-  const base = centre(scaledBefore);
-  const relative = (value: number) => (isGeometric ? Math.expm1(value) : value / (Math.abs(base) || 1));
-  const difference = (isPaired ? pairedDifference : unpairedDifference)(scaledBefore, scaledAfter);
+  const { isPaired, isGeometric, before, after, base, centreAfter, difference, relative } = testOf(series);
   const { low, high } = intervalOf(difference, ALPHA / Math.max(1, tests));
-  // The interval is symmetric, but two fractions cannot differ by more than 100 %.
-  const isFraction = unit === 'share' && [...before, ...after].every((value) => value >= 0 && value <= 1);
-  const possible = (end: number) => (isFraction ? Math.min(1, Math.max(-1, end)) : end);
+  // The interval is symmetric, but a count cannot fall below 0, and a fraction cannot rise above 100 %.
+  const values = [...before, ...after];
+  const least = !isGeometric && values.every((value) => value >= 0) ? -base : Number.NEGATIVE_INFINITY;
+  const most = unit === 'share' && values.every((value) => value <= 1) ? 1 - base : Number.POSITIVE_INFINITY;
+  const possible = (end: number) => Math.min(most, Math.max(least, end));
   const change = {
     estimate: relative(difference.estimate),
     low: relative(possible(low)),
@@ -60,7 +55,7 @@ export function compareMetric(series: Series, plan: MetricPlan): MetricCompariso
     moreIsBetter,
     mean: isGeometric ? 'geometric' : 'arithmetic',
     before: base,
-    after: centre(scaledAfter),
+    after: centreAfter,
     isPaired,
     change,
     pValue,
@@ -69,6 +64,52 @@ export function compareMetric(series: Series, plan: MetricPlan): MetricCompariso
     worstSeed: outcome === 'worse' || outcome === 'regression' ? worstSeedOf(series, isPaired, replayOf) : null,
     histogram: histogramsOf(before, after),
   };
+}
+
+/** Chooses the scale and the statistical test that fit a series, and applies them. */
+function testOf(series: Series) {
+  const isPaired = hasPairs(series);
+  const before = [...series.before.values()];
+  const after = isPaired
+    ? [...series.before.keys()].map((seed) => series.after.get(seed)!)
+    : [...series.after.values()];
+  const isGeometric = series.unit === 'ms' && [...before, ...after].every((value) => value > 0);
+  const [scaledBefore, scaledAfter] = isGeometric ? [before.map(Math.log), after.map(Math.log)] : [before, after];
+  const centre = (values: readonly number[]) => (isGeometric ? Math.exp(mean(values)) : mean(values));
+  const unpaired = series.isPooled ? pooledDifference : unpairedDifference;
+  const difference = (isPaired ? pairedDifference : unpaired)(scaledBefore, scaledAfter);
+  const [base, centreAfter] = [centre(scaledBefore), centre(scaledAfter)];
+  const relative = (value: number) => (isGeometric ? Math.expm1(value) : value / (Math.abs(base) || 1));
+  return { isPaired, isGeometric, before, after, base, centreAfter, difference, relative };
+}
+
+/** The standard error of a change, as a fraction of the baseline's value. If that is 0, it is in the metric's unit. */
+export function relativeErrorOf(series: Series): number {
+  const { isGeometric, base, difference } = testOf(series);
+  return difference.standardError / (isGeometric ? 1 : Math.abs(base) || 1);
+}
+
+/** Whether the estimate of a change is worse than the tolerance allows. */
+export function seemsWorse(series: Series, tolerance: number): boolean {
+  const { base, difference, relative } = testOf(series);
+  return isTooLarge(series, base, relative(difference.estimate), tolerance);
+}
+
+/** Whether chance alone could move the estimate beyond the tolerance. */
+export function isNoisy(series: Series, tolerance: number): boolean {
+  const { base, difference, relative } = testOf(series);
+  const noise = NOISE * difference.standardError;
+  return isTooLarge(series, base, relative(series.moreIsBetter ? -noise : noise), tolerance);
+}
+
+function isTooLarge({ unit, moreIsBetter, dictated = 0 }: Series, before: number, estimate: number, allowed: number) {
+  const change = { estimate, low: estimate, high: estimate };
+  return exceedsTolerance({ unit, moreIsBetter, before, change, tolerance: toleranceOfWhole(allowed, dictated) });
+}
+
+/** The one-sided p-value of a change, without a correction for other tests. */
+export function chanceOfChange(series: Series): number {
+  return pValueOf(testOf(series).difference) / 2;
 }
 
 /**
@@ -81,7 +122,7 @@ export function isTestable(series: Series): boolean {
   return new Set([...before.values(), ...after.values()]).size > 1;
 }
 
-function hasPairs({ before, after }: Series): boolean {
+export function hasPairs({ before, after }: Series): boolean {
   return before.size === after.size && before.keys().every((seed) => after.has(seed));
 }
 

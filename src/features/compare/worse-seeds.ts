@@ -6,6 +6,8 @@ import type { ReportedRun, ReportedScenario } from '../../report/results/reporte
 
 /** A seed is much worse if its worst sample is more than this many times the worst sample of the whole baseline. */
 const FACTOR = 2;
+/** A duration must also grow by more than this, because one more message or sync can double a short one. */
+const LEAST_GROWTH_MS = 10;
 
 export interface WorseSeed {
   readonly seed: number;
@@ -33,7 +35,7 @@ export function worseSeeds(
     if (worstBefore === null) continue;
     for (const run of after.runs) {
       const value = worstOf([run], metric);
-      if (value === null) continue;
+      if (value === null || (unit === 'ms' && Math.abs(value - worstBefore) <= LEAST_GROWTH_MS)) continue;
       const ratio = badness(value, metric) / badness(worstBefore, metric);
       if (ratio > FACTOR) bySeed.getOrInsert(run.seed, []).push({ name, unit, value, worstBefore, ratio });
     }

@@ -31,6 +31,20 @@ export function unpairedDifference(before: readonly number[], after: readonly nu
   };
 }
 
+/**
+ * Student's t-test, which estimates one variance from both lists. It suits a short list and a long one: Welch's test
+ * trusts the variance of the short list, which is too small whenever that list lacks the rare high values.
+ */
+export function pooledDifference(before: readonly number[], after: readonly number[]): Difference {
+  const degrees = before.length + after.length - 2;
+  const variance = (squaresOf(before) + squaresOf(after)) / degrees;
+  return {
+    estimate: mean(after) - mean(before),
+    standardError: Math.sqrt(variance / before.length + variance / after.length),
+    degrees,
+  };
+}
+
 /** The two-sided p-value of the hypothesis that the means are equal. */
 export function pValueOf({ estimate, standardError, degrees }: Difference): number {
   return estimate === 0 ? 1 : twoSidedTail(estimate / standardError, degrees);
@@ -52,6 +66,11 @@ export function mean(values: readonly number[]): number {
 }
 
 function varianceOfMean(values: readonly number[]): number {
+  return squaresOf(values) / (values.length - 1) / values.length;
+}
+
+/** The sum of the squared distances from the mean. */
+function squaresOf(values: readonly number[]): number {
   const centre = mean(values);
-  return values.reduce((sum, value) => sum + (value - centre) ** 2, 0) / (values.length - 1) / values.length;
+  return values.reduce((sum, value) => sum + (value - centre) ** 2, 0);
 }

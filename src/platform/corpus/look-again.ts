@@ -26,6 +26,8 @@ export async function lookAgain(saved: Subject, plan: RerunPlan): Promise<Second
     const message = `${origin}. Its seed no longer fails, but seed ${seed}${where} does`;
     return { failure: { subject, seed, result }, note: diagnosticOf({ kind: 'other-seeds-tried', message }) };
   }
+  const returned = result.diagnostics.find(({ kind }) => kind === 'fails-with-longer-faults');
+  if (returned !== undefined) return { failure: null, note: returned };
   const attempt = attempts.get(result);
   if (attempt === undefined) {
     const message = `${origin}, and the search for its failure in other seeds did not finish`;

@@ -6,11 +6,12 @@ import { UsageError } from '../../options/usage-error.js';
 import { plainPainter } from '../../report/painter.js';
 import { defaultReport } from '../../report/terminal/default-report.js';
 import { plural } from '../../report/terminal/text.js';
-import type { RunResult, ScenarioResult } from '../../runner/result.js';
+import type { Diagnostic, RunResult, ScenarioResult } from '../../runner/result.js';
 import { STEPS } from '../../runner/steps/example-error.js';
 import { MemoryStore, Sweep } from '../../runner/sweep/sweep.js';
 import { diagnosticOf } from '../../runner/verdict/facts.js';
 import { isCheap, workOf } from '../../runner/work.js';
+import type { Scenario } from '../../scenario/scenario.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import { isRegression } from '../../scenario/shrunk-name.js';
 import { inBothForms } from '../../text/commands.js';
@@ -21,10 +22,11 @@ import { readSource } from '../load/load.js';
 import { selectScenarios } from '../load/select.js';
 import { explainFailures } from '../sweeps/explain-failures.js';
 import { runScenarios, type SubjectSeeds } from '../sweeps/run-scenarios.js';
+import { withNote } from '../sweeps/with-note.js';
 import { MOST_WORK, wouldHaveFailed } from './original.js';
 import { outdatedResult } from './outdated.js';
 import type { RerunPlan } from './rerun-plan.js';
-import { stretched } from './stretched.js';
+import { mayRepeat, stretched } from './stretched.js';
 
 /** The results of saved scenarios. */
 export interface Rerun {
@@ -49,6 +51,14 @@ const OTHER_SEEDS = { cheap: 100, costly: 10 } as const;
 const SEEDS_WITHOUT_ORIGINAL = 1000;
 /** How much longer the faults become, and the work for each factor as a fraction of the work of the seeds that passed. */
 const STRETCH = { factors: [4, 16], fractionOfWork: 0.5 } as const;
+
+const FIX_OR_DELETE = 'Fix the cause, or delete the file if the system need not tolerate such faults';
+
+/** What longer faults have shown. There is a diagnostic if they break the check of the saved failure. */
+interface LongerFaults {
+  readonly doubt: string;
+  readonly diagnostic?: Diagnostic;
+}
 
 /** A scenario, with the number of its seeds that have passed. */
 interface Passed {
@@ -155,25 +165,37 @@ class RegressionCheck implements Rerun {
     if (isUndecided) doubt = 'the saved seed could not be checked';
     // Shrinking has kept this fault, so the failure probably needs it.
     if (neverFired.length > 0) doubt = `${plural(neverFired.length, 'saved fault')} never fired`;
-    doubt ??= await this.failureOfLongerFaults(passed);
-    const result = isUndecided ? withoutSeeds(saved) : saved;
+    const longer = await this.failureOfLongerFaults(passed, scenario);
+    const result = withNote(isUndecided ? withoutSeeds(saved) : saved, longer?.diagnostic);
+    doubt = longer?.diagnostic === undefined ? (doubt ?? longer?.doubt ?? null) : longer.doubt;
     this.attempts.set(result, { summary: tried.join(', '), doubt });
     return result;
   }
 
-  /** Longer faults may exceed what the user's scenario promises, so their failure is only a doubt. */
-  private async failureOfLongerFaults(passed: readonly Passed[]): Promise<string | null> {
+  /** Longer faults may exceed what the user's scenario promises, so their failure never fails a regression. */
+  private async failureOfLongerFaults(passed: readonly Passed[], saved: Scenario): Promise<LongerFaults | null> {
+    let other: LongerFaults | null = null;
     for (const factor of STRETCH.factors) {
       for (const { subject, seeds, name } of passed) {
         const longer = stretched(subject, factor);
         if (longer === null) continue;
         const ranges = [{ first: 1, last: Math.ceil((seeds * STRETCH.fractionOfWork) / factor) }];
         const [result] = await sweep([{ subject: longer, seeds: { ranges, partial: true } }], this.plan, 1);
-        if (result === undefined || this.plan.stop.reason !== null) return 'longer faults were not tried';
-        if (firstFailure(result) !== undefined) return `${name} fails if its faults last ${factor} times as long`;
+        if (result === undefined || this.plan.stop.reason !== null) return { doubt: 'longer faults were not tried' };
+        const run = firstFailure(result);
+        if (run === undefined) continue;
+        const doubt = `${name} fails if its faults last ${factor} times as long`;
+        other ??= { doubt };
+        const again = violationsOf(run, longer.scenario).find((each) => !each.expected && mayRepeat(each, saved));
+        if (again === undefined) continue;
+        const message = `the failure returns with longer faults: ${doubt} (${again.property}, seed ${run.seed})`;
+        return {
+          doubt,
+          diagnostic: diagnosticOf({ kind: 'fails-with-longer-faults', message, remedy: FIX_OR_DELETE }),
+        };
       }
     }
-    return null;
+    return other;
   }
 
   /** If a seed fails, the result contains only that seed. */

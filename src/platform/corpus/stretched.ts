@@ -4,7 +4,9 @@
 import { durationOf } from '../../jobs/shrink/times.js';
 import { GENERATED, type Subject, subjectOf } from '../../jobs/subject.js';
 import { isRecord } from '../../models/json.js';
+import type { RunViolation } from '../../runner/run-result.js';
 import { type Document, loadScenarios } from '../../scenario/index.js';
+import type { Scenario } from '../../scenario/scenario.js';
 import { asDuration } from '../../text/written-durations.js';
 
 /** The fields that say when a fault strikes and how long it lasts, as opposed to how severe it is. */
@@ -19,6 +21,17 @@ export function stretched({ document, source, registry, isUserCode }: Subject, f
   const [scenario] = loadScenarios({ file, text, registry, ...GENERATED }).scenarios;
   if (scenario === undefined) return null;
   return subjectOf(scenario, { source: { file, text }, changes: GENERATED, index: 0 }, isUserCode);
+}
+
+/**
+ * Whether a violation under longer faults may be the saved failure. A shrunk scenario keeps only the checks that its
+ * failure needs. A deadline that runs during the faults is no evidence, because a correct system can miss it too.
+ */
+export function mayRepeat({ kind, property }: Pick<RunViolation, 'kind' | 'property'>, { expect }: Scenario): boolean {
+  const deadlines = expect.eventually.filter((entry) => entry.property === property);
+  if (kind === 'liveness') return deadlines.length > 0 && deadlines.every(({ after }) => after.kind === 'settle');
+  const checked = [...expect.always.map((each) => each.property), ...expect.never.map(({ mark }) => `never ${mark}`)];
+  return kind === 'error' || checked.includes(property);
 }
 
 function withTimes(fields: Document, factor: number): Document {

@@ -19,10 +19,11 @@ import { WorkerPool } from '../pool/pool.js';
 import { Stop, type StopReason } from '../pool/stop.js';
 import { findThreshold, NO_SEEDS, type RunTrial, refuseWithFind, type Searched } from '../sweeps/find-threshold.js';
 import { forecastMemory } from '../sweeps/memory-forecast.js';
-import { secondLookAt, withNote } from '../sweeps/other-release.js';
+import { secondLookAt } from '../sweeps/other-release.js';
 import { type RunPlan, runScenarios, type SweepOutcome } from '../sweeps/run-scenarios.js';
 import { discardingStore } from '../sweeps/run-spool.js';
 import { shardOf } from '../sweeps/shard.js';
+import { withNote } from '../sweeps/with-note.js';
 import { budgetMsOf, type CommonOptions, jobsOf, type TimeBudget } from './options.js';
 
 /** Searches run first. They may use this fraction of a time budget, so that the other scenarios also get to run. */

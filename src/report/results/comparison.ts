@@ -4,7 +4,7 @@ import type { Verdict } from '../../runner/result.js';
 
 /** A report compared with its baseline. */
 export interface Comparison {
-  /** `fail` for a new failure or a regression; `inconclusive` if a scenario could not be compared. */
+  /** `fail` for a new failure or a regression; `inconclusive` if a scenario could not be compared, or a figure is undecided. */
   readonly verdict: Verdict;
   /** The probability that all confidence intervals simultaneously contain the true changes. */
   readonly confidence: number;
@@ -39,6 +39,8 @@ export interface ScenarioComparison {
   readonly metrics: readonly MetricComparison[];
   /** The seeds that are much worse than any seed of the baseline, in a metric that is not a regression. */
   readonly worseSeeds?: readonly number[];
+  /** The number of seeds that ran after the sweep, because an important figure seemed worse. */
+  readonly furtherSeeds?: number;
 }
 
 /** The comparison of one metric between the two reports. Each seed contributes one value, the mean of its samples. */
@@ -71,6 +73,11 @@ export interface MetricComparison {
   readonly tolerance: number;
   /** `worse` means that the change is significant but within the tolerance. Only `regression` fails the comparison. */
   readonly outcome: 'unchanged' | 'better' | 'worse' | 'regression';
+  /**
+   * Set for an important figure whose estimate exceeds the tolerance, although its change is not significant. `undecided`
+   * means that chance is an unlikely cause, and makes the comparison inconclusive.
+   */
+  readonly doubt?: 'undecided' | 'within-noise';
   /**
    * If the metric has become worse, the seed with the largest deterioration. If the seeds are not paired, the seed with
    * the worst value.

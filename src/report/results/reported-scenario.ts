@@ -26,6 +26,8 @@ export interface ReportedScenario extends ReplayTarget {
   /** In a baseline file, which has no lengths of faults, the `dictatedFraction` of each metric that has one. */
   readonly dictated?: Readonly<Record<string, number>> | undefined;
   readonly runs: readonly ReportedRun[];
+  /** The seeds that ran after the sweep, because an important figure seemed worse than in the baseline. */
+  readonly furtherRuns?: readonly ReportedRun[];
 }
 
 export interface ReportedRun {

@@ -30,7 +30,8 @@ export class RuleSet<Input> {
       tally.finish(totals).map((finding) => {
         const row = rule.kinds?.[finding.kind] ?? sharedKinds[finding.kind];
         assert(row !== undefined, `the kind '${finding.kind}' is in verdicts/table.ts or in its rule's kinds`);
-        return diagnosticWith(row, { ...finding, ...rule.word(finding, context) }, totals.scope);
+        const scope = rule.isFinal && totals.scope === 'part' ? 'whole' : totals.scope;
+        return diagnosticWith(row, { ...finding, ...rule.word(finding, context) }, scope);
       }),
     );
   }

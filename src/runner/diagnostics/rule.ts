@@ -59,6 +59,8 @@ export interface Tally<Found, Input = Totals> {
 export interface Rule<Found extends Finding<string>, Input = Totals> {
   /** The kinds that this rule adds to those of `verdicts/table.ts`. */
   readonly kinds?: Readonly<Record<string, Row>>;
+  /** True if other seeds cannot undo a finding, which is then as severe in a shard as in the whole sweep. */
+  readonly isFinal?: true;
   start(scenario: Scenario): Tally<Found, Input>;
   word(finding: Found, context: WordingContext): Wording<Found>;
 }

@@ -1,6 +1,7 @@
 import { capabilitiesOf } from '../../plugin/capabilities-of.js';
 import { ignoredResponses, isOptional } from '../checks/examined.js';
 import { endsAtKnownFinding } from '../checks/findings.js';
+import { fittingModelFacts } from '../checks/fitting-model.js';
 import { ignoredVerdicts } from '../checks/property-mistakes.js';
 import type { ObservedRun } from '../observed-run.js';
 import type { RunViolation } from '../run-result.js';
@@ -28,6 +29,7 @@ export function factsOfRun(
     ...simulation.facts.all,
     ...checker.facts.filter((fact) => !(isUndecided(fact) && needsNoVerdict(fact.property))),
     ...ignoredResponses(observers),
+    ...fittingModelFacts(run.scenario, observers.history),
     ...observers.formation.facts,
     ...liveness.facts,
     ...(observers.redirects?.facts ?? []),

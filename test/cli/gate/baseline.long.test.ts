@@ -95,7 +95,7 @@ it.each(['baseline=base.json', 'json=base.json', 'baseline=full.json'])(
   },
 );
 
-it('a large change that is not significant is shown, and passes', () => {
+it('a large change that is not significant gets further seeds, and does not pass', () => {
   const { cli } = builtInProject({
     'tests/a.yaml': `scenario: a
 protocol: paxos
@@ -106,9 +106,10 @@ run: { for: 1s, settle: 2s, seeds: 1..10, timeScale: 1x }`,
   const command = 'run --baseline base.json --seeds 11..20 --set network.latency=1..55ms';
   for (const options of ['', ' --quiet', ' --reporter markdown']) {
     const { code, stdout } = cli(command + options);
-    expect([code, stdout]).toEqual([0, expect.stringMatching(/decision-time .* \+[\d.]+% .*needs more seeds/)]);
+    expect(code).not.toBe(0);
+    expect(stdout).toContain('30 further seeds');
   }
-  expect(cli(`${command} --tolerance 500%`).stdout).not.toContain('needs more seeds');
+  expect(cli(`${command} --tolerance 500%`)).toMatchObject({ code: 0, stdout: expect.not.stringContaining('further') });
 });
 
 it('a job that names its scenarios and its baseline notices a removed scenario', () => {

@@ -174,7 +174,8 @@ describe.runIf(isSupported)('assertions', () => {
 });
 
 describe.runIf(isSupported)('the results that a program reports', () => {
-  const NOTE = "no property checks the clients' results, because 'clients.workload' is not set";
+  const NOTE =
+    "the clients' results are checked only if they fit a built-in model, because 'clients.workload' is not set";
 
   /** Runs a command on a program that writes 1, and then reads this value. */
   function reading(value: string, clients: object, command: readonly string[] = ['run']) {
@@ -188,8 +189,10 @@ describe.runIf(isSupported)('the results that a program reports', () => {
     return { code, text: stdout.replace(/\s+/g, ' ') };
   }
 
-  it.each(['run', 'hunt --crash-points'])('are named as unchecked by %s if there is no workload', (command) => {
-    expect(reading('null', {}, command.split(' '))).toEqual({ code: 0, text: expect.stringContaining(NOTE) });
+  it.each(['run', 'hunt --crash-points'])('are checked by %s against the model that they fit', (command) => {
+    const words = command.split(' ');
+    expect(reading('null', {}, words)).toEqual({ code: 3, text: expect.stringContaining('not linearizable') });
+    expect(reading('1', {}, words)).toEqual({ code: 0, text: expect.stringContaining(NOTE) });
   });
 
   it('are checked if there is a workload', () => {

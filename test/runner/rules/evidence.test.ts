@@ -75,11 +75,11 @@ it('passes a property in every command if, and only if, one of its callbacks ran
   await fc.assert(rule, { seed: 56, numRuns: sized(20, 300) });
 });
 
-it('warns about an idle default that a user wrote, if another check has evidence', () => {
+it('is inconclusive if a property that a user wrote never runs, although another check has evidence', () => {
   const { verdict, diagnostics } = swept(withProperty(() => ({ onCrash() {} }), 'expect: { never: [torn-write] }'));
   expect([verdict, diagnostics.filter(({ message }) => message.includes('mine'))]).toMatchObject([
-    'pass',
-    [{ severity: 'warning', message: expect.stringContaining('mine examined nothing: onCrash was never called') }],
+    'inconclusive',
+    [{ severity: 'inconclusive', message: expect.stringContaining('mine examined nothing: onCrash was never called') }],
   ]);
 });
 

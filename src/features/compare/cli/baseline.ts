@@ -131,8 +131,9 @@ export async function baselineOf(
     denyWarnings: flags.denyWarnings,
   });
   const { comparisonReport } = await import('../report/report.js');
-  if (command === null) return async (document) => comparisonReport(await compare(document));
+  if (command === null) return async (document, further) => comparisonReport(await compare(document, further));
   const accept = recording((stored.isBaseline ? baselineReporter : json).name);
   const scope = { hasAllVariants, skipped, isWholeProject: isOfProject };
-  return async (document) => comparisonReport(withAccept(await compare(document), accept, baseline, scope));
+  return async (document, further) =>
+    comparisonReport(withAccept(await compare(document, further), accept, baseline, scope));
 }

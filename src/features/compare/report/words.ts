@@ -7,13 +7,14 @@ import { plural, printable } from '../../../report/terminal/text.js';
 import { asInvoked } from '../../../text/commands.js';
 import { displayLabel } from '../../../text/names.js';
 import { changeSize, distinctFigures, figure, share } from '../../../text/quantities.js';
-import { exceedsTolerance, TOLERANCE_MARGIN } from '../tolerance.js';
+import { TOLERANCE_MARGIN } from '../tolerance.js';
 
 // This module defines the wording that all comparison reports share.
 
 export const COLUMNS = ['before', 'after', 'change', 'interval'] as const;
 
 const outcomes = { unchanged: '', better: 'better', worse: 'tolerated', regression: 'REGRESSION' } as const;
+const doubts = { undecided: 'needs more seeds', 'within-noise': 'within noise' } as const;
 
 const WORST_FIRST: readonly MetricComparison['outcome'][] = ['regression', 'worse', 'better'];
 const RELATED = { regression: 'also regressed', worse: 'worse, but tolerated', better: 'better' } as const;
@@ -59,13 +60,15 @@ export function labelOfCompared({ name, variant }: ScenarioComparison): string {
 }
 
 /** Formats the scope of a comparison, such as `pass → fail, 100 seeds, paired`. */
-export function scopeOf({ before, after, metrics }: ScenarioComparison): string {
+export function scopeOf({ before, after, metrics, furtherSeeds }: ScenarioComparison): string {
   // Beside a regression, `pass → pass` would read as a second verdict.
   const passesBoth = before?.verdict === 'pass' && after?.verdict === 'pass';
   const verdicts = passesBoth ? '' : `${before?.verdict ?? 'absent'} → ${after?.verdict ?? 'absent'}, `;
   const { seeds } = (after ?? before)!;
   const earlier = before !== null && before.seeds !== seeds ? `${before.seeds} → ` : '';
-  return `${verdicts}${earlier}${plural(seeds, 'seed')}${metrics.some(({ isPaired }) => isPaired) ? ', paired' : ''}`;
+  const paired = metrics.some(({ isPaired }) => isPaired) ? ', paired' : '';
+  const further = furtherSeeds === undefined ? '' : `, and ${plural(furtherSeeds, 'further seed')}`;
+  return `${verdicts}${earlier}${plural(seeds, 'seed')}${paired}${further}`;
 }
 
 /** Returns the metrics with a significant change, starting with the one that matters most. */
@@ -81,14 +84,7 @@ export function changedOf({ metrics }: ScenarioComparison): readonly MetricCompa
 
 /** Returns the important figures that seem worse than their tolerance allows, but whose change is not significant. */
 export function undecidedOf({ metrics }: ScenarioComparison): readonly MetricComparison[] {
-  return metrics.filter(isUndecided).sort((a, b) => rankOf(a) - rankOf(b));
-}
-
-function isUndecided(metric: MetricComparison): boolean {
-  if (metric.outcome !== 'unchanged' || !exceedsTolerance(metric)) return false;
-  return metricsOf({}).some(
-    ({ name, mainFigure, furtherFigure }) => name === metric.name && (mainFigure ?? furtherFigure),
-  );
+  return metrics.filter(({ doubt }) => doubt !== undefined).sort((a, b) => rankOf(a) - rankOf(b));
 }
 
 /** Wrong results come first, and then the figures in the order that other reports use. A part ranks as its metric does. */
@@ -134,8 +130,8 @@ export function nameOf({ name }: MetricComparison): string {
 
 /** Returns one table cell for each entry of `COLUMNS`, followed by a cell for the outcome. */
 export function cellsOf(metric: MetricComparison): readonly [string, string, string, string, string] {
-  const { before, after, unit, change, tolerance, outcome } = metric;
-  const isShown = outcome !== 'unchanged' || isUndecided(metric);
+  const { before, after, unit, change, tolerance, outcome, doubt } = metric;
+  const isShown = outcome !== 'unchanged' || doubt !== undefined;
   const means = isShown ? distinctFigures(before, after, unit) : ([figure(before, unit), figure(after, unit)] as const);
   // A tolerated change may exceed the tolerance by a rounding error, which must not be shown.
   const isAtTolerance = outcome === 'worse' && Math.abs(Math.abs(change.estimate) - tolerance) <= TOLERANCE_MARGIN;
@@ -148,7 +144,7 @@ export function cellsOf(metric: MetricComparison): readonly [string, string, str
     ...means,
     isShown ? amount(estimate) : '~',
     change.low === change.high ? '' : `[${amount(change.low)}, ${amount(change.high)}]`,
-    isUndecided(metric) ? 'needs more seeds' : outcomes[outcome],
+    doubt === undefined ? outcomes[outcome] : doubts[doubt],
   ];
 }
 

@@ -9,6 +9,7 @@ export interface FactOfSeeds extends Finding {
 
 /** Lists the warnings and notes that single runs have reported, each once with its seeds. */
 export const factsOfSeeds: Rule<FactOfSeeds> = {
+  isFinal: true,
   start: () => ({ finish }),
   word: ({ tally: { seeds, first, why } }, { whichRuns }) => ({
     message: `in ${whichRuns({ seeds, lowest: first })}: ${why}`,

@@ -1,27 +1,29 @@
 import { isWrittenByUser } from '../../checks/check-traits.js';
+import { NO_REMEDY } from '../../verdict/facts.js';
 import type { Finding, Rule } from '../rule.js';
 import { type Checked, haveAllPassed } from './checked.js';
 
-interface Found extends Finding<'idle-own-check'> {
+interface Found extends Finding<'idle-check' | 'idle-own-check'> {
   readonly name: string;
-  readonly isCallback: boolean;
   readonly why: string;
 }
+
+const EXERCISE_OR_OMIT = "If it does not concern this scenario, list the other properties under 'expect'";
 
 /** Reports the properties that the user wrote, and their callbacks, that examined nothing. */
 export const idleOwnChecks: Rule<Found, Checked> = {
   start: () => ({ finish }),
-  word: ({ name, isCallback, why }) => ({
-    message: `${isCallback ? name : `the property ${name}`} examined nothing: ${why}`,
-  }),
+  word: ({ kind, name, why }) =>
+    kind === 'idle-check'
+      ? { message: `the property ${name} examined nothing: ${why}`, remedy: EXERCISE_OR_OMIT }
+      : { message: `${name} examined nothing: ${why}`, remedy: NO_REMEDY },
 };
 
 function finish(checked: Checked): readonly Found[] {
   if (!haveAllPassed(checked)) return [];
-  const kind = 'idle-own-check';
   const properties = checked.idleDefaults.filter(([name]) => isWrittenByUser(name, checked.scenario));
   return [
-    ...properties.map(([name, why]): Found => ({ kind, name, why, isCallback: false })),
-    ...checked.evidence.examined.unusedCallbacks.map(([name, why]): Found => ({ kind, name, why, isCallback: true })),
+    ...properties.map(([name, why]): Found => ({ kind: 'idle-check', name, why })),
+    ...checked.evidence.examined.unusedCallbacks.map(([name, why]): Found => ({ kind: 'idle-own-check', name, why })),
   ];
 }

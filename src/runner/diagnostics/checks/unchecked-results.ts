@@ -1,18 +1,18 @@
-import { hasBuiltInNodes } from '../../../protocols/kit/built-in.js';
+import { lacksWorkload } from '../../checks/fitting-model.js';
 import type { Finding, Rule } from '../rule.js';
 import { type Checked, haveAllPassed } from './checked.js';
 
 type Found = Finding<'not-covered'>;
 
-/** Notes that a user's server could forget every write, and still pass. */
+/** Notes that the results of operations which fit no model are not checked. */
 export const uncheckedResults: Rule<Found, Checked> = {
   start: () => ({ finish }),
-  word: () => ({ message: "no property checks the clients' results, because 'clients.workload' is not set" }),
+  word: () => ({
+    message:
+      "the clients' results are checked only if they fit a built-in model, because 'clients.workload' is not set",
+  }),
 };
 
 function finish(checked: Checked): readonly Found[] {
-  const { protocol, clients, expect } = checked.scenario;
-  if (!haveAllPassed(checked) || hasBuiltInNodes(protocol) || expect.isUnchecked || expect.violated.length > 0)
-    return [];
-  return clients.from === undefined || clients.workload !== null ? [] : [{ kind: 'not-covered' }];
+  return haveAllPassed(checked) && lacksWorkload(checked.scenario) ? [{ kind: 'not-covered' }] : [];
 }

@@ -29,7 +29,7 @@ function finish(firings: Firings): readonly Found[] {
     .filter((entry) => firedInVain(evidence.fired, entry.path) && !late.includes(entry))
     .map((entry) =>
       isControl(scenario, entry, swept)
-        ? { kind: 'control-fault', code: 'no-effect', isDetail: true, entry, seeds: seeds.run }
+        ? { kind: 'control-fault', code: 'no-effect', entry, seeds: seeds.run }
         : { kind: 'idle-fault', entry, seeds: seeds.run },
     );
 }

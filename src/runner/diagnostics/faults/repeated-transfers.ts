@@ -14,6 +14,7 @@ export const repeatedTransfers: Rule<Found> = {
       says: ['requested its transfer up to'],
       when: 'A leadership transfer did not take effect at once, so its request was sent again.',
       severity: 'note',
+      isDetail: true,
     },
   },
   start({ faults }) {

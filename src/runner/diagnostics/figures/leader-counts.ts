@@ -13,6 +13,7 @@ export const leaderCounts: Rule<Found> = {
       says: ['these nodes became the'],
       when: 'The nodes differ, so the line says how often each took over as the leader.',
       severity: 'note',
+      isDetail: true,
     },
   },
   start({ nodes }) {
@@ -24,7 +25,7 @@ export const leaderCounts: Rule<Found> = {
       finish({ scope }) {
         const leaders = nodes.filter(({ name }) => takeovers.has(name));
         const counts = leaders.map(({ name }) => ({ node: name, times: takeovers.get(name)! }));
-        return isPart(scope) || counts.length === 0 ? [] : [{ kind: 'leader-counts', isDetail: true, counts }];
+        return isPart(scope) || counts.length === 0 ? [] : [{ kind: 'leader-counts', counts }];
       },
     };
   },

@@ -30,8 +30,7 @@ function finish(totals: Totals): readonly Found[] {
   return (totals.scenario.warnings ?? []).map((warning) => {
     const kind = kindOf(warning, totals);
     const line = warning.flag === null ? (warning.base?.extendsLine ?? warning.line) : null;
-    const isDetail = kind === 'control-fault';
-    return { kind, code: 'scenario', isFromLoader: true, check: warning.check, line, isDetail, warning };
+    return { kind, code: 'scenario', isFromLoader: true, check: warning.check, line, warning };
   });
 }
 

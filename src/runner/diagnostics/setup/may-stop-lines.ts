@@ -28,6 +28,7 @@ export const mayStopLines: Rule<Found, Input> = {
       says: ['to accept every permanent outage'],
       when: 'Different things stop for good. The line gives one `mayStop` that covers them all.',
       severity: 'note',
+      isDetail: true,
     },
   },
   start: () => new Stops(),
