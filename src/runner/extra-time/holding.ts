@@ -63,14 +63,14 @@ function briefLeadership(run: ExtraTime, check: Check): WindowOutcome | null {
 /**
  * Any monitor can judge a window, but nothing says how long that window must be. The first one is the open window, and
  * each further one is twice as long as the previous one. Only open work can be judged in an empty window.
- * The time counts anew whenever less is missing than ever before.
+ * The time counts anew whenever less is missing than after the previous window.
  */
 function* inGrowingWindows(run: ExtraTime, check: Check, mostUs: Microseconds): Interruptible<WindowOutcome> {
   const { simulation, observers, limits } = run;
   const { extra } = observers.liveness;
   const { mustLast } = check.property;
   let fromUs = simulation.now();
-  let leastShortfall = Number.POSITIVE_INFINITY;
+  let lastShortfall = 0;
   let lengthUs = mustLast ? Math.ceil(FIRST_WINDOW * limits.recoveryPeriodUs) : limits.recoveryPeriodUs;
   let outcome = mustLast || extra.hasAttempt(check) ? yield* closeWindow(run, check) : null;
   while (outcome === null || (outcome.kind === 'late' && run.canContinue && simulation.now() < fromUs + mostUs)) {
@@ -84,9 +84,9 @@ function* inGrowingWindows(run: ExtraTime, check: Check, mostUs: Microseconds): 
     yield* run.continueFor(busyUs);
     yield* run.quietly(run.continueFor(lengthUs - busyUs));
     outcome = yield* closeWindow(run, check);
-    const shortfall = outcome.kind === 'late' ? (outcome.shortfall ?? leastShortfall) : leastShortfall;
-    if (shortfall < leastShortfall && Number.isFinite(leastShortfall)) fromUs = simulation.now();
-    leastShortfall = Math.min(leastShortfall, shortfall);
+    const shortfall = outcome.kind === 'late' ? (outcome.shortfall ?? 0) : 0;
+    if (shortfall < lastShortfall) fromUs = simulation.now();
+    lastShortfall = shortfall;
     lengthUs = Math.min(2 * lengthUs, Math.max(limits.recoveryPeriodUs, fromUs + mostUs - simulation.now()));
   }
   return outcome!;

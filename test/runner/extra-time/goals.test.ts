@@ -191,6 +191,14 @@ clients: { count: 3, rate: 40/s, mix: { write: 1 }, ask: [n1, n2] }\nrun: { for:
   });
 });
 
+it('a replica that catches up more slowly than the first waits add entries has not stopped', () => {
+  const text = `protocol: { use: raft, batch: 1, electionTimeout: 3..6s, heartbeat: 500ms }\nnodes: 3
+options: { n3: { priority: 0 } }\nclients: { count: 2, rate: 3/s, mix: { write: 1 }, ask: [n1, n2] }
+run: { for: 30s }\nfaults: [{ at: 10s, disk: n3, slow: 2s, for: forever }]
+expect: { eventually: [progress, { converged: true, within: forever }] }`;
+  expect(sweepOf(text).verdict).toBe('pass');
+});
+
 it('a replica that stores nothing before its transfer is complete has time for every entry', () => {
   const text = `protocol: { use: primary-backup, batch: 1 }\nclients: { count: 3, rate: 4/s, mix: { write: 1 } }
 network: { links: [{ from: n3, to: [n1, n2], latency: 600ms }, { from: [n1, n2], to: n3, latency: 600ms }] }
