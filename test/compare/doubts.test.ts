@@ -103,3 +103,24 @@ it.each([
   );
   expect(scenarios[0]!.worseSeeds).toEqual(worseSeeds);
 });
+
+describe('twice as many heartbeats', () => {
+  const [total, part] = ['messages-per-operation', 'heartbeats-per-operation'];
+  const costs = (messages: number, heartbeats: number) =>
+    reported(
+      { units: { [total]: 'count', [part]: 'count' }, moreIsBetter: { [total]: false, [part]: false } },
+      (seed) => ({ samples: { [total]: [messages + seed / 100], [part]: [heartbeats + seed / 100] } }),
+    );
+
+  it.each([
+    [6.1, 0.1, 'pass'],
+    [7, 0.1, 'fail'],
+    [6.1, 0.05, 'fail'],
+  ])(
+    'with %d instead of 6 messages in all, and a tolerance of %d for heartbeats, give %s',
+    (messages, own, verdict) => {
+      const toleranceOf = (name: string) => (name === part ? own : 0.1);
+      expect(compareScenarios([costs(6, 1)], [costs(messages, 2)], toleranceOf).verdict).toBe(verdict);
+    },
+  );
+});

@@ -1,5 +1,7 @@
+import { RECOVERY_TIME } from '../availability/outage-metrics.js';
 import { defineMetrics, type MeasuredProtocol, type MeasuredRun, periodSample, vacancySample } from '../metric.js';
 import { isFailover } from '../timeline/vacancies.js';
+import { FAILOVER_TIME } from './leadership.js';
 
 /** These metrics apply to protocols in which a view service appoints the primary. */
 const appliesTo = ({ singleLeader }: MeasuredProtocol) => singleLeader === true;
@@ -12,6 +14,7 @@ export const failoverSteps = defineMetrics(
       about: 'Per completed primary-backup failover: time until the primary is first suspected.',
       appliesTo,
       revision: 4,
+      partOf: FAILOVER_TIME,
       isDetail: true,
     },
     'failover-time.promotion': {
@@ -20,6 +23,7 @@ export const failoverSteps = defineMetrics(
       words: ['promotion'],
       appliesTo,
       revision: 4,
+      partOf: FAILOVER_TIME,
       isDetail: true,
     },
     'failover-time.redirect': {
@@ -28,6 +32,7 @@ export const failoverSteps = defineMetrics(
       words: ['redirect'],
       appliesTo,
       revision: 3,
+      partOf: RECOVERY_TIME,
       isDetail: true,
     },
   },

@@ -19,6 +19,7 @@ export const cost = defineMetrics(
       unit: 'count',
       about: 'The number of heartbeat messages divided by the number of operations completed in the run.',
       words: ['heartbeats'],
+      partOf: MESSAGES_PER_OPERATION,
     },
     'syncs-per-operation': {
       unit: 'count',
