@@ -8,12 +8,12 @@ export const counter: Model<number> = builtIn({
   about: 'A counter that starts at 0, with read and increment (by 1 or a given integer).',
   initial: 0,
   operations: {
-    read: { about: 'returns the count', readOnly: true },
+    read: { about: 'returns the count', readOnly: true, alsoCalled: ['get'] },
     increment: {
       about: 'adds the given integer, which may be negative (default 1)',
       readOnly: false,
       saysNothing: true,
-      alsoCalled: ['add', 'inc', 'incr'],
+      alsoCalled: ['add', 'inc', 'incr', 'incrby'],
     },
   },
   perKey: false,

@@ -16,6 +16,7 @@ describe('the outcome of a write', () => {
     ['ok,error', 'true,', 'false,timeout', 'pass', 'pass'],
     ['ok,error', 'true,', 'false,connection reset by peer', 'pass', 'pass'],
     ['ok,error', 'true,', 'false,conflict', 'pass', 'fail'],
+    ['ok,error', 'true,', 'false,lock wait timeout; transaction rolled back', 'pass', 'fail'],
     ['outcome,error', 'ok,', 'fail,timeout', 'pass', 'fail'],
     ['resolution', 'committed', 'ROLLED_BACK', 'pass', 'fail'],
     ['resolution', '', 'rolled-back', 'pass', 'fail'],
@@ -53,6 +54,11 @@ describe('the results of three successive increments', () => {
   ])('%j give the verdict %s', async (results, verdict) => {
     const increments = results.map((result, index) => `a,increment,1,${result},${2 * index},${2 * index + 1}`);
     expect(await verdictOf('client,op,value,output,start,end', ...increments, 'b,read,,3,8,9')).toBe(verdict);
+  });
+
+  it('may have the names of Redis commands', async () => {
+    const history = (read: number) => ['client,op,value,output,start,end', 'a,INCRBY,2,2,1,2', `b,GET,,${read},3,4`];
+    expect([await verdictOf(...history(2)), await verdictOf(...history(0))]).toEqual(['pass', 'fail']);
   });
 
   it('may repeat the amount in events, as in Jepsen', async () => {

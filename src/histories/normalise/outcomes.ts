@@ -31,6 +31,9 @@ const OF_TRANSPORT = /connect|reset|refused|unavailable|unreachable|leader|broke
 const INTERRUPTED =
   /reset|broken.?pipe|epipe|\beof\b|hang.?up|disconnect|unavailable|context cancel|(conn|socket|stream).*(clos|lost|abort)|(clos|lost).*conn/i;
 
+/** The server itself has timed out, as in a wait for a lock, and says that it has undone the operation. */
+const UNDONE = /rolled.?back/i;
+
 export function outcomeNamed(word: unknown): Outcome | undefined {
   if (typeof word !== 'string' && typeof word !== 'boolean') return undefined;
   const text = String(word).toLowerCase();
@@ -73,7 +76,7 @@ function isFalse(status: Json | undefined): boolean {
 /** Whether an error means that the client stopped waiting, or lost its connection. */
 function isInterruption(error: Json | undefined): boolean {
   const text = JSON.stringify(error) ?? '';
-  return TIMEOUT.test(text) || INTERRUPTED.test(text);
+  return (TIMEOUT.test(text) || INTERRUPTED.test(text)) && !UNDONE.test(text);
 }
 
 /** Returns the outcome of an operation that has a response, or null if the record gives none. */
