@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { HuntResult } from '../../src/features/hunt/generate/result.js';
 import { HuntTally } from '../../src/features/hunt/generate/tally.js';
 import { huntText } from '../../src/features/hunt/report.js';
-import { hasSameSettings, isSameKind, signatureOf } from '../../src/platform/corpus/signature.js';
+import { hasSameSettings, isSameSystem, signatureOf } from '../../src/platform/corpus/signature.js';
 import { shrunkComment } from '../../src/report/counterexample/shrunk.js';
 import { plainPainter } from '../../src/report/painter.js';
 import type { Shrunk } from '../../src/report/results/shrinking.js';
@@ -66,8 +66,10 @@ describe('the report of a hunt', () => {
     expect(signatureOf(`protocol: raft\n${fields}`).needs).toBe(needs);
   });
 
-  it('treats failures that differ only in network settings as one kind', () => {
-    expect(isSameKind(signatureOf('protocol: raft'), signatureOf('protocol: raft\nnetwork: { loss: 1% }'))).toBe(true);
+  it('tells failures apart by their protocol and planted bug, but not by their faults', () => {
+    const isSame = (text: string) => isSameSystem(signatureOf('protocol: raft'), signatureOf(text));
+    expect(isSame('protocol: raft\nfaults: [{ at: 1s, crash: n1 }]')).toBe(true);
+    expect(['protocol: paxos', 'protocol: raft\nbug: votes-twice'].map(isSame)).toEqual([false, false]);
   });
 
   it('ignores the value of an option only if the hunt chose it', () => {

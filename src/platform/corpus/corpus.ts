@@ -16,7 +16,7 @@ import { withMigratedRegression } from '../formats/stored-scenario.js';
 import { type Original, originalText } from './original.js';
 import { type Rerun, rerun } from './rerun.js';
 import type { RerunPlan } from './rerun-plan.js';
-import { hasSameSettings, isSameKind, signatureOf } from './signature.js';
+import { hasSameSettings, isSameSystem, signatureOf } from './signature.js';
 
 /** A failing scenario that may be added to a corpus. */
 export interface Candidate {
@@ -78,7 +78,7 @@ export class Corpus {
 
   /**
    * Saves a scenario under the next unused name, unless its failure is already known. A failure is known if an existing
-   * file for the same scenario and property has the same signature and protocol settings, and still fails.
+   * file for the same scenario and property has the same protocol, bug and settings, and still fails.
    *
    * @throws OutputError if the file cannot be written
    */
@@ -142,7 +142,7 @@ export class Corpus {
   ): Promise<boolean> {
     try {
       const { text: saved } = await withMigratedRegression({ file, text: readText(file) });
-      if (!isSameKind(signatureOf(saved), signatureOf(text)) || !hasSameSettings(saved, text, document)) return false;
+      if (!isSameSystem(signatureOf(saved), signatureOf(text)) || !hasSameSettings(saved, text, document)) return false;
       if (!this.results.has(file)) await this.rerun([file], plan);
     } catch (error) {
       if (error instanceof UsageError) return false;

@@ -5,19 +5,12 @@ import { Problems } from '../../scenario/text/problem.js';
 import { dataOf, sourceOf } from '../../scenario/text/tree.js';
 import { parseYaml } from '../../scenario/text/yaml.js';
 
-/**
- * The features that distinguish two scenarios that violate the same property. Times, targets and values are ignored.
- */
+/** A summary of a failing scenario, without its times, targets and values. */
 export interface Signature {
   /** The protocol's name, or its path for a protocol file, because two files may use the same protocol name. */
   readonly protocol: string;
   readonly bug: string | null;
-  /** The fault types and option names in the scenario, such as `crash, message at send · snapshotEvery`. */
-  readonly kind: string;
-  /**
-   * Like `kind`, but including the disturbances that last for the whole run, such as `message loss`. These often only
-   * change the timing, so they do not distinguish failures.
-   */
+  /** The fault types, disturbances and option names, such as `crash, message at send, message loss · snapshotEvery`. */
   readonly needs: string;
   readonly faults: number;
   readonly hasEndlessFault: boolean;
@@ -44,7 +37,6 @@ export function signatureOf(text: string): Signature {
   return {
     protocol: JSON.stringify(naming.map((name) => [name, protocol[name]])),
     bug: typeof document.bug === 'string' ? document.bug : null,
-    kind: listed(verbs, options) || (document.nemesis ? 'random faults' : 'no fault'),
     needs: listed([...verbs, ...disturbancesOf(document)], options) || 'no fault',
     faults: faults.length,
     hasEndlessFault: entries.some((fault) => fault.for === 'forever'),
@@ -75,8 +67,9 @@ function disturbancesOf({ network, nemesis, clocks }: Document): readonly string
   ];
 }
 
-export function isSameKind(a: Signature, b: Signature): boolean {
-  return a.protocol === b.protocol && a.bug === b.bug && a.kind === b.kind;
+/** One bug can be reached through many different faults, so the faults are not compared. */
+export function isSameSystem(a: Signature, b: Signature): boolean {
+  return a.protocol === b.protocol && a.bug === b.bug;
 }
 
 /**

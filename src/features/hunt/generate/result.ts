@@ -22,10 +22,7 @@ export interface Finding {
   readonly message: string;
   /** The seed with which the hunt found this failure. */
   readonly seed: number;
-  /**
-   * The faults and options in the scenario. Two failures of the same property that need different faults or options may
-   * be different bugs.
-   */
+  /** The faults and options in the scenario. */
   readonly needs: string;
   /** The planted bug that is enabled in the scenario. */
   readonly bug: string | null;

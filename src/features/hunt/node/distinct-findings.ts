@@ -1,4 +1,4 @@
-import { isSameKind, signatureOf } from '../../../platform/corpus/signature.js';
+import { signatureOf } from '../../../platform/corpus/signature.js';
 import { knownEntryOf } from '../../../runner/checks/findings.js';
 import type { Finding } from '../generate/result.js';
 
@@ -7,8 +7,9 @@ type Comparable = Pick<Finding, 'property' | 'cause' | 'window' | 'seed' | 'text
 };
 
 /**
- * Returns the smallest finding of each cause and window or kind, ordered by property. One that is not shrunk is kept only if its
- * cause has no other. New findings take precedence, because shards that share a corpus report each other's as known.
+ * Returns the smallest finding of each property, cause and window, ordered by property. One bug can be reached through
+ * many different faults, so the faults do not tell two bugs apart. New findings take precedence, because shards that share
+ * a corpus report each other's as known.
  */
 export function distinctFindings<Each extends Comparable>(findings: readonly Each[]): readonly Each[] {
   const signatures = new Map(findings.map((finding) => [finding, signatureOf(finding.text)]));
@@ -20,8 +21,5 @@ export function distinctFindings<Each extends Comparable>(findings: readonly Eac
       signatures.get(a)!.faults - signatures.get(b)!.faults ||
       a.seed - b.seed,
   );
-  const covers = (earlier: Each, later: Each) =>
-    knownEntryOf(earlier) === knownEntryOf(later) &&
-    (!later.isShrunk || later.window !== undefined || isSameKind(signatures.get(earlier)!, signatures.get(later)!));
-  return ranked.filter((later, index) => !ranked.slice(0, index).some((earlier) => covers(earlier, later)));
+  return [...Map.groupBy(ranked, knownEntryOf).values()].map(([smallest]) => smallest!);
 }

@@ -77,7 +77,7 @@ export interface SavedFindings {
   readonly areSaved: boolean;
 }
 
-/** The number of failures to shrink per property. Failures of the same property may have different causes. */
+/** The number of failures to shrink per property. Only the smallest result is kept. */
 const PER_PROPERTY = 3;
 /**
  * Time limits for shrinking one failure in a hunt that has a time budget. If time is short, each of the first failures gets the minimum time (`least`),
@@ -102,8 +102,7 @@ export function worthShrinking<Each extends Failure>(failures: readonly Each[]):
 }
 
 /**
- * Shrinks failures in parallel, and saves the smallest scenario for each kind of failure. Every violated property gets
- * at least one finding.
+ * Shrinks failures in parallel, and saves the smallest scenario for each property and cause.
  */
 export async function findingsOf(failures: readonly Failure[], plan: FindingsPlan): Promise<SavedFindings> {
   const drafts: Draft[] = [];
