@@ -79,10 +79,10 @@ describe('the README', () => {
     expect(commands.map((command) => splitbrain(command, { directory }).code)).toEqual([0, 0]);
   });
 
-  it('states the current version and the numbers of protocols and planted bugs', () => {
+  it('states the current version and the numbers of protocols and found mistakes', () => {
     expect(text).toContain(`splitbrain-${version}.tgz`);
     expect(text).toContain(`${protocols.length - 5} further protocols`);
     const source = readFileSync(join(root, 'docs/evidence/bug-detection.md'), 'utf8');
-    expect(source).toContain(/(\d+ of the \d+) bugs/.exec(text)![1]);
+    expect(source).toContain(/(\d+ of the \d+) mistakes/.exec(text)![1]);
   });
 });

@@ -3,12 +3,12 @@ import { defineProtocol, Node, type NodeId, type Reply, type Request } from '../
 import { BaseScenario } from '../../src/features/hunt/generate/base-scenario.js';
 import { probe } from '../../src/features/hunt/generate/probe.js';
 import { DEFAULT_PROFILE } from '../../src/features/hunt/generate/profile.js';
-import { SEEDS_PER_SCENARIO } from '../../src/features/hunt/generate/result.js';
 import { ScenarioGenerator } from '../../src/features/hunt/generate/scenario-generator.js';
 import { SeedBudget } from '../../src/features/hunt/node/seed-budget.js';
 import { defaultRegistry } from '../../src/programs/default-registry.js';
 import { withoutPause } from '../../src/runner/turns.js';
 import { registryWith } from '../../src/scenario/registry-with.js';
+import { seedOfTurn } from './hunt-turns.js';
 
 type Beat = { readonly type: 'Beat' };
 const BEAT_US = 60_000;
@@ -92,10 +92,10 @@ describe('the probe of a hunt', () => {
   });
 });
 
-it('gives one scenario in eleven a far replica', () => {
+it('gives one turn of the rotation in eleven a far replica', () => {
   const base = new BaseScenario({ scenario: 'hunt', protocol: 'raft' }, 'hunt.yaml', defaultRegistry());
   const generator = new ScenarioGenerator(base, { name: '1', profile: DEFAULT_PROFILE });
-  const all = Array.from({ length: 44 }, (_, index) => generator.of(1 + index * SEEDS_PER_SCENARIO));
+  const all = Array.from({ length: 44 }, (_, index) => generator.of(seedOfTurn(index)));
   const changed = all.filter(({ kind }) => kind.startsWith('unequal'));
   expect(changed).toHaveLength(4);
   expect(new Set(changed.map(({ kind }) => kind))).toEqual(new Set(['unequal-failover', 'unequal-churn']));
@@ -113,7 +113,7 @@ it.each([
     name: '1',
     profile: { ...DEFAULT_PROFILE, progressDespite: [kind] },
   });
-  const { scenario } = generator.of(1 + 10 * SEEDS_PER_SCENARIO);
+  const { scenario } = generator.of(seedOfTurn(10));
   expect(scenario.faults.at(-1)).toMatchObject({ lasts: 'forever' });
   expect(scenario.expect.mayStop?.servers).toEqual(servers);
 });

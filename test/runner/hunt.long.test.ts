@@ -16,6 +16,7 @@ import { withoutPause } from '../../src/runner/turns.js';
 import type { Document } from '../../src/scenario/index.js';
 import { hasDeadline } from '../../src/scenario/sections/eventually.js';
 import { sized } from '../size.js';
+import { seedOfTurn } from './hunt-turns.js';
 
 const registry = defaultRegistry();
 const baseOf = (fixed: Document) => new BaseScenario({ scenario: 'test', ...fixed }, 'test.yaml', registry);
@@ -159,7 +160,7 @@ describe('generated scenarios', () => {
 
   it('check convergence, and progress during faults that never heal', () => {
     const generator = generatorOf(RAFT);
-    const scenarios = firstSeeds(28).map((seed) => generator.of(seed).scenario);
+    const scenarios = Array.from({ length: 28 }, (_, turn) => generator.of(seedOfTurn(turn)).scenario);
     const checked = scenarios.flatMap(({ faults, expect: { eventually } }) => {
       const isPersistent = faults.some(({ lasts }) => lasts === 'forever');
       return eventually.map(({ property, after }) => `${property} ${isPersistent ? 'persistent' : after.kind}`);
@@ -394,23 +395,51 @@ describe('one-off scenarios', () => {
 });
 
 describe('the scenarios that vary the workload', () => {
-  const isInserted = (_: unknown, index: number) => index % 6 === 5;
+  const seeds = [5, 11, 17, 23].map(seedOfTurn);
 
-  it('take every sixth turn', () => {
+  it('take every sixth turn of the rotation', () => {
     const generator = generatorOf(RAFT);
-    const generated = firstSeeds(24).map((seed) => generator.of(seed));
-    const kinds = generated.filter(isInserted).map(({ kind }) => kind);
-    expect(kinds).toEqual(['read-only-phases', 'contended-key', 'late-replies', 'idle-periods']);
+    const kinds = seeds.map((seed) => generator.of(seed).kind);
+    expect(kinds).toEqual(['read-only-phases', 'contended-key', 'compound', 'idle-periods']);
   });
 
   it.each(['raft', 'multi-paxos', 'two-phase-commit', 'primary-backup'])('pass with %s', (use) => {
     const generator = generatorOf({ protocol: { use } });
-    expect(
-      firstSeeds(24)
-        .filter(isInserted)
-        .flatMap((seed) => violationsOf(generator, seed)),
-    ).toEqual([]);
+    expect(seeds.flatMap((seed) => violationsOf(generator, seed))).toEqual([]);
   });
+});
+
+describe('compound faults', () => {
+  const seeds = Array.from({ length: 24 }, (_, index) => 37 + index);
+
+  it('give each seed its own scenario, whatever ran before it', () => {
+    const [one, other] = [generatorOf(RAFT), generatorOf(RAFT)];
+    const documents = seeds.map((seed) => JSON.stringify(one.of(seed).document));
+    expect(seeds.toReversed().map((seed) => JSON.stringify(other.of(seed).document))).toEqual(documents.toReversed());
+    // Three turns of the rotation, and three of compound faults.
+    expect([new Set(documents).size, one.countOf(seeds[0]!, seeds.length)]).toEqual([15, 15]);
+  });
+
+  it('leave the number of faulty nodes to a nemesis if the protocol limits it', () => {
+    const generator = generatorOf({ protocol: { use: 'pbft' } });
+    const scenarios = [41, 42, 43, 44].map((seed) => generator.of(seed).scenario);
+    const stops = ({ verb }: { readonly verb: string }) => ['crash', 'pause'].includes(verb);
+    expect(scenarios.flatMap(({ faults }) => faults.filter(stops))).toEqual([]);
+    const drawn = scenarios.flatMap(({ nemesis }) => nemesis?.entries.filter(stops) ?? []);
+    expect(new Set(drawn.map(({ keepMajority }) => keepMajority))).toEqual(new Set([true]));
+  });
+});
+
+it('keeps two nodes of a detector down for good, although it does not declare that it tolerates this', () => {
+  const { progressDespite: _declared, ...undeclared } = protocols.find(({ name }) => name === 'heartbeat')!;
+  const custom = defineProtocol({ ...undeclared, name: 'mine' } as never);
+  const fixed = { scenario: 'test', protocol: { use: './mine.js' } };
+  const base = new BaseScenario(fixed, 'test.yaml', { ...registry, custom });
+  const generator = new ScenarioGenerator(base, { name: 'test', profile: withoutPause(probe(base)) });
+  const { nodes, faults } = generator.of(25).scenario;
+  const lost = faults.filter(({ lasts }) => lasts === 'forever').map(({ subject }) => JSON.stringify(subject));
+  expect([nodes.length, new Set(lost).size]).toEqual([5, 2]);
+  expect(violationsOf(generator, 25)).toEqual([]);
 });
 
 it.each([

@@ -58,6 +58,41 @@ export const readingClients: ClientPattern = (context) => {
   };
 };
 
+/** Clients that read more than they write, and soon try another server. They never give an operation up. */
+export const roamingClients: ClientPattern = (context) => {
+  const { draws, time } = context;
+  const workload = randomWorkload(context, preferringFirst(context));
+  return {
+    ...common(context, workload, 0.2, 0.8),
+    ...withMoreReads(context, workload, [1, 2, 4]),
+    count: draws.pick([4, 5]),
+    rate: time.rate(2, 5),
+    keys: keysOf(draws, workload, 1),
+    ask: 'any',
+  };
+};
+
+/** The phases of `periodicWriters`. */
+export const WRITING_CYCLE = { mixed: 0.6, readOnly: 2.8 } as const;
+
+/** Clients that ask every server, and write only in short bursts. The log is idle in between. */
+export const periodicWriters: ClientPattern = (context) => {
+  const { draws, time } = context;
+  const workload = randomWorkload(context, (each) => (hasReads(each) ? 100 : 1));
+  const { mixed, readOnly } = WRITING_CYCLE;
+  return {
+    ...common(context, workload, 0.08, 0.2),
+    ...withMoreReads(context, workload, [2, 4]),
+    ...withPhases(context, { mixed: time.exactly(mixed), readOnly: time.exactly(readOnly) }),
+    // Two leaders overlap only briefly, so a client must find the new one quickly.
+    retry: { backoff: time.range(0.02, 0.1) },
+    count: 4,
+    rate: time.rate(6, 10),
+    keys: keysOf(draws, workload, 1),
+    ask: 'any',
+  };
+};
+
 /** Enough operations to fill batches and pipelines, and to trigger snapshots. */
 export const busyClients: ClientPattern = (context) => {
   const { draws, time } = context;
@@ -103,20 +138,6 @@ export const constantClients: ClientPattern = (context) => ({
   count: 3,
   rate: context.time.rate(4, 7),
 });
-
-/** Clients that read often and write rarely, so that a briefly isolated node misses no writes. */
-export const rareWriters: ClientPattern = (context) => {
-  const { draws, time } = context;
-  const workload = randomWorkload(context, (each) => (hasReads(each) ? 100 : 1));
-  return {
-    ...common(context, workload, 0.1, 0.3),
-    ...withMoreReads(context, workload, [10, 20]),
-    count: 4,
-    rate: time.rate(4, 8),
-    keys: keysOf(draws, workload, 1),
-    ask: 'any',
-  };
-};
 
 /** Clients that write each key only a few times, so that later writes do not repair it. */
 export const scatteredClients: ClientPattern = (context) => ({

@@ -22,20 +22,6 @@ export const lateVotes: Pattern = (context) => {
 export const heldVotes: Pattern = (context) =>
   someVotes(context).map((deliver) => ({ when: { deliver }, chance: percent(context.draws, 40, 70), message: 'hold' }));
 
-/**
- * Delivers some of the routine messages to a leader at the start of that node's next term, or several timeouts late. In
- * a protocol without a leader, the messages to any node are delayed.
- */
-export const repliesOfEarlierTerms: Pattern = (context) => {
-  const { draws, time, leader, profile } = context;
-  const types = profile.messages.frequent.length > 0 ? profile.messages.frequent : messageTypes(context);
-  const chance = percent(draws, 10, 50);
-  if (leader !== null && draws.chance(0.5))
-    return types.map((deliver) => ({ when: { deliver, to: leader }, chance, message: 'hold' }));
-  const message = { delay: time.range(1, draws.between(3, 8)) };
-  return types.map((send) => ({ when: { send, ...(leader !== null && { to: leader }) }, chance, message }));
-};
-
 /** Duplicates votes. This matters only if a quorum needs more than one vote from other nodes. */
 export const duplicatedVotes: Pattern = (context) =>
   someVotes(context).map((send) => ({ when: { send }, chance: percent(context.draws, 50, 100), message: 'duplicate' }));
@@ -166,21 +152,4 @@ export const partitions: Pattern = ({ draws, time, replicas }) => {
   const ring = replicas.length >= 5 ? ['majorities-ring'] : [];
   const partition = draws.pick(['bridge', 'majority-minority', 'halves', 'random', ...ring]);
   return [{ partition, every: time.random(0.2, 2), for: time.range(1, draws.logBetween(2, 8)), max: 1 }];
-};
-
-/**
- * Cuts the leader off from one node, and then from the others just before that node starts an election. The successor
- * is thus elected while the leader still has recent responses from a majority.
- */
-export const gradualIsolation: Pattern = ({ draws, time, leader, from, until }) => {
-  if (leader === null) return [];
-  const faults: Document[] = [];
-  for (let at = from + draws.between(0.3, 1); at + 2 < until; at += draws.between(2.5, 3)) {
-    const gap = draws.between(0.5, 1.1);
-    faults.push(
-      { at: time.exactly(at), partition: [[leader], ['any']], for: time.exactly(2) },
-      { at: time.exactly(at + gap), isolate: leader, for: time.exactly(2 - gap) },
-    );
-  }
-  return faults;
 };

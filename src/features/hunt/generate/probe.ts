@@ -135,6 +135,7 @@ class Probe {
   private readonly invoked = new Map<NodeId, ClientOperation>();
   /** The number of operations that each client began and completed since the latest fault. */
   private readonly completed = new Map<NodeId, number>();
+  private lastResponseUs = 0;
   private readonly responsesUs: Microseconds[] = [];
   /** For each name, whether it occurred while the cluster was healthy. */
   private readonly messages = new Map<string, boolean>();
@@ -199,6 +200,8 @@ class Probe {
     const cuts = recovers && isElected && Object.keys(roles).length === 0 ? yield* this.cutLinks(timeoutUs) : [];
     // A detector that has noticed one crash is meant to notice the others, so missing one must not spare it the test.
     const hasDetected = this.missing === 'suspicion' && !isAssumed;
+    // Likewise, a cluster that elects a successor is meant to serve its clients without the old leader.
+    const claimsFailover = recovers || hasDetected || this.missing === 'service';
     return {
       timeoutUs,
       isAssumed,
@@ -211,7 +214,7 @@ class Probe {
       votes: this.observedVotes(),
       replicatesToAll: replicasOf(this.scenario, this.simulation).every((node) => this.appenders.has(node)),
       allServe: replicasOf(this.scenario, this.simulation).every((node) => this.responders.has(node)),
-      progressDespite: recovers || hasDetected ? ['minority-down', ...cuts] : [],
+      progressDespite: claimsFailover ? ['minority-down', ...cuts] : [],
     };
   }
 
@@ -250,6 +253,7 @@ class Probe {
       reactionUs = Math.max(reactionUs, leaderUs ?? Math.max(outageUs, isDetector ? suspicionUs : 0));
       if (!recovers && hasCrashed && !this.run.hasFailed) {
         if (isElected && leaderUs === undefined) this.missing = 'successor';
+        else if (isElected && this.hasStoppedServing) this.missing = 'service';
         else if (isDetector && !this.hasClients) this.missing = 'suspicion';
       }
       // An executable restarts in any case, so that its syncs are counted.
@@ -344,6 +348,15 @@ class Probe {
     return this.simulation.clients.every((client) => (this.completed.get(client) ?? 0) >= 3);
   }
 
+  /**
+   * Whether no client got a response in the second half of the time since the latest fault. A few reads may succeed
+   * before every client waits for a write. A protocol with `progressDespite` says itself whether it may stop.
+   */
+  private get hasStoppedServing(): boolean {
+    if (!this.hasClients || this.scenario.protocol.progressDespite !== undefined) return false;
+    return this.lastResponseUs < (this.sinceUs + this.simulation.now()) / 2;
+  }
+
   private get leader(): NodeId | null {
     return currentLeader(this.simulation, this.scenario.protocol.leaderRole!);
   }
@@ -428,6 +441,7 @@ class Probe {
       const { invokedUs } = this.invoked.get(client)!;
       onEnd(client, outcome);
       this.costWatch?.noteResponse();
+      this.lastResponseUs = this.simulation.now();
       if (this.isHealthy) this.responsesUs.push(this.simulation.now() - invokedUs);
       if (invokedUs < this.sinceUs) return;
       this.reactions.responseUs ??= elapsedUs();

@@ -9,7 +9,7 @@ export interface Profile {
   /** Set if the probe saw no reaction, so that `timeoutUs` is a default or an estimate from the protocol's timers. */
   readonly isAssumed?: boolean;
   /** The reaction for which the probe waited in vain, although the nodes' behaviour calls for it. */
-  readonly missing?: 'start' | 'successor' | 'suspicion' | 'recovery';
+  readonly missing?: 'start' | 'successor' | 'service' | 'suspicion' | 'recovery';
   /** The time from the start of a run to the first completed operation. */
   readonly startupUs: Microseconds;
   /** The median response time without faults. */

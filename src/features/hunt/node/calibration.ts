@@ -10,6 +10,7 @@ import type { HuntEvidence } from '../generate/result.js';
 const SYMPTOMS = {
   start: 'the cluster did not start to work',
   successor: 'no node replaced a crashed leader',
+  service: 'a new leader was elected, but it served no client',
   suspicion: 'no node suspected a crashed peer',
   recovery: 'the server did not work again after a restart',
 } as const;
@@ -23,9 +24,7 @@ export function timeoutOf(profile: Profile): Pick<HuntEvidence, 'timeout'> {
 
 export function calibrationFacts(subject: Subject, profile: Profile): readonly Fact[] {
   if (profile.missing === undefined) return [];
-  const consequence = profile.isAssumed
-    ? `The hunt therefore assumed a timeout of ${duration(profile.timeoutUs)}, and its faults may be too short to have an effect`
-    : 'The system had recovered from an earlier crash, so this may be a bug that no seed has exposed';
+  const consequence = consequenceOf(profile);
   const message = `in the probe, ${SYMPTOMS[profile.missing]}. ${consequence}`;
   if (isIntended(profile.missing, BaseScenario.of(subject))) return [{ kind: 'intended-in-probe', message }];
   const experiment = profile.missing === 'start' ? 'without faults' : 'with that crash';
@@ -33,6 +32,13 @@ export function calibrationFacts(subject: Subject, profile: Profile): readonly F
   // The operations of clients are evidence even if the faults are short.
   const hasEvidence = !profile.isAssumed || subject.scenario.clients.count > 0;
   return [{ kind: hasEvidence ? 'probable-mistake' : 'not-calibrated', message, remedy }];
+}
+
+function consequenceOf({ isAssumed, missing, timeoutUs }: Profile): string {
+  if (isAssumed)
+    return `The hunt therefore assumed a timeout of ${duration(timeoutUs)}, and its faults may be too short to have an effect`;
+  if (missing === 'service') return 'This may be a bug that no seed has exposed';
+  return 'The system had recovered from an earlier crash, so this may be a bug that no seed has exposed';
 }
 
 /** Whether the scenario or the protocol says that the system need not react. */

@@ -22,6 +22,7 @@ import { plural, withCommas } from '../../../text/quantities.js';
 import { commandVerdict, findingName, scenarioVerdict } from '../../../verdicts/verdicts.js';
 import { BaseScenario } from '../generate/base-scenario.js';
 import { ExercisedChecks } from '../generate/checks/exercised.js';
+import { generatorOf } from '../generate/hunt-job.js';
 import { DEFAULT_PROFILE } from '../generate/profile.js';
 import { hasCostlySeeds } from '../generate/programs/cost.js';
 import { uncheckedWarning } from '../generate/programs/coverage.js';
@@ -76,7 +77,7 @@ export async function huntSubject(
   const key = positionKeyOf(subject.derivedFrom ?? subject.scenario.name, options);
   const resumed = resume ? corpus : null;
   const before = resumed === null ? START : readPosition(resumed, key);
-  const { tally, checks, lost, early, reported, stopped, endMs, settings, planned } = await search(
+  const { tally, checks, lost, early, reported, stopped, endMs, settings, planned, first } = await search(
     subject,
     before.next,
     limits,
@@ -134,7 +135,7 @@ export async function huntSubject(
     verdict,
     isUnreliable,
     seeds: { ...seeds, lost: lost.length, earlier: before.next - 1 },
-    generatedScenarios: Math.ceil(tried / seedsPerScenario(subject.scenario.protocol, settings)),
+    generatedScenarios: generatorOf(subject, settings).countOf(first, tried),
     evidence: { ...tally.evidence, checks: checks.counts, ...timeoutOf(settings.profile) },
     ...failureCountsOf(failures),
     findings,
@@ -233,7 +234,7 @@ async function search(subject: Subject, next: number, limits: HuntLimits, plan: 
   );
   if (outcome.divergence !== null) onWarning?.(outcome.divergence);
   const stopped = isFull() ? null : stop.reason;
-  return { tally, checks, lost, early, reported, settings, planned, endMs: untilMs, stopped };
+  return { tally, checks, lost, early, reported, settings, planned, first, endMs: untilMs, stopped };
 }
 
 /** Runs each seed in its generated scenario. */

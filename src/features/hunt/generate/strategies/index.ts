@@ -1,3 +1,4 @@
+export * from './compound.js';
 export * from './delivery.js';
 export * from './durability.js';
 export * from './leadership.js';

@@ -1,4 +1,4 @@
-import { busyClients, rareWriters, readingClients, slowClients, steadyClients } from '../client-patterns.js';
+import { busyClients, readingClients, slowClients, steadyClients } from '../client-patterns.js';
 import * as patterns from '../fault-patterns.js';
 import * as network from '../network-patterns.js';
 import { mostlySlow, occasional, type Strategy } from './strategy.js';
@@ -106,19 +106,6 @@ export const splits: Strategy = {
   ],
   clients: mostlySlow,
   sizes: [4, 5, 5],
-  liveness: 'none',
-};
-
-/** Exposes a leader that still serves reads in the first moments of its successor. */
-export const earlySuccessor: Strategy = {
-  name: 'early-successor',
-  varies: 'modes',
-  disturbsNetwork: true,
-  prefersFastHardware: true,
-  needs: 'leadership',
-  faults: [[network.gradualIsolation, 1]],
-  clients: [[rareWriters, 1]],
-  sizes: [3],
   liveness: 'none',
 };
 

@@ -70,6 +70,18 @@ export const neededReplica: Strategy = {
   liveness: 'persistent',
 };
 
+/** Removes the leader for good, and injects no other fault. */
+export const lostLeader: Strategy = {
+  name: 'lost-leader',
+  faults: [],
+  clients: [[persistentClients, 1]],
+  sizes: [3],
+  length: [3, 5],
+  failsInLast: 1,
+  losesLeader: true,
+  liveness: 'persistent',
+};
+
 /** Looks for stalls during routine operations. */
 export const operations: Strategy = {
   name: 'operations',

@@ -17,13 +17,13 @@ const ROTATION = [
   [strategies.rivals, null, strategies.restarts, strategies.recovery],
   [strategies.handover, null, strategies.reordering, strategies.tornWrites],
   [strategies.firstElection, null, strategies.lossy, strategies.operations],
-  [strategies.splits, null, strategies.earlySuccessor, strategies.reconfiguration],
+  [strategies.splits, null, strategies.compoundWhileIdle, strategies.reconfiguration],
   [strategies.staleMessages, null, strategies.unsyncedPromises, strategies.catchUp],
   [strategies.secondFailure, null, strategies.cascade, strategies.unsyncedFailover],
   [strategies.shortTerms, null, strategies.restarts, strategies.degraded],
   [strategies.staleLeader, null, strategies.recovery, strategies.changedMembers],
   [strategies.catchUp, null, strategies.rivals, strategies.tornWrites],
-  [strategies.shortTerms, null, strategies.staleMessages, strategies.earlySuccessor],
+  [strategies.shortTerms, null, strategies.staleMessages, strategies.compoundWhileIdle],
 ].flat();
 /** The kinds of scenario that run instead when the rotation reaches a kind that the protocol does not support. */
 const SUBSTITUTES = [strategies.tornWrites, strategies.staleMessages, strategies.unsyncedFailover, strategies.lossy];
@@ -57,7 +57,7 @@ const FOR_ONE_SERVER = [
 ].flat();
 
 /** The kinds of scenario that are inserted between those of the rotation. */
-const INSERTED = [strategies.readOnlyPhases, strategies.contendedKey, strategies.lateReplies, strategies.idlePeriods];
+const INSERTED = [strategies.readOnlyPhases, strategies.contendedKey, strategies.compound, strategies.idlePeriods];
 /** The last of this many scenarios is an inserted one. */
 const INSERTION_PERIOD = 6;
 

@@ -17,6 +17,8 @@ export interface Strategy {
   readonly length?: readonly [low: number, high: number];
   /** Set if the strategy needs many operations to complete, which slow links and disks would prevent. */
   readonly prefersFastHardware?: true;
+  /** Set if the strategy's faults open windows that are too short for any other hardware. */
+  readonly needsFastHardware?: true;
   readonly hasSlowDisks?: true;
   /** Set if one replica is farther from the other servers than they are from each other. */
   readonly hasFarReplica?: true;
@@ -29,6 +31,8 @@ export interface Strategy {
   readonly disturbsNetwork?: true;
   /** Set if the persistent faults must spare the last replica, so that clients depend on that replica. */
   readonly dependsOnLastReplica?: true;
+  /** Set if the persistent faults must hit the leader. */
+  readonly losesLeader?: true;
   /** Set if the persistent faults begin this many timeouts before the end of the fault phase, at the earliest. */
   readonly failsInLast?: number;
   /** What a protocol must support. If it does not, another kind of scenario takes the turn. */

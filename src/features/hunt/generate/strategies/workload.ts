@@ -1,4 +1,4 @@
-import { burstyClients, contendingClients, mostlyReadingClients, steadyClients } from '../client-patterns.js';
+import { burstyClients, contendingClients, mostlyReadingClients } from '../client-patterns.js';
 import * as patterns from '../fault-patterns.js';
 import * as network from '../network-patterns.js';
 import type { Strategy } from './strategy.js';
@@ -47,27 +47,5 @@ export const contendedKey: Strategy = {
   ],
   clients: [[contendingClients, 1]],
   length: [5, 10],
-  liveness: 'none',
-};
-
-/** Exposes replies that are counted for a later term or request than their own. */
-export const lateReplies: Strategy = {
-  name: 'late-replies',
-  varies: 'modes',
-  disturbsNetwork: true,
-  prefersFastHardware: true,
-  faults: [
-    [network.repliesOfEarlierTerms, 1],
-    [patterns.leaderChurn, 1],
-    [patterns.outageAfterResponse, 0.4],
-    [patterns.quickRestarts, 0.3],
-    [patterns.byzantineNodes, 0.8],
-  ],
-  clients: [
-    [steadyClients, 2],
-    [mostlyReadingClients, 1],
-  ],
-  sizes: [3, 3, 5],
-  length: [16, 30],
   liveness: 'none',
 };
