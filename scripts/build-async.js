@@ -27,18 +27,29 @@ const keepBuiltins = {
 
 const URL_FIELDS = 'protocol slashes auth host port hostname hash search query pathname path href'.split(' ');
 
-/**
- * Makes the port of `url.parse` behave as in Node 20, which prints no warning and creates the fields in another order.
- * Output and the order of fields are part of a run's hashes.
- */
-const urlOfNode20 = {
-  name: 'url-of-node-20',
+/** Replaces a text in a port, and fails if a new release of the port no longer has it. */
+function edited(code, old, replacement) {
+  const result = code.replaceAll(old, replacement);
+  if (result === code) throw new Error(`The port of a Node module no longer contains ${old}`);
+  return result;
+}
+
+/** Corrects the ports of Node's modules where they differ from Node 26. */
+const asInNode = {
+  name: 'as-in-node',
   setup(plugin) {
-    plugin.onLoad({ filter: /unenv.*url\.mjs$/ }, ({ path }) => ({
-      contents: readFileSync(path, 'utf8')
-        .replaceAll('console.warn(', 'void (')
-        .replace(/(?<=class Url \{)(\s+\w+ = null;)+/, URL_FIELDS.map((name) => `${name} = null;`).join('')),
-    }));
+    const edit = (filter, change) =>
+      plugin.onLoad({ filter }, ({ path }) => ({ contents: change(readFileSync(path, 'utf8')) }));
+    // `url.parse` prints nothing to the program's output, and creates its fields in this order.
+    const fields = URL_FIELDS.map((name) => `${name} = null;`).join('');
+    edit(/unenv.*node.url\.mjs$/, (code) =>
+      edited(edited(code, 'console.warn(', 'void ('), /(?<=class Url \{)(\s+\w+ = null;)+/g, fields),
+    );
+    // Without a size, `read` returns one chunk, unless the stream decodes text.
+    edit(/readable-stream.*streams.readable\.js$/, (code) =>
+      edited(code, 'if (state.flowing && state.length)', 'if ((state.flowing || !state.decoder) && state.length)'),
+    );
+    edit(/readable-stream.*streams.state\.js$/, (code) => edited(code, '16 * 1024', '64 * 1024'));
   },
 };
 
@@ -87,7 +98,7 @@ function buildPackages(names) {
     format: 'cjs',
     platform: 'node',
     outExtension: { '.js': '.cjs' },
-    plugins: [keepBuiltins, urlOfNode20],
+    plugins: [keepBuiltins, asInNode],
   });
 }
 

@@ -6,7 +6,6 @@ import { buffer } from 'node:stream/consumers';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../cli/binary.js';
-import { KNOWN_DIFFERENCES } from './known-differences.js';
 import type { TestNode } from './programs/cases.js';
 import { project, scenarioOf, simulate } from './simulate.js';
 
@@ -53,7 +52,6 @@ describe('the same program gives the same results on real Node and in the simula
     ['fetch', unreliable],
   ])('%s', async (name, network) => {
     const expected = await realResults(name);
-    const differences = KNOWN_DIFFERENCES[name] ?? [];
     const scenario = await scenarioOf(join(root, 'test/programs/async/programs'), {
       protocol: { main: `./${name}.ts`, options: { origin: 'http://n1:8080' } },
       network,
@@ -64,9 +62,7 @@ describe('the same program gives the same results on real Node and in the simula
       expect([result.violations, result.inconclusive]).toEqual([[], []]);
       const actual = JSON.parse(trace.find(({ kind }) => kind === 'test:results')?.json as string);
       expect(Object.keys(actual)).toEqual(Object.keys(expected));
-      for (const key of Object.keys(expected).filter((key) => !differences.includes(key)))
-        expect(actual[key], key).toEqual(expected[key]);
-      for (const key of differences) expect(actual[key], `${key} is a known difference`).not.toEqual(expected[key]);
+      for (const key of Object.keys(expected)) expect(actual[key], key).toEqual(expected[key]);
     }
   });
 });

@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { format } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../cli/binary.js';
-import { KNOWN_DIFFERENCES } from './known-differences.js';
 import { scenarioOf, simulate, simulateBody } from './simulate.js';
 
 const directory = join(root, 'test/programs/async/parity');
@@ -15,8 +14,6 @@ const scenario = await scenarioOf(directory, { protocol: { main: './run.mjs' }, 
 const { result, output } = simulate(scenario, 1);
 // Node prints warnings to standard error, which the simulator does not keep apart.
 const actual = resultsIn(output.filter((line) => !line.startsWith('Warning: ')));
-
-const differences = KNOWN_DIFFERENCES.parity!;
 
 describe('Node and the simulator give the same result', () => {
   it('for at least 600 cases', () => {
@@ -32,12 +29,7 @@ describe('Node and the simulator give the same result', () => {
     expect(output).toEqual(sizes.map((size) => format(Buffer.alloc(size, 'x\n'))));
   });
 
-  it.each([...expected.keys()].filter((name) => !differences.includes(name)))('%s', (name) => {
+  it.each([...expected.keys()])('%s', (name) => {
     expect(actual.get(name)).toEqual(expected.get(name));
   });
-});
-
-it.each(differences)('a known difference between Node and the simulator remains: %s', (name) => {
-  expect(actual.get(name)).toHaveProperty('value');
-  expect(actual.get(name)).not.toEqual(expected.get(name));
 });

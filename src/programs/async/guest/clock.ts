@@ -1,8 +1,9 @@
+/// <reference lib="esnext.temporal" />
 import { countStep, current } from './state.js';
 
 const NativeDate = Date;
 const nativeParse = Date.parse;
-const LOCALE = 'en-US';
+export const LOCALE = 'en-US';
 
 function now(): number {
   countStep();
@@ -53,6 +54,25 @@ export function fixClockAndLocale(): void {
   NativeDate.prototype.constructor = VirtualDate;
   useUtc();
   useFixedLocale();
+  // Some browsers lack Temporal.
+  if ('Temporal' in globalThis) useVirtualTemporal(NativeDate.now);
+}
+
+function useVirtualTemporal(nowMs: () => number): void {
+  const { Now, Instant, ZonedDateTime, Duration } = Temporal;
+  const { PlainDate, PlainDateTime, PlainMonthDay, PlainTime, PlainYearMonth } = Temporal;
+  const instant = () => Instant.fromEpochMilliseconds(nowMs());
+  const zonedDateTimeISO = (zone: Temporal.TimeZoneLike = 'UTC') => instant().toZonedDateTimeISO(zone);
+  Object.assign(Now, {
+    instant,
+    zonedDateTimeISO,
+    timeZoneId: () => 'UTC',
+    plainDateTimeISO: (zone?: Temporal.TimeZoneLike) => zonedDateTimeISO(zone).toPlainDateTime(),
+    plainDateISO: (zone?: Temporal.TimeZoneLike) => zonedDateTimeISO(zone).toPlainDate(),
+    plainTimeISO: (zone?: Temporal.TimeZoneLike) => zonedDateTimeISO(zone).toPlainTime(),
+  });
+  for (const { prototype } of [Instant, PlainDate, PlainDateTime, PlainMonthDay, PlainTime, PlainYearMonth]) withDefaults(prototype, ['toLocaleString'], zoned);
+  for (const { prototype } of [ZonedDateTime, Duration]) withDefaults(prototype, ['toLocaleString'], locale);
 }
 
 function useUtc(): void {
@@ -79,13 +99,14 @@ function useUtc(): void {
 
 type Defaults = (args: unknown[]) => unknown[];
 
+const localeOf = (given: unknown) => (given === undefined || (given as unknown[]).length === 0 ? LOCALE : given);
+const locale: Defaults = ([given, ...rest]) => [localeOf(given), ...rest];
+const zoned: Defaults = ([given, options]) => {
+  const { timeZone = 'UTC' } = (options ?? {}) as Intl.DateTimeFormatOptions;
+  return [localeOf(given), { ...(options as object), timeZone }];
+};
+
 function useFixedLocale(): void {
-  const localeOf = (given: unknown) => (given === undefined || (given as unknown[]).length === 0 ? LOCALE : given);
-  const locale: Defaults = ([given, ...rest]) => [localeOf(given), ...rest];
-  const zoned: Defaults = ([given, options]) => {
-    const { timeZone = 'UTC' } = (options ?? {}) as Intl.DateTimeFormatOptions;
-    return [localeOf(given), { ...(options as object), timeZone }];
-  };
   const dated: Defaults = ([date = now()]) => [date];
   for (const { prototype } of [Number, BigInt]) withDefaults(prototype, ['toLocaleString'], locale);
   withDefaults(String.prototype, ['toLocaleLowerCase', 'toLocaleUpperCase'], locale);

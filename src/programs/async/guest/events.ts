@@ -72,6 +72,14 @@ export class Event {
     return this.target;
   }
 
+  get srcElement(): EventTarget | null {
+    return this.target;
+  }
+
+  get returnValue(): boolean {
+    return !this.defaultPrevented;
+  }
+
   preventDefault(): void {
     this.defaultPrevented = this.cancelable;
   }

@@ -1,5 +1,4 @@
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
-import nodeGlobals from '../node-api/globals.json' with { type: 'json' };
 import {
   type AwaitSite,
   type Failure,
@@ -9,13 +8,10 @@ import {
   SHARED_GENERATOR,
 } from '../port.js';
 import { inspect } from './console.js';
-import { isAbsent } from './missing.js';
 import { current, UnsupportedError } from './state.js';
 
 const MAX_FRAMES = 10;
 const FRAME = new RegExp(`^\\s+at (?:(.*) \\()?${PROGRAM_SCRIPT}:(\\d+):(\\d+)\\)?$`);
-/** The engine's error, with the names that the bundler gives to `import.meta`. */
-const CALL_OF_RESOLVE = /^TypeError: \w*import_?meta\w*\.resolve is not a function/i;
 const NATIVE_HOST = "On x86-64 Linux, 'speaks: sockets' with 'run: [node, FILE]' runs the real Node.js instead.";
 const maps = new WeakMap<ProgramInfo, TraceMap>();
 
@@ -32,12 +28,9 @@ export function formatStack(error: Error, sites: readonly NodeJS.CallSite[]): st
 export function failureOf(error: unknown, program: ProgramInfo, prefix = ''): Failure {
   const frames = framesOf(error, program);
   const used = frames[0] ? ` (used at ${frames[0].place})` : '';
-  const newer = newerMemberIn(error, program, frames[0]);
-  const refusal = (text: string) => refusalOf(text, { module: null, isOfNode: true }, frames, program);
-  if (newer !== undefined) return refusal(`${newer} is not simulated, because Node 20 lacks it${used}.`);
   const gap = current.gaps.get(error as object) ?? current.gaps.get(Object(error).cause);
-  if (gap !== undefined) return refusal(`${gap} is not simulated${used}.`);
-  if (CALL_OF_RESOLVE.test(describe(error))) return refusal(`import.meta.resolve is not simulated${used}.`);
+  if (gap !== undefined)
+    return refusalOf(`${gap} is not simulated${used}.`, { module: null, isOfNode: true }, frames, program);
   if (!(error instanceof UnsupportedError)) {
     const cause = (error as Error | null)?.cause;
     const head = `${prefix}${describe(error)}${cause === undefined ? '' : ` (cause: ${describe(cause)})`}`;
@@ -65,22 +58,6 @@ function refusalOf(
   return { kind: 'unsupported', text: sentences.join(' ') };
 }
 
-/**
- * Returns the full name of the member or global that Node 20 lacks, if its absence has caused the error. Having read
- * such a member is not enough, because packages test for them.
- */
-function newerMemberIn(error: unknown, { newerUses }: ProgramInfo, frame: Frame | undefined): string | undefined {
-  const absent = nodeGlobals.newer.split(' ').filter((name) => current.global[name] === undefined);
-  if (error instanceof ReferenceError) return absent.find((name) => error.message === `${name} is not defined`);
-  if (!(error instanceof TypeError)) return undefined;
-  const uses = newerUses.filter(({ line, feature, symptom }) =>
-    line === frame?.bundleLine ? error.message.includes(symptom) : error.message.startsWith(`${feature} is not a`),
-  );
-  // The syntax does not show the owner of a method, such as a socket, so a failed call is matched by its name.
-  const called = /(\w+)(\)? is not a (function|constructor)|' as it is undefined)/.exec(error.message)?.[1];
-  return uses.map(({ feature }) => feature).find(isAbsent) ?? current.newerMembers.get(called ?? '');
-}
-
 /** Describes a main function that can never continue. */
 export function deadlockAt(sites: readonly AwaitSite[], program: ProgramInfo): Failure {
   const head = 'deadlock: the main function awaits a promise, but no timer, socket or handler is left to settle it';
@@ -100,7 +77,6 @@ function describe(error: unknown): string {
 interface Frame {
   /** The file and line, without the column. */
   readonly line: string;
-  readonly bundleLine: number;
   readonly place: string;
   readonly text: string;
 }
@@ -158,5 +134,5 @@ function frameAt([line, column]: AwaitSite, program: ProgramInfo, name: string |
   if (!found.source) return [];
   const place = `${found.source}:${found.line}:${found.column + 1}`;
   const text = name === undefined ? place : `${name} (${place})`;
-  return [{ line: `${found.source}:${found.line}`, bundleLine, place, text }];
+  return [{ line: `${found.source}:${found.line}`, place, text }];
 }

@@ -1,14 +1,15 @@
 import * as webStreams from 'web-streams-polyfill';
 import nodeGlobals from '../node-api/globals.json' with { type: 'json' };
 import { fromAsync, identifyAsyncFunctions } from './async-function.js';
+import { simulateAtomics } from './atomics.js';
 import { borrowedGlobals } from './borrowed.js';
 import { Buffer, bytesOf, TextEncoder } from './buffer.js';
-import { fixClockAndLocale, performance, VirtualDate } from './clock.js';
+import { fixClockAndLocale, LOCALE, performance, VirtualDate } from './clock.js';
 import { console } from './console.js';
 import * as events from './events.js';
 import { Blob } from './http/body.js';
 import { Headers, Request, Response } from './http/messages.js';
-import { complete, missing } from './missing.js';
+import { complete, missing, stubOf } from './missing.js';
 import { VirtualPromise } from './promise.js';
 import { current } from './state.js';
 import { timers } from './timers.js';
@@ -24,7 +25,7 @@ import { simulateWebAssembly } from './web-assembly.js';
  */
 export const STANDARD = new RegExp(
   `^(${[
-    'Object|Function|Array|Number|Boolean|String|Symbol|BigInt|RegExp|JSON|Math|Intl|Reflect|Proxy|Iterator|Atomics',
+    'Object|Function|Array|Number|Boolean|String|Symbol|BigInt|RegExp|JSON|Math|Intl|Reflect|Proxy|Iterator|Atomics|Temporal',
     '(Weak)?(Map|Set)|(Aggregate|Eval|Range|Reference|Syntax|Type|URI|Suppressed)?Error|DisposableStack',
     '(Shared)?ArrayBuffer|DataView|(Big)?(Int|Uint|Float)\\d+(Clamped)?Array|WebAssembly',
     'parse(Int|Float)|is(NaN|Finite)|(en|de)codeURI(Component)?|(un)?escape|eval|globalThis|undefined|NaN|Infinity',
@@ -32,10 +33,12 @@ export const STANDARD = new RegExp(
 );
 
 /**
- * These globals get no stub, because each process sets them itself, or because packages test for them to detect a
- * browser or to install a polyfill.
+ * These globals get no stub, because each process sets them itself, or because they may be undefined in Node or in a
+ * browser.
  */
-const NOT_STUBBED = /^(process|fetch|global|navigator|localStorage|sessionStorage|AsyncDisposableStack)$/;
+const NOT_STUBBED = /^(process|fetch|global|localStorage|AsyncDisposableStack)$/;
+
+const NAVIGATOR = { hardwareConcurrency: 1, language: LOCALE, platform: 'linux x86_64', userAgent: 'Node.js/26' };
 
 const below = (bound: number) => Math.floor(current.port.random() * bound);
 
@@ -72,6 +75,7 @@ export function createGlobals(): Readonly<Record<string, unknown>> {
   fixClockAndLocale();
   identifyAsyncFunctions();
   simulateWebAssembly();
+  simulateAtomics();
   // Some browsers lack these symbols.
   for (const name of ['dispose', 'asyncDispose'])
     if (!(name in Symbol)) Object.defineProperty(Symbol, name, { value: Symbol.for(`nodejs.${name}`) });
@@ -91,6 +95,7 @@ export function createGlobals(): Readonly<Record<string, unknown>> {
     Promise: VirtualPromise,
     Date: VirtualDate,
     performance,
+    navigator: { ...NAVIGATOR, languages: [NAVIGATOR.language] },
     crypto: { getRandomValues, randomUUID, subtle: missing('crypto.subtle', null) },
     console,
     structuredClone,
@@ -109,12 +114,11 @@ export function createGlobals(): Readonly<Record<string, unknown>> {
     if (name !== 'Buffer' && name !== 'Date' && !Object.hasOwn(prototype, Symbol.toStringTag))
       Object.defineProperty(prototype, Symbol.toStringTag, { value: name, configurable: true });
   }
-  const { names, newer, parts } = nodeGlobals;
+  const { names, recent, parts } = nodeGlobals;
   complete(globals, '', { names: '', parts });
   // Add a stub for each of Node's globals that is not simulated. ECMAScript's own globals are excluded by name, because
   // a page's realm has different globals from Node's.
-  const lacking = `${names} ${newer}`
-    .split(' ')
-    .filter((name) => !(name in globals) && !NOT_STUBBED.test(name) && !STANDARD.test(name));
-  return { ...Object.fromEntries(lacking.map((name) => [name, missing(name, null)])), ...globals };
+  const lacking = names.split(' ').filter((name) => !(name in globals) && !NOT_STUBBED.test(name) && !STANDARD.test(name));
+  const stubs = lacking.map((name) => [name, stubOf(name, null, recent.split(' ').includes(name))]);
+  return { ...Object.fromEntries(stubs), ...globals };
 }

@@ -1,12 +1,14 @@
 import { REFUSED_OPTIONS } from './modules/options.js';
-import { current, unsupported } from './state.js';
+import { unsupported } from './state.js';
 
 /** The members of one of Node's modules or objects, as scripts/record-node-api.js records them. */
 export interface Shape {
-  /** The functions and objects of Node 20, separated by spaces. */
+  /** The functions and objects, separated by spaces. */
   readonly names: string;
-  /** The members that later versions of Node have added. */
-  readonly newer?: string;
+  /** Those of `names` that older versions of Node lack, so that packages test for them. */
+  readonly recent?: string;
+  /** The getters of a class. */
+  readonly getters?: string;
   /** Constants, as the JSON text of an object. */
   readonly values?: string;
   /** The shapes of members, by paths such as `Socket.prototype`. */
@@ -15,6 +17,7 @@ export interface Shape {
 
 /** Marks a stub. */
 const STUB = Symbol('stub');
+const recentStubs = new WeakSet<object>();
 
 /**
  * A stub for a module or global that is not simulated. Libraries often import modules that they never use, so reading a
@@ -40,27 +43,26 @@ export function missing(feature: string, module: string | null): unknown {
   });
 }
 
-/** Whether a global of a later Node version is undefined, or the program has asked a module for such a member. */
-export function isAbsent(feature: string): boolean {
-  if (feature.startsWith('node:')) return [...current.newerMembers.values()].includes(feature);
-  return feature.split('.').reduce((owner, key) => Object(owner)[key], current.global) === undefined;
+/** Returns the stub for a member of a shape. */
+export function stubOf(feature: string, module: string | null, isRecent: boolean): unknown {
+  const stub = missing(feature, module) as object;
+  if (isRecent) recentStubs.add(stub);
+  return stub;
 }
 
-export function stubIfAbsent(feature: string): unknown {
-  return isAbsent(feature) ? missing(feature, null) : undefined;
+/** A package's test for a feature passes its operand through this function, so that the package uses its fallback. */
+export function unlessRecentStub(value: unknown): unknown {
+  return recentStubs.has(value as object) ? undefined : value;
 }
 
 /**
  * Adds the members of Node's API that this implementation lacks. Functions and objects become stubs, and constants keep
- * their values.
- *
- * Programs see Node 20, so newer members are undefined, and packages that test for them use their fallbacks. Each read
- * of a newer member is recorded, so that a later failure can be attributed to that member.
+ * their values. No stub can stand for the value of a getter, so reading one ends the run.
  */
 export function complete<Members extends object>(
   members: Members,
   feature: string,
-  { names, newer, values, parts = {} }: Shape,
+  { names, recent, getters, values, parts = {} }: Shape,
   module: string | null = null,
 ): Members {
   const nameOf = (member: string) => (feature === '' ? member : `${feature}.${member}`);
@@ -72,9 +74,13 @@ export function complete<Members extends object>(
   }
   for (const [name, value] of Object.entries(JSON.parse(values ?? '{}')))
     if (!(name in members)) Reflect.set(members, name, value);
-  for (const name of names.split(' ')) provide(members, name, () => missing(nameOf(name), module));
-  for (const name of newer?.split(' ') ?? [])
-    provide(members, name, () => void current?.newerMembers.set(name, nameOf(name)));
+  const isRecent = (name: string) => ` ${recent} `.includes(` ${name} `);
+  for (const name of names.split(' ')) provide(members, name, () => stubOf(nameOf(name), module, isRecent(name)));
+  for (const name of getters?.split(' ') ?? [])
+    provide(members, name, function (this: unknown) {
+      // Packages copy the members of prototypes.
+      return Object.hasOwn(Object(this), 'constructor') ? undefined : unsupported(nameOf(name), module);
+    });
   return members;
 }
 

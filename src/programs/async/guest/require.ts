@@ -55,6 +55,11 @@ export function requireAmong(files: Readonly<Record<string, () => unknown>>): (p
   };
 }
 
+/** Returns what `require` gives for an ES module, which can choose that with an export named `module.exports`. */
+export function requiredExports(namespace: Readonly<Record<string, unknown>>): unknown {
+  return Object.hasOwn(namespace, 'module.exports') ? namespace['module.exports'] : namespace;
+}
+
 function notFound(name: string): Error {
   return Object.assign(new Error(`Cannot find module '${name}'`), { code: 'MODULE_NOT_FOUND' });
 }

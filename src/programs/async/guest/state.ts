@@ -95,8 +95,6 @@ export class ProcessState {
   readonly handles = new Set<object>();
   /** The handles and timer callbacks that do not keep the process alive. */
   readonly unreferenced = new WeakSet<object>();
-  /** The members of later Node versions that the program has read, and their full names. */
-  readonly newerMembers = new Map<string, string>();
   /** The errors that real Node would not have raised, each mapped to the unsimulated feature that caused it. */
   readonly gaps = new WeakMap<object, string>();
   readonly calls = new Calls();
@@ -128,6 +126,15 @@ export function switchTo(state: ProcessState): ProcessState {
   const previous = current;
   current = state;
   return previous;
+}
+
+/** Replaces built-in functions. In a page, the simulator's own code shares this realm, and keeps the native ones. */
+export function replaceInProcesses(owner: object, functions: Record<string, (...args: never[]) => unknown>): void {
+  for (const [name, replacement] of Object.entries(functions)) {
+    const native = Reflect.get(owner, name);
+    if (native === undefined) continue;
+    Reflect.set(owner, name, (...args: unknown[]) => Reflect.apply(current === null ? native : replacement, owner, args));
+  }
 }
 
 export function fatal(message: string): never {

@@ -1,11 +1,12 @@
 import { bytesOf } from './buffer.js';
-import { current } from './state.js';
+import { replaceInProcesses, unsupported } from './state.js';
 
 interface WebAssemblyApi {
   readonly Module: new (bytes: Uint8Array) => object;
   readonly Instance: new (module: object, imports: unknown) => object;
 }
 type Source = ArrayBuffer | ArrayBufferView;
+type Streamed = Response | Promise<Response>;
 
 /** Builds WebAssembly's promise-based functions on its synchronous constructors, because native promises use real time. */
 export function simulateWebAssembly(): void {
@@ -21,19 +22,28 @@ export function simulateWebAssembly(): void {
     compiled.push({ bytes: bytes.slice(), module });
     return module;
   }
-  const simulated = {
-    compile: async (source: Source) => compile(source),
-    async instantiate(source: object, imports: unknown) {
-      if (source instanceof Module) return new Instance(source, imports);
-      const module = compile(source as Source);
-      return { module, instance: new Instance(module, imports) };
-    },
-  };
-  // In a page, the simulator's own code shares this realm, so calls from outside a process use the native function.
-  for (const [name, replacement] of Object.entries(simulated)) {
-    const native = Reflect.get(api, name);
-    Reflect.set(api, name, (...args: unknown[]) => Reflect.apply(current === null ? native : replacement, api, args));
+  async function instantiate(source: object, imports: unknown): Promise<object> {
+    if (source instanceof Module) return new Instance(source, imports);
+    const module = compile(source as Source);
+    return { module, instance: new Instance(module, imports) };
   }
+  replaceInProcesses(api, {
+    compile: async (source: Source) => compile(source),
+    instantiate,
+    compileStreaming: async (source: Streamed) => compile(await bodyOf(source)),
+    instantiateStreaming: async (source: Streamed, imports: unknown) => instantiate(await bodyOf(source), imports),
+    promising: () => unsupported('WebAssembly.promising'),
+  });
+}
+
+async function bodyOf(source: Streamed): Promise<ArrayBuffer> {
+  const response = await source;
+  const type = response.headers.get('content-type');
+  const refuse = (problem: string) =>
+    Object.assign(new TypeError(`WebAssembly response has ${problem}`), { code: 'ERR_WEBASSEMBLY_RESPONSE' });
+  if (type !== 'application/wasm') throw refuse(`unsupported MIME type '${type}'`);
+  if (!response.ok) throw refuse(`status code ${response.status}`);
+  return response.arrayBuffer();
 }
 
 function areEqual(a: Uint8Array, b: Uint8Array): boolean {

@@ -7,6 +7,7 @@ import httpArguments from './http-arguments.mjs';
 import library from './library.mjs';
 import net from './net.mjs';
 import options from './options.mjs';
+import recent from './recent.mjs';
 import runtime from './runtime.mjs';
 import sending from './sending.mjs';
 import socketEvents from './socket-events.mjs';
@@ -18,6 +19,7 @@ const named = ([group, table]) => Object.entries(table).map(([name, run]) => [`$
 export const cases = Object.fromEntries(
   Object.entries({
     runtime,
+    recent,
     library,
     fs,
     net,

@@ -17,7 +17,7 @@ export function whyForbidden(port: string, headers: readonly (readonly [string, 
     if (name === 'expect') return error('expect header not supported', 'NotSupportedError', 'UND_ERR_NOT_SUPPORTED');
     const isOwnedByClient =
       name === 'connection'
-        ? !/^(close|keep-alive)$/i.test(value)
+        ? !value.split(',').every((token) => /^[\w!#$%&'*+.^`|~-]+$/.test(token.trim()))
         : /^(keep-alive|upgrade|transfer-encoding)$/.test(name);
     if (isOwnedByClient) return error(`invalid ${name} header`, 'InvalidArgumentError', 'UND_ERR_INVALID_ARG');
   }

@@ -176,6 +176,8 @@ export class Request extends Body {
   readonly redirect: string;
   readonly duplex = 'half';
   readonly destination = '';
+  readonly isReloadNavigation = false;
+  readonly isHistoryNavigation = false;
   declare readonly cache: string;
   declare readonly mode: string;
 

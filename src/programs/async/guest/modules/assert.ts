@@ -16,6 +16,7 @@ const strict = {
   deepStrictEqual: comparison('deepStrictEqual', true, true),
   notDeepStrictEqual: comparison('notDeepStrictEqual', true, false),
 };
+for (const owner of [assert, assert.strict]) delete owner.CallTracker;
 Object.assign(assert.strict, strict, { deepEqual: strict.deepStrictEqual, notDeepEqual: strict.notDeepStrictEqual });
 
 export default Object.assign(assert, strict, {

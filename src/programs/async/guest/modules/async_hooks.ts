@@ -8,8 +8,10 @@ type Action = (...args: unknown[]) => unknown;
 class AsyncLocalStorage {
   #isEnabled = false;
   readonly #defaultValue: unknown;
+  readonly name: string;
 
-  constructor({ defaultValue }: { readonly defaultValue?: unknown } = {}) {
+  constructor({ defaultValue, name = '' }: { readonly defaultValue?: unknown; readonly name?: string } = {}) {
+    this.name = name;
     this.#defaultValue = defaultValue;
   }
 
@@ -36,6 +38,13 @@ class AsyncLocalStorage {
       this.enterWith(store);
       return action(...args);
     })();
+  }
+
+  withScope(store: unknown): object {
+    const previous = this.getStore();
+    const dispose = () => this.enterWith(previous);
+    this.enterWith(store);
+    return { dispose, [Symbol.dispose]: dispose };
   }
 
   exit(action: Action, ...args: unknown[]): unknown {

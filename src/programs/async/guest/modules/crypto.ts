@@ -102,6 +102,12 @@ function pbkdf2Sync(password: Data, salt: Data, c: number, dkLen: number, digest
   return Buffer.from(pbkdf2(hashNamed(digest), bufferOf(password), bufferOf(salt), { c, dkLen }));
 }
 
+/** RFC 9562: 48 bits of time, and then the version and the random bits. */
+function randomUUIDv7(): string {
+  const time = Date.now().toString(16).padStart(12, '0');
+  return `${time.slice(0, 8)}-${time.slice(8)}-7${crypto.randomUUID().slice(15)}`;
+}
+
 const createHash = (algorithm: string) => new Hash(algorithm);
 
 export default {
@@ -109,6 +115,7 @@ export default {
   subtle: crypto.subtle,
   getRandomValues: crypto.getRandomValues,
   randomUUID: crypto.randomUUID,
+  randomUUIDv7,
   randomFillSync,
   randomFill: delivering(randomFillSync),
   randomBytes: delivering((size: number) => randomFillSync(Buffer.alloc(size))),
@@ -121,8 +128,10 @@ export default {
   getFips: () => 0,
   Hash,
   createHash,
-  hash: (algorithm: string, data: Data, encoding: Encoding = 'hex') =>
-    createHash(algorithm).update(data).digest(encoding),
+  hash: (algorithm: string, data: Data, options: Encoding | { readonly outputEncoding?: Encoding } = {}) =>
+    createHash(algorithm)
+      .update(data)
+      .digest(typeof options === 'string' ? options : (options.outputEncoding ?? 'hex')),
   createHmac: (algorithm: string, key: Data | KeyObject, options?: { readonly encoding?: BufferEncoding }) =>
     new Hash(require('@noble/hashes/hmac.js').hmac.create(hashNamed(algorithm), keyOf(key, options?.encoding))),
   pbkdf2Sync,

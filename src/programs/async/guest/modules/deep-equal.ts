@@ -8,10 +8,12 @@ const HIDDEN: Readonly<Record<string, readonly string[]>> = {
   RegExp: ['source', 'flags', 'lastIndex'],
   URL: ['href'],
 };
-const BOXED = ['Number', 'String', 'Boolean', 'BigInt', 'Symbol'];
+const BOXED = ['Number', 'String', 'Boolean', 'BigInt', 'Symbol', 'Date'];
+/** Their state cannot be read, so each equals only itself. */
+const OPAQUE = ['Promise', 'WeakMap', 'WeakSet'];
 
-/** The comparison of `assert.deepStrictEqual` or `assert.deepEqual`, as in Node 20. */
-export function isDeepEqual(first: unknown, second: unknown, isStrict: boolean): boolean {
+/** The comparison of `assert.deepStrictEqual` or `assert.deepEqual`. */
+export function isDeepEqual(first: unknown, second: unknown, isStrict: boolean, checksPrototypes = isStrict): boolean {
   /** The pairs that are being compared. A pair that is reached again through a cycle counts as equal. */
   const open: (readonly [object, object])[] = [];
   const equal: Equal = (a, b) => {
@@ -19,7 +21,7 @@ export function isDeepEqual(first: unknown, second: unknown, isStrict: boolean):
     if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null)
       // biome-ignore lint/suspicious/noDoubleEquals: this is the definition of loose equality
       return !isStrict && Object(a) !== a && Object(b) !== b && a == b;
-    if ((isStrict && Object.getPrototypeOf(a) !== Object.getPrototypeOf(b)) || typeOf(a) !== typeOf(b)) return false;
+    if ((checksPrototypes && Object.getPrototypeOf(a) !== Object.getPrototypeOf(b)) || typeOf(a) !== typeOf(b)) return false;
     if (open.some((pair) => pair[0] === a && pair[1] === b)) return true;
     open.push([a, b]);
     const result = haveEqualContents(a, b, equal) && haveEqualFields(a as Fields, b as Fields, equal);
@@ -46,7 +48,7 @@ function haveEqualFields(a: Fields, b: Fields, equal: Equal): boolean {
 function haveEqualContents(a: object, b: object, equal: Equal): boolean {
   if (a instanceof Set || a instanceof Map) return haveEqualEntries(a, b as typeof a, equal);
   if (a instanceof ArrayBuffer || a instanceof DataView) return equal(bytesOf(a), bytesOf(b as typeof a));
-  if (typeOf(a) === 'Date') return a.valueOf() === b.valueOf();
+  if (OPAQUE.includes(typeOf(a))) return false;
   return !BOXED.includes(typeOf(a)) || Object.is(a.valueOf(), b.valueOf());
 }
 

@@ -1,4 +1,4 @@
-// Only the program and its packages publish. The channels of Node's own modules stay silent.
+// Of Node's own modules, only `node:http` publishes.
 import { system } from './support.js';
 
 type Name = string | symbol;
@@ -6,6 +6,7 @@ type Subscriber = (message: unknown, name: Name) => void;
 type Action = (...args: unknown[]) => unknown;
 
 const PHASES = ['start', 'end', 'asyncStart', 'asyncEnd', 'error'] as const;
+const SILENT = /^(net\.|udp\.|console\.|tracing:(net|module)\.)/;
 const channels = new Map<Name, Channel>();
 
 class Channel {
@@ -21,6 +22,7 @@ class Channel {
   }
 
   subscribe(subscriber: Subscriber): void {
+    if (SILENT.test(String(this.name))) system.unsupported(`The diagnostics channel ${String(this.name)}`);
     this.#subscribers = [...this.#subscribers, subscriber];
   }
 
@@ -40,7 +42,7 @@ class Channel {
   }
 }
 
-function channel(name: Name): Channel {
+export function channel(name: Name): Channel {
   if (!channels.has(name)) channels.set(name, new Channel(name));
   return channels.get(name)!;
 }

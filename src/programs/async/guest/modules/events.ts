@@ -65,7 +65,7 @@ function on(source: Source, name: string, options: OnOptions = {}): AsyncIterabl
   }
 
   function finish(): Promise<Step> {
-    isFinished = true;
+    [isPaused, isFinished] = [false, true];
     for (const remove of removers.splice(0)) remove();
     for (const { resolve } of waiting.splice(0)) resolve({ value: undefined, done: true });
     return Promise.resolve({ value: undefined, done: true });

@@ -75,14 +75,14 @@ export const REFUSED_OPTIONS = {
     uniqueHeaders: [],
     rejectNonStandardBodyWrites: [],
     httpValidation: ['strict'],
-    keepAliveTimeoutBuffer: [1000],
     optimizeEmptyRequests: [],
-    shouldUpgradeCallback: [],
   } satisfies Refused<
     http.ServerOptions,
     | 'IncomingMessage'
     | 'ServerResponse'
     | `${'request' | 'headers' | 'keepAlive'}Timeout`
+    | 'keepAliveTimeoutBuffer'
+    | 'shouldUpgradeCallback'
     | 'maxHeaderSize'
     | 'requireHostHeader'
     | 'highWaterMark'
@@ -109,15 +109,13 @@ export const REFUSED_OPTIONS = {
     | 'method'
     | 'path'
     | 'protocol'
-    | 'setHost',
-    // Simulated programs see Node 20, which ignores this option.
-    'setDefaultHeaders'
+    | 'setHost'
+    // The client itself refuses the value false.
+    | 'setDefaultHeaders'
   >,
-  'http.Agent': { proxyEnv: [], agentKeepAliveTimeoutBuffer: [1000] } satisfies Refused<
+  'http.Agent': { proxyEnv: [] } satisfies Refused<
     Omit<http.AgentOptions, keyof net.TcpNetConnectOpts>,
-    'keepAliveMsecs' | `max${'' | 'Total' | 'Free'}Sockets` | 'scheduling',
-    // Simulated programs see Node 20, which ignores these options.
-    'defaultPort' | 'protocol'
+    'keepAliveMsecs' | `max${'' | 'Total' | 'Free'}Sockets` | 'scheduling' | 'agentKeepAliveTimeoutBuffer' | 'defaultPort' | 'protocol'
   >,
   fetch: { dispatcher: [], integrity: [], referrer: ['about:client'] } satisfies Refused<
     RequestInit,

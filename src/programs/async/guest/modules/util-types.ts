@@ -9,7 +9,7 @@ const tagged =
 
 const BY_TAG =
   'ArrayBuffer SharedArrayBuffer DataView Date RegExp Map Set WeakMap WeakSet Promise Int8Array Int16Array Int32Array ' +
-  'Uint8Array Uint8ClampedArray Uint16Array Uint32Array Float32Array Float64Array BigInt64Array BigUint64Array';
+  'Uint8Array Uint8ClampedArray Uint16Array Uint32Array Float16Array Float32Array Float64Array BigInt64Array BigUint64Array';
 const BOXED = ['Number', 'String', 'Boolean', 'BigInt', 'Symbol'];
 
 /** An implementation of `util.types` that infers an object's type from its tag. */

@@ -1,5 +1,6 @@
 import { isDeepEqual } from './deep-equal.js';
 import { codedError, invalidType } from './errors.js';
+import { system } from './support.js';
 import { types } from './util-types.js';
 
 type Action = (...args: unknown[]) => unknown;
@@ -51,7 +52,6 @@ function inherits(child: { prototype: object }, parent: { prototype: object }): 
 }
 
 const debuglog = () => Object.assign(() => {}, { enabled: false });
-const hasType = (type: string) => (value: unknown) => typeof value === type;
 
 export default {
   TextEncoder,
@@ -61,7 +61,7 @@ export default {
   format: formatting('format'),
   formatWithOptions: formatting('formatWithOptions'),
   stripVTControlCharacters: formatting('stripVTControlCharacters'),
-  isDeepStrictEqual: (a: unknown, b: unknown) => isDeepEqual(a, b, true),
+  isDeepStrictEqual: (a: unknown, b: unknown, skipsPrototypes?: unknown) => isDeepEqual(a, b, true, !skipsPrototypes),
   promisify: Object.assign(promisify, { custom: PROMISIFY }),
   callbackify,
   inherits,
@@ -69,22 +69,10 @@ export default {
   debug: debuglog,
   deprecate: (action: Action) => action,
   toUSVString: (text: unknown) => Buffer.from(String(text)).toString(),
-  log: (...args: unknown[]) => console.log(...args),
-  // Node 20 still has these deprecated functions.
+  // The standard output is no terminal, so it has no colours.
+  styleText: (_format: unknown, text: string, options?: { readonly validateStream?: boolean }) =>
+    options?.validateStream === false ? system.unsupported('Colours in util.styleText') : text,
+  markPromiseAsHandled: (promise: Promise<unknown>) => void promise.catch(() => {}),
   _extend: Object.assign,
   isArray: Array.isArray,
-  isBuffer: Buffer.isBuffer,
-  isDate: types.isDate,
-  isRegExp: types.isRegExp,
-  isError: types.isNativeError,
-  isBoolean: hasType('boolean'),
-  isFunction: hasType('function'),
-  isNumber: hasType('number'),
-  isString: hasType('string'),
-  isSymbol: hasType('symbol'),
-  isUndefined: hasType('undefined'),
-  isNull: (value: unknown) => value === null,
-  isNullOrUndefined: (value: unknown) => value === null || value === undefined,
-  isObject: (value: unknown) => typeof value === 'object' && value !== null,
-  isPrimitive: (value: unknown) => Object(value) !== value,
 };

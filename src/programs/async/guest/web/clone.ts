@@ -16,6 +16,8 @@ export function structuredClone(root: unknown, options?: object): unknown {
       );
     }
     if (typeof value !== 'object' || value === null) return value;
+    if (Object.prototype.toString.call(value).startsWith('[object Temporal.'))
+      throw new DOMException('A Temporal object could not be cloned.', 'DataCloneError');
     if (copies.has(value)) return copies.get(value);
     const keep = <Copy>(copy: Copy) => {
       copies.set(value, copy);

@@ -1,8 +1,8 @@
 import { TraceMap } from '@jridgewell/trace-mapping';
-import type { CallExpression, Node, Statement } from 'acorn';
+import type { AssignmentExpression, CallExpression, Node, Statement, VariableDeclarator } from 'acorn';
 import { loadWalker } from '../../../../environment/build-tools.js';
 import type { ProgramInfo } from '../../port.js';
-import { Bindings, parse } from '../bindings.js';
+import { Bindings, nameOf, parse } from '../bindings.js';
 import { type Edit, insertion } from '../edits.js';
 import {
   ASYNC_HELPERS,
@@ -14,10 +14,10 @@ import {
   withGeneratorPrototypes,
 } from './async-functions.js';
 import { DeadZones } from './dead-zones.js';
+import { FeatureTests } from './feature-tests.js';
 import { Layout } from './layout.js';
 import type { Modules } from './module-facts.js';
 import { ModuleObjects } from './module-objects.js';
-import { NewerMembers } from './newer-members.js';
 import { OwnStart } from './own-start.js';
 import { withSloppyModules } from './sloppy-mode.js';
 
@@ -29,11 +29,11 @@ import { withSloppyModules } from './sloppy-mode.js';
 export function instrument(
   { code, map }: Record<'code' | 'map', string>,
   modules: Modules,
-): Pick<ProgramInfo, 'moved' | 'newerUses'> & { readonly code: string } {
+): Pick<ProgramInfo, 'moved'> & { readonly code: string } {
   const program = parse(code, 'script');
   const layout = new Layout(program, new TraceMap(map));
   const bindings = new Bindings(program);
-  const newer = new NewerMembers();
+  const featureTests = new FeatureTests(layout);
   const deadZones = new DeadZones(layout, modules.withDeadZones);
   const moduleObjects = new ModuleObjects(layout, modules);
   const ownStart = new OwnStart(layout, modules.entry);
@@ -43,19 +43,23 @@ export function instrument(
     if (body.type === 'BlockStatement') edits.push(insertion(body.start + 1, '__loop();'));
     else edits.push(insertion(body.start, '{__loop();'), insertion(body.end, '}'));
   };
+  const onWrite = (node: AssignmentExpression | VariableDeclarator) => {
+    ownStart.onWrite(node);
+    featureTests.onWrite(node);
+  };
   loadWalker().ancestor(layout.expression, {
     Identifier(node, _, ancestors) {
       deadZones.onRead(node, ancestors.at(-2)!);
       moduleObjects.onRead(node, ancestors, bindings);
+      featureTests.onRead(node, ancestors);
     },
-    MemberExpression(node) {
+    MemberExpression(node, _, ancestors) {
       edits.push(...withGeneratorPrototypes(node.object));
-      newer.onMember(node);
+      featureTests.onRead(node, ancestors);
     },
-    Class: (node) => newer.onClass(node),
     Property: (node) => ownStart.onProperty(node),
-    AssignmentExpression: (node) => ownStart.onWrite(node),
-    VariableDeclarator: (node) => ownStart.onWrite(node),
+    AssignmentExpression: onWrite,
+    VariableDeclarator: onWrite,
     WhileStatement: count,
     DoWhileStatement: count,
     ForStatement: count,
@@ -70,18 +74,19 @@ export function instrument(
       edits.push(
         ...withoutNaming(node, code),
         ...withNodeResolution(node),
+        ...withRequiredExports(node),
+        ...refusingResolve(node),
         ...withGeneratorPrototypes(node.arguments.at(-1)),
       );
-      newer.onCall(node, ancestors);
       moduleObjects.onCall(node, ancestors);
       ownStart.onCall(node, ancestors);
       if (isAsyncCall(node)) edits.push(...reuseGenerator(node, ancestors), ...markAsync(ancestors));
     },
   });
   for (const { start, end } of receivers) edits.push({ start, end, text: 'this' });
-  const all = [edits, newer.stubs(bindings), ownStart.edits(), deadZones.edits, moduleObjects.edits].flat();
+  const all = [edits, featureTests.edits, ownStart.edits(), deadZones.edits, moduleObjects.edits].flat();
   const { code: body, moved } = withSloppyModules(code, all, layout, modules.sloppy);
-  return { code: `(() => { ${body}\n})()`, moved, newerUses: newer.uses(bindings) };
+  return { code: `(() => { ${body}\n})()`, moved };
 }
 
 /** Shadows the compiler's async helpers inside the program's function. */
@@ -94,6 +99,18 @@ function withRuntimeHelpers({ outer }: Layout): Edit {
 function withNodeResolution({ callee }: CallExpression): readonly Edit[] {
   const isHelper = callee.type === 'Identifier' && callee.name === '__glob';
   return isHelper ? [{ start: callee.start, end: callee.end, text: '__system.requireAmong' }] : [];
+}
+
+/** The bundler's helper for a `require` of an ES module always returns its namespace. */
+function withRequiredExports({ callee, start, end }: CallExpression): readonly Edit[] {
+  return nameOf(callee) === '__toCommonJS' ? [insertion(start, '__system.requiredExports('), insertion(end, ')')] : [];
+}
+
+/** The bundler turns `import.meta` into plain data, under names such as `define_import_meta_default`. */
+function refusingResolve({ callee }: CallExpression): readonly Edit[] {
+  if (callee.type !== 'MemberExpression' || nameOf(callee) !== 'resolve') return [];
+  if (!/^(define_import_meta|import_meta|__importMeta)/.test(nameOf(callee.object))) return [];
+  return [{ start: callee.start, end: callee.end, text: "__system.missing('import.meta.resolve', null)" }];
 }
 
 /**

@@ -64,9 +64,8 @@ function decoded(bytes: Buffer, encoding: Options['encoding']): string | Buffer 
 
 /** A write with any other position goes to the descriptor's own offset. */
 function writeOffsetOf(position: unknown): number | null {
-  // Node 20 ignores such a position, and later versions use it.
-  if (typeof position === 'bigint') system.unsupported('A bigint as the position of a write');
-  return Number.isSafeInteger(position) && (position as number) >= 0 ? (position as number) : null;
+  const offset = typeof position === 'bigint' ? Number(position) : position;
+  return Number.isSafeInteger(offset) && (offset as number) >= 0 ? (offset as number) : null;
 }
 
 function readOffsetOf(position: unknown): number | null {
@@ -180,7 +179,8 @@ export const calls = {
     }),
 
   readFile(file: File, given?: Options | string): string | Buffer {
-    const { encoding, flag = 'r' } = optionsOf(given);
+    const { encoding, flag = 'r', buffer } = optionsOf(given);
+    if (buffer !== undefined) system.unsupported("The option 'buffer' of readFile");
     return withFile(file, flag, (fd) => {
       const bytes = Buffer.alloc(fd === 0 ? 1 : calls.fstat(fd).size);
       return decoded(bytes.subarray(0, calls.read(fd, bytes)), encoding);
@@ -231,8 +231,8 @@ export const calls = {
     return encodedName(path, optionsOf(options));
   },
   rmdir(path: Path, options?: Options): void {
-    if (options?.recursive && calls.lstat(path)!.isDirectory()) calls.rm(path, options);
-    else call('rmdir', [path], (files, at) => files.removeDirectory(at));
+    if (options?.recursive !== undefined) throw invalidValue('options.recursive', 'is no longer supported');
+    call('rmdir', [path], (files, at) => files.removeDirectory(at));
   },
   unlink: (path: Path): void => call('unlink', [path], (files, at) => files.unlink(at)),
   rm(path: Path, options: Options = {}): void {

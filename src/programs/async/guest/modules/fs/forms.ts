@@ -1,5 +1,5 @@
 // Converts an operation to the three forms in which Node offers it. They differ in how they wait for a sync.
-import { invalidType } from '../errors.js';
+import { abortError, invalidType } from '../errors.js';
 import { popCallback, system } from '../support.js';
 import { calls, syncs } from './calls.js';
 import { absolutePath, bytesOf, type Options, optionsOf, textOf } from './system-call.js';
@@ -80,7 +80,7 @@ function writeInSteps([path, data, given]: readonly unknown[], usualFlag: string
     setImmediate(done, aborted);
     return;
   }
-  const { encoding, flag = usualFlag, flush, mode } = options;
+  const { encoding, flag = usualFlag, flush, mode, signal } = options;
   const bytes = bytesOf(data, encoding);
   const absolute = absolutePath(path);
   beingWritten.push(absolute);
@@ -91,8 +91,9 @@ function writeInSteps([path, data, given]: readonly unknown[], usualFlag: string
   step(calls.open, [file, flag, mode], (error, fd) => {
     if (error) finish(error);
     else
-      step(calls.writeFile, [fd, bytes, { flush, signal: options.signal }], (failure) =>
-        perform(calls.close, [fd], () => finish(failure)),
+      step(calls.writeFile, [fd, bytes, { flush }], (failure) =>
+        // Node notices an abort only after it has written the data.
+        perform(calls.close, [fd], () => finish(failure ?? (signal?.aborted ? abortError(signal) : null))),
       );
   });
 }

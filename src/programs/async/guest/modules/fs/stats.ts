@@ -6,6 +6,7 @@ export const USER_ID = 1000;
 export const EPOCH_MS = system.port.epochMs;
 const BLOCK_BYTES = 4096;
 const [S_IFDIR, S_IFREG] = [0o40000, 0o100000];
+const TIMES = ['atime', 'mtime', 'ctime', 'birthtime'] as const;
 
 /** Every entry is a regular file or a directory. */
 abstract class Entry {
@@ -29,7 +30,7 @@ export class Stats extends Entry {
     this.size = isDirectory ? BLOCK_BYTES : info.size;
     Object.assign(this, { dev: 1, ino, nlink, uid: USER_ID, gid: USER_ID, rdev: 0, blksize: BLOCK_BYTES });
     Object.assign(this, { blocks: Math.ceil(this.size / BLOCK_BYTES) * 8 });
-    for (const time of ['atime', 'mtime', 'ctime', 'birthtime'] as const)
+    for (const time of TIMES)
       Object.assign(this, { [time]: new Date(EPOCH_MS + info[time]), [`${time}Ms`]: EPOCH_MS + info[time] });
     for (const [name, value] of usesBigints ? Object.entries(this) : []) {
       if (typeof value !== 'number') continue;
@@ -46,18 +47,23 @@ export class Stats extends Entry {
     return (Number(this.mode) & S_IFDIR) !== 0;
   }
 }
+for (const time of TIMES)
+  Object.defineProperty(Stats.prototype, `${time}Instant`, {
+    configurable: true,
+    get() {
+      return this[time].toTemporalInstant();
+    },
+  });
 
 export class Dirent extends Entry {
   readonly name: string;
   readonly parentPath: string;
-  readonly path: string;
   readonly #isDirectory: boolean;
 
   constructor(name: string, parentPath: string, isDirectory: boolean) {
     super();
     this.name = name;
     this.parentPath = parentPath;
-    this.path = parentPath;
     this.#isDirectory = isDirectory;
   }
 

@@ -10,6 +10,7 @@ export interface Options {
   readonly encoding?: BufferEncoding | 'buffer' | null;
   readonly flag?: string | number;
   readonly mode?: number | string;
+  readonly buffer?: unknown;
   readonly flush?: boolean;
   readonly recursive?: boolean;
   readonly force?: boolean;

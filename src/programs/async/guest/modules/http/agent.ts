@@ -6,6 +6,9 @@ import type { ClientRequest } from './client.js';
 
 export interface AgentOptions extends Options {
   readonly keepAliveMsecs?: number;
+  readonly agentKeepAliveTimeoutBuffer?: number;
+  readonly defaultPort?: number;
+  readonly protocol?: string;
   readonly maxSockets?: number;
   readonly maxFreeSockets?: number;
   readonly maxTotalSockets?: number;
@@ -46,8 +49,9 @@ export class Agent extends EventEmitter {
   maxTotalSockets: number;
   scheduling: string;
   totalSocketCount = 0;
-  defaultPort = 80;
-  protocol = 'http:';
+  defaultPort: number;
+  protocol: string;
+  agentKeepAliveTimeoutBuffer: number;
   readonly sockets: Pool<Socket> = Object.create(null);
   readonly freeSockets: Pool<Socket> = Object.create(null);
   readonly requests: Pool<ClientRequest> = Object.create(null);
@@ -60,6 +64,9 @@ export class Agent extends EventEmitter {
     const options = given ?? {};
     system.refuseOptions('http.Agent', options);
     this.options = { ...options, path: null };
+    this.defaultPort = options.defaultPort || 80;
+    this.protocol = options.protocol || 'http:';
+    this.agentKeepAliveTimeoutBuffer = options.agentKeepAliveTimeoutBuffer ?? 1000;
     this.keepAlive = Boolean(options.keepAlive);
     this.keepAliveMsecs = options.keepAliveMsecs || 1000;
     this.maxSockets = options.maxSockets || Number.POSITIVE_INFINITY;
@@ -152,13 +159,13 @@ export class Agent extends EventEmitter {
   }
 
   /**
-   * Keeps an idle socket for reuse, but at most until one second before the keep-alive timeout that the server
+   * Keeps an idle socket for reuse, but at most until shortly before the keep-alive timeout that the server
    * announced. Returns false if that leaves no time.
    */
   keepSocketAlive(socket: Socket): boolean {
     const { res } = Reflect.get(socket, '_httpMessage') as ClientRequest;
     const [, seconds] = /^timeout=(\d+)/.exec(String(res?.headers['keep-alive'])) ?? [];
-    const serverMs = seconds === undefined ? Number.POSITIVE_INFINITY : Number(seconds) * 1000 - 1000;
+    const serverMs = seconds === undefined ? Number.POSITIVE_INFINITY : Number(seconds) * 1000 - this.agentKeepAliveTimeoutBuffer;
     socket
       .setKeepAlive(true, this.keepAliveMsecs)
       .setTimeout(Math.min(this.options.timeout || 0, Math.max(0, serverMs)));

@@ -8,8 +8,8 @@ import { ClientRequest } from './client.js';
 import { Server as HttpServer } from './server.js';
 
 class Agent extends HttpAgent {
-  override defaultPort = 443;
-  override protocol = 'https:';
+  override defaultPort = this.options.defaultPort || 443;
+  override protocol = this.options.protocol || 'https:';
 
   override createConnection(options: Options): Socket {
     return connect(options);

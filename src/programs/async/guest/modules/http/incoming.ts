@@ -45,6 +45,9 @@ export class IncomingMessage extends Readable {
   aborted = false;
   upgrade = false;
   _consuming = false;
+  _abortController: AbortController | null = null;
+  /** Set when the exchange is over, after which the end of the connection aborts nothing. */
+  _isReleased = false;
 
   constructor(socket: Socket) {
     super();
@@ -58,6 +61,12 @@ export class IncomingMessage extends Readable {
 
   set connection(socket: Socket) {
     this.socket = socket;
+  }
+
+  get signal(): AbortSignal {
+    this._abortController ??= new AbortController();
+    if (this.aborted || (this.socket?.destroyed && !this._isReleased)) this._abortController.abort();
+    return this._abortController.signal;
   }
 
   get headersDistinct(): Fields {
@@ -77,6 +86,7 @@ export class IncomingMessage extends Readable {
     if (!this.readableEnded || !this.complete) {
       this.aborted = true;
       this.emit('aborted');
+      this._abortController?.abort();
       this.socket?.destroy(this.statusCode === null ? undefined : (error ?? undefined));
     }
     process.nextTick(done, this.listenerCount('error') > 0 ? error : null);

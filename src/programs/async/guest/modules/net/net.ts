@@ -21,5 +21,5 @@ export default {
   isIP: (text: string) => (isIPv4(text) ? 4 : isIPv6(text) ? 6 : 0),
   // Nodes have only IPv4 addresses, so there is no family to select.
   ...setting('DefaultAutoSelectFamily', true),
-  ...setting('DefaultAutoSelectFamilyAttemptTimeout', 250),
+  ...setting('DefaultAutoSelectFamilyAttemptTimeout', 500),
 };

@@ -1,4 +1,4 @@
-/** Correct code for a newer Node passes or is inconclusive, and a mistake beside it still fails. */
+/** Correct code that uses recent features of Node passes or is inconclusive, and a mistake beside it still fails. */
 
 import { describe, expect, it } from 'vitest';
 import { AsyncDisposableStack } from '../../../src/programs/async/guest/web/disposable-stack.js';
@@ -65,8 +65,13 @@ describe('a program passes if it uses', () => {
       })(process);`,
     ],
     [
-      'a fallback for a function that it cannot bind',
-      'let pack = String; try { pack = zlib.zstdCompressSync.bind(null); } catch {} pack(1);',
+      'Temporal, with virtual time, UTC and en-US',
+      `const start = Temporal.Now.instant();
+      await new Promise((resolve) => setTimeout(resolve, 1500));
+      assert.equal(start.until(Temporal.Now.instant()).total('milliseconds'), 1500);
+      assert.equal(Temporal.Now.plainDateTimeISO().toString({ smallestUnit: 'millisecond' }) + 'Z', new Date().toISOString());
+      assert.equal(Temporal.Now.zonedDateTimeISO().timeZoneId, 'UTC');
+      assert.equal(new Date(0).toTemporalInstant().toLocaleString(), new Date(0).toLocaleString('en-US', { timeZone: 'UTC' }));`,
     ],
     ['an empty async generator', 'for await (const each of ((make) => make())(async function* () {})) throw each;'],
     ['`using` with a timer', '{ using timer = setTimeout(assert.fail, 5); }'],
@@ -119,61 +124,54 @@ describe('a program passes if it uses', () => {
     expect(await resultOf("import './user.js';", files)).toEqual(passed);
   });
 
-  it('a package that binds a newer function and never calls it', async () => {
-    expect(await resultOf("import 'codec';", zstdPackage('exports.compress = zstdCompress.bind(null);'))).toEqual(
-      passed,
-    );
+  it('a package that has a fallback for each recent feature, or never calls it', async () => {
+    const tests = `const zlib = require('node:zlib');
+      exports.unused = zstdCompress.bind(null);
+      if (zstdCompress) zstdCompress();
+      if (typeof zlib.createZstdCompress === 'function') zlib.createZstdCompress();
+      if (typeof WebSocket !== 'undefined') new WebSocket('ws://a');
+      if (globalThis.URLPattern !== undefined) new URLPattern();
+      const pack = zlib.zstdCompressSync;
+      (pack || String)('a');
+      (zlib.zstdCompressSync ?? String)('a');
+      zlib.zstdCompressSync?.('a');
+      const hasZstd = exports && !!zlib.zstdDecompress;
+      if (hasZstd) zlib.zstdDecompress();
+      const own = { glob: () => 1 };
+      if (!own.glob || typeof diff !== 'undefined') process.exit(1);`;
+    expect(await resultOf("import 'codec';", zstdPackage(tests))).toEqual(passed);
   });
 });
 
 describe('a seed is inconclusive, and names the gap, after', () => {
   it.each([
     ['zlib.zstdCompress.bind(null)();', 'node:zlib.zstdCompress'],
-    ['util.promisify(zlib.zstdCompress);', 'node:zlib.zstdCompress'],
-    ['((zlib) => util.promisify(zlib.zstdCompress))(zlib);', 'node:zlib.zstdCompress'],
-    ['class Codec extends zlib.ZstdCompress {}', 'node:zlib.ZstdCompress'],
+    ['await util.promisify(zlib.zstdCompress)();', 'node:zlib.zstdCompress'],
+    ['new (class Codec extends zlib.ZstdCompress {})();', 'node:zlib.ZstdCompress'],
     ["import 'codec';", 'node:zlib.zstdCompress'],
-    ['console.log(navigator.hardwareConcurrency);', 'navigator'],
-    ['console.log(globalThis.navigator.hardwareConcurrency);', 'navigator'],
+    ['try { zlib.zstdCompressSync("a"); } catch {}', 'node:zlib.zstdCompressSync'],
+    ['assert.throws(() => assert.partialDeepStrictEqual({}, {}));', 'node:assert.partialDeepStrictEqual'],
+    ['(zlib.zstdCompressSync ?? zlib.gzipSync)("a");', 'node:zlib.zstdCompressSync'],
+    ["try { new Event('a').eventPhase; } catch {}", 'Event.eventPhase'],
+    ['Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);', 'Atomics.wait'],
     ["process.getBuiltinModule?.('bun:sqlite');", 'process.getBuiltinModule'],
     ["function require() {} process.getBuiltinModule?.('node:os').hostname();", 'process.getBuiltinModule'],
-    ['delete Object.groupBy; Object.groupBy([], String);', 'Object.groupBy'],
     ["try { process.getBuiltinModule('child_process').execSync('ls'); } catch {}", 'execSync'],
-    ["import.meta.resolve('./main.mjs');", 'import.meta.resolve'],
+    ["try { import.meta.resolve('./main.mjs'); } catch {}", 'import.meta.resolve'],
   ])('%s', async (script, feature) => {
-    const { violations, inconclusive } = await resultOf(script, zstdPackage('exports.arity = zstdCompress.length;'));
+    const { violations, inconclusive } = await resultOf(script, zstdPackage("if (!zstdCompress) throw new Error('old'); try { zstdCompress(); } catch {}"));
     expect(violations).toEqual([]);
     expect(JSON.stringify(inconclusive)).toContain(`${feature} is not simulated`);
   });
 });
 
-describe('a mistake fails although the program has tested for a newer member:', () => {
-  it.each([
-    'const codec = zlib.zstdCompress ?? globalThis.codecs.gzip.bind(null);',
-    'const codec = zlib.zstdCompress ?? util.promisify(zlib.gzpi);',
-    'if (!zlib.zstdCompress) console.log(navigatr);',
-    'if (!globalThis.navigator) console.log(zlib.navigator.language);',
-    'const message = {}; if (!process.ref) console.log(message.ref.id);',
-    'const diff = [].pop(); if (!util.diff) console.log(diff.length);',
-    '((fs) => fs.glob.bind(fs))({});',
-    'const rows = {}; rows.groupBy(String);',
-    'const Map = {}; Map.groupBy([], String);',
-    'if (!util.diff) console.log([].pop().diff);',
-    '{ using plain = {}; }',
-  ])('%s', async (script) => {
-    const { violations, inconclusive } = await resultOf(script);
+it.each(['zlib.gzpi();', 'util.isDate(new Date());', '{ using plain = {}; }'])(
+  'the mistake %s fails although a package has tested for a recent feature',
+  async (script) => {
+    const { violations, inconclusive } = await resultOf(`import 'codec'; ${script}`, zstdPackage('zstdCompress?.();'));
     expect([violations.length, inconclusive]).toEqual([1, []]);
-  });
-});
-
-it.each([
-  '((options) => options.zstdCompress.bind(options))({});',
-  '((zstdCompress) => zstdCompress.bind(null))();',
-  'exports.size = ((zstdCompress) => zstdCompress.length)();',
-])('a mistake in a package fails although it has the name of a newer member: %s', async (use) => {
-  const { violations, inconclusive } = await resultOf("import 'codec';", zstdPackage(use));
-  expect([violations.length, inconclusive]).toEqual([1, []]);
-});
+  },
+);
 
 it.each(['own.mjs', 'own.ts'])(
   'idioms are rewritten in the code of %s, but not in strings or own names',

@@ -1,0 +1,3 @@
+const greet = () => 'hello';
+
+export { greet as 'module.exports' };
