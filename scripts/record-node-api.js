@@ -8,7 +8,8 @@ import { Writable } from 'node:stream';
 const TABLES = ['constants', 'codes', 'STATUS_CODES', 'METHODS', 'builtinModules'];
 /** The modules and globals whose classes the simulator implements itself. */
 const WITH_CLASSES = /^(net|tls|dgram|https?|fs|crypto|zlib|dns|async_hooks|diagnostics_channel|readline)$/;
-const GLOBALS = 'process performance console crypto Buffer Blob Request Response Headers Event EventTarget AbortSignal navigator';
+const GLOBALS =
+  'process performance console crypto Buffer Blob Request Response Headers Event EventTarget AbortSignal navigator';
 
 const isPublic = (name) => !name.startsWith('_') && !['length', 'name', 'prototype', 'constructor'].includes(name);
 const namesOf = (owner) => Object.getOwnPropertyNames(owner).filter(isPublic);
@@ -16,7 +17,9 @@ const namesOf = (owner) => Object.getOwnPropertyNames(owner).filter(isPublic);
 /** Includes inherited members, because the simulator's classes need not have the same ancestors as Node's. */
 function membersOf(owner, field) {
   if (owner === null || owner === Object.prototype) return [];
-  const own = namesOf(owner).filter((name) => typeof Object.getOwnPropertyDescriptor(owner, name)[field] === 'function');
+  const own = namesOf(owner).filter(
+    (name) => typeof Object.getOwnPropertyDescriptor(owner, name)[field] === 'function',
+  );
   return [...new Set([...own, ...membersOf(Object.getPrototypeOf(owner), field)])];
 }
 
@@ -82,4 +85,6 @@ function update(name, next) {
 process.noDeprecation = true;
 const ids = builtinModules.filter((id) => !/^(_|node:|(process|console|sys|domain|repl|wasi|trace_events)$)/.test(id));
 update('globals.json', (previous) => compact(describeGlobals(), previous));
-update('modules.json', (previous) => Object.fromEntries(ids.map((id) => [id, compact(describeModule(id), previous[id])])));
+update('modules.json', (previous) =>
+  Object.fromEntries(ids.map((id) => [id, compact(describeModule(id), previous[id])])),
+);

@@ -71,6 +71,7 @@ describe('a program passes if it uses', () => {
       assert.equal(start.until(Temporal.Now.instant()).total('milliseconds'), 1500);
       assert.equal(Temporal.Now.plainDateTimeISO().toString({ smallestUnit: 'millisecond' }) + 'Z', new Date().toISOString());
       assert.equal(Temporal.Now.zonedDateTimeISO().timeZoneId, 'UTC');
+      assert.ok(new Date(0).toTemporalInstant() instanceof Temporal.Instant);
       assert.equal(new Date(0).toTemporalInstant().toLocaleString(), new Date(0).toLocaleString('en-US', { timeZone: 'UTC' }));`,
     ],
     ['an empty async generator', 'for await (const each of ((make) => make())(async function* () {})) throw each;'],
@@ -159,7 +160,10 @@ describe('a seed is inconclusive, and names the gap, after', () => {
     ["try { process.getBuiltinModule('child_process').execSync('ls'); } catch {}", 'execSync'],
     ["try { import.meta.resolve('./main.mjs'); } catch {}", 'import.meta.resolve'],
   ])('%s', async (script, feature) => {
-    const { violations, inconclusive } = await resultOf(script, zstdPackage("if (!zstdCompress) throw new Error('old'); try { zstdCompress(); } catch {}"));
+    const { violations, inconclusive } = await resultOf(
+      script,
+      zstdPackage("if (!zstdCompress) throw new Error('old'); try { zstdCompress(); } catch {}"),
+    );
     expect(violations).toEqual([]);
     expect(JSON.stringify(inconclusive)).toContain(`${feature} is not simulated`);
   });

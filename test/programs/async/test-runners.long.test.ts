@@ -101,6 +101,7 @@ const USES = {
     'expect.addSnapshotSerializer({}); nodeTest.snapshot.setResolveSnapshotPath(String); define();',
   'a custom assertion': "nodeTest.assert.register('isEven', () => {}); define();",
   'mock functions': 'vi.fn().mockReturnValue(1); node_mock.fn(); vitest.setConfig({}); define();',
+  'a matcher that Vitest adds with extend': 'expect([1]).toEqual([expect.toBeOneOf([1, 2])]); define();',
   'a hoisted value': 'if (vi.hoisted(() => 1) === 1) define();',
 };
 const REPLACEMENTS = {
@@ -114,8 +115,16 @@ const UNSUPPORTED = {
   'reads a mock': 'const { calls } = vi.fn().mock; define(() => assert.equal(calls.length, 0));',
   'asserts on a mock': 'const spy = vi.fn(); define(() => expect(spy).not.toHaveBeenCalled());',
   'leaves assertions to the runner': 'define(() => onTestFinished(() => assert.fail()));',
+  'compares a snapshot': "define(() => expect(1).toMatchInlineSnapshot('1'));",
   'is defined inside a test': "nodeTest('a test', () => define());",
   'is defined inside test.describe': "nodeTest.describe('a suite', () => define());",
+};
+const later = (value: string) => `sim.sleep(5).then(() => ${value})`;
+/** Each is true if EXPECTED is 1. */
+const UNAWAITED = {
+  resolves: `define((sim) => void expect(${later('1')}).resolves.toBe(+process.env.EXPECTED));`,
+  'resolves.not': `define((sim) => void expect(${later('2')}).resolves.not.toBe(+process.env.EXPECTED));`,
+  rejects: `define((sim) => void expect(${later('Promise.reject(1)')}).rejects.toBe(+process.env.EXPECTED));`,
 };
 const DUPLICATES = {
   'a suite that only the nodes skip': "define(); node_describe('a', { skip: !process.env.SLOW }, () => define());",
@@ -132,13 +141,13 @@ writeFileSync(
   if (process.env.CASE === 'exports') {
     for (const each of [${Object.keys(vitest)}, ${Object.keys(nodeTest).map((name) => `node_${name}`)}]) assert(each);
     define();
-  } else ${oneOf({ ...USES, ...REPLACEMENTS, ...UNSUPPORTED, ...DUPLICATES })}`,
+  } else ${oneOf({ ...USES, ...REPLACEMENTS, ...UNSUPPORTED, ...UNAWAITED, ...DUPLICATES })}`,
 );
 
 /** Runs one seed of the scenario that `simulation` generates, without starting a test runner. */
-async function outcomeOf(name: string) {
+async function outcomeOf(name: string, env: object = {}) {
   const scenario = await scenarioOf(directory, {
-    protocol: { main: { test: './simulation.mjs' }, env: { CASE: name }, options: { simulation: 'inside' } },
+    protocol: { main: { test: './simulation.mjs' }, env: { CASE: name, ...env }, options: { simulation: 'inside' } },
     run: { for: '1s', settle: 0, tests: ['test'] },
   });
   const { result, output } = simulate(scenario);
@@ -162,6 +171,11 @@ describe('a simulation', () => {
 
   it.each(Object.keys(UNSUPPORTED))('is inconclusive if it %s', async (name) => {
     expect((await outcomeOf(name)).verdict).toBe('inconclusive');
+  });
+
+  it.each(Object.keys(UNAWAITED))('fails if it does not await %s, but only if that is false', async (name) => {
+    expect((await outcomeOf(name, { EXPECTED: 2 })).verdict).toBe('fail');
+    expect((await outcomeOf(name, { EXPECTED: 1 })).verdict).toBe('pass');
   });
 
   it.each(Object.keys(DUPLICATES))('fails if %s repeats its name', async (name) => {

@@ -61,6 +61,8 @@ export function fixClockAndLocale(): void {
 function useVirtualTemporal(nowMs: () => number): void {
   const { Now, Instant, ZonedDateTime, Duration } = Temporal;
   const { PlainDate, PlainDateTime, PlainMonthDay, PlainTime, PlainYearMonth } = Temporal;
+  // V8 creates this method in the realm that first reads it. The host's method would return the host's instants.
+  Reflect.get(NativeDate.prototype, 'toTemporalInstant');
   const instant = () => Instant.fromEpochMilliseconds(nowMs());
   const zonedDateTimeISO = (zone: Temporal.TimeZoneLike = 'UTC') => instant().toZonedDateTimeISO(zone);
   Object.assign(Now, {
@@ -71,7 +73,8 @@ function useVirtualTemporal(nowMs: () => number): void {
     plainDateISO: (zone?: Temporal.TimeZoneLike) => zonedDateTimeISO(zone).toPlainDate(),
     plainTimeISO: (zone?: Temporal.TimeZoneLike) => zonedDateTimeISO(zone).toPlainTime(),
   });
-  for (const { prototype } of [Instant, PlainDate, PlainDateTime, PlainMonthDay, PlainTime, PlainYearMonth]) withDefaults(prototype, ['toLocaleString'], zoned);
+  for (const { prototype } of [Instant, PlainDate, PlainDateTime, PlainMonthDay, PlainTime, PlainYearMonth])
+    withDefaults(prototype, ['toLocaleString'], zoned);
   for (const { prototype } of [ZonedDateTime, Duration]) withDefaults(prototype, ['toLocaleString'], locale);
 }
 

@@ -118,7 +118,9 @@ export function createGlobals(): Readonly<Record<string, unknown>> {
   complete(globals, '', { names: '', parts });
   // Add a stub for each of Node's globals that is not simulated. ECMAScript's own globals are excluded by name, because
   // a page's realm has different globals from Node's.
-  const lacking = names.split(' ').filter((name) => !(name in globals) && !NOT_STUBBED.test(name) && !STANDARD.test(name));
+  const lacking = names
+    .split(' ')
+    .filter((name) => !(name in globals) && !NOT_STUBBED.test(name) && !STANDARD.test(name));
   const stubs = lacking.map((name) => [name, stubOf(name, null, recent.split(' ').includes(name))]);
   return { ...Object.fromEntries(stubs), ...globals };
 }

@@ -133,7 +133,9 @@ export function replaceInProcesses(owner: object, functions: Record<string, (...
   for (const [name, replacement] of Object.entries(functions)) {
     const native = Reflect.get(owner, name);
     if (native === undefined) continue;
-    Reflect.set(owner, name, (...args: unknown[]) => Reflect.apply(current === null ? native : replacement, owner, args));
+    Reflect.set(owner, name, (...args: unknown[]) =>
+      Reflect.apply(current === null ? native : replacement, owner, args),
+    );
   }
 }
 

@@ -20,7 +20,12 @@ export class Snapshot {
 
   constructor(global: typeof globalThis) {
     const iterator = Object.getPrototypeOf(new global.Array().values());
-    const unnamed = [Object.getPrototypeOf(global.Uint8Array), iterator, Object.getPrototypeOf(iterator), global.Temporal.Now];
+    const unnamed = [
+      Object.getPrototypeOf(global.Uint8Array),
+      iterator,
+      Object.getPrototypeOf(iterator),
+      global.Temporal.Now,
+    ];
     const members = Object.getOwnPropertyNames(global).map((name) => Reflect.get(global, name));
     const all = [global, ...members, ...unnamed].flatMap((member) => [
       member,

@@ -98,20 +98,18 @@ export default outcomes({
     const waits = [0, 0, 1].map((index) => Atomics.waitAsync(shared, index, 0, 50).value);
     return [Atomics.notify(shared, 0, 1), await Promise.all(waits)];
   },
-  'streamed WebAssembly': async () => Object.keys(await WebAssembly.instantiateStreaming(wasm('application/wasm'))).sort(),
+  'streamed WebAssembly': async () =>
+    Object.keys(await WebAssembly.instantiateStreaming(wasm('application/wasm'))).sort(),
   'streamed WebAssembly of another type': () => WebAssembly.compileStreaming(wasm('text/plain')),
   'the signal of an abandoned request': () => abortedAfter((res) => res.socket.destroy()),
   'the signal of an answered request': () => abortedAfter((res) => res.setHeader('Connection', 'close').end()),
   keepAliveTimeoutBuffer: () =>
-    withServer(
-      http.createServer({ keepAliveTimeout: 10, keepAliveTimeoutBuffer: 120_000 }),
-      async (port, server) => {
-        net.connect(port, host).on('error', ignore).resume().write(GET);
-        const [{ socket }, res] = await once(server, 'request');
-        await once(res.end(), 'close');
-        return socket.timeout;
-      },
-    ),
+    withServer(http.createServer({ keepAliveTimeout: 10, keepAliveTimeoutBuffer: 120_000 }), async (port, server) => {
+      net.connect(port, host).on('error', ignore).resume().write(GET);
+      const [{ socket }, res] = await once(server, 'request');
+      await once(res.end(), 'close');
+      return socket.timeout;
+    }),
   shouldUpgradeCallback: () =>
     withServer(
       http.createServer({ shouldUpgradeCallback: () => false }, (_, res) => res.end()).on('upgrade', assert.fail),

@@ -21,7 +21,8 @@ export function isDeepEqual(first: unknown, second: unknown, isStrict: boolean, 
     if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null)
       // biome-ignore lint/suspicious/noDoubleEquals: this is the definition of loose equality
       return !isStrict && Object(a) !== a && Object(b) !== b && a == b;
-    if ((checksPrototypes && Object.getPrototypeOf(a) !== Object.getPrototypeOf(b)) || typeOf(a) !== typeOf(b)) return false;
+    if ((checksPrototypes && Object.getPrototypeOf(a) !== Object.getPrototypeOf(b)) || typeOf(a) !== typeOf(b))
+      return false;
     if (open.some((pair) => pair[0] === a && pair[1] === b)) return true;
     open.push([a, b]);
     const result = haveEqualContents(a, b, equal) && haveEqualFields(a as Fields, b as Fields, equal);

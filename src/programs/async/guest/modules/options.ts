@@ -115,7 +115,12 @@ export const REFUSED_OPTIONS = {
   >,
   'http.Agent': { proxyEnv: [] } satisfies Refused<
     Omit<http.AgentOptions, keyof net.TcpNetConnectOpts>,
-    'keepAliveMsecs' | `max${'' | 'Total' | 'Free'}Sockets` | 'scheduling' | 'agentKeepAliveTimeoutBuffer' | 'defaultPort' | 'protocol'
+    | 'keepAliveMsecs'
+    | `max${'' | 'Total' | 'Free'}Sockets`
+    | 'scheduling'
+    | 'agentKeepAliveTimeoutBuffer'
+    | 'defaultPort'
+    | 'protocol'
   >,
   fetch: { dispatcher: [], integrity: [], referrer: ['about:client'] } satisfies Refused<
     RequestInit,

@@ -165,7 +165,8 @@ export class Agent extends EventEmitter {
   keepSocketAlive(socket: Socket): boolean {
     const { res } = Reflect.get(socket, '_httpMessage') as ClientRequest;
     const [, seconds] = /^timeout=(\d+)/.exec(String(res?.headers['keep-alive'])) ?? [];
-    const serverMs = seconds === undefined ? Number.POSITIVE_INFINITY : Number(seconds) * 1000 - this.agentKeepAliveTimeoutBuffer;
+    const serverMs =
+      seconds === undefined ? Number.POSITIVE_INFINITY : Number(seconds) * 1000 - this.agentKeepAliveTimeoutBuffer;
     socket
       .setKeepAlive(true, this.keepAliveMsecs)
       .setTimeout(Math.min(this.options.timeout || 0, Math.max(0, serverMs)));
