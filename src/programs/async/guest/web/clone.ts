@@ -16,7 +16,7 @@ export function structuredClone(root: unknown, options?: object): unknown {
       );
     }
     if (typeof value !== 'object' || value === null) return value;
-    if (Object.prototype.toString.call(value).startsWith('[object Temporal.'))
+    if (/^Temporal\./.test(String(Reflect.get(value, Symbol.toStringTag))))
       throw new DOMException('A Temporal object could not be cloned.', 'DataCloneError');
     if (copies.has(value)) return copies.get(value);
     const keep = <Copy>(copy: Copy) => {
