@@ -5,6 +5,7 @@ import { compareWithArtifact } from '../../src/platform/formats/artifact-match.j
 import { wordsOf } from '../../src/report/counterexample/counterexample.js';
 import { notationOf } from '../../src/report/counterexample/notation.js';
 import { acceptorsAsText } from '../../src/report/figures/acceptor-text.js';
+import { storyOf } from '../../src/report/figures/story.js';
 import { effectsOf } from '../../src/report/narration/effects.js';
 import { keyMoments } from '../../src/report/narration/summary.js';
 import { runSeed } from '../../src/runner/run.js';
@@ -59,6 +60,19 @@ describe('a search for outcomes', () => {
       false,
       expect.stringContaining(words),
     ]);
+  });
+
+  const unlearned = ['fire n1 Propose', 'flush except Accepted'];
+
+  it.each([
+    [[...unlearned, 'drop', 'crash n1', 'crash n3'], ' while n1, n3 stay down.'],
+    [[...unlearned, 'crash n2', 'crash n3'], ' while n2, n3 stay down, and if no message that is in flight arrives.'],
+    [['crash n1', 'crash n3'], '.'],
+    [[...unlearned, 'drop', 'crash n1'], undefined],
+    [['fire n1 Propose', 'flush', 'crash n1', 'crash n3'], undefined],
+  ])('says that Paxos is blocked only if no running node can learn a value, after %j', (steps, condition) => {
+    const { answer } = answerTo('outcomes', { protocol: 'paxos', nodes: 3, steps });
+    expect(answer.split('Paxos is blocked: no running node can learn a value')[1]).toBe(condition);
   });
 
   it.each([
@@ -142,4 +156,26 @@ it.each([
   const firstRow = trace.findLastIndex(({ kind }) => kind === 'deliver');
   const effects = effectsOf(trace, scenario, wordsOf(trace, null, notationOf(scenario)), firstRow);
   expect(effects.filter(({ text }) => words.test(text))).toHaveLength(count);
+});
+
+describe('the summary and the slides of a worked example', () => {
+  const lostIn = (scenario: Scenario) => {
+    const trace = traceOf(scenario);
+    const story = storyOf(trace, scenario, keyMoments(trace, scenario, {}), {});
+    return { trace, lost: story.filter(({ text }) => text.endsWith('is lost')) };
+  };
+
+  it('show each message that a step drops', () => {
+    expect(lostIn(example(transaction(BLOCKED))).lost).toMatchObject(
+      ['participant1', 'participant2'].map((to) => ({
+        text: `Decision from coordinator1 to ${to} is lost`,
+        arrow: { from: 'coordinator1', to, isLost: true },
+      })),
+    );
+  });
+
+  it("omit the network's random losses", () => {
+    const { trace, lost } = lostIn(example({ ...transaction([]), network: { loss: '50%' } }));
+    expect([trace.some(({ reason }) => reason === 'loss'), lost]).toEqual([true, []]);
+  });
 });

@@ -121,6 +121,12 @@ export interface OutcomesDefinition {
   ruleOut?(outcome: string, start: readonly ServerView[], cluster: Cluster, found: readonly string[]): Ruling | null;
   /** Returns a sentence that keeps a reader from concluding too much from the possible outcomes, or null. */
   caveatIn?(start: readonly ServerView[], cluster: Cluster): string | null;
+  /**
+   * Returns a sentence without its full stop if the correct protocol cannot finish, unless a message is in flight.
+   *
+   * @param cuts the pairs of servers whose link is cut
+   */
+  blockedIn?(start: readonly ServerView[], cluster: Cluster, cuts: readonly (readonly string[])[]): string | null;
   /** Returns a phrase about a setting that limits the outcomes, or null. */
   limitIn?(cluster: Cluster): string | null;
   /** The default number of firings. Other timers do not fire. If this is omitted, the usual budgets apply. */

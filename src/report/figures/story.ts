@@ -56,7 +56,8 @@ export function storyOf(
       story.set(row, { timeUs, text: '', note, tone: 'plain', nodes: [], arrow, down });
     }
     for (const caption of captionsAt.get(at) ?? []) {
-      const cause = caption.kind === 'fault' || caption.kind === 'violation' ? undefined : messages.takeCauseOf(row);
+      const lost = isArrival && kind === 'drop' && caption.kind === 'fault' ? row : undefined;
+      const cause = caption.kind === 'fault' || caption.kind === 'violation' ? lost : messages.takeCauseOf(row);
       if (cause !== undefined) story.delete(cause);
       story.set(caption, { ...caption, arrow: cause && messages.arrowOf(cause), down });
     }

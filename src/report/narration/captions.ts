@@ -6,6 +6,7 @@ import { TraceContext } from '../counterexample/trace-context.js';
 import { isWorkedExample, type TraceSetting } from '../traces/trace-setting.js';
 import type { Caption, Draft, Topic } from './caption.js';
 import { chosenValues, doubts, logs } from './decisions.js';
+import { drops } from './drops.js';
 import { ExplainedCaptions } from './explained-captions.js';
 import { faults } from './faults.js';
 import { leadership } from './leadership.js';
@@ -32,7 +33,7 @@ const marks: Topic = (narration) => {
   };
 };
 
-const topics: readonly Topic[] = [faults, leadership, suspicions, outages, logs, chosenValues, doubts, marks];
+const topics: readonly Topic[] = [faults, drops, leadership, suspicions, outages, logs, chosenValues, doubts, marks];
 
 /** Two topics can report the same event, such as the decision of a participant that was in doubt. */
 function merged(drafts: readonly Draft[]): readonly Draft[] {

@@ -38,6 +38,8 @@ export function effectsOf(
   const hasDecision = ({ node, timeUs }: TraceRow) =>
     captions.some((caption) => caption.timeUs === timeUs && caption.nodes[0] === node && isDecision(caption));
   const all = trace.slice(firstRow).flatMap((row, offset): readonly Effect[] => {
+    // The timeline's words for a lost message include its fields.
+    if (row.kind === 'drop') return [uncaptioned(row, setting, words)];
     const own = captions.filter(
       (caption) => caption.row === firstRow + offset + 1 && !(hasReasons && isEcho(caption, row)),
     );

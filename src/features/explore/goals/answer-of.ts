@@ -1,6 +1,7 @@
 import type { Ruling } from '../../../protocols/kit/examples.js';
 import { TraceContext } from '../../../report/counterexample/trace-context.js';
 import { SEPARATOR } from '../../../report/terminal/answer.js';
+import type { TraceRow } from '../../../runner/result.js';
 import { commandOf } from '../../../runner/steps/interpreter.js';
 import type { ScheduledStep } from '../../../runner/steps/scheduled-step.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -102,9 +103,12 @@ function claimOfOutcomes(
   const caveat = found.length > 0 ? caveatIn?.(result.start!, clusterOf(scenario)) : null;
   return {
     kind: !isComplete ? 'unknown' : found.length > 0 ? 'yes' : 'no',
-    answer: [...possibleInWords(possible, scenario), ...(saysAll ? [] : [negative]), ...(caveat ? [caveat] : [])].join(
-      ' ',
-    ),
+    answer: [
+      ...possibleInWords(possible, scenario),
+      ...(saysAll ? [] : [negative]),
+      ...(caveat ? [caveat] : []),
+      ...blockedInWords(possible, result, scenario),
+    ].join(' '),
     reason: [
       ...(overview?.(found) ?? []),
       ...grouped(possible.map((run) => [run.outcome, votersInWords(run) ?? stepsInWords(run.schedule.steps)])),
@@ -115,6 +119,33 @@ function claimOfOutcomes(
       ...others.map((outcome) => ({ outcome, isPossible: isComplete ? false : null })),
     ],
   };
+}
+
+/** An outcome can hold although no running node will ever know it. */
+function blockedInWords(
+  possible: SearchedOutcomes['possible'],
+  result: ExplorationResult,
+  scenario: Scenario,
+): readonly string[] {
+  const blocked = outcomesOf(scenario).blockedIn?.(result.start!, clusterOf(scenario), result.cuts ?? []);
+  if (blocked == null || !isUnchanged(scenario)) return [];
+  // The sentence that rules all outcomes out has stated the conditions.
+  if (possible.length === 0 && result.searched!.isComplete) return [`${blocked}.`];
+  const atStart = possible.find(({ schedule }) => schedule.steps.length === 0)?.played.record?.trace;
+  const isQuiet = atStart !== undefined && !hasMessagesInFlight(atStart);
+  const messages = isQuiet ? withoutOldMessages(scenario) : ['if no message that is in flight arrives'];
+  return [
+    `${[blocked, [...permanentFaults(result, scenario), ...messages].join(', and ')].filter(Boolean).join(' ')}.`,
+  ];
+}
+
+function hasMessagesInFlight(trace: readonly TraceRow[]): boolean {
+  const inFlight = new Set<unknown>();
+  for (const { kind, id } of trace) {
+    if (kind === 'send') inFlight.add(id);
+    if (kind === 'deliver' || kind === 'drop') inFlight.delete(id);
+  }
+  return inFlight.size > 0;
 }
 
 function possibleInWords(possible: SearchedOutcomes['possible'], scenario: Scenario): readonly string[] {

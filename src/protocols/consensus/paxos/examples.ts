@@ -48,6 +48,22 @@ function ruleOut(value: string, start: readonly ServerView[], cluster: Cluster):
   };
 }
 
+/** A node learns a value only from one that has learned it, or from the votes in a ballot of its own. */
+function blockedIn(
+  start: readonly ServerView[],
+  { servers, options }: Cluster,
+  cuts: readonly (readonly string[])[],
+): string | null {
+  if (start.some(({ down, learned }) => !down && learned !== null)) return null;
+  const running = servers.filter((_, id) => !start[id]!.down);
+  const acceptors = servers.filter(({ role }) => plays(role, 'acceptor'));
+  const needed = Math.max(quorumOf(1, options, acceptors.length), quorumOf(2, options, acceptors.length));
+  const isCut = (a: string, b: string) => a !== b && cuts.some((ends) => ends.includes(a) && ends.includes(b));
+  const hasQuorum = (name: string) =>
+    acceptors.filter((acceptor) => running.includes(acceptor) && !isCut(name, acceptor.name)).length >= needed;
+  return running.some(({ name }) => hasQuorum(name)) ? null : 'Paxos is blocked: no running node can learn a value';
+}
+
 function proposersIn({ servers, options }: Cluster): readonly number[] {
   return servers.flatMap(({ role }, id) =>
     (role === null ? proposes(options as PaxosOptions, id) : role === 'proposer') ? id : [],
@@ -65,6 +81,7 @@ const chosenValue: OutcomesDefinition = {
     return `no value is proposed by ${names}; to let every node propose, use --set protocol.proposers=${servers.length}`;
   },
   ruleOut,
+  blockedIn,
   // A proposer whose ballot is too low learns of a higher one from a rejection, and can succeed with its second.
   timers: { Propose: 2 },
   rankOf: ({ round, promised }) => Math.max(round as number, (promised as Ballot).round),
