@@ -35,4 +35,11 @@ describe(`docs/${name}`, () => {
     expect(followed).toContain('✔ PASS  tickets');
     expect(followed).toContain('✔ PASS  gossip');
   });
+
+  it('serves local reads that are linearizable only because of the lease', () => {
+    expect(followed).toContain('✔ PASS  leased');
+    const [code] = /^\/\/ leased\.js\n.*?(?=^```)/ms.exec(text)!;
+    folder.write('leased.js', code.replace(' && this.hasLease', ''));
+    expect(folder.run('npx splitbrain run leased.yaml --quiet --bail')).toMatch(/FAIL.*linearizable/s);
+  });
 });

@@ -5,7 +5,7 @@ export const message = defineFault({
   explored: 'always',
   noun: 'message fault',
   about:
-    'Drops, duplicates or delays the message that matched a `when: { send }` or `when: { deliver }` trigger. `message: hold` delays an arriving message until the receiver re-enters the role that it had on arrival, for example in the next election. The settle phase releases all held messages. `hold` has no effect on connections.',
+    'Drops, duplicates or delays the message that matched a `when: { send }` or `when: { deliver }` trigger: `message: drop`, `message: duplicate` or `message: { delay: 200ms }`. `message: hold` delays an arriving message until the receiver re-enters the role that it had on arrival, for example in the next election. The settle phase releases all held messages. `hold` has no effect on connections.',
   example: '{ when: { send: Decision, to: participant1 }, message: drop }',
   subject: 'message',
   clients: true,
